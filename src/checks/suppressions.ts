@@ -262,6 +262,20 @@ export function shownSimulationFindings(design: Design, findings: readonly Findi
     .flatMap((finding) => withSeverity(finding, settings.get(finding.code)));
 }
 
+/**
+ * Adds the findings that need simulations to those of the checks. A virtual machine that is too large both for its node and for the cluster
+ * is one mistake, so its first finding gets the message and the fixes of the later one.
+ */
+export function withLaterFindings(found: readonly Finding[], later: readonly Finding[]): readonly Finding[] {
+  const second = later.find(({ code }) => code === 'capacity/not-tolerant');
+  const isAtSecond = ({ declaration, span }: Place): boolean =>
+    declaration === second?.place.declaration && span.start === second.place.span.start;
+  const first = found.find(({ code, place }) => code === 'capacity/node-overcommitted' && isAtSecond(place));
+  if (!first || first.severity !== second?.severity) return [...found, ...later];
+  const both = { ...first, message: `${first.message} ${second.message}`, fixes: second.fixes };
+  return [...found.map((one) => (one === first ? both : one)), ...later.filter((one) => one !== second)];
+}
+
 /** Applies a severity to a finding. Returns nothing if the rule is turned off. */
 function withSeverity(finding: Finding, setting: SeveritySetting = finding.severity): readonly Finding[] {
   if (setting === 'off') return [];
@@ -290,8 +304,13 @@ function createSuppressionLookup(
       }
     }
   }
-  return (finding) =>
-    (covers.get(finding.code) ?? []).filter((one) => isCovered(design, one, finding)).map(({ code }) => code);
+  return ({ code, place, related }) =>
+    (covers.get(code) ?? [])
+      .filter(
+        (cover) =>
+          isCovered(design, cover, place) || related.some((one) => one.canHide && isCovered(design, cover, one.place)),
+      )
+      .map((cover) => cover.code);
 }
 
 function coversOf(suppressing: DeclarationSuppressions, suppression: Suppression): readonly SuppressedRange[] {
@@ -304,7 +323,7 @@ function coversOf(suppressing: DeclarationSuppressions, suppression: Suppression
   return covered ? codes.map((code) => ({ declaration: covered.declaration, ...covered.span, code })) : [];
 }
 
-function isCovered(design: Design, { declaration, start, end }: SuppressedRange, { place }: Finding): boolean {
+function isCovered(design: Design, { declaration, start, end }: SuppressedRange, place: Place): boolean {
   const at = place.span.start;
   if (place.declaration === declaration) return at >= start && (end === undefined || at < end);
   return (

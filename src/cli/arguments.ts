@@ -210,6 +210,7 @@ function addCapacity(program: Command, onCall: OnCall): void {
       'logical processors of each of these nodes (default: the most)',
       parseProcessors,
     )
+    .option('--host-reserve <size>', 'memory that each of them keeps for itself (default: as in the design)', parseSize)
     .option(
       '--growth <percent>',
       'count the nodes and storage needed after this growth, for example 20',

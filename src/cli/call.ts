@@ -107,6 +107,8 @@ export interface CapacityCall {
   /** Bytes; undefined: that of the largest host. */
   readonly hostMemory: number | undefined;
   readonly hostProcessors: number | undefined;
+  /** Bytes; undefined: as in the design. */
+  readonly hostReserve: number | undefined;
   /** Per cent. */
   readonly growth: number | undefined;
   /** A host and the memory that it would have, bytes. */

@@ -70,6 +70,8 @@ export interface Fix {
 export interface Related {
   readonly place: Place;
   readonly message: string;
+  /** A comment that covers this place hides the finding, too. */
+  readonly canHide?: true;
 }
 
 /** A problem found by a check. `code` is public and must not change. `faded`: displayed as unused code. */

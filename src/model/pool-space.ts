@@ -128,5 +128,7 @@ export function cacheReserveOf(node: ClusterNode, storages: readonly Storage[]):
 /** Formats disk space: `40 GB`, `1.8 TB`. Pass `Math.ceil` for space that is needed, and `Math.floor` for space that is available. */
 export function formatSpace(bytes: number, round: (value: number) => number = Math.round): string {
   const gb = bytes / 1024 ** 3;
-  return gb < 1024 ? `${round(gb)} GB` : `${round((gb * 10) / 1024) / 10} TB`;
+  // Sizes are whole bytes, so 2.4 TB is a fraction of a byte more or less. That must not be rounded to the next step.
+  const rounded = (value: number): number => round(Number(value.toPrecision(9)));
+  return gb < 1024 ? `${rounded(gb)} GB` : `${rounded((gb * 10) / 1024) / 10} TB`;
 }

@@ -2,9 +2,9 @@
 import type { Design, DesignReader } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
 import type { Progress } from '../progress';
-import { smallestHostMb } from './hosts-needed';
+import { smallestHostMb, type HostsNeeded } from './hosts-needed';
 import { findCapacity, capacityRequest, withNodeMemory, type Capacity, type CapacityRequest } from './more-machines';
-import { sizeCluster, sizingRequest, type Sizing, type SizingChoices } from './sizing';
+import { sizeCluster, sizingRequest, withRecommendedReserve, type Sizing, type SizingChoices } from './sizing';
 import { startAll, type AllStarted } from './stopped-machines';
 
 /** The user's choices; the defaults of the others come from the design. Memory in bytes. */
@@ -20,6 +20,8 @@ export interface SizingAnswers {
   readonly sizing: Sizing;
   /** The least memory per node with which the same number of nodes is enough, MB; undefined if no number is enough. */
   readonly smallestMb: number | undefined;
+  /** The nodes that are needed with the recommended `memory_reserve`, if these are more. */
+  readonly recommended: HostsNeeded | undefined;
   /** Undefined if no virtual machine is stopped, or the design does not survive as it is. */
   readonly started: AllStarted | undefined;
 }
@@ -37,7 +39,8 @@ export function* answerSizing(design: Design, choices: SizingChoices): Generator
   const { cluster } = design;
   const sizing = yield* sizeCluster(cluster, sizingRequest(cluster, choices));
   const started = sizing.limit ? undefined : yield* startAll(design, sizing.needed.failures);
-  return { sizing, started, smallestMb: yield* smallestHostMb(cluster, sizing.needed) };
+  const recommended = yield* withRecommendedReserve(cluster, sizing.needed, choices);
+  return { sizing, started, recommended, smallestMb: yield* smallestHostMb(cluster, sizing.needed) };
 }
 
 /** Answers how many more virtual machines fit. A `reader` that has read the design saves time. */

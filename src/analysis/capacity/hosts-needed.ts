@@ -124,9 +124,8 @@ export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generato
     const [lacking] = resourceShortages(built, totals, failures);
     return volumeShortage(built) ?? (lacking && { ...lacking, count });
   };
-  const counts = Array.from({ length: maxCount - failures }, (_, index) => failures + 1 + index).filter(
-    (count) => !obviousShortage(count),
-  );
+  const allCounts = Array.from({ length: maxCount - failures }, (_, index) => failures + 1 + index);
+  const counts = allCounts.filter((count) => !obviousShortage(count));
   const search = (known: number): ReturnType<typeof findBoundary<Progress, CapacityLimit>> =>
     findBoundary({ known, last: 0, guess: 0 }, (index) => limitOf(counts[index] ?? 0, node));
 
@@ -139,7 +138,9 @@ export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generato
     found = present === 0 ? { value: 0, failure: undefined } : yield* search(present);
 
   const count = counts[found.value];
-  const fewer = count === undefined ? (counts.at(-1) ?? maxCount) : count - 1;
+  // A nested volume only allows two nodes, so what two nodes lack is the reason.
+  const largestAllowed = (): number => allCounts.findLast((one) => !volumeShortage(build(one, node))) ?? maxCount;
+  const fewer = count === undefined ? (counts.at(-1) ?? largestAllowed()) : count - 1;
   const shortageOf = (limit: CapacityLimit | undefined): NodeShortage | undefined => {
     if (!limit) return undefined;
     const isPackable = limit.why === 'memory' && couldBePacked(largest, fewer - failures, usableMb);

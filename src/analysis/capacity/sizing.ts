@@ -52,6 +52,22 @@ export function* sizeCluster(
   return { needed: yield* hostsNeeded(cluster, request), limit, shortages };
 }
 
+/**
+ * Counts the nodes again with the reserve that an import gives to new nodes. Undefined unless the user has chosen their memory but not their
+ * reserve, and more of them are needed then.
+ */
+export function* withRecommendedReserve(
+  cluster: Cluster,
+  { node, failures, growth, count }: HostsNeeded,
+  choices: SizingChoices,
+): Generator<Progress, HostsNeeded | undefined, undefined> {
+  const reserve = recommendedReserve(node.memory);
+  if (choices.memory === undefined || choices.reserve !== undefined) return undefined;
+  if (count === undefined || node.reserve >= reserve) return undefined;
+  const needed = yield* hostsNeeded(cluster, { node: { ...node, reserve }, failures, growth });
+  return (needed.count ?? Infinity) > count ? needed : undefined;
+}
+
 /** Logical processors that servers are sold with. */
 const serverProcessors = [16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512, 768, 1024, 2048] as const;
 

@@ -12,6 +12,8 @@ export interface StorageTotals {
   readonly provisioned: number;
   /** The same with `used_size` where it is declared; undefined if it is declared nowhere. */
   readonly inUse: number | undefined;
+  /** Whether `inUse` counts some disks in full, because they have no `used_size`. */
+  readonly isUsePartial: boolean;
   /** The part of `provisioned` on each disk, by its key. */
   readonly byDisk: ReadonlyMap<string, number>;
   /** Number of virtual hard disks that are not counted, because they have no size. */
@@ -62,6 +64,7 @@ function storageTotals(cluster: Cluster, growth: number): StorageTotals {
   return {
     provisioned: grow(provisioned, growth),
     inUse: sized.some(({ used }) => used !== undefined) ? grow(inUse, growth) : undefined,
+    isUsePartial: [...sized, ...whole].some(({ used }) => used === undefined),
     byDisk: new Map([...byDisk].map(([disk, size]) => [disk, grow(size, growth)])),
     uncounted: [...files.values()].filter(({ disk }) => !countedWhole.has(disk)).length - sized.length,
   };

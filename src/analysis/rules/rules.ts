@@ -27,11 +27,12 @@ export function* simulationFindings(
   yield { done: 0, total: 1 };
   const simulator = new FailureSimulator(cluster);
   const tolerance = yield* checkTolerance(simulator);
+  const shown = (): readonly Finding[] => found ?? checkDesign(design);
   return shownSimulationFindings(design, [
-    ...(yield* notTolerant(design, simulator, tolerance)),
+    ...(yield* notTolerant(design, simulator, tolerance, shown)),
     ...unsatisfiableAfter(cluster, tolerance),
     ...(yield* ruleMissesPlacement(design, tolerance)),
-    ...unexplainedFailures(design, tolerance, () => found ?? checkDesign(design)),
+    ...unexplainedFailures(design, tolerance, shown),
     ...notVerified(cluster, tolerance),
     ...(yield* singlePointsOfFailure(design, simulator, tolerance)),
     ...sitesMissing(cluster),

@@ -93,6 +93,7 @@ function report(
     limited_by: limitingFactorOf(hosts) ?? null,
     growth: hosts.growth,
     host_memory: hosts.node.memory / bytesPerMb,
+    host_reserve: hosts.node.reserve / bytesPerMb,
     host_processors: hosts.node.processors ?? null,
     smallest_host_memory: smallestMb ?? null,
     ...resourcesReport(hosts),
@@ -108,11 +109,11 @@ function firstTopic({ replace, vmMemory, vmProcessors }: CapacityCall): Capacity
 }
 
 /**
- * Checks whether the options are only about other nodes or growth. The search for how many more virtual machines fit is
+ * Checks whether the options describe new nodes in detail, or growth. The search for how many more virtual machines fit is
  * then skipped.
  */
 function isOnlySizing(call: CapacityCall): boolean {
-  return firstTopic(call) === 'hosts' && (call.hostMemory ?? call.hostProcessors ?? call.growth) !== undefined;
+  return firstTopic(call) === 'hosts' && (call.hostProcessors ?? call.hostReserve ?? call.growth) !== undefined;
 }
 
 /** The exit status is 0 whatever the answer is. */
@@ -122,10 +123,13 @@ export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgres
   if (errors.length > 0) return notRunOutcome(call.format, design.documents[0]?.file ?? call.file, errors);
   const { cluster } = design;
   if (cluster.nodes.all.length === 0)
-    throw new UsageError(`${call.file} has no nodes, so nothing can run there. Add a node block.`);
+    throw new UsageError(
+      `${call.file} has no nodes, so nothing can run there. Add a node block, or import it again with --hosts and --host-memory.`,
+    );
   const questions = {
     ...call,
     memory: call.hostMemory,
+    reserve: call.hostReserve,
     processors: call.hostProcessors,
     replace: call.replace && { node: hostNamed(cluster, call.replace.host), memory: call.replace.memory },
   };

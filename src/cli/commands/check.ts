@@ -1,6 +1,7 @@
 /** `hacluster check`: prints the findings of designs as text, JSON or SARIF. */
 
 import { simulationFindings } from '../../analysis/rules/rules';
+import { withLaterFindings } from '../../checks/suppressions';
 import { knownCodes } from '../../checks/codes';
 import texts from '../../checks/rule-pages.json';
 import { checkReport, diagnosticsOf, type CheckReport, type FileDiagnostics } from '../../interchange/diagnostics';
@@ -23,7 +24,7 @@ function print(report: CheckReport, format: CheckCall['format']): string {
 /** Returns the findings of each file, including those that need simulations. */
 function withSimulationFindings({ design, findings, files }: LoadedDesign): readonly FileDiagnostics[] {
   const simulated = runToEnd(simulationFindings(design, findings));
-  return simulated.length === 0 ? files : diagnosticsOf(design.documents, [...findings, ...simulated]);
+  return simulated.length === 0 ? files : diagnosticsOf(design.documents, withLaterFindings(findings, simulated));
 }
 
 export function checkCommand({ files, format, maxWarnings }: CheckCall, stdin: Uint8Array): CommandOutcome {

@@ -38,7 +38,10 @@ function nextStep(output: string, { report }: ImportedDesign, hosts: ImportCall[
   const size = hosts?.memory === undefined ? '' : writeSize(hosts.memory);
   const [tested, counted] = hosts
     ? [`one of the ${countOf(hosts.count, 'host')}`, `how many hosts with ${size} are enough`]
-    : ['a host', 'how many hosts like these are enough (for new hosts, add --host-memory 768GB, with your own number)'];
+    : [
+        'a host',
+        'how many hosts like these are enough (for new hosts, add --host-memory 768GB --host-reserve 62GB, with your own numbers)',
+      ];
   return [
     'Next:',
     `  hacluster verify ${file}`,

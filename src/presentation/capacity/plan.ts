@@ -17,6 +17,7 @@ import {
   describeAllStarted,
   describeFailure,
   describePlacement,
+  describeRecommendedReserve,
   describeSmaller,
   describeSurvival,
   describeWhyNotMore,
@@ -185,6 +186,7 @@ export function hostsNeededView(
   sizing: Sizing,
   smallestMb: number | undefined,
   sizes: readonly HostsNeeded[],
+  recommended: HostsNeeded | undefined,
 ): CapacityHosts {
   const { needed } = sizing;
   return {
@@ -197,7 +199,10 @@ export function hostsNeededView(
     title: resourcesTitle(needed),
     resources: resourceRows(needed),
     pools: poolSteps(needed),
-    notes: paragraph(describeSmaller(needed, smallestMb), ...describeUncountedMemory(cluster)),
+    notes: paragraph(
+      describeRecommendedReserve(needed, recommended) ?? describeSmaller(needed, smallestMb),
+      ...describeUncountedMemory(cluster),
+    ),
     rows: sizes.map(hostsRow),
   };
 }

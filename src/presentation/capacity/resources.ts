@@ -61,7 +61,7 @@ function processorsRow(needed: HostsNeeded): Row {
 }
 
 function storageRow({ totals, built }: HostsNeeded): Row {
-  const { provisioned, inUse, uncounted, byDisk } = totals;
+  const { provisioned, inUse, isUsePartial, uncounted, byDisk } = totals;
   const spaces = poolSpaces(built, totals);
   const counted = new Set(spaces.map(({ pool }) => pool.storage.key));
   const disks = [...byDisk.keys()]
@@ -92,7 +92,8 @@ function storageRow({ totals, built }: HostsNeeded): Row {
       provisioned > 0 && `As provisioned${isKnown ? `, against ${holders.join(' and ')}` : ''}.`,
       isKnown && provisioned > available && `${formatSpace(provisioned - available, Math.ceil)} missing.`,
       volumes > provisioned && `With their free space, the volumes have ${formatSpace(volumes)}.`,
-      inUse !== undefined && `${formatSpace(inUse, Math.ceil)} in use.`,
+      inUse !== undefined &&
+        `${formatSpace(inUse, Math.ceil)} in use${isUsePartial ? ', if disks without used_size are full' : ''}.`,
       provisioned > 0 && uncounted > 0 && `Not counted: ${formatCount(uncounted, 'virtual hard disk')} without a size.`,
       withoutDrives.length > 0 &&
         `Set drives and drive_size in ${someOf(withoutDrives)} to check the size of the pool.`,

@@ -172,6 +172,18 @@ export function describeSmaller({ count, node }: HostsNeeded, smallestMb: number
   return `${formatMemory(smallestMb)} in each node would be enough too, with little to spare.`;
 }
 
+/** Warns that new nodes with the recommended reserve need more than the answer says; undefined if they do not. */
+export function describeRecommendedReserve(
+  needed: HostsNeeded,
+  recommended: HostsNeeded | undefined,
+): string | undefined {
+  if (!recommended) return undefined;
+  const [own, usual] = [needed, recommended].map(({ node }) => formatMemory(node.reserve / bytesPerMb));
+  const need =
+    recommended.count === undefined ? 'no number is enough' : `you need ${formatCount(recommended.count, 'node')}`;
+  return `This counts a memory_reserve of ${own}, as in the design. If each node keeps the recommended ${usual}, as new nodes of an import do, ${need}.`;
+}
+
 /** Marks a sentence about the design as it is written, if the nodes were counted with growth. */
 export function withoutGrowth({ growth }: Pick<HostsNeeded, 'growth'>, text: string): string {
   return growth > 0 ? `Without growth, ${text.charAt(0).toLowerCase()}${text.slice(1)}` : text;

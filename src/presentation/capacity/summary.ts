@@ -1,9 +1,11 @@
 /** The sentence that answers "what do I need?", and the verdict around it. Command line, page, report, side bar and import all use these. */
 import { nodeSizeOf, type NodeSize } from '../../analysis/capacity/equal-nodes';
 import { isLimitedByQuorum, limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { poolSpaces } from '../../analysis/capacity/resources';
 import { sizeCluster, type Sizing } from '../../analysis/capacity/sizing';
 import { servicesOf } from '../../analysis/failures/services';
 import type { Progress } from '../../analysis/progress';
+import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { formatSpace } from '../../model/pool-space';
 import type { Verdict } from '../../protocol/interchange';
@@ -19,14 +21,30 @@ import {
 } from './sentences';
 
 /** Returns `You need 6 nodes of 768 GB and 64 processors, and 142 TB of storage`. */
-export function describeNeed({ count, node, growth, totals }: HostsNeeded): string {
+export function describeNeed(needed: HostsNeeded): string {
+  const { count, node, growth } = needed;
   const size = formatNodeSize(node);
-  const storage = totals.provisioned > 0 ? `, and ${formatSpace(totals.provisioned, Math.ceil)} of storage` : '';
+  const storage = describeStorage(needed);
   const need =
     count === undefined
       ? `no number of nodes of ${size} is enough`
       : `you need ${formatCount(count, 'node')} of ${size}${storage}`;
   return growth > 0 ? `With ${growth}% growth, ${need}` : capitalised(need);
+}
+
+/** If a pool decides the number of nodes, its volumes count with their free space, because that is what the nodes are needed for. */
+function describeStorage({ totals, built, shortage }: HostsNeeded): string {
+  const volumes = shortage?.kind === 'pool' ? poolSpaces(built, totals).flatMap((space) => space.volumes) : [];
+  const size = volumes.reduce((sum, one) => sum + one.size, 0);
+  if (size > totals.provisioned) return `, and ${formatSpace(size, Math.ceil)} of storage for the volumes`;
+  return totals.provisioned > 0 ? `, and ${formatSpace(totals.provisioned, Math.ceil)} of storage` : '';
+}
+
+/** Further nodes are simulated as copies of an existing one, which a direct cable does not allow. */
+function describeDirectCables(cluster: Cluster, { count = 0 }: HostsNeeded): string | undefined {
+  return count > cluster.nodes.all.length && adaptersOf(cluster).some(({ values }) => !values.switch)
+    ? 'The cabling of the further nodes is not checked: a direct cable has only two ends, so they need more adapters and cables, or switches.'
+    : undefined;
 }
 
 const limits = {
@@ -54,7 +72,7 @@ function describeOwnNodes(cluster: Cluster, sizing: Sizing): string {
   const { count = Infinity, node, growth } = sizing.needed;
   const nodes = cluster.nodes.all;
   const own = nodeSizeOf(cluster);
-  const isOwnSize = own.memory === node.memory && own.processors === node.processors;
+  const isOwnSize = own.memory === node.memory && own.reserve === node.reserve && own.processors === node.processors;
   const size = hasOnly(cluster, node) ? '' : ` of ${hasOnly(cluster, own) ? formatNodeSize(own) : 'different sizes'}`;
   const away = nodes
     .filter(({ values }) => values.state !== 'up')
@@ -86,7 +104,12 @@ export function sizingVerdict(cluster: Cluster, sizing: Sizing): Verdict {
   return {
     state: isEnoughToday(sizing) ? (isShort ? 'pending' : 'online') : 'failed',
     title: describeNeed(needed),
-    detail: paragraph(describeLimiting(needed), describeOwnNodes(cluster, sizing), describeToday(cluster, sizing)),
+    detail: paragraph(
+      describeLimiting(needed),
+      describeOwnNodes(cluster, sizing),
+      describeDirectCables(cluster, needed),
+      describeToday(cluster, sizing),
+    ),
   };
 }
 

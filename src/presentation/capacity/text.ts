@@ -1,5 +1,6 @@
 /** The text of `hacluster capacity`. */
 import type { MoreAnswers, SizingAnswers } from '../../analysis/capacity/answers';
+import { nodeSizeOf } from '../../analysis/capacity/equal-nodes';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
 import { servicesOf } from '../../analysis/failures/services';
@@ -13,6 +14,7 @@ import {
   describeFailure,
   describeLimit,
   describePlacement,
+  describeRecommendedReserve,
   describeSmaller,
   describeWhyNotMore,
   formatMachineSize,
@@ -64,16 +66,17 @@ function tables(needed: HostsNeeded): readonly string[] {
   ];
 }
 
-function hostsText(cluster: Cluster, { sizing, started, smallestMb }: SizingAnswers): readonly string[] {
+function hostsText(cluster: Cluster, { sizing, started, smallestMb, recommended }: SizingAnswers): readonly string[] {
   const { needed } = sizing;
   const { title, detail } = sizingVerdict(cluster, sizing);
   const why = describeWhyNotFewer(sizing);
   const hasServices = servicesOf(cluster).length > 0;
   const lines = [
     `${title}.`,
+    describeRecommendedReserve(needed, recommended),
     detail,
     hasServices && why && `${why.question} ${why.text}`,
-    paragraph(describeSmaller(needed, smallestMb), ...describeDynamicMemory(cluster)),
+    paragraph(!recommended && describeSmaller(needed, smallestMb), ...describeDynamicMemory(cluster)),
     started && describeAllStarted(started, 'virtual machine'),
   ];
   return [lines.filter(Boolean).join('\n'), ...(hasServices ? tables(needed) : [])];
@@ -101,14 +104,15 @@ export function capacityText(
   more: MoreAnswers | undefined,
   first: CapacityTopic,
 ): string {
+  const { needed } = answers.sizing;
   const others = more ? moreTexts(cluster, more, first) : {};
   const paragraphs = [...new Set([first, 'hosts', 'more', 'replaced'] as const)].flatMap((topic) => {
     const text = others[topic];
-    return topic === 'hosts'
-      ? hostsText(cluster, answers)
-      : text === undefined
-        ? []
-        : withoutGrowth(answers.sizing.needed, text);
+    if (topic === 'hosts') return hostsText(cluster, answers);
+    if (text === undefined) return [];
+    // After the table of other nodes, the answer would seem to be about those.
+    const isAfterOthers = topic === 'more' && first === 'hosts' && needed.node.memory !== nodeSizeOf(cluster).memory;
+    return isAfterOthers ? `With the nodes that you have: ${text}` : withoutGrowth(needed, text);
   });
   return `${paragraphs.join('\n\n')}\n`;
 }

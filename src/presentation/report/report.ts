@@ -3,6 +3,7 @@ import { sizeCluster, sizingRequest, type Sizing } from '../../analysis/capacity
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import { simulationFindings } from '../../analysis/rules/rules';
+import { withLaterFindings } from '../../checks/suppressions';
 import { reportedFailures, type ReportedFailures } from '../../analysis/tolerance/report';
 import type { ViewName } from '../../diagram/diagram';
 import { drawDiagram } from '../../diagram/draw';
@@ -46,7 +47,7 @@ export function* simulateForReport(
   const isKnown = ({ code, message }: Finding): boolean =>
     hidden.has(code) || found.some((one) => one.code === code && one.message === message);
   const late = simulated.filter((finding) => !isKnown(finding));
-  return { cluster, failures, sizing, files: diagnosticsOf(documents, [...found, ...late]) };
+  return { cluster, failures, sizing, files: diagnosticsOf(documents, withLaterFindings(found, late)) };
 }
 
 /** Width of the diagrams on the page, in px. */

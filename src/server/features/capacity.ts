@@ -18,7 +18,7 @@ import {
   type Capacity,
   type CapacityRequest,
 } from '../../analysis/capacity/more-machines';
-import { sizeCluster, sizingRequest, type Sizing } from '../../analysis/capacity/sizing';
+import { sizeCluster, sizingRequest, withRecommendedReserve, type Sizing } from '../../analysis/capacity/sizing';
 import { startAll, type AllStarted } from '../../analysis/capacity/stopped-machines';
 import { addOwnerNode } from '../../analysis/remedies/capacity';
 import { setAttribute } from '../../checks/edits/text';
@@ -71,6 +71,7 @@ export class CapacityPlanner {
   readonly #starts = createCache<AllStarted | undefined>();
   readonly #sizings = createCache<Sizing>();
   readonly #hosts = createCache<HostsNeeded>();
+  readonly #recommended = createCache<HostsNeeded | undefined>();
   readonly #smallest = createCache<number | undefined>();
 
   constructor(readonly design: Design) {}
@@ -145,7 +146,11 @@ export class CapacityPlanner {
       const isChosen = request.node.memory === chosen.node.memory;
       sizes.push(isChosen ? sizing.needed : yield* this.#hosts(request, () => hostsNeeded(cluster, request)));
     }
-    return hostsNeededView(cluster, sizing, smallestMb, sizes);
+    const choices = { memory: newMemory && newMemory * bytesPerGb };
+    const recommended = yield* this.#recommended([chosen, choices], () =>
+      withRecommendedReserve(cluster, sizing.needed, choices),
+    );
+    return hostsNeededView(cluster, sizing, smallestMb, sizes, recommended);
   }
 }
 

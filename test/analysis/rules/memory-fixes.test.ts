@@ -4,6 +4,7 @@ import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { findCounterexample } from '../../../src/analysis/tolerance/verify';
 import { checkDesign } from '../../../src/checks/check';
 import { applyEdits } from '../../../src/checks/fix';
+import { withLaterFindings } from '../../../src/checks/suppressions';
 import type { Finding } from '../../../src/language/declaration';
 import type { Design } from '../../../src/model/design';
 import { runToEnd } from '../../../src/util/slices';
@@ -12,7 +13,7 @@ import { smallDesign } from '../small-design';
 
 function memoryFindings(design: Design): readonly Finding[] {
   const found = checkDesign(design);
-  return [...found, ...runToEnd(simulationFindings(design, found))].filter(
+  return withLaterFindings(found, runToEnd(simulationFindings(design, found))).filter(
     ({ code, severity }) => code.startsWith('capacity/') && severity !== 'info',
   );
 }
@@ -38,13 +39,13 @@ describe('a design that lacks memory', () => {
     [
       'it is too large for its own node as well',
       smallDesign(2, ['60@H1', '4@H1', '4@H2']),
-      ['60GB', '60GB'],
+      ['60GB'],
       ['Reduce V1 to 53 GB', 'Give all nodes 96 GB', 'Set tolerates to 0'],
     ],
     [
       'it is larger than any node',
       smallDesign(2, ['100@H1', '4@H2']),
-      ['100GB', '100GB'],
+      ['100GB'],
       ['Reduce V1 to 57 GB', 'Give all nodes 128 GB'],
     ],
     [
@@ -94,6 +95,19 @@ describe('a design that lacks memory', () => {
       withDefaults.replace('memory = 64GB  memory_reserve = 6GB', 'memory = 96GB  memory_reserve = 8GB'),
     ]);
   });
+
+  it.each(['node H1', 'group V1'])(
+    'has no finding with a comment that hides the overcommitted node above %s',
+    (block) => {
+      const text = smallDesign(2, ['100@H1', '4@H2']).replace(
+        block,
+        `# hacluster-disable-next-line capacity/node-overcommitted\n${block}`,
+      );
+      const design = designOf(text);
+      expect(memoryFindings(design)).toEqual([]);
+      expect(checkDesign(design).map(({ code }) => code)).not.toContain('language/unused-suppression');
+    },
+  );
 
   it.each(['cluster C', 'group V2'])('has no finding with a comment that hides it above %s', (block) => {
     const text = smallDesign(2, ['8@H2', '56@H1']).replace(

@@ -164,6 +164,7 @@ const processors: readonly Row[] = [
   {
     code: 'capacity/processors',
     what: 'more than eight for each on a node',
+    besides: 'vm/too-many-processors',
     text:
       sharedVolume({ ...four, HostA: 'memory = 32GB  processors = «4»' }) +
       group('MAIL', { owner: 'HostA', processors: 33 }),
@@ -172,6 +173,7 @@ const processors: readonly Row[] = [
   {
     code: 'capacity/processors',
     what: 'more than eight for each after a node failure',
+    besides: 'vm/too-many-processors',
     text:
       sharedVolume(four, ['tolerates = «1»']) +
       group('MAIL', { owner: 'HostA', processors: 17 }) +
@@ -181,6 +183,7 @@ const processors: readonly Row[] = [
   {
     code: 'capacity/processors',
     what: 'eight for each, also after a node failure',
+    besides: 'vm/too-many-processors',
     text: sharedVolume(four) + group('MAIL', { owner: 'HostA', processors: 32 }),
   },
   {

@@ -176,6 +176,52 @@ describe('hacluster capacity', () => {
       /^If the virtual machine that is stopped now was started, the design would not survive\. After the loss of HostA, /m,
     ],
     [
+      'how many more fit today, beside other nodes',
+      smallDesign(2, ['8']),
+      ['--host-memory', '128GB'],
+      /^With the nodes that you have: 6 more virtual machines of 8 GB fit/m,
+    ],
+    [
+      'that new nodes with the recommended reserve need one more',
+      smallDesign(3, ['60', '60', '60', '60']),
+      ['--host-memory', '128GB'],
+      /^You need 3 nodes of 128 GB\.\nThis counts a memory_reserve of 2 GB, .* recommended 11 GB, .* you need 5 nodes\.$/m,
+    ],
+    [
+      'how many are needed with another reserve',
+      smallDesign(3, ['60', '60', '60', '60']),
+      ['--host-memory', '128GB', '--host-reserve', '11GB'],
+      /^You need 5 nodes of 128 GB\.\nMemory is the limit/,
+    ],
+    [
+      'that direct cables of further nodes are not checked',
+      smallDesign(2, ['40', '40']).replaceAll('64GB', '64GB  adapter NIC { networks = [LAN, HB] }'),
+      [],
+      /^You need 3 nodes .*\n.* The cabling of the further nodes is not checked/,
+    ],
+    [
+      'the size of the volumes if they decide the number of nodes',
+      sized.replace('size = 4TB', 'size = 12TB'),
+      [],
+      /^You need 6 nodes .*, and 12 TB of storage for the volumes\.\nStorage is the limit/,
+    ],
+    [
+      'what two nodes lack if a nested volume allows no more',
+      sized
+        .replace(/^(?:node|group VM-) ?[CD] .*$/gm, '')
+        .replace('ratio = 2', 'ratio = 4')
+        .replace('4TB  resiliency = three', '2TB  resiliency = nested_two'),
+      ['--growth', '100'],
+      /^Why not even 2\? With 2 nodes, pool POOL has 12 TB beside its reserve, but .* need 16 TB\.$/m,
+    ],
+    ['grown storage without an error of rounding', sized, ['--growth', '20'], /, and 4\.8 TB of storage\./],
+    [
+      'that disks without used_size count as full',
+      sized.replace('  used_size = 256GB', ''),
+      [],
+      /1\.8 TB in use, if disks without used_size are full\./,
+    ],
+    [
       'how many nodes a volume needs',
       pooled,
       [],

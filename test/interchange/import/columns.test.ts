@@ -207,6 +207,30 @@ describe('a table of virtual machines', () => {
   });
 });
 
+describe('a typed table', () => {
+  it.each<readonly [columns: string, cells: string, gb: number | null, said: string]>([
+    ['C: (GB),D: (GB)', '100,2000', 2100, 'disk from "C: (GB)", disk from "D: (GB)"'],
+    ['OS GB,Data GB', '100,2000', 2100, 'disk from "OS GB", disk from "Data GB"'],
+    ['Disk (GB),Data Disk (GB)', '100,2000', 2100, 'The storage of A counts as a disk of its own'],
+    ['Disk 1 (GB),Disk 2 (GB),Total Storage (GB)', '100,200,3000', 3000, 'one more disk with the rest'],
+    ['Disk 1 (GB),Disk 2 (GB),Total Storage (GB)', '100,200,301', 300, 'storage from "Total Storage (GB)"'],
+    ['HDD (GB),HDD (GB)', '100,200', 100, 'only the first counts. If they are separate disks'],
+    ['Disk (GB)', '100\n,,500', 100, 'Left out: 1 row with storage, but without a name.'],
+    ['Disk (GB),Used (GB)', '100,300', 100, 'Much more storage is in use than the disks have'],
+    ['Qty', '10', null, 'The column Qty of list.csv is not read: each row counts as one virtual machine.'],
+    ['Sockets,Cores', '2,4', null, 'the cores count as all processors'],
+  ])('loses nothing without a word: %s with %j', (columns, cells, gb, said) => {
+    const result = importCsv(`Name,RAM (GB),${columns}\nA,16,${cells}`);
+    expect(result.totals.storage).toBe(gb && gb * 1024);
+    expect(reportOf(result)).toContain(said);
+  });
+
+  it('says that the default columns of Get-VM have no processors', () => {
+    const result = importCsv('Name,State,CPUUsage,MemoryAssigned,Uptime\nSQL,Running,3,34359738368,1.00:00:00');
+    expect(reportOf(result)).toContain('The processors of SQL are not in the input: 1 applies.');
+  });
+});
+
 describe('the storage of an inventory', () => {
   const head = ['VM', 'Powerstate', 'CPUs', 'Memory'];
   const row = ['SQL', 'poweredOn', 1, 1024];

@@ -24,13 +24,20 @@ import { withMemoryFixes } from './memory-fixes';
 
 type Work = Generator<Progress, readonly Finding[], undefined>;
 
-export function* notTolerant(design: Design, simulator: FailureSimulator, tolerance: Tolerance): Work {
+/** `shown` returns the findings of the checks that the design does not hide. */
+export function* notTolerant(
+  design: Design,
+  simulator: FailureSimulator,
+  tolerance: Tolerance,
+  shown: () => readonly Finding[],
+): Work {
   const { cluster } = design;
   const { shortfalls, isOvercommitted } = tolerance;
   const [first] = shortfalls;
   const place = toleratesPlace(cluster);
   if (!place) return [];
-  if (!first) return isOvercommitted ? yield* overcommittedByOne(design, simulator, place) : [];
+  const isReported = (): boolean => shown().some(({ code }) => code === 'capacity/node-overcommitted');
+  if (!first) return isOvercommitted && isReported() ? yield* overcommittedByOne(design, simulator, place) : [];
   const machines = first.left.flatMap((group) => startingMachines(group));
   const finding = analysisFinding('capacity/not-tolerant', {
     message: `${describeNoNode(first.counterexample, machines)}: ${describeShortfall(first)}.${describeOtherCombinations(shortfalls.length - 1, 'leave virtual machines offline')}`,

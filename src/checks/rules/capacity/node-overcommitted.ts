@@ -1,6 +1,6 @@
 /** The rule `capacity/node-overcommitted`, explained in docs/rules/capacity/node-overcommitted.md. */
 
-import type { Edit, Fix } from '../../../language/declaration';
+import type { Edit, Fix, Related } from '../../../language/declaration';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
 import { machineMb, machineOverheadMb, memoryAttribute, nodeMb, formatMemory } from '../../../model/memory';
 import { formatList } from '../../../util/text';
@@ -31,6 +31,11 @@ function tooMuchOn(design: Checked, node: ClusterNode): readonly Found[] {
   if (machines.length === 0 || neededMb <= nodeMb(node)) return [];
   const left = leftOut(machines, nodeMb(node));
   const tooLarge = soleCause(machines, neededMb - nodeMb(node));
+  const atNode: Related = {
+    place: writtenValueOf(node, 'memory'),
+    message: `The memory of ${node.name} is declared here.`,
+    canHide: true,
+  };
   const { profile } = design.cluster;
   const outcome = profile.queuesGroups
     ? `${left.length === 1 ? 'waits' : 'wait'} for a node with enough memory`
@@ -38,11 +43,14 @@ function tooMuchOn(design: Checked, node: ClusterNode): readonly Found[] {
   return [
     {
       message: `The virtual machines that start on ${node.name} need ${formatMemory(neededMb)}, including ${String(machineOverheadMb)} MB of overhead for each, but ${node.name} has only ${formatMemory(nodeMb(node))} for them: ${formatSomeNames(left)} ${outcome}.`,
-      place: tooLarge ? writtenValueOf(tooLarge, memoryAttribute(tooLarge)) : writtenValueOf(node, 'memory'),
-      related: left.map((machine) => ({
-        place: labelOf(machine),
-        message: `${machine.name} needs ${formatMemory(machineMb(machine))}, more than ${node.name} has left.`,
-      })),
+      place: tooLarge ? writtenValueOf(tooLarge, memoryAttribute(tooLarge)) : atNode.place,
+      related: [
+        ...left.map((machine) => ({
+          place: labelOf(machine),
+          message: `${machine.name} needs ${formatMemory(machineMb(machine))}, more than ${node.name} has left.`,
+        })),
+        ...(tooLarge ? [atNode] : []),
+      ],
       fixes: spread(design, node, left),
     },
   ];

@@ -118,6 +118,11 @@ export function machineBlock(
   const memory = memoryOf(machine, name, report);
   if (memory['memory'] === undefined)
     missing('memory', (names) => `The memory of ${names} is not in the input. Get-VM returns it as MemoryStartup.`);
+  if (numberProperty(machine, 'ProcessorCount') === undefined)
+    missing(
+      'processors',
+      (names) => `The processors of ${names} are not in the input: 1 applies. Get-VM returns them as ProcessorCount.`,
+    );
   const drives = listProperty(machine, 'HardDrives');
   const isPartial = !machine.has('harddrives') || machine.get('harddrives') === null;
   if (isPartial)

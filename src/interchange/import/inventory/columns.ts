@@ -66,10 +66,15 @@ const memory = {
 /** Azure Migrate has a column for each disk, up to this number. */
 export const maxDiskColumns = 20;
 
+/** Further names of the first two disks. */
+const diskRoles = [', OS Disk, System Disk, Boot Disk, OS Drive, OS', ', Data Disk, Data Drive, Data'];
+
 const diskColumns = Object.fromEntries(
   Array.from({ length: maxDiskColumns }, (_, index): readonly [string, InventoryField] => {
     const disk = `Disk ${index + 1}`;
-    return [`disk${index + 1}`, { title: 'disk', usual: diskSize, names: `${disk} Size`, namesWithUnit: disk }];
+    const letter = String.fromCharCode('C'.charCodeAt(0) + index);
+    const namesWithUnit = `${disk}, ${letter}, ${letter} Drive, Drive ${letter}, Disk ${letter}${diskRoles[index] ?? ''}`;
+    return [`disk${index + 1}`, { title: 'disk', usual: diskSize, names: `${disk} Size`, namesWithUnit }];
   }),
 ) as Readonly<Record<`disk${number}`, InventoryField>>;
 
@@ -105,8 +110,6 @@ export const inventoryFields = {
       namesWithUnit: 'Consumed, Used',
     },
     ...diskColumns,
-    disk1: { title: 'disk', usual: diskSize, names: 'Disk 1 Size', namesWithUnit: 'Disk 1, OS Disk, System Disk' },
-    disk2: { title: 'disk', usual: diskSize, names: 'Disk 2 Size', namesWithUnit: 'Disk 2, Data Disk' },
     isTemplate: { names: 'Template, Is Template' },
     isPlaceholder: { names: 'SRM Placeholder' },
     folder: { names: 'Folder' },
@@ -166,6 +169,19 @@ export const inventoryFields = {
     priority: { names: 'Restart Priority' },
   },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, InventoryField>>>>;
+
+/** Columns in a list of virtual machines that are not read, although they can multiply its totals. `beside`: only if it has one of these. */
+export const factorColumns: readonly { readonly names: string; readonly beside?: string; readonly advice: string }[] = [
+  {
+    names: 'Qty, Quantity, Count, VM Count, Number of VMs, Instances, Anzahl',
+    advice: 'each row counts as one virtual machine. If a row stands for several, give each its own row.',
+  },
+  {
+    names: 'Sockets, CPU Sockets, Num Sockets',
+    beside: 'Cores, CPU Cores, Num Cores, Number of Cores, Kerne',
+    advice: 'the cores count as all processors. If they are those of one socket, add a column vCPU with the product.',
+  },
+];
 
 export type TableKind = keyof typeof inventoryFields;
 export type FieldName<Kind extends TableKind> =

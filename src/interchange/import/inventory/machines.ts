@@ -97,6 +97,20 @@ const notes = {
     (names) =>
       `The single disks of ${names} are not in the input: each virtual machine gets one disk of its total size.`,
   ],
+  firstDisk: [
+    'assumed',
+    (names) =>
+      `The storage of ${names} counts as a disk of its own, beside those in the other columns. If it is their total, delete that column.`,
+  ],
+  restDisk: [
+    'assumed',
+    (names) => `The storage of ${names} is more than the single disks together: each gets one more disk with the rest.`,
+  ],
+  moreInUse: [
+    'left_out',
+    (names) =>
+      `Much more storage is in use than the disks have, perhaps for snapshots, in ${names}. Only the size of the disks counts for the capacity.`,
+  ],
   usedDisk: [
     'assumed',
     (names) => `The input only has the storage in use of ${names}: each virtual machine gets one disk of that size.`,
@@ -140,6 +154,39 @@ function plainDisk(size: number): InventoryDisk {
   return { size, path: undefined, isRaw: false, isThin: false, shared: undefined };
 }
 
+const sizeOf = (disks: readonly InventoryDisk[]): number => disks.reduce((sum, { size = 0 }) => sum + size, 0);
+
+/** Sizes that differ by less than this factor are the same one, rounded. */
+const rounding = 1.05;
+
+/** Returns the disks that have a column each. A column for the storage beside them is their total or, if the first disk has none, that disk. */
+function disksInColumns(
+  number: InventoryRow<'machines'>['number'],
+): readonly [readonly InventoryDisk[], InventoryNote?] {
+  const disks = diskFields.flatMap((field) => number(field) ?? []).map(plainDisk);
+  const storage = number('storage');
+  if (disks.length === 0 || storage === undefined) return [disks];
+  if (number('disk1') === undefined) return [[plainDisk(storage), ...disks], notes.firstDisk];
+  return storage > sizeOf(disks) * rounding
+    ? [[...disks, plainDisk(storage - sizeOf(disks))], notes.restDisk]
+    : [disks];
+}
+
+/** Reports the rows that have a size but no name, such as further disks below a virtual machine. */
+function reportUnnamed(rows: readonly InventoryRow<'machines'>[], report: ImportReport): void {
+  const sized = rows.filter(
+    (row) =>
+      row.text('name') === undefined &&
+      (['memory', 'storage', 'provisioned', ...diskFields] as const).some((field) => row.number(field)),
+  );
+  for (const [what, some] of groupBy(sized, (row) => (row.number('memory') ? 'memory' : 'storage')))
+    report.add(
+      'left_out',
+      'rows',
+      `Left out: ${formatCount(some.length, 'row')} with ${what ?? ''}, but without a name.`,
+    );
+}
+
 /** Finds the rows of a virtual machine in the other sheets, and joins them. */
 export class MachineReader {
   readonly #byId: ReadonlyMap<string | undefined, readonly MachineRow[]>;
@@ -166,13 +213,7 @@ export class MachineReader {
     traits: ExportTraits,
     report: ImportReport,
   ): readonly InventoryMachine[] {
-    const unnamed = rows.filter((row) => row.text('name') === undefined && row.number('memory') !== undefined);
-    if (unnamed.length > 0)
-      report.add(
-        'left_out',
-        'rows',
-        `Left out: ${formatCount(unnamed.length, 'row')} with memory, but without a name.`,
-      );
+    reportUnnamed(rows, report);
     const descriptive = ['state', 'isRunning', 'id', 'host', 'guestOs', 'serverType', 'firmware'] as const;
     return withoutSums(rows, descriptive, report).flatMap((row) => {
       const name = row.text('name');
@@ -246,16 +287,21 @@ export class MachineReader {
     // In RVTools, Provisioned includes swap files and snapshots, so it is not the size of a disk.
     const provisioned = number('storage') ?? number('provisioned');
     const total = isRvtools && provisioned ? number('storage') : (provisioned ?? number('storageInUse'));
-    const listed = hasDisks
-      ? this.#find.disks(row).map((disk) => this.#diskOf(disk))
-      : diskFields.flatMap((field) => number(field) ?? []).map(plainDisk);
+    const [listed, disksNote] = hasDisks
+      ? [this.#find.disks(row).map((disk) => this.#diskOf(disk))]
+      : disksInColumns(number);
     const hasOneDisk = !hasDisks && listed.length === 0 && total !== undefined;
+    const disks = hasOneDisk ? [plainDisk(total)] : listed;
+    // In VMware, the storage in use includes a swap file as large as the memory.
+    const usedByDisks = (number('storageInUse') ?? 0) - (memory ?? 0);
     const own: readonly (InventoryNote | false | undefined)[] = [
       isRvtools && ownMemory === undefined && otherMemory !== undefined && notes.otherSheet,
       otherMemory !== undefined && otherMemory !== memory && notes.otherMemory,
       memory === undefined && assigned !== undefined && notes.assigned,
       /^physical$/i.test(row.text('serverType') ?? '') && notes.physical,
       stateNote,
+      disksNote,
+      sizeOf(disks) > 0 && usedByDisks > sizeOf(disks) * 1.25 && notes.moreInUse,
       hasOneDisk && (provisioned ? notes.oneDisk : notes.usedDisk),
     ];
     return {
@@ -273,7 +319,7 @@ export class MachineReader {
       affinity: rulesOf(row, /^affinity/i),
       guestOs: row.text('guestOs') ?? copy?.text('guestOs'),
       generation: entryOf(generations, row.text('firmware')?.toLowerCase()),
-      disks: hasOneDisk ? [plainDisk(total)] : listed,
+      disks,
       unlistedStorage: hasOneDisk || listed.length > 0 ? undefined : provisioned,
       storageInUse: number('storageInUse'),
       leftOutAs: reasonToLeaveOut(row),

@@ -4,6 +4,7 @@ import type { Cell } from '../read/csv';
 import { isTrueWord } from '../read/record';
 import { ImportError, type ImportReport } from '../remark';
 import {
+  factorColumns,
   inventoryFields,
   columnKeys,
   inventoryUnits,
@@ -239,6 +240,7 @@ export class TableReader<Kind extends TableKind> {
       ...(notRead.length > 0 ? [`Not read: ${someOf(notRead, 5)}.`] : []),
     ];
     this.report.add('assumed', 'columns', sentences.join(' '));
+    for (const column of unused) this.#reportFactor(column);
     if (sheet.hidden)
       this.report.add(
         'assumed',
@@ -247,17 +249,31 @@ export class TableReader<Kind extends TableKind> {
       );
   }
 
+  /** Reports a column that is not read if it can multiply the totals. */
+  #reportFactor(column: Column): void {
+    const { advice, beside } = factorColumns.find(({ names }) => columnKeys(names).includes(column.key)) ?? {};
+    const processors = this.table.columns.get('processors')?.[0]?.key ?? '';
+    if (advice === undefined || (beside !== undefined && !columnKeys(beside).includes(processors))) return;
+    if (this.#cellsOf(column).some((cell) => (numberInCell(cell, '.', undefined) ?? 0) > 1))
+      this.report.add('left_out', column.title, `The column ${column.title} of ${this.#place} is not read: ${advice}`);
+  }
+
   /** Reports a second column for a field if its numbers differ by more than rounding. */
   #reportRival(name: string, taken: Column, rival: Column): void {
     const differs = this.table.sheet.rows.some((cells) => {
       const [a, b] = [taken, rival].map((column) => this.#numberAt(cells, name, column));
       return a !== undefined && b !== undefined && Math.abs(a - b) > a / 20;
     });
-    if (differs)
-      this.report.add(
-        'assumed',
-        rival.title,
-        `The columns ${taken.title} and ${rival.title} of ${this.#place} can both be the ${this.#fields[name]?.title ?? name}, and they differ: ${taken.title} counts. To take the other one, delete or rename it.`,
-      );
+    if (!differs) return;
+    const what = this.#fields[name]?.title ?? name;
+    const text =
+      taken.title === rival.title
+        ? `Several columns of ${this.#place} are called ${taken.title}, and they differ: only the first counts.`
+        : `The columns ${taken.title} and ${rival.title} of ${this.#place} can both be the ${what}, and they differ: ${taken.title} counts. To take the other one, delete or rename it.`;
+    const isDisk = name === 'storage' || what === 'disk';
+    const advice = isDisk
+      ? ' If they are separate disks, call them "Disk 1 (GB)", "Disk 2 (GB)" and so on, with their unit.'
+      : '';
+    this.report.add('assumed', rival.title, `${text}${advice}`);
   }
 }
