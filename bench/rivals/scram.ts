@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { cutSets } from '../../src/analysis/availability/cut-sets';
+import { findCutSets } from '../../src/analysis/availability/cut-sets';
 import { faultsOf, type Fault } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { createDocument } from '../../src/language/document';
@@ -106,7 +106,9 @@ function calculate({ text, order, faults, tree }: Task): Round | string {
   const whole = processorTimeOf('scram', scram);
   if (!reported || whole === undefined) return `it failed with ${tree}`;
   const cluster = read(text);
-  const { ms, result } = processorTime(() => runToEnd(cutSets(new FailureSimulator(cluster), { of, order, kinds })));
+  const { ms, result } = processorTime(() =>
+    runToEnd(findCutSets(new FailureSimulator(cluster), { of, order, kinds })),
+  );
   const numberOf = (fault: Fault): number =>
     faults.findIndex(({ kind, key }) => kind === fault.kind && key === fault.key);
   const sets = result.sets.map((set) => setOf(set.map(numberOf))).toSorted();

@@ -4,7 +4,7 @@ import type { Block } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import type { Scenario } from '../model/elements';
 import { inputOfScenario, problemsOfInput, type RunInput } from '../run/input';
-import type { Verdict } from '../run/outcome';
+import type { ExpectationVerdict } from '../run/outcome';
 import { candidatesOf, type PlacementHistory } from '../run/placements';
 import { declaredSubjects, findSubject, type DeclaredSubject } from '../run/subjects';
 import { causesOf, type Run, type Subject, type SubjectKind, type TraceEvent } from '../run/trace';
@@ -12,31 +12,34 @@ import { simulateInSlices, type RunProgress } from '../simulation/simulate';
 import { runToEnd } from '../util/slices';
 
 /** The result of a scenario: its run, with the verdicts; or why it cannot be run, with the place of the problem. */
-export type ScenarioRun = { readonly run: Run } | { readonly refused: string; readonly place: Place };
+export type ScenarioAttempt = { readonly run: Run } | { readonly refused: string; readonly place: Place };
 
 /** Why the input of a scenario cannot be run, with its place; undefined if it can. */
-function refusalOf(cluster: Cluster, scenario: Scenario, input: RunInput): ScenarioRun | undefined {
+function refusalOf(cluster: Cluster, scenario: Scenario, input: RunInput): ScenarioAttempt | undefined {
   const [problem] = problemsOfInput(cluster, input);
   const header = { declaration: scenario.declaration, span: scenario.block.header };
   return problem && { refused: problem.message, place: problem.place ?? header };
 }
 
 /**
- * Runs a scenario and judges what it expects, in slices of some milliseconds. The one function behind `hacluster test` and the Test
- * Explorer: they cannot disagree. Whether the design as a whole can be simulated is for the caller to know.
+ * Runs a scenario and checks its expectations, in slices of a few milliseconds. `hacluster test` and the Test Explorer
+ * both use it, so they cannot disagree. The caller has to check first that the design can be simulated.
  */
-export function* tryInSlices(cluster: Cluster, scenario: Scenario): Generator<RunProgress, ScenarioRun, undefined> {
+export function* runScenarioInSlices(
+  cluster: Cluster,
+  scenario: Scenario,
+): Generator<RunProgress, ScenarioAttempt, undefined> {
   const input = inputOfScenario(scenario);
   return refusalOf(cluster, scenario, input) ?? { run: yield* simulateInSlices(cluster, input) };
 }
 
-/** The same, at once. */
-export function tryScenario(cluster: Cluster, scenario: Scenario): ScenarioRun {
-  return runToEnd(tryInSlices(cluster, scenario));
+/** Runs a scenario and checks its expectations without interruption. */
+export function runScenario(cluster: Cluster, scenario: Scenario): ScenarioAttempt {
+  return runToEnd(runScenarioInSlices(cluster, scenario));
 }
 
 /** An element that a run can be about, and where it is declared. */
-export interface Declared {
+export interface CoverableElement {
   readonly subject: Subject;
   readonly declaration: Declaration;
   readonly block: Block;
@@ -48,7 +51,7 @@ const order: readonly SubjectKind[] = [
   ...(['group', 'resource', 'virtual_machine', 'workload', 'guest_cluster', 'nlb_cluster'] as const),
 ];
 
-const known = new WeakMap<Cluster, readonly Declared[]>();
+const known = new WeakMap<Cluster, readonly CoverableElement[]>();
 
 function rowOf(cluster: Cluster, kind: SubjectKind): readonly DeclaredSubject[] {
   if (kind === 'virtual_machine') return cluster.virtualMachines.all.filter(({ group }) => group === '');
@@ -56,7 +59,7 @@ function rowOf(cluster: Cluster, kind: SubjectKind): readonly DeclaredSubject[] 
   return declaredSubjects[kind](cluster).all;
 }
 
-function collect(cluster: Cluster): readonly Declared[] {
+function collect(cluster: Cluster): readonly CoverableElement[] {
   return order.flatMap((kind) =>
     rowOf(cluster, kind).map(({ name, declaration, block }) => ({ subject: { kind, name }, declaration, block })),
   );
@@ -66,13 +69,16 @@ function collect(cluster: Cluster): readonly Declared[] {
  * The elements of a design that a run can be about, each once, by kind and in the order of the file. A virtual machine in a group is
  * listed as its resource, without the resources it implies. Computed once for each version of a design.
  */
-export function declaredOf(cluster: Cluster): readonly Declared[] {
+export function coverableElements(cluster: Cluster): readonly CoverableElement[] {
   const found = known.get(cluster) ?? collect(cluster);
   known.set(cluster, found);
   return found;
 }
 
-/** What the declaration of a subject goes by: a machine by its resource, a node of a guest cluster by the machine it is. */
+/**
+ * Returns the keys of the declarations of a subject. A virtual machine, also as a node of a guest cluster, can be
+ * declared as a resource.
+ */
 export function declaredKeys({ kind, name, cluster }: Subject): readonly string[] {
   const key = name.toLowerCase();
   if (kind === 'node' && cluster !== undefined) return [`resource ${key}`, `virtual_machine ${key}`];
@@ -81,8 +87,8 @@ export function declaredKeys({ kind, name, cluster }: Subject): readonly string[
   return [`${kind} ${key}`];
 }
 
-/** Keys of what an expectation is about: its subject, and the group of that, which has the owner. */
-function aboutOf(cluster: Cluster, run: Run, index: number): ReadonlySet<string> {
+/** Returns the keys of the subject of an expectation, and of the group or virtual machine that contains it. */
+function expectationKeys(cluster: Cluster, run: Run, index: number): ReadonlySet<string> {
   const term = run.input.expectations[index]?.statement.term;
   if (!term) return new Set();
   const whole: Subject = { kind: 'cluster', name: cluster.name };
@@ -97,7 +103,7 @@ function aboutOf(cluster: Cluster, run: Run, index: number): ReadonlySet<string>
   ]);
 }
 
-/** The last event up to a time that was about any of these or changed one of them. */
+/** Returns the last event up to a time that concerns or changes one of these subjects. */
 function lastAbout({ events }: Run, about: ReadonlySet<string>, until_ms: number): TraceEvent | undefined {
   const concerns = (subject: Subject): boolean => declaredKeys(subject).some((key) => about.has(key));
   return events.findLast(
@@ -107,17 +113,17 @@ function lastAbout({ events }: Run, about: ReadonlySet<string>, until_ms: number
 }
 
 /**
- * The events that led to a verdict, the latest first: the event that left its subject as it was found, the cause of that, and so on. `index` is
- * its position in the run. Empty where nothing had happened to the subject.
+ * Returns the events that led to the verdict at `index`, the latest first: the last event about its subject, the cause
+ * of that, and so on. Empty if nothing had happened to the subject.
  */
-export function behindVerdict(cluster: Cluster, run: Run, index: number): readonly TraceEvent[] {
-  const verdict: Verdict | undefined = run.verdicts[index];
-  const last = verdict && lastAbout(run, aboutOf(cluster, run, index), verdict.settled_ms);
+export function causesOfVerdict(cluster: Cluster, run: Run, index: number): readonly TraceEvent[] {
+  const verdict: ExpectationVerdict | undefined = run.verdicts[index];
+  const last = verdict && lastAbout(run, expectationKeys(cluster, run, index), verdict.settled_ms);
   return last ? causesOf(run.events, last) : [];
 }
 
-/** By the key of a declaration, those of which it is a part: what happens to a part happens to the whole. */
-function wholesOf(cluster: Cluster): ReadonlyMap<string, string> {
+/** Returns the key of the parent of each resource and workload, by their keys. */
+function parentKeys(cluster: Cluster): ReadonlyMap<string, string> {
   const groups = [...cluster.groups.all, ...cluster.guestClusters.all.flatMap((guest) => guest.groups)];
   return new Map([
     ...groups.flatMap((group) =>
@@ -127,10 +133,12 @@ function wholesOf(cluster: Cluster): ReadonlyMap<string, string> {
   ]);
 }
 
-/** Keys of everything a run was about: subjects of its events, what they changed, and the nodes weighed in a decision. */
+/**
+ * Returns the keys of all subjects of events and changes in a run, and of the candidates in its placement decisions.
+ */
 function touchedBy({ events }: Run): ReadonlySet<string> {
   const touched = new Set<string>();
-  const weighed = new Set<PlacementHistory>();
+  const visitedHistories = new Set<PlacementHistory>();
   const touch = (subject: Subject): void => {
     for (const key of declaredKeys(subject)) touched.add(key);
   };
@@ -139,26 +147,26 @@ function touchedBy({ events }: Run): ReadonlySet<string> {
     for (const { subject } of event.changes) touch(subject);
     const history = event.placement?.history;
     // Every node of a cluster is a candidate in each of its decisions.
-    if (!history || weighed.has(history)) continue;
-    weighed.add(history);
+    if (!history || visitedHistories.has(history)) continue;
+    visitedHistories.add(history);
     for (const { node } of candidatesOf(event)) touched.add(`node ${node.toLowerCase()}`);
   }
   return touched;
 }
 
 /**
- * Which declarations a run has exercised, as positions in `declaredOf`, ascending: those whose state or owner changed, or that of a
- * part of them; those an event was about; and the nodes that were candidates of a decision, chosen or not.
+ * Returns the declarations that a run covers, as ascending indexes into `coverableElements`: those that an event
+ * concerns or changes, their parents, and the nodes that were candidates in a decision.
  */
-export function exercisedBy(cluster: Cluster, run: Run): readonly number[] {
+export function coveredElements(cluster: Cluster, run: Run): readonly number[] {
   const touched = new Set(touchedBy(run));
-  const wholes = wholesOf(cluster);
+  const parents = parentKeys(cluster);
   for (const key of touched) {
-    const whole = wholes.get(key);
-    // What is added to a set while it is gone through is gone through as well: a part of a part counts too.
+    const whole = parents.get(key);
+    // The loop also visits the keys that it adds, so the parent of a parent counts too.
     if (whole !== undefined) touched.add(whole);
   }
-  return declaredOf(cluster).flatMap(({ subject }, position) =>
+  return coverableElements(cluster).flatMap(({ subject }, position) =>
     declaredKeys(subject).some((key) => touched.has(key)) ? [position] : [],
   );
 }

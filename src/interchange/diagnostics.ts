@@ -98,7 +98,7 @@ function compareStarts({ start: a }: Range, { start: b }: Range): number {
 }
 
 /** Counts the findings of each severity. */
-export function countSeverities(files: readonly FileDiagnostics[]): SeverityCounts {
+function countSeverities(files: readonly FileDiagnostics[]): SeverityCounts {
   const counts = { error: 0, warning: 0, info: 0, hint: 0 };
   for (const { diagnostics } of files) for (const { severity } of diagnostics) counts[severity] += 1;
   return counts;

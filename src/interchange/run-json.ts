@@ -5,7 +5,7 @@ import type { Range } from '../language/span';
 import type { Cluster } from '../model/cluster';
 import type { GuestCluster } from '../model/elements';
 import { membersOf } from '../model/guest-clusters';
-import type { Verdict } from '../run/outcome';
+import type { ExpectationVerdict } from '../run/outcome';
 import { detailsOf } from '../run/placements';
 import { endState, type ClusterState } from '../run/state';
 import type { Outage, Run, StateProperty, StateValue, Subject, SubjectKind, TraceEvent } from '../run/trace';
@@ -127,7 +127,7 @@ function workloads(cluster: Cluster, state: ClusterState): Readonly<Record<strin
 }
 
 /** Returns the state of the design at the end of the run. */
-export function finalOf(cluster: Cluster, run: Run): FinalState {
+export function finalStateToJson(cluster: Cluster, run: Run): FinalState {
   const state = endState(run);
   const own = (property: StateProperty): StateValue => state.get('cluster', cluster.name, property);
   const resources = cluster.groups.all.flatMap((group) => group.resources);
@@ -184,7 +184,7 @@ export interface ScenarioResult {
   readonly duration_ms: number;
 }
 
-function judged({ text, place, passed, detail, lapsed }: Verdict, locate: Locate): ExpectationResult {
+function judged({ text, place, passed, detail, lapsed }: ExpectationVerdict, locate: Locate): ExpectationResult {
   return { text, ...locate(place), passed, detail, ...(lapsed && { lapsed }) };
 }
 
@@ -213,7 +213,7 @@ export function runToJson(cluster: Cluster, run: Run, locate: Locate): RunReport
     scenario: run.input.scenario,
     seed: run.input.seed,
     events: run.events.map(eventToJson),
-    final: finalOf(cluster, run),
+    final: finalStateToJson(cluster, run),
     outages: run.outages,
     expectations: run.verdicts.map((verdict) => judged(verdict, locate)),
   };

@@ -1,10 +1,19 @@
+/** Generates the tables of times, assumptions and sources in docs/simulation.md from the code. */
+
 import { describeDefault } from '../language/reference/describe';
 import { blockSchema } from '../language/schema/schema';
 import { sources, type Source } from '../language/sources';
 import { formatDuration } from '../model/duration';
 import { machineOverheadMb } from '../model/memory';
 import { profileFor } from '../model/profile';
-import { balancing, quarantineShare, rules, sections, timings, type Section } from '../simulation/rules';
+import {
+  balancing,
+  quarantineShare,
+  assumptionRules,
+  manualSections,
+  timings,
+  type ManualSection,
+} from '../simulation/rules';
 
 /** A time or figure in the manual. Without `source` it is an estimate: Microsoft publishes no figure. */
 interface Figure {
@@ -25,7 +34,7 @@ function setting(keyword: string, name: string, what: string): Figure {
 
 const latest = profileFor('2025');
 
-const figures: Readonly<Record<Section, readonly Figure[]>> = {
+const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
   'Node failure': [
     setting('cluster', 'same_subnet_delay', 'heartbeat interval, same subnet'),
     setting('cluster', 'same_subnet_threshold', 'missed heartbeats, same subnet'),
@@ -157,7 +166,7 @@ const figures: Readonly<Record<Section, readonly Figure[]>> = {
 const link = ({ title }: Source): string => `[${title}]`;
 
 function addresses(): string {
-  return [...new Set([...Object.values(figures).flat(), ...Object.values(rules)].map(({ source }) => source))]
+  return [...new Set([...Object.values(figures).flat(), ...Object.values(assumptionRules)].map(({ source }) => source))]
     .filter((source) => source !== undefined)
     .map(({ title, url }) => `[${title}]: ${url}`)
     .join('\n');
@@ -173,8 +182,8 @@ function figureTable(rows: readonly Figure[]): readonly string[] {
 }
 
 /** Writes the figures and assumptions of a section as Markdown. */
-function sectionTables(section: Section): string {
-  const assumed = Object.values(rules).filter((rule) => rule.section === section);
+function sectionTables(section: ManualSection): string {
+  const assumed = Object.values(assumptionRules).filter((rule) => rule.section === section);
   const lines = assumed.map(({ text, source }) => `| ${text} | ${link(source)} |`);
   return [
     ...figureTable(figures[section]),
@@ -190,7 +199,7 @@ const mark = /(<!-- figures: (.+?) -->\n)[^]*?(<!-- end -->)/g;
  */
 export function simulationPage(page: string): string {
   return page.replace(mark, (_, begin: string, name: string, end: string) => {
-    const section = sections.find((one) => one === name);
+    const section = manualSections.find((one) => one === name);
     return `${begin}\n${section ? sectionTables(section) : `${addresses()}\n`}\n${end}`;
   });
 }

@@ -2,7 +2,7 @@
 import {
   availabilityAssumptions,
   type Availability,
-  type Contribution,
+  type DowntimeContribution,
   type ExpectedDowntime,
 } from '../analysis/availability/availability';
 import type { CutSets } from '../analysis/availability/cut-sets';
@@ -28,8 +28,11 @@ function formatFrequency(times: number): string {
   return years > 1 ? `once in ${years} years` : 'once a year';
 }
 
-/** Says what a downtime consists of: how long in a year, because of which faults, how often, and how long each time. */
-export function describeContribution({ faults, downtime_ms, times, needsAdministrator }: Contribution): string {
+/**
+ * Describes one cause of downtime: its total in a year, its faults, how often they happen, and how long each outage
+ * lasts.
+ */
+export function describeContribution({ faults, downtime_ms, times, needsAdministrator }: DowntimeContribution): string {
   if (faults.length === 0) return `${formatSeconds(downtime_ms)} from the start: it does not come online`;
   const wait = needsAdministrator
     ? `, with an assumed ${formatDuration(administrator_ms)} until an administrator starts it`

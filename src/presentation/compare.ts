@@ -1,4 +1,4 @@
-/** How the failure of a node ends differently in two clusters, in a sentence. */
+/** Describes in a sentence how the failure of a node ends differently in two clusters. */
 import type { Consequence, ServiceOutage } from '../analysis/tolerance/compare';
 import { capitalised, shortListOf } from '../util/text';
 
@@ -28,7 +28,7 @@ function describeMissing(outages: readonly ServiceOutage[]): string {
   return `${formatNames(outages)} ${outages.length === 1 ? 'does' : 'do'} not exist`;
 }
 
-/** States what does not run in one cluster only, whatever fails. */
+/** Names the services that do not run in one of the clusters even without a failure. */
 function describeDown({ a, b, isNew }: Consequence, names: SideNames): string {
   const describe = (where: string, outages: readonly ServiceOutage[]): string =>
     `${where}, ${formatNames(outages)} ${outages.length === 1 ? 'does' : 'do'} not run even without a failure`;

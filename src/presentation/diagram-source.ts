@@ -41,12 +41,12 @@ function hasErrorsOutsideRoles(cluster: Cluster, findings: readonly Finding[]): 
   return [...findingCounts(cluster, 'overview', errors).keys()].some((id) => !groupOfElement(cluster, id));
 }
 
-/** The start of more groups takes longer than a keystroke to simulate. */
+/** With more groups, simulating the start would delay the diagram after a keystroke. */
 const maxGroupsToSimulate = 500;
 
 /**
- * The design after the cluster has started. A large design that names all owners is taken at its word, and only the
- * owners of its shared disks are simulated, unless an error may keep roles without errors from starting.
+ * The design after the cluster has started. A large design that names all owners is shown as declared, and only the
+ * owners of its shared disks are simulated, unless an error may keep other roles from starting.
  */
 export function sourceAtStart(cluster: Cluster, findings: readonly Finding[] = []): DiagramSource {
   const isDeclared =
@@ -64,7 +64,7 @@ export function sceneOf({ cluster, findings, state, run }: DiagramSource, view: 
   return buildScene(cluster, view, isSimulated ? state : undefined, findings);
 }
 
-/** What all steps of a run share. `stops` are the events in which a node goes down. */
+/** The data that all steps of a run share. `stops` are the events in which a node goes down. */
 interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
   readonly stops: readonly (NodeStop & { readonly node: string; readonly step: number })[];
 }

@@ -2,7 +2,7 @@
 import type { Place } from '../language/declaration';
 import type { Group } from '../model/elements';
 
-/** Where something is declared, for reading; undefined where the text has changed so much that it is gone. */
+/** Returns the file and line of a place; undefined if the place no longer exists in the edited text. */
 export type LineOf = (place: Place) => { readonly uri: string; readonly line: number } | undefined;
 
 export type Links = readonly { readonly label: string; readonly uri: string; readonly line: number }[];

@@ -1,3 +1,5 @@
+/** The table of planned moves: a row for each group, a column for each node, and the explanation of a cell. */
+
 import type { WhyOffline } from '../analysis/failures/reasons';
 import { movableGroups, planMoves, tryMove, type MovePlan } from '../analysis/moves/moves';
 import { writeName } from '../language/tokens';
@@ -17,12 +19,12 @@ import { linksTo, type LineOf } from './links';
 export interface MoveCell {
   readonly group: Group;
   readonly node: ClusterNode;
-  /** Whether the group is known to be there when a run starts; its row may not have come yet. */
+  /** Whether the group is known to start on this node. False while its row has not been calculated. */
   readonly isHere: boolean;
 }
 
-/** What the resources of a group say that keeps it from a node. */
-function barringOf({ resources }: Group, node: ClusterNode): Resource | undefined {
+/** Returns a resource of the group whose possible owners exclude the node. */
+function resourceExcluding({ resources }: Group, node: ClusterNode): Resource | undefined {
   return resources.find(({ values }) => values.possible_owners?.every(({ key }) => key !== node.key));
 }
 
@@ -53,7 +55,7 @@ function startedText({ events, outages }: Run, { group }: MoveCell): string {
     ({ subject, to }) => subject.kind === 'group' && subject.name === group.name && to === 'online',
   );
   const when = online ? ` after ${formatDuration(online.time_ms)}` : '';
-  // Others may be out as well, and for other reasons: those that cannot start, those that start late.
+  // Only the virtual machines of this group count: others can be down because they cannot start, or start late.
   const machines = new Set(startingMachines(group).map(({ name }) => name));
   if (machines.size === 0) return `It is online there${when}.`;
   const own = outages.filter(({ subject: { kind, name } }) => kind === 'virtual_machine' && machines.has(name));
@@ -73,7 +75,7 @@ export function moveDetails(cluster: Cluster, cell: MoveCell, lineOf: LineOf): M
   const here = { title, sentence: moveVerdict('here').sentence, action: null, links: linksTo(lineOf, own) };
   if (isHere) return here;
   if (!possibleOwners(cluster, group).includes(node)) {
-    const resource = barringOf(group, node);
+    const resource = resourceExcluding(group, node);
     const owners = resource?.values.possible_owners?.map(({ name }) => name) ?? [];
     const sentence = resource
       ? `${resource.name} can only be owned by ${formatList(owners)}. This move was not simulated.`
@@ -96,26 +98,27 @@ export function moveDetails(cluster: Cluster, cell: MoveCell, lineOf: LineOf): M
   return { title: `${group.name} does not start on ${node.name}`, sentence, action, links };
 }
 
-/** Rows of a table that are complete. */
-export interface TriedRows {
+/** Finished rows of the table, from the index `first` on. A row has one letter for each node. */
+export interface FinishedMoveRows {
   readonly first: number;
   readonly rows: readonly string[];
   readonly progress: MoveProgress;
 }
 
-/** Cells between two turns for others: what is alike costs nothing, but there may be half a million of it. */
-const cellsAtOnce = 256;
+/**
+ * Number of cells to fill before other requests can run. Equivalent moves need no run, but there can be half a million.
+ */
+const cellsInSlice = 256;
 
 /** The letters of a row before its moves are tried: where the group is, and which nodes may not own it. */
 function blankRow(cluster: Cluster, { homes }: MovePlan, group: Group): string[] {
-  return cluster.nodes.all.map(({ key }) => letterOf(homes.get(group.key) === key ? 'here' : 'barred'));
+  return cluster.nodes.all.map(({ key }) => moveResultLetter(homes.get(group.key) === key ? 'here' : 'barred'));
 }
 
 /**
- * Tries the moves of a design, and gives the rows of its table as they are complete, in their order: some at a time, or none for
- * a turn of somebody else.
+ * Tries all moves of a design. Yields regularly, each time with the rows that were finished since; there may be none.
  */
-export function* rowsInTurn(cluster: Cluster): Generator<TriedRows, void, undefined> {
+export function* moveRowsInSlices(cluster: Cluster): Generator<FinishedMoveRows, void, undefined> {
   const plan = planMoves(cluster);
   const columns = new Map(cluster.nodes.all.map(({ key }, column) => [key, column]));
   const groups = movableGroups(cluster);
@@ -133,7 +136,7 @@ export function* rowsInTurn(cluster: Cluster): Generator<TriedRows, void, undefi
     const next = groups[row];
     if (next) current = blankRow(cluster, plan, next);
   };
-  const taken = (): TriedRows => {
+  const takeRows = (): FinishedMoveRows => {
     const rows = complete;
     const from = first;
     complete = [];
@@ -143,7 +146,7 @@ export function* rowsInTurn(cluster: Cluster): Generator<TriedRows, void, undefi
 
   for (const { group, to, why, isRun } of plan.each()) {
     while (groups[row] !== group) endRow();
-    current[columns.get(to.key) ?? -1] = letterOf(why ?? 'starts');
+    current[columns.get(to.key) ?? -1] = moveResultLetter(why ?? 'starts');
     done += 1;
     if (isRun) run += 1;
     if (why !== undefined) {
@@ -151,10 +154,10 @@ export function* rowsInTurn(cluster: Cluster): Generator<TriedRows, void, undefi
       if (!isFailed) failedRows += 1;
       isFailed = true;
     }
-    if (isRun || done % cellsAtOnce === 0) yield taken();
+    if (isRun || done % cellsInSlice === 0) yield takeRows();
   }
   while (row < groups.length) endRow();
-  yield taken();
+  yield takeRows();
 }
 
 /** Maximum number of virtual machines of a group that are named; of the others, only the number is shown. */
@@ -165,12 +168,12 @@ function rowOf(group: Group): MoveTableRow {
   if (machines.length === 0) return { group: group.name, detail: 'no VMs' };
   const memory = formatMemory(machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0) / bytesPerMb);
   const names = machines.map(({ name }) => name).filter((name) => name.toLowerCase() !== group.key);
-  const said = names.length > maxNames ? `${String(machines.length)} VMs` : names.join(', ');
-  return { group: group.name, detail: said === '' ? memory : `${said}, ${memory}` };
+  const machineText = names.length > maxNames ? `${machines.length} VMs` : names.join(', ');
+  return { group: group.name, detail: machineText === '' ? memory : `${machineText}, ${memory}` };
 }
 
 /** The table of a design before any move was tried. */
-export function tableOf(cluster: Cluster, id: number): MoveTable {
+export function emptyMoveTable(cluster: Cluster, id: number): MoveTable {
   const groups = movableGroups(cluster);
   return {
     id,
@@ -178,19 +181,19 @@ export function tableOf(cluster: Cluster, id: number): MoveTable {
     nodes: cluster.nodes.all.map(({ name }) => name),
     rows: groups.map(rowOf),
     idle: cluster.groups.all.length - groups.length,
-    verdicts,
+    verdicts: moveVerdicts,
   };
 }
 
-/** What a cell comes to. */
-export type CellKind = 'starts' | 'here' | 'barred' | WhyOffline;
+/** The result of the move in a cell. */
+export type MoveResult = 'starts' | 'here' | 'barred' | WhyOffline;
 
 function fails(word: string, reason: string): MoveVerdict {
   return { tone: 'fails', word, sentence: `It does not start there: ${reason}.` };
 }
 
-/** The words for everything that can come of a move, in the order of their letters. */
-const table: Readonly<Record<CellKind, MoveVerdict>> = {
+/** The texts for each result of a move, in the order of their letters. */
+const table: Readonly<Record<MoveResult, MoveVerdict>> = {
   starts: { tone: 'starts', word: 'starts', sentence: 'It starts there.' },
   here: { tone: 'here', word: 'is here', sentence: 'This is its owner node at the start.' },
   barred: {
@@ -223,14 +226,14 @@ const table: Readonly<Record<CellKind, MoveVerdict>> = {
 const kinds: readonly string[] = Object.keys(table);
 
 /** All verdicts, by their letters. */
-export const verdicts: readonly MoveVerdict[] = Object.values(table);
+const moveVerdicts: readonly MoveVerdict[] = Object.values(table);
 
 /** The verdict on a cell. */
-export function moveVerdict(kind: CellKind): MoveVerdict {
+function moveVerdict(kind: MoveResult): MoveVerdict {
   return table[kind];
 }
 
 /** The letter of a verdict. */
-export function letterOf(kind: CellKind): string {
+export function moveResultLetter(kind: MoveResult): string {
   return verdictLetter(kinds.indexOf(kind));
 }

@@ -1,7 +1,7 @@
-/** What an outage consists of: the waits on the way to its end. */
+/** Divides an outage into steps, so that a report can say where its time goes. */
 import { causesOf, type Outage, type Run } from '../run/trace';
 
-/** An event on the way to the end of an outage. */
+/** An event that leads to the end of an outage. */
 export interface OutageStep {
   /** Time since the outage began. */
   readonly after_ms: number;
@@ -14,7 +14,10 @@ const shortestWait_ms = 2000;
 /** Retries can make a chain of causes long: then only the longest waits are named. */
 const maxSteps = 8;
 
-/** Returns what an outage consists of: the causes of its end that had to be waited for, in their order. Empty if it does not end. */
+/**
+ * Returns the events that led to the end of an outage and had to be waited for, in their order. Empty if it does not
+ * end.
+ */
 export function outageSteps({ events }: Run, { subject, from_ms, to_ms }: Outage): readonly OutageStep[] {
   const end = events.findLast(
     ({ time_ms, changes }) =>

@@ -22,7 +22,7 @@ function notesOf(cluster: Cluster, { results, redundant, skipped }: SingleFaults
   ];
 }
 
-/** The same runs answer the Overview and the side bar, so the two cannot disagree. */
+/** The Overview and the side bar use the same runs, so they cannot disagree. */
 export interface SingleFaultsAnswers {
   readonly overview: SingleFaultsView;
   readonly sideBar: readonly VerdictRow[];

@@ -92,14 +92,14 @@ export class ObjectList<T> {
     this.#last.push(one);
   }
 
-  /** Returns the object at a position, from 0; undefined if there is none. */
+  /** Returns the object at an index, from 0; undefined if there is none. */
   at(place: number): T | undefined {
     return this.#blocks[place >> blockBits]?.[place & (rowsInBlock - 1)];
   }
 }
 
-/** Numbers for values that occur repeatedly. Values are equal as in a Map. */
-export class Register<T> {
+/** Interns values: each distinct value gets a number. Values are equal as in a Map. */
+export class InternTable<T> {
   readonly #numbers = new Map<T, number>();
   readonly #values: T[] = [];
 

@@ -1,9 +1,9 @@
 /** The events of a run and their changes, kept as numbers. */
 
-import { countWhile, NumberTable, ObjectList, Register, rowsInBlock } from './columns';
+import { countWhile, NumberTable, ObjectList, InternTable, rowsInBlock } from './columns';
 import type { PlacementRecord } from './placements';
 import { RecordedEvent } from './recorded-event';
-import { at, propertyNames, type ClusterState, type Present, type SubjectNumbers } from './state';
+import { propertyIndex, propertyNames, type ClusterState, type CurrentState, type SubjectNumbers } from './state';
 import type { Change, DetailValue, EventKind, StateValue, Subject, TraceEvent } from './trace';
 
 /** The text of events of one sort, created from the event when it is read, which most never are. */
@@ -16,7 +16,7 @@ interface Notes {
 }
 
 /** The period from one instant with events to the next, and its state. The state object changes with the next period. */
-interface Moment {
+interface StatePeriod {
   readonly from_ms: number;
   /** Infinity for the last period. */
   readonly to_ms: number;
@@ -66,11 +66,11 @@ function textIn(value: StateValue | undefined): string | undefined {
  * the memory and time of objects. `all` returns events as objects that look their values up here.
  */
 export class EventLog {
-  readonly #words: Register<StateValue | undefined>;
+  readonly #words: InternTable<StateValue | undefined>;
   readonly #subjectNumbers: SubjectNumbers;
   /** Subjects that the design does not declare, or not with this spelling. */
   readonly #others: Subject[] = [];
-  readonly #texts = new Register<string | Wording>();
+  readonly #texts = new InternTable<string | Wording>();
   /** The times at which events happened, ms. */
   readonly #instants: number[] = [];
   readonly #events = new NumberTable(Object.keys(field).length);
@@ -84,8 +84,8 @@ export class EventLog {
   readonly #all: TraceEvent[] = [];
   #isFull = true;
 
-  /** `words` are those of the state that the events change. */
-  constructor({ subjectNumbers, words }: Pick<Present, 'subjectNumbers' | 'words'>) {
+  /** `words` is the table of interned values that the log shares with the state. */
+  constructor({ subjectNumbers, words }: Pick<CurrentState, 'subjectNumbers' | 'words'>) {
     this.#subjectNumbers = subjectNumbers;
     this.#words = words;
   }
@@ -269,7 +269,7 @@ export class EventLog {
   }
 
   /** Returns the state after all events of each instant, beginning with 0 ms. The times of events never decrease. */
-  *moments(initial: ClusterState): Generator<Moment> {
+  *moments(initial: ClusterState): Generator<StatePeriod> {
     const words = new Map<number, number>();
     const state = this.#stateWith(words, initial);
     for (let from_ms = 0, applied = 0; from_ms < Infinity;) {
@@ -297,7 +297,8 @@ export class EventLog {
     return {
       get: (kind, name, property, cluster) => {
         const number = this.#subjectNumbers.find(kind, name, cluster);
-        const word = number === undefined ? undefined : words.get(number * propertyNames.length + at[property]);
+        const word =
+          number === undefined ? undefined : words.get(number * propertyNames.length + propertyIndex[property]);
         return word === undefined ? initial.get(kind, name, property, cluster) : (this.#words.valueOf(word) ?? null);
       },
       changedSince: (other) => {

@@ -1,11 +1,10 @@
+/** The history of a run: looks up the state at any step without replaying its events. */
+
 import { countWhile } from './columns';
 import type { ClusterState } from './state';
 import type { Run, StateProperty, StateValue, Subject, SubjectKind, TraceEvent } from './trace';
 
-/**
- * Index of all state changes in a run. The state at any step is looked up instead of replayed, so going to a step takes
- * the same time at any distance.
- */
+/** An index of all state changes in a run. Going to a step takes the same time at any distance. */
 export interface History {
   /** Returns the state after `step` events. The returned object never changes. */
   at(step: number): ClusterState;
@@ -17,12 +16,12 @@ export interface History {
 }
 
 /** The values of one property. Each is valid from the step at the same index. */
-interface Course {
+interface ValueHistory {
   readonly steps: number[];
   readonly values: StateValue[];
 }
 
-type Courses = Map<StateProperty, Course>;
+type Courses = Map<StateProperty, ValueHistory>;
 
 /** Nodes and witnesses of a guest cluster can have the same names as those of the host cluster. */
 const reusedNames: ReadonlySet<SubjectKind> = new Set<SubjectKind>(['node', 'witness']);
@@ -37,7 +36,7 @@ export function countUpTo(ascending: readonly number[], limit: number): number {
 }
 
 /** The state changes of one element. */
-interface Traced {
+interface ElementHistory {
   readonly courses: Courses;
   /** Cache of the values before the first event: diagrams request those of thousands of elements at each step. */
   readonly first: Partial<Record<StateProperty, StateValue>>;
@@ -45,17 +44,17 @@ interface Traced {
 
 interface Index {
   /** Returns the changes of an element, which are empty if no event has changed it. */
-  find(kind: SubjectKind, name: string, cluster: string | undefined): Traced;
+  find(kind: SubjectKind, name: string, cluster: string | undefined): ElementHistory;
   of(subject: Subject): Courses;
 }
 
 function createIndex(): Index {
-  const kinds = new Map<SubjectKind, Map<string, Traced>>();
+  const kinds = new Map<SubjectKind, Map<string, ElementHistory>>();
   const bySubject = new Map<Subject, Courses>();
-  const namesOf = (kind: SubjectKind): Map<string, Traced> => {
+  const namesOf = (kind: SubjectKind): Map<string, ElementHistory> => {
     const found = kinds.get(kind);
     if (found) return found;
-    const names = new Map<string, Traced>();
+    const names = new Map<string, ElementHistory>();
     kinds.set(kind, names);
     return names;
   };
@@ -65,7 +64,7 @@ function createIndex(): Index {
     const exact = names.get(key);
     if (exact) return exact;
     const lower = key.toLowerCase();
-    const found = names.get(lower) ?? { courses: new Map<StateProperty, Course>(), first: {} };
+    const found = names.get(lower) ?? { courses: new Map<StateProperty, ValueHistory>(), first: {} };
     // Also store it under this spelling, so that the next lookup needs no conversion to lower case.
     names.set(key, found);
     names.set(lower, found);
@@ -113,8 +112,8 @@ function historyIn(index: Index, { events, initial }: Indexed): History {
           const course = courses.get(property);
           const count = course ? countUpTo(course.steps, step) : 0;
           if (count > 0) return course?.values[count - 1] ?? null;
-          const asked = first[property];
-          return asked === undefined ? (first[property] = initial.get(kind, name, property, cluster)) : asked;
+          const cached = first[property];
+          return cached === undefined ? (first[property] = initial.get(kind, name, property, cluster)) : cached;
         },
         changedSince: (other) => {
           const before = steps.get(other);
@@ -188,9 +187,9 @@ const shares = new WeakMap<Run, WeakMap<Run, number>>();
 export function sharedSteps(one: Run, other: Run): number {
   const before = shares.get(one)?.get(other);
   if (before !== undefined) return before;
-  const most = Math.min(one.events.length, other.events.length);
-  let shared = one === other ? most : 0;
-  while (shared < most && isSame(one.events[shared], other.events[shared])) shared += 1;
+  const maxShared = Math.min(one.events.length, other.events.length);
+  let shared = one === other ? maxShared : 0;
+  while (shared < maxShared && isSame(one.events[shared], other.events[shared])) shared += 1;
   const own = shares.get(one) ?? new WeakMap<Run, number>();
   own.set(other, shared);
   shares.set(one, own);

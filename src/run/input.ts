@@ -1,4 +1,7 @@
-/** What a run is asked: its actions and expectations, from a scenario or typed, and what prevents its simulation. */
+/**
+ * The input of a run: its actions and expectations, from a scenario or typed, and the problems that prevent its
+ * simulation.
+ */
 import type { Place } from '../language/declaration';
 import type { ActionPhrase, AtStatement, ExpectStatement, ExpectTerm, SubjectPhrase } from '../language/tree';
 import type { Cluster } from '../model/cluster';

@@ -3,7 +3,7 @@ import type { Cluster } from '../model/cluster';
 import { isOtherRole, type VirtualMachine } from '../model/elements';
 import { shouldRun } from '../model/owners';
 import type { EventLog } from './event-log';
-import { at, createTable, type ClusterState } from './state';
+import { propertyIndex, createTable, type ClusterState } from './state';
 import { roleState } from './subjects';
 import { subjectOf, type Outage, type StateValue, type Subject, type SubjectKind } from './trace';
 
@@ -58,7 +58,7 @@ export const kindsWithOutages: ReadonlySet<SubjectKind> = new Set<SubjectKind>([
 
 const knownGaps = new WeakMap<ClusterState, readonly Subject[]>();
 
-/** Returns what should be available at the start and is not; computed once for each initial state. */
+/** Returns the subjects that should be available at the start and are not; computed once for each initial state. */
 function gapsAtStart(cluster: Cluster, initial: ClusterState): readonly Subject[] {
   const known = knownGaps.get(initial);
   if (known) return known;
@@ -70,7 +70,7 @@ function gapsAtStart(cluster: Cluster, initial: ClusterState): readonly Subject[
   return gaps;
 }
 
-/** Returns a function for the time from which an outage counts that begins at some time. */
+/** Returns a function that moves the start of an outage back to the start of the stall in which it begins. */
 export function createBackdater(stalls: readonly Stall[]): (subject: Subject, time_ms: number) => number {
   if (stalls.length === 0) return (_, time_ms) => time_ms;
   const bySubject = createTable((): Stall[] => []);
@@ -85,7 +85,7 @@ interface Period {
   readonly from_ms: number;
   to_ms: number | null;
   readonly order: number;
-  /** Whether clients only could not reach it, all the time. */
+  /** Whether it kept running during the whole outage, and was only unreachable for clients. */
   isCutOff: boolean;
 }
 
@@ -105,7 +105,8 @@ function hasOutages(cluster: Cluster, { kind, name }: Subject): boolean {
 
 /**
  * Returns the outages of virtual machines, workloads, guest clusters, NLB clusters and groups without virtual machines,
- * in the order in which they began. What need not run at the start has no outage before it was available once.
+ * in the order in which they began. A subject that need not run at the start has no outage until it has been available
+ * once.
  */
 export function outagesOf({ cluster, log, initial, stalls }: RunRecord): readonly Outage[] {
   const bySubject = createTable((subject): Watched => ({ subject, state: null, reachable: null, latest: undefined }));
@@ -122,28 +123,31 @@ export function outagesOf({ cluster, log, initial, stalls }: RunRecord): readonl
     const subject = log.subjectAt(subjectNumber);
     return subject && hasOutages(cluster, subject) ? bySubject.of(subject) : null;
   };
-  log.eachChangeOf([at.state, at.reachable], (time_ms, subjectNumber, property, recorded, value) => {
-    const isState = property === at.state;
-    if (isState && !isAvailable(recorded) && !isAvailable(value) && recorded !== 'cut_off') return;
-    let watched = known.get(subjectNumber);
-    if (watched === undefined) known.set(subjectNumber, (watched = watchedAt(subjectNumber)));
-    if (!watched) return;
-    watched.state = isState ? recorded : (watched.state ?? initial.get('group', watched.subject.name, 'state'));
-    const before = roleState(watched.state, watched.reachable);
-    if (isState) watched.state = value;
-    else watched.reachable = value;
-    const after = roleState(watched.state, watched.reachable);
-    const { latest } = watched;
-    if (isAvailable(after)) {
-      if (latest?.to_ms === null) latest.to_ms = time_ms;
-    } else if (!isAvailable(before)) {
-      // Clients could not reach it, and then it stopped.
-      if (latest?.to_ms === null && before === 'cut_off') latest.isCutOff = false;
-    } else if (!isState && latest?.to_ms === time_ms) {
-      // A role has come online where clients cannot use it.
-      latest.to_ms = null;
-    } else begin(watched, Math.max(backdate(watched.subject, time_ms), latest?.to_ms ?? 0), after === 'cut_off');
-  });
+  log.eachChangeOf(
+    [propertyIndex.state, propertyIndex.reachable],
+    (time_ms, subjectNumber, property, recorded, value) => {
+      const isState = property === propertyIndex.state;
+      if (isState && !isAvailable(recorded) && !isAvailable(value) && recorded !== 'cut_off') return;
+      let watched = known.get(subjectNumber);
+      if (watched === undefined) known.set(subjectNumber, (watched = watchedAt(subjectNumber)));
+      if (!watched) return;
+      watched.state = isState ? recorded : (watched.state ?? initial.get('group', watched.subject.name, 'state'));
+      const before = roleState(watched.state, watched.reachable);
+      if (isState) watched.state = value;
+      else watched.reachable = value;
+      const after = roleState(watched.state, watched.reachable);
+      const { latest } = watched;
+      if (isAvailable(after)) {
+        if (latest?.to_ms === null) latest.to_ms = time_ms;
+      } else if (!isAvailable(before)) {
+        // Clients could not reach it, and then it stopped.
+        if (latest?.to_ms === null && before === 'cut_off') latest.isCutOff = false;
+      } else if (!isState && latest?.to_ms === time_ms) {
+        // A role has come online where clients cannot use it.
+        latest.to_ms = null;
+      } else begin(watched, Math.max(backdate(watched.subject, time_ms), latest?.to_ms ?? 0), after === 'cut_off');
+    },
+  );
   return all
     .filter(({ from_ms, to_ms }) => to_ms !== from_ms)
     .sort((one, other) => one.from_ms - other.from_ms || one.order - other.order)

@@ -10,11 +10,11 @@ import { createBackdater, kindsWithOutages, outagesOf, type RunRecord } from './
 import type { ClusterState } from './state';
 import {
   findSubject,
-  isIn,
+  isInState,
   isOn,
   isOutOfReach,
   machineSubject,
-  placeOf,
+  locationOfSubject,
   reachabilityOf,
   roleState,
   stateOf,
@@ -39,11 +39,11 @@ function gapsOf(
   return gaps;
 }
 
-export interface Verdict {
+export interface ExpectationVerdict {
   readonly text: string;
   readonly place: Place;
   readonly passed: boolean;
-  /** What was found instead, or when it came true. */
+  /** The state that was found instead, or the time at which the expectation came true. */
   readonly detail: string;
   /** Simulated time in ms from which the verdict could not change any more. */
   readonly settled_ms: number;
@@ -57,7 +57,7 @@ interface Claim {
   readonly describe: (state: ClusterState) => string;
 }
 
-type Judgement = Pick<Verdict, 'passed' | 'detail' | 'settled_ms' | 'lapsed'>;
+type Judgement = Pick<ExpectationVerdict, 'passed' | 'detail' | 'settled_ms' | 'lapsed'>;
 
 function sameName(left: unknown, right: string): boolean {
   return typeof left === 'string' && left.toLowerCase() === right.toLowerCase();
@@ -66,7 +66,7 @@ function sameName(left: unknown, right: string): boolean {
 function describerOf(cluster: Cluster, subject: Subject): Claim['describe'] {
   return (state) => {
     const word = formatState(String(stateOf(cluster, state, subject) ?? 'unknown'));
-    const place = placeOf(cluster, state, subject);
+    const place = locationOfSubject(cluster, state, subject);
     return place === null ? word : `${word} on ${String(place)}`;
   };
 }
@@ -83,7 +83,7 @@ function claimOf(cluster: Cluster, term: ExpectTerm): Claim | undefined {
   const subject = findSubject(cluster, term.subject);
   if (!subject) return undefined;
   if (term.kind === 'owned') {
-    const ownerOf = (state: ClusterState): StateValue => placeOf(cluster, state, subject);
+    const ownerOf = (state: ClusterState): StateValue => locationOfSubject(cluster, state, subject);
     return {
       holds: (state) => sameName(ownerOf(state), term.by.text),
       describe: (state) => `owned by ${String(ownerOf(state) ?? 'no node')}`,
@@ -92,7 +92,8 @@ function claimOf(cluster: Cluster, term: ExpectTerm): Claim | undefined {
   const { on } = term;
   return {
     holds: (state) =>
-      isIn(cluster, state, subject, term.state.text) && (on === undefined || isOn(cluster, state, subject, on.text)),
+      isInState(cluster, state, subject, term.state.text) &&
+      (on === undefined || isOn(cluster, state, subject, on.text)),
     describe: describerOf(cluster, subject),
   };
 }
@@ -169,7 +170,10 @@ function checkOutage(run: RunRecord, term: ExpectTerm, window: Window, cut: bool
   return { passed, detail: total === 0 ? 'no outage' : detail, settled_ms };
 }
 
-/** Judges a condition `within` a time. Most faults are noticed later, so that one that held at once says little: its state at the end is added. */
+/**
+ * Checks a condition `within` a time. Most faults are detected with a delay, so a condition that holds at once proves
+ * little: its state at the end of the period is reported too.
+ */
 function checkWithin(run: RunRecord, claim: Claim, window: Window): Judgement | undefined {
   const first = look(run, claim, window, true);
   if (!first?.passed || first.settled_ms > window.from_ms) return first;
@@ -195,10 +199,10 @@ function checkTerm(
 }
 
 /**
- * Judges an expectation: within a time, at a time, always, or at the end. `cut` is true if the run ended at a
- * given time: an open outage then counts up to it, and not indefinitely.
+ * Checks an expectation: within a time, at a time, always, or at the end. `cut` is true if the run ended at a given
+ * time: an open outage then counts up to it, and not indefinitely.
  */
-export function checkExpectations(run: RunRecord, expectation: TimedExpectation, cut: boolean): Verdict {
+export function checkExpectations(run: RunRecord, expectation: TimedExpectation, cut: boolean): ExpectationVerdict {
   const { statement, text, place, since_ms } = expectation;
   const judgement = statement.term && checkTerm(run, statement.term, expectation, cut);
   const unknown: Judgement = { passed: false, detail: 'the design has no such element', settled_ms: since_ms };

@@ -4,8 +4,8 @@ import { NumberTable, ObjectList, countWhile } from './columns';
 import type { Candidate, DetailValue, Rejection, Subject, TraceEvent } from './trace';
 
 /** The state of a node at a decision. */
-interface NodeThen {
-  /** Why it took no group at all; undefined if it did. */
+interface NodeAtDecision {
+  /** Why it could not take any group; undefined if it could. */
   readonly exclusion: Rejection | undefined;
   /** Memory in MB that was not reserved. */
   readonly uncommittedMb: number;
@@ -51,7 +51,7 @@ export class PlacementHistory {
   }
 
   /** The state of a node at a decision. */
-  at(node: number, decision: number): NodeThen {
+  at(node: number, decision: number): NodeAtDecision {
     for (; this.#sorted < this.#entries.length; this.#sorted += 1)
       this.#placesOf[this.#entries.at(this.#sorted, field.node) ?? 0]?.push(this.#sorted);
     const places = this.#placesOf[node] ?? [];
@@ -69,7 +69,7 @@ export interface ForNode<T> {
 
 /** The part of a decision that depends on the group. With the state of the nodes, it explains every candidate. */
 export interface Decision {
-  readonly trigger: Trigger;
+  readonly trigger: PlacementTrigger;
   /** Position of the selected node; -1 if there is none. */
   readonly chosen: number;
   /** Keys of the possible owners, and of nodes without a network, a virtual switch or enough processors for it. */
@@ -100,7 +100,7 @@ interface Verdict {
 }
 
 /** Returns why a node that takes groups cannot take this one. `free_mb` is the memory that the group can use there. */
-export function verdictOn(decision: Decision, key: string, position: number, free_mb: number): Verdict {
+export function rejectionInDecision(decision: Decision, key: string, position: number, free_mb: number): Verdict {
   if (!decision.owners.keys.has(key)) return { rejection: 'not_possible_owner' };
   if (decision.owners.unplugged.has(key)) return { rejection: 'no_network' };
   if (decision.owners.lackingProcessors.has(key)) return { rejection: 'too_few_processors' };
@@ -116,7 +116,7 @@ function recordedVerdict(record: PlacementRecord, key: string, position: number)
   const { exclusion, uncommittedMb } = record.history.at(position, record.number);
   if (exclusion !== undefined) return { rejection: exclusion };
   const reservedMb = record.reserved.find(({ node }) => node === position)?.value ?? 0;
-  return verdictOn(record, key, position, uncommittedMb + reservedMb);
+  return rejectionInDecision(record, key, position, uncommittedMb + reservedMb);
 }
 
 function candidateOf(
@@ -152,5 +152,5 @@ export function detailsOf(event: TraceEvent): Readonly<Record<string, DetailValu
   return { trigger: placement.trigger, candidates: candidatesOf(event), ...details };
 }
 
-/** Why a node is needed. */
-export type Trigger = 'resource failure' | 'node failure' | 'best possible' | 'start';
+/** The reason for a placement decision. */
+export type PlacementTrigger = 'resource failure' | 'node failure' | 'best possible' | 'start';

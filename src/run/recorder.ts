@@ -2,13 +2,19 @@
 
 import { EventLog, type Wording } from './event-log';
 import type { PlacementRecord } from './placements';
-import { at, type ClusterState, type MutableClusterState, type Present, type SubjectNumbers } from './state';
+import {
+  propertyIndex,
+  type ClusterState,
+  type MutableClusterState,
+  type CurrentState,
+  type SubjectNumbers,
+} from './state';
 import type { DetailValue, EventKind, StateProperty, StateValue, Subject } from './trace';
 
 export type { Wording } from './event-log';
 
 /** A new value of a property; not recorded if the property has that value already. */
-export interface Setting {
+export interface PropertyUpdate {
   readonly subject: Subject;
   readonly property: StateProperty;
   readonly value: StateValue;
@@ -24,7 +30,7 @@ export interface EventDraft {
   readonly text: string | Wording;
   readonly details?: Details | undefined;
   readonly placement?: PlacementRecord | undefined;
-  readonly sets?: readonly Setting[] | undefined;
+  readonly sets?: readonly PropertyUpdate[] | undefined;
 }
 
 type Details = Readonly<Record<string, DetailValue>>;
@@ -39,9 +45,9 @@ export interface Recorder {
   /** Adds the event at this time with its changes; returns its id. All values are compared before any is changed. */
   record(time_ms: number, draft: EventDraft): number;
   /**
-   * Adds an event without creating an object, for events that occur by the thousand: `addDetails` adds details to it, and
-   * `set` changes. `subjectNumber` is that of the subject; `from`, `to` and `node` are numbers of words (`wordOf`),
-   * `unsaid` if there is none.
+   * Adds an event without creating an object, for events that occur by the thousand: `addDetails` adds details to it,
+   * and `set` changes. `subjectNumber` is that of the subject; `from`, `to` and `node` are numbers of words (`wordOf`),
+   * `noWord` if there is none.
    */
   add(
     time_ms: number,
@@ -68,10 +74,10 @@ export interface Recorder {
 /** It is a class because the engine calls it several times with each event. */
 class RunRecorder implements Recorder {
   readonly log: EventLog;
-  readonly state: Present;
+  readonly state: CurrentState;
   readonly #followerOf: ((subject: Subject) => OnEvent) | undefined;
 
-  constructor(present: Present, followerOf: ((subject: Subject) => OnEvent) | undefined) {
+  constructor(present: CurrentState, followerOf: ((subject: Subject) => OnEvent) | undefined) {
     this.log = new EventLog(present);
     this.state = present;
     this.#followerOf = followerOf;
@@ -137,12 +143,12 @@ class RunRecorder implements Recorder {
   }
 
   /** Records the values that differ from the state, then changes them. */
-  #change(settings: readonly Setting[]): void {
+  #change(settings: readonly PropertyUpdate[]): void {
     const { state, log } = this;
     const all = settings.map(({ subject, property, value }) => {
       return {
         subjectNumber: state.subjectNumbers.numberOf(subject),
-        place: at[property],
+        place: propertyIndex[property],
         word: state.words.numberOf(value),
       };
     });
@@ -155,10 +161,10 @@ class RunRecorder implements Recorder {
 }
 
 /**
- * Creates the recorder of a run that begins with the state `present`; `followerOf` returns what is called with the
- * events of a subject. Ids count from 1.
+ * Creates the recorder of a run that begins with the state `present`. `followerOf` returns the listener for the events
+ * of a subject. Ids count from 1.
  */
-export function createRecorder(present: Present, followerOf?: (subject: Subject) => OnEvent): Recorder {
+export function createRecorder(present: CurrentState, followerOf?: (subject: Subject) => OnEvent): Recorder {
   return new RunRecorder(present, followerOf);
 }
 

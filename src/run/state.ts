@@ -1,6 +1,6 @@
 /** The value of each property of each subject, at any event of a run. */
 
-import { Register } from './columns';
+import { InternTable } from './columns';
 import type { EventLog } from './event-log';
 import type { Change, StateProperty, StateValue, Subject, SubjectKind, Run } from './trace';
 
@@ -26,7 +26,7 @@ export interface MutableClusterState extends ClusterState {
 }
 
 /** The position of each property. */
-export const at = {
+export const propertyIndex = {
   state: 0,
   owner: 1,
   status: 2,
@@ -39,7 +39,7 @@ export const at = {
 } as const satisfies Readonly<Record<StateProperty, number>>;
 
 /** Properties by position. */
-export const propertyNames = Object.keys(at) as readonly StateProperty[];
+export const propertyNames = Object.keys(propertyIndex) as readonly StateProperty[];
 
 /** The properties of one subject by position; null for those without a value. */
 export type Properties = StateValue[];
@@ -62,13 +62,13 @@ interface SubjectTable<T> {
 }
 
 /** Returns a value that is not in the table yet, by kind and name in lower case. */
-export type Source<T> = (kind: SubjectKind, key: string) => T | undefined;
+export type ValueSource<T> = (kind: SubjectKind, key: string) => T | undefined;
 
 /**
  * Creates an empty table. A value found under a name in lower case is also kept under the spellings that were used.
  * What `source` returns is kept when it is first needed.
  */
-export function createTable<T>(make: (subject: Subject) => T, source?: Source<T>): SubjectTable<T> {
+export function createTable<T>(make: (subject: Subject) => T, source?: ValueSource<T>): SubjectTable<T> {
   const kinds = new Map<SubjectKind, Map<string, T>>();
   const findIn = (names: Map<string, T>, key: string): T | undefined => {
     const exact = names.get(key);
@@ -131,15 +131,15 @@ function stateOver(
     find,
     of,
     peek,
-    get: (kind, name, property, cluster) => peek(kind, name, cluster)?.[at[property]] ?? null,
+    get: (kind, name, property, cluster) => peek(kind, name, cluster)?.[propertyIndex[property]] ?? null,
     set: (subject, property, value) => {
-      of(subject)[at[property]] = value;
+      of(subject)[propertyIndex[property]] = value;
     },
   };
 }
 
 /** Creates a state without values, except for what `source` returns for a subject when it is first needed. */
-export function emptyState(source?: Source<Properties>): SubjectState {
+export function emptyState(source?: ValueSource<Properties>): SubjectState {
   const { find, of, peek } = createTable(noProperties, source);
   return stateOver(find, of, peek);
 }
@@ -229,22 +229,22 @@ export class SubjectNumbers {
 }
 
 /** The number of `undefined`: an event does not have this value. */
-export const unsaid = 0;
+export const noWord = 0;
 
 /** The number of `null`: a subject does not have this property. */
 export const noValue = 1;
 
 /** Marks values that were not read yet: no property has the value `undefined`. */
-const notAsked = unsaid;
+const notRead = noWord;
 
 /**
  * The current state of a run: a number for each subject, in one array for each property. The garbage collector does
  * not scan these arrays, and the few that change often fit into the processor's cache. After a run the state can be
  * reset to the start and used for the next one.
  */
-export class Present implements ClusterState {
-  /** The values of properties and events: a few that occur repeatedly. */
-  readonly words = new Register<StateValue | undefined>();
+export class CurrentState implements ClusterState {
+  /** The interned values of properties and events. They are called words: there are few, and they occur repeatedly. */
+  readonly words = new InternTable<StateValue | undefined>();
   readonly #initial: ClusterState;
   #numbers = propertyNames.map(() => new Int32Array(0));
   /** The numbers at the beginning of the run. */
@@ -267,7 +267,7 @@ export class Present implements ClusterState {
   /** Returns the value as the number of a word. */
   numberAt(subjectNumber: number, property: number): number {
     const known = this.#numbers[property]?.[subjectNumber];
-    return known === undefined || known === notAsked ? this.#ask(subjectNumber, property) : known;
+    return known === undefined || known === notRead ? this.#ask(subjectNumber, property) : known;
   }
 
   /** Sets a property to the word of this number. */
@@ -280,7 +280,7 @@ export class Present implements ClusterState {
     const subjectNumber = this.subjectNumbers.find(kind, name, cluster);
     return subjectNumber === undefined
       ? this.#initial.get(kind, name, property, cluster)
-      : this.valueOf(subjectNumber, at[property]);
+      : this.valueOf(subjectNumber, propertyIndex[property]);
   }
 
   /** Undoes all changes in the log of the run. Time: proportional to the number of changes or of subjects, whichever is smaller. */
@@ -302,7 +302,7 @@ export class Present implements ClusterState {
       const column = this.#atStart[place];
       if (column) column[subjectNumber] = word;
     }
-    return this.#numbers[property]?.[subjectNumber] ?? notAsked;
+    return this.#numbers[property]?.[subjectNumber] ?? notRead;
   }
 
   /** Subjects may be added during a run, so there is space for more. */

@@ -72,7 +72,7 @@ function declaredReplicas(cluster: Cluster): DeclaredRow {
   return listed([...ofDisks, ...ofGroups]);
 }
 
-/** What a run over a design can be about, by the kind of subject. */
+/** The subjects that a design declares, by kind. */
 export const declaredSubjects: Readonly<Record<SubjectKind, (cluster: Cluster) => DeclaredRow>> = {
   cluster: ({ name, settings }) =>
     single(settings && { name, declaration: settings.declaration, block: settings.block }),
@@ -119,7 +119,7 @@ export function findSubject(cluster: Cluster, { kind, name }: SubjectPhrase): Su
   return undefined;
 }
 
-/** What the names in an action refer to, by the slot of its pattern. */
+/** The kind of subject that each slot in the pattern of an action names. */
 export const kindsOfSlots: Readonly<Record<string, SubjectKind>> = {
   NODE: 'node',
   NODES: 'node',
@@ -155,14 +155,14 @@ function groupOfResource(cluster: Cluster, name: string): string {
 }
 
 /** Returns the node or virtual machine that a subject is on; null if there is none. */
-export function placeOf(cluster: Cluster, state: ClusterState, { kind, name }: Subject): StateValue {
+export function locationOfSubject(cluster: Cluster, state: ClusterState, { kind, name }: Subject): StateValue {
   switch (kind) {
     case 'resource':
       return state.get('resource', name, 'on') ?? state.get('group', groupOfResource(cluster, name), 'owner');
     case 'virtual_machine': {
       const machine = cluster.virtualMachines.get(name.toLowerCase());
       if (machine?.group === '') return cluster.nodes.get(machine.values.host?.key)?.name ?? null;
-      return placeOf(cluster, state, subjectOf('resource', name));
+      return locationOfSubject(cluster, state, subjectOf('resource', name));
     }
     case 'workload': {
       const machine = cluster.workloads.get(name.toLowerCase())?.machine;
@@ -180,14 +180,17 @@ function isInMachine(cluster: Cluster, { kind, name }: Subject): boolean {
   return (kind === 'resource' || kind === 'group') && guestOf(cluster, findGroup(cluster, group)) !== undefined;
 }
 
-/** Checks whether a subject is on a node or virtual machine. What is in a virtual machine is on the node of that, too. */
+/**
+ * Checks whether a subject is on a node or virtual machine. A subject in a virtual machine is also on the host of that
+ * machine.
+ */
 export function isOn(cluster: Cluster, state: ClusterState, subject: Subject, name: string): boolean {
   const isNamed = (place: StateValue): place is string =>
     typeof place === 'string' && place.toLowerCase() === name.toLowerCase();
-  const place = placeOf(cluster, state, subject);
+  const place = locationOfSubject(cluster, state, subject);
   if (isNamed(place)) return true;
   if (typeof place !== 'string' || !isInMachine(cluster, subject)) return false;
-  return isNamed(placeOf(cluster, state, subjectOf('virtual_machine', place)));
+  return isNamed(locationOfSubject(cluster, state, subjectOf('virtual_machine', place)));
 }
 
 /** Returns the state of a subject. A clustered virtual machine has that of its resource; others are online while they run. */
@@ -213,7 +216,7 @@ export function reachabilityOf(cluster: Cluster, state: ClusterState, { kind, na
 }
 
 /** Checks whether a subject is in a state of the language; `serving` for a virtual machine means that its guest is available. */
-export function isIn(cluster: Cluster, state: ClusterState, subject: Subject, word: string): boolean {
+export function isInState(cluster: Cluster, state: ClusterState, subject: Subject, word: string): boolean {
   const machine = machineSubject(cluster, subject);
   if (word === 'serving' && machine) return state.get('virtual_machine', machine.name, 'state') === 'serving';
   return stateOf(cluster, state, subject) === word;
@@ -233,17 +236,17 @@ const inService: Partial<Record<SubjectKind, string>> = {
 /** Checks whether a subject in a guest cluster is on a virtual machine that clients cannot reach. */
 export function isOutOfReach(cluster: Cluster, state: ClusterState, subject: Subject): boolean {
   if (!isInMachine(cluster, subject)) return false;
-  return state.get('virtual_machine', String(placeOf(cluster, state, subject)), 'state') === 'cut_off';
+  return state.get('virtual_machine', String(locationOfSubject(cluster, state, subject)), 'state') === 'cut_off';
 }
 
 /** Checks whether a subject is in service. A virtual machine that is paused without its storage, or that clients cannot reach, is not. */
-export function isInService(cluster: Cluster, state: ClusterState, subject: Subject): boolean {
+export function isSubjectInService(cluster: Cluster, state: ClusterState, subject: Subject): boolean {
   const machine = machineSubject(cluster, subject);
   const machineState = machine && state.get('virtual_machine', machine.name, 'state');
   if (machineState === 'stopped' || machineState === 'cut_off' || isOutOfReach(cluster, state, subject)) return false;
   const reachable = reachabilityOf(cluster, state, subject);
   if (reachable !== null) return reachable === true;
-  return isIn(cluster, state, subject, inService[subject.kind] ?? 'online');
+  return isInState(cluster, state, subject, inService[subject.kind] ?? 'online');
 }
 
 const atRest: ReadonlySet<unknown> = new Set(['offline', 'failed', null]);

@@ -1,7 +1,7 @@
 /** A run and its events, as everyone outside the simulation reads them. */
 
 import type { RunInput } from './input';
-import type { Verdict } from './outcome';
+import type { ExpectationVerdict } from './outcome';
 import type { PlacementRecord } from './placements';
 import type { ClusterState } from './state';
 
@@ -67,8 +67,8 @@ export type SubjectKind =
   | 'replica';
 
 /**
- * What an event is about; `name` is as declared. `cluster` names the guest cluster it belongs to, whose nodes have
- * the names of their virtual machines.
+ * The element that an event is about; `name` is as declared. `cluster` names the guest cluster it belongs to, whose
+ * nodes have the names of their virtual machines.
  */
 export interface Subject {
   readonly kind: SubjectKind;
@@ -178,7 +178,7 @@ export interface Run {
   /** The state after the last event; undefined for a saved run, where `endState` computes it from the events. */
   readonly final: ClusterState | undefined;
   readonly outages: readonly Outage[];
-  readonly verdicts: readonly Verdict[];
+  readonly verdicts: readonly ExpectationVerdict[];
   /** Time of the end, ms. */
   readonly end_ms: number;
   /** Repetitions that would continue indefinitely with the same result. */

@@ -37,7 +37,7 @@ import { drainNlbHost } from './guests/nlb-cluster';
 import { orderLocalMachine, type LocalOrder } from './machines/unclustered';
 import { failWorkload, repairWorkload } from './resources/health';
 import { record, recordRefusal, type Engine } from './state/engine';
-import type { Device } from './state/infrastructure';
+import type { DeviceElement } from './state/infrastructure';
 import { schedule } from './state/planning';
 import type { GroupRun, MachineRun, NodeRun, ResourceRun, WorkloadRun } from './state/records';
 import { forceDiskFailover } from './storage/replicated-disks';
@@ -240,7 +240,7 @@ function onWorkload(change: Change<WorkloadRun>): Handler {
   };
 }
 
-function onDevice(change: Change<Device>): Handler {
+function onDevice(change: Change<DeviceElement>): Handler {
   return ({ engine, phrase, cause }) => {
     const { nodes, switches, servers } = engine.cluster;
     const adapter = nodes.get(keyOf(phrase, 'NODE'))?.adapters.find(({ key }) => key === keyOf(phrase, 'ADAPTER'));

@@ -98,7 +98,7 @@ export const liveFromPriority = priorities.medium;
 export const preemptionBounds = { from: 1, neverFrom: 3000 } as const;
 
 /** Sections of docs/simulation.md, by their headings; times, defaults and assumptions are listed there. */
-export const sections = [
+export const manualSections = [
   'Node failure',
   'Quorum',
   'Placement',
@@ -112,20 +112,20 @@ export const sections = [
   'Guest clusters and NLB clusters',
 ] as const;
 
-export type Section = (typeof sections)[number];
+export type ManualSection = (typeof manualSections)[number];
 
 /**
  * An assumption: what the simulation does where Microsoft's documents are silent, disagree or describe a random choice.
  */
 interface Rule {
-  readonly section: Section;
+  readonly section: ManualSection;
   readonly text: string;
   /** The document that leaves the question open. */
   readonly source: Source;
 }
 
 /** All assumptions. `details.rule` of an event names the one that decided it; these ids are part of the JSON output. */
-export const rules = {
+export const assumptionRules = {
   'beats-from-the-fault': {
     section: 'Node failure',
     text: 'Missed heartbeats are counted from the instant of the failure, so detection always takes the same time.',
@@ -363,11 +363,11 @@ export const rules = {
   },
 } as const satisfies Readonly<Record<string, Rule>>;
 
-export type RuleId = keyof typeof rules;
+export type RuleId = keyof typeof assumptionRules;
 
 /** Details of an event that only names a rule. Shared, since thousands of events may name the same one. */
 export const ruleDetails: Readonly<Record<RuleId, { readonly rule: RuleId }>> = Object.fromEntries(
-  (Object.keys(rules) as RuleId[]).map((rule) => [rule, { rule }]),
+  (Object.keys(assumptionRules) as RuleId[]).map((rule) => [rule, { rule }]),
 ) as Record<RuleId, { readonly rule: RuleId }>;
 
 /** An assumption that events relied on. `page` is its section in the manual: `simulation.md#placement`. */
@@ -379,7 +379,7 @@ export interface Assumption {
 /** Returns the assumptions that events name, each once, in the order of the manual. Time: linear in the events. */
 export function assumptionsIn(events: readonly Pick<TraceEvent, 'details'>[]): readonly Assumption[] {
   const named = new Set(events.map(({ details }) => details?.['rule']));
-  return Object.entries(rules)
+  return Object.entries(assumptionRules)
     .filter(([id]) => named.has(id))
     .map(([, { text, section }]) => ({
       text,

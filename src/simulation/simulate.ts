@@ -112,8 +112,8 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
 }
 
 /**
- * Simulates actions on a cluster, and judges the expectations. The run only depends on cluster and input: equal
- * input, equal trace. An action on an unknown element has no effect except for its own event.
+ * Simulates actions on a cluster, and checks the expectations. The run only depends on cluster and input: equal input,
+ * equal trace. An action on an unknown element has no effect except for its own event.
  */
 export function simulate(cluster: Cluster, input: RunInput): Run {
   return runToEnd(simulateInSlices(cluster, input));

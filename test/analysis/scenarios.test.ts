@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { readFileSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { behindVerdict, declaredOf, exercisedBy, tryScenario } from '../../src/analysis/scenarios';
+import { causesOfVerdict, coverableElements, coveredElements, runScenario } from '../../src/analysis/scenarios';
 import type { Cluster } from '../../src/model/cluster';
 import { problemsOfInput } from '../../src/run/input';
 import type { Run } from '../../src/run/trace';
@@ -21,19 +21,19 @@ const twoMachines = [
 function scenarioRun(design: string, scenario: string): { cluster: Cluster; run: Run } {
   const cluster = clusterOf(`${design}\nscenario "S" {\n${scenario}\n}\n`);
   const [only] = cluster.scenarios.all;
-  const trial = only && tryScenario(cluster, only);
+  const trial = only && runScenario(cluster, only);
   if (!trial || !('run' in trial)) throw new Error(`It was not run: ${trial?.refused ?? 'no scenario'}`);
   return { cluster, run: trial.run };
 }
 
-describe('a scenario that is tried', () => {
+describe('a scenario', () => {
   it.each([
     ['at 0s fail node "HV-09"', "There is no node 'HV-09' in this design.", 'at 0s fail node "HV-09"'],
     ['at 0s fail node "HV-01"\nexpect X online', "'X'", 'expect X online'],
-  ])('that names what is not there (%s) is refused at its line', (lines, message, at) => {
+  ])('that names an undeclared element (%s) is refused at its line', (lines, message, at) => {
     const cluster = clusterOf(`${twoMachines}\nscenario "S" {\n${lines}\n}\n`);
     const [only] = cluster.scenarios.all;
-    const trial = only && tryScenario(cluster, only);
+    const trial = only && runScenario(cluster, only);
     if (!trial || 'run' in trial) throw new Error('It was run.');
     expect(trial.refused).toContain(message);
     const { declaration, span } = trial.place;
@@ -53,7 +53,7 @@ describe('the causes of a verdict', () => {
   ])('is %s', (_, lines, texts) => {
     const { cluster, run } = scenarioRun(twoMachines, lines);
     expect(run.verdicts.map(({ passed }) => passed)).toEqual([false]);
-    const behind = behindVerdict(cluster, run, 0).map(({ text }) => text);
+    const behind = causesOfVerdict(cluster, run, 0).map(({ text }) => text);
     if (texts.length === 0) expect(behind).toEqual([]);
     else {
       expect(behind[0]).toMatch(texts[0] ?? /./);
@@ -67,20 +67,22 @@ describe('the causes of a verdict', () => {
       'at 0s fail node "HV-02"\nexpect W online at 10m\nat 1h repair node "HV-02"\nexpect W online at 2h',
     );
     expect(run.verdicts.map(({ passed }) => passed)).toEqual([false, true]);
-    const [nearest] = behindVerdict(cluster, run, 0);
+    const [nearest] = causesOfVerdict(cluster, run, 0);
     expect(nearest?.time_ms).toBeLessThanOrEqual(600_000);
   });
 });
 
 function exercised(cluster: Cluster, run: Run): readonly string[] {
-  const all = declaredOf(cluster);
-  return exercisedBy(cluster, run).map((position) => `${all[position]?.subject.kind} ${all[position]?.subject.name}`);
+  const all = coverableElements(cluster);
+  return coveredElements(cluster, run).map(
+    (position) => `${all[position]?.subject.kind} ${all[position]?.subject.name}`,
+  );
 }
 
-describe('what a run exercises', () => {
+describe('the coverage of a run', () => {
   const cluster = clusterOf(twoMachines);
 
-  it('is what changed, what it is a part of, and who was weighed', () => {
+  it('has the changed elements, their parents, and the candidates of decisions', () => {
     const names = exercised(cluster, runOf(cluster, ['0s fail node "HV-01"']));
     expect(names).toEqual(
       expect.arrayContaining(['node HV-01', 'node HV-02', 'node HV-03', 'group V', 'resource V', 'disk V disk']),
@@ -90,19 +92,19 @@ describe('what a run exercises', () => {
     expect(names).not.toContain('storage SAN');
   });
 
-  it('is nothing but the witness where only the witness fails', () => {
+  it('is only the witness if only the witness fails', () => {
     const names = exercised(cluster, runOf(cluster, ['0s fail witness']));
     expect(names).toContain('witness Witness');
     expect(names.filter((name) => /^(?:node|group|resource)/.test(name))).toEqual([]);
   });
 
-  it('counts the node of a guest cluster as the virtual machine it is', () => {
+  it('counts the node of a guest cluster as its virtual machine', () => {
     const guests = clusterOf(readFileSync(path.join(examples, 'guests.hacluster'), 'utf8'));
     const names = exercised(guests, runOf(guests, ['0s crash virtual_machine "SQL-1"']));
     expect(names).toEqual(expect.arrayContaining(['resource SQL-1', 'group SQL-1']));
   });
 
-  it('is declared, in order, and the same every time', () => {
+  it('has only declared elements, is sorted, and is the same every time', () => {
     const nodes = cluster.nodes.all.map(({ name }) => name);
     const actions = ['fail node', 'stop node', 'pause node', 'isolate node', 'repair node'];
     const line = fc.tuple(fc.nat(600), fc.constantFrom(...actions), fc.constantFrom(...nodes));
@@ -111,10 +113,10 @@ describe('what a run exercises', () => {
         const sorted = [...lines].sort(([a], [b]) => a - b).map(([time, form, node]) => `${time}s ${form} "${node}"`);
         const input = inputOf(sorted);
         fc.pre(problemsOfInput(cluster, input).length === 0);
-        const positions = exercisedBy(cluster, simulate(cluster, input));
+        const positions = coveredElements(cluster, simulate(cluster, input));
         expect(positions).toEqual([...new Set(positions)].sort((a, b) => a - b));
-        expect(positions.every((position) => declaredOf(cluster)[position] !== undefined)).toBe(true);
-        expect(exercisedBy(cluster, simulate(cluster, input))).toEqual(positions);
+        expect(positions.every((position) => coverableElements(cluster)[position] !== undefined)).toBe(true);
+        expect(coveredElements(cluster, simulate(cluster, input))).toEqual(positions);
       }),
       { numRuns: 40 },
     );
@@ -122,8 +124,8 @@ describe('what a run exercises', () => {
 });
 
 describe('the elements of a design', () => {
-  it.each(readdirSync(examples).filter((file) => file.endsWith('.hacluster')))('of %s are each there once', (file) => {
-    const all = declaredOf(clusterOf(readFileSync(path.join(examples, file), 'utf8')));
+  it.each(readdirSync(examples).filter((file) => file.endsWith('.hacluster')))('of %s are each listed once', (file) => {
+    const all = coverableElements(clusterOf(readFileSync(path.join(examples, file), 'utf8')));
     const places = all.map(({ declaration, block }) => [declaration, block.span.start] as const);
     const distinct = new Set(all.map(({ subject }) => `${subject.kind} ${subject.name.toLowerCase()}`));
     expect(distinct.size).toBe(all.length);

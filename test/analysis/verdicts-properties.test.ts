@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { expectAvailability } from '../../src/analysis/availability/availability';
-import { cutSets } from '../../src/analysis/availability/cut-sets';
+import { findCutSets } from '../../src/analysis/availability/cut-sets';
 import { setsOf, someSubset } from '../../src/analysis/failures/combinations';
 import { faultKinds, type FaultKind } from '../../src/analysis/failures/fault-kinds';
 import { faultsOf, type Fault } from '../../src/analysis/failures/faults';
@@ -114,7 +114,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     const sets = upToTwo(faultsOf(simulator.cluster, kinds));
     // The first and the last are mostly of different kinds.
     for (const { kind, name } of simulator.services.filter((_, at, all) => at === 0 || at === all.length - 1)) {
-      const found = runToEnd(cutSets(simulator, { of: { kind, name }, order: 2, kinds }));
+      const found = runToEnd(findCutSets(simulator, { of: { kind, name }, order: 2, kinds }));
       expect([name, found.sets.map(names)]).toEqual([name, minimal(sets, (set) => oracle.down(set).has(name))]);
     }
   },

@@ -3,7 +3,7 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SavedTrace } from '../../src/interchange/hatrace/format';
-import { readTrace } from '../../src/interchange/hatrace/read';
+import { parseSavedTrace } from '../../src/interchange/hatrace/read';
 import { isStale, replayedRun } from '../../src/interchange/hatrace/replay';
 import { savedTrace, writeTrace } from '../../src/interchange/hatrace/write';
 import { createDocument } from '../../src/language/document';
@@ -37,7 +37,7 @@ function saved(text: string, scenario = 0): { cluster: Cluster; run: Run; trace:
 }
 
 function reread(trace: SavedTrace): SavedTrace {
-  const read = readTrace(writeTrace(trace));
+  const read = parseSavedTrace(writeTrace(trace));
   if ('problem' in read) throw new Error(read.problem);
   return read.trace;
 }
@@ -69,7 +69,7 @@ describe('a saved trace', () => {
     expect(replayed.events.map(candidatesOf)).toEqual(run.events.map(candidatesOf));
   });
 
-  it('has one event a line and says which files it is of', () => {
+  it('has one event on each line, and lists the files of its design', () => {
     const { run, trace } = saved(twoNodes);
     const text = writeTrace(trace);
     const lines = text.split('\n');
@@ -86,18 +86,18 @@ describe('a saved trace', () => {
     ['other line ends', twoNodes.replaceAll('\n', '\r\n'), false],
     ['a blank more', `${twoNodes} `, true],
     ['another figure', twoNodes.replace('32GB', '64GB'), true],
-  ])('knows its text again: %s', (_, text, stale) => {
+  ])('recognizes the text of its design: %s', (_, text, stale) => {
     const { trace } = saved(twoNodes);
     expect(isStale(trace, readDesign([createDocument('other-name.hacluster', text)]).cluster)).toBe(stale);
   });
 
-  it('is stale where a part has come', () => {
+  it('is stale after a file was added to the design', () => {
     const { trace } = saved(twoNodes);
     const documents = [createDocument('a.hacluster', twoNodes), createDocument('b.hacluster', '# part\n')];
     expect(isStale(trace, readDesign(documents).cluster)).toBe(true);
   });
 
-  it('is shown with a text that has changed: what the run touched as it was, all else as it is now', () => {
+  it('is shown with a changed design: saved values for what the run changed, current values for the rest', () => {
     const { cluster, run, trace } = saved(twoNodes);
     const others = clusterOf(
       `${twoNodes.replace('scenario "HostA loses power"', 'scenario "Another"').replaceAll('owner            = HostA', 'owner            = HostB')}
@@ -114,7 +114,7 @@ node "HostC" { memory = 8GB }
     expect(ownersAt(cluster, replayed)).toEqual(ownersAt(cluster, run));
   });
 
-  it('is shown with a text that says nothing any more', () => {
+  it('is shown with a design that no longer declares its elements', () => {
     const { trace } = saved(twoNodes);
     const nothing = clusterOf('');
     const replayed = replayedRun(reread(trace), nothing, emptyState());
@@ -200,15 +200,15 @@ const anyTrace = fc.record({
 });
 
 describe('reading a trace', () => {
-  it('gives what was written, whatever it holds', () => {
+  it('returns any trace as it was written', () => {
     fc.assert(
       fc.property(anyTrace, (one) => {
         const text = JSON.stringify(one);
-        const read = readTrace(text);
+        const read = parseSavedTrace(text);
         if ('problem' in read) throw new Error(read.problem);
         expect(read.trace).toEqual(JSON.parse(text));
-        expect(readTrace(writeTrace(read.trace))).toEqual(read);
-        expect(readTrace(JSON.stringify({ ...one, more: 1 }))).toEqual(read);
+        expect(parseSavedTrace(writeTrace(read.trace))).toEqual(read);
+        expect(parseSavedTrace(JSON.stringify({ ...one, more: 1 }))).toEqual(read);
       }),
       { numRuns: 200 },
     );
@@ -220,7 +220,7 @@ describe('reading a trace', () => {
     fc.assert(
       fc.property(fc.array(damage, { minLength: 1, maxLength: 3 }), (damages) => {
         const text = damages.reduce((all, { at, drop, put }) => all.slice(0, at) + put + all.slice(at + drop), whole);
-        const read = readTrace(text);
+        const read = parseSavedTrace(text);
         if ('problem' in read) expect(read.problem).toMatch(/\.$/);
         else expect(read.trace.format).toBe('hatrace');
       }),
@@ -231,7 +231,7 @@ describe('reading a trace', () => {
   it('never throws on any JSON at all', () => {
     fc.assert(
       fc.property(fc.json(), (text) => {
-        expect('problem' in readTrace(text)).toBe(true);
+        expect('problem' in parseSavedTrace(text)).toBe(true);
       }),
     );
   });
@@ -277,7 +277,7 @@ describe('reading a trace', () => {
       /events\[0\]\.changes\[0\]\.subject must be an object/,
     ],
   ])('refuses %s and names the place', (_, text, problem) => {
-    const read = readTrace(text);
+    const read = parseSavedTrace(text);
     expect(read).toMatchObject({ problem: expect.stringMatching(problem) as unknown });
   });
 });
@@ -288,12 +288,12 @@ describe('the position of a JSON error in a trace', () => {
     ['{\n  "format": "hatrace",\n  oops\n}', { line: 2, character: 2 }],
     ['{\n  "format": ', { line: 1, character: 12 }],
   ])('of %j is %j', (text, at) => {
-    expect(readTrace(text)).toMatchObject({ at });
+    expect(parseSavedTrace(text)).toMatchObject({ at });
   });
 });
 
 describe('the state of a replayed run', () => {
-  it('comes back to its beginning from its end', () => {
+  it('returns to the initial state when all events are undone', () => {
     const { cluster, trace } = saved(twoNodes);
     const { events, initial } = replayedRun(trace, cluster, startRun(cluster).initial);
     const timeline = createTimeline({ events, initial } as Run);

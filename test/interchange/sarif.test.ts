@@ -149,7 +149,7 @@ describe('a check as SARIF', () => {
     });
   });
 
-  it('would be seen to differ', () => {
+  it('is checked by a validation that detects errors', () => {
     expect(faultsIn({ version: '2.0.0', runs: [{ extra: 1 }] }, log, 'log')).toContain('log.version: "2.0.0"');
   });
 });

@@ -41,7 +41,7 @@ describe('the language as data', () => {
     });
   });
 
-  it('is what it was after a way through JSON: nothing is left out', () => {
+  it('is unchanged after a round trip through JSON', () => {
     expect(JSON.parse(JSON.stringify(described))).toEqual(described);
   });
 

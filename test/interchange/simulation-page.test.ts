@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { simulationPage } from '../../src/interchange/simulation-page';
-import { assumptionsIn, rules } from '../../src/simulation/rules';
+import { assumptionsIn, assumptionRules } from '../../src/simulation/rules';
 
 const page = readFileSync(path.resolve(import.meta.dirname, '../../docs/simulation.md'), 'utf8');
 const headings = [...page.matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) => heading);
@@ -18,13 +18,16 @@ describe('docs/simulation.md', () => {
     expect(rows.filter(([, , value]) => value === '')).toEqual([]);
   });
 
-  it.each(Object.entries(rules))('explains %s in the section that a result links to', (rule, { text, section }) => {
-    const anchor = section.toLowerCase().replaceAll(' ', '-');
-    expect(assumptionsIn([{ details: { rule } }])).toEqual([{ text, page: `simulation.md#${anchor}` }]);
-    const begin = page.indexOf(`### ${section}\n`);
-    const next = headings[headings.indexOf(section) + 1];
-    expect(page.slice(begin, next === undefined ? page.length : page.indexOf(`### ${next}\n`))).toContain(text);
-  });
+  it.each(Object.entries(assumptionRules))(
+    'explains %s in the section that a result links to',
+    (rule, { text, section }) => {
+      const anchor = section.toLowerCase().replaceAll(' ', '-');
+      expect(assumptionsIn([{ details: { rule } }])).toEqual([{ text, page: `simulation.md#${anchor}` }]);
+      const begin = page.indexOf(`### ${section}\n`);
+      const next = headings[headings.indexOf(section) + 1];
+      expect(page.slice(begin, next === undefined ? page.length : page.indexOf(`### ${next}\n`))).toContain(text);
+    },
+  );
 });
 
 describe('assumptions of a run', () => {

@@ -142,11 +142,11 @@ describe('the report of a design', () => {
       'What was tested',
     ],
     ['no findings', designOf(2, ['4GB']), 3, 'No rule found a problem.', 'Findings'],
-  ])('says how a figure comes about: %s', (_, design, position, text, section) => {
+  ])('explains how a figure is calculated: %s', (_, design, position, text, section) => {
     expect(reported(design).figures[position]).toMatchObject({ why: text, section });
   });
 
-  it('leads from each figure to its section', () => {
+  it('links each figure to its section', () => {
     const report = reported(designOf(2, ['4GB']));
     const html = htmlReport(report, [], '');
     const links = [...html.matchAll(/<a href="#(s\d)">See ([^<]+)</g)];
@@ -278,7 +278,7 @@ ${machines.join('\n')}`);
     expect(rows).toContainEqual(['storage SAN', '2', 'until repair', 'a necessary disk or file is unavailable']);
   });
 
-  it('does not unroll long tables', () => {
+  it('collapses long tables', () => {
     const memory = Array.from({ length: 201 }, () => '64MB');
     const one = (design: string): string => htmlReport(reported(design), [element('svg', {})], '');
     const machines = memory.map(

@@ -16,7 +16,7 @@ const history = historyOf(run);
 const properties = run.events.flatMap(({ changes }) => changes.map(({ subject, property }) => ({ subject, property })));
 
 describe('the history of a run', () => {
-  it('has at every step the state that playing up to it leads to', () => {
+  it('has the same state at every step as a replay of the events', () => {
     const steps = fc.integer({ min: 0, max: run.events.length });
     fc.assert(
       fc.property(steps, (step) => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { NumberTable, ObjectList } from '../../src/run/columns';
 import { createRecorder } from '../../src/run/recorder';
-import { Present, SubjectNumbers, emptyState } from '../../src/run/state';
+import { CurrentState, SubjectNumbers, emptyState } from '../../src/run/state';
 
 /** A table of one column with these numbers, one in each row. */
 function tableOf(numbers: readonly number[]): NumberTable {
@@ -23,21 +23,21 @@ describe('a table of numbers', () => {
     ['one that needs four at the end', [...small, 65_536]],
     ['one that needs four, then small ones', [...small, 2_000_000_000, ...small]],
     ['one that needs four at the beginning', [65_536, ...small]],
-  ])('gives back %s', (_, numbers) => {
+  ])('returns %s', (_, numbers) => {
     const table = tableOf(numbers);
     expect(table.length).toBe(numbers.length);
     expect(numbers.map((_number, row) => table.at(row, 0))).toEqual(numbers);
     expect(table.at(numbers.length, 0)).toBeUndefined();
   });
 
-  it('finds a number in a column that never falls', () => {
+  it('finds a number in a sorted column', () => {
     const table = tableOf([2, 2, 5, 70_000]);
     expect([1, 2, 5, 6, 70_000].map((number) => table.find(0, number))).toEqual([undefined, 1, 2, undefined, 3]);
   });
 });
 
 describe('a list of objects', () => {
-  it.each([0, 1, 1024, 1025, 3000])('gives back %i of them', (length) => {
+  it.each([0, 1, 1024, 1025, 3000])('returns all of %i objects', (length) => {
     const list = new ObjectList<string>();
     for (let place = 0; place < length; place += 1) list.push(`no. ${place}`);
     for (const place of [0, 1023, 1024, 2999, length])
@@ -50,7 +50,7 @@ describe('the log of a run', () => {
 
   /** A log of so many events about one group; `causeOf` gives the id of what led to each, and each third changes its state. */
   function logOf(length: number, causeOf: (id: number) => number | null) {
-    const recorder = createRecorder(new Present(emptyState(), new SubjectNumbers()));
+    const recorder = createRecorder(new CurrentState(emptyState(), new SubjectNumbers()));
     for (let id = 1; id <= length; id += 1) {
       const sets = id % 3 === 0 ? [{ subject, property: 'state', value: `state ${id % 2}` } as const] : [];
       recorder.record(id, { kind: 'group', subject, cause: causeOf(id), text: `text ${id % 3000}`, sets });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { finalOf, runToJson, scenarioResult, type Locate } from '../../src/interchange/run-json';
+import { finalStateToJson, runToJson, scenarioResult, type Locate } from '../../src/interchange/run-json';
 import { inputOfScenario, problemsOfInput } from '../../src/run/input';
 import type { Run } from '../../src/run/trace';
-import { rules } from '../../src/simulation/rules';
+import { assumptionRules } from '../../src/simulation/rules';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
 import { farmDesign, guestDesign } from './guests-support';
@@ -19,7 +19,7 @@ function ruleIds(run: Run): readonly unknown[] {
   return run.events.map(({ details }) => details?.['rule']).filter((rule) => rule !== undefined);
 }
 
-describe('what keeps an input from being run', () => {
+describe('the problems of an input', () => {
   const cluster = clusterOf([two, serviceGroup('S', 'owner = HV-01', '')].join('\n'));
 
   it.each([
@@ -33,11 +33,11 @@ describe('what keeps an input from being run', () => {
     expect(problemsOfInput(cluster, inputOf([line])).map((problem) => problem.message)).toEqual([message]);
   });
 
-  it('is nothing for an action that is simulated', () => {
+  it('are none for an action that is simulated', () => {
     expect(problemsOfInput(cluster, inputOf(['0s fail node hv-01', '1s move group s']))).toEqual([]);
   });
 
-  it('is an expectation of something that is not there', () => {
+  it('include an expectation about an undeclared element', () => {
     const guest = 'guest_cluster "G" { members = [V]  group "Inner" { generic_service "Svc" { } } }';
     const inside = 'expect Svc online\n  expect Inner owned by V\n  expect guest_cluster G serving';
     const scenario = `scenario "s" {\n  expect X online\n  ${inside}\n  expect nlb_cluster G serving\n  expect S online\n}`;
@@ -51,7 +51,7 @@ describe('what keeps an input from being run', () => {
   });
 });
 
-describe('the answer of simulate and test', () => {
+describe('the output of simulate and test', () => {
   const text = [
     two,
     serviceGroup('S', 'owner = HV-01', ''),
@@ -67,7 +67,7 @@ describe('the answer of simulate and test', () => {
   if (!scenario) throw new Error('The scenario was not read.');
   const run = simulate(cluster, inputOfScenario(scenario));
 
-  it('has the shape that is promised', () => {
+  it('has the documented shape', () => {
     const report = runToJson(cluster, run, locate);
     expect(Object.keys(report)).toEqual(['version', 'scenario', 'seed', 'events', 'final', 'outages', 'expectations']);
     expect(report.events[0]).toEqual({
@@ -123,7 +123,7 @@ describe('the start of a run', () => {
       const cluster = clusterOf([headOf({ nodes: 1, version: String(version) }), ...groups].join('\n'));
       const run = runOf(cluster, [], 0);
       expect(run.events.map(({ time_ms, cause, subject }) => [time_ms, cause, subject.name])).toEqual([[0, null, 'L']]);
-      const { L, K } = finalOf(cluster, run).groups;
+      const { L, K } = finalStateToJson(cluster, run).groups;
       expect([K?.['state'], L?.['state'], L?.['status']]).toEqual(['online', state, status]);
     }
   });
@@ -135,7 +135,7 @@ describe('the start of a run', () => {
       serviceGroup('T', '', ''),
     ].join('\n');
     const cluster = clusterOf(design);
-    const { groups } = finalOf(cluster, runOf(cluster, []));
+    const { groups } = finalStateToJson(cluster, runOf(cluster, []));
     expect([groups['S']?.['owner'], groups['T']?.['owner']]).toEqual(['HV-03', 'HV-01']);
   });
 
@@ -283,7 +283,7 @@ describe('rules of our own', () => {
   ];
 
   it('are all reached', () => {
-    expect(reached.map(([id]) => id).toSorted()).toEqual(Object.keys(rules).toSorted());
+    expect(reached.map(([id]) => id).toSorted()).toEqual(Object.keys(assumptionRules).toSorted());
   });
 
   it.each(reached)('%s', (id, design, lines) => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { finalOf } from '../../src/interchange/run-json';
+import { finalStateToJson } from '../../src/interchange/run-json';
 import { candidatesOf } from '../../src/run/placements';
 import { clusterOf } from '../support/design';
 import { createTimeline } from '../support/timeline';
@@ -89,7 +89,7 @@ describe('HostA of Figure 1 loses power and is back half an hour later', () => {
   const cluster = clusterOf(figure);
   const run = runOf(cluster, ['0s fail node HostA', '30m repair node HostA']);
 
-  it('reads as the story it is', () => {
+  it('has the expected events in order', () => {
     expect(readable(run)).toEqual(expected);
   });
 
@@ -107,7 +107,7 @@ describe('HostA of Figure 1 loses power and is back half an hour later', () => {
     ]);
   });
 
-  it('has its outages: the crash with its boot, then the way home', () => {
+  it('has two outages: the crash with its boot, then the failback', () => {
     expect(run.outages.map(({ subject, from_ms, to_ms }) => [subject.name, from_ms, to_ms])).toEqual([
       ['VM2', 0, 86_500],
       ['Order entry', 0, 86_500],
@@ -117,7 +117,7 @@ describe('HostA of Figure 1 loses power and is back half an hour later', () => {
   });
 
   it('ends where the design began', () => {
-    expect(finalOf(cluster, run)).toEqual({
+    expect(finalStateToJson(cluster, run)).toEqual({
       time_ms: 3_707_400,
       cluster: 'running',
       quorum: { votes: 3, present: 3, needed: 2 },
@@ -133,7 +133,7 @@ describe('HostA of Figure 1 loses power and is back half an hour later', () => {
     });
   });
 
-  it('can be walked back to its start', () => {
+  it('can be undone back to its start', () => {
     const timeline = createTimeline(run);
     timeline.goTo(9);
     expect([timeline.step, timeline.state.get('node', 'hosta', 'state')]).toEqual([9, 'down']);

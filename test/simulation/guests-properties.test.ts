@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
-import { finalOf, runToJson } from '../../src/interchange/run-json';
+import { finalStateToJson, runToJson } from '../../src/interchange/run-json';
 import type { ClusterState } from '../../src/run/state';
 import type { Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
@@ -147,7 +147,7 @@ describe('every run with guests', () => {
       const again = clusterOf(text);
       const second = simulate(again, inputOf(lines));
       expect(JSON.stringify(runToJson(again, second, locate))).toBe(JSON.stringify(runToJson(cluster, run, locate)));
-      expect(finalOf(cluster, simulate(cluster, inputOf(lines)))).toEqual(finalOf(cluster, run));
+      expect(finalStateToJson(cluster, simulate(cluster, inputOf(lines)))).toEqual(finalStateToJson(cluster, run));
     },
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { finalOf } from '../../src/interchange/run-json';
+import { finalStateToJson } from '../../src/interchange/run-json';
 import { problemsOfInput } from '../../src/run/input';
 import type { Run } from '../../src/run/trace';
 import { clusterOf } from '../support/design';
@@ -13,7 +13,7 @@ const old = guestDesign({ version: '2008', hosts: [1, 2, 3] });
 /** State and owner of the group App and of the guest cluster after the run. */
 function endOf(design: string, lines: readonly string[], until_ms?: number): readonly unknown[] {
   const cluster = clusterOf(design);
-  const { groups, guest_clusters } = finalOf(cluster, runOf(cluster, lines, until_ms));
+  const { groups, guest_clusters } = finalStateToJson(cluster, runOf(cluster, lines, until_ms));
   return [groups['App']?.['state'], groups['App']?.['owner'], guest_clusters['FC']?.state];
 }
 
@@ -21,7 +21,7 @@ function textsOf(run: Run): readonly string[] {
   return run.events.map(({ text }) => text);
 }
 
-describe('what an action comes to inside a guest cluster', () => {
+describe('the effect of an action inside a guest cluster', () => {
   const cases: readonly (readonly [string, readonly string[], readonly unknown[], number?])[] = [
     ['a crash moves what the node had', ['0s crash virtual_machine A'], ['online', 'B', 'serving'], 10_000],
     ['a crash elsewhere moves nothing', ['0s crash virtual_machine B'], ['online', 'A', 'serving'], 10_000],
@@ -60,7 +60,7 @@ describe('what an action comes to inside a guest cluster', () => {
     expect(endOf(three, one.lines, one.until)).toEqual(one.expected);
   });
 
-  it('stops where a guest shuts down that it could not do without', () => {
+  it('stops when a guest shuts down whose vote it needs', () => {
     const lines = ['0s stop virtual_machine A', '1m stop virtual_machine B'];
     expect(endOf(old, lines, 80_000)).toEqual(['online', 'B', 'serving']);
     expect(endOf(old, lines)).toEqual(['offline', 'B', 'stopped']);
@@ -126,13 +126,13 @@ describe('guests whose hosts cannot communicate', () => {
       ['0s partition [HV-01] from [HV-02, HV-03]'],
       'FC: A cannot communicate with B and D: their hosts are in different partitions',
     ],
-  ])('are %s too: the majority of them goes on', (_, lines, text) => {
+  ])('are %s too: the majority keeps running', (_, lines, text) => {
     const run = runOf(clusterOf(hosts), lines, 20_000);
     expect(textsOf(run)).toContain(text);
     expect(endOf(hosts, lines, 20_000)).toEqual(['online', 'B', 'serving']);
   });
 
-  it('are missed from the moment their host is isolated, not from the one at which it gives them up', () => {
+  it('miss heartbeats as soon as their host is isolated, not only when it stops them', () => {
     const { events } = runOf(clusterOf(hosts), ['0s isolate node HV-01'], 20_000);
     const held = events.filter(
       ({ text }) => text === 'FC: A missed 5 heartbeats and is removed from the cluster membership',
@@ -159,16 +159,16 @@ describe('the disks of a guest cluster', () => {
 
   it('belong to the node that owns their group', () => {
     const cluster = clusterOf(design);
-    const { disks } = finalOf(cluster, runOf(cluster, ['0s crash virtual_machine A'], 30_000));
+    const { disks } = finalStateToJson(cluster, runOf(cluster, ['0s crash virtual_machine A'], 30_000));
     expect([disks['Data'], disks['GW']?.['state']]).toEqual([{ owner: 'B', state: 'online' }, 'online']);
   });
 
-  it('fail and come back for it', () => {
+  it('fail and recover in the guest cluster', () => {
     expect(endOf(design, ['0s fail disk Data'], 60_000).at(2)).toBe('running');
     expect(endOf(design, ['0s fail disk Data', '1m repair disk Data'], 7_200_000).at(2)).toBe('serving');
   });
 
-  it('say when they fall silent and answer again', () => {
+  it('report when they stop responding and respond again', () => {
     const { events } = runOf(clusterOf(design), ['0s fail disk GW', '1m repair disk GW'], 120_000);
     expect(events.filter(({ kind }) => kind === 'disk').map(({ text }) => text)).toEqual([
       'FC: Disk GW is unavailable',
@@ -189,14 +189,14 @@ describe('the disks of a guest cluster', () => {
     const other = `storage "ISCSI" { kind = iscsi }\n${design}`;
     const named = other.replace('members = [A, B, D, E]', 'members = [A, B, D, E]  storage = [ISCSI]');
     const cluster = clusterOf(named);
-    expect(finalOf(cluster, runOf(cluster, [], 0)).guest_clusters['FC']?.state).toBe('running');
+    expect(finalStateToJson(cluster, runOf(cluster, [], 0)).guest_clusters['FC']?.state).toBe('running');
   });
 });
 
 describe('the final state of guest clusters', () => {
   it('includes the name of the cluster', () => {
     const cluster = clusterOf(three);
-    const final = finalOf(cluster, runOf(cluster, []));
+    const final = finalStateToJson(cluster, runOf(cluster, []));
     expect(final.groups['App']).toEqual({ state: 'online', owner: 'A', cluster: 'FC' });
     expect(final.resources['Svc']).toEqual({ state: 'online', cluster: 'FC' });
     expect(final.guest_clusters).toEqual({
@@ -213,13 +213,13 @@ describe('the final state of guest clusters', () => {
     const design = three.replaceAll('HV-01', 'A').replace('owner = A', 'owner = "A"');
     const cluster = clusterOf(design);
     const run = runOf(cluster, ['0s crash virtual_machine A'], 6000);
-    const { nodes, guest_clusters } = finalOf(cluster, run);
+    const { nodes, guest_clusters } = finalStateToJson(cluster, run);
     expect([nodes['A'], guest_clusters['FC']?.nodes['A']]).toEqual([{ state: 'up' }, { state: 'down' }]);
     const subjects = run.events.filter(({ kind }) => kind === 'node').map(({ subject }) => subject);
     expect(subjects).toEqual([{ kind: 'node', name: 'A', cluster: 'FC' }]);
   });
 
-  it('is told by events whose changes lead there and back', () => {
+  it('can be reached by applying the changes of the events, and undone again', () => {
     const run = runOf(clusterOf(three), ['0s fail node HV-01']);
     const timeline = createTimeline(run);
     const read = (): unknown => timeline.state.get('node', 'A', 'state', 'FC');
@@ -246,7 +246,7 @@ describe('the final state of guest clusters', () => {
     expect(endOf(design, lines).at(2)).toBe('serving');
   });
 
-  it('takes its heartbeat from its own words, else from the host cluster, else from its release', () => {
+  it('takes its heartbeat from its own settings, else from the host cluster, else from its release', () => {
     const detected = (design: string): number | undefined =>
       runOf(clusterOf(design), ['0s crash virtual_machine A']).events.find(
         ({ kind, subject }) => kind === 'membership' && subject.cluster === 'FC',
@@ -265,7 +265,7 @@ describe('an NLB cluster', () => {
   const web = farmDesign({ hosts: [1, 2, 3], minimum: 2 });
   const farmAfter = (design: string, lines: readonly string[], until?: number): unknown => {
     const cluster = clusterOf(design);
-    return finalOf(cluster, runOf(cluster, lines, until)).nlb_clusters['WEB'];
+    return finalStateToJson(cluster, runOf(cluster, lines, until)).nlb_clusters['WEB'];
   };
 
   const cases: readonly (readonly [string, readonly string[], string, number, number?])[] = [
@@ -365,10 +365,10 @@ describe('an application that fails in a virtual machine', () => {
   it('leaves its host in the NLB cluster, which keeps sending it requests', () => {
     const cluster = clusterOf(shop('2022', false, farm));
     const run = runOf(cluster, ['0s fail workload Shop']);
-    expect(finalOf(cluster, run).nlb_clusters['WEB']).toEqual({ state: 'offline', hosts: 0 });
+    expect(finalStateToJson(cluster, run).nlb_clusters['WEB']).toEqual({ state: 'offline', hosts: 0 });
     expect(run.events.filter(({ kind }) => kind === 'membership')).toEqual([]);
     const repaired = runOf(cluster, ['0s fail workload Shop', '1m repair workload Shop']);
-    expect(finalOf(cluster, repaired).nlb_clusters['WEB']).toEqual({ state: 'serving', hosts: 1 });
+    expect(finalStateToJson(cluster, repaired).nlb_clusters['WEB']).toEqual({ state: 'serving', hosts: 1 });
   });
 
   it('cannot fail where it does not run', () => {

@@ -1,6 +1,6 @@
 /** Designs for the worked examples of switches, storage paths, replicas and domain controllers. */
 import { expect } from 'vitest';
-import { assumptionsIn, rules, type RuleId } from '../../src/simulation/rules';
+import { assumptionsIn, assumptionRules, type RuleId } from '../../src/simulation/rules';
 import { clusterOf } from '../support/design';
 import { runOf } from './support';
 
@@ -159,5 +159,5 @@ export function checkCase({ design, actions, outages, events = [], never = [], a
   }
   expect(lines.filter((line) => never.some((part) => line.includes(part)))).toEqual([]);
   const named = assumptionsIn(run.events).map(({ text }) => text);
-  expect(assumes.filter((rule) => !named.includes(rules[rule].text))).toEqual([]);
+  expect(assumes.filter((rule) => !named.includes(assumptionRules[rule].text))).toEqual([]);
 }

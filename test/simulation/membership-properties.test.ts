@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
-import { finalOf, runToJson } from '../../src/interchange/run-json';
+import { finalStateToJson, runToJson } from '../../src/interchange/run-json';
 import type { ClusterState } from '../../src/run/state';
 import type { Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
@@ -167,14 +167,16 @@ describe('a cluster whose networks fail, part and heal', () => {
     'isolates and quarantines from 2016 on, and leaves no group unmonitored indefinitely': ({ cluster, run }) => {
       const apart = run.events.filter(({ to }) => to === 'isolated' || to === 'quarantined');
       if (!cluster.profile.computeResiliency) expect(apart).toEqual([]);
-      for (const words of Object.values(finalOf(cluster, run).groups)) expect(words['status']).not.toBe('unmonitored');
-      for (const words of Object.values(finalOf(cluster, run).nodes)) expect(words['state']).not.toBe('isolated');
+      for (const words of Object.values(finalStateToJson(cluster, run).groups))
+        expect(words['status']).not.toBe('unmonitored');
+      for (const words of Object.values(finalStateToJson(cluster, run).nodes))
+        expect(words['state']).not.toBe('isolated');
     },
     'has no unmonitored machine that runs when the whole run is over in vain: what should run does, or says why not': ({
       cluster,
       run,
     }) => {
-      const { groups, cluster: word } = finalOf(cluster, run);
+      const { groups, cluster: word } = finalStateToJson(cluster, run);
       if (word !== 'running') return;
       for (const { state, status } of Object.values(groups))
         expect(state !== 'offline' || status === 'queued').toBe(true);

@@ -198,6 +198,6 @@ const examples: readonly Example[] = [
   },
 ];
 
-describe('without its quorum a pool takes what is on it', () => {
+describe('a pool without quorum takes its volumes offline', () => {
   it.each(examples)('$says', checkExample);
 });

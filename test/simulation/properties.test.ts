@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
-import { finalOf, runToJson } from '../../src/interchange/run-json';
+import { finalStateToJson, runToJson } from '../../src/interchange/run-json';
 import type { Cluster } from '../../src/model/cluster';
 import type { ClusterState } from '../../src/run/state';
 import type { Run } from '../../src/run/trace';
@@ -81,7 +81,7 @@ function everyMoment(run: Run, check: (state: ClusterState) => void): void {
 }
 
 function snapshot(cluster: Cluster, run: Run, step: number): string {
-  return JSON.stringify(finalOf(cluster, { ...run, events: run.events.slice(0, step) }));
+  return JSON.stringify(finalStateToJson(cluster, { ...run, events: run.events.slice(0, step) }));
 }
 
 function noPlace(): never {
@@ -144,11 +144,11 @@ describe('every run', () => {
           expect(owner).not.toBeNull();
         }
       });
-      const final = finalOf(cluster, run);
+      const final = finalStateToJson(cluster, run);
       for (const name of groupNames) expect(final.disks[`${name} disk`]?.['owner']).toBe(final.groups[name]?.['owner']);
     },
     'has nothing online on a node that is down, nor anything while the cluster is stopped': ({ cluster, run }) => {
-      const final = finalOf(cluster, run);
+      const final = finalStateToJson(cluster, run);
       for (const words of Object.values(final.groups)) {
         const ownerState = final.nodes[String(words['owner'])]?.['state'];
         if (words['state'] === 'online') expect(ownerState === 'up' || ownerState === 'paused').toBe(true);
@@ -175,7 +175,7 @@ describe('every run', () => {
       expect(read()).toEqual(there);
       timeline.goTo(run.events.length);
       expect(read()).toEqual(end);
-      expect(snapshot(cluster, run, run.events.length)).toBe(JSON.stringify(finalOf(cluster, run)));
+      expect(snapshot(cluster, run, run.events.length)).toBe(JSON.stringify(finalStateToJson(cluster, run)));
     },
   });
 });

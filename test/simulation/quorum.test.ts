@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { finalOf } from '../../src/interchange/run-json';
+import { finalStateToJson } from '../../src/interchange/run-json';
 import { clusterOf } from '../support/design';
 import { headOf, nodeName, runOf } from './support';
 
@@ -8,7 +8,7 @@ const none = 'model = node_majority';
 
 function stateAfter(design: string, lines: readonly string[]): unknown {
   const cluster = clusterOf(design);
-  return finalOf(cluster, runOf(cluster, lines)).cluster;
+  return finalStateToJson(cluster, runOf(cluster, lines)).cluster;
 }
 
 function orderedPairs(nodes: number): readonly (readonly [number, number])[] {
@@ -74,7 +74,7 @@ describe('dynamic quorum', () => {
   it('two nodes with a witness keep quorum when one is down, with two of three votes', () => {
     const cluster = clusterOf(headOf({ version: '2012R2', nodes: 2, quorum: share }));
     const run = runOf(cluster, ['0s fail node HV-02']);
-    expect(finalOf(cluster, run).cluster).toBe('running');
+    expect(finalStateToJson(cluster, run).cluster).toBe('running');
     const counted = run.events.filter(({ kind }) => kind === 'quorum').map(({ text }) => text);
     expect(counted).toEqual([expect.stringContaining('2 of 3 votes are present')]);
   });
@@ -82,7 +82,7 @@ describe('dynamic quorum', () => {
   it('five nodes stop one by one down to the last, and dynamic quorum adjusts the votes each time', () => {
     const cluster = clusterOf(headOf({ version: '2012R2', nodes: 5, quorum: none }));
     const walk = [5, 4, 3, 2].map((node, index) => fail(`${String(index * 5)}m`, node));
-    const totals = walk.map((_, index) => finalOf(cluster, runOf(cluster, walk.slice(0, index + 1))).quorum);
+    const totals = walk.map((_, index) => finalStateToJson(cluster, runOf(cluster, walk.slice(0, index + 1))).quorum);
     expect(totals).toEqual([
       { votes: 3, present: 3, needed: 2 },
       { votes: 3, present: 3, needed: 2 },
@@ -136,7 +136,7 @@ describe('static quorum', () => {
   it('refuses to stop a node whose vote is needed', () => {
     const cluster = clusterOf(headOf({ nodes: 2, quorum: none }));
     const run = runOf(cluster, ['0s stop node HV-01']);
-    expect(finalOf(cluster, run).nodes).toEqual({ 'HV-01': { state: 'up' }, 'HV-02': { state: 'up' } });
+    expect(finalStateToJson(cluster, run).nodes).toEqual({ 'HV-01': { state: 'up' }, 'HV-02': { state: 'up' } });
     expect(run.events.at(-1)).toMatchObject({ kind: 'node', details: { refused: true } });
   });
 

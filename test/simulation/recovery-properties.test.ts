@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { finalOf } from '../../src/interchange/run-json';
+import { finalStateToJson } from '../../src/interchange/run-json';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
 import { propertyRuns } from '../support/property-runs';
@@ -73,7 +73,7 @@ describe('every run in which all is repaired', () => {
       fc.property(design, story, (text, lines) => {
         const cluster = clusterOf(text);
         const run = simulate(cluster, inputOf([...lines, ...repairs], day));
-        const { cluster: state, nodes, groups, guest_clusters, nlb_clusters } = finalOf(cluster, run);
+        const { cluster: state, nodes, groups, guest_clusters, nlb_clusters } = finalStateToJson(cluster, run);
         expect(state).toBe('running');
         const all = { ...nodes, ...groups, ...guest_clusters, ...nlb_clusters };
         const states = Object.entries(all).map(([name, one]) => [name, one.state]);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { finalOf } from '../../src/interchange/run-json';
+import { finalStateToJson } from '../../src/interchange/run-json';
 import type { Cluster } from '../../src/model/cluster';
 import { machineMb, nodeMb } from '../../src/model/memory';
 import { possibleOwners } from '../../src/model/owners';
@@ -76,7 +76,7 @@ const week = 7 * 86_400_000;
 
 /** Groups that are not online at the end, each with the nodes that have enough memory for it, or would have it without groups of lower priority. */
 function waitingInVain(cluster: Cluster, run: Run): readonly string[] {
-  const final = finalOf(cluster, run).groups;
+  const final = finalStateToJson(cluster, run).groups;
   const facts = cluster.groups.all.map((one) => ({
     name: one.name,
     state: final[one.name]?.['state'],

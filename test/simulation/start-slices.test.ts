@@ -22,7 +22,7 @@ describe('the start of a run in slices', () => {
   const whole = slicesOf(undivided);
   const fresh = startRun(undivided);
 
-  it('is divided by how much there is to stand up, and made once', () => {
+  it('has more slices for a larger design, and is computed once', () => {
     expect(whole).toBeGreaterThan(10);
     expect(slicesOf(undivided)).toBe(1);
     expect(slicesOf(clusterOf(ownDesign(4, 2)))).toBeLessThan(8);

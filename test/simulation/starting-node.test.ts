@@ -44,7 +44,7 @@ ${owner ? `  owner = ${owner}\n` : ''}${list('preferred_owners', preferred)}  ph
 }
 
 describe('the node a group starts on', () => {
-  it('is where a run has it, wherever the group alone decides', () => {
+  it('is its owner at the start of a run, if it depends on the group alone', () => {
     fc.assert(
       fc.property(plans, (plan) => {
         const cluster = clusterOf(textOf(plan));

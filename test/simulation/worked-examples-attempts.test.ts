@@ -85,7 +85,7 @@ describe('worked examples of new series of attempts', () => {
   });
 
   it.each(['20ms', '0s'])(
-    'restarts after %s that never come to their threshold go on for ever, and the run ends',
+    'restarts after %s that never reach their threshold repeat indefinitely, and the run ends',
     (delay) => {
       const design = designOf({
         version: '2022',
@@ -109,7 +109,7 @@ describe('worked examples of new series of attempts', () => {
   });
 
   it.each(['2008', '2008R2'])(
-    'a group that is led past the only node with room each time is tried every hour, and the run ends (%s)',
+    'a group that skips the only node with free memory each time is tried every hour, and the run ends (%s)',
     (version) => {
       const apart = 'anti_affinity_class_names = ["X"]  failover_threshold = 1';
       const design = [
@@ -150,7 +150,7 @@ describe('reported votes', () => {
     ]);
   });
 
-  it('a witness that nobody is left to ask is not lost', () => {
+  it('a witness is not reported as lost when no node is left to contact it', () => {
     const cluster = clusterOf(headOf({ version: '2022', nodes: 2, quorum: share }));
     const { events } = runOf(cluster, ['0s fail node HV-01', '0s fail node HV-02', '1m repair node HV-01']);
     expect(events.filter(({ text }) => text.includes('witness'))).toEqual([]);

@@ -263,7 +263,7 @@ describe('worked examples of pausing and draining', () => {
 });
 
 describe('a node that is drained', () => {
-  it('is not said to be so while a machine is still saved there', () => {
+  it('is not reported as drained while a virtual machine is still being saved there', () => {
     const design = designOf({
       version: '2022',
       nodes: 2,

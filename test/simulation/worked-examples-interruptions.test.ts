@@ -201,7 +201,7 @@ const examples: readonly Example[] = [
   },
 ];
 
-describe('worked examples of what is interrupted', () => {
+describe('worked examples of interrupted operations', () => {
   it.each(examples)('$says', (example) => {
     checkExample(example);
   });

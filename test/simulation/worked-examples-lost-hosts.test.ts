@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { finalOf } from '../../src/interchange/run-json';
+import { finalStateToJson } from '../../src/interchange/run-json';
 import { clusterOf } from '../support/design';
 import { checkExample, designOf, none, service, share, type Example } from './membership-support';
 import { headOf, machineGroup, runOf } from './support';
@@ -245,7 +245,7 @@ describe('hosts that are lost, as Windows Server 2012 R2 and later treat them', 
 
   it('groups of a lost host read unmonitored, offline and owned by it until the period is over', () => {
     const cluster = clusterOf(two('2022'));
-    const { groups, nodes } = finalOf(cluster, runOf(cluster, ['0s fail node HV-01'], 60_000));
+    const { groups, nodes } = finalStateToJson(cluster, runOf(cluster, ['0s fail node HV-01'], 60_000));
     expect(groups['V']).toMatchObject({ state: 'offline', owner: 'HV-01', status: 'unmonitored' });
     expect(nodes['HV-01']).toMatchObject({ state: 'down' });
   });

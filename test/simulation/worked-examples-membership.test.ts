@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { finalOf } from '../../src/interchange/run-json';
+import { finalStateToJson } from '../../src/interchange/run-json';
 import { clusterOf } from '../support/design';
 import { checkExample, designOf, networks, none, service, share, type Example } from './membership-support';
 import { headOf, machineGroup, runOf } from './support';
@@ -181,14 +181,14 @@ describe('events of a partitioned cluster', () => {
     expect(counts).toEqual([{ votes: 3, present: 2, needed: 2, rule: 'vote-highest-number' }]);
   });
 
-  it('marks what goes on unmonitored until it does not', () => {
-    const during = finalOf(cluster, runOf(cluster, ['0s isolate node HV-01'], 60_000));
+  it('mark groups as unmonitored until that ends', () => {
+    const during = finalStateToJson(cluster, runOf(cluster, ['0s isolate node HV-01'], 60_000));
     expect([during.groups['V']?.['status'], during.resources['V']?.['status']]).toEqual(['unmonitored', 'unmonitored']);
-    const after = finalOf(cluster, runOf(cluster, ['0s isolate node HV-01']));
+    const after = finalStateToJson(cluster, runOf(cluster, ['0s isolate node HV-01']));
     expect([after.groups['V']?.['status'], after.resources['V']?.['status']]).toEqual([undefined, undefined]);
   });
 
-  it('shows what a failed, a parted and a healed network are', () => {
+  it('show the states of a failed, a partitioned and a healed network', () => {
     const lines = ['0s fail network LAN', '1m repair network LAN', '2m disconnect node HV-01 from network LAN'];
     const { events } = runOf(cluster, lines);
     const words = events
@@ -206,7 +206,7 @@ describe('events of a partitioned cluster', () => {
     '0s repair network LAN',
     '0s heal partition',
     '0s connect node HV-01 to network LAN',
-  ])('%s: there is nothing to undo, and that is said', (line) => {
+  ])('%s: reports that there is nothing to undo', (line) => {
     const { events } = runOf(cluster, [line]);
     expect(events.map(({ details }) => details?.['refused'])).toEqual([undefined, true]);
   });

@@ -135,7 +135,7 @@ describe('an action that has no effect', () => {
   });
 });
 
-describe('an order that nobody can carry out', () => {
+describe('an action that cannot be carried out', () => {
   const groups = [service('S', 'owner = HV-01')];
   const all = designOf({ version: '2008', nodes: 3, groups });
 
@@ -153,7 +153,7 @@ describe('an order that nobody can carry out', () => {
   });
 });
 
-describe('worked examples of what an administrator orders', () => {
+describe("worked examples of an administrator's actions", () => {
   it.each(examples)('$says', (example) => {
     checkExample(example);
   });

@@ -267,7 +267,7 @@ const examples: readonly Example[] = [
   },
 ];
 
-describe('worked examples of what overlaps', () => {
+describe('worked examples of overlapping events', () => {
   it.each(examples)('$says', (example) => {
     checkExample(example);
   });

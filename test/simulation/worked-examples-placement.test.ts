@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { finalOf } from '../../src/interchange/run-json';
+import { finalStateToJson } from '../../src/interchange/run-json';
 import { candidatesOf, detailsOf } from '../../src/run/placements';
 import type { Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
@@ -323,7 +323,7 @@ describe('the details of a placement decision', () => {
       { node: 'HV-01', rejected_by: 'down' },
       { node: 'HV-02', rejected_by: 'affinity' },
     ]);
-    const { groups, resources } = finalOf(cluster, run);
+    const { groups, resources } = finalStateToJson(cluster, run);
     expect(groups['A']).toEqual({ state: 'offline', owner: 'HV-01', status: 'anti_affinity_conflict' });
     expect(resources['A']).toEqual({ state: 'offline', status: 'anti_affinity_conflict' });
     expect(resources['B']).toEqual({ state: 'online' });
@@ -338,7 +338,7 @@ describe('the details of a placement decision', () => {
     ]);
   });
 
-  it('of each decision the same, in whatever order it is asked for', () => {
+  it('are the same in whatever order the decisions are read', () => {
     const design = [
       headOf({ version: '2022', nodes: 4, quorum: share }),
       ...numbers(12).map((number) =>

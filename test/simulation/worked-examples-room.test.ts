@@ -360,7 +360,7 @@ describe('groups whose node is down when a run begins', () => {
 });
 
 describe('a group that has used up its failovers and whose node is gone', () => {
-  it('is told to stay once, whatever else happens', () => {
+  it('is reported once as staying, whatever else happens', () => {
     const design = designOf({
       version: '2012',
       nodes: 5,

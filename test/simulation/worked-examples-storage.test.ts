@@ -240,7 +240,7 @@ describe('worked examples of storage that is lost, and of files that stay behind
   });
 
   it.each(['restart_threshold = 5', 'restart_threshold = 1  restart_period = 1m'])(
-    'restarts that never come to their threshold end the run: %s',
+    'restarts that never reach their threshold end the run: %s',
     (restarts) => {
       const service = `generic_service "S" { online_time = 4m  ${restarts} }`;
       const design = [headOf({ nodes: 1, quorum: none }), `group "S" { owner = HV-01  ${service} }`].join('\n');
@@ -252,7 +252,7 @@ describe('worked examples of storage that is lost, and of files that stay behind
   it.each([
     ['0s disconnect node HV-01 from storage T', '0s disconnect node HV-02 from storage T'],
     ['0s disconnect node HV-01 from storage T', '0s fail node HV-02'],
-  ])('gives a shared volume to no node that is struck at the same instant: %s, %s', (...lines) => {
+  ])('gives a shared volume to no node that fails at the same instant: %s, %s', (...lines) => {
     const { events } = runOf(clusterOf(onVolume('HV-01, HV-02, HV-03')), lines);
     const owners = events.filter(({ kind, subject }) => kind === 'disk' && subject.name === 'CSV');
     expect(owners.map(({ text }) => text)).toEqual(['HV-03 now owns disk CSV']);

@@ -182,7 +182,7 @@ describe('volumes of Storage Spaces Direct', () => {
     ]);
   });
 
-  it('tell what is repaired, and why they are unavailable', () => {
+  it('report their repairs, and why they are unavailable', () => {
     const { events } = runOf(clusterOf(designOf({ nodes: 2 })), [
       '0s fail node HV-01',
       '10m repair node HV-01',

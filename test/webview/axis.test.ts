@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { widthOf } from '../../src/diagram/paint/text';
-import { foldsOf } from '../../src/presentation/timeline/view';
+import { omittedIntervals } from '../../src/presentation/timeline/view';
 import { axisOf, within } from '../../webview/shared/axis';
 import { ticksOf, tickWord } from '../../webview/shared/ticks';
 import { example, ran } from '../presentation/timeline/support';
@@ -17,7 +17,7 @@ const timed = fc
   .chain((times) =>
     fc.integer({ min: 0, max: 4_000_000 }).map((rest) => {
       const end_ms = (times.at(-1) ?? 0) + rest;
-      return { times, end_ms, folds: foldsOf(times, end_ms) };
+      return { times, end_ms, folds: omittedIntervals(times, end_ms) };
     }),
   );
 const room = fc.integer({ min: 100, max: 2000 });
@@ -112,6 +112,6 @@ describe('the times that an axis leaves out', () => {
     ['up to the end', [0, 8000], 60 * minute, [9000, 60 * minute]],
   ];
   it.each(folds)('%s', (_, times, end, expected) => {
-    expect(foldsOf(times, end)).toEqual(expected);
+    expect(omittedIntervals(times, end)).toEqual(expected);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { letterOf, moveDetails, rowsInTurn, tableOf } from '../../src/presentation/moves';
+import { moveResultLetter, moveDetails, moveRowsInSlices, emptyMoveTable } from '../../src/presentation/moves';
 import type { FromMovesPage, MoveTable, ToMovesPage } from '../../src/protocol/moves';
 import { coverageOf, nothingShown, verdictAt } from '../../webview/moves/state';
 import { cellAfter, type CellAt } from '../../webview/shared/Grid';
@@ -25,8 +25,8 @@ const cluster = clusterOf(
     machineGroup({ name: 'Idle', group: 'owner = HV-01  state = offline' }),
   ].join('\n'),
 );
-const table = tableOf(cluster, 1);
-const tried = [...rowsInTurn(cluster)].map((one) => ({
+const table = emptyMoveTable(cluster, 1);
+const tried = [...moveRowsInSlices(cluster)].map((one) => ({
   ...one,
   type: 'tried' as const,
   id: 1,
@@ -65,14 +65,14 @@ describe('the note on moves that were not verified', () => {
       'Not verified: 1 role without a virtual machine that should run.',
     ],
   ] as const)('is %s', (_, cell, idle, words) => {
-    const rows = [`${letterOf('here')}${letterOf(cell)}`];
+    const rows = [`${moveResultLetter('here')}${moveResultLetter(cell)}`];
     const said = coverageOf({ ...nothingShown, progress, rows, table: { ...table, nodes: ['A', 'B'], idle } });
     expect(said).toEqual(['1 move was simulated.', ...(words === undefined ? [] : [words])]);
   });
 });
 
 describe('the next failure', () => {
-  const [fails, starts] = [letterOf('memory'), letterOf('starts')];
+  const [fails, starts] = [moveResultLetter('memory'), moveResultLetter('starts')];
   const shown = { ...nothingShown, table: { ...table, nodes: ['A', 'B'] } };
   const held = { ctrl: false, shift: false };
   it.each([

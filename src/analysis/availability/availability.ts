@@ -2,7 +2,7 @@
 import type { Cluster } from '../../model/cluster';
 import type { Run, Subject } from '../../run/trace';
 import { timings } from '../../simulation/rules';
-import type { Device } from '../../simulation/state/infrastructure';
+import type { DeviceElement } from '../../simulation/state/infrastructure';
 import { structureOf } from '../../simulation/structure/structure';
 import type { FaultKind } from '../failures/fault-kinds';
 import { devicesFailedBy, faultAction, faultsOf, repairAction, type Fault } from '../failures/faults';
@@ -11,21 +11,23 @@ import { timeAfter, type FailureSimulator } from '../failures/simulator';
 import { untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
 
-/** What the calculation takes for granted. */
+/** The assumptions of the calculation. */
 export const availabilityAssumptions = {
   year_ms: 365 * timings.day,
-  /** Time to repair an element that has no `mttr`. A judgement: parts within four hours are the usual service contract. */
+  /**
+   * Time to repair an element that has no `mttr`. An estimate: parts within four hours are the usual service contract.
+   */
   mttr_ms: 4 * timings.hour,
-  /** Time after a repair until an administrator starts a service that does not come back by itself. A judgement. */
+  /** Time after a repair until an administrator starts a service that does not come back by itself. An estimate. */
   administrator_ms: timings.hour,
-  /** Faults that exist at the same time: three at once are too rare to count. */
+  /** Maximum number of simultaneous faults: three at once are too rare to count. */
   together: 2,
 } as const;
 
 const { year_ms, administrator_ms } = availabilityAssumptions;
 
 /** The downtime that some faults cause in a year. */
-export interface Contribution {
+export interface DowntimeContribution {
   readonly faults: readonly Fault[];
   readonly downtime_ms: number;
   /** How often that happens in a year; 0 if the subject is down from the start. */
@@ -39,10 +41,10 @@ export interface ExpectedDowntime {
   readonly subject: Subject;
   readonly downtime_ms: number;
   /** The largest first. */
-  readonly contributions: readonly Contribution[];
+  readonly contributions: readonly DowntimeContribution[];
 }
 
-/** What is to be expected of a design in a year. */
+/** The expected downtimes of a design in a year. */
 export interface Availability {
   readonly subjects: readonly ExpectedDowntime[];
   /** Elements without `mtbf`: they are assumed never to fail. */
@@ -64,7 +66,7 @@ interface RatedFault {
 export function ratedFaults(cluster: Cluster, faults: readonly Fault[]): readonly RatedFault[] {
   const { nodes, disks, storages, networks, sites, racks } = cluster;
   const elements = { node: nodes, disk: disks, storage: storages, network: networks, site: sites, rack: racks };
-  const elementOf = (fault: Fault): { readonly values: Pick<Device['values'], 'mtbf' | 'mttr'> } | undefined => {
+  const elementOf = (fault: Fault): { readonly values: Pick<DeviceElement['values'], 'mtbf' | 'mttr'> } | undefined => {
     const { kind, key } = fault;
     if (kind === 'switch' || kind === 'adapter' || kind === 'server') return devicesFailedBy(cluster, fault)[0];
     return kind === 'witness' ? undefined : elements[kind].get(key);
@@ -103,10 +105,10 @@ function outageLengths({ outages }: Run, end_ms: number): ReadonlyMap<string, nu
   return lengths;
 }
 
-/** Adds up the downtime of each subject if faults meet the cluster in one of the states that a simulator starts from. */
+/** Adds up the downtime of each subject, for faults that happen in one of the start states of a simulator. */
 class DowntimeEstimate {
   /** By the key of the subject. */
-  readonly contributions = new Map<string, Contribution[]>();
+  readonly contributions = new Map<string, DowntimeContribution[]>();
   readonly #downAnyway: ReadonlySet<string>;
   readonly #lengthsAtRest: ReadonlyMap<string, number>;
   /** The subjects that each fault keeps down alone until its repair. */
@@ -124,10 +126,10 @@ class DowntimeEstimate {
   }
 
   /** Both orders of a pair are one contribution. */
-  #add(key: string, added: Contribution): void {
+  #add(key: string, added: DowntimeContribution): void {
     if (added.downtime_ms <= 0) return;
     const own = this.contributions.get(key) ?? [];
-    const isSame = ({ faults }: Contribution): boolean =>
+    const isSame = ({ faults }: DowntimeContribution): boolean =>
       faults[0] === added.faults[1] && faults[1] === added.faults[0];
     const at = added.faults.length === 2 ? own.findIndex(isSame) : -1;
     const other = own[at];
@@ -142,7 +144,10 @@ class DowntimeEstimate {
     this.contributions.set(key, own);
   }
 
-  /** Adds what a fault causes alone: the outages from the failure until all has settled after the repair, times the failures in a year. */
+  /**
+   * Adds the downtime of a single fault: the outages from the failure until the cluster has settled after the repair,
+   * multiplied by the failures in a year.
+   */
   addSingle({ fault, mtbf_ms, mttr_ms }: RatedFault): void {
     const { simulator, start_ms } = this;
     const repair_ms = start_ms + mttr_ms;
@@ -166,7 +171,10 @@ class DowntimeEstimate {
     return this.subjects.every((key) => down?.has(key));
   }
 
-  /** Adds what each other fault causes while `first` waits for its repair, and yields after each. All singles must have been added. */
+  /**
+   * Adds the downtime of each other fault while `first` waits for its repair, and yields after each. Call `addSingle`
+   * for all faults first.
+   */
   *addPairs(first: RatedFault, all: readonly RatedFault[]): Generator<undefined, void, undefined> {
     const { simulator, start_ms } = this;
     const alone = this.#stopsAll(first) ? undefined : simulator.failAt([first.fault], start_ms);
@@ -195,7 +203,7 @@ class DowntimeEstimate {
     const early = this.#duringCatchUp(first, second);
     for (const key of keys) {
       const length = early?.lengths.get(key);
-      // Without its data, a server that has returned does not end the outage, and counts as failed for longer.
+      // A server that has returned counts as failed until its data is up to date.
       const window_ms = early && length !== undefined ? early.window_ms : first.mttr_ms;
       const times = (year_ms / first.mtbf_ms) * (window_ms / second.mtbf_ms);
       const overlap_ms = length ?? (first.mttr_ms * second.mttr_ms) / (first.mttr_ms + second.mttr_ms);

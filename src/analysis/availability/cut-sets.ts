@@ -2,7 +2,7 @@
 import type { Cluster } from '../../model/cluster';
 import { startingMachines } from '../../model/owners';
 import { endState } from '../../run/state';
-import { isInService } from '../../run/subjects';
+import { isSubjectInService } from '../../run/subjects';
 import type { Subject } from '../../run/trace';
 import { countOfSets, setsOf } from '../failures/combinations';
 import type { FaultKind } from '../failures/fault-kinds';
@@ -16,7 +16,7 @@ import { structureFunctionOf, type StructureFunction } from './structure-functio
 /** The element and the faults to look at. */
 export interface CutSetsRequest {
   readonly of: Subject;
-  /** Most faults in a set. */
+  /** Maximum number of faults in a set. */
   readonly order: number;
   readonly kinds: readonly FaultKind[];
 }
@@ -27,7 +27,7 @@ export interface CutSets {
   readonly order: number;
   /** One empty set if it is down even without a fault. */
   readonly sets: readonly (readonly Fault[])[];
-  /** Sets of one to `order` faults. */
+  /** Number of sets of one to `order` faults. */
   readonly checked: number;
   /** Further sets that may keep it down. */
   readonly untested: readonly UntestedFaults[];
@@ -48,7 +48,7 @@ function servicesIn(cluster: Cluster, of: Subject): readonly Service[] {
 }
 
 /** Returns the smallest sets of at most `order` faults after which an element is unavailable at the end of the run, small ones first. */
-export function* cutSets(
+export function* findCutSets(
   simulator: FailureSimulator,
   { of, order, kinds }: CutSetsRequest,
 ): Generator<Progress, CutSets, undefined> {
@@ -60,7 +60,7 @@ export function* cutSets(
   const services = servicesIn(cluster, of);
   const isAvailable = ({ run, down, unprotected }: FailureOutcome): boolean =>
     !services.some((service) => down.includes(service) || unprotected.includes(service)) &&
-    isInService(cluster, endState(run), of);
+    isSubjectInService(cluster, endState(run), of);
   if (!isAvailable(atRest)) return { of, order, sets: [[]], checked, untested: [] };
   const simulate = (set: readonly Fault[]): boolean =>
     starts.every((time_ms) => isAvailable(simulator.failAt(set, time_ms)));
@@ -103,8 +103,8 @@ function* patternsOf(classes: Classes, size: number, from = 0): Generator<Patter
     return;
   }
   for (let first = from; first < classes.length; first += 1) {
-    const most = Math.min(size, classes[first]?.length ?? 0);
-    for (let count = most; count > 0; count -= 1) {
+    const maxCount = Math.min(size, classes[first]?.length ?? 0);
+    for (let count = maxCount; count > 0; count -= 1) {
       const own = Array.from({ length: count }, () => first);
       for (const rest of patternsOf(classes, size - count, first + 1)) yield [...own, ...rest];
     }
@@ -146,7 +146,10 @@ function byFaults(one: readonly Member[], other: readonly Member[]): number {
   return 0;
 }
 
-/** Ascending rows of numbers that were found, to leave out what contains one of them. A tree: rows with the same beginning share it. */
+/**
+ * The cut sets found so far, as ascending lists of numbers, so that their supersets can be skipped. Stored as a prefix
+ * tree.
+ */
 class FoundSets {
   readonly #next = new Map<number, FoundSets>();
   #isEnd = false;
@@ -160,7 +163,7 @@ class FoundSets {
     }
   }
 
-  /** Checks whether a row contains one that was found. */
+  /** Checks whether a list contains one of the found sets. */
   hasPartOf(row: readonly number[], from = 0): boolean {
     // A repeated number leads to nothing new.
     const continues = (one: number, at: number): boolean =>

@@ -7,7 +7,7 @@ import type { Subject } from '../../run/trace';
 import { preemptionBounds } from '../../simulation/rules';
 import type { Fault } from '../failures/faults';
 import type { GroupTraits } from '../failures/group-traits';
-import { SurvivalProof, type Damage } from '../failures/proof';
+import { SurvivalProof, type FaultImpact } from '../failures/proof';
 import type { FailureSimulator } from '../failures/simulator';
 import { disksOfGroup } from '../placement/disks';
 
@@ -15,7 +15,7 @@ import { disksOfGroup } from '../placement/disks';
 export interface StructureFunction {
   /** Faults of the same class can replace each other in a set without changing the answer. */
   readonly classOf: (fault: Fault) => string;
-  /** Undefined if only a run can tell. */
+  /** Undefined if only a simulation can decide. */
   readonly survives: (faults: readonly Fault[]) => boolean | undefined;
 }
 
@@ -39,17 +39,17 @@ function fromState(proof: SurvivalProof, of: Subject, own: readonly GroupTraits[
   const disks = new Set(own.flatMap(({ group }) => [...disksOfGroup(cluster, group)]));
   const usesNetworks =
     of.kind === 'guest_cluster' || of.kind === 'nlb_cluster' || own.some(({ needsMb }) => needsMb === 0);
-  const needsRun = ({ disks: failed, degrades, network }: Damage): boolean =>
+  const needsRun = ({ disks: failed, degrades, network }: FaultImpact): boolean =>
     [...failed].some((disk) => disks.has(disk)) ||
     degrades.has(`${of.kind} ${of.name}`) ||
     (network !== undefined && usesNetworks);
-  const displaces = ({ nodes }: Damage, group: GroupTraits): boolean =>
+  const displaces = ({ nodes }: FaultImpact, group: GroupTraits): boolean =>
     nodes.some(({ groups }) => groups.includes(group));
-  const preempts = ({ priority }: Damage, group: GroupTraits): boolean =>
+  const preempts = ({ priority }: FaultImpact, group: GroupTraits): boolean =>
     cluster.profile.preemption && group.priority < Math.min(priority, preemptionBounds.neverFrom);
   const isRuled = ({ group }: GroupTraits): boolean =>
     cluster.affinityRules.all.some(({ values }) => values.groups?.some(({ key }) => key === group.key));
-  const isAffected = (damage: Damage, group: GroupTraits): boolean =>
+  const isAffected = (damage: FaultImpact, group: GroupTraits): boolean =>
     displaces(damage, group) || preempts(damage, group) || isRuled(group);
   const lists = [...new Set([...proof.traits.groups.values()].map(({ nodes }) => nodes))];
   const [first] = cluster.nodes.all;
@@ -65,7 +65,7 @@ function fromState(proof: SurvivalProof, of: Subject, own: readonly GroupTraits[
       return own.every(isSafe) || proof.placesAll(damages) || undefined;
     },
     classOf: (fault) => {
-      // Some of the nodes of a site or rack may be in the set already, and no two devices connect the same.
+      // Some nodes of a site or rack may be in the set already, and no two devices have the same connections.
       const isLocation = fault.kind === 'site' || fault.kind === 'rack';
       const damage = proof.damageOf(fault);
       if (isLocation || damage.devices.length > 0) return `${fault.kind} ${fault.key}`;

@@ -9,7 +9,7 @@ import { machineMb, nodeMb } from '../../model/memory';
 import { endState } from '../../run/state';
 import type { Fault } from '../failures/faults';
 import { FailureSimulator } from '../failures/simulator';
-import { hostIn, isMachineRunning } from '../placement/snapshot';
+import { machineHostKey, isMachineRunning } from '../placement/snapshot';
 
 /** The owner of each extra virtual machine; undefined if the cluster places it. */
 export type ExtraOwners = readonly (ClusterNode | undefined)[];
@@ -86,7 +86,7 @@ export function memoryUseAfter(before: Cluster, cluster: Cluster, faults: readon
   const state = endState(new FailureSimulator(cluster).fail(faults).run);
   const [used, extra] = [new Map<string, number>(), new Map<string, number>()];
   for (const machine of cluster.virtualMachines.all) {
-    const host = isMachineRunning(state, machine.name) ? hostIn(state, machine) : undefined;
+    const host = isMachineRunning(state, machine.name) ? machineHostKey(state, machine) : undefined;
     const sums = before.virtualMachines.get(machine.key) ? used : extra;
     if (host !== undefined) sums.set(host, (sums.get(host) ?? 0) + machineMb(machine));
   }

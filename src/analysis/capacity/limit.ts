@@ -7,7 +7,7 @@ import { unpluggedFinder } from '../../model/virtual-switches';
 import type { TimedAction } from '../../run/input';
 import { endState } from '../../run/state';
 import type { Fault } from '../failures/faults';
-import type { Why } from '../failures/reasons';
+import type { DownReason } from '../failures/reasons';
 import type { Service } from '../failures/services';
 import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
 import { freeMemoryIn, groupMb, type FreeMemory } from '../placement/snapshot';
@@ -25,7 +25,7 @@ export interface CapacityLimit {
   /** The first service that stays down, and the number of the others. */
   readonly service: Pick<Service, 'kind' | 'name'>;
   readonly others: number;
-  readonly why: Why;
+  readonly why: DownReason;
   /** Memory that its group needs on a node, MB. */
   readonly needsMb: number;
   /** The most free memory on one node at the end, MB; if memory is missing, on one that could take the group. */

@@ -1,3 +1,7 @@
+/**
+ * The kinds of faults. This file has no imports, so that the command line can read them without loading the analysis.
+ */
+
 /** Kinds of elements that can fail, as the command line names them. */
 export const faultKinds = [
   'node',

@@ -10,7 +10,7 @@ import { usableReplicaOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
 import type { TimedAction } from '../../run/input';
 import { adapterSubject } from '../../run/subjects';
-import type { Device } from '../../simulation/state/infrastructure';
+import type { DeviceElement } from '../../simulation/state/infrastructure';
 import { devicesIn } from '../../simulation/structure/infrastructure';
 import { structureOf } from '../../simulation/structure/structure';
 import type { FaultKind } from './fault-kinds';
@@ -127,7 +127,7 @@ export function isRedundant(cluster: Cluster, { kind, key }: Fault): boolean {
 }
 
 /** Returns the switches, adapters and servers that fail with a fault. */
-export function devicesFailedBy(cluster: Cluster, { kind, key, adapter }: Fault): readonly Device[] {
+export function devicesFailedBy(cluster: Cluster, { kind, key, adapter }: Fault): readonly DeviceElement[] {
   if (kind === 'site' || kind === 'rack') return devicesIn(cluster, kind, key);
   if (adapter)
     return cluster.nodes.get(adapter.node.toLowerCase())?.adapters.filter(({ name }) => name === adapter.name) ?? [];
@@ -136,8 +136,8 @@ export function devicesFailedBy(cluster: Cluster, { kind, key, adapter }: Fault)
 }
 
 /**
- * Keys of the nodes and disks that fail with some faults: alone, or with their storage, site, rack or pool. A disk with a
- * replica is only among them if it fails itself; whether the replica takes over takes a run.
+ * Keys of the nodes and disks that fail with some faults: alone, or with their storage, site, rack or pool. A disk with
+ * a replica is only among them if it fails itself; only a simulation shows whether the replica takes over.
  */
 export interface FailedElements {
   readonly nodes: ReadonlySet<string>;

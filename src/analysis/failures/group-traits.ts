@@ -1,4 +1,7 @@
-/** What a proof of survival (proof.ts) needs to know about a design and its groups, whatever has failed. */
+/**
+ * The properties of a design and its groups that a proof of survival (proof.ts) needs. They do not depend on the
+ * faults.
+ */
 import { clusterBlocks } from '../../language/schema/cluster';
 import { isAtLeast } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
@@ -18,7 +21,7 @@ import { isPool } from '../../model/pools';
 import { quorumSetup, serverOfShare } from '../../model/quorum';
 import type { ClusterState } from '../../run/state';
 import { balancing, firstWithStorageResiliency, isNever } from '../../simulation/rules';
-import type { Device } from '../../simulation/state/infrastructure';
+import type { DeviceElement } from '../../simulation/state/infrastructure';
 import type { GroupPart } from '../../simulation/structure/groups';
 import { structureOf } from '../../simulation/structure/structure';
 import { disksOfGroup, foreignDisks, looseDisks } from '../placement/disks';
@@ -36,7 +39,7 @@ export interface GroupTraits {
   readonly priority: number;
   /** The nodes that the cluster can select for it. Equal lists are the same object. */
   readonly nodes: readonly ClusterNode[];
-  /** Whether it comes online on any of them that has the memory, and nothing else decides that. */
+  /** Whether free memory alone decides on which of these nodes it comes online. */
   readonly isPortable: boolean;
   /** Whether it tries other nodes when it loses a disk. From 2016 on, a virtual machine is paused on its node unless the disk is in its group. */
   readonly movesWithoutDisk: boolean;
@@ -44,7 +47,7 @@ export interface GroupTraits {
   readonly nested: readonly string[];
 }
 
-/** A design in which nodes affect the services on other nodes only through votes and memory. */
+/** The traits of a design in which a node affects the services on other nodes only through votes and memory. */
 export interface DesignTraits {
   readonly groups: ReadonlyMap<Group, GroupTraits>;
   /** The groups that need a disk, by its key. */
@@ -56,7 +59,7 @@ export interface DesignTraits {
   /** Whether every node is on every network, and networks matter only for heartbeats and the witness. */
   readonly hasUniformNetworks: boolean;
   /** Checks whether nothing needs some switches, adapters and servers while the others work. */
-  readonly areSpare: (devices: readonly Device[]) => boolean;
+  readonly areSpare: (devices: readonly DeviceElement[]) => boolean;
 }
 
 function append<K, V>(lists: Map<K, V[]>, key: K, value: V): void {

@@ -8,7 +8,7 @@ import { nodeMb } from '../../model/memory';
 import { quorumSetup } from '../../model/quorum';
 import { endState, type ClusterState } from '../../run/state';
 import type { Subject } from '../../run/trace';
-import type { Device } from '../../simulation/state/infrastructure';
+import type { DeviceElement } from '../../simulation/state/infrastructure';
 import { ownerIn, unclusteredMb } from '../placement/snapshot';
 import { devicesFailedBy, elementsFailedBy, type Fault } from './faults';
 import { designTraits, type DesignTraits, type GroupTraits } from './group-traits';
@@ -21,17 +21,17 @@ export interface ProofNode {
   readonly isUp: boolean;
   readonly votes: number;
   readonly groups: readonly GroupTraits[];
-  /** Memory for groups, and what those on it leave free, MB. */
+  /** The memory for groups, and the part of it that is free, MB. */
   readonly capacityMb: number;
   readonly freeMb: number;
 }
 
-/** What one fault takes away. */
-export interface Damage {
+/** The effect of one fault: what is lost, and which groups have to move. */
+export interface FaultImpact {
   readonly nodes: readonly ProofNode[];
   readonly disks: ReadonlySet<string>;
   readonly network: string | undefined;
-  readonly devices: readonly Device[];
+  readonly devices: readonly DeviceElement[];
   readonly hasWitness: boolean;
   /** Whether all groups that it moves are portable, and it stops no virtual machine outside the cluster. */
   readonly isPredictable: boolean;
@@ -57,11 +57,11 @@ function traitsOf(simulator: FailureSimulator): DesignTraits | undefined {
   return traitsBySimulator.get(simulator);
 }
 
-/** Decides about further faults from one state of a cluster in which nothing is in progress. */
+/** Proves that further faults are survived, starting from a state in which the cluster has settled. */
 export class SurvivalProof {
   readonly nodes: readonly ProofNode[];
-  readonly #damages = new Map<Fault, Damage>();
-  readonly #earlier: readonly Damage[];
+  readonly #damages = new Map<Fault, FaultImpact>();
+  readonly #earlier: readonly FaultImpact[];
   /** Guest clusters whose votes are not where they were at the start, so that the loss of a member can end differently. */
   readonly #withMovedVotes: ReadonlySet<string>;
   /** Memory of all groups, MB. */
@@ -128,14 +128,14 @@ export class SurvivalProof {
     return traits && new SurvivalProof(simulator, traits, state, faults);
   }
 
-  /** Returns what a fault takes away in this state. */
-  damageOf(fault: Fault): Damage {
+  /** Returns the effect of a fault in this state. */
+  damageOf(fault: Fault): FaultImpact {
     const damage = this.#damages.get(fault) ?? this.#computeDamage(fault);
     this.#damages.set(fault, damage);
     return damage;
   }
 
-  #computeDamage(fault: Fault): Damage {
+  #computeDamage(fault: Fault): FaultImpact {
     const { usersOf, guestsOf, withUnclustered } = this.traits;
     const failed = elementsFailedBy(this.simulator.cluster, [fault]);
     const nodes = this.nodes.filter(({ node }) => failed.nodes.has(node.key));
@@ -162,17 +162,17 @@ export class SurvivalProof {
     };
   }
 
-  /** Returns what the faults take away, together with those that came before this state. */
-  damagesOf(faults: readonly Fault[]): readonly Damage[] {
+  /** Returns the effects of the faults, and of those that happened before this state. */
+  damagesOf(faults: readonly Fault[]): readonly FaultImpact[] {
     return [...this.#earlier, ...faults.map((fault) => this.damageOf(fault))];
   }
 
-  #remaining(damages: readonly Damage[]): readonly ProofNode[] {
+  #remaining(damages: readonly FaultImpact[]): readonly ProofNode[] {
     return this.nodes.filter((node) => !damages.some(({ nodes }) => nodes.includes(node)));
   }
 
   /** Checks whether the remaining nodes have quorum; undefined if networks or devices are lost that they may need. */
-  keepsQuorum(damages: readonly Damage[]): boolean | undefined {
+  keepsQuorum(damages: readonly FaultImpact[]): boolean | undefined {
     const { state, traits, simulator } = this;
     const { cluster } = simulator;
     const left = this.#remaining(damages);
@@ -194,7 +194,7 @@ export class SurvivalProof {
   }
 
   /** Checks whether every group that moves finds a node without preemption: the others have too little memory to fill all its nodes. */
-  placesAll(damages: readonly Damage[]): boolean {
+  placesAll(damages: readonly FaultImpact[]): boolean {
     if (!damages.every(({ isPredictable }) => isPredictable)) return false;
     const left = this.#remaining(damages);
     // A group that moves without its disk goes from node to node, and takes up memory on two at a time.
@@ -206,13 +206,13 @@ export class SurvivalProof {
   }
 
   /** Checks whether a group finds a node in the end, even if it is preempted: all other groups together cannot fill its nodes. */
-  alwaysPlaces({ isPortable, nodes, needsMb }: GroupTraits, damages: readonly Damage[]): boolean {
+  alwaysPlaces({ isPortable, nodes, needsMb }: GroupTraits, damages: readonly FaultImpact[]): boolean {
     return (
       isPortable && this.#fillMb(this.#remaining(damages), nodes, needsMb, 'capacityMb') > this.#demandMb - needsMb
     );
   }
 
-  /** Returns how much of their memory others have to take so that none of the `able` nodes has `needsMb` left. */
+  /** Returns how much memory other groups must take so that none of the `able` nodes has `needsMb` left. */
   #fillMb(
     left: readonly ProofNode[],
     able: readonly ClusterNode[],
@@ -226,8 +226,8 @@ export class SurvivalProof {
   }
 
   /**
-   * Checks whether some faults certainly take down nothing beyond what each of them, and each earlier one, takes down alone. If all of them
-   * are failures of nodes, they take down nothing.
+   * Checks whether some faults together certainly stop no service beyond those that each of them, or an earlier fault,
+   * stops alone. If all are node failures, true means that they stop none.
    */
   addsNoLoss(faults: readonly Fault[]): boolean {
     const damages = this.damagesOf(faults);
@@ -235,7 +235,7 @@ export class SurvivalProof {
     const usesNetworks = (): boolean => this.simulator.services.at(-1)?.kind !== 'virtual_machine';
     if (damages.some(({ network }) => network !== undefined) && usesNetworks()) return false;
     // A guest cluster that runs with fewer members comes back when these do, unless it loses them at the same time as the others.
-    const hitsDegraded = (one: Damage, other: Damage): boolean =>
+    const hitsDegraded = (one: FaultImpact, other: FaultImpact): boolean =>
       [...one.degrades].some((name) =>
         one === other
           ? this.#withMovedVotes.has(name) && !this.#earlier.includes(one)

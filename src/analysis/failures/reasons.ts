@@ -17,10 +17,10 @@ export type WhyOffline =
   Rejection | 'cut_off' | 'quorum' | 'disk' | 'dependency' | 'no_auto_start' | 'no_replica' | 'no_domain';
 
 /** Why a service stays down. These words are part of the JSON output. */
-export type Why = WhyOffline | 'not_clustered' | 'guest_quorum' | 'too_few_hosts';
+export type DownReason = WhyOffline | 'not_clustered' | 'guest_quorum' | 'too_few_hosts';
 
 /** Each reason in a few words, to follow the name of a service. Findings, commands, pages and reports all use these. */
-export const reasons: Readonly<Record<Why, string>> = {
+export const reasons: Readonly<Record<DownReason, string>> = {
   memory: 'no node has enough free memory',
   affinity: 'every node that could host it has a role of the same anti-affinity class',
   no_path: 'no remaining node has a path to the disk',
@@ -62,7 +62,7 @@ const rejections: readonly Rejection[] = [
   'down',
 ];
 
-/** These say more than the failure that led to the placement. */
+/** Reasons that explain more than the failure that led to the placement. */
 const decisive: ReadonlySet<Rejection> = new Set<Rejection>(['threshold', 'memory', 'affinity']);
 
 /** The reason for each obstacle that fails a resource; a missing file counts as its disk. */
@@ -112,7 +112,7 @@ export function groupHistories({ resources }: Cluster, { events }: Run): Readonl
   return histories;
 }
 
-/** Returns what keeps a group from the nodes on which it has not failed. Where it has, it would fail again. */
+/** Returns why a group was rejected by the nodes on which it has not failed. On the others it would fail again. */
 function rejectionIn({ placement, failure }: GroupHistory): Rejection | undefined {
   const all = placement ? candidatesOf(placement) : [];
   if (all.some(({ chosen }) => chosen)) return undefined;
@@ -208,7 +208,11 @@ function hasIdleReplica(state: ClusterState, group: Group): boolean {
 }
 
 /** Returns a function that explains why a service is down at the end of a run in which some disks have failed. */
-export function createExplainer(cluster: Cluster, run: Run, failed: ReadonlySet<string>): (service: Service) => Why {
+export function createExplainer(
+  cluster: Cluster,
+  run: Run,
+  failed: ReadonlySet<string>,
+): (service: Service) => DownReason {
   const state = endState(run);
   const disks = new Set([...failed, ...disksLostInRun(cluster, run)]);
   const awaitingFailover = disksAwaitingFailover(cluster, state, failed);

@@ -10,13 +10,13 @@ import type { Outage, Run } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
 import { elementsFailedBy, faultAction, faultsOf, type FailedElements, type Fault } from './faults';
-import { createExplainer, disksLostInRun, needsAnyDisk, type Why } from './reasons';
+import { createExplainer, disksLostInRun, needsAnyDisk, type DownReason } from './reasons';
 import { exemptServices, findService, servicesOf, type Service } from './services';
 
 /** A service that stays down, and why. */
 export interface Loss {
   readonly service: Service;
-  readonly why: Why;
+  readonly why: DownReason;
 }
 
 /** A service with outages that all end without a repair and without an administrator. */
@@ -37,7 +37,7 @@ export interface FailureOutcome {
   readonly interrupted: readonly Interruption[];
   readonly isClusterRunning: boolean;
   /** Returns why a service of `down` or `unprotected` stays down. The first call reads all events. */
-  readonly whyDown: (service: Service) => Why;
+  readonly whyDown: (service: Service) => DownReason;
 }
 
 /** Returns the services that stay down with their reasons, as data that does not keep the run in memory. */
@@ -51,7 +51,7 @@ export function longestInterruption({ interrupted }: Pick<FailureOutcome, 'inter
 }
 
 /** Returns the outcome that keeps the most services down, or else has the longest interruption; of equal ones the first. */
-export function worstOutcome<T extends Pick<FailureOutcome, 'down' | 'interrupted'>>(first: T, ...others: T[]): T {
+function worstOutcome<T extends Pick<FailureOutcome, 'down' | 'interrupted'>>(first: T, ...others: T[]): T {
   const excess = (one: T, other: T): number =>
     one.down.length - other.down.length || longestInterruption(one) - longestInterruption(other);
   return others.reduce((worst, one) => (excess(one, worst) > 0 ? one : worst), first);
@@ -59,7 +59,10 @@ export function worstOutcome<T extends Pick<FailureOutcome, 'down' | 'interrupte
 
 const minute_ms = 60_000;
 
-/** From how many services on it pays to end a run early, and the events with which one stops after the loss of its disk. */
+/**
+ * With more than `manyServices` it pays to end a run early. A service stops within `eventsToStop` events after the loss
+ * of its disk.
+ */
 const [manyServices, eventsToStop] = [500, 10];
 
 /** Returns the first whole minute after the end of a run: a further action then finds everything at rest. */
@@ -117,7 +120,7 @@ export class FailureSimulator {
     this.starts = run.end_ms > 0 && this.atRest.down.length === 0 ? [0, settled_ms] : [0];
   }
 
-  /** Runs actions until nothing more will happen, or until there are so many events. */
+  /** Runs actions until nothing more will happen, or until the run has `events` events. */
   run(actions: readonly TimedAction[], events: number = timings.maximumEvents): Run {
     return simulate(this.cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined, events });
   }
@@ -127,7 +130,8 @@ export class FailureSimulator {
     const { cluster, services } = this;
     const actions = faults.map((fault) => faultAction(fault, time_ms));
     const { disks } = elementsFailedBy(cluster, faults);
-    // Without their disks, the groups of a large cluster try node after node for long. Once all are down, that changes nothing.
+    // Without their disks, the groups of a large cluster try node after node for a long time. Once all are down, that
+    // changes nothing.
     if (services.length > manyServices && services.every((service) => needsAnyDisk(cluster, service, disks))) {
       const outcome = this.evaluate(this.run(actions, eventsToStop * services.length), faults);
       if (!outcome.run.bounded || outcome.down.length === services.length) return outcome;
@@ -146,7 +150,10 @@ export class FailureSimulator {
     return this.atRest.run.events.some(({ details }) => details?.['rule'] === 'load-balancing');
   }
 
-  /** Judges any run over the cluster. `faults`: the elements that are failed or shut down at its end; by default the nodes that went down. */
+  /**
+   * Finds the outcome of any run. `faults`: the elements that are failed or shut down at its end; by default the nodes
+   * that went down.
+   */
   evaluate(run: Run, faults: readonly Fault[] = nodesLostIn(this.cluster, run)): FailureOutcome {
     const { cluster } = this;
     const lengths = new Map<Service, number>();

@@ -3,7 +3,7 @@ import { Connectivity } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Network } from '../../model/elements';
 import { carriesClients, carriesHeartbeats, isConnected } from '../../model/networks';
-import type { Device } from '../../simulation/state/infrastructure';
+import type { DeviceElement } from '../../simulation/state/infrastructure';
 import { structureOf } from '../../simulation/structure/structure';
 
 /** Returns the networks that only carry heartbeats or storage traffic: no client, virtual machine, address or witness needs them. */
@@ -19,7 +19,7 @@ function internalNetworks(cluster: Cluster): ReadonlySet<Network> {
 }
 
 /** Returns a function that checks whether a run without some devices differs only in the speed of live migrations. */
-export function createSpareCheck(cluster: Cluster): (devices: readonly Device[]) => boolean {
+export function createSpareCheck(cluster: Cluster): (devices: readonly DeviceElement[]) => boolean {
   const { nodes, networks, servers } = cluster;
   const { connectivity: designed, storagesWithPaths } = structureOf(cluster).infrastructure;
   const internal = internalNetworks(cluster);

@@ -1,9 +1,9 @@
-/** What the run of a maintenance plan does to the services, and why. */
+/** Finds the outages of services in the run of a maintenance plan, and their reasons. */
 import type { Cluster } from '../../model/cluster';
 import { isPool } from '../../model/pools';
 import { isAvailable } from '../../run/outages';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
-import type { Why } from '../failures/reasons';
+import type { DownReason } from '../failures/reasons';
 import { findService, type Service } from '../failures/services';
 import type { FailureOutcome } from '../failures/simulator';
 import { machineNames, type HostUpdate } from './update-host';
@@ -42,7 +42,7 @@ export interface PlannedOutage {
   /** Whether it is down until a host that is off is back. */
   readonly waitsForHost: boolean;
   /** Why it is still down at the end; undefined if it returns. */
-  readonly staysDown: Why | undefined;
+  readonly staysDown: DownReason | undefined;
 }
 
 /** A period in which the cluster, a pool or a Cluster Shared Volume does not work. */

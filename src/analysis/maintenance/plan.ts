@@ -20,7 +20,7 @@ import {
   type PlannedOutage,
 } from './interruptions';
 import { SecondFailures, type StepRisks } from './second-failure';
-import { bringBack, takeDown, type Departure, type HostUpdate } from './update-host';
+import { bringHostBack, takeHostDown, type DrainedHost, type HostUpdate } from './update-host';
 
 export interface MaintenanceRequest {
   /** Names of the hosts in their order; undefined: those with the fewest groups of high priority first. */
@@ -34,7 +34,10 @@ export type MaintenanceStep = HostUpdate & StepRisks;
 export interface Maintenance {
   /** Whether the run keeps quorum and pools, and no service has to wait for a host or stays down. */
   readonly isPossible: boolean;
-  /** What has decided the order: the request, the groups of high priority, or the file if all hosts have as many of them. */
+  /**
+   * The source of the order: the request, the number of high-priority groups, or the file if all hosts have the same
+   * number.
+   */
   readonly orderedBy: 'request' | 'priority' | 'file';
   readonly steps: readonly MaintenanceStep[];
   readonly interrupted: readonly PlannedOutage[];
@@ -89,9 +92,9 @@ const maxRepeatedEvents = 20_000;
  * Takes a host down. If the cluster then stops other groups for virtual machines that it had to save, the step is tried again
  * with those groups stopped first, so that the virtual machines move live. Returns the run that is continued.
  */
-function takeDownGently(cluster: Cluster, run: StepwiseRun, host: ClusterNode): readonly [StepwiseRun, Departure] {
+function takeDownGently(cluster: Cluster, run: StepwiseRun, host: ClusterNode): readonly [StepwiseRun, DrainedHost] {
   const [earlier, { now_ms }] = [[...run.actions], run];
-  const plain = takeDown(cluster, run, host, []);
+  const plain = takeHostDown(cluster, run, host, []);
   // Preempted groups that find another host are stopped for a short time only.
   const waiting = plain.preempted.filter(({ name }) => run.state.get('group', name, 'status') === 'queued');
   if (waiting.length === 0 || waiting.length < plain.preempted.length || run.events.length > maxRepeatedEvents)
@@ -101,7 +104,7 @@ function takeDownGently(cluster: Cluster, run: StepwiseRun, host: ClusterNode): 
     again.perform(earlier);
     again.runUntil(now_ms);
   }
-  const prepared = takeDown(cluster, again, host, waiting);
+  const prepared = takeHostDown(cluster, again, host, waiting);
   return prepared.stuck.length < plain.stuck.length ? [again, prepared] : [run, plain];
 }
 
@@ -129,7 +132,7 @@ export function* planMaintenance(
     yield { done: updates.length, total };
     const [continued, departure] = takeDownGently(cluster, running, host);
     running = continued;
-    updates.push(bringBack(cluster, running, host, departure, update_ms));
+    updates.push(bringHostBack(cluster, running, host, departure, update_ms));
   }
   const run = running.finish();
   const breakdowns = breakdownsIn(cluster, run, updates);

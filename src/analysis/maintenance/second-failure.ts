@@ -5,39 +5,44 @@ import type { Run, Subject } from '../../run/trace';
 import { balancing } from '../../simulation/rules';
 import { faultAction, faultsOf, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
-import type { Why } from '../failures/reasons';
+import type { DownReason } from '../failures/reasons';
 import type { Service } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
 import { ownerIn } from '../placement/snapshot';
 import { withOwners } from '../placement/with-owners';
 import type { HostUpdate } from './update-host';
 
-/** What stays down if a second node fails during the maintenance of the first. */
-export interface Risk {
-  /** The node whose failure keeps the most down, of the first few whose failure is not survived. */
+/** The loss if a second node fails during the maintenance of the first. */
+export interface SecondFailureRisk {
+  /** The worst of the first few nodes whose failure is not survived. */
   readonly host: string;
-  /** The others of these. */
+  /** The other nodes that were found. */
   readonly others: readonly string[];
   readonly machines: number;
   /** Roles without virtual machines, guest clusters and NLB clusters. */
   readonly groups: number;
   /** Why the first of them stays down. */
-  readonly why: Why;
+  readonly why: DownReason;
   /** When the cluster has a reserve again, ms from the start of the plan. */
   readonly until_ms: number;
 }
 
 export interface StepRisks {
   /** While the host is off; undefined if any other node may fail. */
-  readonly risk: Risk | undefined;
+  readonly risk: SecondFailureRisk | undefined;
   /** While its copies in storage pools are brought up to date. */
-  readonly repairRisk: Risk | undefined;
+  readonly repairRisk: SecondFailureRisk | undefined;
 }
 
-/** The search ends when so many nodes are found that must not fail: in a large cluster without reserve, these are all. */
+/**
+ * The search ends when this many critical nodes are found: in a large cluster without reserve, every node is critical.
+ */
 const maxCriticalNodes = 5;
 
-/** Events of a plan that are simulated again for each second failure. Later steps start from the placement they find. */
+/**
+ * Maximum number of events to simulate again for each second failure. Later steps start from their current placement
+ * instead.
+ */
 const maxReplayedEvents = 2000;
 
 const second_ms = 1000;
@@ -73,7 +78,7 @@ interface StepSearch {
 }
 
 /** A node that must not fail. */
-type Critical = Omit<Risk, 'others' | 'until_ms'>;
+type Critical = Omit<SecondFailureRisk, 'others' | 'until_ms'>;
 
 /** The load balancer can move groups until a failover begins, so the groups of the node have to find memory in any placement. */
 function isProved(proof: SurvivalProof, fault: Fault): boolean {
@@ -84,13 +89,13 @@ function isProved(proof: SurvivalProof, fault: Fault): boolean {
   return largest.every((group) => proof.alwaysPlaces(group, damages));
 }
 
-/** Finds the risks of the steps of one plan. They have to be asked for in their order. */
+/** Finds the risks of the steps of one plan. Call `risksOf` for the steps in their order. */
 export class SecondFailures {
   readonly #nodes: readonly Fault[];
   readonly #stateBefore: (time_ms: number) => ClusterState;
   readonly #stateBeforeStep: (time_ms: number) => ClusterState;
   readonly #isSurvivedAlone = new Map<Fault, boolean>();
-  /** A node that must not fail in one step often must not in the next either. */
+  /** A node that is critical in one step often is in the next one too. */
   #suspects: readonly string[] = [];
 
   constructor(
@@ -120,7 +125,7 @@ export class SecondFailures {
     const repair_ms = returned_ms + second_ms;
     const inRepair = repair_ms < to_ms ? yield* this.#criticalAt(search, repair_ms) : [];
     if (critical.length > 0) this.#suspects = [host, ...critical.map((one) => one.host)];
-    const riskOf = ([worst, ...others]: readonly Critical[]): Risk | undefined =>
+    const riskOf = ([worst, ...others]: readonly Critical[]): SecondFailureRisk | undefined =>
       worst && { ...worst, others: others.map((one) => one.host), until_ms: inRepair.length > 0 ? to_ms : resumed_ms };
     return { risk: riskOf(critical.length > 0 ? critical : inRepair), repairRisk: riskOf(inRepair) };
   }

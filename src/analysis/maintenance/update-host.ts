@@ -25,7 +25,7 @@ export interface GroupMove {
   readonly to: string;
 }
 
-/** What the run did for one host. Times in ms from the start of the plan. */
+/** The maintenance of one host in the run. Times are in ms from the start of the plan. */
 export interface HostUpdate {
   readonly host: string;
   readonly from_ms: number;
@@ -41,7 +41,7 @@ export interface HostUpdate {
   readonly moves: readonly MaintenanceMove[];
   /** Roles without virtual machines that move. */
   readonly roleMoves: readonly GroupMove[];
-  /** Those of them that are availability groups: SQL Server fails them over before the drain. */
+  /** The role moves of availability groups: SQL Server fails them over before the drain. */
   readonly failovers: readonly GroupMove[];
   /** Virtual machines that do not run on another host after the drain, including those that are not clustered. */
   readonly stuck: readonly string[];
@@ -176,15 +176,18 @@ function drain(cluster: Cluster, run: StepwiseRun, host: ClusterNode, own: reado
 }
 
 /** The state of a host when it is off. */
-export type Departure = Omit<HostUpdate, 'started_ms' | 'resumed_ms' | 'returned_ms' | 'to_ms' | 'atShutdown' | 'off'>;
+export type DrainedHost = Omit<
+  HostUpdate,
+  'started_ms' | 'resumed_ms' | 'returned_ms' | 'to_ms' | 'atShutdown' | 'off'
+>;
 
 /** Drains a host and shuts it down. */
-export function takeDown(
+export function takeHostDown(
   cluster: Cluster,
   run: StepwiseRun,
   host: ClusterNode,
   stoppedFirst: readonly Group[],
-): Departure {
+): DrainedHost {
   const { state } = run;
   const from_ms = nextActionTime(run);
   const firstEvent = run.events.length;
@@ -225,11 +228,11 @@ export function takeDown(
 }
 
 /** Starts a host after its updates, and waits until its groups are back and its data is up to date. */
-export function bringBack(
+export function bringHostBack(
   cluster: Cluster,
   run: StepwiseRun,
   host: ClusterNode,
-  departure: Departure,
+  departure: DrainedHost,
   update_ms: number,
 ): HostUpdate {
   const { from_ms, drained_ms, stuck, stuckRoles, stoppedFirst, movedFirst } = departure;
@@ -237,7 +240,7 @@ export function bringBack(
   const eventsOfStep = (): readonly TraceEvent[] =>
     run.events.slice(run.events.findLastIndex(({ time_ms }) => time_ms < from_ms) + 1);
   const boot_ms = roundUp(host.values.boot_time);
-  // A host is off for a moment at least, however short the updates are.
+  // A host is off for a minimum time, however short the updates are.
   const resumed_ms = drained_ms + Math.max(roundUp(update_ms), boot_ms + 2 * second_ms);
   const started_ms = resumed_ms - boot_ms;
   run.runUntil(started_ms - 1);

@@ -14,7 +14,10 @@ import { shareOfPath } from '../../model/shares';
 import { structureOf } from '../../simulation/structure/structure';
 import { disksOfGroup } from '../placement/disks';
 
-/** A group as a run sees it, without the names of what is its own: two groups of one shape fare alike where all else is alike. */
+/**
+ * The settings of a group, without the names of its own elements. Groups of one shape behave the same in the same
+ * situation.
+ */
 type Shape = string;
 
 /** Replaces a name: by its position among the group's own elements, or by itself. */
@@ -25,7 +28,7 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
 }
 
 /**
- * What a path leads to, as far as it decides which nodes have it: the volume's disk, a drive, a share, or nothing known.
+ * Describes the location of a path as far as it decides which nodes can reach it: a disk, a drive, a share, or unknown.
  */
 function describePath(cluster: Cluster, path: string, nameOf: Naming): string {
   const found = resolvePath(cluster, path);
@@ -49,14 +52,17 @@ function pathsOf({ resources }: Group): readonly string[] {
   });
 }
 
-/** Key of the declared owner of a group some of whose files stay on it when the group moves, since they are on nothing clustered. */
+/**
+ * Returns the key of the declared owner of a group if some of its files are not on clustered storage, and so stay on
+ * that node.
+ */
 function homeOfFiles(cluster: Cluster, group: Group): string | undefined {
   const staysBehind = (found: Resolution): boolean =>
     found.kind === 'volume' ? !found.disk.values.clustered : found.kind !== 'share';
   return pathsOf(group).some((path) => staysBehind(resolvePath(cluster, path))) ? group.values.owner?.key : undefined;
 }
 
-/** Keys that say where something is written, not what it means. */
+/** Properties that hold a position in the text, not a setting. */
 const positional: ReadonlySet<string> = new Set(['place', 'parenthesized']);
 
 /** A value as plain text, with its names replaced. */
@@ -70,7 +76,7 @@ function plain(cluster: Cluster, value: unknown, nameOf: Naming): unknown {
   return Object.fromEntries(entries.map(([key, one]) => [key, plain(cluster, one, nameOf)]));
 }
 
-/** A disk, with those it is mounted in folders of. */
+/** Describes a disk, including the disks that it is mounted on. */
 function describeDisk(cluster: Cluster, { values, volumes, replica }: Disk, nameOf: Naming): unknown {
   const hosts = volumes.map((volume) => nameOf(hostVolumeOf(cluster, volume)?.disk ?? ''));
   return [
@@ -80,7 +86,7 @@ function describeDisk(cluster: Cluster, { values, volumes, replica }: Disk, name
   ];
 }
 
-/** Disks no other group has to do with, by key: the group that has. */
+/** Returns the disks that only one group uses: the key of that group, by the key of the disk. */
 function privateDisks(cluster: Cluster): ReadonlyMap<string, string> {
   const users = new Map<string, Set<string>>();
   for (const group of cluster.groups.all) {
@@ -96,9 +102,9 @@ function nodesNamedBy({ values, resources }: Group): unknown {
 }
 
 /**
- * The shape of every group of a cluster. Names of nodes, of Cluster Shared Volumes and of anti-affinity classes stay as they are: groups that
- * name different ones are different. A group with replicas, a domain controller or an affinity rule is like no other. Where a group is when a run starts does not
- * belong to its shape, unless files of it stay there.
+ * Returns the shape of every group. Names of nodes, Cluster Shared Volumes and anti-affinity classes are kept, so
+ * groups that name different ones differ. A group with replicas, a domain controller or an affinity rule is unique. The
+ * node that a group starts on only counts if some of its files stay there.
  */
 export function shapesOf(cluster: Cluster): ReadonlyMap<string, Shape> {
   const ownDisks = privateDisks(cluster);
@@ -110,8 +116,8 @@ export function shapesOf(cluster: Cluster): ReadonlyMap<string, Shape> {
     const disks = [...disksOfGroup(cluster, group)].filter((key) => ownDisks.get(key) === group.key);
     const nameOf: Naming = (key) => {
       const [resource, disk] = [own.get(key), disks.indexOf(key)];
-      if (disk >= 0) return `disk ${String(disk)}`;
-      return resource === undefined ? key : `resource ${String(resource)}`;
+      if (disk >= 0) return `disk ${disk}`;
+      return resource === undefined ? key : `resource ${resource}`;
     };
     const values = { ...group.values, owner: homeOfFiles(cluster, group) };
     const resources = group.resources.map((resource) => [
@@ -144,7 +150,10 @@ function plainValue(value: unknown): unknown {
   return value;
 }
 
-/** What a node is like, apart from its name and what runs on it: its attributes and cables, and the storages and replicas that name it. */
+/**
+ * Returns the shape of a node: its attributes and cables, and the storages and replicas that name it, without its name
+ * and its groups.
+ */
 export function nodeShape(cluster: Cluster, { key, values, adapters }: ClusterNode): string {
   const attributes = Object.entries(values).map(([name, value]) => [name, plainValue(value)]);
   const storages = cluster.storages.all.filter((storage) => storage.values.nodes?.some((node) => node.key === key));

@@ -16,7 +16,10 @@ function diskOfPath(cluster: Cluster, path: string | undefined, group: Group): s
 
 const known = new WeakMap<Cluster, Map<Group, ReadonlySet<string>>>();
 
-/** Keys of the disks a group needs: those it has resources for, and those with files of its virtual machines or its scale-out shares. Each once. */
+/**
+ * Returns the keys of the disks that a group needs: those it has resources for, and those with files of its virtual
+ * machines or scale-out shares.
+ */
 export function disksOfGroup(cluster: Cluster, group: Group): ReadonlySet<string> {
   const ofCluster = known.get(cluster) ?? new Map<Group, ReadonlySet<string>>();
   known.set(cluster, ofCluster);

@@ -1,84 +1,90 @@
 /** Bin packing: whether groups fit on nodes at all, whatever the placement policy of the cluster does. */
 
-/** Something that takes memory and may be in some of the places only. */
-export interface Item {
+/** An item that needs memory and is only allowed in some bins. */
+export interface PackingItem {
   readonly needsMb: number;
-  /** Positions of the places it may be in. */
+  /** Indexes of the bins that it is allowed in. */
   readonly places: readonly number[];
-  /** Items and places that share one of these must not come together. */
+  /** Anti-affinity classes: an item cannot go into a bin that has one of its classes. */
   readonly classes: readonly string[];
 }
 
-/** A place with what is left in it. */
-export interface Place {
+/** A bin with its free memory, and the classes of the items in it. */
+export interface Bin {
   readonly freeMb: number;
   readonly classes: ReadonlySet<string>;
 }
 
-/** Whether all items find a place; undefined where the search gave up. `left` is what found none when it was tried in order of size. */
-export interface Packing<T extends Item> {
+/**
+ * `fits`: whether all items fit; undefined if the search gave up. `left`: the items that did not fit when placed
+ * largest first.
+ */
+export interface Packing<T extends PackingItem> {
   readonly fits: boolean | undefined;
   readonly left: readonly T[];
 }
 
-/** Bounds beyond which the search says that it does not know: enough for any handful of groups, and well below a second. */
-const searched = { items: 2000, steps: 20_000 } as const;
+/** The search gives up beyond these limits. They are enough for a handful of groups, and take well below a second. */
+const searchLimits = { items: 2000, steps: 20_000 } as const;
 
 interface Filling {
   readonly free: number[];
   readonly classes: Set<string>[];
 }
 
-function fillingOf(places: readonly Place[]): Filling {
-  return { free: places.map(({ freeMb }) => freeMb), classes: places.map(({ classes }) => new Set(classes)) };
+function fillingOf(bins: readonly Bin[]): Filling {
+  return { free: bins.map(({ freeMb }) => freeMb), classes: bins.map(({ classes }) => new Set(classes)) };
 }
 
-function takes({ free, classes }: Filling, { needsMb, classes: own }: Item, place: number): boolean {
-  return (free[place] ?? 0) >= needsMb && !own.some((one) => classes[place]?.has(one));
+function takes({ free, classes }: Filling, { needsMb, classes: own }: PackingItem, bin: number): boolean {
+  return (free[bin] ?? 0) >= needsMb && !own.some((one) => classes[bin]?.has(one));
 }
 
-function put({ free, classes }: Filling, { needsMb, classes: own }: Item, place: number): void {
-  free[place] = (free[place] ?? 0) - needsMb;
-  for (const one of own) classes[place]?.add(one);
+function put({ free, classes }: Filling, { needsMb, classes: own }: PackingItem, bin: number): void {
+  free[bin] = (free[bin] ?? 0) - needsMb;
+  for (const one of own) classes[bin]?.add(one);
 }
 
-function take({ free, classes }: Filling, { needsMb, classes: own }: Item, place: number): void {
-  free[place] = (free[place] ?? 0) + needsMb;
-  for (const one of own) classes[place]?.delete(one);
+function take({ free, classes }: Filling, { needsMb, classes: own }: PackingItem, bin: number): void {
+  free[bin] = (free[bin] ?? 0) + needsMb;
+  for (const one of own) classes[bin]?.delete(one);
 }
 
-/** Places that could take an item, the fullest first: what is left over stays in large pieces. */
-function candidates(filling: Filling, item: Item): readonly number[] {
+/** Returns the bins that can take an item, the fullest first, so that free memory stays in large pieces. */
+function candidates(filling: Filling, item: PackingItem): readonly number[] {
   const { free } = filling;
   return item.places
-    .filter((place) => takes(filling, item, place))
+    .filter((bin) => takes(filling, item, bin))
     .sort((one, other) => (free[one] ?? 0) - (free[other] ?? 0) || one - other);
 }
 
-/** The fullest place that could take an item. */
-function fullest(filling: Filling, item: Item): number | undefined {
+/** Returns the fullest bin that can take an item. */
+function fullest(filling: Filling, item: PackingItem): number | undefined {
   let found: number | undefined;
-  for (const place of item.places) {
-    const isFuller = found === undefined || (filling.free[place] ?? 0) < (filling.free[found] ?? 0);
-    if (isFuller && takes(filling, item, place)) found = place;
+  for (const bin of item.places) {
+    const isFuller = found === undefined || (filling.free[bin] ?? 0) < (filling.free[found] ?? 0);
+    if (isFuller && takes(filling, item, bin)) found = bin;
   }
   return found;
 }
 
-/** The items that find no place if each takes the fullest place with enough memory. */
-function leftOver<T extends Item>(items: readonly T[], places: readonly Place[]): readonly T[] {
-  const filling = fillingOf(places);
+/** Returns the items that do not fit if each takes the fullest bin with enough memory (best fit). */
+function leftOver<T extends PackingItem>(items: readonly T[], bins: readonly Bin[]): readonly T[] {
+  const filling = fillingOf(bins);
   return items.filter((item) => {
-    const place = fullest(filling, item);
-    if (place === undefined) return true;
-    put(filling, item, place);
+    const bin = fullest(filling, item);
+    if (bin === undefined) return true;
+    put(filling, item, bin);
     return false;
   });
 }
 
-/** Whether items of one size or more are too many for the places, whatever goes where: then nothing need be tried. */
-function areTooMany(items: readonly Item[], places: readonly Place[]): boolean {
-  const free = places.map(({ freeMb }) => Math.max(freeMb, 0));
+/**
+ * A quick test that makes the search unnecessary: whether the items of some size and above cannot fit in any
+ * assignment.
+ */
+function areTooMany(items: readonly PackingItem[], bins: readonly Bin[]): boolean {
+  const free = bins.map(({ freeMb }) => Math.max(freeMb, 0));
   const needed = items.reduce((sum, { needsMb }) => sum + needsMb, 0);
   if (needed > free.reduce((sum, one) => sum + one, 0)) return true;
   return items.some(({ needsMb }, index) => {
@@ -88,25 +94,28 @@ function areTooMany(items: readonly Item[], places: readonly Place[]): boolean {
   });
 }
 
-/** Tries every way; places with as much left are tried once where items can tell them apart in no other way. Undefined: not decided. */
-function search(items: readonly Item[], places: readonly Place[]): boolean | undefined {
-  if (items.length > searched.items) return undefined;
-  const filling = fillingOf(places);
+/**
+ * Tries every assignment by backtracking; undefined if it gives up. Interchangeable bins with equal free memory are
+ * tried once.
+ */
+function search(items: readonly PackingItem[], bins: readonly Bin[]): boolean | undefined {
+  if (items.length > searchLimits.items) return undefined;
+  const filling = fillingOf(bins);
   const areAlike = items.every((item) => item.places === items[0]?.places && item.classes.length === 0);
   let steps = 0;
   const from = (index: number): boolean | undefined => {
     const item = items[index];
     if (!item) return true;
     steps += 1;
-    if (steps > searched.steps) return undefined;
+    if (steps > searchLimits.steps) return undefined;
     let last: number | undefined;
-    for (const place of candidates(filling, item)) {
-      const free = filling.free[place];
+    for (const bin of candidates(filling, item)) {
+      const free = filling.free[bin];
       if (areAlike && free === last) continue;
       last = free;
-      put(filling, item, place);
+      put(filling, item, bin);
       const found = from(index + 1);
-      take(filling, item, place);
+      take(filling, item, bin);
       if (found !== false) return found;
     }
     return false;
@@ -115,14 +124,14 @@ function search(items: readonly Item[], places: readonly Place[]): boolean | und
 }
 
 /**
- * Whether all items find a place at once: decided exactly, unless the search takes too many steps. Items that
- * may be in the same places should share the one list of them.
+ * Decides whether all items fit at once. The result is exact unless the search takes too many steps. Items with the
+ * same allowed bins should share one array of them.
  */
-export function pack<T extends Item>(all: readonly T[], places: readonly Place[]): Packing<T> {
+export function pack<T extends PackingItem>(all: readonly T[], bins: readonly Bin[]): Packing<T> {
   const items = all.toSorted((one, other) => other.needsMb - one.needsMb);
-  const left = leftOver(items, places);
+  const left = leftOver(items, bins);
   if (left.length === 0) return { fits: true, left };
-  const empty = fillingOf(places);
-  const isHopeless = areTooMany(items, places) || items.some((item) => fullest(empty, item) === undefined);
-  return { fits: isHopeless ? false : search(items, places), left };
+  const empty = fillingOf(bins);
+  const isHopeless = areTooMany(items, bins) || items.some((item) => fullest(empty, item) === undefined);
+  return { fits: isHopeless ? false : search(items, bins), left };
 }

@@ -40,7 +40,10 @@ export function createReach(cluster: Cluster, ownerOf: (group: Group) => string 
   };
 }
 
-/** Whether a node finds what is in a place by design; `home` is the key of the node that has what is not clustered. */
+/**
+ * Checks whether a node can reach a file location. `home` is the key of the node that has the files that are not
+ * clustered.
+ */
 function isFound(cluster: Cluster, place: FilePlace, { key }: ClusterNode, position: number, home: string): boolean {
   if (place.kind === 'drive') return place.nodes.includes(key) && (home === key || !place.nodes.includes(home));
   if (place.kind === 'undeclared') return home === key;
@@ -50,7 +53,7 @@ function isFound(cluster: Cluster, place: FilePlace, { key }: ClusterNode, posit
   return disk.isCsv || !disk.reachedBy || disk.reachedBy[position] === 1;
 }
 
-/** Whether every node finds a place, as with most files: the nodes need not be asked one by one. */
+/** Checks whether every node can reach a file location. That is so for most files, and saves a test for each node. */
 function isEverywhere(cluster: Cluster, place: FilePlace): boolean {
   if (place.kind !== 'volume' || place.onlyOn || place.hidden) return false;
   const { key, isCsv, reachedBy } = place.disk;
@@ -58,8 +61,8 @@ function isEverywhere(cluster: Cluster, place: FilePlace): boolean {
 }
 
 /**
- * Those of some nodes on which a group finds all that its virtual machines need, whatever memory they have.
- * `start` is the key of the node it is on when a run starts: a file that is not clustered is there, unless the design names another owner.
+ * Returns the nodes from which a group can reach all files of its virtual machines, regardless of memory. `start` is
+ * the key of the node that it starts on: files that are not clustered are there, unless the design names another owner.
  */
 function nodesWithFiles(
   cluster: Cluster,

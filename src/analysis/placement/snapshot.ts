@@ -7,7 +7,7 @@ import type { ClusterState } from '../../run/state';
 import { elementsFailedBy, type Fault } from '../failures/faults';
 import { whyUnprotected } from '../failures/services';
 import { disksOfGroup } from './disks';
-import { pack, type Item, type Packing, type Place } from './packing';
+import { pack, type PackingItem, type Packing, type Bin } from './packing';
 import { createReach, type Reach } from './reach';
 
 /** A node with the groups of virtual machines that it owns. */
@@ -66,7 +66,7 @@ export function isMachineRunning(state: ClusterState, name: string): boolean {
 }
 
 /** Returns the key of the node that a virtual machine is on. */
-export function hostIn(state: ClusterState, machine: VirtualMachine): string | undefined {
+export function machineHostKey(state: ClusterState, machine: VirtualMachine): string | undefined {
   const host = state.get('resource', machine.name, 'on') ?? machine.values.host?.name;
   return typeof host === 'string' ? host.toLowerCase() : undefined;
 }
@@ -81,7 +81,7 @@ export interface FreeMemory {
 export function freeMemoryIn(cluster: Cluster, state: ClusterState): readonly FreeMemory[] {
   const taken = new Map<string, number>();
   for (const machine of cluster.virtualMachines.all) {
-    const host = isMachineRunning(state, machine.name) ? hostIn(state, machine) : undefined;
+    const host = isMachineRunning(state, machine.name) ? machineHostKey(state, machine) : undefined;
     if (host !== undefined) taken.set(host, (taken.get(host) ?? 0) + machineMb(machine));
   }
   return cluster.nodes.all
@@ -98,17 +98,17 @@ export function enforcedClasses(cluster: Cluster): (group: Group) => readonly st
 }
 
 /** A group that needs a node. */
-export interface UnplacedGroup extends Item {
+export interface UnplacedGroup extends PackingItem {
   readonly group: Group;
 }
 
 /** Groups that need a node, and the nodes that are up, as a packing problem. */
 export interface PlacementProblem {
   readonly unplaced: readonly UnplacedGroup[];
-  readonly places: readonly Place[];
+  readonly places: readonly Bin[];
 }
 
-/** What a placement problem takes into account. */
+/** The restrictions that a placement problem takes into account. */
 interface Constraints {
   /** Enforced anti-affinity. */
   readonly affinity: boolean;

@@ -8,7 +8,7 @@ import { failureEffects, type EffectsRequest, type EffectsStep } from './effects
 /** The services with the most downtime first, or why there is no estimate. */
 export type Downtimes = 'no mtbf' | 'too many combinations' | readonly ExpectedDowntime[];
 
-/** One step of the work. `downtimes` is undefined until they are calculated. */
+/** One step of the calculation. `downtimes` is undefined until they are calculated. */
 export type ToleranceStep = EffectsStep | { readonly downtimes: Downtimes | undefined };
 
 /** With more elements that have an `mtbf`, their pairs can take minutes. */

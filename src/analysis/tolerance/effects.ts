@@ -4,7 +4,7 @@ import { countOfSets, setsOf, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../failures/fault-kinds';
 import { faultsOf, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
-import type { Why } from '../failures/reasons';
+import type { DownReason } from '../failures/reasons';
 import { servicesOf, type Service } from '../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 
@@ -15,7 +15,7 @@ export interface Effect {
   /** An `unprotected` service stays down with its own node, which does not fail the design. */
   readonly outcome: 'interrupted' | 'unprotected' | 'down';
   /** Why it stays down. */
-  readonly why: Why | undefined;
+  readonly why: DownReason | undefined;
   /** How long it is interrupted. */
   readonly outage_ms: number;
   /** When the faults happen: one of the starts of the simulator. */
@@ -29,7 +29,7 @@ export interface FailureEffects {
   readonly effects: readonly Effect[];
 }
 
-/** What is simulated: every combination of up to `failures` elements of these kinds. */
+/** The faults to simulate: every combination of up to `failures` elements of these kinds. */
 export interface EffectsRequest {
   readonly failures: number;
   readonly kinds: readonly FaultKind[];
@@ -51,7 +51,7 @@ export interface EffectsStep {
   readonly found: FailureEffects | undefined;
 }
 
-/** Most combinations of two or more faults: all triples of 64 nodes. */
+/** Maximum number of combinations of two or more faults: enough for all triples of 64 nodes. */
 const maxCombinations = 50_000;
 
 function countCombinations(count: number, failures: number): number {

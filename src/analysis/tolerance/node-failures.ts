@@ -1,4 +1,4 @@
-/** Node failures at once, with a limit on the work, for findings and reports that nobody waits minutes for. */
+/** Checks simultaneous node failures with a limit on the work, for findings and reports that must not take minutes. */
 import { faultsOf, type Fault } from '../failures/faults';
 import type { FailureSimulator } from '../failures/simulator';
 import { groupMb } from '../placement/snapshot';
@@ -6,7 +6,7 @@ import type { Progress } from '../progress';
 import { snapshotBefore } from './shortage';
 import { checkSets, counterexampleOf, type Counterexample } from './verify';
 
-/** What was found within the limits. */
+/** The result of a search within the limits. */
 export interface NodeTolerance {
   /** The smallest first, then in the order of the nodes. */
   readonly counterexamples: readonly Counterexample[];
@@ -14,7 +14,7 @@ export interface NodeTolerance {
   readonly isComplete: boolean;
 }
 
-/** Combinations that are looked at, and groups that their runs move in all. A judgement: a few seconds. */
+/** Limits on combinations, runs, and the groups that all runs move. Chosen so that a search takes a few seconds. */
 const limits = { sets: 50_000, runs: 1000, movedGroups: 20_000 } as const;
 
 /** Returns the faults of the nodes, those with the most memory in use first: their failure is the least likely to be survived. */

@@ -6,7 +6,7 @@ import { assumptionsIn, type Assumption } from '../../simulation/rules';
 import { faultKinds } from '../failures/fault-kinds';
 import type { Fault } from '../failures/faults';
 import { longestInterruption, stateAtStart, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
-import { freeMemoryIn, hostIn, isMachineRunning, type FreeMemory } from '../placement/snapshot';
+import { freeMemoryIn, machineHostKey, isMachineRunning, type FreeMemory } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { checkNodeFailures, type NodeTolerance } from './node-failures';
 import { listSingleFaults, type SingleFault, type SingleFaults } from './single-faults';
@@ -68,7 +68,7 @@ export function* reportedFailures(simulator: FailureSimulator): Generator<Progre
     survivesOne && nodes.length > 2 && services.length > 0 ? yield* checkNodeFailures(simulator, 2, 1) : undefined;
   const state = stateAtStart(atRest.run);
   const running = cluster.virtualMachines.all.filter(({ name }) => isMachineRunning(state, name));
-  const hosts = new Map(running.map((machine) => [machine, hostIn(state, machine) ?? '']));
+  const hosts = new Map(running.map((machine) => [machine, machineHostKey(state, machine) ?? '']));
   const down = new Set(atRest.down);
   const late = services.flatMap((one) =>
     one.machine && !hosts.has(one.machine) && !down.has(one) ? [one.machine] : [],

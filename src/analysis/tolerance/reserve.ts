@@ -11,14 +11,14 @@ import { ownerIn } from '../placement/snapshot';
  * The four checks by which Virtual Machine Manager (2012 R2 and later) proves that a cluster keeps enough in reserve. One
  * that holds is enough. Null: not looked at, since there are too many sets of hosts.
  */
-export interface Reserve {
+export interface ReserveChecks {
   readonly slot_simple: boolean;
   readonly slot_full: boolean | null;
   readonly proof_simple: boolean;
   readonly proof_full: boolean | null;
 }
 
-/** Sets of hosts that the full checks look at, at most. */
+/** Maximum number of sets of hosts in the full checks. */
 const maxSets = 5000;
 
 /** A host with the clustered virtual machines on it, running or not, and the memory left beside all, MB. */
@@ -68,8 +68,8 @@ function hostsOf(cluster: Cluster, initial: ClusterState): readonly Host[] {
   });
 }
 
-/** Whether a cluster as it stands when a run starts keeps the memory of so many hosts in reserve. */
-export function reserveOf(cluster: Cluster, initial: ClusterState, failures: number): Reserve {
+/** Checks whether a cluster, in its initial state, has enough memory in reserve for the loss of `failures` hosts. */
+export function checkReserve(cluster: Cluster, initial: ClusterState, failures: number): ReserveChecks {
   const hosts = hostsOf(cluster, initial);
   const used = sum(hosts.map(({ clustered }) => clustered.length));
   const left = hosts.length - failures;

@@ -9,7 +9,7 @@ type Situation = Pick<Counterexample, 'faults' | 'isAfterSettling'>;
 
 const snapshots = new WeakMap<FailureSimulator, Map<boolean, PlacementSnapshot>>();
 
-/** Returns the placement that the first fault of a counterexample meets. */
+/** Returns the placement just before the first fault of a counterexample. */
 export function snapshotBefore(
   simulator: FailureSimulator,
   { isAfterSettling }: Pick<Situation, 'isAfterSettling'>,

@@ -1,4 +1,4 @@
-/** What each fault does alone, and which faults are single points of failure. */
+/** Simulates each fault alone, and finds the single points of failure. */
 import type { Cluster } from '../../model/cluster';
 import type { TimedAction } from '../../run/input';
 import type { FaultKind } from '../failures/fault-kinds';
@@ -40,7 +40,9 @@ export interface SingleFaults {
 /** A kind with more elements is only simulated on request: it would take minutes. */
 export const maxFaultsOfKind = 500;
 
-/** Checks whether a fault is the loss of a network that adapters carry. No one part causes that unless a switch or adapter does. */
+/**
+ * Checks whether a fault is the loss of a network that has adapters. Its switches and adapters are tested in its place.
+ */
 function isCabledNetwork({ nodes }: Cluster, { kind, key }: Fault): boolean {
   return kind === 'network' && nodes.all.some(({ adapterNetworks }) => adapterNetworks.has(key));
 }

@@ -1,4 +1,7 @@
-/** Verifies that a design survives every set, or sequence, of up to so many faults, and finds the smallest ones that it does not. */
+/**
+ * Verifies that a design survives every set or sequence of up to a number of faults, and finds the smallest ones that
+ * it does not.
+ */
 import type { TimedAction } from '../../run/input';
 import { countOfSets, setsOf, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../failures/fault-kinds';
@@ -9,9 +12,9 @@ import { lossesOf, timeAfter, type FailureOutcome, type FailureSimulator, type L
 import { includesAll, untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
 
-/** What is to be verified. */
+/** The faults to verify. */
 export interface VerifyRequest {
-  /** Most faults in a set. */
+  /** Maximum number of faults in a set. */
   readonly failures: number;
   readonly kinds: readonly FaultKind[];
   /** Whether each fault follows when the effects of the one before have ended; otherwise all happen at once. */
@@ -31,11 +34,11 @@ export interface Counterexample {
 
 /** The result of a verification. */
 export interface Verification extends VerifyRequest {
-  /** Sets of one to `failures` faults. */
+  /** Number of sets of one to `failures` faults. */
   readonly checked: number;
-  /** Those that contain neither a counterexample nor untested faults. */
+  /** Number of sets that contain neither a counterexample nor untested faults. */
   readonly survived: number;
-  /** The most faults of which no set is a counterexample. */
+  /** The largest number of faults for which no set is a counterexample. */
   readonly tolerates: number;
   /** The smallest first. */
   readonly counterexamples: readonly Counterexample[];

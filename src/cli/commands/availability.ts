@@ -6,7 +6,7 @@ import {
   type Availability,
   type ExpectedDowntime,
 } from '../../analysis/availability/availability';
-import { cutSets as search, type CutSets } from '../../analysis/availability/cut-sets';
+import { findCutSets as search, type CutSets } from '../../analysis/availability/cut-sets';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { availabilityText, cutSetsText } from '../../presentation/availability';
 import {

@@ -1,6 +1,6 @@
 /** `hacluster test`: runs the scenarios of designs and checks their expectations. */
 
-import { tryScenario } from '../../analysis/scenarios';
+import { runScenario } from '../../analysis/scenarios';
 import { locatorOf } from '../../interchange/diagnostics';
 import {
   testReport,
@@ -26,7 +26,7 @@ function resultOf(source: SourceFile, times: Map<ScenarioResult, number>): FileR
   const refused: RefusedScenarioResult[] = [];
   for (const scenario of cluster.scenarios.all) {
     const start = performance.now();
-    const scenarioRun = tryScenario(cluster, scenario);
+    const scenarioRun = runScenario(cluster, scenario);
     if ('run' in scenarioRun) {
       const result = scenarioResult(scenarioRun.run, locate);
       times.set(result, performance.now() - start);

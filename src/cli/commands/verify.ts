@@ -2,7 +2,7 @@
 
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { tryMoves, type MoveTest } from '../../analysis/moves/moves';
-import { reserveOf } from '../../analysis/tolerance/reserve';
+import { checkReserve } from '../../analysis/tolerance/reserve';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { verify as verifyDesign, type Verification } from '../../analysis/tolerance/verify';
 import { verificationText } from '../../presentation/tolerance/text';
@@ -37,7 +37,7 @@ function verificationJson(
     unprotected: unprotected.map((service) => ({ ...namedJson(service), why: service.unprotected })),
     not_tested: untested.map(untestedJson),
     assumptions: kinds.includes('site') ? describeMissingSites(cluster) : [],
-    reserve: reserveOf(cluster, atRest.run.initial, failures),
+    reserve: checkReserve(cluster, atRest.run.initial, failures),
     ...(moves && {
       moves: moves.map(({ group, to, why }) => ({
         group: group.name,

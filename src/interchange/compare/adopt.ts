@@ -177,7 +177,7 @@ function renamed(
 }
 
 /** The value of an attribute of the other cluster, as text for the design. */
-export function attributeToText(
+function attributeToText(
   adoption: Adoption,
   at: BlockAt,
   schema: AttributeSchema,
@@ -244,7 +244,7 @@ function editsOf(adoption: Adoption, at: BlockAt): readonly Edit[] | undefined {
 }
 
 /** The text of a block of the other cluster for the design; undefined if it would mean something else there. */
-export function blockToText(adoption: Adoption, at: BlockAt): string | undefined {
+function blockToText(adoption: Adoption, at: BlockAt): string | undefined {
   const storage = at.block.keyword.text === 'disk' ? attributeIn(at.block, 'storage')?.value : undefined;
   const isKnown = ({ text }: Named): boolean =>
     adoption.design.storages.get(nameInOtherCluster(adoption.names, 'storage', text).toLowerCase()) !== undefined;

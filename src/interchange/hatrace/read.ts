@@ -1,3 +1,5 @@
+/** Reads a saved trace, and validates every value in it. */
+
 import type { Position } from '../../language/span';
 import type {
   Candidate,
@@ -22,8 +24,8 @@ import {
   type SavedVerdict,
 } from './format';
 
-/** A value that is not what it must be. `path` says where: `events[3].cause`. */
-export class Unfit extends Error {
+/** A value of the wrong type or range. `path` says where it is: `events[3].cause`. */
+class InvalidValueError extends Error {
   constructor(
     readonly path: string,
     message: string,
@@ -32,12 +34,14 @@ export class Unfit extends Error {
   }
 }
 
-/** Takes a value that nobody has looked at yet for one of a kind. Throws {@link Unfit}, which only the reader of a whole file sees. */
-export type Reader<T> = (value: unknown, path: string) => T;
+/**
+ * Validates an unknown value and returns it with its type. Throws {@link InvalidValueError}, which `parseSavedTrace` catches.
+ */
+type Reader<T> = (value: unknown, path: string) => T;
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** What fields of an object are read with: those that may be missing with a reader that takes `undefined`. */
+/** A reader for each field of an object. The reader of an optional field accepts `undefined`. */
 type Readers<T> = {
   readonly [K in keyof T]-?: Partial<Pick<T, K>> extends Pick<T, K> ? Reader<T[K] | undefined> : Reader<T[K]>;
 };
@@ -46,62 +50,62 @@ function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-export const text: Reader<string> = (value, path) => {
+const text: Reader<string> = (value, path) => {
   if (typeof value === 'string') return value;
-  throw new Unfit(path, 'must be text');
+  throw new InvalidValueError(path, 'must be text');
 };
 
-export const flag: Reader<boolean> = (value, path) => {
+const flag: Reader<boolean> = (value, path) => {
   if (typeof value === 'boolean') return value;
-  throw new Unfit(path, 'must be true or false');
+  throw new InvalidValueError(path, 'must be true or false');
 };
 
-/** A number of 0 or more, without a fraction where `whole`. */
-export function number(whole: boolean): Reader<number> {
+/** Reads a number of 0 or more. With `whole`, it must be an integer. */
+function number(whole: boolean): Reader<number> {
   return (value, path) => {
     if (typeof value === 'number' && Number.isFinite(value) && value >= 0 && (!whole || Number.isSafeInteger(value)))
       return value;
-    throw new Unfit(path, whole ? 'must be a whole number, 0 or more' : 'must be a number, 0 or more');
+    throw new InvalidValueError(path, whole ? 'must be a whole number, 0 or more' : 'must be a number, 0 or more');
   };
 }
 
-/** One of the words of a table. */
-export function word<W extends string>(table: Readonly<Record<W, true>>): Reader<W> {
+/** Reads one of the keys of a table. */
+function word<W extends string>(table: Readonly<Record<W, true>>): Reader<W> {
   const isWord = (value: unknown): value is W => typeof value === 'string' && Object.hasOwn(table, value);
   return (value, path) => {
     if (isWord(value)) return value;
-    throw new Unfit(path, `must be one of ${Object.keys(table).join(', ')}`);
+    throw new InvalidValueError(path, `must be one of ${Object.keys(table).join(', ')}`);
   };
 }
 
-/** Exactly this value. */
-export function exactly<T extends string | number | boolean>(wanted: T): Reader<T> {
+/** Accepts only this value. */
+function exactly<T extends string | number | boolean>(wanted: T): Reader<T> {
   return (value, path) => {
     if (value === wanted) return wanted;
-    throw new Unfit(path, `must be ${JSON.stringify(wanted)}`);
+    throw new InvalidValueError(path, `must be ${JSON.stringify(wanted)}`);
   };
 }
 
-export function orNull<T>(reader: Reader<T>): Reader<T | null> {
+function orNull<T>(reader: Reader<T>): Reader<T | null> {
   return (value, path) => (value === null ? null : reader(value, path));
 }
 
-export function optional<T>(reader: Reader<T>): Reader<T | undefined> {
+function optional<T>(reader: Reader<T>): Reader<T | undefined> {
   return (value, path) => (value === undefined ? undefined : reader(value, path));
 }
 
-export function list<T>(reader: Reader<T>): Reader<readonly T[]> {
+function list<T>(reader: Reader<T>): Reader<readonly T[]> {
   return (value, path) => {
-    if (!Array.isArray(value)) throw new Unfit(path, 'must be a list');
-    return value.map((one, index) => reader(one, `${path}[${String(index)}]`));
+    if (!Array.isArray(value)) throw new InvalidValueError(path, 'must be a list');
+    return value.map((one, index) => reader(one, `${path}[${index}]`));
   };
 }
 
-/** An object with these fields; others are left out, and so are those that are undefined. */
-export function object<T extends object>(readers: Readers<T>): Reader<T> {
+/** Reads an object with these fields. Other fields, and undefined ones, are left out. */
+function object<T extends object>(readers: Readers<T>): Reader<T> {
   const known = Object.entries(readers) as readonly (readonly [string, Reader<unknown>])[];
   return (value, path) => {
-    if (!isFields(value)) throw new Unfit(path, 'must be an object');
+    if (!isFields(value)) throw new InvalidValueError(path, 'must be an object');
     const read = known.map(([name, reader]) => {
       const own = Object.hasOwn(value, name) ? value[name] : undefined;
       return [name, reader(own, path === '' ? name : `${path}.${name}`)] as const;
@@ -110,16 +114,16 @@ export function object<T extends object>(readers: Readers<T>): Reader<T> {
   };
 }
 
-/** An object with any fields, all of a kind. */
-export function record<T>(reader: Reader<T>): Reader<Readonly<Record<string, T>>> {
+/** Reads an object with any keys, whose values all have one type. */
+function record<T>(reader: Reader<T>): Reader<Readonly<Record<string, T>>> {
   return (value, path) => {
-    if (!isFields(value)) throw new Unfit(path, 'must be an object');
+    if (!isFields(value)) throw new InvalidValueError(path, 'must be an object');
     return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, reader(one, `${path}.${name}`)]));
   };
 }
 
-/** A trace that was read; or what is wrong with the file, and where, as far as that is known. */
-export type ReadTrace =
+/** A trace, or the problem with its file and, if known, the position of the problem. */
+export type ParsedTrace =
   { readonly trace: SavedTrace } | { readonly problem: string; readonly at: Position | undefined };
 
 const eventKind = word<EventKind>({
@@ -189,23 +193,23 @@ const rejection = word<Rejection>({
 const whole = number(true);
 const time = number(false);
 
-const figure: Reader<number> = (value, path) => {
+const signedNumber: Reader<number> = (value, path) => {
   if (typeof value === 'number' && Number.isFinite(value)) return value;
-  throw new Unfit(path, 'must be a number');
+  throw new InvalidValueError(path, 'must be a number');
 };
 
 const stateValue: Reader<StateValue> = (value, path) => {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return value;
   if (typeof value === 'number' && Number.isFinite(value)) return value;
-  throw new Unfit(path, 'must be text, a number, true, false or null');
+  throw new InvalidValueError(path, 'must be text, a number, true, false or null');
 };
 
 const candidate = object<Candidate>({
   node: text,
   chosen: flag,
   rejected_by: optional(rejection),
-  needed_mb: optional(figure),
-  free_mb: optional(figure),
+  needed_mb: optional(signedNumber),
+  free_mb: optional(signedNumber),
 });
 
 const detail: Reader<DetailValue> = (value, path) => {
@@ -235,12 +239,12 @@ const event = object<SavedEvent>({
 const events: Reader<readonly SavedEvent[]> = (value, path) => {
   const read = list(event)(value, path);
   read.forEach(({ id, time_ms, cause }, index) => {
-    const own = `${path}[${String(index)}]`;
-    if (id !== index + 1) throw new Unfit(`${own}.id`, `must be ${String(index + 1)}: events are numbered from 1`);
+    const own = `${path}[${index}]`;
+    if (id !== index + 1) throw new InvalidValueError(`${own}.id`, `must be ${index + 1}: events are numbered from 1`);
     if (time_ms < (read[index - 1]?.time_ms ?? 0))
-      throw new Unfit(`${own}.time_ms`, 'must not be earlier than the previous event');
+      throw new InvalidValueError(`${own}.time_ms`, 'must not be earlier than the previous event');
     if (cause !== null && (cause < 1 || cause >= id))
-      throw new Unfit(`${own}.cause`, 'must be the id of an earlier event');
+      throw new InvalidValueError(`${own}.cause`, 'must be the id of an earlier event');
   });
   return read;
 };
@@ -292,7 +296,7 @@ function versionProblem(value: unknown): string | undefined {
 }
 
 /** Reads the text of a saved trace. Never throws: a damaged or foreign file gives a problem that names the place. */
-export function readTrace(source: string): ReadTrace {
+export function parseSavedTrace(source: string): ParsedTrace {
   let value: unknown;
   try {
     value = JSON.parse(source);
@@ -307,7 +311,7 @@ export function readTrace(source: string): ReadTrace {
   try {
     return { trace: trace(value, '') };
   } catch (error) {
-    if (!(error instanceof Unfit)) throw error;
+    if (!(error instanceof InvalidValueError)) throw error;
     return { problem: `This trace is damaged: ${error.path} ${error.message}.`, at: undefined };
   }
 }

@@ -65,7 +65,7 @@ export interface TotalRow {
 }
 
 /** Formats MB as GB, the unit in which people add up their tables. */
-export function formatGigabytes(mb: number): string {
+function formatGigabytes(mb: number): string {
   return `${mb < 100 * 1024 ? Math.round(mb / 102.4) / 10 : formatNumber(Math.round(mb / 1024))} GB`;
 }
 

@@ -1,4 +1,4 @@
-/** The answer of the page *Plan Maintenance*. */
+/** The content of the page *Plan Maintenance*. */
 import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
 import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import { machineNames } from '../../analysis/maintenance/update-host';
@@ -12,24 +12,24 @@ import {
   describeInterruptions,
   describeObstacles,
   describeOrder,
-  describePhases,
+  describeMaintenanceTimes,
   describeRisk,
   formatInterruption,
   formatLiveRate,
   formatMoved,
   formatSeconds,
   groupInterruptions,
-  hasReplicas,
+  hasReplicatedData,
   megabitsPerGigabit,
   migrationSpeed,
   savedRate,
-  targetsOf,
+  movesByTarget,
 } from './sentences';
 
 const minute = 60_000;
 const day = 24 * 60 * minute;
 
-/** What the page shows at most: names for each target, labels on the time line, and interrupted services for each reason. */
+/** Limits of the page: names for each target, labels on the time line, and interrupted services for each reason. */
 const maxShown = { names: 8, ticks: 8, interrupted: 60 } as const;
 
 /** The time of day after some time: `23:42`, `1:05 (+1 day)`. */
@@ -93,7 +93,7 @@ function stepTimes(
       to_ms > returned_ms
         ? {
             text: formatSeconds(to_ms - returned_ms),
-            why: `Data on ${host} is brought up to date (repair_time of its ${hasReplicas(cluster) ? 'replicas' : 'storage'}).`,
+            why: `Data on ${host} is brought up to date (repair_time of its ${hasReplicatedData(cluster) ? 'replicas' : 'storage'}).`,
           }
         : null,
   };
@@ -130,7 +130,7 @@ function stepView(cluster: Cluster, plan: Maintenance, start: string, step: Main
     when: span(start, from_ms, to_ms),
     load: load.join(', ') || 'nothing moves',
     ...stepTimes(cluster, step),
-    targets: targetsOf(moves, roleMoves).map(({ host: target, services }) => ({
+    targets: movesByTarget(moves, roleMoves).map(({ host: target, services }) => ({
       host: target,
       machines: services.slice(0, maxShown.names).map(({ name, mode }) => ({ name, isInterrupted: mode !== 'live' })),
       others: Math.max(0, services.length - maxShown.names),
@@ -196,7 +196,10 @@ export function maintenanceView(
     part: 'maintenance',
     about: `${cluster.name}, ${countOf(steps.length, 'node')}`,
     verdict: maintenanceVerdict(plan, start),
-    why: plan.isPossible && steps.length > 0 ? { question: 'Why not earlier?', text: describePhases(plan) } : null,
+    why:
+      plan.isPossible && steps.length > 0
+        ? { question: 'Why not earlier?', text: describeMaintenanceTimes(plan) }
+        : null,
     updateMinutes,
     speed: cluster.networks.all.length === 0 ? null : migrationSpeed(cluster) / megabitsPerGigabit,
     start,

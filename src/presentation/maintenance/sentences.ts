@@ -3,7 +3,7 @@ import { reasons } from '../../analysis/failures/reasons';
 import type { Service } from '../../analysis/failures/services';
 import type { PlannedOutage, InterruptionReason } from '../../analysis/maintenance/interruptions';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
-import type { Risk } from '../../analysis/maintenance/second-failure';
+import type { SecondFailureRisk } from '../../analysis/maintenance/second-failure';
 import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { fabricBlocks } from '../../language/schema/fabric';
 import type { Cluster } from '../../model/cluster';
@@ -40,7 +40,9 @@ export function describeObstacles({
   const namesWith = (test: (one: PlannedOutage) => boolean): readonly string[] =>
     interrupted.filter((one) => test(one) && !atRest.has(one.service)).map(({ service }) => service.name);
   const off = new Set(steps.flatMap((step) => step.off));
-  const late = steps.flatMap(({ stuck, stuckRoles }) => [...stuck, ...stuckRoles]).filter((name) => !off.has(name));
+  const movedAtShutdown = steps
+    .flatMap(({ stuck, stuckRoles }) => [...stuck, ...stuckRoles])
+    .filter((name) => !off.has(name));
   const isOffMeanwhile = ({ why, service, waitsForHost }: PlannedOutage): boolean =>
     why === 'stuck' ? off.has(service.name) : waitsForHost && !['quorum', 'storage', 'preempted'].includes(why);
   const broken = (['quorum', 'storage'] as const).flatMap((kind) => {
@@ -61,7 +63,7 @@ export function describeObstacles({
       'do not come back',
     ),
     ...about(namesWith(isOffMeanwhile), 'is off while a node restarts', 'are off while a node restarts'),
-    ...about(late, 'cannot be moved by a drain', 'cannot be moved by a drain'),
+    ...about(movedAtShutdown, 'cannot be moved by a drain', 'cannot be moved by a drain'),
     ...about(
       namesWith(({ why }) => why === 'preempted'),
       'is stopped to free memory',
@@ -152,11 +154,11 @@ export function describeInterruptions({ interrupted }: Maintenance, machine: Mac
   return `${countServices(machines, sums.size - machines, machine)} ${sums.size === 1 ? 'is' : 'are'} interrupted, for ${formatSeconds(longest)} at most.`;
 }
 
-/** Other nodes that must not fail and are named. */
+/** Maximum number of other critical nodes to name. */
 const maxNamed = 3;
 
 /** Says what happens if a second node fails during the maintenance of the first, and why: the end of a sentence. */
-export function describeRisk({ host, others, machines, groups, why }: Risk, machine: MachineWord): string {
+export function describeRisk({ host, others, machines, groups, why }: SecondFailureRisk, machine: MachineWord): string {
   const stay = machines + groups === 1 ? 'stays' : 'stay';
   const more =
     others.length > 0 ? `; ${others.length > maxNamed ? 'other nodes' : formatList(others)} must not fail either` : '';
@@ -186,14 +188,17 @@ export function formatMoved({ virtualMachines }: Cluster, moves: readonly Mainte
   return formatMemory(machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0) / bytesPerMb);
 }
 
-/** What leaves a node for one other. */
-export interface Target {
+/** The services that move from a node to one target node. */
+export interface DrainTarget {
   readonly host: string;
   readonly services: readonly { readonly name: string; readonly mode: MaintenanceMove['mode'] | 'offline' }[];
 }
 
 /** Groups the moves of virtual machines and roles by their target. */
-export function targetsOf(moves: readonly MaintenanceMove[], roles: MaintenanceStep['roleMoves']): readonly Target[] {
+export function movesByTarget(
+  moves: readonly MaintenanceMove[],
+  roles: MaintenanceStep['roleMoves'],
+): readonly DrainTarget[] {
   const all = [
     ...moves.map(({ machine, to, mode }) => ({ name: machine, to, mode })),
     ...roles.map(({ group, to }) => ({ name: group, to, mode: 'offline' as const })),
@@ -231,7 +236,7 @@ export function describeLeftOut({ nodes }: Cluster, { steps }: Maintenance): str
 }
 
 /** Says what the time for all nodes consists of. */
-export function describePhases({ steps }: Maintenance): string {
+export function describeMaintenanceTimes({ steps }: Maintenance): string {
   const sum = (lengthOf: (step: MaintenanceStep) => number): number =>
     steps.reduce((total, step) => total + lengthOf(step), 0);
   const hasDatabases = steps.some(({ failovers }) => failovers.length > 0);
@@ -248,7 +253,7 @@ export function describePhases({ steps }: Maintenance): string {
   return `One node at a time: ${formatList(parts)}.`;
 }
 
-/** Checks whether it is replicas that catch up after a node has returned, and not only a pool. */
-export function hasReplicas({ groups, disks }: Cluster): boolean {
+/** Checks whether a design has replicas, which catch up after a node has returned. */
+export function hasReplicatedData({ groups, disks }: Cluster): boolean {
   return groups.all.some(availabilityGroupOf) || disks.all.some(({ replica }) => replica);
 }

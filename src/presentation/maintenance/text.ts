@@ -11,26 +11,26 @@ import {
   describeLeftOut,
   describeObstacles,
   describeOrder,
-  describePhases,
+  describeMaintenanceTimes,
   describeRisk,
   formatInterruption,
   formatLiveRate,
   formatMoved,
   formatSeconds,
   groupInterruptions,
-  hasReplicas,
+  hasReplicatedData,
   migrationSpeed,
   savedRate,
-  targetsOf,
+  movesByTarget,
   type InterruptionGroup,
-  type Target,
+  type DrainTarget,
 } from './sentences';
 
-/** Interrupted services in one list. */
+/** Maximum number of interrupted services in one list. */
 const maxListed = 20;
 
 /** Returns `to HV-02: WEB, TEST (saved)`. */
-function targetLine({ host, services }: Target, when = ''): string {
+function targetLine({ host, services }: DrainTarget, when = ''): string {
   return `    to ${host}${when}: ${services.map(({ name, mode }) => (mode === 'live' ? name : `${name} (${mode})`)).join(', ')}`;
 }
 
@@ -51,7 +51,7 @@ type Line = string | false | undefined;
 
 /** Names the time in which the data on a node that has returned is brought up to date. */
 function catchUpLabel(cluster: Cluster): string {
-  if (!hasReplicas(cluster)) return 'Storage repair';
+  if (!hasReplicatedData(cluster)) return 'Storage repair';
   return cluster.storages.all.some(isPool) ? 'Storage repair and synchronization' : 'Synchronization';
 }
 
@@ -66,8 +66,8 @@ function stepLines(cluster: Cluster, { breakdowns }: Maintenance, step: Maintena
     `  Drain, ${formatSeconds(drained_ms - from_ms)}: ${formatCount(moves.length, 'virtual machine')}${loadText(cluster, moves)}${roles}`,
     stoppedFirst.length > 0 && `    Stop first, to free memory: ${formatList(stoppedFirst)}`,
     ...step.failovers.map(({ group, to }) => `    Fail over ${group} to ${to} first, in SQL Server`),
-    ...targetsOf(moves, roleMoves).map((target) => targetLine(target)),
-    ...targetsOf(step.atShutdown, []).map((target) => targetLine(target, ` when ${host} shuts down`)),
+    ...movesByTarget(moves, roleMoves).map((target) => targetLine(target)),
+    ...movesByTarget(step.atShutdown, []).map((target) => targetLine(target, ` when ${host} shuts down`)),
     preempted.length > 0 && `    Stopped to free memory for that: ${formatList(preempted)}`,
     off.length > 0 && `    No other node can run ${formatList(off)}: off while ${host} restarts.`,
     `  Update and restart, ${formatSeconds(resumed_ms - drained_ms)}${broken.length > 0 ? '' : warning(step.risk)}`,
@@ -110,7 +110,7 @@ export function maintenanceText(cluster: Cluster, plan: Maintenance): string {
     ...groupInterruptions(cluster, plan).flatMap(interruptedLines),
     describeDisplaced(plan),
     describeLeftOut(cluster, plan),
-    steps.length > 1 && describePhases(plan),
+    steps.length > 1 && describeMaintenanceTimes(plan),
     order && `${order} Use --order to change this.`,
     `Assumed: live migrations share a network of ${writeSpeed(migrationSpeed(cluster))} and take ${formatLiveRate(cluster)}. Set speed in a network block to change this.`,
     isSaved && savedRate,

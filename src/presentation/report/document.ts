@@ -22,7 +22,7 @@ export interface ReportSection {
 export interface ReportFigure {
   readonly value: string;
   readonly label: string;
-  /** How it comes about. */
+  /** How the number is calculated. */
   readonly why: string;
   /** Title of the section with the details. */
   readonly section?: string;

@@ -81,7 +81,7 @@ ul { margin: 0 0 12px; padding-left: 18px; font-size: 12px; line-height: 18px; }
 }
 `;
 
-/** Rows of a table that is shown as a whole. A longer one is opened by the reader, and left out on paper. */
+/** Maximum number of rows of a table that is shown expanded. A longer one is collapsed, and is not printed. */
 const maxRows = 200;
 
 function tableTree({ head, numbers, rows, sums = 0 }: ReportTable): Tree {
@@ -100,7 +100,7 @@ function tableTree({ head, numbers, rows, sums = 0 }: ReportTable): Tree {
     ]),
   ]);
   if (rows.length <= maxRows) return table;
-  return h('details', {}, [h('summary', {}, [`${head[0] ?? ''}: ${String(rows.length)} rows`]), table]);
+  return h('details', {}, [h('summary', {}, [`${head[0] ?? ''}: ${rows.length} rows`]), table]);
 }
 
 function sectionTree(
@@ -109,7 +109,7 @@ function sectionTree(
   diagrams: readonly Tree[],
 ): Tree {
   return h('section', {}, [
-    h('h2', { id: `s${String(number)}` }, [`${String(number)} ${title}`]),
+    h('h2', { id: `s${number}` }, [`${number} ${title}`]),
     ...(lead ? [h('p', { class: 'lead' }, [lead])] : []),
     ...(hasDiagram ? diagrams.map((diagram) => h('div', { class: 'picture' }, [diagram])) : []),
     ...tables.map(tableTree),
@@ -148,7 +148,7 @@ export function htmlReport(report: ReportDocument, diagrams: readonly Tree[], or
   const { kind, name, subtitle, isSound, verdict, sentences, figures, sections } = report;
   const body = h('div', { class: 'layout' }, [
     h('nav', { 'aria-label': 'Contents' }, [
-      ...sections.map(({ title }, index) => h('a', { href: `#s${String(index + 1)}` }, [title])),
+      ...sections.map(({ title }, index) => h('a', { href: `#s${index + 1}` }, [title])),
       '',
     ]),
     h('main', {}, [

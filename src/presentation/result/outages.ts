@@ -1,3 +1,5 @@
+/** The table of outages on the result page of a simulation: what was down, for how long, and why. */
+
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { VirtualMachine } from '../../model/elements';
@@ -23,16 +25,16 @@ function isKind(kind: string): kind is Kind {
 }
 
 /** Returns the total duration of the outages of one element, in ms; Infinity if one lasts until the end. */
-export function lastingOf(outages: readonly Wait[]): number {
+export function totalDuration(outages: readonly Interval[]): number {
   return outages.reduce((sum, { from_ms, to_ms }) => sum + (to_ms ?? Infinity) - from_ms, 0);
 }
 
-function ownerAt({ owners }: GroupStory, time_ms: number): string | undefined {
+function ownerAt({ owners }: GroupTimeline, time_ms: number): string | undefined {
   return owners.findLast((entry) => entry.time_ms <= time_ms)?.owner;
 }
 
 /** Describes what happened to a virtual machine or group during its outage: where it moved, and what it waited for. */
-function whyOf(story: GroupStory | undefined, outages: readonly Outage[]): string {
+function whyOf(story: GroupTimeline | undefined, outages: readonly Outage[]): string {
   const last = outages.at(-1);
   if (last?.reason) return 'cut off from clients';
   if (!last || !story) return last?.to_ms === null ? 'is still down' : 'recovered';
@@ -60,12 +62,12 @@ function withoutQuorum({ events, outages }: Run): ReadonlySet<string> {
 
 /** Groups outages by element, in the order in which they began. */
 function byElement({ outages }: Run): ReadonlyMap<string, readonly Outage[]> {
-  const things = new Map<string, Outage[]>();
+  const elements = new Map<string, Outage[]>();
   for (const outage of outages) {
     const key = `${outage.subject.kind} ${outage.subject.name}`;
-    things.set(key, [...(things.get(key) ?? []), outage]);
+    elements.set(key, [...(elements.get(key) ?? []), outage]);
   }
-  return things;
+  return elements;
 }
 
 export interface OutageTable {
@@ -89,20 +91,20 @@ function memoryOf(machine: VirtualMachine | undefined): string {
 
 /** Returns the outages of all elements, the longest first. */
 export function outageTable(cluster: Cluster, run: Run): OutageTable {
-  const stories = groupStories(run);
+  const stories = groupTimelines(run);
   const stopped = withoutQuorum(run);
   const reasonOf = (kind: Kind, name: string): string => {
     if (kind === 'nlb_cluster') return 'too few hosts';
     return kind === 'guest_cluster' && stopped.has(name) ? 'lost quorum' : '';
   };
-  const things = [...byElement(run).values()].flatMap((outages) => {
+  const elements = [...byElement(run).values()].flatMap((outages) => {
     const subject = outages[0]?.subject;
     if (!subject || !isKind(subject.kind)) return [];
     const machine =
       subject.kind === 'virtual_machine' ? cluster.virtualMachines.get(subject.name.toLowerCase()) : undefined;
     const group = subject.kind === 'group' ? subject.name : machine && cluster.groups.get(machine.group)?.name;
     const story = group === undefined ? undefined : stories.get(group);
-    const lasting = lastingOf(outages);
+    const lasting = totalDuration(outages);
     const row: ResultOutage = {
       kind: subject.kind,
       name: subject.name,
@@ -113,10 +115,10 @@ export function outageTable(cluster: Cluster, run: Run): OutageTable {
     };
     return [{ row, lasting }];
   });
-  const sorted = things.toSorted((one, other) =>
+  const sorted = elements.toSorted((one, other) =>
     one.lasting === other.lasting ? 0 : other.lasting > one.lasting ? 1 : -1,
   );
-  const machines = things.filter(({ row }) => row.kind === 'virtual_machine');
+  const machines = elements.filter(({ row }) => row.kind === 'virtual_machine');
   const down = sorted.filter(({ lasting }) => lasting === Infinity).map(({ row }) => row);
   const services = sorted
     .map(({ row }) => row)
@@ -136,23 +138,23 @@ export function outageTable(cluster: Cluster, run: Run): OutageTable {
 }
 
 /** An interval. `to_ms` is null if it lasts until the end of the run. */
-export interface Wait {
+export interface Interval {
   readonly from_ms: number;
   readonly to_ms: number | null;
 }
 
 /** The history of a group: its owners, and the intervals in which it was queued. */
-export interface GroupStory {
+export interface GroupTimeline {
   readonly owners: { readonly time_ms: number; readonly owner: string | undefined }[];
-  readonly waits: Wait[];
+  readonly waits: Interval[];
   /** Times in ms at which it became unmonitored, because its node was isolated. */
   readonly unmonitored: number[];
 }
 
 /** Returns the history of all groups that changed, by name. Takes time proportional to the number of changes. */
-export function groupStories({ events }: Pick<Run, 'events'>): ReadonlyMap<string, GroupStory> {
-  const stories = new Map<string, GroupStory>();
-  const of = (name: string): GroupStory => {
+function groupTimelines({ events }: Pick<Run, 'events'>): ReadonlyMap<string, GroupTimeline> {
+  const stories = new Map<string, GroupTimeline>();
+  const of = (name: string): GroupTimeline => {
     const story = stories.get(name) ?? { owners: [], waits: [], unmonitored: [] };
     stories.set(name, story);
     return story;
@@ -178,8 +180,11 @@ export function groupStories({ events }: Pick<Run, 'events'>): ReadonlyMap<strin
  * Splits an outage into intervals in which the group was waiting for a node, and intervals in which it was failing
  * over.
  */
-export function outagePartsOf(outage: Wait, waits: readonly Wait[]): readonly (Wait & { readonly waiting: boolean })[] {
-  const parts: (Wait & { readonly waiting: boolean })[] = [];
+export function outagePartsOf(
+  outage: Interval,
+  waits: readonly Interval[],
+): readonly (Interval & { readonly waiting: boolean })[] {
+  const parts: (Interval & { readonly waiting: boolean })[] = [];
   const end = outage.to_ms ?? Infinity;
   const add = (from_ms: number, to: number, waiting: boolean): void => {
     if (from_ms < to) parts.push({ from_ms, to_ms: to === Infinity ? null : to, waiting });

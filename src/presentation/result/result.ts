@@ -1,3 +1,5 @@
+/** The result of a simulation: its verdict, key figures and suggested changes, for the page and for a report. */
+
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { TestedRemedy } from '../../analysis/remedies/remedies';
 import type { Place } from '../../language/declaration';
@@ -13,7 +15,7 @@ import { countOf, formatList, formatNumber } from '../../util/text';
 import type { ReportDocument, ReportSection, ReportTable } from '../report/document';
 import { htmlReport, markdownReport } from '../report/render';
 import { candidateRows, expectationsAt } from '../timeline/event-details';
-import { foldsOf } from '../timeline/view';
+import { omittedIntervals } from '../timeline/view';
 import { formatServiceCount, formatServiceNames, serviceNoun } from '../verdict';
 import { outageTable, type OutageTable } from './outages';
 
@@ -97,7 +99,7 @@ function isRunningAtEnd(cluster: Cluster, run: Run): boolean {
 }
 
 /** Returns the content of the result page. Takes time proportional to the number of events and changes. */
-export function resultOf(
+export function resultView(
   cluster: Cluster,
   run: Run,
   identity: Pick<ResultView, 'run' | 'session'>,
@@ -112,7 +114,7 @@ export function resultOf(
     verdict: runVerdict(run, table, isRunningAtEnd(cluster, run)),
     figures: figuresOf(cluster, run, table),
     end_ms,
-    folds: foldsOf(
+    folds: omittedIntervals(
       events.map(({ time_ms }) => time_ms),
       end_ms,
     ),
@@ -142,18 +144,18 @@ const nouns: Readonly<Record<ResultOutage['kind'], string>> = {
   workload: 'workload',
 };
 
-type Things = readonly Pick<ResultOutage, 'kind' | 'name'>[];
+type Elements = readonly Pick<ResultOutage, 'kind' | 'name'>[];
 
 /** For example `2 virtual machines and 1 guest cluster`. */
-function countsOf(things: Things): string {
+function countsOf(elements: Elements): string {
   const counts = Object.entries(nouns).map(
-    ([kind, noun]) => [things.filter((one) => one.kind === kind).length, noun] as const,
+    ([kind, noun]) => [elements.filter((one) => one.kind === kind).length, noun] as const,
   );
   return formatList(counts.filter(([count]) => count > 0).map(([count, noun]) => countOf(count, noun)));
 }
 
-function whoOf(things: Things): string {
-  return things.length <= maxNames ? formatList(things.map(({ name }) => name)) : countsOf(things);
+function namesOrCounts(elements: Elements): string {
+  return elements.length <= maxNames ? formatList(elements.map(({ name }) => name)) : countsOf(elements);
 }
 
 /**
@@ -169,7 +171,7 @@ function machinesOf({ rows, harmed }: OutageTable): string {
 
 function sentenceOf(table: OutageTable): string {
   const { rows, down, services } = table;
-  if (down.length > 0) return `${whoOf(down)} ${down.length === 1 ? 'is' : 'are'} down at the end of the run.`;
+  if (down.length > 0) return `${namesOrCounts(down)} ${down.length === 1 ? 'is' : 'are'} down at the end of the run.`;
   const longest = services[0] ?? rows[0];
   if (!longest) return 'There were no outages.';
   const why = longest.why === '' ? '' : ` (${longest.why})`;
@@ -186,8 +188,8 @@ function titleOf({ verdicts }: Run, table: OutageTable, isRunning: boolean): str
   if (!isRunning) return 'The cluster stopped';
   if (verdicts.length > 0) return met[verdicts.length] ?? `All ${verdicts.length} expectations passed`;
   if (down.length > 0) return `${countsOf(down)} down at the end`;
-  if (table.hasStopped) return `${whoOf(services)} ${services.length === 1 ? 'was' : 'were'} unavailable`;
-  if (services.length > 0) return `${whoOf(services)} failed over`;
+  if (table.hasStopped) return `${namesOrCounts(services)} ${services.length === 1 ? 'was' : 'were'} unavailable`;
+  if (services.length > 0) return `${namesOrCounts(services)} failed over`;
   return rows.length > 0 ? 'Everything recovered' : 'No outages';
 }
 
@@ -196,7 +198,7 @@ function titleOf({ verdicts }: Run, table: OutageTable, isRunning: boolean): str
  * or NLB cluster that stopped counts as a failure even if it came back, because it exists to survive the loss of a
  * virtual machine.
  */
-export function runVerdict(run: Run, table: OutageTable, isRunning: boolean): ResultView['verdict'] {
+function runVerdict(run: Run, table: OutageTable, isRunning: boolean): ResultView['verdict'] {
   const isMet = run.verdicts.every(({ passed }) => passed);
   const isWhole = isRunning && table.down.length === 0 && !table.hasStopped;
   return {
@@ -214,7 +216,7 @@ const costs: Readonly<Record<TestedRemedy['remedy']['cost'], string>> = {
 };
 
 /** Describes the cost of a change. */
-export function costWords({ cost }: Pick<TestedRemedy['remedy'], 'cost'>): string {
+function describeCost({ cost }: Pick<TestedRemedy['remedy'], 'cost'>): string {
   return costs[cost];
 }
 
@@ -222,7 +224,7 @@ export function costWords({ cost }: Pick<TestedRemedy['remedy'], 'cost'>): strin
 export function remedyRow({ remedy, longest_ms, passed, expectations }: TestedRemedy): RemedyRow {
   const out = longest_ms === 0 ? 'no outage' : `down for ${formatDuration(longest_ms)}`;
   const met = expectations === 0 ? '' : `, ${passed} of ${expectations} pass`;
-  return { title: remedy.title, line: remedy.line ?? null, cost: costWords(remedy), outcome: out + met };
+  return { title: remedy.title, line: remedy.line ?? null, cost: describeCost(remedy), outcome: out + met };
 }
 
 /** A section with one table; none if it has no rows. */
@@ -230,7 +232,7 @@ function section(title: string, table: ReportTable, list: readonly string[] = []
   return table.rows.length > 0 ? [{ title, lead: '', tables: [table], list }] : [];
 }
 
-function sectionsOf(result: ResultView, savings: readonly RemedyRow[]): readonly ReportSection[] {
+function sectionsOf(result: ResultView, remedies: readonly RemedyRow[]): readonly ReportSection[] {
   const { outages, unlisted, expectations, wait, assumptions } = result;
   const assumed = assumptions.map(({ text, page }) => `${text} (manual: ${page})`);
   return [
@@ -241,7 +243,7 @@ function sectionsOf(result: ResultView, savings: readonly RemedyRow[]): readonly
         numbers: [1, 2],
         rows: outages.map(({ name, memory, total, why }) => [name, memory, total, why]),
       },
-      unlisted > 0 ? [`Not listed: ${String(unlisted)} more with an outage.`] : [],
+      unlisted > 0 ? [`Not listed: ${unlisted} more with an outage.`] : [],
     ),
     ...section('Expectations', {
       head: ['Expected', 'Verdict', 'Found'],
@@ -256,16 +258,16 @@ function sectionsOf(result: ResultView, savings: readonly RemedyRow[]): readonly
     ...section('Changes that prevent the outage', {
       head: ['Change', 'Line', 'Cost', 'Outcome'],
       numbers: [],
-      rows: savings.map(({ title, line, cost, outcome }) => [title, line ?? '', cost, outcome]),
+      rows: remedies.map(({ title, line, cost, outcome }) => [title, line ?? '', cost, outcome]),
     }),
     ...(assumed.length > 0 ? [{ title: 'Assumptions', lead: '', tables: [], list: assumed }] : []),
   ];
 }
 
-/** Writes the result of a run like the report of a design. `savings` is undefined if no suggestions were computed. */
+/** Writes the result of a run like the report of a design. `remedies` is undefined if no suggestions were computed. */
 export function resultReport(
   result: ResultView,
-  savings: readonly RemedyRow[] | undefined,
+  remedies: readonly RemedyRow[] | undefined,
   { format, origin }: ReportOptions,
 ): string {
   const { scenario, subtitle, verdict, figures } = result;
@@ -277,7 +279,7 @@ export function resultReport(
     verdict: verdict.title,
     sentences: [verdict.sentence],
     figures,
-    sections: sectionsOf(result, savings ?? []),
+    sections: sectionsOf(result, remedies ?? []),
   };
   return format === 'markdown' ? markdownReport(report, origin) : htmlReport(report, [], origin);
 }

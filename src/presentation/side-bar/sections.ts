@@ -21,7 +21,7 @@ import { elementMenu } from '../../protocol/element-menu';
 import type { MenuItem } from '../../protocol/element-menu';
 import type { RowTone, SideBarRow } from '../../protocol/side-bar';
 import { adapterSubject, replicaSubject } from '../../run/subjects';
-import { branch } from './tree';
+import { lazyEntry } from './tree';
 import type { TreeEntry } from './tree';
 import { scenarioVerdict } from './verdicts';
 import type { ScenarioOutcome } from './verdicts';
@@ -89,14 +89,14 @@ function elementRow(input: ViewInput, { id, kind, name, state }: Element, descri
   };
 }
 
-/** The row of an element whose state is only worth a word when it does not work. */
+/** The row of an element whose state is only shown when it does not work. */
 function plainRow(input: ViewInput, element: Element, description?: string): SideBarRow {
   const look = stateLook(element.state);
   return elementRow(input, element, line(look?.glyph === 'online' ? undefined : look?.word, description));
 }
 
 function entryOf(row: SideBarRow, children: readonly TreeEntry[], fold?: 'expanded'): TreeEntry {
-  return children.length > 0 ? branch({ ...row, children: fold ?? 'collapsed' }, () => children) : { row };
+  return children.length > 0 ? lazyEntry({ ...row, children: fold ?? 'collapsed' }, () => children) : { row };
 }
 
 /** `owner` is the name of the disk or availability group. */
@@ -140,7 +140,7 @@ function roleEntry(input: ViewInput, role: Role): TreeEntry {
   const machine = info.kind === 'virtual_machine' ? info.machines[0] : undefined;
   const resources = (info.group?.resources ?? []).filter((one) => one !== machine && one.isImplied !== true);
   if (resources.length + (machine?.workloads.length ?? 0) === 0) return { row };
-  return branch(row, () => [
+  return lazyEntry(row, () => [
     ...workloadEntries(input, machine),
     ...resources.map((one) => resourceEntry(input, role, one)),
   ]);
@@ -231,7 +231,7 @@ function storageEntries(input: ViewInput): readonly TreeEntry[] {
     const row = plainRow(input, { id, kind: 'storage', name: storage.name, state }, detail);
     const own = disks.get(storage.key);
     return own
-      ? branch({ ...row, children: foldOf(own.length) }, () => own.map((disk) => diskEntry(input, disk)))
+      ? lazyEntry({ ...row, children: foldOf(own.length) }, () => own.map((disk) => diskEntry(input, disk)))
       : { row };
   });
   const { witness, disk } = quorumSetup(cluster);
@@ -263,7 +263,7 @@ function section(
   children: () => readonly TreeEntry[],
 ): TreeEntry {
   const whole = { ...row, key: row.label, tone: 'normal' } as const;
-  return count === 0 ? { row: whole } : branch({ ...whole, children: foldOf(count) }, children);
+  return count === 0 ? { row: whole } : lazyEntry({ ...whole, children: foldOf(count) }, children);
 }
 
 function scenarioSection({ cluster, source }: ViewInput, outcomes: ReadonlyMap<string, ScenarioOutcome>): TreeEntry {
@@ -281,7 +281,7 @@ function scenarioSection({ cluster, source }: ViewInput, outcomes: ReadonlyMap<s
 }
 
 /** Returns Roles, Nodes, Storage, Networks and Scenarios. `outcomes` has the scenarios that have run, by their keys. */
-export function sectionsOf(
+export function sideBarSections(
   source: DiagramSource,
   outcomes: ReadonlyMap<string, ScenarioOutcome>,
 ): readonly TreeEntry[] {

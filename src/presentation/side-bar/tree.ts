@@ -13,7 +13,7 @@ export interface TreeEntry {
 }
 
 /** Returns an entry whose children are created once, when they are needed. */
-export function branch(row: SideBarRow, children: () => readonly TreeEntry[]): TreeEntry {
+export function lazyEntry(row: SideBarRow, children: () => readonly TreeEntry[]): TreeEntry {
   let known: readonly TreeEntry[] | undefined;
   return { row: { children: 'collapsed', ...row }, children: () => (known ??= inRanges(distinct(children()))) };
 }
@@ -42,12 +42,12 @@ function inRanges(entries: readonly TreeEntry[]): readonly TreeEntry[] {
       icon: 'list-flat',
       tone: alarming.find((tone) => affected.some((entry) => entry.row.tone === tone)) ?? 'normal',
     };
-    return branch(row, () => range);
+    return lazyEntry(row, () => range);
   });
 }
 
 export function verdictEntry({ rows, ...row }: VerdictRow): TreeEntry {
-  return rows ? branch(row, () => rows.map((child) => ({ row: child }))) : { row };
+  return rows ? lazyEntry(row, () => rows.map((child) => ({ row: child }))) : { row };
 }
 
 /** Returns the children of the row that the keys lead to. */

@@ -109,7 +109,10 @@ export function failureVerdicts(cluster: Cluster, found: SingleFaults): readonly
   return [nodeFailureVerdict(cluster, found), singlePointsVerdict(cluster, found)];
 }
 
-/** Takes the tick from the verdict on one node if the checks have found that the failures in `tolerates` are not survived. */
+/**
+ * Removes the check mark from the verdict on one node if the checks have found that the failures in `tolerates` are not
+ * survived.
+ */
 export function withRequiredFailures(
   row: VerdictRow,
   { tolerates }: Cluster,

@@ -1,3 +1,5 @@
+/** Explains one event of a run: its causes, consequences and changes, and why a node was chosen or rejected. */
+
 import type { Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
@@ -76,14 +78,14 @@ export function eventDetails(
     step,
     question: questionOf(chain),
     candidates: decision ? candidateRows(cluster, decision) : [],
-    checks: decision ? checksOf(cluster, decision, links) : [],
+    checks: decision ? metRequirements(cluster, decision, links) : [],
     assumed: assumedIn(chain),
     facts: factsOf(event),
     chain: chain.map(link),
     consequences: following.first.map(link),
     consequenceCount: following.count,
     expectations: expectationsAt(run, step, locator.place),
-    ...changesOf(event?.changes ?? []),
+    ...describeChanges(event?.changes ?? []),
   };
 }
 
@@ -151,9 +153,9 @@ export function candidateRows(cluster: Cluster, event: TraceEvent): readonly Can
 }
 
 /** Maximum number of changes to list: the failure of a host changes hundreds of elements. */
-const most = 40;
+const maxChanges = 40;
 
-function said(value: StateValue): string {
+function formatValue(value: StateValue): string {
   if (value === null || value === '') return 'none';
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   return formatState(String(value));
@@ -165,9 +167,9 @@ function sharedNames(changes: readonly Change[]): ReadonlySet<string> {
   const shared = new Set<string>();
   for (const { subject, property, before, after } of changes) {
     const key = `${subject.name} ${property}`;
-    const told = `${said(before)}\n${said(after)}`;
-    if ((kinds.get(key) ?? told) !== told) shared.add(key);
-    kinds.set(key, told);
+    const transition = `${formatValue(before)}\n${formatValue(after)}`;
+    if ((kinds.get(key) ?? transition) !== transition) shared.add(key);
+    kinds.set(key, transition);
   }
   return shared;
 }
@@ -176,16 +178,16 @@ function sharedNames(changes: readonly Change[]): ReadonlySet<string> {
  * Describes the changes of an event, one line each. A disk and its resource share a line if they changed in the same
  * way.
  */
-export function changesOf(changes: readonly Change[]): Pick<EventDetails, 'changes' | 'changeCount'> {
+export function describeChanges(changes: readonly Change[]): Pick<EventDetails, 'changes' | 'changeCount'> {
   const shared = sharedNames(changes);
   const lines = new Map<string, EventDetails['changes'][number]>();
   for (const { subject, property, before, after } of changes) {
     const key = `${subject.name} ${property}`;
     const name = shared.has(key) ? `${formatState(subject.kind)} ${key}` : key;
-    lines.set(name, { name, before: said(before), after: said(after) });
+    lines.set(name, { name, before: formatValue(before), after: formatValue(after) });
   }
   const all = [...lines.values()];
-  return { changes: all.slice(0, most), changeCount: all.length };
+  return { changes: all.slice(0, maxChanges), changeCount: all.length };
 }
 
 /** Reasons of decisions that count as a failover. */
@@ -221,7 +223,7 @@ function ownedWords(resources: number): string {
 }
 
 /** Returns the requirements that the chosen node meets; empty if no node was chosen. */
-export function checksOf(cluster: Cluster, decision: TraceEvent, links: EventLinks): readonly string[] {
+function metRequirements(cluster: Cluster, decision: TraceEvent, links: EventLinks): readonly string[] {
   const chosen = candidatesOf(decision).find((candidate) => candidate.chosen);
   const group = findGroup(cluster, decision.subject.name.toLowerCase());
   if (!chosen || !group) return [];
@@ -318,7 +320,7 @@ function ofDecision(decision: TraceEvent): Question {
  * Returns the decision that the panel explains: the latest one among the causes of the current event. If there is none,
  * returns the event and its cause. `chain` begins with the event.
  */
-export function questionOf(chain: readonly TraceEvent[]): Question | null {
+function questionOf(chain: readonly TraceEvent[]): Question | null {
   const [event, cause] = chain;
   if (!event) return null;
   const decision = decisionIn(chain);

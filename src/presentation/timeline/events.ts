@@ -1,3 +1,5 @@
+/** The list of events of a run: filtering, paging, and the links from each event to its consequences. */
+
 import type { EventPage, EventRow } from '../../protocol/timeline';
 import type { Run, TraceEvent } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
@@ -10,7 +12,7 @@ function searched({ text, subject, kind }: TraceEvent): string {
 const searchedTexts = new WeakMap<Run, readonly string[]>();
 
 /** Returns the searchable texts of all events. They are created in slices when the user first enters a filter. */
-export function* textsInSlices(run: Run): Generator<undefined, readonly string[], undefined> {
+export function* searchTextsInSlices(run: Run): Generator<undefined, readonly string[], undefined> {
   const known = searchedTexts.get(run);
   if (known) return known;
   const texts: string[] = [];
@@ -32,7 +34,7 @@ function wordsIn(filter: string): readonly string[] {
 }
 
 /** Checks whether a filter is empty, so that it matches all events. */
-export function leavesAll(filter: string): boolean {
+export function isEmptyFilter(filter: string): boolean {
   return wordsIn(filter).length === 0;
 }
 
@@ -41,7 +43,7 @@ function filtered(run: Run, words: string): readonly TraceEvent[] {
   if (wanted.length === 0) return run.events;
   const last = lastLists.get(run);
   if (last?.words === words) return last.events;
-  const texts = runToEnd(textsInSlices(run));
+  const texts = runToEnd(searchTextsInSlices(run));
   const events = run.events.filter((_, index) => wanted.every((word) => texts[index]?.includes(word)));
   lastLists.set(run, { words, events });
   return events;
@@ -64,8 +66,8 @@ export function eventPage(
 
 /** The consequences of each event, and the placement decisions for each group. */
 export interface EventLinks {
-  /** Returns the number of direct consequences of an event, and the first `most` of them in order. */
-  consequencesOf(id: number, most: number): { readonly count: number; readonly first: readonly TraceEvent[] };
+  /** Returns the number of direct consequences of an event, and the first `max` of them in order. */
+  consequencesOf(id: number, max: number): { readonly count: number; readonly first: readonly TraceEvent[] };
   /** Returns the placement decisions for a group, in order. */
   decisionsOf(group: string): readonly TraceEvent[];
 }
@@ -74,7 +76,7 @@ export interface EventLinks {
 export const eventsInSlice = 5000;
 
 /** Calls `each` for every event of a run, and yields regularly so that other requests can run. */
-export function* eventsInSlices(
+function* eventsInSlices(
   { events }: Pick<Run, 'events'>,
   each: (event: TraceEvent) => void,
 ): Generator<undefined, void, undefined> {
@@ -110,10 +112,10 @@ function* computeLinks(run: Run): Generator<undefined, EventLinks, undefined> {
     next[cause] = place + 1;
   });
   return {
-    consequencesOf: (id, most) => {
+    consequencesOf: (id, max) => {
       const from = places[id] ?? 0;
       const to = places[id + 1] ?? from;
-      const ids = [...row.subarray(from, Math.min(to, from + most))];
+      const ids = [...row.subarray(from, Math.min(to, from + max))];
       return { count: to - from, first: ids.flatMap((one) => events[one - 1] ?? []) };
     },
     decisionsOf: (group) => decisions.get(group) ?? [],

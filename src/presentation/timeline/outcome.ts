@@ -123,7 +123,7 @@ function describeRecovery(cluster: Cluster, events: readonly TraceEvent[], outag
   if (names.length === 0) {
     return { label: 'No outage', state: 'online', headline: 'No outage', sentence: 'Every role kept running.' };
   }
-  const longest = [...outageTotals(outages).values()].reduce((most, one) => Math.max(most, one), 0);
+  const longest = [...outageTotals(outages).values()].reduce((max, one) => Math.max(max, one), 0);
   const period = events.find(({ details }) => details?.['resiliency_period_ms'] !== undefined);
   const waited_ms = Number(period?.details?.['resiliency_period_ms']);
   const isOnce = new Set(outages.map(({ subject }) => `${subject.kind} ${subject.name}`)).size === outages.length;

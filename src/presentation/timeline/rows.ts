@@ -98,7 +98,7 @@ function merged(rows: readonly Row[], max: number, noun: string, plural?: string
   return [...alike.values()].map((members) => {
     const slowest = members.reduce((one, other) => (lastStep(other) > lastStep(one) ? other : one));
     if (members.length === 1) return slowest;
-    const longest = members.reduce((most, { outage_ms = 0 }) => Math.max(most, outage_ms), 0);
+    const longest = members.reduce((max, { outage_ms = 0 }) => Math.max(max, outage_ms), 0);
     return {
       ...slowest,
       name: countOf(members.length, noun, plural),
@@ -154,7 +154,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
     declaredSubjects[kind](cluster)
       .all.map(({ name }) => rowOf(kind, { kind, name }, undefined))
       .filter(isAffected);
-  // That a replica has become the primary shows in the row of its role.
+  // A replica that has become the primary needs no row: the row of its role shows that.
   const outdated = affectedRows('replica').filter(({ bars }) => bars.some(({ state }) => state === 'outdated'));
   const affected = [
     ...merged(affectedRows('switch'), maxRows.device, 'switch', 'switches'),

@@ -92,15 +92,15 @@ function waitBefore(run: Run, phase: Phase): string {
 /** Says which services lose their clients at the time of the phase; undefined if none does. */
 function describeLosses({ cluster, run, phase }: Context): string | undefined {
   const time_ms = timeOf(run, phase.stop);
-  const begun = run.outages.filter(({ from_ms }) => from_ms === time_ms);
-  const names = serviceNames(cluster, begun);
+  const newOutages = run.outages.filter(({ from_ms }) => from_ms === time_ms);
+  const names = serviceNames(cluster, newOutages);
   if (names.length === 0) return undefined;
   const state = historyOf(run).at(phase.stop);
-  const states = begun.map(({ subject: { kind, name } }) => state.get(kind, name, 'state'));
+  const states = newOutages.map(({ subject: { kind, name } }) => state.get(kind, name, 'state'));
   // An outage counts from the time at which I/O began to wait.
   if (states.every(isAvailable) && run.events[phase.stop - 1]?.details?.['rule'] === 'held-io')
     return `${withVerb(names, 'waits', 'wait')} for storage.`;
-  const isCutOff = begun.every(({ reason }, index) => reason === 'cut_off' || states[index] === 'cut_off');
+  const isCutOff = newOutages.every(({ reason }, index) => reason === 'cut_off' || states[index] === 'cut_off');
   return isCutOff ? `${withVerb(names, 'is', 'are')} cut off from clients.` : `${withVerb(names, 'stops', 'stop')}.`;
 }
 

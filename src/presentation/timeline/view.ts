@@ -1,4 +1,4 @@
-/** Assembles what the panel gets once for each run: its phases with their decisions, and the time line. */
+/** Assembles the data that the panel receives once for each run: its phases with their decisions, and the time line. */
 
 import type { Cluster } from '../../model/cluster';
 import type { DecisionView, RunView } from '../../protocol/timeline';
@@ -8,7 +8,7 @@ import { candidateRows } from './event-details';
 import { timelineRows } from './rows';
 import { describePhases, describeRun } from './story';
 
-/** Decisions that a phase explains. The others are in its list of events. */
+/** Maximum number of decisions that a phase explains. The others are in its list of events. */
 const maxDecisions = 3;
 
 function decisionsIn(cluster: Cluster, events: readonly TraceEvent[]): readonly DecisionView[] {
@@ -36,7 +36,15 @@ export function* timelineInSlices(
   yield;
   const rows = yield* timelineRows(cluster, run);
   const times = events.map(({ time_ms }) => time_ms);
-  return { title: describeRun(cluster, run), end_ms, times, phases, rows, folds: foldsOf(times, end_ms), bounded };
+  return {
+    title: describeRun(cluster, run),
+    end_ms,
+    times,
+    phases,
+    rows,
+    folds: omittedIntervals(times, end_ms),
+    bounded,
+  };
 }
 
 /** Computes the view without interruption and adds the ids. */
@@ -48,16 +56,16 @@ export function runViewOf(cluster: Cluster, run: Run, identity: Pick<RunView, 'r
  * The time line omits intervals of at least 5 minutes without events. Before an omitted interval, the bars continue for
  * a share of the previous section, so that the last state is visible. Times are in ms.
  */
-const limits = { idle: 5 * 60_000, share: 1 / 8, leastTail: 1000, mostTail: 60_000 } as const;
+const limits = { idle: 5 * 60_000, share: 1 / 8, minTail: 1000, maxTail: 60_000 } as const;
 
 /** Returns the omitted intervals as pairs of times. `times` are those of the events, in order. */
-export function foldsOf(times: readonly number[], end_ms: number): readonly number[] {
+export function omittedIntervals(times: readonly number[], end_ms: number): readonly number[] {
   const folds: number[] = [];
   let sectionStart = 0;
   let last = 0;
   for (const time of [...times, end_ms]) {
     if (time - last >= limits.idle) {
-      const tail = Math.min(limits.mostTail, Math.max(limits.leastTail, (last - sectionStart) * limits.share));
+      const tail = Math.min(limits.maxTail, Math.max(limits.minTail, (last - sectionStart) * limits.share));
       folds.push(last + tail, time);
       sectionStart = time;
     }

@@ -18,10 +18,10 @@ import { capitalised, formatCount, formatList } from '../../util/text';
 import { linksTo, type LineOf } from '../links';
 import { outageSteps } from '../outage-steps';
 import { afterSettling, describeWhyUntested, formatAction, serviceNoun } from '../verdict';
-import { toneOf } from './grouping';
+import { effectTone } from './grouping';
 import { describeEffect, faultsIn, formatClock, untestedIn, type ToleranceResults } from './verdict';
 
-/** Most nodes whose free memory is listed, and most sets of faults. */
+/** Maximum number of nodes whose free memory is listed, and of sets of faults. */
 const maxShown = { nodes: 6, sets: 8 } as const;
 
 /** How long a scenario waits for a service, in minutes, if its outage is not longer. */
@@ -134,7 +134,7 @@ export function toleranceDetails(
   const unaffected = `${service.name} ${untested ? 'was not tested' : 'is not affected'}`;
   const outage = run.outages.findLast(({ subject }) => subject.kind === service.kind && subject.name === service.name);
   return {
-    title: `${what}${start_ms > 0 ? ` ${afterSettling}` : ''}: ${effect ? describeEffect([service], toneOf(effect), effect.outage_ms) : unaffected}`,
+    title: `${what}${start_ms > 0 ? ` ${afterSettling}` : ''}: ${effect ? describeEffect([service], effectTone(effect), effect.outage_ms) : unaffected}`,
     sentences: untested ? [describeWhyUntested(untested)] : describeOutcome(simulator, outcome, service, start_ms > 0),
     steps:
       effect && outage

@@ -2,21 +2,23 @@
 import type { Effect, FailureEffects } from '../../analysis/tolerance/effects';
 import type { ToleranceTone } from '../../protocol/tolerance';
 
-/** Most services with a column each, and most columns of groups: more cannot be compared at a glance. */
+/** Maximum number of services with a column each, and of merged columns: more cannot be compared at a glance. */
 const maxServices = 48;
 const maxColumns = 24;
 
-/** As many failures that do the same become one row. */
+/** From this number on, failures with the same effects share a row. */
 const fewestAlike = 20;
 
 /** Rows and columns of a table: positions of failures and of services that are shown together. */
-export interface Grouping {
+export interface TableGrouping {
   readonly rows: readonly (readonly FailureEffects[])[];
   readonly columns: readonly (readonly number[])[];
 }
 
-/** What an effect looks like in the table. Nodes can take a service that waits, but none has a place for it now. */
-export function toneOf({ outcome, why }: Effect): ToleranceTone {
+/**
+ * Returns the color of an effect in the table. A service waits if some nodes could run it, but none can take it now.
+ */
+export function effectTone({ outcome, why }: Effect): ToleranceTone {
   if (outcome !== 'down') return outcome === 'interrupted' ? 'restarts' : 'unprotected';
   return why === 'memory' || why === 'affinity' ? 'waits' : 'down';
 }
@@ -32,20 +34,23 @@ function groupBy<T>(items: Iterable<T>, keyOf: (item: T) => string | number): re
   return [...groups.values()];
 }
 
-/** What happens to each service: in which failures, by their names in `nameOf`, with which result. */
-function fatesIn(found: readonly FailureEffects[], nameOf: (failure: FailureEffects) => string): Map<number, string> {
+/** Returns the effects on each service, with the failures named by `nameOf`. */
+function effectsByService(
+  found: readonly FailureEffects[],
+  nameOf: (failure: FailureEffects) => string,
+): Map<number, string> {
   const fates = new Map<number, Set<string>>();
   for (const failure of found) {
     const name = nameOf(failure);
     for (const effect of failure.effects) {
       const fate = fates.get(effect.service) ?? new Set();
-      fates.set(effect.service, fate.add(`${name}:${toneOf(effect)}`));
+      fates.set(effect.service, fate.add(`${name}:${effectTone(effect)}`));
     }
   }
   return new Map([...fates].map(([service, fate]) => [service, [...fate].toSorted().join(' ')]));
 }
 
-/** What failures do, without the names of services: failures of one kind with the same effects on the same columns. */
+/** Returns a key for each failure that is equal for failures of one kind with the same effects on the same columns. */
 function effectNames(
   found: readonly FailureEffects[],
   kindOf: (failure: FailureEffects) => string,
@@ -56,7 +61,7 @@ function effectNames(
   return new Map(
     found.map((failure) => {
       const effects = new Set(
-        failure.effects.map((effect) => `${String(columnOf.get(effect.service) ?? '')}:${toneOf(effect)}`),
+        failure.effects.map((effect) => `${columnOf.get(effect.service) ?? ''}:${effectTone(effect)}`),
       );
       const key = `${kindOf(failure)} ${[...effects].toSorted().join(' ')}`;
       numbers.set(key, numbers.get(key) ?? numbers.size);
@@ -77,7 +82,7 @@ function alikeServices(
   let columns: readonly (readonly number[])[] = [services];
   for (;;) {
     const names = effectNames(found, kindOf, columns);
-    const fates = fatesIn(found, (failure) => names.get(failure) ?? '');
+    const fates = effectsByService(found, (failure) => names.get(failure) ?? '');
     const finer = columns.flatMap((column) => groupBy(column, (service) => fates.get(service) ?? ''));
     if (finer.length === columns.length || finer.length > maxColumns) return columns;
     columns = finer;
@@ -85,18 +90,18 @@ function alikeServices(
 }
 
 /**
- * Few services have a column each. Of more, those that share the fate in every failure have one; if that is not enough, those
- * that are alike. Failures that do the same to them share a row if there are many.
+ * Groups the rows and columns. With few services, each has a column. With more, those with the same effect in every
+ * failure share one; if that is not enough, similar ones do. Many failures with the same effects share a row.
  */
 export function groupTable(
   found: readonly FailureEffects[],
   kindOf: (failure: FailureEffects) => string,
   services: readonly number[],
-): Grouping {
+): TableGrouping {
   const columnsOf = (): readonly (readonly number[])[] => {
     if (services.length <= maxServices) return services.map((service) => [service]);
     const positions = new Map(found.map((failure, position) => [failure, String(position)]));
-    const fates = fatesIn(found, (failure) => positions.get(failure) ?? '');
+    const fates = effectsByService(found, (failure) => positions.get(failure) ?? '');
     const columns = groupBy(services, (service) => fates.get(service) ?? '');
     return columns.length <= maxColumns ? columns : alikeServices(found, kindOf, services);
   };

@@ -9,7 +9,7 @@ import type { ToleranceFact, ToleranceList, ToleranceVerdict } from '../../proto
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import { describeContribution } from '../availability';
 import { describeUntested, formatFault, formatServiceCount } from '../verdict';
-import type { Grouping } from './grouping';
+import type { TableGrouping } from './grouping';
 import { faultsIn, pluralOfKind, untestedIn, type ToleranceResults } from './verdict';
 
 const maxShown = { facts: 50, names: 3, causes: 8 } as const;
@@ -41,7 +41,7 @@ function describeLeftOut(results: ToleranceResults): readonly string[] {
   ];
 }
 
-function pointFact({ plan }: ToleranceResults, { columns }: Grouping, point: SinglePoint): ToleranceFact {
+function pointFact({ plan }: ToleranceResults, { columns }: TableGrouping, point: SinglePoint): ToleranceFact {
   const { fault, failure, lost } = point;
   const services = lost.flatMap(({ service }) => plan.services[service] ?? []);
   const count = formatServiceCount(services, 'VM');
@@ -90,7 +90,7 @@ function pointsVerdict(
 /** Returns the view of the single points of failure. */
 export function singlePointList(
   results: ToleranceResults,
-  grouping: Grouping,
+  grouping: TableGrouping,
   points: readonly SinglePoint[],
   overall: ToleranceVerdict,
 ): ToleranceList {

@@ -24,7 +24,7 @@ import {
 /** With more nodes, their failures share a row. */
 const maxNodeRows = 8;
 
-/** Services that are named in a cell. */
+/** Maximum number of services to name in a cell. */
 const maxNames = 12;
 
 /** Returns all services that a fault keeps down until its repair, protected or not. */
@@ -51,11 +51,11 @@ function formatUntil(down: readonly Service[]): string {
 function describeOneNode({ nodes }: ReportedFailures): string {
   const when = nodes.length === 1 ? 'When the only node fails' : `When one of the ${nodes.length} nodes fails`;
   const lost = nodes.map((one) => one.lost.length);
-  const most = Math.max(...lost);
-  if (most > 0) {
+  const maxLost = Math.max(...lost);
+  if (maxLost > 0) {
     const noun = serviceNoun(nodes.flatMap((one) => one.lost.map(({ service }) => service)));
-    const count = lost.includes(0) && most > 1 ? `up to ${most}` : formatRange(lost.filter((one) => one > 0));
-    return `${when}, ${count} ${noun}${most === 1 ? '' : 's'} ${lost.includes(0) ? 'can stay' : most === 1 ? 'stays' : 'stay'} down.`;
+    const count = lost.includes(0) && maxLost > 1 ? `up to ${maxLost}` : formatRange(lost.filter((one) => one > 0));
+    return `${when}, ${count} ${noun}${maxLost === 1 ? '' : 's'} ${lost.includes(0) ? 'can stay' : maxLost === 1 ? 'stays' : 'stay'} down.`;
   }
   const slowest = nodes.reduce((one, other) => (longestInterruption(other) > longestInterruption(one) ? other : one));
   const longest = longestInterruption(slowest);

@@ -13,9 +13,17 @@ import type {
 } from '../../protocol/tolerance';
 import { capitalised, formatNumber } from '../../util/text';
 import { afterSettling, formatServiceCount, serviceNouns } from '../verdict';
-import { groupTable, toneOf, type Grouping } from './grouping';
+import { groupTable, effectTone, type TableGrouping } from './grouping';
 import { downtimeList, singlePointList, singlePointsIn } from './lists';
-import { describeEffect, faultsIn, formatClock, pluralOfKind, toleranceVerdict, untestedIn, type ToleranceResults } from './verdict';
+import {
+  describeEffect,
+  faultsIn,
+  formatClock,
+  pluralOfKind,
+  toleranceVerdict,
+  untestedIn,
+  type ToleranceResults,
+} from './verdict';
 
 const maxRows = 500;
 
@@ -42,8 +50,8 @@ function servicesAt({ services }: EffectsPlan, positions: readonly number[]): re
 
 /** A cell shows the worst of the effects on the services of its column. */
 function cellOf(plan: EffectsPlan, isMerged: boolean, column: number, effects: readonly Effect[]): ToleranceCell {
-  const tone = worstFirst.find((one) => effects.some((effect) => toneOf(effect) === one)) ?? 'down';
-  const worst = effects.filter((effect) => toneOf(effect) === tone);
+  const tone = worstFirst.find((one) => effects.some((effect) => effectTone(effect) === one)) ?? 'down';
+  const worst = effects.filter((effect) => effectTone(effect) === tone);
   const services = servicesAt(
     plan,
     worst.map(({ service }) => service),
@@ -60,12 +68,12 @@ function cellOf(plan: EffectsPlan, isMerged: boolean, column: number, effects: r
   };
 }
 
-function rowsOf(results: ToleranceResults, { rows, columns }: Grouping): readonly ToleranceRow[] {
+function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): readonly ToleranceRow[] {
   const { plan } = results;
   const columnOf = new Map(columns.flatMap((column, position) => column.map((service) => [service, position])));
   const untested = untestedIn(results);
   return rows.slice(0, maxRows).map((alike) => {
-    // Of failures that are alike, the one that affects most is shown.
+    // Of equivalent failures, the one that affects the most services is shown.
     const first = alike.reduce((one, other) => (other.effects.length > one.effects.length ? other : one));
     const byColumn = new Map<number, Effect[]>();
     for (const effect of first.effects) {
@@ -113,7 +121,10 @@ function servicesInOrder({ cluster, plan }: ToleranceResults): readonly Service[
   return plan.services.toSorted((one, other) => nodeOf(one) - nodeOf(other));
 }
 
-/** Returns what the search leaves: services with that name or, if there are none, failures of elements with that name. */
+/**
+ * Applies the search: returns the services with that name or, if there are none, the failures of elements with that
+ * name.
+ */
 function searched(results: ToleranceResults): {
   readonly found: readonly FailureEffects[];
   readonly services: readonly number[];
@@ -133,7 +144,7 @@ function searched(results: ToleranceResults): {
   return { found: reduced.filter(({ effects }) => effects.length > 0), services: named };
 }
 
-function notesOf({ plan, words }: ToleranceResults, { rows, columns }: Grouping): readonly string[] {
+function notesOf({ plan, words }: ToleranceResults, { rows, columns }: TableGrouping): readonly string[] {
   const isMerged = [...columns, ...rows].some(({ length }) => length > 1);
   return [
     ...(isMerged && words.trim() === ''
@@ -150,7 +161,7 @@ function notesOf({ plan, words }: ToleranceResults, { rows, columns }: Grouping)
 export function toleranceTable(
   id: number,
   results: ToleranceResults,
-): { readonly table: ToleranceTable; readonly grouping: Grouping } {
+): { readonly table: ToleranceTable; readonly grouping: TableGrouping } {
   const { cluster, failures, kinds, plan, done, state } = results;
   const shown = searched(results);
   const kindOf = (failure: FailureEffects): string =>

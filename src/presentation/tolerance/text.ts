@@ -1,5 +1,5 @@
 /** The result of `hacluster verify` as text: the verdict first, then each counterexample with the command that shows it. */
-import { reasons, type Why } from '../../analysis/failures/reasons';
+import { reasons, type DownReason } from '../../analysis/failures/reasons';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
 import type { MoveTest } from '../../analysis/moves/moves';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
@@ -17,7 +17,7 @@ import {
 } from '../verdict';
 
 /** Reasons why a group does not start on the node it is moved to, if they differ from `reasons`. */
-const reasonsOfMove: Partial<Record<Why, string>> = {
+const reasonsOfMove: Partial<Record<DownReason, string>> = {
   memory: 'the node has too little free memory',
   affinity: 'a role of the same anti-affinity class runs there',
   no_path: 'the node has no path to the disk',
@@ -30,7 +30,7 @@ const reasonsOfMove: Partial<Record<Why, string>> = {
   quarantined: 'the node is quarantined',
 };
 
-/** Most counterexamples, services and moves in a list. */
+/** Maximum number of counterexamples, services or moves in a list. */
 const maxShown = 50;
 
 function describeRest({ length }: readonly unknown[], noun: string): readonly string[] {

@@ -43,7 +43,9 @@ export function faultsIn(plan: EffectsPlan, { faults }: Pick<FailureEffects, 'fa
   return faults.flatMap((position) => plan.faults[position] ?? []);
 }
 
-/** Returns the sets of faults that were asked for, that the design does not describe, and that do not fail it anyway. */
+/**
+ * Returns the requested sets of faults whose effect the design does not describe, unless they fail the design anyway.
+ */
 export function untestedIn({ cluster, plan, found, failures }: ToleranceResults): readonly UntestedFaults[] {
   const failing = found.filter((one) => servicesDown(one).length > 0).map((one) => ({ faults: faultsIn(plan, one) }));
   return untestedAmong(cluster, plan.faults).filter(

@@ -3,7 +3,7 @@
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import { allGroups } from '../../model/guest-clusters';
-import { lastingOf } from '../../presentation/result/outages';
+import { totalDuration } from '../../presentation/result/outages';
 import {
   differenceRequest,
   type ComparedFigure,
@@ -149,7 +149,7 @@ function outagesOf(run: Run): Outages {
 const none: readonly Outage[] = [];
 
 function totalOf(outages: readonly Outage[]): string {
-  const lasting = lastingOf(outages);
+  const lasting = totalDuration(outages);
   if (outages.length === 0) return 'none';
   return lasting === Infinity ? 'to the end' : formatDuration(lasting);
 }
@@ -163,7 +163,7 @@ function isDown(outages: readonly Outage[]): boolean {
 }
 
 function longestIn(machines: readonly (readonly Outage[])[]): string {
-  const longest = machines.reduce((most, one) => (lastingOf(one) > lastingOf(most) ? one : most), none);
+  const longest = machines.reduce((most, one) => (totalDuration(one) > totalDuration(most) ? one : most), none);
   const name = longest[0]?.subject.name;
   return name === undefined ? 'none' : `${totalOf(longest)}, ${name}`;
 }
@@ -210,7 +210,7 @@ export function outagesThatDiffer(own: Run, other: Run): readonly ComparedOutage
     const [one, two] = [ours.get(key) ?? none, theirs.get(key) ?? none];
     const name = (one[0] ?? two[0])?.subject.name;
     if (name === undefined || isSame(one, two)) return [];
-    const [lastsHere, lastsThere] = [lastingOf(one), lastingOf(two)];
+    const [lastsHere, lastsThere] = [totalDuration(one), totalDuration(two)];
     const apart = lastsHere === lastsThere ? 0 : Math.abs(lastsHere - lastsThere);
     return [{ apart, row: { name, own: barsOf(one), other: barsOf(two) } }];
   });

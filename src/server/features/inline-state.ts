@@ -1,6 +1,6 @@
 /** The state of each element at the end of its line, during a simulation. */
 
-import { declaredKeys, declaredOf, type Declared } from '../../analysis/scenarios';
+import { declaredKeys, coverableElements, type CoverableElement } from '../../analysis/scenarios';
 import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
@@ -57,17 +57,17 @@ export function lastChange(
 /** An element and the line in which its declaration begins. */
 interface Placed {
   readonly line: number;
-  readonly declared: Declared;
+  readonly declared: CoverableElement;
 }
 
-const byDeclaration = new WeakMap<Cluster, ReadonlyMap<Declaration, readonly Declared[]>>();
+const byDeclaration = new WeakMap<Cluster, ReadonlyMap<Declaration, readonly CoverableElement[]>>();
 
 /** Groups the elements of a design by top-level declaration. Cached for each version of the design. */
-function elementsByDeclaration(cluster: Cluster): ReadonlyMap<Declaration, readonly Declared[]> {
+function elementsByDeclaration(cluster: Cluster): ReadonlyMap<Declaration, readonly CoverableElement[]> {
   const known = byDeclaration.get(cluster);
   if (known) return known;
-  const made = new Map<Declaration, Declared[]>();
-  for (const one of declaredOf(cluster)) {
+  const made = new Map<Declaration, CoverableElement[]>();
+  for (const one of coverableElements(cluster)) {
     const together = made.get(one.declaration);
     if (together) together.push(one);
     else made.set(one.declaration, [one]);
@@ -90,7 +90,7 @@ function declarationsIn(document: Document, { ranges }: LineStatesParams): Reado
 /** Returns the elements whose headers are in the requested lines. Of several in one line, only the first. */
 function visible(document: Document, cluster: Cluster, params: LineStatesParams): readonly Placed[] {
   const things = elementsByDeclaration(cluster);
-  const first = new Map<number, { readonly declared: Declared; readonly character: number }>();
+  const first = new Map<number, { readonly declared: CoverableElement; readonly character: number }>();
   for (const declaration of declarationsIn(document, params)) {
     for (const declared of things.get(declaration) ?? []) {
       const start = document.rangeOf({ declaration, span: declared.block.header })?.start;
@@ -107,7 +107,7 @@ function visible(document: Document, cluster: Cluster, params: LineStatesParams)
 /**
  * Returns the subjects that events use for an element. A virtual machine in a group is both a resource and a machine.
  */
-function subjectsOf({ subject, block }: Declared): readonly Subject[] {
+function subjectsOf({ subject, block }: CoverableElement): readonly Subject[] {
   return block.keyword.text === 'virtual_machine'
     ? [subject, { kind: 'virtual_machine', name: subject.name }]
     : [subject];
@@ -163,7 +163,7 @@ const tones: Readonly<Record<string, StateTone>> = {
  * Returns a function that describes the state of an element. It returns undefined if the run has no state for the
  * element. Free memory is only computed if a node is requested.
  */
-export function stateWords(cluster: Cluster, state: ClusterState): (one: Declared) => StateWords | undefined {
+export function stateWords(cluster: Cluster, state: ClusterState): (one: CoverableElement) => StateWords | undefined {
   let free: ReadonlyMap<string, number> | undefined;
   return ({ subject }) => {
     const { kind, name } = subject;

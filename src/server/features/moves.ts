@@ -2,7 +2,7 @@
 
 import { movableGroups } from '../../analysis/moves/moves';
 import type { ClusterNode, Group } from '../../model/elements';
-import { letterOf, moveDetails, tableOf, type TriedRows } from '../../presentation/moves';
+import { moveResultLetter, moveDetails, emptyMoveTable, type FinishedMoveRows } from '../../presentation/moves';
 import {
   movesOutdatedNotification,
   moveDetailsRequest,
@@ -43,20 +43,20 @@ export function registerMoves(context: ServerContext): void {
       for (const row of rows) results.rows.push(row);
       requests.notify(movesTriedNotification, { id, first, rows, progress, state });
     };
-    const onProgress = (parts: readonly TriedRows[]): void => {
+    const onProgress = (parts: readonly FinishedMoveRows[]): void => {
       progress = parts.at(-1)?.progress ?? progress;
       const rows = parts.flatMap((part) => part.rows);
       send(rows, 'working');
     };
     tables.run(job, 'moves', { design: analysis.design }, onProgress, (state) => send([], state));
-    return { kind: 'table', table: tableOf(analysis.design.cluster, id) };
+    return { kind: 'table', table: emptyMoveTable(analysis.design.cluster, id) };
   });
 
   requests.handle(moveDetailsRequest, 'A move', ({ id, row, column }) => {
     const job = tables.get(id);
     const [group, node] = [job?.results.groups[row], job?.results.nodes[column]];
     if (!job || !group || !node) return null;
-    const isHere = job.results.rows[row]?.[column] === letterOf('here');
+    const isHere = job.results.rows[row]?.[column] === moveResultLetter('here');
     return moveDetails(job.analysis.design.cluster, { group, node, isHere }, job.lineOf);
   });
 

@@ -2,7 +2,7 @@
 
 import { findRemedies, shorterOutages, type CheckedDesign, type TestedRemedy } from '../../analysis/remedies/remedies';
 import type { Place } from '../../language/declaration';
-import { remedyRow, resultOf, resultReport } from '../../presentation/result/result';
+import { remedyRow, resultView, resultReport } from '../../presentation/result/result';
 import type { ExpectationRow, RunParams } from '../../protocol/common';
 import {
   resultRequest,
@@ -65,7 +65,7 @@ export function createResults(simulations: Simulations): Results {
       const location = design.locate(place);
       return location ? { uri: location.uri, line: location.range.start.line } : null;
     };
-    return resultOf(design.cluster, run, { run: id, session }, where);
+    return resultView(design.cluster, run, { run: id, session }, where);
   };
   return {
     result: (params) => {

@@ -6,7 +6,7 @@ import { planEffects, type EffectsRequest } from '../../analysis/tolerance/effec
 import { maxFaultsOfKind } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import { toleranceDetails } from '../../presentation/tolerance/details';
-import type { Grouping } from '../../presentation/tolerance/grouping';
+import type { TableGrouping } from '../../presentation/tolerance/grouping';
 import { toleranceTable } from '../../presentation/tolerance/table';
 import type { ToleranceResults } from '../../presentation/tolerance/verdict';
 import {
@@ -26,7 +26,7 @@ import type { ServerContext } from '../requests';
 interface TableState {
   results: ToleranceResults;
   /** The rows and columns that the page shows. */
-  grouping: Grouping | undefined;
+  grouping: TableGrouping | undefined;
   /** Until the table is sent again. */
   timer: ReturnType<typeof setTimeout> | undefined;
   /** How long the last table took, ms. */

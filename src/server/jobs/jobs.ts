@@ -19,7 +19,7 @@ const jobs = {
   findings: async ({ design }: OfDesign) => (await import('./finding-transfer')).findingsForTransfer(design),
   scenario: async (params: OfDesign & { readonly name: string; readonly coverage: boolean }) =>
     (await import('../features/scenarios/test')).testScenario(params),
-  moves: async ({ design }: OfDesign) => (await import('../../presentation/moves')).rowsInTurn(design.cluster),
+  moves: async ({ design }: OfDesign) => (await import('../../presentation/moves')).moveRowsInSlices(design.cluster),
   tolerance: async ({ design, ...request }: OfDesign & EffectsRequest) =>
     (await import('../../analysis/tolerance/downtimes')).toleranceSteps(design.cluster, request),
   singleFaults: async ({ design }: OfDesign) =>

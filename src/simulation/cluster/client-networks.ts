@@ -12,7 +12,7 @@ import {
   whyNotLive,
 } from '../groups/live-migration';
 import { machineOf, setCutOff } from '../machines/virtual-machine';
-import { place, recordPlacement, type Placement } from '../placement/placement';
+import { placeGroup, recordPlacement, type Placement } from '../placement/placement';
 import { isActive, latestEventOf } from '../questions/groups';
 import { firstLostNetwork, hasNetwork, hasNetworkFaults, inContact, lostProtectedNetwork } from '../questions/networks';
 import { liveObstacle } from '../questions/obstacles';
@@ -176,7 +176,7 @@ export function leaveLostNetwork(engine: Engine, group: GroupRun, retried = 0): 
   // The loss of a client network cuts virtual machines off; that of a protected `network` makes the cluster move them.
   const lacking = running.filter((machine) => lostClientNetwork(engine, machine, owner));
   const network = lostProtectedNetwork(engine, running, owner);
-  // While something in the group starts or stops, it is too early to say.
+  // While a resource of the group starts or stops, it is too early to decide.
   const isAtRest = group.resources.every((one) => !isActive(one) || (one.state === 'online' && one.wanted));
   if ((lacking.length === 0 && !network) || owner.excludedAs || !isAtRest) return;
   const cause = latestEventOf(group, Math.max(engine.networksChanged, retried));
@@ -190,10 +190,10 @@ export function leaveLostNetwork(engine: Engine, group: GroupRun, retried = 0): 
     liveObstacle(engine, group, owner, node) === undefined;
   const placement =
     network && canMoveLive(engine, group)
-      ? place(engine, group, { trigger: 'best possible', suits, tried: [owner] })
+      ? placeGroup(engine, group, { trigger: 'best possible', suits, tried: [owner] })
       : undefined;
   const target = placement?.target;
-  // `place` only prefers nodes that suit.
+  // `placeGroup` only prefers suitable nodes; it can still return another one.
   if (!network || !placement || !target || !suits(target)) {
     const why = whyItStays(engine, group, placement);
     if (network && lacking.length === 0) reportStay(engine, group, network, cause, why);

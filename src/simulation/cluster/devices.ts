@@ -11,22 +11,22 @@ import { linkKey } from '../questions/networks';
 import { ruleDetails } from '../rules';
 import { record, recordRefusal, type Engine } from '../state/engine';
 import type { CablingLoss } from '../state/faults';
-import type { Device } from '../state/infrastructure';
+import type { DeviceElement } from '../state/infrastructure';
 import { cancel, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
 
-function subjectOfDevice({ cluster }: Engine, device: Device): Subject {
+function subjectOfDevice({ cluster }: Engine, device: DeviceElement): Subject {
   if (device.kind !== 'adapter') return subjectOf(device.kind, device.name);
   return adapterSubject(cluster.nodes.get(device.node)?.name ?? device.node, device.name);
 }
 
-function refuse(engine: Engine, device: Device, cause: number, why: string): void {
+function refuse(engine: Engine, device: DeviceElement, cause: number, why: string): void {
   const subject = subjectOfDevice(engine, device);
   recordRefusal(engine, { kind: 'network', subject, cause, text: `${subject.name} ${why}` });
 }
 
 /** Records an event of a device and the state that it has afterwards; `what` follows its name. */
-function recordDevice(engine: Engine, device: Device, to: DeviceState, cause: number, what: string): number {
+function recordDevice(engine: Engine, device: DeviceElement, to: DeviceState, cause: number, what: string): number {
   const subject = subjectOfDevice(engine, device);
   const isNew = engine.recorder.state.get(subject.kind, subject.name, 'state') !== to;
   const isAssumed = isNew && to === 'down' && device.kind !== 'server';
@@ -43,11 +43,11 @@ function recordDevice(engine: Engine, device: Device, to: DeviceState, cause: nu
 }
 
 /** Checks whether a device has failed and waits for its repair. One that boots has not. */
-export function hasFailed({ infrastructure: { devicesDown } }: Engine, device: Device): boolean {
+export function hasDeviceFailed({ infrastructure: { devicesDown } }: Engine, device: DeviceElement): boolean {
   return devicesDown.has(device) && devicesDown.get(device) === undefined;
 }
 
-function takeDown(engine: Engine, device: Device, cause: number, what: string): number {
+function takeDown(engine: Engine, device: DeviceElement, cause: number, what: string): number {
   const { devicesDown } = engine.infrastructure;
   cancel(devicesDown.get(device));
   devicesDown.set(device, undefined);
@@ -56,37 +56,38 @@ function takeDown(engine: Engine, device: Device, cause: number, what: string): 
   return event;
 }
 
-function bringUp(engine: Engine, device: Device, cause: number): void {
+function bringUp(engine: Engine, device: DeviceElement, cause: number): void {
   engine.infrastructure.devicesDown.delete(device);
   engine.consequences.deviceChanged(engine, recordDevice(engine, device, 'up', cause, 'is up again'));
 }
 
-function bootTimeOf(device: Device): number {
+function bootTimeOf(device: DeviceElement): number {
   return device.kind === 'adapter' ? 0 : device.values.boot_time;
 }
 
-function boot(engine: Engine, device: Device, cause: number): void {
+function boot(engine: Engine, device: DeviceElement, cause: number): void {
   const end = schedule(engine, bootTimeOf(device), { class: 'membership' }, () => bringUp(engine, device, cause));
   engine.infrastructure.devicesDown.set(device, end);
 }
 
 /** Lets a device fail, also while it boots. */
-export function failDevice(engine: Engine, device: Device, cause: number): void {
-  if (hasFailed(engine, device)) refuse(engine, device, cause, 'has already failed');
+export function failDevice(engine: Engine, device: DeviceElement, cause: number): void {
+  if (hasDeviceFailed(engine, device)) refuse(engine, device, cause, 'has already failed');
   else takeDown(engine, device, cause, 'fails');
 }
 
 /** Repairs a device. It works again after its boot time. */
-export function repairDevice(engine: Engine, device: Device, cause: number): void {
+export function repairDevice(engine: Engine, device: DeviceElement, cause: number): void {
   const time = bootTimeOf(device);
-  if (!hasFailed(engine, device)) refuse(engine, device, cause, 'has not failed');
+  if (!hasDeviceFailed(engine, device)) refuse(engine, device, cause, 'has not failed');
   else if (time === 0) bringUp(engine, device, cause);
   else boot(engine, device, recordDevice(engine, device, 'down', cause, `starts, which takes ${formatDuration(time)}`));
 }
 
 /** Takes a device down for its boot time. */
-export function restartDevice(engine: Engine, device: Device, cause: number): void {
-  if (hasFailed(engine, device)) refuse(engine, device, cause, 'has failed, and cannot restart until it is repaired');
+export function restartDevice(engine: Engine, device: DeviceElement, cause: number): void {
+  if (hasDeviceFailed(engine, device))
+    refuse(engine, device, cause, 'has failed, and cannot restart until it is repaired');
   else
     boot(
       engine,

@@ -12,10 +12,10 @@ import { linkKey, shareNetwork } from '../questions/networks';
 import { pathKey, storageState } from '../questions/storage';
 import { applyPathChanges } from '../resources/storage-paths';
 import { recordRefusal, recordState, type Engine } from '../state/engine';
-import type { Device } from '../state/infrastructure';
+import type { DeviceElement } from '../state/infrastructure';
 import type { NodeRun } from '../state/records';
 import { devicesIn } from '../structure/infrastructure';
-import { failDevice, hasFailed, repairDevice } from './devices';
+import { failDevice, hasDeviceFailed, repairDevice } from './devices';
 import { refuseOnNode } from './node-changes';
 import { failNode, repairNode } from './start-and-stop';
 
@@ -233,7 +233,7 @@ type DomainKind = 'site' | 'rack';
 interface FaultDomain {
   readonly name: string;
   readonly nodes: readonly NodeRun[];
-  readonly devices: readonly Device[];
+  readonly devices: readonly DeviceElement[];
   readonly storages: readonly string[];
   /** Whether the witness is in it. */
   readonly hasWitness: boolean;
@@ -267,7 +267,7 @@ export function setDomainFault(engine: Engine, kind: DomainKind, key: string, fa
   const concerned = nodes.filter(({ powered, isShutDown }) => powered === failed && !isShutDown);
   const affected = storages.filter((storage) => engine.faults.storages.has(storage) !== failed);
   const affectsWitness = hasWitness && engine.faults.witness !== failed;
-  const changing = devices.filter((device) => hasFailed(engine, device) !== failed);
+  const changing = devices.filter((device) => hasDeviceFailed(engine, device) !== failed);
   if (concerned.length + affected.length + changing.length === 0 && !affectsWitness) {
     refuseDomain(engine, kind, name, failed, cause);
     return;

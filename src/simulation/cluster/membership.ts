@@ -320,7 +320,7 @@ export function reviewContact(engine: Engine, cause: number): void {
     const delay = detectionTime(missed) + (engine.cluster.settings?.values.regroup_time ?? 0);
     schedule(engine, delay, { class: 'membership' }, () => {
       const agreed = regroup(engine, since, missed, cause);
-      // Nodes that return do not save the majority: votes are counted first.
+      // Nodes that return at this instant cannot keep the majority: votes are counted first.
       schedule(engine, 0, { class: 'quorum' }, () => {
         joinWaitingNodes(engine, agreed);
       });

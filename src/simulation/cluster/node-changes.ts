@@ -2,7 +2,7 @@
  * The basic changes of a node, which the other files of this folder share: it goes down, stops its heartbeats, leaves
  * the membership or joins it.
  */
-import type { Setting } from '../../run/recorder';
+import type { PropertyUpdate } from '../../run/recorder';
 import type { DetailValue, NodeState } from '../../run/trace';
 import { cancelIncomingMoves } from '../groups/live-migration';
 import { terminateGroup } from '../groups/stranded';
@@ -22,7 +22,7 @@ function recordedState(engine: Engine, node: NodeRun): string {
 /** Details and settings that belong to an event of a node. */
 interface NodeNote {
   readonly details?: Readonly<Record<string, DetailValue>>;
-  readonly sets?: readonly Setting[];
+  readonly sets?: readonly PropertyUpdate[];
 }
 
 /** Records a new state of a node; returns the event. */

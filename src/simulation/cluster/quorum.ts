@@ -3,7 +3,7 @@
  * without a majority and forms again with one.
  */
 import { quorumSetup } from '../../model/quorum';
-import type { Setting } from '../../run/recorder';
+import type { PropertyUpdate } from '../../run/recorder';
 import { subjectOf } from '../../run/trace';
 import { formatList } from '../../util/text';
 import { stopWaiting } from '../groups/waiting';
@@ -23,9 +23,9 @@ import {
   voters,
   votesSettings,
   type Arbitration,
-  type Side,
+  type PartitionSide,
   type Tally,
-  type VoteCount,
+  type QuorumCount,
 } from '../questions/quorum';
 import { ruleDetails, type RuleId } from '../rules';
 import { record, type Engine } from '../state/engine';
@@ -36,7 +36,7 @@ import { reviewPool } from '../storage/pools';
 import { addToMembership, dropMember, goDown, terminateRunningGroups } from './node-changes';
 import { recordWitness, witnessRule } from './witness';
 
-function changesAnything(engine: Engine, settings: readonly Setting[]): boolean {
+function changesAnything(engine: Engine, settings: readonly PropertyUpdate[]): boolean {
   return settings.some(
     ({ subject, property, value }) => engine.recorder.state.get(subject.kind, subject.name, property) !== value,
   );
@@ -47,7 +47,7 @@ function changesAnything(engine: Engine, settings: readonly Setting[]): boolean 
  * until a majority of the nodes is back and has quorum by the settings, too, not by the witness alone. Then the
  * settings count again (*Configure and manage quorum*).
  */
-function countAgain(engine: Engine, nodes: readonly NodeRun[]): VoteCount {
+function countAgain(engine: Engine, nodes: readonly NodeRun[]): QuorumCount {
   const setup = quorumSetup(engine.cluster);
   const witnessUsers = membersUp(engine);
   const usual = countAmong(engine, nodes, setup, witnessUsers);
@@ -72,7 +72,7 @@ function recountText({ forcedQuorum }: Engine, before: Tally, { votes, present, 
 }
 
 /** Returns the assumption that has decided a count of votes, if one has. */
-function ruleOfCount(engine: Engine, { victim, witness }: VoteCount['counted']): RuleId | undefined {
+function ruleOfCount(engine: Engine, { victim, witness }: QuorumCount['counted']): RuleId | undefined {
   if (victim !== undefined) return 'vote-highest-number';
   const hasFailed = witness > 0 && engine.witnessFailedAt !== undefined;
   return hasFailed && quorumSetup(engine.cluster).dynamic ? 'failed-witness-keeps-vote' : undefined;
@@ -163,7 +163,7 @@ export function countVotesNow(engine: Engine, cause: number): void {
   const witnessUsers = membersUp(engine);
   const left = witnessUsers.length > 0 ? voters(engine) : [];
   moveCoreGroup(engine);
-  // A witness is not lost just because no node is left to ask it.
+  // A witness is not lost just because no node is left to contact it.
   const because = (left.length > 0 ? recordWitness(engine, cause) : undefined) ?? cause;
   const tally = tallyOf(engine, left, hasWitnessVote(engine, witnessUsers));
   if (left.length === 0 || (tally.present < tally.needed && !engine.forcedQuorum))
@@ -172,12 +172,12 @@ export function countVotesNow(engine: Engine, cause: number): void {
 }
 
 interface FormingSide {
-  readonly nodes: Side;
+  readonly nodes: PartitionSide;
   readonly tally: Tally;
 }
 
 /** Returns the nodes that wait to form the cluster, grouped by which can communicate, with the votes of each side. */
-function waitingSides(engine: Engine, forced?: NodeRun): Arbitration & { readonly sides: readonly Side[] } {
+function waitingSides(engine: Engine, forced?: NodeRun): Arbitration & { readonly sides: readonly PartitionSide[] } {
   const waiting = engine.nodeList.filter(
     (node) =>
       waitsToJoin(node) && (forced !== undefined || (mayBeMember(engine, node) && !cannotAuthenticate(engine, node))),
@@ -253,7 +253,7 @@ export function formCluster(engine: Engine, cause: number, forced?: NodeRun): vo
     sets: [
       { subject, property: 'state', value: 'running' },
       ...tallySettings(engine, tally),
-      // What waited for a node before waits for its owner now.
+      // Groups that waited for any node now wait for their owners.
       ...[...engine.strandedGroups].flatMap(stopWaiting),
     ],
   });

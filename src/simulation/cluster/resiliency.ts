@@ -5,19 +5,19 @@
  */
 import { clusterBlocks } from '../../language/schema/cluster';
 import { formatDuration } from '../../model/duration';
-import type { Setting } from '../../run/recorder';
+import type { PropertyUpdate } from '../../run/recorder';
 import { countOf, formatList } from '../../util/text';
 import { beginLiveMigration, cancelLiveMigration, cancelQueuedMigrations, canMoveLive } from '../groups/live-migration';
 import { terminateGroup } from '../groups/stranded';
 import { machineOf, pauseMachine } from '../machines/virtual-machine';
-import { place, recordPlacement } from '../placement/placement';
+import { placeGroup, recordPlacement } from '../placement/placement';
 import { inFileOrder, inPlacementOrder, isActive, latestEventOf } from '../questions/groups';
 import { inContact } from '../questions/networks';
 import { isBooting, quarantineThreshold } from '../questions/nodes';
 import { obstacleBesidesMemory } from '../questions/obstacles';
 import type { Tally } from '../questions/quorum';
 import { isOnBlockStorage, lostSharedDisk, lostUndeclaredNeed } from '../questions/storage';
-import { giveUp, reserveMemoryAgain, turnOffWithoutStorage } from '../resources/resource';
+import { leaveFailed, reserveMemoryAgain, turnOffWithoutStorage } from '../resources/resource';
 import { quarantineShare, type RuleId } from '../rules';
 import { record, type Engine } from '../state/engine';
 import { afterGroups, cancel, noteMembershipChange, schedule } from '../state/planning';
@@ -49,7 +49,7 @@ export function resilientGroups(engine: Engine, node: NodeRun): readonly GroupRu
   return [...node.groups].filter(isResilient).toSorted(inFileOrder);
 }
 
-function statusSettings(groups: readonly GroupRun[], value: 'unmonitored' | null): readonly Setting[] {
+function statusSettings(groups: readonly GroupRun[], value: 'unmonitored' | null): readonly PropertyUpdate[] {
   const subjects = groups.flatMap((group) => [group.subject, ...group.machines.map(({ subject }) => subject)]);
   return subjects.map((subject) => ({ subject, property: 'status', value }));
 }
@@ -203,7 +203,7 @@ export function monitorGroupsAgain(engine: Engine, node: NodeRun, cause: number)
     }
     for (const resource of group.resources) {
       if (resource.part.resource.values.restart_action !== 'none') resource.halted = false;
-      else if (resource.state === 'failed') giveUp(engine, resource, id);
+      else if (resource.state === 'failed') leaveFailed(engine, resource, id);
     }
     reserveMemoryAgain(group);
     engine.affectedGroups.add(group);
@@ -284,16 +284,18 @@ export function keepInQuarantine(engine: Engine, node: NodeRun, cause: number): 
 function moveOffQuarantined(engine: Engine, group: GroupRun, node: NodeRun, cause: number): void {
   const suits = (other: NodeRun): boolean =>
     inContact(engine, node, other) && obstacleBesidesMemory(engine, group, node, other) === undefined;
-  const placement = canMoveLive(engine, group) ? place(engine, group, { trigger: 'best possible', suits }) : undefined;
+  const placement = canMoveLive(engine, group)
+    ? placeGroup(engine, group, { trigger: 'best possible', suits })
+    : undefined;
   const target = placement?.target;
-  // `place` only prefers nodes that suit.
+  // `placeGroup` only prefers suitable nodes; it can still return another one.
   if (placement && target && suits(target)) {
     const text = `Group ${group.subject.name} moves to another node: ${node.subject.name} is quarantined`;
     beginLiveMigration(engine, group, target, recordPlacement(engine, group, placement, { cause, text }));
     return;
   }
   const runs = group.machines.some(({ state }) => state === 'online');
-  if (runs && engine.running && !place(engine, group, { trigger: 'best possible' }).target) return;
+  if (runs && engine.running && !placeGroup(engine, group, { trigger: 'best possible' }).target) return;
   terminateGroup(engine, group, cause);
   noteMembershipChange(engine, cause);
 }

@@ -4,7 +4,7 @@
  */
 import { formatDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
-import type { Trigger } from '../../run/placements';
+import type { PlacementTrigger } from '../../run/placements';
 import { beyondThreshold, recordPlacement, rejectionOf, type Placement } from '../placement/placement';
 import { describePreemption, placeOrPreempt } from '../placement/preemption';
 import { updateReservation } from '../placement/reservations';
@@ -25,8 +25,8 @@ function staysText(group: GroupRun, why: string): string {
 }
 
 /**
- * Records that a group stays. If its node is gone, this is asked again after each event, and reported only when the
- * answer changes; otherwise it is reported once at an instant, whichever resource has failed.
+ * Records that a group stays on its node. If the node is gone, this is checked after each event, and only reported when
+ * the reason changes; otherwise it is reported once at an instant, whichever resource has failed.
  */
 function recordStay(engine: Engine, group: GroupRun, placement: Placement, cause: number, text: string): number {
   const { lastStay, stranded } = group;
@@ -54,7 +54,7 @@ function thresholdText(count: number, period: string): string {
 }
 
 /** Reports that a group stays because it has reached its failover threshold. */
-function stayAtThreshold(engine: Engine, group: GroupRun, trigger: Trigger, cause: number): Failover {
+function stayAtThreshold(engine: Engine, group: GroupRun, trigger: PlacementTrigger, cause: number): Failover {
   const count = group.part.failoverThreshold;
   const period = formatDuration(group.part.failoverPeriod);
   const text = staysText(group, thresholdText(count, period));
@@ -90,7 +90,7 @@ function failoverText(
  * Moves a group to another node after a failure, if its failover threshold allows it and a node can take it. Returns
  * the result, with the event that gives the reason.
  */
-export function failOver(engine: Engine, group: GroupRun, trigger: Trigger, cause: number): Failover {
+export function failOver(engine: Engine, group: GroupRun, trigger: PlacementTrigger, cause: number): Failover {
   if (group.owner && trigger === 'resource failure') markTried(group, group.owner);
   const hasLostNode = trigger === 'node failure';
   const isAtThreshold = !(hasLostNode && group.startsWithCluster) && hasReachedFailoverThreshold(engine, group);

@@ -11,7 +11,7 @@ import { followMachineStorage } from '../resources/storage-loss';
 import { ruleDetails, timings, type RuleId } from '../rules';
 import { record, type Engine } from '../state/engine';
 import { cancel, rankOf, schedule } from '../state/planning';
-import type { GroupRun, Link, LiveMigration, NodeRun, ResourceRun } from '../state/records';
+import type { GroupRun, MigrationLink, LiveMigration, NodeRun, ResourceRun } from '../state/records';
 import { setIncoming, setOwner } from './ownership';
 
 const liveMigratedKinds = new Set([
@@ -115,7 +115,7 @@ function planEnd(engine: Engine, group: GroupRun, live: LiveMigration, delay: nu
 }
 
 /** Returns how many live migrations of a node use the same network. */
-function countOn(engine: Engine, node: NodeRun, { network }: Link): number {
+function countOn(engine: Engine, node: NodeRun, { network }: MigrationLink): number {
   return [...engine.activeMigrations].filter(
     ({ live, owner }) => live?.task && live.link.network === network && (owner === node || live.target === node),
   ).length;
@@ -195,7 +195,7 @@ function queueMigration(engine: Engine, group: GroupRun, target: NodeRun, cause:
   });
 }
 
-const noLink: Link = { network: undefined, speed: 0 };
+const noLink: MigrationLink = { network: undefined, speed: 0 };
 
 /**
  * Begins a live migration, or queues it. The virtual machines keep running on the source until their memory is copied.

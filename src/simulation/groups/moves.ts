@@ -6,7 +6,7 @@ import { isConnected } from '../../model/networks';
 import { missingSwitch } from '../../model/virtual-switches';
 import type { Rejection } from '../../run/trace';
 import { newRivalOn } from '../placement/affinity';
-import { place, recordPlacement, rejectionOf, type Placement } from '../placement/placement';
+import { placeGroup, recordPlacement, rejectionOf, type Placement } from '../placement/placement';
 import { drawbackOf, inContact } from '../questions/networks';
 import { hasLostAllContact, isUp } from '../questions/nodes';
 import { addressObstacle, liveObstacle, suitsProcessors } from '../questions/obstacles';
@@ -121,7 +121,7 @@ function placeForMove(engine: Engine, group: GroupRun, { target, failoverMode }:
   const { owner } = group;
   const suits = (node: NodeRun): boolean =>
     !owner || (live ? liveObstacle(engine, group, owner, node) === undefined : suitsProcessors(group, owner, node));
-  return place(engine, group, {
+  return placeGroup(engine, group, {
     trigger: 'best possible',
     tried: owner ? [owner] : noNodes,
     failoverMode,

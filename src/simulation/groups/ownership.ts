@@ -1,6 +1,6 @@
 /** A group changes its owner: a move begins, waits until the group is offline, and is completed. */
 import type { Wording } from '../../run/event-log';
-import { at, unsaid } from '../../run/state';
+import { propertyIndex, noWord } from '../../run/state';
 import { groupsStillLeaving } from '../placement/preemption';
 import { updateReservation } from '../placement/reservations';
 import { hasActiveResources, isActive, latestEventOf } from '../questions/groups';
@@ -134,11 +134,11 @@ export function setOwner(engine: Engine, group: GroupRun, owner: NodeRun, cause:
   forgetAttempts(group);
   const { recorder, now } = engine;
   const { subjectNumber } = group.part;
-  const id = recorder.add(now, 'group', subjectNumber, unsaid, unsaid, owner.word, cause, isOwnedBy);
+  const id = recorder.add(now, 'group', subjectNumber, noWord, noWord, owner.word, cause, isOwnedBy);
   recorder.addDetails({ previous_owner: previous?.subject.name ?? null, owner: owner.subject.name }, undefined);
-  recorder.set(subjectNumber, at.owner, owner.word);
+  recorder.set(subjectNumber, propertyIndex.owner, owner.word);
   for (const resource of group.resources) {
-    if (isActive(resource)) recorder.set(resource.part.subjectNumber, at.on, owner.word);
+    if (isActive(resource)) recorder.set(resource.part.subjectNumber, propertyIndex.on, owner.word);
   }
   for (const resource of group.resources) {
     const disk = resource.part.disk?.subjectNumber;

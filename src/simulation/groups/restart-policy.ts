@@ -7,12 +7,12 @@
  * valid until something outside the group changes (`outsideChanges` of the engine).
  */
 import { formatDuration } from '../../model/duration';
-import { couldEverHost, place, recordPlacement } from '../placement/placement';
+import { couldEverHost, placeGroup, recordPlacement } from '../placement/placement';
 import { describePreemption, groupsToPreempt, mayFit, mayPreempt } from '../placement/preemption';
 import { claimedMb, hasReachedFailoverThreshold, isActive } from '../questions/groups';
 import { availableMb, isOnExcludedNode, isUp, withNode } from '../questions/nodes';
 import { canOwnAndAccess } from '../questions/obstacles';
-import { giveUp, reserveMemoryAgain, terminate, tryAgain } from '../resources/resource';
+import { leaveFailed, reserveMemoryAgain, terminate, tryAgain } from '../resources/resource';
 import { isNever } from '../rules';
 import type { Engine, Failure } from '../state/engine';
 import { cancel, type Repetition, type Task, type TaskRank } from '../state/planning';
@@ -102,7 +102,7 @@ function planRetry(engine: Engine, resource: ResourceRun, cause: number): void {
 
 /** Leaves the resource failed, and retries it after its retry period. */
 export function retryLater(engine: Engine, resource: ResourceRun, cause: number): void {
-  giveUp(engine, resource, cause);
+  leaveFailed(engine, resource, cause);
   planRetry(engine, resource, cause);
 }
 
@@ -128,7 +128,7 @@ function preemptOnOwner(engine: Engine, { group, part }: ResourceRun, cause: num
   const preempted = mayPreempt(engine, group) ? groupsToPreempt(group, owner, claimedMb(group)) : undefined;
   if (!preempted) return false;
   markTried(group, owner);
-  const placement = place(engine, group, { trigger: 'resource failure' });
+  const placement = placeGroup(engine, group, { trigger: 'resource failure' });
   const mayFailOver =
     part.resource.values.restart_action === 'restart_and_fail_over' && !hasReachedFailoverThreshold(engine, group);
   if (placement.target && mayFailOver) return false;
@@ -179,7 +179,7 @@ function applyRestartPolicy(engine: Engine, { resource, cause }: Failure): void 
   if (resource.state !== 'failed' || group.move || group.stopsWithNode || isOnExcludedNode(group)) return;
   cancel(resource.retry);
   if (part.resource.values.restart_action === 'none') {
-    giveUp(engine, resource, cause);
+    leaveFailed(engine, resource, cause);
     return;
   }
   noteFailure(engine, resource);

@@ -5,7 +5,7 @@
 import { formatDuration } from '../../model/duration';
 import { isInOrder } from '../../run/columns';
 import type { Wording } from '../../run/event-log';
-import { at, unsaid } from '../../run/state';
+import { propertyIndex, noWord } from '../../run/state';
 import { formatList, formatState } from '../../util/text';
 import {
   canStartNow,
@@ -208,9 +208,18 @@ function reportState(engine: Engine, group: GroupRun): void {
   const { recorder, now } = engine;
   const { subjectNumber } = group.part;
   const after = recorder.wordOf(to);
-  const node = group.owner?.word ?? unsaid;
-  recorder.add(now, 'group', subjectNumber, recorder.wordAt(subjectNumber, at.state), after, node, cause, groupIs);
-  recorder.set(subjectNumber, at.state, after);
+  const node = group.owner?.word ?? noWord;
+  recorder.add(
+    now,
+    'group',
+    subjectNumber,
+    recorder.wordAt(subjectNumber, propertyIndex.state),
+    after,
+    node,
+    cause,
+    groupIs,
+  );
+  recorder.set(subjectNumber, propertyIndex.state, after);
 }
 
 function isFullyOnline({ resources }: GroupRun): boolean {

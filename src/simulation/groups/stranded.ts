@@ -6,14 +6,14 @@
  */
 import { formatDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
-import { place, recordPlacement } from '../placement/placement';
+import { placeGroup, recordPlacement } from '../placement/placement';
 import { describePreemption, placeOrPreempt } from '../placement/preemption';
 import { hasNoActiveDependents, inPlacementOrder, isActive, neededMb } from '../questions/groups';
 import { drawbackOf } from '../questions/networks';
 import { availableMb, exclusionOf, isUp, takesGroups } from '../questions/nodes';
 import { canOwnAndAccess, suitsProcessors } from '../questions/obstacles';
 import { lacksPool } from '../questions/storage';
-import { giveUp, keepFailed, terminate } from '../resources/resource';
+import { leaveFailed, keepFailed, terminate } from '../resources/resource';
 import { record, type Engine } from '../state/engine';
 import { cancel, noteMembershipChange, schedule } from '../state/planning';
 import { noNodes, type GroupRun, type NodeRun, type ResourceRun } from '../state/records';
@@ -58,9 +58,9 @@ function terminateReady(engine: Engine, { resources }: GroupRun, cause: number):
     else ready = [resource];
   }
   if (active === 0) return false;
-  const ending = ready ?? resources.filter(isActive).reverse();
-  for (const resource of ending) terminate(engine, resource, cause, stopsWithNode);
-  return ending.length < active;
+  const toTerminate = ready ?? resources.filter(isActive).reverse();
+  for (const resource of toTerminate) terminate(engine, resource, cause, stopsWithNode);
+  return toTerminate.length < active;
 }
 
 /**
@@ -138,7 +138,7 @@ function waitForOwner(engine: Engine, group: GroupRun, cause: number): boolean {
 /** Starts the group on a preferred owner after the cluster has formed again. This is not a failover. */
 function startOnPreferred(engine: Engine, group: GroupRun, home: NodeRun, cause: number): void {
   const text = `Group ${group.subject.name} starts on ${home.subject.name}, a more preferred owner`;
-  const placement = place(engine, group, { trigger: 'start', named: home });
+  const placement = placeGroup(engine, group, { trigger: 'start', named: home });
   cancel(group.nextPlacement);
   beginMove(engine, group, home, recordPlacement(engine, group, placement, { cause, text }));
 }
@@ -235,7 +235,7 @@ export function redirectMove(engine: Engine, group: GroupRun): void {
 function retryFailed(engine: Engine, { resources }: GroupRun, cause: number): void {
   for (const resource of resources) {
     if (!resource.wanted || resource.state !== 'failed') continue;
-    if (resource.part.resource.values.restart_action === 'none') giveUp(engine, resource, cause);
+    if (resource.part.resource.values.restart_action === 'none') leaveFailed(engine, resource, cause);
     else retryLater(engine, resource, cause);
   }
 }

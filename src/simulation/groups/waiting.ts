@@ -2,11 +2,11 @@
  * Groups that no node can take now: they are queued, preempted or taken offline, and placed when memory or a node is
  * available.
  */
-import type { Setting } from '../../run/recorder';
+import type { PropertyUpdate } from '../../run/recorder';
 import type { Status } from '../../run/trace';
 import { formatList } from '../../util/text';
 import { newRivalOn, violatesAntiAffinity } from '../placement/affinity';
-import { bestNodeOf, couldEverHost, place, recordPlacement, type Placement } from '../placement/placement';
+import { bestNodeOf, couldEverHost, placeGroup, recordPlacement, type Placement } from '../placement/placement';
 import { groupsStillLeaving, isPromised, placeOrPreempt } from '../placement/preemption';
 import { updateReservation } from '../placement/reservations';
 import {
@@ -27,8 +27,8 @@ import { cancel } from '../state/planning';
 import { noNodes, type GroupRun, type NodeRun, type ResourceRun } from '../state/records';
 import { beginMove, endMove, forgetAttempts } from './ownership';
 
-function statusSettings(group: GroupRun, status: Status | null): readonly Setting[] {
-  const setting = (run: Pick<GroupRun, 'subject'>, value: Status | null): Setting => ({
+function statusSettings(group: GroupRun, status: Status | null): readonly PropertyUpdate[] {
+  const setting = (run: Pick<GroupRun, 'subject'>, value: Status | null): PropertyUpdate => ({
     subject: run.subject,
     property: 'status',
     value,
@@ -40,7 +40,7 @@ function statusSettings(group: GroupRun, status: Status | null): readonly Settin
 /**
  * Returns the settings for a waiting group: the `status` of the group and, because of anti-affinity, of its resources.
  */
-export function waitingSettings(group: GroupRun): readonly Setting[] {
+export function waitingSettings(group: GroupRun): readonly PropertyUpdate[] {
   return statusSettings(group, group.hasAffinityConflict ? 'anti_affinity_conflict' : 'queued');
 }
 
@@ -97,7 +97,7 @@ export function stopWithNode(engine: Engine, group: GroupRun, { affinityConflict
 }
 
 /** Ends the waiting of a group; returns the settings for the event that gives the reason. */
-export function stopWaiting(group: GroupRun): readonly Setting[] {
+export function stopWaiting(group: GroupRun): readonly PropertyUpdate[] {
   if (!group.queued) return [];
   const settings = statusSettings(group, null);
   group.queued = false;
@@ -306,7 +306,7 @@ export function moveToFreeMemory(engine: Engine, cause: number): void {
     const free = engine.nodeList.filter((node) => node !== move.target && couldStartOn(engine, group, node));
     const target = bestNodeOf(engine, group, free);
     if (!target) continue;
-    const placement = place(engine, group, { trigger: 'start', named: target });
+    const placement = placeGroup(engine, group, { trigger: 'start', named: target });
     const text = `Group ${group.subject.name} stops waiting for memory on ${move.target.subject.name}: ${target.subject.name} has enough`;
     const event = recordPlacement(engine, group, placement, { cause, text });
     endMove(group);

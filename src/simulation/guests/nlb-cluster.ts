@@ -1,7 +1,7 @@
 /** Network Load Balancing (NLB) clusters in virtual machines. */
 import type { NlbCluster, VirtualMachine } from '../../model/elements';
 import { networksBySwitch } from '../../model/virtual-switches';
-import type { Setting } from '../../run/recorder';
+import type { PropertyUpdate } from '../../run/recorder';
 import { subjectOf, type NlbState } from '../../run/trace';
 import { formatState } from '../../util/text';
 import { hasNetworkFaults, hasNoClusterNetwork } from '../questions/networks';
@@ -54,7 +54,7 @@ function answers(engine: Engine, { state, machine }: NlbHost): boolean {
 }
 
 /** Returns the settings of an NLB cluster: its state, how many hosts answer and how many are needed. */
-export function nlbSettings(engine: Engine, { nlb, subject, hosts }: NlbRun): readonly Setting[] {
+export function nlbSettings(engine: Engine, { nlb, subject, hosts }: NlbRun): readonly PropertyUpdate[] {
   const present = hosts.filter((host) => answers(engine, host)).length;
   const needed = nlb.values.minimum;
   const some: NlbState = present > 0 ? 'partial_online' : 'offline';

@@ -110,7 +110,7 @@ function turnOff(engine: Engine, local: LocalMachine, cause: number, text: strin
 /** Shuts the virtual machine down, or saves its state. Until that is done it uses memory of its host. */
 function shutDownOrSave(engine: Engine, local: LocalMachine, cause: number, text: string, saves: boolean): void {
   const { run, host } = local;
-  const begun = stopGuest(engine, local, cause, text, saves ? 'freezes' : 'shuts_down');
+  const stopEvent = stopGuest(engine, local, cause, text, saves ? 'freezes' : 'shuts_down');
   local.stopping = schedule(engine, saves ? saveTime(run.machine) : timings.shutDown, { class: 'resource' }, () => {
     local.stopping = undefined;
     local.active = false;
@@ -120,7 +120,7 @@ function shutDownOrSave(engine: Engine, local: LocalMachine, cause: number, text
       kind: 'workload',
       subject: run.subject,
       node: host.subject.name,
-      cause: begun,
+      cause: stopEvent,
       text: `${run.subject.name} is off and releases its memory on ${host.subject.name}`,
     });
     run.lastEvent = id;
@@ -197,7 +197,7 @@ export function startLocalMachine(engine: Engine, local: LocalMachine, cause: nu
   });
 }
 
-/** What can be done to a virtual machine outside any group. */
+/** An action on a virtual machine outside any group. */
 export type LocalOrder = 'start' | 'stop' | 'save' | 'crash';
 
 /** Reports why an order has no effect. */

@@ -4,15 +4,15 @@ import { formatDuration } from '../../model/duration';
 import type { VirtualMachine } from '../../model/elements';
 import { bytesPerMb } from '../../model/memory';
 import type { Wording } from '../../run/event-log';
-import type { Setting } from '../../run/recorder';
-import { at, unsaid } from '../../run/state';
+import type { PropertyUpdate } from '../../run/recorder';
+import { propertyIndex, noWord } from '../../run/state';
 import type { DetailValue, WorkloadState } from '../../run/trace';
 import { firstWithStorageResiliency, timings } from '../rules';
 import { record, type Engine } from '../state/engine';
 import { cancel, schedule, type Task } from '../state/planning';
 import type { MachineRun, NodeRun, ResourceRun, WorkloadRun } from '../state/records';
 
-function stateSetting(run: { readonly subject: MachineRun['subject'] }, value: WorkloadState): Setting {
+function stateSetting(run: { readonly subject: MachineRun['subject'] }, value: WorkloadState): PropertyUpdate {
   return { subject: run.subject, property: 'state', value };
 }
 
@@ -31,11 +31,11 @@ function setWorkloadState(
 ): number {
   const { recorder, now } = engine;
   const { subjectNumber } = run;
-  const before = recorder.wordAt(subjectNumber, at.state);
+  const before = recorder.wordAt(subjectNumber, propertyIndex.state);
   const after = recorder.wordOf(to);
-  const id = recorder.add(now, 'workload', subjectNumber, before, after, unsaid, cause, text);
+  const id = recorder.add(now, 'workload', subjectNumber, before, after, noWord, cause, text);
   if (details) recorder.addDetails(details, undefined);
-  recorder.set(subjectNumber, at.state, after);
+  recorder.set(subjectNumber, propertyIndex.state, after);
   run.lastEvent = id;
   return id;
 }
@@ -56,7 +56,7 @@ function runningState({ cutOffMachines }: Engine, run: MachineRun | undefined): 
 /**
  * Sets whether clients can reach a virtual machine over its networks; returns the settings for the event that says so.
  */
-export function setCutOff(engine: Engine, run: MachineRun, cutOff: boolean): readonly Setting[] {
+export function setCutOff(engine: Engine, run: MachineRun, cutOff: boolean): readonly PropertyUpdate[] {
   const before = runningState(engine, run);
   if (cutOff) engine.cutOffMachines.add(run);
   else engine.cutOffMachines.delete(run);
@@ -65,7 +65,7 @@ export function setCutOff(engine: Engine, run: MachineRun, cutOff: boolean): rea
 }
 
 function hasState(engine: Engine, run: Pick<WorkloadRun, 'subjectNumber'>, state: WorkloadState): boolean {
-  return engine.recorder.valueOf(run.subjectNumber, at.state) === state;
+  return engine.recorder.valueOf(run.subjectNumber, propertyIndex.state) === state;
 }
 
 /** Makes the workload available again. */
@@ -89,7 +89,7 @@ export function isWorking(engine: Engine, run: WorkloadRun): boolean {
 }
 
 /** Returns the setting for the event in which a virtual machine becomes unavailable. */
-export function stoppedSettings(run: MachineRun): readonly Setting[] {
+export function stoppedSettings(run: MachineRun): readonly PropertyUpdate[] {
   return [stateSetting(run, 'stopped')];
 }
 
@@ -137,7 +137,7 @@ export function startedState(engine: Engine, run: MachineRun, restored: boolean)
 }
 
 /** Returns the setting for the event in which the virtual machine begins to run. */
-export function startedSettings(engine: Engine, run: MachineRun, restored: boolean): readonly Setting[] {
+export function startedSettings(engine: Engine, run: MachineRun, restored: boolean): readonly PropertyUpdate[] {
   return [stateSetting(run, startedState(engine, run, restored))];
 }
 
@@ -190,11 +190,11 @@ export function machineStarts(engine: Engine, run: MachineRun, restored: boolean
       run.subjectNumber,
       recorder.wordOf('starting'),
       after,
-      unsaid,
+      noWord,
       cause,
       hasBooted,
     );
-    recorder.set(run.subjectNumber, at.state, after);
+    recorder.set(run.subjectNumber, propertyIndex.state, after);
     finishBoot(engine, run, false, id);
   });
 }

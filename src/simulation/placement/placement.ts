@@ -1,14 +1,20 @@
 /**
- * Selects the node for a group. `place` finds the nodes that can take it, and the policy of the Windows version picks
- * one. It only reads the state, so it can be asked at any time; `recordPlacement` turns its answer into an event. A
- * rival is a group of the same anti-affinity class.
+ * Selects the node for a group. `placeGroup` finds the nodes that can take it, and the policy of the Windows version
+ * picks one. It only reads the state, so it can be called at any time; `recordPlacement` turns its result into an
+ * event. A rival is a group of the same anti-affinity class.
  */
 import type { PlacementPolicy } from '../../model/profile';
 import { siteOf } from '../../model/sites';
 import type { Wording } from '../../run/event-log';
-import { verdictOn, type Decision, type ForNode, type PlacementRecord, type Trigger } from '../../run/placements';
-import type { Setting } from '../../run/recorder';
-import { at, unsaid } from '../../run/state';
+import {
+  rejectionInDecision,
+  type Decision,
+  type ForNode,
+  type PlacementRecord,
+  type PlacementTrigger,
+} from '../../run/placements';
+import type { PropertyUpdate } from '../../run/recorder';
+import { propertyIndex, noWord } from '../../run/state';
 import type { Rejection } from '../../run/trace';
 import { isAntiAffinityEnforced, neededMb } from '../questions/groups';
 import { avoidedNodes } from '../questions/networks';
@@ -21,7 +27,7 @@ import type { GroupRun, NodeRun } from '../state/records';
 import { nodesByAffinityRules, nodesOfRivals } from './affinity';
 
 export interface PlacementRequest {
-  readonly trigger: Trigger;
+  readonly trigger: PlacementTrigger;
   /** Nodes that are not considered; by default those tried in this chain of attempts. */
   readonly tried?: readonly NodeRun[];
   /** Only this node is considered: a move to a named node, or a failback. */
@@ -98,7 +104,7 @@ function selectNamed(engine: Engine, group: GroupRun, named: NodeRun, nodes: rea
  * Returns the node for a group. Nodes with a rival are only selected if there is no other or if they are named, and
  * never if anti-affinity is enforced.
  */
-export function place(engine: Engine, group: GroupRun, request: PlacementRequest): Placement {
+export function placeGroup(engine: Engine, group: GroupRun, request: PlacementRequest): Placement {
   const { trigger, named, failoverMode, tried = group.tried } = request;
   const isEnforced = isAntiAffinityEnforced(engine);
   const avoidsRivals = group.part.antiAffinityClasses.length > 0 && (isEnforced || !named);
@@ -134,7 +140,9 @@ export function place(engine: Engine, group: GroupRun, request: PlacementRequest
 
 /** Returns why a node cannot take the group in a placement that was just made; undefined if it can. */
 export function rejectionOf(group: GroupRun, { decision }: Placement, node: NodeRun): Rejection | undefined {
-  return exclusionOf(node) ?? verdictOn(decision, node.node.key, node.position, availableMb(group, node)).rejection;
+  return (
+    exclusionOf(node) ?? rejectionInDecision(decision, node.node.key, node.position, availableMb(group, node)).rejection
+  );
 }
 
 /** Checks whether a node could take the group, regardless of memory and earlier attempts. */
@@ -144,8 +152,8 @@ export function couldEverHost(engine: Engine, group: GroupRun, node: NodeRun): b
 }
 
 /** Returns a placement that selects no node, because the group has reached its failover threshold. */
-export function beyondThreshold(engine: Engine, group: GroupRun, trigger: Trigger): Placement {
-  const decision: Decision = { ...place(engine, group, { trigger }).decision, chosen: -1, others: 'threshold' };
+export function beyondThreshold(engine: Engine, group: GroupRun, trigger: PlacementTrigger): Placement {
+  const decision: Decision = { ...placeGroup(engine, group, { trigger }).decision, chosen: -1, others: 'threshold' };
   return { decision, target: undefined, rule: undefined, lackingMemory: none, affinityConflict: false };
 }
 
@@ -178,7 +186,7 @@ function firstIn(list: readonly NodeRun[], nodes: readonly NodeRun[]): NodeRun |
   return list.find((node) => nodes.includes(node));
 }
 
-type Policy = (engine: Engine, group: GroupRun, trigger: Trigger, nodes: readonly NodeRun[]) => Choice;
+type Policy = (engine: Engine, group: GroupRun, trigger: PlacementTrigger, nodes: readonly NodeRun[]) => Choice;
 
 /** The policy of 2008: the next node in the node list. */
 const nextInList: Policy = (engine, group, trigger, nodes) => {
@@ -279,7 +287,7 @@ const policies: Readonly<Record<PlacementPolicy, Policy>> = {
 };
 
 /** Returns the node that the policy of the version selects; undefined if no node can take the group. */
-function chooseByPolicy(engine: Engine, group: GroupRun, trigger: Trigger, nodes: readonly NodeRun[]): Choice {
+function chooseByPolicy(engine: Engine, group: GroupRun, trigger: PlacementTrigger, nodes: readonly NodeRun[]): Choice {
   if (nodes.length === 0) return { target: undefined, rule: undefined };
   return policies[engine.cluster.profile.placement](engine, group, trigger, nodes);
 }
@@ -338,14 +346,14 @@ export function recordPlacement(
   event: {
     readonly cause: number | null;
     readonly text: string | Wording;
-    readonly sets?: readonly Setting[];
+    readonly sets?: readonly PropertyUpdate[];
   },
 ): number {
   const { recorder, now } = engine;
-  const node = target?.word ?? unsaid;
-  const id = recorder.add(now, 'placement', group.part.subjectNumber, unsaid, unsaid, node, event.cause, event.text);
+  const node = target?.word ?? noWord;
+  const id = recorder.add(now, 'placement', group.part.subjectNumber, noWord, noWord, node, event.cause, event.text);
   if (recorder.log.isFull) recorder.addDetails(rule && ruleDetails[rule], recordOf(engine, group, decision));
   for (const { subject, property, value } of event.sets ?? [])
-    recorder.set(recorder.subjectNumberOf(subject), at[property], recorder.wordOf(value));
+    recorder.set(recorder.subjectNumberOf(subject), propertyIndex[property], recorder.wordOf(value));
   return id;
 }

@@ -9,7 +9,7 @@ import { lacksStorage } from '../questions/storage';
 import { preemptionBounds } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import { bestNodeOf, place, type Placement, type PlacementRequest } from './placement';
+import { bestNodeOf, placeGroup, type Placement, type PlacementRequest } from './placement';
 
 const noGroups: readonly GroupRun[] = [];
 
@@ -141,7 +141,7 @@ function withPreempted(
  * administrator's move never preempts others.
  */
 export function placeOrPreempt(engine: Engine, group: GroupRun, request: PlacementRequest): PlacementWithPreempted {
-  const placement = place(engine, group, request);
+  const placement = placeGroup(engine, group, request);
   if (placement.target || request.named || !mayPreempt(engine, group))
     return withPreempted(placement, placement, noGroups);
   const preemptions: Preemption[] = [];

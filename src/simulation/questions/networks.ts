@@ -7,7 +7,7 @@ import { carriesClients, carriesHeartbeats, isConnected } from '../../model/netw
 import type { Rejection } from '../../run/trace';
 import { firstWithProtectedNetworks, type RuleId } from '../rules';
 import type { Engine } from '../state/engine';
-import type { GroupRun, Link, NodeRun, ResourceRun } from '../state/records';
+import type { GroupRun, MigrationLink, NodeRun, ResourceRun } from '../state/records';
 import { isUp } from './nodes';
 
 /** Returns the key of a node's connection to a network in the table of faults. */
@@ -41,13 +41,13 @@ export function hasLink(engine: Engine, node: NodeRun, network: Network): boolea
 }
 
 /** Returns the fastest cluster network that two nodes can use; an undeclared one if there is none. */
-export function linkBetween(engine: Engine, left: NodeRun, right: NodeRun): Link {
+export function linkBetween(engine: Engine, left: NodeRun, right: NodeRun): MigrationLink {
   const { networks } = engine.cluster;
   const other = heartbeatNetworks(engine.cluster, right.node);
   const shared = heartbeatNetworks(engine.cluster, left.node).filter(
     (key) => other.includes(key) && shareNetwork(engine, left, right, key),
   );
-  const links = shared.map((network): Link => ({ network, speed: networks.get(network)?.values.speed ?? 0 }));
+  const links = shared.map((network): MigrationLink => ({ network, speed: networks.get(network)?.values.speed ?? 0 }));
   const undeclared = { network: undefined, speed: fabricBlocks.network.attributes.speed.default };
   return links.toSorted((one, other) => other.speed - one.speed)[0] ?? undeclared;
 }

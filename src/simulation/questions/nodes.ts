@@ -87,7 +87,7 @@ export function areAllMembersFrozen(engine: Engine): boolean {
 /** Returns the key of a pair of nodes, in either order. */
 export function pairKey(left: NodeRun, right: NodeRun): string {
   const [low, high] = left.node.id < right.node.id ? [left, right] : [right, left];
-  return `${String(low.node.id)} ${String(high.node.id)}`;
+  return `${low.node.id} ${high.node.id}`;
 }
 
 /** Checks whether two running members cannot communicate, detected or not. */

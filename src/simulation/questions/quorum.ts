@@ -1,7 +1,7 @@
 /** Questions about quorum: how nodes divide into sides, which votes a side has, and whether that is a majority. */
 import { countVotes, majorityOf, quorumSetup, serverOfShare, type QuorumSetup, type Votes } from '../../model/quorum';
-import type { Setting } from '../../run/recorder';
-import { at } from '../../run/state';
+import type { PropertyUpdate } from '../../run/recorder';
+import { propertyIndex } from '../../run/state';
 import { subjectOf, type StateValue } from '../../run/trace';
 import type { Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
@@ -11,18 +11,18 @@ import { isUp, membersUp } from './nodes';
 import { canUse, diskOf } from './storage';
 
 /** Nodes that can all communicate with each other. */
-export type Side = readonly NodeRun[];
+export type PartitionSide = readonly NodeRun[];
 
 /** Nodes divided into sides; `pruned` is true if a node could have been in more than one. */
 interface Division {
-  readonly sides: readonly Side[];
+  readonly sides: readonly PartitionSide[];
   readonly pruned: boolean;
 }
 
 type CanCommunicate = (left: NodeRun, right: NodeRun) => boolean;
 
 /** Counts for each node how many of the others it cannot reach. */
-function countUnreachable(nodes: Side, areTogether: CanCommunicate): Map<NodeRun, number> {
+function countUnreachable(nodes: PartitionSide, areTogether: CanCommunicate): Map<NodeRun, number> {
   return new Map(
     nodes.map((node) => [node, nodes.filter((other) => other !== node && !areTogether(node, other)).length]),
   );
@@ -53,7 +53,7 @@ function leastConnected(
 /**
  * Removes nodes one by one, those that reach the fewest others first, until the remaining nodes can all communicate.
  */
-function pruneToSide(nodes: Side, areTogether: CanCommunicate, answers: CanCommunicate): Side {
+function pruneToSide(nodes: PartitionSide, areTogether: CanCommunicate, answers: CanCommunicate): PartitionSide {
   const declaredDown = countUnreachable(nodes, areTogether);
   const unreachable = answers === areTogether ? declaredDown : countUnreachable(nodes, answers);
   for (
@@ -70,7 +70,11 @@ function pruneToSide(nodes: Side, areTogether: CanCommunicate, answers: CanCommu
 /**
  * Adds all nodes that can communicate with the whole side: a node that could be on either side stays with the winner.
  */
-export function withAllConnected(side: Side, nodes: Side, areTogether: CanCommunicate): Side {
+export function withAllConnected(
+  side: PartitionSide,
+  nodes: PartitionSide,
+  areTogether: CanCommunicate,
+): PartitionSide {
   const whole = [...side];
   for (const node of nodes) if (!whole.includes(node) && whole.every((one) => areTogether(one, node))) whole.push(node);
   return whole;
@@ -81,8 +85,8 @@ export function withAllConnected(side: Side, nodes: Side, areTogether: CanCommun
  * `areTogether` says which pairs have not declared each other down, `answers` which of these still answer. Time: at
  * worst cubic in the number of nodes, and only after a loss of contact.
  */
-export function divideIntoSides(nodes: Side, areTogether: CanCommunicate, answers = areTogether): Division {
-  const sides: Side[] = [];
+export function divideIntoSides(nodes: PartitionSide, areTogether: CanCommunicate, answers = areTogether): Division {
+  const sides: PartitionSide[] = [];
   let rest = nodes;
   while (rest.length > 0) {
     const side = new Set(pruneToSide(rest, areTogether, answers));
@@ -165,7 +169,7 @@ function votesIn(value: StateValue): number {
 /** Returns the votes of these nodes in the last count. */
 function nodeVotes(engine: Engine, nodes: Iterable<NodeRun>): number {
   let sum = 0;
-  for (const { subjectNumber } of nodes) sum += votesIn(engine.recorder.valueOf(subjectNumber, at.votes));
+  for (const { subjectNumber } of nodes) sum += votesIn(engine.recorder.valueOf(subjectNumber, propertyIndex.votes));
   return sum;
 }
 
@@ -186,7 +190,7 @@ export function voters(engine: Engine): readonly NodeRun[] {
 }
 
 /** A new count: the vote of each node and the witness, and their sums. */
-export interface VoteCount {
+export interface QuorumCount {
   readonly counted: Votes;
   /** Votes of the nodes, without the witness. */
   readonly nodeVotes: number;
@@ -199,7 +203,7 @@ export function countAmong(
   nodes: readonly NodeRun[],
   setup: QuorumSetup,
   witnessUsers = nodes,
-): VoteCount {
+): QuorumCount {
   const keys = nodes.map(({ node }) => node.key);
   const hasWitness = hasWitnessVote(engine, witnessUsers);
   // With a dynamic witness there are at least three votes. If only one node is left, the first in this list of nodes that
@@ -210,12 +214,12 @@ export function countAmong(
     .map(({ node }) => node.key);
   const counted = countVotes(engine.cluster, setup, keys, hasWitness, goneKeys);
   const votes = [...counted.nodes.values()].reduce((sum, one) => sum + one, counted.witness);
-  const held = keys.reduce((sum, key) => sum + (counted.nodes.get(key) ?? 0), 0);
-  const present = held + (hasWitness ? counted.witness : 0);
-  return { counted, nodeVotes: held, tally: { votes, present, needed: majorityOf(votes) } };
+  const ofNodes = keys.reduce((sum, key) => sum + (counted.nodes.get(key) ?? 0), 0);
+  const present = ofNodes + (hasWitness ? counted.witness : 0);
+  return { counted, nodeVotes: ofNodes, tally: { votes, present, needed: majorityOf(votes) } };
 }
 
-export function hasMajority({ tally }: VoteCount): boolean {
+export function hasMajority({ tally }: QuorumCount): boolean {
   return tally.present >= tally.needed;
 }
 
@@ -242,8 +246,8 @@ export function witnessOwner(engine: Engine): NodeRun | undefined {
  */
 function witnessSide(
   engine: Engine,
-  sides: readonly Side[],
-): { readonly side: Side | undefined; readonly race: boolean } {
+  sides: readonly PartitionSide[],
+): { readonly side: PartitionSide | undefined; readonly race: boolean } {
   const candidates = sides.filter((side) => hasWitnessVote(engine, side));
   const owner = witnessOwner(engine);
   const own = candidates.find((side) => side.some((node) => node === owner));
@@ -258,15 +262,15 @@ function witnessSide(
 /** The result of a partition. */
 export interface Arbitration {
   /** The side that has quorum, if there is one. */
-  readonly winner: Side | undefined;
+  readonly winner: PartitionSide | undefined;
   /** The votes of each side; the witness counts for the side that gets it. */
-  readonly tallies: ReadonlyMap<Side, Tally>;
+  readonly tallies: ReadonlyMap<PartitionSide, Tally>;
   /** Whether more than one side could access the witness. */
   readonly race: boolean;
 }
 
 /** Counts the votes of each side: the one with a majority of the last count continues. */
-export function arbitrate(engine: Engine, sides: readonly Side[]): Arbitration {
+export function arbitrate(engine: Engine, sides: readonly PartitionSide[]): Arbitration {
   const { side: withWitness, race } = witnessSide(engine, sides);
   const tallies = new Map(sides.map((side) => [side, tallyOf(engine, side, side === withWitness)]));
   const winner = sides.find((side) => {
@@ -277,7 +281,7 @@ export function arbitrate(engine: Engine, sides: readonly Side[]): Arbitration {
 }
 
 /** Returns the changes of the visible state for a count of votes. */
-export function votesSettings(engine: Engine, votes: Votes): readonly Setting[] {
+export function votesSettings(engine: Engine, votes: Votes): readonly PropertyUpdate[] {
   const { witness } = quorumSetup(engine.cluster);
   return [
     ...engine.nodeList.map(({ node, subject }) => ({
@@ -292,7 +296,7 @@ export function votesSettings(engine: Engine, votes: Votes): readonly Setting[] 
 }
 
 /** Returns the changes of the visible state for how many votes there are, are present and are needed. */
-export function tallySettings(engine: Engine, { votes, present, needed }: Tally): readonly Setting[] {
+export function tallySettings(engine: Engine, { votes, present, needed }: Tally): readonly PropertyUpdate[] {
   const subject = subjectOf('cluster', engine.cluster.name);
   return [
     { subject, property: 'votes', value: votes },

@@ -3,7 +3,7 @@
  * check of the resource. Then the resource fails.
  */
 import { isAtLeast } from '../../language/schema/version';
-import { at } from '../../run/state';
+import { propertyIndex } from '../../run/state';
 import type { DetailValue } from '../../run/trace';
 import { isWorking, workloadFails, workloadServes } from '../machines/virtual-machine';
 import { isActive } from '../questions/groups';
@@ -182,7 +182,7 @@ export function watchFailedWorkloads(engine: Engine): void {
 
 /** Checks whether the application has failed in a running virtual machine and the cluster can detect that. */
 function isDetectable(engine: Engine, run: WorkloadRun, resource: ResourceRun): boolean {
-  const hasFailed = engine.recorder.valueOf(run.subjectNumber, at.state) === 'failed';
+  const hasFailed = engine.recorder.valueOf(run.subjectNumber, propertyIndex.state) === 'failed';
   return hasFailed && detectionOf(engine, run, resource) === 'embedded_failure';
 }
 

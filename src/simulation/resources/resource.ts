@@ -1,7 +1,7 @@
 /** A resource comes online, goes offline or fails. What follows a failure is decided in groups/restart-policy.ts. */
 import { formatDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
-import { at, noValue, unsaid } from '../../run/state';
+import { propertyIndex, noValue, noWord } from '../../run/state';
 import type { DetailValue, ResourceState, WorkloadState } from '../../run/trace';
 import {
   machineOf,
@@ -46,7 +46,7 @@ function setDiskState(engine: Engine, resource: ResourceRun, to: number): void {
   const { disk } = resource.part;
   if (disk?.subjectNumber === undefined) return;
   const { recorder } = engine;
-  recorder.set(disk.subjectNumber, at.state, isDiskWorking(engine, disk) ? to : recorder.wordOf('failed'));
+  recorder.set(disk.subjectNumber, propertyIndex.state, isDiskWorking(engine, disk) ? to : recorder.wordOf('failed'));
 }
 
 /** Records a new state of a resource; `machineState` is that of its virtual machine, if it changes. */
@@ -68,23 +68,23 @@ function setState(
   if (resource.part.machine) updateReservation(group);
   else increaseRevisions(group);
   const { subjectNumber } = resource.part;
-  const node = group.owner?.word ?? unsaid;
+  const node = group.owner?.word ?? noWord;
   const after = recorder.wordOf(to);
   const id = recorder.add(
     now,
     'resource',
     subjectNumber,
-    recorder.wordAt(subjectNumber, at.state),
+    recorder.wordAt(subjectNumber, propertyIndex.state),
     after,
     node,
     cause,
     text,
   );
   if (details) recorder.addDetails(details, undefined);
-  recorder.set(subjectNumber, at.state, after);
-  recorder.set(subjectNumber, at.on, isActive(resource) && node !== unsaid ? node : noValue);
+  recorder.set(subjectNumber, propertyIndex.state, after);
+  recorder.set(subjectNumber, propertyIndex.on, isActive(resource) && node !== noWord ? node : noValue);
   setDiskState(engine, resource, after);
-  if (machine && machineState) recorder.set(machine.subjectNumber, at.state, recorder.wordOf(machineState));
+  if (machine && machineState) recorder.set(machine.subjectNumber, propertyIndex.state, recorder.wordOf(machineState));
   resource.lastEvent = id;
   engine.affectedGroups.add(group);
   if (resource.part.neededBy.length > 0) engine.changedProviders.push(resource);
@@ -306,7 +306,7 @@ export function startOffline(engine: Engine, resource: ResourceRun, options: Sto
     resource.saved = saves;
     if (saves && !staysSaved) resource.savedOn = resource.group.owner;
     if (time <= limit) end(id);
-    else giveUpStopping(engine, resource, id, limit);
+    else terminateAfterTimeout(engine, resource, id, limit);
   });
 }
 
@@ -314,7 +314,7 @@ export function startOffline(engine: Engine, resource: ResourceRun, options: Sto
  * Terminates a resource that does not go offline in time, which leaves it failed. It is only restarted if it should
  * be online again by then.
  */
-function giveUpStopping(engine: Engine, resource: ResourceRun, cause: number, limit: number): void {
+function terminateAfterTimeout(engine: Engine, resource: ResourceRun, cause: number, limit: number): void {
   const why = `it is still pending after ${formatDuration(limit)}`;
   keepFailed(engine, resource, cause, `${resource.subject.name} is terminated on ${ownerName(resource)}: ${why}`);
   if (isToRunHere(resource) && resource.lastEvent !== null)
@@ -360,14 +360,14 @@ export function resumeResource(engine: Engine, resource: ResourceRun, cause: num
 export function keepFailed(engine: Engine, resource: ResourceRun, cause: number, text: string): void {
   cancel(resource.retry);
   setStateAndStopGuest(engine, resource, { to: 'failed', cause, text });
-  giveUp(engine, resource, cause);
+  leaveFailed(engine, resource, cause);
 }
 
 /**
  * Leaves a failed resource until its retry period is over, or for good. Meanwhile it needs no memory and does not
  * count for anti-affinity, so that waiting groups may find a node.
  */
-export function giveUp(engine: Engine, resource: ResourceRun, cause: number): void {
+export function leaveFailed(engine: Engine, resource: ResourceRun, cause: number): void {
   const { group } = resource;
   resource.halted = 'given_up';
   group.hasGivenUpResources = true;

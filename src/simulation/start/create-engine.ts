@@ -7,7 +7,7 @@ import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { machineMb, nodeMb } from '../../model/memory';
 import { lacksProcessors } from '../../model/processors';
 import { createRecorder, type OnEvent, type Recorder } from '../../run/recorder';
-import type { Present } from '../../run/state';
+import type { CurrentState } from '../../run/state';
 import { subjectOf, type ResourceState, type Subject } from '../../run/trace';
 import { fitted } from '../../util/arrays';
 import { initializeReservation, noReservation } from '../placement/reservations';
@@ -269,7 +269,7 @@ function localMachines(
 
 /** Creates what the clusters of a run share; `onEventOf` returns what is called with the events of a subject. */
 export function createShared(
-  present: Present,
+  present: CurrentState,
   consequences: Consequences,
   onEventOf?: (subject: Subject) => OnEvent,
 ): SharedByClusters {

@@ -4,8 +4,14 @@
  */
 import type { ClusterNode } from '../../model/elements';
 import { quorumSetup, type Votes } from '../../model/quorum';
-import type { EventDraft, Setting } from '../../run/recorder';
-import { at, noProperties, type MutableClusterState, type Properties, type Source } from '../../run/state';
+import type { EventDraft, PropertyUpdate } from '../../run/recorder';
+import {
+  propertyIndex,
+  noProperties,
+  type MutableClusterState,
+  type Properties,
+  type ValueSource,
+} from '../../run/state';
 import { adapterSubject } from '../../run/subjects';
 import {
   subjectOf,
@@ -114,7 +120,7 @@ function setReplicas({ infrastructure, groups }: Engine, set: Setter): void {
 }
 
 function setVotes(engine: Engine, { counted, tally, hasWitness }: StartVotes, set: Setter): void {
-  const settings: readonly Setting[] = [...votesSettings(engine, counted), ...tallySettings(engine, tally)];
+  const settings: readonly PropertyUpdate[] = [...votesSettings(engine, counted), ...tallySettings(engine, tally)];
   for (const { subject, property, value } of settings) set(subject, property, value);
   const { witness } = quorumSetup(engine.cluster);
   if (witness !== undefined) set(subjectOf('witness', witness), 'state', hasWitness ? 'online' : 'failed');
@@ -154,24 +160,24 @@ function groupStateOf({ parts }: GroupPart, start: Start, owner: ClusterNode | u
 
 function groupAt(group: GroupPart, start: Start): Properties {
   const properties = noProperties();
-  properties[at.state] = groupStateOf(group, start, start.groupStart(group).owner);
-  properties[at.owner] = ownerOf(group, start);
+  properties[propertyIndex.state] = groupStateOf(group, start, start.groupStart(group).owner);
+  properties[propertyIndex.owner] = ownerOf(group, start);
   return properties;
 }
 
 function resourceAt(part: ResourcePart, start: Start): Properties {
   const properties = noProperties();
   const state = stateOf(part, start);
-  properties[at.state] = state;
-  properties[at.on] = isActive({ state }) ? ownerOf(part.group, start) : null;
+  properties[propertyIndex.state] = state;
+  properties[propertyIndex.on] = isActive({ state }) ? ownerOf(part.group, start) : null;
   return properties;
 }
 
 /** Returns the properties of a disk in a group, which follow its resource. */
 function diskAt(part: ResourcePart, start: Start): Properties {
   const properties = noProperties();
-  properties[at.state] = stateOf(part, start);
-  properties[at.owner] = ownerOf(part.group, start);
+  properties[propertyIndex.state] = stateOf(part, start);
+  properties[propertyIndex.owner] = ownerOf(part.group, start);
   return properties;
 }
 
@@ -179,7 +185,7 @@ function machineAt({ resources }: Structure, start: Start, machine: string): Pro
   const part = resources.get(machine);
   const clustered = part?.machine !== undefined && stateOf(part, start) === 'online';
   const properties = noProperties();
-  properties[at.state] = clustered || start.localsUp.has(machine) ? 'serving' : 'stopped';
+  properties[propertyIndex.state] = clustered || start.localsUp.has(machine) ? 'serving' : 'stopped';
   return properties;
 }
 
@@ -187,7 +193,7 @@ function machineAt({ resources }: Structure, start: Start, machine: string): Pro
  * Returns the properties of groups and their contents at the start, by kind and key; computed on demand, because most
  * runs need few.
  */
-export function propertiesAtStart(structure: Structure, start: Start): Source<Properties> {
+export function propertiesAtStart(structure: Structure, start: Start): ValueSource<Properties> {
   const finders: Partial<Record<SubjectKind, (key: string) => Properties | undefined>> = {
     group: (key) => {
       const part = structure.groups.get(key);

@@ -4,7 +4,7 @@
  * resource.
  */
 import type { ResourceState } from '../../run/trace';
-import { nodeListOf, place, rejectionOf } from '../placement/placement';
+import { nodeListOf, placeGroup, rejectionOf } from '../placement/placement';
 import { updateReservation } from '../placement/reservations';
 import { hasProvidersOnline, staysOffline } from '../questions/groups';
 import { isUp, uncommittedMb } from '../questions/nodes';
@@ -62,7 +62,7 @@ function placeGroupsWithoutOwner(engine: Engine): readonly GroupRun[] {
   }
   for (const group of groups) {
     const nodes = nodeListOf(engine, group);
-    const placement = place(engine, group, { trigger: 'start' });
+    const placement = placeGroup(engine, group, { trigger: 'start' });
     const { target, affinityConflict } = placement;
     group.hasAffinityConflict = affinityConflict && !target;
     // The policy ranks sites above preferred owners, but at the start a preferred owner comes first.

@@ -8,7 +8,7 @@ import { guestModel } from '../../model/guest-clusters';
 import { nodesWithPath } from '../../model/owners';
 import { countVotes, majorityOf, quorumSetup } from '../../model/quorum';
 import { guestViewOf } from '../../run/recorder';
-import { emptyState, Present, type MutableClusterState, type Properties, type Source } from '../../run/state';
+import { emptyState, CurrentState, type MutableClusterState, type Properties, type ValueSource } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
 import { consequences } from '../consequences';
@@ -54,10 +54,10 @@ function loadsOf({ nodes, groups }: Structure): ReadonlyMap<string, Load> {
   );
 }
 
-/** Creates the trial engine: every group is on its declared owner and nothing is online yet. */
+/** Creates a temporary engine: every group is on its declared owner and nothing is online yet. */
 function offlineEngine(cluster: Cluster, owned: Start['owned'], state: MutableClusterState): Engine {
   const structure = structureOf(cluster);
-  return buildEngine(cluster, createShared(new Present(state, structure.subjectNumbers), consequences), {
+  return buildEngine(cluster, createShared(new CurrentState(state, structure.subjectNumbers), consequences), {
     groupStart: ({ owner }) => ({ owner: structure.nodes[owner], states: allOffline, stranded: false }),
     owned,
     loads: loadsOf(structure),
@@ -73,8 +73,8 @@ function countAtStart(engine: Engine, members: readonly NodeRun[]): StartVotes {
   const counting = keys.length > 0 ? keys : [...engine.nodes.keys()];
   const counted = countVotes(cluster, quorumSetup(cluster), counting, hasWitness);
   const total = [...counted.nodes.values()].reduce((sum, votes) => sum + votes, counted.witness);
-  const held = keys.reduce((sum, key) => sum + (counted.nodes.get(key) ?? 0), 0);
-  const present = held + (hasWitness ? counted.witness : 0);
+  const ofNodes = keys.reduce((sum, key) => sum + (counted.nodes.get(key) ?? 0), 0);
+  const present = ofNodes + (hasWitness ? counted.witness : 0);
   return { counted, tally: { votes: total, present, needed: majorityOf(total) }, hasWitness };
 }
 
@@ -150,7 +150,7 @@ function* computeStart(
   const { votes, waiting } = startMembership(engine);
 
   // Only the start of the host cluster stores lost pools. A guest cluster is created later in a run, when they may be
-  // back, and reads the faults of the host cluster then: here they only go into its trial engine.
+  // back, and reads the faults of the host cluster then: here they only go into its temporary engine.
   const losses = ofHosts || !engine.running ? [] : poolLossesAtStart(engine);
   const lostPools = new Set(losses.flatMap(({ pool }) => pool ?? []));
   const lostVolumes = new Set(losses.flatMap(({ volumes }) => volumes));
@@ -226,7 +226,7 @@ const guestsInSlice = 16;
 export function* computeDesignStart(cluster: Cluster): Generator<undefined, DesignStart> {
   // `initial` asks `properties` for what was not written to it. That answers for the thousands of groups of the host
   // cluster, which are not read before their start is computed; the few groups of a guest cluster are written.
-  let properties: Source<Properties> | undefined = undefined;
+  let properties: ValueSource<Properties> | undefined = undefined;
   const initial = emptyState((kind, key) => properties?.(kind, key));
   const host = yield* computeStart(cluster, initial);
   properties = propertiesAtStart(structureOf(cluster), host);

@@ -4,8 +4,8 @@
  */
 import type { Cluster } from '../../model/cluster';
 import type { VirtualMachine } from '../../model/elements';
-import { recordGuest, type EventDraft, type OnEvent, type Setting } from '../../run/recorder';
-import { at, Present, type ClusterState } from '../../run/state';
+import { recordGuest, type EventDraft, type OnEvent, type PropertyUpdate } from '../../run/recorder';
+import { propertyIndex, CurrentState, type ClusterState } from '../../run/state';
 import { subjectOf, type Subject } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
 import { consequences } from '../consequences';
@@ -56,7 +56,7 @@ function problemEvent(group: GroupRun, { failed, text }: StartProblem): EventDra
   if (failed.length === 0) return { ...draft, sets: waitingSettings(group) };
   const settings = group.resources
     .filter(({ part }) => failed.includes(part.position))
-    .map((resource): Setting => ({ subject: resource.subject, property: 'state', value: 'failed' }));
+    .map((resource): PropertyUpdate => ({ subject: resource.subject, property: 'state', value: 'failed' }));
   return { ...draft, from, to: 'failed', sets: [{ subject, property: 'state', value: 'failed' }, ...settings] };
 }
 
@@ -163,7 +163,7 @@ interface Prepared extends DesignStart {
   /** Whether a virtual machine outside any group should run and its host cannot access its disks. */
   readonly lacksDisks: boolean;
   /** States of finished runs, reset to the start. */
-  readonly reusableStates: Present[];
+  readonly reusableStates: CurrentState[];
 }
 
 /** Adds the guest clusters and NLB clusters. Each is created when it is first needed, or now if it has a problem or replicas. */
@@ -209,10 +209,10 @@ function createRun(prepared: Prepared, cluster: Cluster): StartedRun {
     };
   };
   // The state that users see now: `initial` with the changes of this run, which `takeBack` undoes at its end.
-  const present = reusableStates.pop() ?? new Present(initial, structureOf(cluster).subjectNumbers);
+  const present = reusableStates.pop() ?? new CurrentState(initial, structureOf(cluster).subjectNumbers);
   const shared = createShared(present, consequences, watchers.size > 0 ? onEventOf : undefined);
   const serves: InitialContents['serves'] = ({ subjectNumber }) =>
-    present.valueOf(subjectNumber, at.state) === 'serving';
+    present.valueOf(subjectNumber, propertyIndex.state) === 'serving';
   const engine = startCluster(cluster, host, shared, serves);
   isStarted = true;
   addNestedClusters(engine, prepared, shared);
@@ -244,22 +244,22 @@ function* prepare(cluster: Cluster): Generator<undefined, Prepared> {
 const known = new WeakMap<Cluster, Prepared>();
 
 /** Computations of starts in progress: another caller for the same start continues them. */
-const underWay = new WeakMap<Cluster, Generator<undefined, Prepared>>();
+const startsInProgress = new WeakMap<Cluster, Generator<undefined, Prepared>>();
 
 /** Returns the start of a design, computed once. */
 function* prepareOnce(cluster: Cluster): Generator<undefined, Prepared> {
   for (;;) {
     const found = known.get(cluster);
     if (found) return found;
-    const work = underWay.get(cluster) ?? prepare(cluster);
+    const work = startsInProgress.get(cluster) ?? prepare(cluster);
     // Not kept while it runs: an error ends the computation for good.
-    underWay.delete(cluster);
+    startsInProgress.delete(cluster);
     const slice = work.next();
     if (slice.done) {
       known.set(cluster, slice.value);
       return slice.value;
     }
-    underWay.set(cluster, work);
+    startsInProgress.set(cluster, work);
     yield;
   }
 }

@@ -9,7 +9,7 @@ import type { Task } from './planning';
 import type { GroupRun, NodeRun } from './records';
 
 /** Hardware beside the nodes that can fail. */
-export type Device = Switch | Server | Adapter;
+export type DeviceElement = Switch | Server | Adapter;
 
 /** One copy of a disk or availability group. */
 export interface ReplicaRun {
@@ -64,12 +64,13 @@ export interface RoleAccess {
 export interface InfrastructureState {
   // Switches, adapters and servers (cluster/devices.ts).
   /** Devices that are down, with the planned end of the boot of those that are starting. */
-  readonly devicesDown: Map<Device, Task | undefined>;
+  readonly devicesDown: Map<DeviceElement, Task | undefined>;
   connectivity: Connectivity;
   /** The last event of a device. */
   devicesChanged: number;
 
-  // Storage paths (storage/paths.ts), by `pathKey`. Those that are disconnected or timed out are in `faults.paths`.
+  // Storage paths (resources/storage-paths.ts), by `pathKey`. Those that are disconnected or timed out are in
+  // `faults.paths`.
   /** Disconnected by an action. */
   readonly disconnectedPaths: Set<string>;
   /** Without a working network, with the event since which I/O is held. */
@@ -78,7 +79,7 @@ export interface InfrastructureState {
   /** Periods in which services waited for I/O that failed in the end. */
   readonly stalls: Stall[];
 
-  // Replicas (storage/replicas.ts, cluster/replicas.ts).
+  // Replicas (storage/replication.ts, storage/replicated-disks.ts, groups/availability-groups.ts).
   readonly availabilityGroups: ReadonlyMap<GroupPart, AvailabilityGroupRun>;
   /** By the key of the disk. Only the host cluster has them, also for the disks of its guests. */
   readonly replicatedDisks: ReadonlyMap<string, ReplicatedDiskRun>;

@@ -15,7 +15,7 @@ export interface NodeRun extends Load {
   readonly node: ClusterNode;
   readonly subject: Subject;
   readonly subjectNumber: number;
-  /** Its name as a number (`recorder.wordOf`). Events store nodes and states that way; `unsaid` means none. */
+  /** Its name as a number (`recorder.wordOf`). Events store nodes and states that way; `noWord` means none. */
   readonly word: number;
   /** Its position among the nodes, from 0. */
   readonly position: number;
@@ -245,7 +245,7 @@ export interface Move {
 }
 
 /** A network between two nodes by its key, and its speed in Mbit/s. The key is undefined if none is declared. */
-export interface Link {
+export interface MigrationLink {
   readonly network: string | undefined;
   readonly speed: number;
 }
@@ -261,7 +261,7 @@ export interface LiveMigration extends Pick<Move, 'target' | 'cause'> {
   /** The event with which it started. */
   started: number;
   /** Its network, and the speed of that in Mbit/s. */
-  link: Link;
+  link: MigrationLink;
   /** The number of live migrations that share its network on its source or target, itself included. */
   sharing: number;
   /** Sum of `migrationsRevision` of its source and target when `sharing` was counted. */

@@ -3,7 +3,7 @@ import { isAtLeast } from '../../language/schema/version';
 import type { Disk } from '../../model/elements';
 import { guestDisks } from '../../model/guest-clusters';
 import type { Wording } from '../../run/event-log';
-import { at, unsaid } from '../../run/state';
+import { propertyIndex, noWord } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import { haveLostContact, isFailedMember, isUp, nodesAfter } from '../questions/nodes';
 import { reachesSource } from '../questions/replicas';
@@ -142,9 +142,9 @@ export function recordDiskOwner(
   cause: number,
   rule?: RuleId,
 ): void {
-  recorder.add(now, 'disk', disk, unsaid, unsaid, word, cause, ownsDisk);
+  recorder.add(now, 'disk', disk, noWord, noWord, word, cause, ownsDisk);
   if (rule) recorder.addDetails(ruleDetails[rule], undefined);
-  recorder.set(disk, at.owner, word);
+  recorder.set(disk, propertyIndex.owner, word);
 }
 
 const ownsDisk: Wording = ({ subject, node }) => `${node ?? ''} now owns disk ${subject.name}`;

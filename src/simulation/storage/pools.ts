@@ -168,12 +168,18 @@ function repair(engine: Engine, pool: Pool, server: ClusterNode, copies: readonl
   const time = Math.max(...copies.map((copy) => engine.outdatedCopies.get(copy) ?? 0));
   const verb = time < storage.values.repair_time ? 'continues to repair' : 'repairs';
   const text = `Pool ${storage.name} ${verb} the data on ${server.name}, which takes ${formatDuration(time)}`;
-  const begun = record(engine, { kind: 'storage', subject, node: server.name, cause, text });
+  const startEvent = record(engine, { kind: 'storage', subject, node: server.name, cause, text });
   const end = (): void => {
     engine.poolRepairs.delete(key);
     for (const copy of copies) engine.outdatedCopies.delete(copy);
     const done = `The data on ${server.name} in pool ${storage.name} is up to date${exceptionText(engine, pool, server)}`;
-    engine.poolsChanged = record(engine, { kind: 'storage', subject, node: server.name, cause: begun, text: done });
+    engine.poolsChanged = record(engine, {
+      kind: 'storage',
+      subject,
+      node: server.name,
+      cause: startEvent,
+      text: done,
+    });
   };
   engine.poolRepairs.set(key, { copies, task: schedule(engine, time, { class: 'storage' }, end) });
 }

@@ -75,10 +75,10 @@ function keepsQuorum(engine: Engine, node: NodeRun): boolean {
 function catchUp(engine: Engine, set: ReplicaSet, replica: ReplicaRun, cause: number): void {
   const time = replica.settings.values.repair_time;
   const what = `catches up, which takes ${formatDuration(time)}`;
-  const begun = recordReplica(engine, set, replica, { cause, what, rule: 'replica-outdated' });
+  const startEvent = recordReplica(engine, set, replica, { cause, what, rule: 'replica-outdated' });
   replica.timer = schedule(engine, time, { class: 'storage' }, () => {
     setState(replica, 'secondary');
-    const event = recordReplica(engine, set, replica, { cause: begun, what: 'has caught up' });
+    const event = recordReplica(engine, set, replica, { cause: startEvent, what: 'has caught up' });
     engine.consequences.replicaCaughtUp(engine, event);
   });
 }
@@ -99,7 +99,7 @@ export function reviewSecondary(
     return;
   }
   let last = cause;
-  // One that is missing when the run starts has been so for long.
+  // A replica that is missing at the start of the run counts as missing for a long time.
   if (cause === 0 && !hasContact && replica.state === 'secondary') replica.isOverdue = true;
   if (replica.isOverdue) {
     // Only a primary with quorum can go on without the secondary.

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   expectAvailability,
   type Availability,
-  type Contribution,
+  type DowntimeContribution,
 } from '../../../src/analysis/availability/availability';
 import { faultKinds, type FaultKind } from '../../../src/analysis/failures/fault-kinds';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
@@ -94,7 +94,7 @@ describe('expected availability', () => {
     expect(pairs).toHaveLength(3);
   });
 
-  it('leaves out kinds that are not asked for, and names what has no mtbf', () => {
+  it('leaves out kinds that are not requested, and lists the elements without mtbf', () => {
     const found = expected({ 'node "HostA"': 'mtbf = 8760h' }, ['node']);
     expect(found.unrated.map(({ name }) => name)).toEqual(['HostB']);
     expect(causes(found)).toHaveLength(1);
@@ -124,7 +124,7 @@ ${other}`;
     expect(causes(estimate(text, ['node']))).toEqual(contributions);
   });
 
-  it('counts what does not come up at all as down all year', () => {
+  it('counts a service that never starts as down all year', () => {
     const text = soundDesign.replaceAll('memory        = 2GB', 'memory        = 20GB');
     const { subjects } = estimate(text, ['node']);
     expect(subjects.map(({ downtime_ms }) => downtime_ms / hours)).toEqual([8760, 8760]);
@@ -134,8 +134,8 @@ ${other}`;
 const host = { kind: 'node', name: 'HV-01', key: 'hv-01' } as const;
 const storage = { kind: 'storage', name: 'SAN', key: 'san' } as const;
 
-describe('what a downtime consists of', () => {
-  it.each<readonly [string, Omit<Contribution, 'needsAdministrator'>]>([
+describe('the causes of a downtime', () => {
+  it.each<readonly [string, Omit<DowntimeContribution, 'needsAdministrator'>]>([
     ['1 min 30 s from node HV-01 (once a year, 1 min 30 s each)', { faults: [host], downtime_ms: 90_000, times: 1 }],
     ['3 min from node HV-01 (2 times a year, 1 min 30 s each)', { faults: [host], downtime_ms: 180_000, times: 2 }],
     [

@@ -69,7 +69,7 @@ function expectReserve(cluster: Cluster, { steps, actions }: Maintenance): void 
 }
 
 describe('a maintenance plan', () => {
-  it('says what a plain run of its scenario shows', () => {
+  it('agrees with a simulation of its scenario', () => {
     const seen = { possible: 0, impossible: 0, reserve: 0 };
     fc.assert(
       fc.property(anyDesign, fc.constantFrom(20, 45), (text, minutes) => {

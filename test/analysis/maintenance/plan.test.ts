@@ -72,7 +72,7 @@ describe('planMaintenance', () => {
     expect(found.interrupted.map(({ service, why }) => `${service.name} ${why}`)).toEqual(interrupted);
   });
 
-  it('handles one host after the other, and brings back what has left it', () => {
+  it('handles one host after the other, and moves its groups back', () => {
     const { steps, actions } = planned({ machines: [['4GB'], ['4GB']] });
     for (const [index, { from_ms, drained_ms, resumed_ms, to_ms }] of steps.entries()) {
       expect([from_ms, drained_ms, resumed_ms, to_ms]).toEqual(
@@ -89,7 +89,7 @@ describe('planMaintenance', () => {
     ]);
   });
 
-  it('does not wait for what cannot run on another host, nor counts the start of the host twice', () => {
+  it('does not wait for groups that cannot run on another host, nor count the start of the host twice', () => {
     const node = (name: string, generation: string): string =>
       `node ${name} { memory = 32GB  boot_time = 5m  processor_generation = "${generation}" }`;
     const cluster = clusterOf(
@@ -105,7 +105,7 @@ describe('planMaintenance', () => {
     expect(first?.to_ms).toBeLessThan(2 * update_ms);
   });
 
-  it('stops others before the drain, if what it cannot move would take their memory, and starts them again', () => {
+  it('stops groups before the drain if saved virtual machines would preempt them, and starts them again', () => {
     const cluster = clusterOf(
       [
         headOf({ nodes: 2, version: '2019' }),
@@ -154,7 +154,7 @@ describe('planMaintenance', () => {
   it.each([
     ['2008', [{ group: 'VM1', host: 'HV-02' }]],
     ['2022', []],
-  ])('says what is on another host afterwards: %s', (version, displaced) => {
+  ])('lists the groups that are on another host afterwards: %s', (version, displaced) => {
     expect(planned({ version, machines: [['4GB']], order: ['HV-01'] }).displaced).toEqual(displaced);
   });
 

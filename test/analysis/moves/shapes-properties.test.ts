@@ -104,7 +104,7 @@ function textOf({ nodes, reached, groups }: Design, rule: string): string {
   ].join('\n');
 }
 
-describe('groups that differ in where they can run are not alike', () => {
+describe('groups that can run on different nodes are not equivalent', () => {
   it('for planned moves', () => {
     fc.assert(
       fc.property(designs, ruleKinds, (design, rule) => {

@@ -1,21 +1,25 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { pack, type Item, type Place } from '../../../src/analysis/placement/packing';
+import { pack, type PackingItem, type Bin } from '../../../src/analysis/placement/packing';
 
 function itemsOf(
   needs: readonly number[],
   places: readonly number[],
   classes: readonly string[] = [],
-): readonly Item[] {
+): readonly PackingItem[] {
   return needs.map((needsMb) => ({ needsMb, places, classes }));
 }
 
-function placesOf(free: readonly number[]): readonly Place[] {
+function placesOf(free: readonly number[]): readonly Bin[] {
   return free.map((freeMb) => ({ freeMb, classes: new Set<string>() }));
 }
 
 /** Tries every possible assignment. */
-function canPlace(items: readonly Item[], free: readonly number[], classes: readonly ReadonlySet<string>[]): boolean {
+function canPlace(
+  items: readonly PackingItem[],
+  free: readonly number[],
+  classes: readonly ReadonlySet<string>[],
+): boolean {
   const [item, ...rest] = items;
   if (!item) return true;
   return item.places.some((place) => {
@@ -54,12 +58,12 @@ describe('pack', () => {
     expect(pack(itemsOf(needs, places), placesOf(free)).fits).toBe(fits);
   });
 
-  it('keeps those of one class apart', () => {
+  it('keeps items of one anti-affinity class apart', () => {
     expect(pack(itemsOf([1, 1], [0, 1], ['a']), placesOf([9, 9])).fits).toBe(true);
     expect(pack(itemsOf([1, 1, 1], [0, 1], ['a']), placesOf([9, 9])).fits).toBe(false);
   });
 
-  it('decides as trying everything does', () => {
+  it('agrees with an exhaustive search', () => {
     fc.assert(
       fc.property(cases, ({ free, items }) => {
         const places = placesOf(free);
@@ -74,7 +78,7 @@ describe('pack', () => {
     );
   });
 
-  it('says that it does not know where it would take too long', () => {
+  it('gives no answer if the search would take too long', () => {
     const needs = Array.from({ length: 60 }, (_, index) => 1000 + ((index * 7919) % 997));
     const free = Array.from({ length: 20 }, (_, index) => 4300 + ((index * 31) % 17));
     const places = free.map((_free, place) => place);

@@ -29,7 +29,7 @@ const full = (machine: string): string =>
     'scenario "S" { at 0s fail node HV-01  expect ERP online within 10m }',
   ].join('\n');
 
-describe('what would have saved a run', () => {
+describe('remedies for the outages of a run', () => {
   it.each<readonly [string, string, readonly string[]]>([
     [
       'nothing was lost: nothing is looked for',
@@ -79,7 +79,7 @@ describe('what would have saved a run', () => {
     expect(remediesOf(text).found.map(({ remedy }) => remedy.title)).toEqual(titles);
   });
 
-  it('a saving is a change of the text with which the same run loses nothing', () => {
+  it('a remedy is an edit after which the same run loses nothing', () => {
     const { found, texts } = remediesOf(full(''));
     expect(found.length).toBeGreaterThan(0);
     for (const [index, text] of texts.entries()) {
@@ -91,7 +91,7 @@ describe('what would have saved a run', () => {
     }
   });
 
-  it('a new node takes its place in the lists that name the one it is like', () => {
+  it('a new node is added to the lists that name the node it is copied from', () => {
     const text = `storage "SAN2" { nodes = [HV-01, HV-02, HV-03] }\n${full('')}`;
     const { found, texts } = remediesOf(text);
     const last = texts[found.findIndex(({ remedy }) => remedy.title.startsWith('Add node'))];

@@ -250,7 +250,7 @@ group VM2 { owner = A  virtual_machine VM2 { memory = 4GB  vhd "C:\ClusterStorag
     ).toEqual([]);
   });
 
-  it('gives each step back to whoever asks, and nothing before the last', () => {
+  it('yields after each step, and returns the findings only at the end', () => {
     const design = readDesign([createDocument('a', designOf({ nodes: 3, version: '2022' }, two))]);
     const work = simulationFindings(design, []);
     expect(work.next().done).toBe(false);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import { reserveOf, type Reserve } from '../../../src/analysis/tolerance/reserve';
+import { checkReserve, type ReserveChecks } from '../../../src/analysis/tolerance/reserve';
 import { clusterOf } from '../../support/design';
 
 /** Memory in GB of the virtual machines on a host, in groups and outside groups. */
@@ -10,7 +10,7 @@ interface Load {
 }
 
 /** Returns the reserve of hosts with 32 GB, 9 GB of them reserved for the host. */
-function reserve(loads: readonly Load[], failures: number): Reserve {
+function reserve(loads: readonly Load[], failures: number): ReserveChecks {
   const hosts = loads.map(({ clustered, others = [] }, host) => {
     const name = `H${String(host)}`;
     const groups = clustered.map(
@@ -23,7 +23,7 @@ function reserve(loads: readonly Load[], failures: number): Reserve {
     return [`node ${name} { memory = 32GB  memory_reserve = 9GB }`, ...groups, ...local].join('\n');
   });
   const cluster = clusterOf(`cluster C { }\n${hosts.join('\n')}\n`);
-  return reserveOf(cluster, new FailureSimulator(cluster).atRest.run.initial, failures);
+  return checkReserve(cluster, new FailureSimulator(cluster).atRest.run.initial, failures);
 }
 
 const published: readonly Load[] = [

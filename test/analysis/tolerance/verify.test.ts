@@ -246,11 +246,11 @@ describe('verify', () => {
         .replace('volume "V:" { }', `volume "V:" { ${guids} }`)
         .replace('vhd "V:', 'vhd "\\\\?\\Volume{1-2}'),
     ],
-  ])('knows of no place for a machine where %s', async (_, design) => {
+  ])('finds no placement for a virtual machine if %s', async (_, design) => {
     expect((await verified(design)).counterexamples.map(({ placement_exists }) => placement_exists)).toEqual([false]);
   });
 
-  it('looks for places from where a group runs whose own node is down', async () => {
+  it('searches from the actual owner of a group whose declared owner is down', async () => {
     const design = designOf({ nodes: 3, version: '2022' }, [
       { name: 'VM1', group: on(2), memory: '20GB' },
       { name: 'VM2', group: on(3), memory: '20GB' },

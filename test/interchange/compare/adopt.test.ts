@@ -30,7 +30,7 @@ function adopted(text: string, other: ComparedSide, most = 20): string {
   return edit && document && most > 0 ? adopted(applyEdits(document, [edit]), other, most - 1) : text;
 }
 
-describe('taking over what the other side has', () => {
+describe('adopting a value of the other cluster', () => {
   it.each<readonly [what: string, from: string, to: string]>([
     ['a number', 'memory = 64GB', 'memory = 32GB'],
     ['a new attribute', 'owner            = HV01', 'owner            = HV01\n  priority         = high'],

@@ -73,7 +73,7 @@ describe('two designs', () => {
     expect(compare(design, changed).differences).toEqual([]);
   }); // prettier-ignore
 
-  it('compares references to what has another name', () => {
+  it('compares references to renamed elements', () => {
     const own = `cluster "C" { version = "2022"  quorum { witness = Witness } }
 network "LAN" { subnet = "10.0.0.0/24" }
 network "DMZ" { subnet = "10.0.1.0/24" }
@@ -195,7 +195,7 @@ if ($one.Name -ne 'Disk 1') {
 describe('a design and a real cluster', () => {
   const real = importedFrom(collected());
 
-  it('is the same for what the cluster has and the design leaves open', () => {
+  it('has no difference in settings that the design leaves open', () => {
     const plain = `cluster "HVCL" { version = "2022"  quorum { witness = "Cluster Disk 1"  model = node_and_disk_majority } }
       node "HV01" { memory = 64GB }
       node "HV02" { memory = 64GB  boot_time = 4m }

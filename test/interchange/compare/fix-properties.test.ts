@@ -80,7 +80,7 @@ describe('every difference has a fix', () => {
     });
   });
 
-  it('for a value that only the cluster has, unless it is momentary', () => {
+  it('for a value that only the cluster has, unless it is part of the current state', () => {
     const { open, byHand, run } = fixesFor(([value]) => [undefined, value]);
     // A script runs nothing for what the design leaves out.
     expect(run.filter((name) => !momentary.includes(name))).toEqual([]);

@@ -238,7 +238,7 @@ describe('a real cluster that somebody has changed', () => {
     expect([...differences, ...state].map(({ fix }) => fix)).toEqual(fixes);
   });
 
-  it('lacks what an empty list of the collector script says, unless the script could not read it', () => {
+  it('lacks the elements of a list that the collector script wrote as empty, unless the script could not read it', () => {
     const adapters = (names: readonly string[]): Json => ({
       NetworkAdapters: names.map((SwitchName) => ({ SwitchName })),
     });
@@ -263,7 +263,7 @@ describe('a real cluster that somebody has changed', () => {
     expect(compareSettings(designed, side(collected({ Resources, Warnings }))).differences).toEqual([]);
   });
 
-  it('is simulated with the owners and states of the design: those of the moment have no consequences', () => {
+  it('is simulated with the owners and states of the design, so that the current ones cause no difference', () => {
     const moved = side(collected({ Groups: [group('SQL', { OwnerNode: 'HV02', State: 'Offline' })] }));
     const { owner, state } = moved.simulated(side(collected()).cluster).groups.get('sql')?.values ?? {};
     expect([owner?.name, state]).toEqual(['HV01', 'online']);

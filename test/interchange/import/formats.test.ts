@@ -108,7 +108,7 @@ describe('an import of what PowerShell has saved', () => {
     expect(body(imported(files).text)).toBe(body(design));
   });
 
-  it('reads what several files have once', () => {
+  it('reads records that several files contain only once', () => {
     const file = fileOf('a.json', JSON.stringify(collected()));
     expect(body(imported([file, file]).text)).toBe(body(design));
   });

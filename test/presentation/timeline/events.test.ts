@@ -33,7 +33,7 @@ describe('pages of events', () => {
   });
 });
 
-describe('the details of a moment', () => {
+describe('the details of an event', () => {
   const questions: readonly (readonly [of: keyof typeof runs, step: number, title: string, sentence: string])[] = [
     ['twoNodes', 16, 'Placement on HostB', 'HostB is the only node that can own VM2: HostA is down.'],
     ['twoNodes', 36, 'Placement on HostB', 'HostB is the only node that can own VM2: HostA is down.'],
@@ -51,11 +51,11 @@ describe('the details of a moment', () => {
       'APP-HV4 ranks first of 2 nodes that can own SQL-2; APP-HV1 has a role of the same anti-affinity class and APP-HV2 is down.',
     ],
   ];
-  it.each(questions)('%s at step %d asks %s', (of, step, title, sentence) => {
+  it.each(questions)('%s at step %d has the question %s', (of, step, title, sentence) => {
     expect(detailsAt(runs[of], step).question).toMatchObject({ title, sentence });
   });
 
-  it('asks nothing before the first event', () => {
+  it('has no question before the first event', () => {
     expect(detailsAt(twoNodes, 0)).toMatchObject({ question: null, chain: [], changes: [], consequenceCount: 0 });
   });
 
@@ -78,7 +78,7 @@ describe('the details of a moment', () => {
     ]);
   });
 
-  it('says what the chosen node was found to have', () => {
+  it('lists the requirements that the chosen node meets', () => {
     expect(detailsAt(twoNodes, 16).checks).toEqual([
       'Possible owner of all 3 resources',
       'Path to SAN1, which holds LUN2',
@@ -96,7 +96,7 @@ describe('the details of a moment', () => {
     ]);
   });
 
-  it('leads back to the first cause and on to what follows', () => {
+  it('lists the causes back to the first one, and the consequences', () => {
     const { chain, consequences, consequenceCount } = detailsAt(twoNodes, 22);
     expect(chain.map(({ id }) => id)).toEqual([22, 20, 16, 12, 2, 1]);
     expect(consequences.map(({ id }) => id)).toEqual([24, 27]);

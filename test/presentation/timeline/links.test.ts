@@ -11,7 +11,7 @@ const most = 3;
 describe('the links of a run', () => {
   const links = runToEnd(linksInSlices(run));
 
-  it('lead from each event to what follows from it directly', () => {
+  it('lead from each event to its direct consequences', () => {
     for (const { id } of run.events) {
       const following = run.events.filter(({ cause }) => cause === id);
       const { count, first } = links.consequencesOf(id, most);
@@ -20,7 +20,7 @@ describe('the links of a run', () => {
     }
   });
 
-  it('lead from nothing before the first event and beyond the last', () => {
+  it('are empty before the first event and after the last', () => {
     for (const id of [0, run.events.length + 1])
       expect(links.consequencesOf(id, most)).toEqual({ count: 0, first: [] });
   });
@@ -58,7 +58,7 @@ describe('work on a run', () => {
     return { begun: () => begun, ask: () => work(shown) };
   }
 
-  it('is done once for all who ask for it', async () => {
+  it('is done once for all callers', async () => {
     const work = counting(() => true);
     expect(await Promise.all([work.ask(), work.ask()])).toEqual(['done', 'done']);
     expect(await work.ask()).toBe('done');

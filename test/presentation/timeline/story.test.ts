@@ -23,7 +23,7 @@ const runIn = (design: Design, actions: string) => runOf(clusters[design], actio
 const withoutTimes = (text: string): string => text.replace(/\d[\d.]* (?:min|s)(?: \d[\d.]* s)?\b/g, '…');
 
 describe('the phases of a run', () => {
-  it('tell a failover', () => {
+  it('describe a failover', () => {
     const phases = describePhases(lab, runIn('lab', '0s fail node LAB-02'));
     expect(
       phases.map(({ label, when, headline, sentence }) => withoutTimes([label, when, headline, sentence].join(' | '))),

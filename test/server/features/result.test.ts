@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { outagePartsOf } from '../../../src/presentation/result/outages';
-import { resultOf, resultReport } from '../../../src/presentation/result/result';
+import { resultView, resultReport } from '../../../src/presentation/result/result';
 import type { ResultView } from '../../../src/protocol/result';
 import { inputOfScenario } from '../../../src/run/input';
 import { simulate } from '../../../src/simulation/simulate';
@@ -13,7 +13,7 @@ function resultFor(text: string): ResultView {
   const [scenario] = cluster.scenarios.all;
   if (!scenario) throw new Error('The design of the test has no scenario.');
   const run = simulate(cluster, inputOfScenario(scenario));
-  return resultOf(cluster, run, { run: 'r', session: 's' }, () => null);
+  return resultView(cluster, run, { run: 'r', session: 's' }, () => null);
 }
 
 const two = headOf({ nodes: 2 });

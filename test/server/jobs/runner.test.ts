@@ -7,7 +7,7 @@ import { bundles } from '../../../scripts/lib/bundles.mjs';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { createDocument } from '../../../src/language/document';
 import { readDesign, type Design } from '../../../src/model/design';
-import { rowsInTurn, type TriedRows } from '../../../src/presentation/moves';
+import { moveRowsInSlices, type FinishedMoveRows } from '../../../src/presentation/moves';
 import { noChoices } from '../../../src/protocol/interchange';
 import { testScenario } from '../../../src/server/features/scenarios/test';
 import { restoreFinding } from '../../../src/server/jobs/finding-transfer';
@@ -57,9 +57,9 @@ describe.each<readonly [string, () => JobRunner]>([
   });
 
   it('reports all progress in order', async () => {
-    const progress: TriedRows[] = [];
+    const progress: FinishedMoveRows[] = [];
     await createRunner().runOnce('moves', { design: fitting }, { onProgress: (parts) => progress.push(...parts) });
-    expect(progress).toEqual([...rowsInTurn(fitting.cluster)]);
+    expect(progress).toEqual([...moveRowsInSlices(fitting.cluster)]);
   });
 
   it('returns findings that can be placed in the design of the caller', async () => {

@@ -6,7 +6,7 @@ import { adviceOf } from '../../../checks/rules/quorum/advice';
 import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
-import { reasons, type Why } from '../../failures/reasons';
+import { reasons, type DownReason } from '../../failures/reasons';
 import type { Loss } from '../../failures/simulator';
 import type { Counterexample } from '../../tolerance/verify';
 import {
@@ -18,7 +18,7 @@ import {
 } from '../tolerance';
 
 /** The areas of rules whose warnings can explain a reason, if they name the service. */
-const areasOf: Partial<Record<Why, readonly string[]>> = {
+const areasOf: Partial<Record<DownReason, readonly string[]>> = {
   quorum: ['quorum'],
   guest_quorum: [],
   too_few_hosts: [],
@@ -73,7 +73,7 @@ export function unexplainedFailures(
   const open = others
     .map((one) => (one.faults.length === 0 ? one : { ...one, lost: one.lost.filter((loss) => !isExplained(loss)) }))
     .filter(({ lost }) => lost.length > 0);
-  const whyOf = ({ lost }: Counterexample): Why | undefined => lost[0]?.why;
+  const whyOf = ({ lost }: Counterexample): DownReason | undefined => lost[0]?.why;
   return [
     ...findingOf(
       design.cluster,

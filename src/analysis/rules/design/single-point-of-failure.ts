@@ -9,7 +9,7 @@ import type { Design } from '../../../model/design';
 import { capitalised, formatList } from '../../../util/text';
 import type { FaultKind } from '../../failures/fault-kinds';
 import { devicesFailedBy } from '../../failures/faults';
-import { reasons, type Why } from '../../failures/reasons';
+import { reasons, type DownReason } from '../../failures/reasons';
 import type { FailureSimulator } from '../../failures/simulator';
 import type { Progress } from '../../progress';
 import { listSingleFaults, type SingleFault } from '../../tolerance/single-faults';
@@ -61,7 +61,7 @@ function deviceFinding(cluster: Cluster, point: SingleFault): readonly Finding[]
 }
 
 /** Sites and racks that fail for the same reason are one finding, at the worst of them. */
-function locationFinding(cluster: Cluster, why: Why, points: readonly SingleFault[]): readonly Finding[] {
+function locationFinding(cluster: Cluster, why: DownReason, points: readonly SingleFault[]): readonly Finding[] {
   const [worst, ...others] = points.toSorted((one, other) => other.lost.length - one.lost.length);
   const element = worst && (worst.fault.kind === 'site' ? cluster.sites : cluster.racks).get(worst.fault.key);
   if (!element) return [];
@@ -90,7 +90,7 @@ export function* singlePointsOfFailure(
   const devices = results.filter(({ fault }) => fault.kind === 'switch' || fault.kind === 'server');
   const storages = results.filter(({ fault }) => fault.kind === 'storage');
   const isWitnessAdvised = advisesWitness(design);
-  const byReason = new Map<Why, SingleFault[]>();
+  const byReason = new Map<DownReason, SingleFault[]>();
   for (const point of results.filter(({ fault }) => locations.includes(fault.kind))) {
     const isInside = ({ fault }: SingleFault): boolean =>
       point.fault.kind === 'site' && cluster.storages.get(fault.key)?.values.site?.key === point.fault.key;

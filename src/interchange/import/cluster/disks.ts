@@ -70,7 +70,7 @@ function withoutEnd(path: string): string {
 }
 
 /** Whether a path is on a volume; Windows ignores case and compares whole folder names. */
-export function isOnVolume(path: string, volume: string): boolean {
+function isOnVolume(path: string, volume: string): boolean {
   return `${path.toLowerCase()}\\`.startsWith(`${withoutEnd(volume).toLowerCase()}\\`);
 }
 

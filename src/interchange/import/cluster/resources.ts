@@ -47,7 +47,7 @@ export function ownersIn(record: Fields, list: string, { nodeNamed }: ClusterRec
 }
 
 /** Attributes that every resource has. */
-export function commonValues(resource: Fields, records: ClusterRecords): Values {
+function commonValues(resource: Fields, records: ClusterRecords): Values {
   const owners = ownersIn(resource, 'PossibleOwners', records);
   const isEveryNode = records.nodes.every((node) => owners.includes(textProperty(node, 'Name') ?? ''));
   return {

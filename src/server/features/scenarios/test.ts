@@ -1,6 +1,12 @@
 /** The background job that runs one scenario and checks its expectations. */
 
-import { behindVerdict, declaredKeys, declaredOf, exercisedBy, tryInSlices } from '../../../analysis/scenarios';
+import {
+  causesOfVerdict,
+  declaredKeys,
+  coverableElements,
+  coveredElements,
+  runScenarioInSlices,
+} from '../../../analysis/scenarios';
 import { actionPlaces } from '../../../debug/playback';
 import type { Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
@@ -13,7 +19,7 @@ import type {
   ScenarioVerdict,
   VerdictCause,
 } from '../../../protocol/scenarios';
-import type { Verdict } from '../../../run/outcome';
+import type { ExpectationVerdict } from '../../../run/outcome';
 import type { TraceEvent, Run } from '../../../run/trace';
 import { formatState } from '../../../util/text';
 import { rangeIn } from '../../lsp/edits';
@@ -40,7 +46,9 @@ function placesOf(cluster: Cluster, run: Run): (event: TraceEvent) => Place | un
     const action = actions.get(event);
     if (action) return action;
     const keys = declaredKeys(event.subject);
-    const found = declaredOf(cluster).find(({ subject }) => declaredKeys(subject).some((key) => keys.includes(key)));
+    const found = coverableElements(cluster).find(({ subject }) =>
+      declaredKeys(subject).some((key) => keys.includes(key)),
+    );
     return found && { declaration: found.declaration, span: found.block.header };
   };
 }
@@ -54,9 +62,9 @@ function describeRun({ design, coverage }: ScenarioRun, run: Run): JudgedScenari
     const text = `${formatTime(event.time_ms)}  ${event.text}`;
     return { text, time_ms: event.time_ms, uri: at?.uri ?? null, range: at?.range ?? null };
   };
-  const expectationOf = ({ text, place, passed, detail }: Verdict, index: number): ScenarioVerdict => {
+  const expectationOf = ({ text, place, passed, detail }: ExpectationVerdict, index: number): ScenarioVerdict => {
     const { uri, range } = rangeIn(documents, place) ?? { uri: place.declaration.file, range: nowhere };
-    const behind = passed ? [] : behindVerdict(cluster, run, index).slice(0, maxCauses);
+    const behind = passed ? [] : causesOfVerdict(cluster, run, index).slice(0, maxCauses);
     return { text, uri, range, passed, detail, causes: behind.map(causeOf) };
   };
   return {
@@ -65,7 +73,7 @@ function describeRun({ design, coverage }: ScenarioRun, run: Run): JudgedScenari
     duration_ms: run.end_ms,
     simulated: formatDuration(run.end_ms),
     expectations: run.verdicts.map(expectationOf),
-    exercised: coverage ? exercisedBy(cluster, run) : [],
+    exercised: coverage ? coveredElements(cluster, run) : [],
   };
 }
 
@@ -74,7 +82,7 @@ export function* testScenario(request: ScenarioRun): Generator<unknown, Scenario
   const { cluster, documents } = request.design;
   const scenario = cluster.scenarios.get(request.name.toLowerCase());
   if (!scenario) return undefined;
-  const tried = yield* tryInSlices(cluster, scenario);
+  const tried = yield* runScenarioInSlices(cluster, scenario);
   if ('run' in tried) return describeRun(request, tried.run);
   const at = rangeIn(documents, tried.place);
   const uri = at?.uri ?? scenario.declaration.file;
@@ -83,7 +91,7 @@ export function* testScenario(request: ScenarioRun): Generator<unknown, Scenario
 
 /** Returns the declarations that a run can exercise, in the order that `exercised` refers to. */
 export function declaredElements({ cluster, documents }: Design): readonly DeclaredElementName[] {
-  return declaredOf(cluster).map(({ subject, declaration, block }) => {
+  return coverableElements(cluster).map(({ subject, declaration, block }) => {
     const at = rangeIn(documents, { declaration, span: block.header });
     const name = `${formatState(subject.kind)} ${subject.name}`;
     return { name, uri: at?.uri ?? declaration.file, range: at?.range ?? nowhere };

@@ -1,7 +1,7 @@
 /** Answers the requests of the side bar and of the context menu that it shares with the diagrams. */
 
 import type { DiagramSource } from '../../../diagram/views/input';
-import { sectionsOf } from '../../../presentation/side-bar/sections';
+import { sideBarSections } from '../../../presentation/side-bar/sections';
 import { pathTo, rowsAt, verdictEntry, type TreeEntry } from '../../../presentation/side-bar/tree';
 import { blockedVerdict, withRequiredFailures } from '../../../presentation/side-bar/verdicts';
 import {
@@ -69,7 +69,7 @@ export function registerSideBar(
     const outcomes = verdicts?.cluster === analysis.design.cluster ? verdicts.scenarios : undefined;
     const inputs = [analysis.design, analysis.findings, running, outcomes, outcomes?.size];
     if (cached?.inputs.every((input, index) => input === inputs[index]) !== true) {
-      cached = { inputs, sections: sectionsOf(sourceOf(uri, analysis), outcomes ?? new Map()) };
+      cached = { inputs, sections: sideBarSections(sourceOf(uri, analysis), outcomes ?? new Map()) };
     }
     return cached.sections;
   };

@@ -1,6 +1,6 @@
 /** Calculates the verdicts of the side bar and runs the scenarios, in the background, for one version of a design. */
 
-import { tryInSlices } from '../../../analysis/scenarios';
+import { runScenarioInSlices } from '../../../analysis/scenarios';
 import type { Cluster } from '../../../model/cluster';
 import type { Scenario } from '../../../model/elements';
 import { capacitySummary } from '../../../presentation/capacity/summary';
@@ -17,7 +17,7 @@ import { inSlices } from '../../jobs/scheduling';
 const maxUnasked = { roles: 1000, scenarios: 50 } as const;
 
 function* outcomeOf(cluster: Cluster, scenario: Scenario): Generator<unknown, ScenarioOutcome, undefined> {
-  const result = yield* tryInSlices(cluster, scenario);
+  const result = yield* runScenarioInSlices(cluster, scenario);
   if ('refused' in result) return { expectations: 0, failed: [result.refused] };
   const { verdicts } = result.run;
   return {

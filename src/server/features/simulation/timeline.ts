@@ -3,7 +3,7 @@
 import type { PausedStep, SourceLocation } from '../../../debug/playback';
 import type { Place } from '../../../language/declaration';
 import { eventDetails } from '../../../presentation/timeline/event-details';
-import { eventPage, leavesAll, linksInSlices, textsInSlices } from '../../../presentation/timeline/events';
+import { eventPage, isEmptyFilter, linksInSlices, searchTextsInSlices } from '../../../presentation/timeline/events';
 import { timelineInSlices } from '../../../presentation/timeline/view';
 import type { RunParams } from '../../../protocol/common';
 import type {
@@ -39,7 +39,7 @@ function lineOf(location: SourceLocation | undefined): EventLink['place'] {
 export function createRuns(simulations: Simulations): Runs {
   const isWanted = (run: Run): boolean => simulations.isShown(run);
   const linksOf = runWork(({ run }) => linksInSlices(run), isWanted);
-  const textsOf = runWork(({ run }) => textsInSlices(run), isWanted);
+  const textsOf = runWork(({ run }) => searchTextsInSlices(run), isWanted);
   const timelineOf = runWork(({ run, design }) => timelineInSlices(design.cluster, run), isWanted);
   const shown = ({ uri, run }: RunParams): RunningSimulation | undefined => {
     const running = simulations.presentationOf(uri);
@@ -57,7 +57,7 @@ export function createRuns(simulations: Simulations): Runs {
       const running = shown(params);
       if (!running) return null;
       const { run } = running.presentation;
-      if (!leavesAll(params.words) && !(await textsOf(running.presentation))) return null;
+      if (!isEmptyFilter(params.words) && !(await textsOf(running.presentation))) return null;
       const count = Math.min(maxEvents, params.count);
       return { run: running.run, ...eventPage(run, params.words, params.first, count) };
     },

@@ -2,7 +2,7 @@
 
 import type { SimulatedDesign } from '../../../debug/playback';
 import type { SavedTrace } from '../../../interchange/hatrace/format';
-import { readTrace } from '../../../interchange/hatrace/read';
+import { parseSavedTrace } from '../../../interchange/hatrace/read';
 import { isStale, replayedRun } from '../../../interchange/hatrace/replay';
 import { savedTrace, writeTrace } from '../../../interchange/hatrace/write';
 import { writeDuration } from '../../../language/schema/units';
@@ -52,7 +52,7 @@ export function createTraces(workspace: Workspace, files: FileReader): Traces {
       const found = await files.read(uri);
       if (!('text' in found))
         return { kind: 'damaged', message: `The trace cannot be read: ${found.missing}`, at: null };
-      const read = readTrace(found.text);
+      const read = parseSavedTrace(found.text);
       if ('problem' in read) return { kind: 'damaged', message: read.problem, at: read.at ?? null };
       const { trace } = read;
       opened.set(keyOf(uri), trace);
