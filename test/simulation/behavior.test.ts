@@ -60,7 +60,7 @@ const behaviors: readonly Behavior[] = [
     ],
   },
   {
-    says: 'a machine on a file share stands still while the share does not answer, and goes on: 2016',
+    says: 'a virtual machine on a file share is paused while the share does not answer, and goes on: 2016',
     design: onShare('2016'),
     lines: [
       'at 0s fail disk Share',
@@ -73,17 +73,17 @@ const behaviors: readonly Behavior[] = [
     refuted: ['no outage of V'],
   },
   {
-    says: 'a machine on a file share that its node does not reach any more fails over: 2012 R2',
+    says: 'a virtual machine on a file share that its node does not reach any more fails over: 2012 R2',
     design: onShare('2012R2'),
     lines: ['at 1m disconnect node HV-01 from storage FS', 'expect V failed within 6s', 'expect V online on HV-02'],
   },
   {
-    says: 'every node has a file share: a machine starts where it is put',
+    says: 'every node has a file share: a virtual machine starts where it is put',
     design: onShare('2022'),
     lines: ['at 0s fail node HV-01', 'at 5m move group V to HV-03', 'expect V online on HV-03 within 2m'],
   },
   {
-    says: 'a group that waits for the room of others gets it, though its isolated node goes down meanwhile',
+    says: 'a group that waits for the memory of preempted groups gets it, although its isolated node goes down meanwhile',
     design: [
       headOf({ version: '2016', nodes: 2, quorum: 'model = node_majority', node: 'memory_reserve = 26GB' }),
       machineGroup({ name: 'V', group: 'owner = HV-02  priority = high', memory: '5GB' }),
@@ -107,7 +107,7 @@ const behaviors: readonly Behavior[] = [
     ],
   },
   {
-    says: 'a machine moves live from 2008 R2 on: no outage',
+    says: 'a virtual machine moves live from 2008 R2 on: no outage',
     design: [headOf({ version: '2008R2', nodes: 2 }), machineGroup({ name: 'V', group: 'owner = HV-01' })],
     lines: ['at 0s move group V', 'expect V online always', 'expect V online on HV-02', 'expect no outage of V'],
   },
@@ -126,7 +126,7 @@ const behaviors: readonly Behavior[] = [
     refuted: ['outage of V below 30s'],
   },
   {
-    says: 'a saved machine is restored, so it serves at once; a stopped one boots',
+    says: 'a saved virtual machine is restored, so it serves at once; a stopped one boots',
     design: [two, machineGroup({ name: 'V', group: 'owner = HV-01', memory: '800MB' })],
     lines: [
       'at 0s save virtual_machine V',
@@ -142,7 +142,7 @@ const behaviors: readonly Behavior[] = [
     refuted: ['V serving at 319s'],
   },
   {
-    says: 'from 2012 on a group that no node has room for waits, and starts when there is room',
+    says: 'from 2012 on a group that no node has free memory for waits, and starts when there is free memory',
     design: [
       headOf({ version: '2022', nodes: 2, quorum: share }),
       machineGroup({ name: 'A', group: 'owner = HV-01', memory: '20GB' }),
@@ -184,12 +184,12 @@ const behaviors: readonly Behavior[] = [
     lines: ['at 0s disconnect node HV-01 from storage SAN', 'expect V online on HV-02', 'expect node HV-01 up always'],
   },
   {
-    says: 'a machine on a shared volume goes on through another node',
+    says: 'a virtual machine on a shared volume goes on through another node',
     design: [headOf({ version: '2022', nodes: 2, quorum: share }), ...shared],
     lines: ['at 0s disconnect node HV-01 from storage SAN', 'expect V online on HV-01 always', 'expect no outage of V'],
   },
   {
-    says: 'from 2016 on a machine whose shared volume is gone stands still and goes on where it was',
+    says: 'from 2016 on a virtual machine whose shared volume is gone is paused and resumes',
     design: [headOf({ version: '2022', nodes: 2, quorum: share }), ...shared],
     lines: [
       'at 0s fail storage SAN',
@@ -265,7 +265,7 @@ const behaviors: readonly Behavior[] = [
     lines: ['at 0s fail resource S permanently', 'expect S failed on HV-01'],
   },
   {
-    says: 'a machine outside any group is down while its node is, and nobody moves it',
+    says: 'a virtual machine outside any group is down while its node is, and nobody moves it',
     design: [
       two,
       'disk "D" { storage = SAN  clustered = false  volume "L:" { } }',
@@ -282,7 +282,7 @@ const behaviors: readonly Behavior[] = [
     refuted: ['outage of Lone below 11m'],
   },
   {
-    says: 'a watched application restarts its machine from 2012 on',
+    says: 'a watched application restarts its virtual machine from 2012 on',
     design: [
       headOf({ version: '2012', nodes: 2 }),
       machineGroup({
@@ -295,7 +295,7 @@ const behaviors: readonly Behavior[] = [
     refuted: ['App serving within 90s'],
   },
   {
-    says: 'the way across subnets has its own heartbeat settings',
+    says: 'the connection across subnets has its own heartbeat settings',
     design: [
       'cluster "C" { version = "2016"  cross_subnet_threshold = 20  quorum { model = node_and_file_share_majority  witness = "\\\\DC\\W" } }',
       'network "E" { subnet = "10.0.0.0/24" }',

@@ -97,7 +97,7 @@ describe('pool quorum', () => {
 
 const examples: readonly Example[] = [
   {
-    says: 'a machine stands still without the pool and goes on when enough of its nodes are back',
+    says: 'a virtual machine is paused without the pool and goes on when enough of its nodes are back',
     design: designOf({ nodes: 3, witness: true }),
     lines: [
       'at 0s fail node HV-02',
@@ -111,7 +111,7 @@ const examples: readonly Example[] = [
     refuted: ['V serving at 61m'],
   },
   {
-    says: 'a machine does not start on the last of three nodes',
+    says: 'a virtual machine does not start on the last of three nodes',
     design: designOf({ nodes: 3, witness: true }),
     lines: ['at 0s fail node HV-02', 'at 1h fail node HV-01', 'expect group V failed', 'expect cluster running'],
   },
@@ -128,7 +128,7 @@ const examples: readonly Example[] = [
     refuted: ['V serving at 61m'],
   },
   {
-    says: 'so is one that has lost its path, or hears the others no more',
+    says: 'so is one that has lost its path, or no longer reaches the others',
     design: designOf({ nodes: 4 }),
     lines: [
       'at 0s disconnect node HV-02 from storage Pool',
@@ -173,7 +173,7 @@ const examples: readonly Example[] = [
     lines: ['expect group V failed at 0s', 'at 10m repair node HV-03', 'expect V serving within 2h'],
   },
   {
-    says: 'when the cluster forms anew groups wait for the pool, and fail on no node without it',
+    says: 'when the cluster forms again groups wait for the pool, and fail on no node without it',
     design: designOf({ nodes: 4 }),
     lines: [
       ...[1, 2, 3, 4].map((node) => `at 0s fail node ${nodeName(node)}`),

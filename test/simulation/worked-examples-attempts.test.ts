@@ -46,7 +46,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s move group S to HV-01', 'at 55s pause node HV-01', 'expect S online on HV-02 at 2m'],
   },
   {
-    says: 'a machine that failed and lost its room meanwhile takes it back from a lower priority when it is tried again',
+    says: 'a virtual machine that failed and lost its memory meanwhile takes it back from a lower priority when it is tried again',
     design: oneOfTwo,
     lines: [
       'at 0s crash virtual_machine K',
@@ -56,7 +56,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a machine that is left alone after a failure keeps no other of its class away, though its disk is online',
+    says: 'a virtual machine that is left alone after a failure keeps no other of its class away, though its disk is online',
     design: [
       headOf({ version: '2019', nodes: 2, cluster: 'cluster_enforced_anti_affinity = true' }),
       machineGroup({ name: 'K', group: 'owner = HV-01  anti_affinity_class_names = ["X"]' }),

@@ -72,7 +72,7 @@ const examples: readonly Because[] = [
     because: 'disconnect node HV-01 from storage GS',
   },
   {
-    says: 'a node that waited to join does so once the member it did not hear is held dead',
+    says: 'a node that waited to join does so once the member it did not reach is declared down',
     design: designOf({ version: '2022', nodes: 5 }),
     lines: ['0s stop node HV-05', '10m fail node HV-01', '605s start node HV-05'],
     text: 'HV-05 rejoins the cluster',

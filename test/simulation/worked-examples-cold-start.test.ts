@@ -63,12 +63,12 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'who needs no more than is free does not wait for the room that is made for another',
+    says: 'a group that fits in the free memory does not wait for the preemption of another',
     design: [...full, machine('Small', '1GB', 'owner = HV-01'), service('IP', 'owner = HV-01')].join('\n'),
     lines: ['at 0s fail node HV-01', 'expect Small online at 47s', 'expect IP online at 26s', 'expect DB online'],
   },
   {
-    says: 'a group on a node that is being stopped takes the room of lower priorities at once',
+    says: 'a group on a node that is being stopped preempts lower priorities at once',
     design: [...full, machine('Big', '10GB', 'owner = HV-01  priority = low')].join('\n'),
     lines: ['at 0s stop node HV-01', 'expect DB online on HV-02 within 10m', 'expect Old offline'],
   },

@@ -5,7 +5,7 @@ import { atOnce, headOf, machineGroup, runOf, withLocalParent } from './support'
 
 const examples: readonly Example[] = [
   {
-    says: 'machines go live, one after the other where the release allows one, higher priority first',
+    says: 'virtual machines go live, one after the other where the release allows one, higher priority first',
     design: designOf({
       version: '2022',
       nodes: 3,
@@ -42,7 +42,7 @@ const examples: readonly Example[] = [
     refuted: ['L owned by HV-01 at 99s'],
   },
   {
-    says: 'where a target dies on the way the machine goes to another node',
+    says: 'where a target dies on the way the virtual machine goes to another node',
     design: designOf({
       version: '2022',
       nodes: 3,
@@ -52,7 +52,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s drain node HV-01', 'at 20s fail node HV-02', 'expect V online on HV-03', 'expect no outage of V'],
   },
   {
-    says: 'a machine that is still arriving live stays where it was, and one that is only paused takes none either',
+    says: 'a virtual machine that is still arriving live stays where it was, and one that is only paused takes none either',
     design: designOf({
       version: '2022',
       nodes: 2,
@@ -70,7 +70,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a machine that arrives from a node which is drained too goes to a third one',
+    says: 'a virtual machine that arrives from a node which is drained too goes to a third one',
     design: designOf({ version: '2022', nodes: 3, groups: [machineGroup({ name: 'V', group: 'owner = HV-01' })] }),
     lines: [
       'at 0s drain node HV-01',
@@ -232,7 +232,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'where it would go live the move is refused, and a drain leaves it: the machine goes on where the parent is',
+    says: 'where it would go live the move is refused, and a drain leaves it: the virtual machine goes on where the parent is',
     design: withLocalParent({ version: '2022', nodes: 2 }),
     lines: [
       'at 0s move group V to HV-02',
@@ -243,7 +243,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a drained machine goes to a node that has its virtual switch, though another stands higher',
+    says: 'a drained virtual machine goes to a node that has its virtual switch, although another ranks higher',
     design: [
       headOf({ version: '2022', nodes: 3 }).replace('node "HV-02" {', 'node "HV-02" { virtual_switches = ["Lab"] '),
       machineGroup({

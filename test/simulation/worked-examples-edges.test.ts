@@ -35,12 +35,12 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: '2012 R2 without clustered machines misses five heartbeats',
+    says: '2012 R2 without clustered virtual machines misses five heartbeats',
     design: designOf({ version: '2012R2', nodes: 3, groups: [service('S', 'owner = HV-01')] }),
     lines: ['at 0s fail node HV-01', 'expect S offline at 4999ms', 'expect S online within 5s'],
   },
   {
-    says: '2012 R2 with a clustered machine misses ten',
+    says: '2012 R2 with a clustered virtual machine misses ten',
     design: designOf({
       version: '2012R2',
       nodes: 3,
@@ -49,7 +49,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s fail node HV-01', 'expect S offline at 9999ms', 'expect S online within 10s'],
   },
   {
-    says: 'what the design says itself counts on 2012 R2, be it the default of later',
+    says: 'what the design says itself counts on 2012 R2, even if it is the default of later releases',
     design: designOf({
       version: '2012R2',
       nodes: 3,
@@ -59,7 +59,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s fail node HV-01', 'expect S offline at 9999ms', 'expect S online within 10s'],
   },
   {
-    says: 'a guest cluster of 2012 R2 clusters no machines: five heartbeats, unless it says otherwise',
+    says: 'a guest cluster of 2012 R2 clusters no virtual machines: five heartbeats, unless it says otherwise',
     design: guestDesign({ version: '2012R2', hosts: [1, 2, 3] }),
     lines: ['at 0s crash virtual_machine A', 'expect Svc offline at 4s', 'expect Svc online on B within 7s'],
   },
@@ -142,7 +142,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s fail node HV-01', 'expect CSV1 owned by HV-02 within 5s', 'expect CSV4 owned by HV-02 within 5s'],
   },
   {
-    says: 'a live migration to a node without room fails, and the machine goes on where it is',
+    says: 'a live migration to a node without free memory fails, and the virtual machine goes on where it is',
     design: [
       headOf({ version: '2008R2', nodes: 3, quorum: none }),
       machineGroup({ name: 'V', group: 'owner = HV-01', memory: '20GB' }),
@@ -157,7 +157,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a machine that fails ends its live migration, and its restart policy acts where it is',
+    says: 'a virtual machine that fails ends its live migration, and its restart policy acts where it is',
     design: designOf({ version: '2022', nodes: 3, groups: [machineGroup({ name: 'V', group: 'owner = HV-01' })] }),
     lines: [
       'at 0s move group V to HV-02 live',

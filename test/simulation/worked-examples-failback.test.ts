@@ -37,7 +37,7 @@ const rivals = designOf({
 
 const examples: readonly Example[] = [
   {
-    says: 'a group that found no room on its preferred node goes back as soon as there is some, in its window',
+    says: 'a group that found no free memory on its preferred node goes back as soon as there is some, in its window',
     design: crowded,
     lines: [
       ...takeRoom,
@@ -59,7 +59,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a group that waited when its preferred node came back, and found room elsewhere, goes back too',
+    says: 'a group that waited when its preferred node came back, and found free memory elsewhere, goes back too',
     design: designOf({
       version: '2022',
       nodes: 3,
@@ -145,7 +145,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a group goes back to its second preferred owner while the first has no room, and later to that one',
+    says: 'a group goes back to its second preferred owner while the first has no free memory, and later to that one',
     design: designOf({
       version: '2022',
       nodes: 3,

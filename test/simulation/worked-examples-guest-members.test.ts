@@ -49,7 +49,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s stop virtual_machine A', 'expect Svc online on B within 3s', 'expect guest_cluster FC serving'],
   },
   {
-    says: 'a member that comes back with a majority holds the last one dead, which has stood still for too long',
+    says: 'a member that comes back with a majority declares the last one down, which has been paused for too long',
     design: witnessed,
     lines: [
       'at 0s stop virtual_machine B',
@@ -72,7 +72,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a member that waits already does so, too, when the last one comes to stand still',
+    says: 'a member that waits already does so, too, when the last one is paused',
     design: patient,
     lines: [
       'at 0s partition [HV-01] from [HV-02, HV-03]',
@@ -83,7 +83,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'also where the last one stands still on an isolated host',
+    says: 'also where the last one is paused on an isolated host',
     design: patient,
     lines: ['at 0s isolate node HV-01', 'expect App owned by A at 14s', 'expect Svc online on B at 17s'],
   },
@@ -101,7 +101,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'but not with the vote of a witness that was lost at the instant at which the last one came to stand still',
+    says: 'but not with the vote of a witness that was lost at the instant at which the last one was paused',
     design: patient,
     lines: [
       'at 0s partition [HV-01] from [HV-02, HV-03]',

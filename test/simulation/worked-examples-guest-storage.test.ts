@@ -46,7 +46,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a disk that fails while its member stands still is missed once that goes on',
+    says: 'a disk that fails while its member is paused is missed once that goes on',
     design: withData('iscsi', '', 'same_subnet_delay = 2s  same_subnet_threshold = 120'),
     lines: [
       'at 0s move group A to HV-02 quick',

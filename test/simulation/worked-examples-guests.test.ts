@@ -134,7 +134,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'shorter than delay times threshold: the node goes on where it stood',
+    says: 'shorter than delay times threshold: the node resumes',
     design: guestDesign({
       version: '2008',
       hosts: [1, 2, 3],
@@ -149,7 +149,7 @@ const examples: readonly Example[] = [
     refuted: ['no outage of guest_cluster FC'],
   },
   {
-    says: 'its freeze of half a second is below every threshold: nobody notices',
+    says: 'its pause of half a second is below every threshold: nobody notices',
     design: guestDesign({ version: '2008R2', hosts: [1, 2, 3] }),
     lines: [
       'at 0s move group A to HV-02',
@@ -164,7 +164,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s fail node HV-01', 'expect Svc online on B within 7s', 'expect Svc online on A within 3m'],
   },
   {
-    says: 'two of three serve while the farm converges; with one more gone it does not',
+    says: 'two of three serve while the NLB cluster converges; with one more gone it does not',
     design: web,
     lines: [
       'at 0s fail node HV-01',
@@ -176,7 +176,7 @@ const examples: readonly Example[] = [
     refuted: ['nlb_cluster WEB serving always', 'nlb_cluster WEB serving within 5s'],
   },
   {
-    says: 'a drained host is no longer of the farm; its virtual machine goes on',
+    says: 'a drained host leaves the NLB cluster; its virtual machine goes on',
     design: farmDesign({ hosts: [1, 2], minimum: 2 }),
     lines: [
       'at 0s drain nlb_host A',
@@ -199,7 +199,7 @@ const examples: readonly Example[] = [
     refuted: ['App owned by B within 9s'],
   },
   {
-    says: 'five nodes, no witness, one by one: the last man stands',
+    says: 'five nodes, no witness, one by one: the last node keeps running',
     design: five,
     lines: [
       'at 0m crash virtual_machine F',
@@ -244,7 +244,7 @@ const examples: readonly Example[] = [
     refuted: ['guest_cluster FC serving'],
   },
   {
-    says: 'what runs in a machine is on the node of that machine, too',
+    says: 'what runs in a virtual machine is on the node of that virtual machine, too',
     design: guestDesign({ hosts: [1, 2, 3] }).replace('virtual_machine "D" {', '$& workload Own { }'),
     lines: [
       'at 0s fail node HV-01',
@@ -286,7 +286,7 @@ interface Convergence {
 /** The states of the hosts of the NLB cluster of A, B and D. */
 const convergences: readonly Convergence[] = [
   {
-    says: 'a drained host that dies while the farm converges without it is not missed',
+    says: 'a drained host that dies while the NLB cluster converges without it is not missed',
     lines: ['0s drain nlb_host A', '3s crash virtual_machine A'],
     until_ms: 60_000,
     converged: [[5000, 'B', 'D']],

@@ -53,12 +53,12 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a machine whose migration from a quarantined node comes to nothing is failed over',
+    says: 'a virtual machine whose migration from a quarantined node fails is failed over',
     design: three(onShare('V', 'owner = HV-01')),
     lines: [...quarantined, 'at 301s isolate node HV-01', 'expect V online on HV-02 at 10m'],
   },
   {
-    says: 'the death of the target does not end a machine on a quarantined node',
+    says: 'the death of the target does not end a virtual machine on a quarantined node',
     design: three(onShare('V', 'owner = HV-01  preferred_owners = [HV-02, HV-03]')),
     lines: [...quarantined, 'at 301s fail node HV-02', 'expect V online on HV-03 within 5m', 'expect no outage of V'],
   },
@@ -104,7 +104,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a machine that has not started yet is turned off, not saved',
+    says: 'a virtual machine that has not started yet is turned off, not saved',
     design: three(machine('V', 'owner = HV-01', 'offline_action = save')),
     lines: ['at 0s crash virtual_machine V', 'at 5s offline group V', 'expect group V offline within 10s'],
   },
@@ -141,7 +141,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'guests that all stand still for a moment go on where they were',
+    says: 'guests that are all paused for a moment resume',
     design: onOneVolume,
     lines: [
       'at 0s fail disk CSV',
@@ -151,7 +151,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'guests whose machines die while all stand still form their cluster anew',
+    says: 'guests whose virtual machines die while all are paused form their cluster again',
     design: onOneVolume,
     lines: [
       'at 0s fail disk CSV',
@@ -184,7 +184,7 @@ const examples: readonly Example[] = [
     refuted: ['node HV-02 up at 16s'],
   },
   {
-    says: 'nodes that come back at the instant at which the last one is lost form the cluster anew',
+    says: 'nodes that come back at the instant at which the last one is lost form the cluster again',
     design: designOf({
       version: '2022',
       nodes: 2,

@@ -6,7 +6,7 @@ const isolations = ['at 0s isolate node HV-01', 'at 1m rejoin node HV-01', 'at 1
 
 const examples: readonly Example[] = [
   {
-    says: 'before 2016 machines end where the cluster service stops, and start on the side that goes on',
+    says: 'before 2016 virtual machines end where the cluster service stops, and start on the surviving side',
     design: designOf({ version: '2012R2', nodes: 3, groups: [machineGroup({ name: 'V', group: 'owner = HV-01' })] }),
     lines: [
       'at 0s isolate node HV-01',
@@ -17,7 +17,7 @@ const examples: readonly Example[] = [
     refuted: ['V online on HV-01'],
   },
   {
-    says: 'from 2016 on a machine on a file share goes on while its node is isolated, and nothing happens if the node is back',
+    says: 'from 2016 on a virtual machine on a file share goes on while its node is isolated, and nothing happens if the node is back',
     design: designOf({ version: '2016', nodes: 3, groups: [onShare('V', 'owner = HV-01')] }),
     lines: [
       'at 0s isolate node HV-01',
@@ -29,7 +29,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a machine on block storage stands still meanwhile',
+    says: 'a virtual machine on block storage is paused meanwhile',
     design: designOf({ version: '2016', nodes: 3, groups: [machineGroup({ name: 'V', group: 'owner = HV-01' })] }),
     lines: [
       'at 0s isolate node HV-01',
@@ -84,7 +84,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s isolate node HV-01', 'expect S online within 11s', 'expect V online on HV-01 within 11s'],
   },
   {
-    says: 'a machine that crashes on an isolated node is started when the node is back, not before',
+    says: 'a virtual machine that crashes on an isolated node is started when the node is back, not before',
     design: designOf({ version: '2022', nodes: 3, groups: [onShare('V', 'owner = HV-01')] }),
     lines: [
       'at 0s isolate node HV-01',
@@ -112,7 +112,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'three isolations that are not within one hour are none too many',
+    says: 'three isolations that are not within one hour cause no quarantine',
     design: designOf({ version: '2016', nodes: 3 }),
     lines: [
       ...isolations,
@@ -167,7 +167,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a machine that no other node can take runs on while its node is quarantined',
+    says: 'a virtual machine that no other node can take runs on while its node is quarantined',
     design: designOf({
       version: '2022',
       nodes: 2,

@@ -97,7 +97,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'who hears the side that goes on stays with it, also if it hears another',
+    says: 'a node that reaches the surviving side stays with it, even if it also reaches another',
     design: designOf({ version: '2022', nodes: 3, quorum: none, groups: [service('S', 'owner = HV-03')] }).replace(
       'node "HV-01" { ',
       'node "HV-01" { node_weight = 0  ',
@@ -105,7 +105,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s partition [HV-01] from [HV-02]', 'expect S online on HV-03 always'],
   },
   {
-    says: 'who has lost contact and then its power leaves, not the node that missed it first',
+    says: 'a node that has lost contact and then its power leaves, not the node that missed it first',
     design: apart,
     lines: [
       'at 0s disconnect node HV-01 from network LAN',
@@ -115,12 +115,12 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'of nodes that nobody hears the one that has been missed for long leaves first',
+    says: 'of unreachable nodes, the one that has been missed the longest leaves first',
     design: designOf({ version: '2022', nodes: 3, quorum: share }),
     lines: ['at 0s isolate node HV-02', 'at 3s fail node HV-03', 'expect cluster running always'],
   },
   {
-    says: 'who has lost contact with one after the other leaves, not those that still hear each other',
+    says: 'a node that has lost contact with one after the other leaves, not those that still reach each other',
     design: apart,
     lines: [
       'at 0s disconnect node HV-01 from network LAN',
@@ -141,7 +141,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a shared volume is taken over when its node is held dead, by a node that answers',
+    says: 'a shared volume is taken over when its node is declared down, by a node that answers',
     design: `${designOf({ version: '2022', nodes: 3, quorum: share })}\n${disks}`,
     lines: [
       'at 0s fail node HV-01',
@@ -172,7 +172,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a machine that fails on a quarantined node starts on another one',
+    says: 'a virtual machine that fails on a quarantined node starts on another one',
     design: designOf({
       version: '2022',
       nodes: 2,

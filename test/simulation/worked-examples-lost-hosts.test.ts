@@ -53,7 +53,7 @@ const examples: readonly Example[] = [
     ...startsAfter(50),
   },
   {
-    says: 'a host that loses its power and one that loses its networks keep their machines equally long',
+    says: 'a host that loses its power and one that loses its networks keep their virtual machines equally long',
     design: two('2022', 'resiliency_level = isolate_on_special_heartbeat'),
     lines: ['at 0s isolate node HV-01', 'expect V online on HV-02 within 1m'],
   },
@@ -69,12 +69,12 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a host that is back in time starts its machines itself',
+    says: 'a host that is back in time starts its virtual machines itself',
     design: two('2022'),
     lines: [plug, 'at 2m repair node HV-01', 'expect V online on HV-01 within 30s', 'expect V owned by HV-01 always'],
   },
   {
-    says: 'when the period is over the higher priority finds room, wherever it stands in the file',
+    says: 'when the period is over the higher priority finds free memory, wherever it is in the file',
     design: designOf({
       version: '2022',
       nodes: 2,
@@ -133,7 +133,7 @@ const examples: readonly Example[] = [
     ],
   })),
   {
-    says: 'machines of low priority leave a drained node saved, and are interrupted',
+    says: 'virtual machines of low priority leave a drained node saved, and are interrupted',
     design: designOf({
       version: '2022',
       nodes: 2,

@@ -35,7 +35,7 @@ const beside = (...machines: readonly string[]): string => {
 /** Virtual machines as their users see them: what was under way when their state was kept, and what is in them. */
 const examples: readonly Example[] = [
   {
-    says: 'its failure is noticed after the machine was saved and restored on another node, too',
+    says: 'its failure is noticed after the virtual machine was saved and restored on another node, too',
     design: machineOf('2012R2', watched),
     lines: [
       'at 0s fail workload Shop',
@@ -46,7 +46,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a machine that stands still is not failed for it before it goes on',
+    says: 'a virtual machine that is paused is not failed for it before it goes on',
     design: watchedOnVolume,
     lines: [
       'at 0s fail workload Shop',
@@ -58,7 +58,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'nobody notices that an application fails on an isolated node until its machine is monitored again',
+    says: 'nobody notices that an application fails on an isolated node until its virtual machine is monitored again',
     design: watchedOnShare,
     lines: [
       'at 0s isolate node HV-01',
@@ -71,7 +71,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'nor does anybody if the node is not back in time: the machine starts elsewhere then',
+    says: 'nor does anybody if the node is not back in time: the virtual machine starts elsewhere then',
     design: watchedOnShare,
     lines: [
       'at 0s isolate node HV-01',
@@ -81,7 +81,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'what was left of a boot when the machine was saved follows once it is restored',
+    says: 'what was left of a boot when the virtual machine was saved follows once it is restored',
     design: machineOf('2012R2', 'workload Shop { online_time = 10s }'),
     lines: [
       'at 0s crash virtual_machine V',
@@ -106,7 +106,7 @@ const examples: readonly Example[] = [
     refuted: ['Shop serving within 63s'],
   },
   {
-    says: 'a machine outside any group starts when its host has room for it, and not before',
+    says: 'a virtual machine outside any group starts when its host has free memory for it, and not before',
     design: beside('virtual_machine "L" { host = HV-01  memory = 28GB  state = off }'),
     lines: [
       'at 0s start virtual_machine L',
@@ -117,7 +117,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'nor where a group on its way to its host needs the room',
+    says: 'nor where a group on its way to its host needs the memory',
     design: beside('virtual_machine "L" { host = HV-02  memory = 28GB  state = off }'),
     lines: [
       'at 0s move group V to HV-02 quick',
@@ -127,7 +127,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'when a host boots its machines start in the order of the file, as long as there is room',
+    says: 'when a host boots its virtual machines start in the order of the file, as long as there is free memory',
     design: beside(
       'virtual_machine "L" { host = HV-03  memory = 20GB }',
       'virtual_machine "M" { host = HV-03  memory = 20GB  state = off }',
@@ -160,7 +160,7 @@ const examples: readonly Example[] = [
     refuted: ['N serving always'],
   },
   {
-    says: 'a saved machine outside any group is restored and serves at once, whether it was saved in the run or before',
+    says: 'a saved virtual machine outside any group is restored and serves at once, whether it was saved in the run or before',
     design: beside(
       'virtual_machine "L" { host = HV-03  memory = 1GB }',
       'virtual_machine "M" { host = HV-03  memory = 1GB  state = saved }',
@@ -174,7 +174,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a machine that is just being restored when its node is stopped stays saved, and goes on in its boot later',
+    says: 'a virtual machine that is just being restored when its node is stopped stays saved, and goes on in its boot later',
     design: machineOf('2022'),
     lines: [
       'at 0s crash virtual_machine V',
@@ -187,7 +187,7 @@ const examples: readonly Example[] = [
     refuted: ['V serving within 67s'],
   },
   {
-    says: 'what found no room to be restored in stays saved when it is set offline',
+    says: 'what found no free memory to be restored in stays saved when it is set offline',
     design: [
       machineOf('2008').replaceAll('owner = HV-01', '$&  failover_threshold = 0'),
       machineGroup({ name: 'W', group: 'owner = HV-02', memory: '29GB' }),
@@ -202,7 +202,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'until a machine outside any group has shut down, its memory is not free',
+    says: 'until a virtual machine outside any group has shut down, its memory is not free',
     design: beside(
       'virtual_machine "L" { host = HV-03  memory = 28GB }',
       'virtual_machine "M" { host = HV-03  memory = 28GB  state = off }',
@@ -216,7 +216,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a machine outside any group that is down with its host cannot crash or be saved, and starts with it again',
+    says: 'a virtual machine outside any group that is down with its host cannot crash or be saved, and starts with it again',
     design: beside('virtual_machine "L" { host = HV-03  memory = 1GB }'),
     lines: [
       'at 0s fail node HV-03',
@@ -227,7 +227,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a machine that crashes while it shuts down is off at once, and stays so',
+    says: 'a virtual machine that crashes while it shuts down is off at once, and stays so',
     design: machineOf('2012R2'),
     lines: ['at 0s stop virtual_machine V', 'at 5s crash virtual_machine V', 'expect V offline always'],
   },

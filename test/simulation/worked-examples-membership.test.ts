@@ -116,7 +116,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'two nodes that do not hear each other, and others that hear both: the higher number leaves',
+    says: 'two nodes that do not reach each other, and others that reach both: the higher number leaves',
     design: designOf({ version: '2012R2', nodes: 4, quorum: share }),
     lines: [
       'at 0s partition [HV-02] from [HV-03]',

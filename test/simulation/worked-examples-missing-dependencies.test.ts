@@ -58,7 +58,7 @@ const examples: readonly Example[] = [
     refuted: ['X online at 0s', 'X online within 1h'],
   })),
   {
-    says: 'a machine stands still while the disk with its files is offline, though it does not depend on it',
+    says: 'a virtual machine is paused while the disk with its files is offline, though it does not depend on it',
     design: undepended('2022'),
     ...lasting,
   },
@@ -85,13 +85,13 @@ const examples: readonly Example[] = [
     refuted: ['V online within 2m'],
   },
   {
-    says: 'nothing of it is saved to a disk that goes offline meanwhile: it boots anew',
+    says: 'nothing of it is saved to a disk that goes offline meanwhile: it boots again',
     design: undepended('2008'),
     lines: ['at 0s move group V to HV-02', 'expect V online on HV-02 within 30s', 'expect outage of V below 1m'],
     refuted: ['outage of V below 1m'],
   },
   {
-    says: 'it stands still while another group has its disk on another node',
+    says: 'it is paused while another group has its disk on another node',
     design: inOtherGroup('2022'),
     lines: [
       'at 0s move group L to HV-02',
@@ -107,7 +107,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s move group L to HV-02', 'expect V failed within 5s', 'expect V online on HV-02'],
   },
   ...[configured(0, 1), configured(1, 0)].map((design, place) => ({
-    says: `a machine does not start without its configuration, which stands ${place === 0 ? 'before' : 'behind'} it in the file`,
+    says: `a virtual machine does not start without its configuration, which is ${place === 0 ? 'before' : 'behind'} it in the file`,
     design,
     lines: ['at 0s fail node HV-01', 'expect V online on HV-02 within 2h'],
     refuted: ['V online on HV-02 within 2h'],

@@ -22,7 +22,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'not before the others hold the node dead',
+    says: 'not before the others declare the node down',
     design: stranded,
     lines: ['at 0s fail node HV-01', 'at 5s move group S to HV-02', 'expect S owned by HV-01 always'],
   },
@@ -51,7 +51,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a machine that is taken offline at the same instant does not move live: it is offline on its new owner',
+    says: 'a virtual machine that is taken offline at the same instant does not move live: it is offline on its new owner',
     design: designOf({ version: '2022', nodes: 3, groups: [machineGroup({ name: 'V', group: 'owner = HV-01' })] }),
     lines: ['at 0s offline group V', 'at 0s move group V to HV-02', 'expect V owned by HV-02', 'expect V offline'],
   },

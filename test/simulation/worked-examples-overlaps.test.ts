@@ -14,7 +14,7 @@ const without = (network: string): readonly string[] => [`at 0s disconnect node 
 /** Faults and orders while another change is still in progress. */
 const examples: readonly Example[] = [
   {
-    says: 'a machine whose shared volume died while its node was isolated stands still until the volume is back',
+    says: 'a virtual machine whose shared volume died while its node was isolated is paused until the volume is back',
     design: designOf({ version: '2019', nodes: 3, groups: [onVolume] }),
     lines: [
       'at 0s isolate node HV-01',
@@ -37,7 +37,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a guest whose host is isolated is missed since then, though it stands still only later',
+    says: 'a guest whose host is isolated is missed since then, though it is paused only later',
     design: guests,
     lines: ['at 0s isolate node HV-01', 'expect Svc online on B within 22s'],
   },
@@ -52,7 +52,7 @@ const examples: readonly Example[] = [
     lines: [...without('LAN'), 'expect Svc online on A always'],
   },
   {
-    says: 'guests on one host hear each other whatever happens to its networks',
+    says: 'guests on one host reach each other whatever happens to its networks',
     design: guestDesign({ version: '2022', hosts: [1, 1, 2], quorum: none }).replace(
       'storage "SAN" { }',
       'storage "SAN" { kind = smb }',
@@ -60,7 +60,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s isolate node HV-01', 'expect Svc online on A at 3m'],
   },
   {
-    says: 'a farm goes on without a host whose own host is not heard',
+    says: 'an NLB cluster goes on without a host whose own host is unreachable',
     design: farmDesign({ version: '2022', hosts: [1, 2, 3], minimum: 3 }),
     lines: [
       'at 0s isolate node HV-01',
@@ -89,7 +89,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'one that had to go offline with a node that was stopped starts when there is room again',
+    says: 'one that had to go offline with a node that was stopped starts when there is free memory again',
     design: designOf({
       version: '2022',
       nodes: 2,
@@ -102,7 +102,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s stop node HV-02', 'at 30m start node HV-02', 'expect W online on HV-02'],
   },
   {
-    says: 'nor is it when the cluster forms anew',
+    says: 'nor is it when the cluster forms again',
     design: designOf({
       version: '2012R2',
       nodes: 2,
@@ -168,7 +168,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s offline group S', 'at 10s online group S', 'expect S failed at 1m', 'expect S online within 2m'],
   },
   {
-    says: 'nodes that were parted from the others together, and then die together, are missed since they were parted',
+    says: 'nodes that were partitioned from the others together, and then die together, are missed since they were partitioned',
     design: designOf({
       version: '2016',
       nodes: 5,
@@ -183,7 +183,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'nodes that hear each other and have a majority form the cluster as soon as it has stopped for others',
+    says: 'nodes that reach each other and have a majority form the cluster as soon as it has stopped for others',
     design: designOf({
       version: '2008',
       nodes: 3,
@@ -199,7 +199,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a node that is still being stopped saves its machines even if the last other one fails, and stays stopped after that',
+    says: 'a node that is still being stopped saves its virtual machines even if the last other one fails, and stays stopped after that',
     design: designOf({ version: '2022', nodes: 2, groups: [machineGroup({ name: 'V', group: 'owner = HV-01' })] }),
     lines: [
       'at 0s stop node HV-01',
@@ -228,12 +228,12 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a group goes on as soon as its node is held dead, whoever else has fallen silent meanwhile',
+    says: 'a group goes on as soon as its node is declared down, whoever else has fallen silent meanwhile',
     design: designOf({ version: '2022', nodes: 4, quorum: share, groups: [service('S', 'owner = HV-04')] }),
     lines: ['at 0s fail node HV-04', 'at 19s fail node HV-03', 'expect S online at 22s', 'expect cluster running'],
   },
   {
-    says: 'a node that has just died has its vote until it is held dead, also for the side that goes on',
+    says: 'a node that has just died has its vote until it is declared down, also for the surviving side',
     design: designOf({ version: '2022', nodes: 3, quorum: share }),
     lines: ['at 0s isolate node HV-01', 'at 9s fail node HV-03', 'expect cluster running always'],
   },
@@ -248,7 +248,7 @@ const examples: readonly Example[] = [
     };
   }),
   {
-    says: 'a node that comes back at the instant at which a majority is held dead has not saved it',
+    says: 'a node that comes back at the instant at which a majority is declared down has not saved it',
     design: designOf({
       version: '2022',
       nodes: 5,

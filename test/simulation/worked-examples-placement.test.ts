@@ -120,7 +120,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s fail node HV-01', 'at 10m offline group B', 'expect A online on HV-02 within 5m'],
   },
   {
-    says: 'a parent disk on a local drive: the machine runs where the parent is and starts nowhere else',
+    says: 'a parent disk on a local drive: the virtual machine runs where the parent is and starts nowhere else',
     design: [withLocalParent({ nodes: 2 })],
     lines: [
       'at 0s crash virtual_machine V',
@@ -158,7 +158,7 @@ const examples: readonly Example[] = [
     lines: ['expect V online on HV-02'],
   },
   {
-    says: 'where no room is left a group of higher priority takes that of a lower, which waits and comes back',
+    says: 'without free memory a group of higher priority preempts a lower one, which waits and comes back',
     design: [
       headOf({ version: '2022', nodes: 2, quorum: share }),
       machineGroup({ name: 'H', group: 'owner = HV-01  priority = high', memory: '20GB' }),
@@ -175,7 +175,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a group that goes to room another has made waits until it is free, as that one does',
+    says: 'a group that goes to memory which another has preempted also waits until it is free',
     design: [
       headOf({ nodes: 2, version: '2016', cluster: atOnce }),
       machineGroup({ name: 'H', group: 'owner = HV-01  priority = high', memory: '16GB' }),
@@ -186,7 +186,7 @@ const examples: readonly Example[] = [
     refuted: ['M failed within 1h'],
   },
   {
-    says: 'a group of the highest priority never gives its place, and an equal never takes it',
+    says: 'a group of the highest priority is never preempted, and equal priorities never preempt each other',
     design: [
       headOf({ version: '2022', nodes: 2, quorum: share }),
       machineGroup({ name: 'H', group: 'owner = HV-01  priority = high', memory: '20GB' }),
@@ -195,7 +195,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s fail node HV-01', 'expect H offline at 20m', 'expect no outage of G'],
   },
   {
-    says: 'when the cluster forms anew a group waits two minutes for its preferred owner, then goes elsewhere',
+    says: 'when the cluster forms again a group waits two minutes for its preferred owner, then goes elsewhere',
     design: [
       headOf({ version: '2012R2', nodes: 3, quorum: 'model = node_majority' }),
       serviceGroup('S', 'owner = HV-03', ''),
@@ -227,7 +227,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'that a group starts on another node when the cluster forms anew is no failover, however many it had before',
+    says: 'that a group starts on another node when the cluster forms again is no failover, however many it had before',
     design: [
       headOf({ nodes: 2, quorum: 'model = node_and_disk_majority  witness = Witness' }),
       serviceGroup('S', 'owner = HV-01', ''),

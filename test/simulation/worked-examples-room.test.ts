@@ -56,7 +56,7 @@ function beside(priority: string): string {
 
 const examples: readonly Example[] = [
   {
-    says: 'a group that gives up its place is moved on its way: who waits for the place is told all the same',
+    says: 'a preempted group is moved meanwhile: the group that waits for its memory is still notified',
     design: [
       'cluster "C" { version = "2019" }',
       ...['N0', 'N1', 'N2'].map((name) => `node ${name} { memory = 16GB }`),
@@ -66,7 +66,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s fail node N1', 'at 1m move group Low to N2', 'expect High online on N0 within 10m'],
   },
   {
-    says: 'a node is stopped while a machine leaves it live, and the target pauses: the machine finds its way later',
+    says: 'a node is stopped while a virtual machine leaves it live, and the target pauses: the virtual machine moves later',
     design: [
       'cluster "C" { version = "2016" }',
       ...['N0', 'N1'].map((name) => `node ${name} { memory = 16GB }`),
@@ -99,7 +99,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a machine that is started again finds its room taken and waits, offline, until there is some',
+    says: 'a virtual machine that is started again finds its memory taken and waits, offline, until there is some',
     design: crowded,
     lines: [
       'at 0s stop virtual_machine M',
@@ -114,7 +114,7 @@ const examples: readonly Example[] = [
     refuted: ['M failed within 1h'],
   },
   {
-    says: 'the groups that make room may find some elsewhere at once: the one that takes it does not wait for them',
+    says: 'preempted groups may find memory elsewhere at once: the preempting group does not wait for them',
     design: [
       headOf({ version: '2016', nodes: 3, quorum: share }),
       machineGroup({ name: 'H', group: 'owner = HV-01  priority = high', memory: '24GB' }),
@@ -155,7 +155,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s offline group K', 'at 0s crash virtual_machine K', 'expect K offline', 'expect group K offline'],
   },
   {
-    says: 'what has failed and is tried hourly takes no room meanwhile, and waits for some when it is tried again',
+    says: 'what has failed and is tried hourly takes no memory meanwhile, and waits for some when it is tried again',
     design: full.replace('2022', '2016'),
     lines: [
       'at 0s fail resource K permanently',
@@ -169,7 +169,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a group that has lost the path to its disk waits for room where there is one, and lets others have its own',
+    says: 'a group that has lost the path to its disk waits for memory on a node that has a path, and lets others have its own',
     design: full,
     lines: [
       'at 0s disconnect node HV-01 from storage SAN',
@@ -179,7 +179,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a group that is brought online on a node that may not own it goes where there is room, as soon as there is',
+    says: 'a group that is brought online on a node that may not own it goes where there is free memory, as soon as there is',
     design: [
       headOf({ version: '2022', nodes: 3, quorum: share }),
       machineGroup({ name: 'K', group: 'owner = HV-03', machine: 'possible_owners = [HV-01, HV-02]', memory: '16GB' }),
@@ -196,7 +196,7 @@ const examples: readonly Example[] = [
     refuted: ['K failed within 8m'],
   },
   {
-    says: 'a machine that starts beside others of its group takes the room of a lower priority on its own node',
+    says: 'a virtual machine that starts beside others of its group preempts a lower priority on its own node',
     design: beside('high'),
     lines: [
       'at 1m start virtual_machine W',
@@ -206,12 +206,12 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'one that may take the room of nobody starts as soon as there is some',
+    says: 'one that cannot preempt any group starts as soon as memory is free',
     design: beside('low'),
     lines: ['at 1m start virtual_machine W', 'at 10m offline group L', 'expect W online on HV-01 within 10m'],
   },
   {
-    says: 'room that others make is kept for whom they make it, though another group would start first',
+    says: 'preempted memory is kept for the preempting group, although another group would start first',
     design: [
       headOf({ version: '2022', nodes: 1, quorum: none }),
       machineGroup({ name: 'K', group: 'owner = HV-01  priority = high', machine: 'state = off', memory: '24GB' }),
@@ -226,7 +226,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a group on its way to room that others make leaves it to one of a higher priority',
+    says: 'a group that waits for preempted memory leaves it to one of a higher priority',
     design: threeFull,
     lines: [
       'at 0s fail node HV-02',
@@ -236,7 +236,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'so does one that has arrived, and whose machine waits for its configuration',
+    says: 'so does one that has arrived, and whose virtual machine waits for its configuration',
     design: [
       headOf({ version: '2022', nodes: 2, quorum: share }),
       machineGroup({ name: 'K', group: 'owner = HV-01  priority = high', machine: 'state = off', memory: '20GB' }),
@@ -250,7 +250,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a group that gives its place up goes elsewhere only once it is known that its node has died',
+    says: 'a preempted group goes elsewhere only once it is known that its node has died',
     design: [
       headOf({ version: '2022', nodes: 3, quorum: share, cluster: atOnce }),
       machineGroup({ name: 'K', group: 'owner = HV-01  priority = low', memory: '8GB' }),
@@ -266,7 +266,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'so it is for a machine beside others of its group',
+    says: 'so it is for a virtual machine beside others of its group',
     design: [
       headOf({ version: '2022', nodes: 1, quorum: none }),
       'group "K" { owner = HV-01  priority = high',
@@ -279,7 +279,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s start virtual_machine W', 'at 30s start virtual_machine X', 'expect W online within 4m'],
   },
   {
-    says: 'two machines that start beside others of their group share the room that is made, and those go on',
+    says: 'two virtual machines that start beside others of their group share the preempted memory, and the others keep running',
     design: [
       headOf({ version: '2022', nodes: 2, quorum: share }),
       'group "K" { owner = HV-01  priority = high',
@@ -300,7 +300,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a group that gives up its place is looked at again when its disk, the last of it, is offline too',
+    says: 'a preempted group is looked at again when its disk, the last of it, is offline too',
     design: [
       headOf({ version: '2022', nodes: 2, quorum: share }),
       machineGroup({
@@ -319,7 +319,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'the run goes on until the failovers no longer count, where room was made meanwhile',
+    says: 'the run goes on until the failovers no longer count, if memory was freed meanwhile',
     design: [
       headOf({ version: '2008R2', nodes: 2 }),
       machineGroup({ name: 'K', group: 'owner = HV-01', memory: '20GB' }),
@@ -329,7 +329,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s stop virtual_machine K', 'at 0s start virtual_machine P', 'expect P online on HV-01'],
   },
   {
-    says: 'what cannot run where it stands when a run begins goes at once where it can',
+    says: 'a group that cannot run on its declared owner moves at once to a node where it can',
     design: [
       headOf({ version: '2022', nodes: 2, quorum: share }),
       machineGroup({ name: 'K', group: 'owner = HV-01', memory: '20GB' }),

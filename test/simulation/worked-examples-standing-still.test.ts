@@ -38,7 +38,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'what had failed in guests that all stood still is tried again when it was to be',
+    says: 'what had failed in guests that were all paused is tried again when it was to be',
     design: guests,
     lines: [
       'at 0s fail resource Svc permanently',
@@ -51,7 +51,7 @@ const examples: readonly Example[] = [
     refuted: ['Svc online at 9m'],
   },
   {
-    says: 'so it is in a member that stood still alone',
+    says: 'so it is in a member that was paused alone',
     design: guests,
     lines: [
       'at 0s fail resource Svc permanently',
@@ -77,7 +77,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s fail disk CSV', 'at 5s repair disk CSV', 'expect disk GW online always'],
   },
   {
-    says: 'a witness that is repaired while all stand still votes again when they go on',
+    says: 'a witness that is repaired while all are paused votes again when they go on',
     design: guests,
     lines: [
       'at 0s fail disk GW',
@@ -102,7 +102,7 @@ const examples: readonly Example[] = [
     refuted: ['guest_cluster FC serving at 2m'],
   },
   {
-    says: 'one that failed at the instant at which all came to stand still lends nobody its vote',
+    says: 'one that failed at the instant at which all were paused lends nobody its vote',
     design: guests,
     lines: [
       'at 0s fail disk CSV',
@@ -126,7 +126,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'hosts of a farm that all stand still do not miss each other, and go on where they were',
+    says: 'hosts of an NLB cluster that are all paused do not miss each other, and resume',
     design: farm,
     lines: ['at 0s fail disk CSV', 'at 8s repair disk CSV', 'expect nlb_cluster WEB serving at 9s'],
   },

@@ -46,7 +46,7 @@ const mounted = [
 
 const examples: readonly Example[] = [
   {
-    says: 'a machine outside any group stands still while its host is no member and so lacks its shared volume',
+    says: 'a virtual machine outside any group is paused while its host is no member and so lacks its shared volume',
     design: outside,
     lines: [
       'at 0s isolate node HV-01',
@@ -104,13 +104,13 @@ const examples: readonly Example[] = [
     refuted: ['outage of V below 9m'],
   },
   {
-    says: 'a machine does not come online on a volume that was lost while it started',
+    says: 'a virtual machine does not come online on a volume that was lost while it started',
     design: onVolume('HV-01, HV-02, HV-03'),
     lines: ['at 0s crash virtual_machine V', 'at 5s fail disk CSV', 'expect V online within 1h'],
     refuted: ['V online within 1h'],
   },
   {
-    says: 'a machine that lost the share of its node goes on where it is moved to',
+    says: 'a virtual machine that lost the share of its node goes on where it is moved to',
     design: [
       headOf({ version: '2022', nodes: 2 }),
       'storage "F" { kind = smb }',
@@ -126,7 +126,7 @@ const examples: readonly Example[] = [
     refuted: ['outage of V below 1m'],
   },
   {
-    says: 'a group goes to a node that reaches the file share of its machine, where there is one',
+    says: 'a group goes to a node that reaches the file share of its virtual machine, where there is one',
     design: [
       headOf({ version: '2022', nodes: 3, cluster: atOnce }),
       'storage "F" { kind = smb  nodes = [HV-01, HV-03] }',
@@ -136,7 +136,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s fail node HV-01', 'expect V online on HV-03 within 41s'],
   },
   {
-    says: 'it waits for room on that, and does not fail on one that does not reach the share',
+    says: 'it waits for free memory on that, and does not fail on one that does not reach the share',
     design: [
       headOf({ version: '2022', nodes: 3 }),
       'storage "F" { kind = smb  nodes = [HV-01, HV-02] }',
@@ -159,7 +159,7 @@ const examples: readonly Example[] = [
     refuted: ['V online', 'M online'],
   },
   {
-    says: 'a machine outside any group stands still while its disk does not answer',
+    says: 'a virtual machine outside any group is paused while its disk does not answer',
     design: local,
     lines: ['at 0s fail disk L', 'at 10m repair disk L', 'expect outage of V below 11m', 'expect outage of V below 9m'],
     refuted: ['outage of V below 9m'],
@@ -220,7 +220,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'what depends on a machine that is stopped outside the cluster goes offline with it',
+    says: 'what depends on a virtual machine that is stopped outside the cluster goes offline with it',
     design: [
       headOf({ version: '2022', nodes: 1, quorum: none }),
       'group "V" { owner = HV-01  virtual_machine "V" { memory = 1GB }  generic_script "S" { depends_on = V } }',

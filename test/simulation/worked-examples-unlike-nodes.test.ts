@@ -118,12 +118,12 @@ const examples: readonly Example[] = [
     lines: ['at 0s resume node HV-02', 'expect S online on HV-02 always'],
   },
   {
-    says: 'a machine leaves for a node of the same make, though another has more room',
+    says: 'a virtual machine leaves for a node of the same make, though another has more memory',
     design: makes,
     lines: ['at 0s drain node HV-01', 'expect V online on HV-03', 'expect no outage of V'],
   },
   {
-    says: 'a machine for which only nodes of another make are left stays where it is, and runs on',
+    says: 'a virtual machine for which only nodes of another make are left stays where it is, and runs on',
     design: makes,
     lines: ['at 0s fail node HV-03', 'at 1h drain node HV-01', 'expect V online on HV-01', 'expect no outage of V'],
   },

@@ -20,7 +20,7 @@ const rival = 'anti_affinity_class_names = ["X"]';
 /** Groups that wait for memory or for a node, and what ends their waiting earlier. */
 const examples: readonly Example[] = [
   {
-    says: 'a group does not wait for room to be made when its own node is back and has some',
+    says: 'a group does not wait for a preemption when its own node is back and has free memory',
     design: crowded,
     lines: [
       'at 0s fail node HV-01',
@@ -79,7 +79,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a group that gave up its place comes back when the one that took it has moved on',
+    says: 'a preempted group comes back when the preempting group has moved on',
     design: designOf({
       version: '2022',
       nodes: 3,
@@ -92,7 +92,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s pause node HV-01', 'at 0s fail resource H permanently', 'expect L online on HV-02 within 9m'],
   },
   {
-    says: 'nobody gives up its place to a group whose disk answers nowhere',
+    says: 'no group is preempted for a group whose disk is unavailable everywhere',
     design: [
       headOf({ version: '2022', nodes: 3, quorum: share }),
       machineGroup({ name: 'K', group: 'owner = HV-01  priority = high', memory: '26GB' }),
@@ -101,7 +101,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s fail disk "K disk"', 'expect no outage of L'],
   },
   {
-    says: 'a node that hears the others again is a member before what is ordered at that instant',
+    says: 'a node that reaches the others again is a member before what is ordered at that instant',
     design: designOf({ version: '2022', nodes: 3, groups: [onShare('V', 'owner = HV-02')] }),
     lines: [
       'at 0s isolate node HV-02',
@@ -112,7 +112,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a group that gave up its place fails back when the one that took it has left',
+    says: 'a preempted group fails back when the preempting group has left',
     design: designOf({
       version: '2022',
       cluster: 'auto_balancer_mode = off',
@@ -132,7 +132,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a group takes no room where enforced anti-affinity keeps it from starting',
+    says: 'a group takes no memory where enforced anti-affinity keeps it from starting',
     design: [
       headOf({ version: '2022', nodes: 4, cluster: 'cluster_enforced_anti_affinity = true' }),
       machineGroup({ name: 'K', machine: 'possible_owners = [HV-01]', memory: '1GB' }),

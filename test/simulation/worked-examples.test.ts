@@ -211,7 +211,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s fail node HV-01', 'at 1h repair node HV-01', 'expect S online on HV-02'],
   },
   {
-    says: 'a failback window does not hold a failover back, only the way home',
+    says: 'a failback window does not hold a failover back, only the failback',
     design: [
       two,
       serviceGroup(
@@ -240,7 +240,7 @@ const examples: readonly Example[] = [
     refuted: ['S online on HV-02 at 25s'],
   },
   {
-    says: 'two machines on two volumes of one disk move together',
+    says: 'two virtual machines on two volumes of one disk move together',
     design: [
       two,
       'disk "D" { storage = SAN  volume "F:" { }  volume "G:" { } }',
@@ -256,7 +256,7 @@ const examples: readonly Example[] = [
     lines: ['at 0s move group Both to HV-02', 'expect One online on HV-02', 'expect Two online on HV-02'],
   },
   {
-    says: 'a planned move takes the machine and the ownership of its disk along',
+    says: 'a planned move takes the virtual machine and the ownership of its disk along',
     design: [two, machineGroup({ name: 'VM2', group: 'owner = HV-01' }), machineGroup({ name: 'VM1' })].join('\n'),
     lines: [
       'at 0s move group VM2 to HV-02',
