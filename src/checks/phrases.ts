@@ -34,7 +34,7 @@ export function describeFailedStart(cluster: Cluster, group: Group, name: string
 
 /** Returns `A, B and C`. From a long list, only the first names and the number of the others. */
 export function formatSomeNames(elements: readonly { readonly name: string }[]): string {
-  const maxNames = thresholds.namesInSentence;
+  const maxNames = ruleThresholds.namesInSentence;
   const names = elements.map(({ name }) => name);
   return shortListOf(names, names.length <= maxNames ? maxNames : maxNames - 1);
 }
@@ -43,7 +43,7 @@ export function formatSomeNames(elements: readonly { readonly name: string }[]):
  * Thresholds that several rules use, the same for every release. Shares are between 0 and 1. The pages of the rules
  * name their sources.
  */
-export const thresholds = {
+export const ruleThresholds = {
   /** Memory usage above which the load balancer of Windows moves virtual machines away, in its most aggressive setting. */
   busyShare: 0.6,
   /** A node is far less loaded than another if it has less than this part of its load. Our own choice. */

@@ -6,8 +6,7 @@ import type { Cluster } from '../model/cluster';
 import type { Adapter, ClusterNode } from '../model/elements';
 import type { MiscabledPaths } from '../model/single-paths';
 import { shortListOf } from '../util/text';
-import { setAttribute } from './edits/text';
-import { insertStatements } from './edits/text';
+import { insertStatements, setAttribute } from './edits/text';
 import { headerOf } from './queries/syntax';
 import type { Found } from './rule';
 

@@ -2,7 +2,7 @@
 
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { Declaration, Place } from '../language/declaration';
-import { touches } from '../language/span';
+import { spanTouches } from '../language/span';
 import type { Block } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { declaredSubjects, type DeclaredSubject } from '../run/subjects';
@@ -100,7 +100,7 @@ function indexDeclarations(cluster: Cluster): DeclarationIndex {
       places ??= byDeclaration(cluster);
       return places
         .get(declaration)
-        ?.filter((one) => touches(one.block.span, offset))
+        ?.filter((one) => spanTouches(one.block.span, offset))
         .reduce<DeclaredElement | undefined>((best, one) => (best && size(best) <= size(one) ? best : one), undefined);
     },
     allNamed,

@@ -1,7 +1,7 @@
 /** Connects the text with the diagrams: where an element is declared, and which shape shows it in a view. */
 
 import type { Declaration, Finding, Place } from '../language/declaration';
-import { touches } from '../language/span';
+import { spanTouches } from '../language/span';
 import { adaptersOf } from '../model/cabling';
 import type { Cluster } from '../model/cluster';
 import {
@@ -109,7 +109,7 @@ function innermost(anchors: readonly Anchor[], offset: number): string | undefin
   const lengthOf = ({ element: { block } }: Anchor): number => block.span.end - block.span.start;
   let best: Anchor | undefined;
   for (const anchor of anchors) {
-    if (touches(anchor.element.block.span, offset) && (!best || lengthOf(anchor) < lengthOf(best))) best = anchor;
+    if (spanTouches(anchor.element.block.span, offset) && (!best || lengthOf(anchor) < lengthOf(best))) best = anchor;
   }
   return best?.id;
 }

@@ -21,7 +21,7 @@ export interface DecodedText {
 }
 
 /** The decoded text, or the reason why the file was refused. */
-export type Decoded = DecodedText | { readonly refused: string };
+export type DecodeResult = DecodedText | { readonly refused: string };
 
 /** Reason for refusing files that are too large for a design. */
 export const tooLarge = describeTooLarge(fileLimits);
@@ -46,7 +46,7 @@ const firstLegacy = 0x80;
  * Decodes UTF-8 and UTF-16, with or without a byte order mark, as written by editors and PowerShell. Everything else is
  * decoded as Windows-1252, which defines a character for every byte, so that no text is lost.
  */
-export function decodeText(bytes: Uint8Array, maxBytes: number = fileLimits.bytes): Decoded {
+export function decodeText(bytes: Uint8Array, maxBytes: number = fileLimits.bytes): DecodeResult {
   if (bytes.length > maxBytes) return { refused: tooLarge };
   const content = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const marked = marks.find(([, mark]) => content.subarray(0, mark.length).equals(mark));

@@ -8,7 +8,7 @@ import { topKeywords } from './schema/schema';
 import { endOfLine, startOfLine, type Position, type Range } from './span';
 
 /** A position in a document: a declaration and the offset in it. Changes to earlier declarations do not affect it. */
-export interface Spot {
+export interface DocumentSpot {
   readonly declaration: Declaration;
   readonly offset: number;
 }
@@ -30,7 +30,7 @@ export interface Document {
   positionAt(offset: number): Position;
   /** Returns the offset of a position. Positions after the end of a line or of the text are limited to it. */
   offsetAt(position: Position): number;
-  spotAt(position: Position): Spot;
+  spotAt(position: Position): DocumentSpot;
   /** Returns the current range of a place; undefined if its declaration is not in this document. */
   rangeOf(place: Place): Range | undefined;
   /** Returns the first line of a declaration; undefined if it is not in this document. */
@@ -91,7 +91,12 @@ function lastNotAfter(row: ArrayLike<number>, value: number): number {
   return low;
 }
 
-function assemble(file: string, declarations: readonly Declaration[], starts: Starts, comments: Comments): Document {
+function assemble(
+  file: string,
+  declarations: readonly Declaration[],
+  starts: DeclarationStarts,
+  comments: Comments,
+): Document {
   const { offsets, lines, length } = starts;
   const lineCount = starts.lastLine + 1;
   const at = (index: number): Declaration => declarations[index] ?? parseDeclaration(file, '');
@@ -165,7 +170,7 @@ function lineEnd(text: string, nextStart: number): number {
  */
 function replace(
   document: Document,
-  starts: Starts,
+  starts: DeclarationStarts,
   { openComment, covered }: Comments,
   start: number,
   end: number,
@@ -221,7 +226,7 @@ function coveredAfter(
 }
 
 /** The start of each declaration in UTF-16 code units and in lines, and the end of the text. */
-export interface Starts {
+export interface DeclarationStarts {
   readonly offsets: Int32Array;
   readonly lines: Int32Array;
   readonly length: number;
@@ -229,15 +234,15 @@ export interface Starts {
   readonly lastLine: number;
 }
 
-const none: Starts = { offsets: new Int32Array(0), lines: new Int32Array(0), length: 0, lastLine: 0 };
+const none: DeclarationStarts = { offsets: new Int32Array(0), lines: new Int32Array(0), length: 0, lastLine: 0 };
 
 /** Computes the starts of all declarations. */
-export function startsOf(declarations: readonly Declaration[]): Starts {
+function startsOf(declarations: readonly Declaration[]): DeclarationStarts {
   return shiftedStarts(none, { declarations, start: 0, dropped: 0, added: declarations.length });
 }
 
 /** A list of declarations in which `added` ones, beginning at `start`, have replaced `dropped` others. */
-export interface Replaced {
+export interface ReplacedDeclarations {
   readonly declarations: readonly Declaration[];
   readonly start: number;
   readonly dropped: number;
@@ -245,7 +250,10 @@ export interface Replaced {
 }
 
 /** Measures only the new declarations and shifts the starts after them. */
-export function shiftedStarts(before: Starts, { declarations, start, dropped, added }: Replaced): Starts {
+function shiftedStarts(
+  before: DeclarationStarts,
+  { declarations, start, dropped, added }: ReplacedDeclarations,
+): DeclarationStarts {
   const offsets = new Int32Array(declarations.length);
   const lines = new Int32Array(declarations.length);
   offsets.set(before.offsets.subarray(0, start));
@@ -269,7 +277,7 @@ export function shiftedStarts(before: Starts, { declarations, start, dropped, ad
 }
 
 /** The positions at which the declarations of a text begin. */
-export interface Split {
+export interface DeclarationSplit {
   /** Offsets. The first is always 0, even if the text begins with comments. */
   readonly starts: readonly number[];
   /** Whether a block comment is open at the end. Text that is added later could close it and change the result. */
@@ -297,7 +305,7 @@ const inLine = /"[^"\r\n]*"?|(?:#|\/\/)[^\r\n]*|\/\*|[\r\n]|$/g;
  * Splits a text where a line starts a top-level block at column 1; blocks that are still open end there. Lines inside a block comment do
  * not count, unless the comment is never closed.
  */
-export function splitDeclarations(text: string): Split {
+export function splitDeclarations(text: string): DeclarationSplit {
   const starts = [0];
   let openComment = false;
   for (headerOrComment.lastIndex = 0; headerOrComment.test(text);) {

@@ -2,10 +2,10 @@
 
 import type { Problem } from './declaration';
 import { joinedDuration } from './schema/units';
-import { isBareName, isNumber, match, writeString, type Token, type TokenKind } from './tokens';
+import { isBareName, isNumber, matchAt, writeString, type Token, type TokenKind } from './tokens';
 
 /** Adds a token. `begins`: whether it begins a line, if this cannot be derived from the text before it. */
-export type Push = (kind: TokenKind, start: number, end: number, value: string, begins?: boolean) => void;
+export type PushToken = (kind: TokenKind, start: number, end: number, value: string, begins?: boolean) => void;
 export type ReportProblem = (message: string, start: number, end: number, fix?: Problem['fix']) => void;
 
 const badRun = /[^\s{}[\]()=,;"#]+/y;
@@ -29,24 +29,24 @@ export function wordBefore(at: number, tokens: readonly Token[]): Token | undefi
 }
 
 /** Reads text that is not a token of the language, as what the user probably meant. Returns the offset after it. */
-export function lexInvalid(text: string, at: number, tokens: Token[], push: Push, report: ReportProblem): number {
+export function lexInvalid(text: string, at: number, tokens: Token[], push: PushToken, report: ReportProblem): number {
   const character = text.charAt(at);
   const prefix = wordBefore(at, tokens);
-  const bad = match(badRun, text, at) || character;
+  const bad = matchAt(badRun, text, at) || character;
   const end = at + bad.length;
   if (/\s/.test(character)) return at + 1;
   if (hidden.test(character) && (!prefix || withoutHidden(bad) === '')) return at + 1;
   if (bad === ':' && prefix?.text.length !== 1 && lexColon(at, tokens, push, report)) return end;
   if (prefix) {
     tokens.pop();
-    const word = match(pathWithSpaces, text, prefix.start) || text.slice(prefix.start, end);
+    const word = matchAt(pathWithSpaces, text, prefix.start) || text.slice(prefix.start, end);
     lexUnquoted(word, prefix.start, push, report, prefix.startsLine);
     return prefix.start + word.length;
   }
-  const string = match(otherQuotes, text, at);
+  const string = matchAt(otherQuotes, text, at);
   if (string !== '') return lexOtherQuotes(string, at, push, report);
   if (/[\p{L}\p{N}]/u.test(bad) && !/^['‘’‚“”„«»]/.test(bad)) {
-    const word = match(pathWithSpaces, text, at) || bad;
+    const word = matchAt(pathWithSpaces, text, at) || bad;
     lexUnquoted(word, at, push, report);
     return at + word.length;
   }
@@ -56,7 +56,7 @@ export function lexInvalid(text: string, at: number, tokens: Token[], push: Push
 }
 
 /** Reads a `:` before a value, as in other languages. Returns false in other places. */
-function lexColon(at: number, tokens: readonly Token[], push: Push, report: ReportProblem): boolean {
+function lexColon(at: number, tokens: readonly Token[], push: PushToken, report: ReportProblem): boolean {
   const last = tokens.at(-1);
   const end = at + 1;
   if (last?.kind !== 'name') return false;
@@ -67,7 +67,7 @@ function lexColon(at: number, tokens: readonly Token[], push: Push, report: Repo
 }
 
 /** Reads the string as if it had the right quotation marks, so that only one error is reported. */
-function lexOtherQuotes(string: string, start: number, push: Push, report: ReportProblem): number {
+function lexOtherQuotes(string: string, start: number, push: PushToken, report: ReportProblem): number {
   const end = start + string.length;
   const inner = withoutHidden(string.slice(1, -1));
   const fix = replaced(start, end, writeString(inner));
@@ -80,7 +80,7 @@ function lexOtherQuotes(string: string, start: number, push: Push, report: Repor
  * Reads a name or path without quotes (`HV-01.contoso.com`), a word with marks of another language (`$true`), or a
  * duration with several units (`1h30m`). It becomes the intended token, so that only one error is reported.
  */
-function lexUnquoted(word: string, start: number, push: Push, report: ReportProblem, begins?: boolean): void {
+function lexUnquoted(word: string, start: number, push: PushToken, report: ReportProblem, begins?: boolean): void {
   const end = start + word.length;
   const seen = withoutHidden(word);
   const plain = joinedDuration(seen) ?? seen.replaceAll(foreignMarks, '');

@@ -1,13 +1,13 @@
 /** Splits the text of a declaration into tokens and comments. */
 
 import type { Comment, Problem } from './declaration';
-import { lexHidden, lexInvalid, wordBefore, type Push, type ReportProblem } from './lexer-recovery';
+import { lexHidden, lexInvalid, wordBefore, type PushToken, type ReportProblem } from './lexer-recovery';
 import { blocks } from './schema/schema';
 import { endOfLine } from './span';
-import { endOf, isNumber, match, punctuation, type Token, type TokenKind } from './tokens';
+import { endOf, isNumber, matchAt, punctuation, type Token, type TokenKind } from './tokens';
 
 /** The tokens of a text, followed by an `end` token, its comments, and its errors. */
-export interface Lexed {
+export interface LexResult {
   readonly tokens: readonly Token[];
   readonly comments: readonly Comment[];
   readonly problems: readonly Problem[];
@@ -22,14 +22,14 @@ const lineBreak = /\r\n|\n|\r/g;
 /**
  * Splits the text of a declaration into tokens. Never fails: invalid characters become `bad` tokens and are reported.
  */
-export function lex(text: string): Lexed {
+export function lex(text: string): LexResult {
   const tokens: Token[] = [];
   const comments: Comment[] = [];
   const problems: Problem[] = [];
   let at = 0;
   let startsLine = true;
 
-  const push: Push = (kind, start, end, value, begins = startsLine) => {
+  const push: PushToken = (kind, start, end, value, begins = startsLine) => {
     tokens.push({ kind, start, end, text: value, startsLine: begins });
     startsLine = false;
   };
@@ -73,7 +73,7 @@ export function lex(text: string): Lexed {
     } else if (character === '<' && text[at + 1] === '#') {
       at = lexPowerShellComment(text, at, comments, report);
     } else {
-      const number = match(numberRun, text, at);
+      const number = matchAt(numberRun, text, at);
       if (isNumber(number) && !wordBefore(at, tokens)) {
         push('number', at, at + number.length, number);
         at += number.length;
@@ -116,7 +116,7 @@ function lexPowerShellComment(text: string, start: number, comments: Comment[], 
   return end;
 }
 
-function lexString(text: string, start: number, push: Push, report: ReportProblem): number {
+function lexString(text: string, start: number, push: PushToken, report: ReportProblem): number {
   let at = endOf(stringPart, text, start + 1);
   let doubled = false;
   while (text.startsWith('""', at)) {

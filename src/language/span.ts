@@ -19,12 +19,12 @@ export interface Range {
 }
 
 /** Returns the smallest span that contains both. */
-export function cover(first: Span, last: Span): Span {
+export function coveringSpan(first: Span, last: Span): Span {
   return { start: Math.min(first.start, last.start), end: Math.max(first.end, last.end) };
 }
 
 /** Checks whether `offset` is in the span or at one of its ends. */
-export function touches(span: Span, offset: number): boolean {
+export function spanTouches(span: Span, offset: number): boolean {
   return span.start <= offset && offset <= span.end;
 }
 

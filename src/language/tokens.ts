@@ -57,6 +57,6 @@ export function endOf(pattern: RegExp, text: string, at: number): number {
 }
 
 /** Returns the text that a sticky pattern matches at an offset. */
-export function match(pattern: RegExp, text: string, at: number): string {
+export function matchAt(pattern: RegExp, text: string, at: number): string {
   return text.slice(at, endOf(pattern, text, at));
 }

@@ -4,7 +4,7 @@ import type { Declaration } from '../language/declaration';
 import type { Document } from '../language/document';
 import { defaultVersion, isVersion, type Version } from '../language/schema/version';
 import type { Block } from '../language/tree';
-import { changedBetween, spliced, type Changed } from '../util/arrays';
+import { changedBetween, spliced, type ArrayChange } from '../util/arrays';
 import { bindDeclaration, type BoundDeclaration } from './bind/declaration';
 import type { Defaults } from './bind/read-values';
 import { buildCluster, type BuiltCluster } from './build';
@@ -72,7 +72,7 @@ interface BoundFile {
 interface Step {
   readonly document: Document;
   readonly leading: readonly Declaration[];
-  readonly before: { readonly file: BoundFile; readonly changed: Changed<Declaration> } | undefined;
+  readonly before: { readonly file: BoundFile; readonly changed: ArrayChange<Declaration> } | undefined;
 }
 
 function stepTo(document: Document, files: readonly BoundFile[]): Step {

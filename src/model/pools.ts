@@ -55,7 +55,7 @@ const layouts: Readonly<Record<Resiliency, Layout>> = {
 };
 
 function atLeast(fewest: number): Pick<Layout, 'requires' | 'fits'> {
-  return { requires: `at least ${String(fewest)} servers`, fits: (servers) => servers >= fewest };
+  return { requires: `at least ${fewest} servers`, fits: (servers) => servers >= fewest };
 }
 
 type Racks = readonly [readonly ClusterNode[], readonly ClusterNode[]];

@@ -1,13 +1,12 @@
 /** Finds the adapters and switches that alone carry the heartbeats of nodes, or all paths of a node to a storage. */
-import { adaptersOf, Connectivity, farEnd, storagePaths } from './cabling';
-import type { CablingPart } from './cabling';
+import { adaptersOf, Connectivity, farEnd, storagePaths, type CablingPart } from './cabling';
 import type { Cluster } from './cluster';
 import type { Adapter, ClusterNode, Network, Storage, Switch } from './elements';
 import { carries, carriesHeartbeats, isConnected, pathNetworksOf } from './networks';
 import { siteOf } from './sites';
 
 /** The adapters of a node that serve one purpose and have no alternative. */
-export interface Paths {
+export interface AdapterPaths {
   readonly node: ClusterNode;
   /** The storage that they lead to; undefined for heartbeats. */
   readonly storage: Storage | undefined;
@@ -15,7 +14,7 @@ export interface Paths {
 }
 
 /** Returns the adapters with the heartbeats of each node. Nodes that also have a network without adapters are left out. */
-export function heartbeatPathsOf({ nodes, networks }: Cluster): readonly Paths[] {
+export function heartbeatPathsOf({ nodes, networks }: Cluster): readonly AdapterPaths[] {
   const carriers = networks.all.filter(carriesHeartbeats);
   if (nodes.all.length < 2) return [];
   return nodes.all.flatMap((node) => {
@@ -25,7 +24,7 @@ export function heartbeatPathsOf({ nodes, networks }: Cluster): readonly Paths[]
 }
 
 /** Returns the adapters that lead from each node to a storage. Nodes that also have a network without adapters are left out. */
-export function storagePathsOf({ nodes }: Cluster, storage: Storage): readonly Paths[] {
+export function storagePathsOf({ nodes }: Cluster, storage: Storage): readonly AdapterPaths[] {
   return nodes.all.flatMap((node) => {
     const adapters = storagePaths(node, storage);
     return adapters.length === 0 || hasOtherPath(node, pathNetworksOf(storage)) ? [] : [{ node, storage, adapters }];
@@ -37,13 +36,13 @@ function hasOtherPath(node: ClusterNode, networks: readonly Pick<Network, 'key'>
 }
 
 /** Returns the switch that all adapters are connected to, if there is one. */
-export function commonSwitch({ switches }: Cluster, { adapters }: Paths): Switch | undefined {
+export function commonSwitch({ switches }: Cluster, { adapters }: AdapterPaths): Switch | undefined {
   const [key, ...others] = new Set(adapters.map(({ values }) => values.switch?.key));
   return others.length === 0 ? switches.get(key) : undefined;
 }
 
 /** Several adapters of a node on one switch, of which one could be on another switch. */
-export interface MiscabledPaths extends Paths {
+export interface MiscabledPaths extends AdapterPaths {
   readonly adapter: Adapter;
   readonly current: Switch;
   readonly proposed: Switch;
@@ -62,7 +61,7 @@ export function miscabledPathsOf(cluster: Cluster): readonly MiscabledPaths[] {
  * Returns the cable to move if all paths are on one switch. An adapter that other nodes have on another switch is
  * preferred.
  */
-export function wrongCable(cluster: Cluster, paths: Paths): MiscabledPaths | undefined {
+export function wrongCable(cluster: Cluster, paths: AdapterPaths): MiscabledPaths | undefined {
   const current = paths.adapters.length > 1 ? commonSwitch(cluster, paths) : undefined;
   if (!current) return undefined;
   const site = siteOf(cluster, paths.node);

@@ -23,7 +23,7 @@ export function ofEach<T, R>(list: readonly T[], find: (one: T) => readonly R[])
 }
 
 /** Concatenates lists. If only one of them has items, it is returned without copying. */
-export function together<R>(...lists: readonly (readonly R[])[]): readonly R[] {
+export function concatenated<R>(...lists: readonly (readonly R[])[]): readonly R[] {
   return ofEach(lists, (list) => list);
 }
 
@@ -80,7 +80,7 @@ export function spliced<T>(row: readonly T[], start: number, dropped: number, fr
 }
 
 /** The difference between two versions of an array: the consecutive entries that were replaced. */
-export interface Changed<T> {
+export interface ArrayChange<T> {
   /** Index of the first different entry. */
   readonly start: number;
   readonly old: readonly T[];
@@ -88,7 +88,7 @@ export interface Changed<T> {
 }
 
 /** Finds the difference between two arrays. Entries are compared by identity. */
-export function changedBetween<T>(old: readonly T[], fresh: readonly T[]): Changed<T> {
+export function changedBetween<T>(old: readonly T[], fresh: readonly T[]): ArrayChange<T> {
   const before = origins.get(old);
   const after = origins.get(fresh);
   if (before && after?.from === before.self) {
@@ -99,7 +99,7 @@ export function changedBetween<T>(old: readonly T[], fresh: readonly T[]): Chang
   return ends(old, fresh);
 }
 
-function ends<T>(old: readonly T[], fresh: readonly T[]): Changed<T> {
+function ends<T>(old: readonly T[], fresh: readonly T[]): ArrayChange<T> {
   const shorter = Math.min(old.length, fresh.length);
   let start = 0;
   while (start < shorter && old[start] === fresh[start]) start += 1;
@@ -109,7 +109,7 @@ function ends<T>(old: readonly T[], fresh: readonly T[]): Changed<T> {
 }
 
 /** Removes entries that are the same in both versions. Two changes far apart leave most entries between them unchanged. */
-export function withoutKept<T>({ start, old, fresh }: Changed<T>): Changed<T> {
+export function withoutKept<T>({ start, old, fresh }: ArrayChange<T>): ArrayChange<T> {
   if (old.length !== fresh.length) return { start, old, fresh };
   return {
     start,

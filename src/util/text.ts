@@ -4,7 +4,7 @@
  * Returns the number of edits between two words, ignoring case: inserted, deleted, replaced and swapped characters
  * (optimal string alignment distance). The result is at most `limit` + 1.
  */
-export function distance(left: string, right: string, limit: number): number {
+export function editDistance(left: string, right: string, limit: number): number {
   const a = left.toLowerCase();
   const b = right.toLowerCase();
   if (Math.abs(a.length - b.length) > limit) return limit + 1;
@@ -34,7 +34,7 @@ export function nearest(word: string, candidates: Iterable<string>): string | un
   let best: string | undefined;
   let rowMin = limit + 1;
   for (const candidate of candidates) {
-    const steps = distance(word, candidate, limit);
+    const steps = editDistance(word, candidate, limit);
     if (steps < rowMin && steps < Math.max(word.length, candidate.length)) {
       rowMin = steps;
       best = candidate;
@@ -55,7 +55,7 @@ export function formatList(words: readonly string[], joint: 'and' | 'or' = 'and'
  */
 export function shortListOf(words: readonly string[], maxWords: number, count = words.length): string {
   const first = words.slice(0, maxWords);
-  return formatList(count > first.length ? [...first, `${String(count - first.length)} more`] : first);
+  return formatList(count > first.length ? [...first, `${count - first.length} more`] : first);
 }
 
 /** Like `shortListOf`, but lists a single remaining word instead of `1 more`. */
@@ -65,7 +65,7 @@ export function someOf(words: readonly string[], maxWords = 3): string {
 
 /** Returns `1 node` or `2 nodes`. */
 export function countOf(count: number, singular: string, plural = `${singular}s`): string {
-  return `${String(count)} ${count === 1 ? singular : plural}`;
+  return `${count} ${count === 1 ? singular : plural}`;
 }
 
 /** Returns a whole number with separators: `8,000`. */

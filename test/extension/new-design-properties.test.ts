@@ -3,14 +3,20 @@ import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { verify } from '../../src/analysis/tolerance/verify';
 import { checkDesign } from '../../src/checks/check';
-import { defaultAnswers, maxMachines, releases, storageChoices } from '../../src/extension/features/new-design/choices';
-import type { Answers, Release } from '../../src/extension/features/new-design/choices';
+import {
+  defaultAnswers,
+  maxMachines,
+  releases,
+  storageChoices,
+  type Answers,
+  type Release,
+} from '../../src/extension/features/new-design/choices';
 import { newDesignText } from '../../src/extension/features/new-design/design-text';
 import { format } from '../../src/language/format/format';
 import { readDesign } from '../../src/model/design';
-import { runToEnd } from '../../src/util/slices';
 import { inputOfScenario } from '../../src/run/input';
 import { simulate } from '../../src/simulation/simulate';
+import { runToEnd } from '../../src/util/slices';
 import { documentOf } from '../support/design';
 
 const sizes = [

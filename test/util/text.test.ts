@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { distance, nearest } from '../../src/util/text';
+import { editDistance, nearest } from '../../src/util/text';
 
 describe('distance of words', () => {
   it.each([
@@ -14,8 +14,8 @@ describe('distance of words', () => {
     ['', 'abc', 3],
     ['node', 'scenario', 4],
   ])('%s and %s: %d', (left, right, steps) => {
-    expect(distance(left, right, 3)).toBe(steps);
-    expect(distance(right, left, 3)).toBe(steps);
+    expect(editDistance(left, right, 3)).toBe(steps);
+    expect(editDistance(right, left, 3)).toBe(steps);
   });
 });
 

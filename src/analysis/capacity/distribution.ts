@@ -24,7 +24,7 @@ export interface Distribution {
   readonly forecast: number;
 }
 
-export interface Distributions {
+export interface DistributionCandidates {
   /** Upper limit: the free memory after the worst loss holds no more virtual machines than this. */
   readonly bound: number;
   /** The forecast if each goes to the node with the most free memory, as the cluster would place it. */
@@ -145,10 +145,10 @@ const maxSpared = { nodes: 8, losses: 64 } as const;
 const maxUneven = 16;
 
 /** Distributes extra virtual machines evenly as far as possible, then adds more wherever enough reserve remains. */
-export function distributions(
+export function proposeDistributions(
   snapshot: PlacementSnapshot,
   { needsMb, maxCount, losses }: ExtraMachines,
-): Distributions {
+): DistributionCandidates {
   const up = snapshot.nodes.filter(({ node }) => node.values.state === 'up');
   if (up.length === 0) return { bound: 0, evenly: 0, candidates: [] };
   const remainders = losses.map((faults): Remainder => {

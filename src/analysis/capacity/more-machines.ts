@@ -13,7 +13,7 @@ import { runningMachines } from '../failures/services';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { ownerIn, snapshotOf } from '../placement/snapshot';
 import type { Progress } from '../progress';
-import { distributions } from './distribution';
+import { proposeDistributions } from './distribution';
 import { createExtender, extraNames, type MachineSize, type ExtraOwners } from './extra-machines';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { processorSupply, type ProcessorSupply } from './resources';
@@ -175,7 +175,7 @@ function* fitMachines(
   const snapshot = snapshotOf(cluster, stateAtStart(new FailureSimulator(cluster).atRest.run));
   const needsMb = vmMemory / bytesPerMb + machineOverheadMb;
   const losses = plannedLosses(cluster, failures);
-  const { bound, evenly, candidates } = distributions(snapshot, { needsMb, maxCount, losses });
+  const { bound, evenly, candidates } = proposeDistributions(snapshot, { needsMb, maxCount, losses });
   const extend = createExtender(design, request, reader);
 
   const unplaced = yield* findBoundary({ known: 0, last: maxCount, guess: evenly }, (count) =>

@@ -1,7 +1,7 @@
 /** Finds the point at which a design stops surviving, with few verifications. */
 
 /** Verifies the design for a value. Returns why it fails; undefined if it survives. */
-export type Verifier<S, F> = (value: number) => Generator<S, F | undefined, undefined>;
+export type ValueVerifier<S, F> = (value: number) => Generator<S, F | undefined, undefined>;
 
 /** A value with which the design survives, and why it fails with the next value that was tried. */
 export interface SearchBoundary<F> {
@@ -29,7 +29,7 @@ interface Range {
  */
 export function* findBoundary<S, F>(
   { known, last, guess, resolution = 1 }: Range,
-  verifier: Verifier<S, F>,
+  verifier: ValueVerifier<S, F>,
 ): Generator<S, SearchBoundary<F>, undefined> {
   const direction = last < known ? -1 : 1;
   // Distances from `known`.

@@ -108,8 +108,8 @@ export const raiseFailoverThreshold: RemedyKind = ({ affected }) =>
   affected
     .filter(({ candidates }) => candidates.some(({ rejected_by }) => rejected_by === 'threshold'))
     .map(({ group }): Remedy => ({
-      title: `Allow ${group.name} to fail over ${String(moreFailovers)} times per failover period`,
-      line: `failover_threshold = ${String(moreFailovers)}`,
+      title: `Allow ${group.name} to fail over ${moreFailovers} times per failover period`,
+      line: `failover_threshold = ${moreFailovers}`,
       cost: 'setting',
       edits: [setAttribute(group, 'failover_threshold', String(moreFailovers))],
     }));

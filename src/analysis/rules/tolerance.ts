@@ -29,7 +29,7 @@ export interface Shortfall {
 }
 
 /** After these faults there is memory for every group, but enforced anti-affinity keeps some offline. */
-export interface Conflict {
+export interface AntiAffinityConflict {
   readonly counterexample: Counterexample;
   readonly keptApart: readonly Group[];
 }
@@ -37,7 +37,7 @@ export interface Conflict {
 /** The node failures that a cluster does not survive although `tolerates` says that it should. */
 export interface Tolerance {
   readonly shortfalls: Shortfall[];
-  readonly conflicts: Conflict[];
+  readonly conflicts: AntiAffinityConflict[];
   /** Failures after which the groups would fit, but the placement policy does not find a placement. */
   readonly misses: Counterexample[];
   /** Failures with another cause than missing memory. */

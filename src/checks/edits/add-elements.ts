@@ -6,17 +6,12 @@ import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { ClusterNode, Disk, Storage, VirtualMachine } from '../../model/elements';
+import { isInSubnet } from '../../model/networks';
 import { disksOfMachine, machinesOf, nodesWithPath, reaches } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
-import { isInSubnet } from '../../model/networks';
-import { nodesByFreeMemory } from './change-element';
-import type { DesignEdit } from './change-element';
-import { addToList } from './text';
-import { addBlock, insertAfter, isSetApart, unusedName } from './new-blocks';
-import type { NewBlock } from './new-blocks';
-import { attributeIn, removeStatement } from './text';
-import type { BlockAt } from './text';
-import { editedText, removal } from './text';
+import { nodesByFreeMemory, type DesignEdit } from './change-element';
+import { addBlock, insertAfter, isSetApart, unusedName, type NewBlock } from './new-blocks';
+import { addToList, attributeIn, editedText, removal, removeStatement, type BlockAt } from './text';
 
 /** Returns the value of an attribute as it is written in the block; undefined if a default applies. */
 function writtenValue(at: BlockAt | undefined, name: string): string | undefined {

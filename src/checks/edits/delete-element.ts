@@ -6,19 +6,20 @@ import { writeName } from '../../language/tokens';
 import type { Attribute, Block, Item } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
-import { disksOfMachine, groupOfDisk } from '../../model/owners';
-import { nodesThatCanTake } from '../../model/owners';
+import { disksOfMachine, groupOfDisk, nodesThatCanTake } from '../../model/owners';
 import { formatList, someOf } from '../../util/text';
-import { nameIndexOf } from '../queries/names';
-import { resolveReference, referencesOf } from '../queries/names';
 import { groupMbAtStart } from '../queries/load';
-import { nodesByFreeMemory } from './change-element';
-import type { DesignEdit } from './change-element';
-import { declarationBefore } from './text';
-import { removeFromList } from './text';
-import { removeStatement } from './text';
-import type { BlockAt } from './text';
-import { isBlank, removal, startOfNextLine } from './text';
+import { nameIndexOf, referencesOf, resolveReference } from '../queries/names';
+import { nodesByFreeMemory, type DesignEdit } from './change-element';
+import {
+  declarationBefore,
+  isBlank,
+  removal,
+  removeFromList,
+  removeStatement,
+  startOfNextLine,
+  type BlockAt,
+} from './text';
 
 /** A top-level element with a name. */
 export type DeletableElement = BlockAt & { readonly name: string; readonly key: string; readonly kind: string };

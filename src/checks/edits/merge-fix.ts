@@ -9,7 +9,7 @@ import { possibleOwners } from '../../model/owners';
 import { hostVolumeOf } from '../../model/paths';
 import { formatList } from '../../util/text';
 import type { Checked } from '../facts/types';
-import { requires, waitsFor } from '../queries/dependencies';
+import { dependencyRequires, waitsFor } from '../queries/dependencies';
 import { diskHomeOf, isBuiltIn } from '../queries/disks';
 import { filesOfResource } from '../queries/files';
 import { resolveReference, nameIndexOf } from '../queries/names';
@@ -78,7 +78,8 @@ function newDependencies(
     const isNew = fromOther || (home.kind === 'available' && available.includes(disk));
     const known = cluster.resources.get(provider.toLowerCase());
     const makesRing = known !== undefined && waitsFor(cluster, known, resource.key);
-    if (isNew && !makesRing && !requires(resource.values.depends_on, provider.toLowerCase())) providers.add(provider);
+    if (isNew && !makesRing && !dependencyRequires(resource.values.depends_on, provider.toLowerCase()))
+      providers.add(provider);
   }
   return providers.size > 0 ? requireAll(resource, [...providers]) : [];
 }

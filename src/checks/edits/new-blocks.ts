@@ -5,9 +5,7 @@ import { endOfLine } from '../../language/span';
 import { isBareName, writeName, writeString } from '../../language/tokens';
 import type { Design } from '../../model/design';
 import { endWithComments } from './groups';
-import { innerIndentation } from './text';
-import type { BlockAt } from './text';
-import { insertion, isBlank, isOneLine, lineBreakOf, lineStartAt } from './text';
+import { innerIndentation, insertion, isBlank, isOneLine, lineBreakOf, lineStartAt, type BlockAt } from './text';
 
 /** A block that is not written yet. Values of attributes are inserted unchanged; undefined ones are left out. */
 export interface NewBlock {

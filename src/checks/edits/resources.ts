@@ -5,7 +5,7 @@ import { writeName, writeString } from '../../language/tokens';
 import type { Block } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import type { Disk, Group, VirtualMachine } from '../../model/elements';
-import { requires } from '../queries/dependencies';
+import { dependencyRequires } from '../queries/dependencies';
 import { diskResourceKeyword } from '../queries/disks';
 import { requireAll, writeTerm } from './dependency';
 import { attributeIn, attributeText, insertStatements } from './text';
@@ -69,7 +69,7 @@ export function nameConfiguration(
   const replacement: readonly Edit[] = written
     ? [{ place: { declaration, span: written.span }, newText: writeName(name) }]
     : [];
-  const needed = [name, ...others].filter((one) => !requires(values.depends_on, one.toLowerCase()));
+  const needed = [name, ...others].filter((one) => !dependencyRequires(values.depends_on, one.toLowerCase()));
   if (needed.length > 0) return [...replacement, ...requireAll(machine, needed, statements)];
   return written ? replacement : [insertStatements(machine, statements, above)];
 }

@@ -58,7 +58,7 @@ export function removal(declaration: Declaration, span: Span): Edit {
 }
 
 /** Sorts edits by position. Edits at the same position keep their order. */
-export function sortEdits(edits: readonly Edit[]): readonly Edit[] {
+function sortEdits(edits: readonly Edit[]): readonly Edit[] {
   return [...edits].sort((a, b) => a.place.span.start - b.place.span.start || a.place.span.end - b.place.span.end);
 }
 

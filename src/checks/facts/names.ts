@@ -4,7 +4,7 @@ import { lostBytes } from '../../language/tokens';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import { hostVolumeOf, resolvePath, type Resolution } from '../../model/paths';
 import { shareOfPath } from '../../model/shares';
-import { ofEach, together } from '../../util/arrays';
+import { ofEach, concatenated } from '../../util/arrays';
 import { elementsIn, standaloneMachinesIn, resourcesIn } from '../queries/elements';
 import { filesIn } from '../queries/files';
 import { danglingIn, referencesIn, type Namespace, type Reference } from '../queries/names';
@@ -21,7 +21,7 @@ export function danglingKey({ namespaces }: Pick<Reference, 'namespaces'>): stri
 const exclusive: ReadonlySet<string> = new Set(['configuration', 'physical_disk', 'storage_class', 'passthrough_disk']);
 
 export const nameFacts: FactTable<NameFacts> = {
-  diskUses: { collect: (bound, design) => together(usesIn(bound, design, 'disk'), disksOfPathsIn(bound, design)) },
+  diskUses: { collect: (bound, design) => concatenated(usesIn(bound, design, 'disk'), disksOfPathsIn(bound, design)) },
   networkUses: { collect: (bound, design) => usesIn(bound, design, 'network') },
   resourceUses: { collect: (bound, design) => usesIn(bound, design, 'resource') },
   storageUses: {
@@ -68,7 +68,7 @@ function disksOfPathsIn(bound: BoundDeclaration, design: Checked): Uses {
     if (resolution.kind === 'volume') return use(resolution.disk.key);
     return resolution.kind === 'share' ? use(shareOfPath(cluster, path)?.key) : noFacts;
   };
-  return together(
+  return concatenated(
     ofEach(filesIn(bound, design), ({ path, resolution }) => useDisk(path.text, resolution)),
     ofEach(otherPathsIn(bound), (path) => useDisk(path, resolvePath(cluster, path))),
     ofEach(bound.parts.volumes, (volume) => use(hostVolumeOf(cluster, volume)?.disk)),

@@ -4,7 +4,7 @@ import type { BoundDeclaration } from '../../model/bind/declaration';
 import { isVirtualMachine, type ClusterNode, type Group, type VirtualMachine } from '../../model/elements';
 import { machineMb } from '../../model/memory';
 import { ownerListsOf, shouldRun, startingMachines, startingNode } from '../../model/owners';
-import { ofEach, together } from '../../util/arrays';
+import { ofEach, concatenated } from '../../util/arrays';
 import { classKeysOf } from '../edits/anti-affinity';
 import { elementsIn, groupsIn, standaloneMachinesIn } from '../queries/elements';
 import { memberRefs } from '../queries/guests';
@@ -82,7 +82,7 @@ export const capacityFacts: FactTable<CapacityFacts> = {
   hosts: {
     about: ['group', 'virtual_machine'],
     collect: (bound, { cluster }) =>
-      together(
+      concatenated(
         ofEach(groupsIn(bound), (group) => oneOn(startingNode(cluster, group))),
         ofEach(standaloneMachinesIn(bound), ({ values }) => oneOn(values.host)),
       ),
@@ -129,14 +129,14 @@ function processorsOf(machines: readonly VirtualMachine[]): number {
  */
 export function machinesOn({ facts }: Checked, { key }: Pick<ClusterNode, 'key'>): readonly VirtualMachine[] {
   const loose = facts.standaloneOn(key).filter(({ values }) => values.state === 'running');
-  return together(loose, ofEach(facts.groupsOn(key), startingMachines));
+  return concatenated(loose, ofEach(facts.groupsOn(key), startingMachines));
 }
 
 export const nodeFacts: FactTable<NodeFacts> = {
   mayHost: {
     about: ['virtual_machine'],
     collect: (bound) =>
-      together(
+      concatenated(
         ofEach(groupsIn(bound), (group) => {
           const machine = group.resources.find(isVirtualMachine);
           return machine ? hostKeysOf(group).map((key) => [key, machine.name] as const) : [];
@@ -149,7 +149,7 @@ export const nodeFacts: FactTable<NodeFacts> = {
   running: {
     about: ['virtual_machine'],
     collect: (bound, { cluster }) =>
-      together(
+      concatenated(
         ofEach(groupsIn(bound), (group) => {
           const machines = startingMachines(group);
           const node = machines.length > 0 ? startingNode(cluster, group) : undefined;

@@ -65,7 +65,7 @@ const standaloneOnly: ReadonlySet<string> = new Set(['host', 'configuration_path
  * Returns the edits that move the virtual machines into their group, with the disks and configurations they need. All
  * comments are kept.
  */
-export function buildEdits(
+function buildEdits(
   design: Checked,
   target: TargetGroup,
   disks: readonly Disk[],

@@ -109,7 +109,7 @@ function checkHost({ cluster }: Checked, machine: VirtualMachine, { target }: Pl
 }
 
 /** Checks whether every possible owner can host the whole group. */
-export function checkNodes(design: Checked, machine: VirtualMachine, draft: PlanDraft, addCheck: AddCheck): void {
+function checkNodes(design: Checked, machine: VirtualMachine, draft: PlanDraft, addCheck: AddCheck): void {
   const { cluster } = design;
   const nodes = possibleNodes(cluster, draft);
   if (nodes.length === 0) {
@@ -181,7 +181,7 @@ function checkMachineOnNodes(
 const sharesSince: Version = '2012';
 
 /** Checks whether all files and pass-through disks are on storage that moves with the group. */
-export function checkStorage(design: Checked, machine: VirtualMachine, addCheck: AddCheck): void {
+function checkStorage(design: Checked, machine: VirtualMachine, addCheck: AddCheck): void {
   for (const file of standaloneFilesOf(design, machine)) {
     const fault = whyNotClustered(design, file);
     if (fault !== undefined) addCheck('error', `${file.path.text} ${fault}.`, file.path.place);
@@ -263,8 +263,8 @@ function freeName(design: Checked, machine: VirtualMachine): string {
   const names = nameIndexOf(design);
   const isNumbered = atVersion(naming, design.cluster.version) === 'numbered';
   const write = (number: number): string => {
-    if (isNumbered) return `Virtual Machine(${String(number)})`;
-    return number === 1 ? machine.name : `${machine.name} (${String(number)})`;
+    if (isNumbered) return `Virtual Machine(${number})`;
+    return number === 1 ? machine.name : `${machine.name} (${number})`;
   };
   let number = 1;
   while (names.spelling('group', write(number).toLowerCase()) !== undefined) number += 1;

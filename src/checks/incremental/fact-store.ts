@@ -27,7 +27,7 @@ export interface FactStore {
 }
 
 /** Creates a store. `positionOf` returns the position of a declaration in the design. */
-export function createFactStore(positionOf: PositionOf): FactStore {
+function createFactStore(positionOf: PositionOf): FactStore {
   const rows = new Map<string, FactRow>();
   /** Facts with the value `true` are only counted, because thousands of declarations can state the same fact. */
   const counts = new Map<string, number>();
@@ -224,7 +224,7 @@ interface FactRange {
 export type PositionOf = (bound: BoundDeclaration) => number;
 
 /** Creates a row with its first fact. `isNew`: whether readers are notified. */
-export function createFactRow(key: string, bound: BoundDeclaration, value: unknown, isNew: boolean): FactRow {
+function createFactRow(key: string, bound: BoundDeclaration, value: unknown, isNew: boolean): FactRow {
   return { key, owners: [bound], facts: [value], isRead: false, isNew, changes: undefined, isListed: false };
 }
 
@@ -242,7 +242,7 @@ function writableFacts(row: FactRow): unknown[] {
 }
 
 /** Removes the facts of a declaration. Call it before the declaration leaves the design. */
-export function removeFrom(row: FactRow, bound: BoundDeclaration, positionOf: PositionOf): void {
+function removeFrom(row: FactRow, bound: BoundDeclaration, positionOf: PositionOf): void {
   const { owners } = row;
   const place = firstIndexFrom(owners, positionOf(bound), positionOf);
   let count = 0;
@@ -254,7 +254,7 @@ export function removeFrom(row: FactRow, bound: BoundDeclaration, positionOf: Po
 }
 
 /** Inserts a fact of a declaration at its position. */
-export function insertInto(row: FactRow, bound: BoundDeclaration, value: unknown, positionOf: PositionOf): void {
+function insertInto(row: FactRow, bound: BoundDeclaration, value: unknown, positionOf: PositionOf): void {
   const { owners } = row;
   const facts = writableFacts(row);
   const place = owners.at(-1) === bound ? owners.length : firstIndexFrom(owners, positionOf(bound) + 1, positionOf);
@@ -272,7 +272,7 @@ export function insertInto(row: FactRow, bound: BoundDeclaration, value: unknown
 }
 
 /** Appends the facts of a declaration that comes after all others in the row, without notifying readers. */
-export function appendTo(row: FactRow, bound: BoundDeclaration, value: unknown): void {
+function appendTo(row: FactRow, bound: BoundDeclaration, value: unknown): void {
   row.owners.push(bound);
   writableFacts(row).push(value);
 }
@@ -283,7 +283,7 @@ function changesOf(row: FactRow): Changes | undefined {
 }
 
 /** Returns whether the facts have changed since the last call, and resets that state. */
-export function takeHasChanged(row: FactRow): boolean {
+function takeHasChanged(row: FactRow): boolean {
   const { changes, isNew } = row;
   row.changes = undefined;
   row.isNew = false;

@@ -67,7 +67,7 @@ export const collectionNames = [
 type RecordRead = (key: string) => void;
 
 /** A cluster that records everything that is read from it. */
-export class TrackedCluster implements Cluster {
+class TrackedCluster implements Cluster {
   readonly #cluster: Cluster;
   readonly #readSettings: () => void;
   readonly #readVersion: () => void;

@@ -11,7 +11,7 @@ import {
 } from '../../model/elements';
 import { nearest } from '../../util/text';
 import type { Checked } from '../facts/types';
-import { requires, termsOf } from './dependencies';
+import { dependencyRequires, termsOf } from './dependencies';
 import { filesOfResource } from './files';
 
 /** Returns the configurations of a group that no virtual machine uses. */
@@ -31,7 +31,7 @@ export function unclaimedConfiguration(
   const free = freeConfigurations(design, group);
   const alone = group.resources.filter(isVirtualMachine).length === 1 ? free[0] : undefined;
   return (
-    free.find((one) => requires(machine.values.depends_on, one.key)) ??
+    free.find((one) => dependencyRequires(machine.values.depends_on, one.key)) ??
     free.find((one) => one.key.includes(machine.key)) ??
     alone
   );

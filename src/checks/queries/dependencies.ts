@@ -6,7 +6,7 @@ import type { Resource } from '../../model/elements';
 import type { Dependency, Ref } from '../../model/values';
 
 /** Checks whether an expression can only be true while the resource is online. */
-export function requires(expression: Dependency | undefined, key: string): boolean {
+export function dependencyRequires(expression: Dependency | undefined, key: string): boolean {
   return isAlwaysOneOf(expression, (ref) => ref.key === key);
 }
 

@@ -20,7 +20,7 @@ import { storagesOf } from '../../model/replicas';
 import { shareOfPath } from '../../model/shares';
 import { hasKnownNetworks } from '../../model/single-paths';
 import type { DisksOfGroup, Checked } from '../facts/types';
-import { thresholds } from '../phrases';
+import { ruleThresholds } from '../phrases';
 import { filesOfResource } from './files';
 
 /** The role of a disk in the cluster. */
@@ -122,7 +122,7 @@ export function isLettered({ path }: Volume): boolean {
 
 /** Returns the number of drive letters that a node has for clustered volumes. */
 export function freeLetterCount(node: ClusterNode): number {
-  return thresholds.letters - thresholds.lettersTaken - new Set(driveKeysOf(node)).size;
+  return ruleThresholds.letters - ruleThresholds.lettersTaken - new Set(driveKeysOf(node)).size;
 }
 
 /** The volume that contains a mount point: on another disk, or a local drive of the nodes. */

@@ -14,7 +14,7 @@ import {
 } from '../../model/elements';
 import { guidInPath, resolveInGroup, resolvePath, type Resolution } from '../../model/paths';
 import type { PathValue } from '../../model/values';
-import { ofEach, together } from '../../util/arrays';
+import { ofEach, concatenated } from '../../util/arrays';
 import type { ClusteredFile, Checked, StoredPath } from '../facts/types';
 import { formatSomeNames } from '../phrases';
 import { groupsIn, standaloneMachinesIn, machinesIn, ofResources } from './elements';
@@ -79,7 +79,7 @@ export function storedPathsIn(
   design: Pick<Checked, 'cluster' | 'facts'>,
 ): readonly StoredPath[] {
   const loose = ofEach(standaloneMachinesIn(bound), (machine) => standalonePathsOf(machine, design.cluster));
-  return together(filesIn(bound, design), loose);
+  return concatenated(filesIn(bound, design), loose);
 }
 
 /** Returns the paths of a virtual machine outside groups. */

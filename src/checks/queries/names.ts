@@ -41,7 +41,7 @@ export interface NameIndex {
 }
 
 /** An element with a name and a place. */
-export type Labelled = Parameters<typeof labelOf>[0] & {
+export type LabeledElement = Parameters<typeof labelOf>[0] & {
   readonly name: string;
   readonly key: string;
   readonly kind: string;
@@ -51,7 +51,7 @@ export type Labelled = Parameters<typeof labelOf>[0] & {
 };
 
 /** Returns the name of an element. For a disk resource, the spelling of the disk is used. */
-export function nameOf({ disks }: Cluster, element: Labelled): DeclaredName {
+export function nameOf({ disks }: Cluster, element: LabeledElement): DeclaredName {
   const { name, key, kind, group = '', isImplied = false } = element;
   const disk = diskKinds.has(kind) ? disks.get(key) : undefined;
   return { name: disk?.name ?? name, key, place: labelOf(element), kind, inGroup: group !== '', isImplied };
@@ -112,13 +112,13 @@ export function nameIndexOf({ cluster }: Design): NameIndex {
 }
 
 /** Finds the first element with a name in a namespace. */
-export function firstNamed(cluster: Cluster, namespace: Namespace, key: string): Labelled | undefined {
-  const collection: Collection<Labelled> = cluster[collections[namespace]];
+export function firstNamed(cluster: Cluster, namespace: Namespace, key: string): LabeledElement | undefined {
+  const collection: Collection<LabeledElement> = cluster[collections[namespace]];
   return collection.get(key) ?? (namespace === 'group' ? guestGroupsOf(cluster).get(key) : undefined);
 }
 
 /** Returns the name as it is declared, or undefined if it is not declared. */
-export function spellingIn(cluster: Cluster, namespace: Namespace, key: string): string | undefined {
+function spellingIn(cluster: Cluster, namespace: Namespace, key: string): string | undefined {
   const found = cluster[collections[namespace]].spelling(key);
   if (found === undefined) {
     return namespace === 'group' ? guestGroupsOf(cluster).get(key)?.name : undefined;
@@ -129,9 +129,9 @@ export function spellingIn(cluster: Cluster, namespace: Namespace, key: string):
 }
 
 /** Returns the elements of a namespace in one declaration. */
-export function namedIn(bound: BoundDeclaration, namespace: Namespace): readonly Labelled[] {
+export function namedIn(bound: BoundDeclaration, namespace: Namespace): readonly LabeledElement[] {
   const collection = collections[namespace];
-  const elements: readonly Labelled[] = bound.parts[collection === 'nodes' ? 'unnumberedNodes' : collection];
+  const elements: readonly LabeledElement[] = bound.parts[collection === 'nodes' ? 'unnumberedNodes' : collection];
   if (namespace !== 'group' || bound.parts.guestClusters.length === 0) return elements;
   return [...elements, ...bound.parts.guestClusters.flatMap((guest) => guest.groups)];
 }
@@ -147,19 +147,19 @@ function allNames(cluster: Cluster, namespace: Namespace): readonly DeclaredName
 }
 
 function makeNames(cluster: Cluster, namespace: Namespace): readonly DeclaredName[] {
-  const { all }: Collection<Labelled> = cluster[collections[namespace]];
+  const { all }: Collection<LabeledElement> = cluster[collections[namespace]];
   const guests = namespace === 'group' ? cluster.guestClusters.all.flatMap((guest) => guest.groups) : [];
   const elements = [...all, ...guests];
   return elements.map((element) => nameOf(cluster, element));
 }
 
 /** The spelling of a name, and the keyword of its declaration. */
-export type Spelling = Pick<DeclaredName, 'name' | 'key' | 'kind'>;
+export type NameSpelling = Pick<DeclaredName, 'name' | 'key' | 'kind'>;
 
-const spellings = new WeakMap<object, { readonly disks: object; readonly all: readonly Spelling[] }>();
+const spellings = new WeakMap<object, { readonly disks: object; readonly all: readonly NameSpelling[] }>();
 
 /** Returns the names of a namespace without their places, so that readers only run again when a name is added, removed or changed. */
-export function spellingsOf(cluster: Cluster, namespace: Namespace): readonly Spelling[] {
+export function spellingsOf(cluster: Cluster, namespace: Namespace): readonly NameSpelling[] {
   const { names } = cluster[collections[namespace]];
   const disks = cluster.disks.names;
   if (namespace === 'group' && guestGroupsOf(cluster).size > 0) return makeNames(cluster, namespace);

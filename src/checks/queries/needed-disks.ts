@@ -15,7 +15,7 @@ import { addDiskResources } from '../edits/resources';
 import type { ClusteredFile, Checked } from '../facts/types';
 import { describeFailedStart } from '../phrases';
 import type { Found } from '../rule';
-import { requires, waitsFor } from './dependencies';
+import { dependencyRequires, waitsFor } from './dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn } from './disks';
 import { filesOfResource } from './files';
 import { headerOf, hasSyntaxErrors, isUnreadable, labelOf } from './syntax';
@@ -47,7 +47,7 @@ export function missingDisks(design: Checked, group: Group, resource: Stored): r
     const isOwn = home.kind === 'group' && home.group === group;
     const isAvailable = home.kind === 'available' && groupsOnDisk(design, disk).length < 2;
     if (!isOwn && !isAvailable) continue;
-    if (requires(resource.values.depends_on, provider.toLowerCase())) continue;
+    if (dependencyRequires(resource.values.depends_on, provider.toLowerCase())) continue;
     result.push({ disk, use: useOf(first, disk, resource), provider, isAvailable });
   }
   const isUnknown =
@@ -83,7 +83,7 @@ function useOf(use: ClusteredFile | PassthroughDisk, disk: Disk, resource: Store
 /**
  * Adds the dependency on a disk and, if necessary, the resource of the disk. Undefined if this would create a cycle.
  */
-export function addNeededDisk(
+function addNeededDisk(
   cluster: Cluster,
   group: Group,
   resource: Stored,

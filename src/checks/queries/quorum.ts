@@ -59,7 +59,7 @@ function hostScope(cluster: Cluster, element: ClusterSettings & { readonly quoru
 }
 
 /** Returns the quorum of a guest cluster, declared or by default. */
-export function guestScope(cluster: Cluster, element: GuestCluster): QuorumScope {
+function guestScope(cluster: Cluster, element: GuestCluster): QuorumScope {
   const profile = profileFor(guestRelease(cluster, element.block));
   const members = memberRefs(element).length;
   return {

@@ -114,7 +114,7 @@ export function runWithProgress<T>(work: Generator<Progress, T, undefined>, what
   let reported = -1;
   return runToEnd(work, ({ done, total }) => {
     const share = Math.floor((done * messages) / Math.max(total, 1));
-    if (share !== reported) onProgress(`${String(done)} of ${String(total)} ${what}`);
+    if (share !== reported) onProgress(`${done} of ${total} ${what}`);
     reported = share;
   });
 }

@@ -176,7 +176,7 @@ function linesOf(differences: readonly SettingDifference[]): readonly string[] {
 }
 
 /** Formats a comparison: consequences first, then the settings by verdict, then differences of the current state. */
-export function compareText(
+function compareText(
   files: readonly string[],
   sides: readonly [ComparedSide, ComparedSide],
   { same, differences, state }: Comparison,
@@ -195,11 +195,7 @@ export function compareText(
     all.length > 0 ? [`${heading}:`, ...linesOf(all), ''] : [];
   const unknown = differences.filter(({ verdict }) => verdict === 'unknown').length;
   const count = differences.length - unknown;
-  const counts = [
-    `${String(same)} the same`,
-    `${String(count)} different`,
-    ...(unknown > 0 ? [`${String(unknown)} not in the snapshot`] : []),
-  ];
+  const counts = [`${same} the same`, `${count} different`, ...(unknown > 0 ? [`${unknown} not in the snapshot`] : [])];
   return [
     ...consequences.map((one) => describeConsequence(one, names)),
     ...(withoutMemory.length > 0

@@ -68,7 +68,7 @@ function section(title: string, lines: readonly string[]): readonly string[] {
 }
 
 /** Formats a run as text: the events, each with its number and that of its cause, then outages, expectations and assumptions. */
-export function runText(run: Run): string {
+function runText(run: Run): string {
   const { input, events, outages, verdicts, waiting, end_ms, bounded } = run;
   const verdictLines = verdicts.map(
     ({ passed, text, detail }) => `  ${passed ? 'held' : 'FAILED'}: ${text} (${detail})`,

@@ -81,7 +81,7 @@ function fileLines({ file, scenarios, errors = [], refused = [] }: FileResult): 
 }
 
 /** Formats a test report: a line for each scenario, its failed expectations below it, and the totals at the end. */
-export function testText({ files, passed, failed }: TestReport): string {
+function testText({ files, passed, failed }: TestReport): string {
   const refused = files.reduce((sum, file) => sum + (file.refused?.length ?? 0), 0);
   const sum = `${countOf(passed, 'scenario')} passed, ${failed} failed${refused > 0 ? `, ${refused} not run` : ''}.`;
   return [...files.flatMap(fileLines), sum, ''].join('\n');

@@ -34,7 +34,7 @@ const pipeWait = { step_ms: 10, maxSteps: 100 } as const;
  * Reads a file. Devices are refused, and pipes too unless `mayBePipe`: a shell creates one for `<( … )`. The result can be larger than the limit if the
  * file grows. Throws `UsageError` and system errors.
  */
-export function readBytes(file: string, mayBePipe: boolean, maxBytes: number = fileLimits.bytes): Uint8Array {
+function readBytes(file: string, mayBePipe: boolean, maxBytes: number = fileLimits.bytes): Uint8Array {
   const status = statSync(file);
   const isPipe = status.isFIFO() && mayBePipe;
   if (!status.isFile() && !status.isDirectory() && !isPipe) throw new UsageError(`cannot read ${file}: ${notAFile}`);
@@ -96,7 +96,7 @@ export const standardInput = '-';
 const standardInputName = '<stdin>';
 
 /** Names of files that can be imported, as opposed to designs. */
-export const importable = /\.(?:json|xml|clixml|csv|tsv|xlsx|xlsm|zip)$/i;
+const importable = /\.(?:json|xml|clixml|csv|tsv|xlsx|xlsm|zip)$/i;
 
 /** Returns a hint on how to import a file that another program has exported; undefined for other files. */
 export function importHint(name: string): string | undefined {
@@ -135,7 +135,7 @@ export function readSource(file: string, stdin: Uint8Array): SourceFile {
 }
 
 /** Reads a file that another one includes. Throws `UsageError`. */
-export function readPart(file: string): SourceFile {
+function readPart(file: string): SourceFile {
   return readFile(file, false);
 }
 
@@ -160,7 +160,7 @@ function namesIn(folder: string): readonly string[] {
 }
 
 /** Resolves the path in an `include`, relative to the file that contains it. Backslashes are separators too. */
-export function includedFile(name: string, from: string): string {
+function includedFile(name: string, from: string): string {
   const folder = from === standardInputName ? '.' : path.dirname(from);
   const file = name.replaceAll('\\', '/');
   return path.isAbsolute(file) ? path.normalize(file) : path.join(folder, file);

@@ -1,7 +1,7 @@
 /** What a breakpoint can watch: the element or statement in a line, a property, or a kind of problem. */
 
 import type { Place } from '../../language/declaration';
-import { touches } from '../../language/span';
+import { spanTouches } from '../../language/span';
 import type { Cluster } from '../../model/cluster';
 import { allGroups } from '../../model/guest-clusters';
 import { countWhile } from '../../run/columns';
@@ -141,7 +141,7 @@ function inScenario(design: SimulatedDesign, source: string, line: number): Watc
     for (const { span, kind } of statements) {
       const place = { declaration, span };
       const at = design.locate(place);
-      if (at?.range.start.line !== line && !touches(span, offset)) continue;
+      if (at?.range.start.line !== line && !spanTouches(span, offset)) continue;
       return { watched: { kind: kind === 'at' ? 'action' : 'expectation', at: place }, place };
     }
     const head = { declaration, span: block.header };

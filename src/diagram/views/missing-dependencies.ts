@@ -1,7 +1,7 @@
 /** The dependencies that a group should have according to its findings. */
 
 import type { Finding } from '../../language/declaration';
-import { touches } from '../../language/span';
+import { spanTouches } from '../../language/span';
 import type { Cluster } from '../../model/cluster';
 import { isDiskResource, isVirtualMachine, type Group, type Resource } from '../../model/elements';
 import { resolvePath } from '../../model/paths';
@@ -70,7 +70,7 @@ export function missingDependencies(
   );
   return (group) =>
     (reported.get(group.declaration) ?? []).flatMap(({ code, place }) => {
-      const resource = group.resources.find(({ block }) => touches(block.span, place.span.start));
+      const resource = group.resources.find(({ block }) => spanTouches(block.span, place.span.start));
       if (!resource) return [];
       const from = resourceId(resource);
       return providersMissing(code, resource, group, cluster).map((provider) => ({ from, to: resourceId(provider) }));

@@ -42,7 +42,7 @@ function layoutOf(declaration: Declaration): DeclarationLayout | undefined {
 }
 
 /** Returns the formatted text of each declaration, in order. */
-export function formatDeclarations(document: Document): readonly string[] {
+function formatDeclarations(document: Document): readonly string[] {
   const lineBreak = lineBreakOf(document);
   const layouts = document.declarations.map(layoutOf);
   const texts: string[] = [];
@@ -173,7 +173,7 @@ function commentsOf(declarations: readonly Declaration[]): readonly string[] {
 }
 
 /** Checks whether a text has the same meaning as the declaration, no syntax errors, and all its comments. */
-export function keepsMeaning(declaration: Declaration, text: string): boolean {
+function keepsMeaning(declaration: Declaration, text: string): boolean {
   const { declarations } = createDocument(declaration.file, text);
   return (
     declarations.every(({ problems }) => problems.length === 0) &&

@@ -10,7 +10,7 @@ import {
   indentWidth,
   tokenRolesOf,
   type PieceIndex,
-  type Roles,
+  type TokenRoles,
   type TokenRole,
 } from './spacing';
 
@@ -94,7 +94,7 @@ function write(
   role: TokenRole | undefined,
   isLast: boolean,
   index: PieceIndex,
-  roles: Roles,
+  roles: TokenRoles,
 ): void {
   if (isComment(piece) && line.hasToken && isLast && !spansLines(piece)) {
     line.comment = piece.text;
@@ -113,7 +113,7 @@ function write(
 }
 
 /** Returns a block as a row of a table; undefined if it has several lines, no body, or comments inside. */
-function rowOf(block: Block, index: PieceIndex, roles: Roles): FormatRow | undefined {
+function rowOf(block: Block, index: PieceIndex, roles: TokenRoles): FormatRow | undefined {
   const { body } = block;
   if (!body) return undefined;
   const open = roles.get(body.start);

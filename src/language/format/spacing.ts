@@ -18,7 +18,7 @@ export function spacesBetween(previous: Piece, piece: Piece, role: TokenRole | u
 }
 
 /** Joins pieces on one line. */
-export function inlineText(pieces: readonly Piece[], roles: Roles): string {
+export function inlineText(pieces: readonly Piece[], roles: TokenRoles): string {
   let text = '';
   let previous: Piece | undefined;
   for (const piece of pieces) {
@@ -43,7 +43,7 @@ export type TokenRole =
   | { readonly kind: 'open' | 'close'; readonly depth: number; readonly inline: boolean };
 
 /** Roles by the start offset of their piece. */
-export type Roles = ReadonlyMap<number, TokenRole>;
+export type TokenRoles = ReadonlyMap<number, TokenRole>;
 
 /** Finds the pieces of a declaration by offset. */
 export interface PieceIndex {
@@ -87,7 +87,7 @@ function staysOnOneLine(block: Block, body: NonNullable<Block['body']>, depth: n
   );
 }
 
-function inlineRoles(block: Block): Roles {
+function inlineRoles(block: Block): TokenRoles {
   const roles = new Map<number, TokenRole>();
   addBlock(roles, block, 0, true, () => true);
   return roles;
@@ -118,7 +118,7 @@ function addBlock(roles: Map<number, TokenRole>, block: Block, depth: number, in
 }
 
 /** Returns the role of each piece in a declaration without syntax errors. */
-export function tokenRolesOf(blocks: readonly Block[], index: PieceIndex): Roles {
+export function tokenRolesOf(blocks: readonly Block[], index: PieceIndex): TokenRoles {
   const roles = new Map<number, TokenRole>();
   addItems(roles, blocks, 0, false, (block, body, depth) => staysOnOneLine(block, body, depth, index));
   return roles;

@@ -4,7 +4,7 @@ import { actionForms } from '../schema/actions';
 import type { Token } from '../tokens';
 import type { ActionPhrase, Argument, Word } from '../tree';
 import { isWord, wordOfToken } from './cursor';
-import { fail, found, type ParsedLine } from './line';
+import { reportLineProblem, describeCurrentToken, type ParsedLine } from './line';
 
 interface Attempt {
   readonly phrase: ActionPhrase | undefined;
@@ -26,10 +26,13 @@ export function parseActionPhrase(line: ParsedLine): ActionPhrase | undefined {
   const start = line.at;
   line.at = reached;
   if (reached === start) {
-    return fail(line, `${found(line)} is not an action. Expected one of: ${expected.join(', ')}.`);
+    return reportLineProblem(
+      line,
+      `${describeCurrentToken(line)} is not an action. Expected one of: ${expected.join(', ')}.`,
+    );
   }
   const choice = expected.length > 2 ? `one of ${expected.join(', ')}` : expected.join(' or ');
-  return fail(line, `Expected ${choice}, found ${found(line)}.`);
+  return reportLineProblem(line, `Expected ${choice}, found ${describeCurrentToken(line)}.`);
 }
 
 function attempt(line: ParsedLine, form: string, pattern: readonly string[]): Attempt {

@@ -1,7 +1,7 @@
 /** Parses an attribute, `name = value`. */
 
 import { attributeSchema, blockSchema } from '../schema/schema';
-import { cover } from '../span';
+import { coveringSpan } from '../span';
 import { writeName, type Token } from '../tokens';
 import type { Attribute, Value, Word } from '../tree';
 import { isSign, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
@@ -19,7 +19,7 @@ export function parseAttribute(cursor: Cursor, parent: string | undefined, key: 
   const firstSign = cursor.next();
   let sign = firstSign;
   while (isSign(cursor.peek()) && onSameLine(cursor.peek())) sign = cursor.next();
-  const span = cover(name.span, spanOf(sign));
+  const span = coveringSpan(name.span, spanOf(sign));
   const isNameWrong = first.kind !== 'name';
   const isSignWrong = sign !== firstSign || sign.text !== '=';
   if (isNameWrong || isSignWrong) cursor.replaceReports(span);

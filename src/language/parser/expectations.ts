@@ -3,7 +3,17 @@
 import { expectedStates, subjectKinds } from '../schema/actions';
 import type { ExpectStatement, ExpectTerm, ExpectTime, SubjectPhrase } from '../tree';
 import { isWord, wordOfToken, type Cursor } from './cursor';
-import { fail, finishLine, found, peek, takeDuration, takeLine, takeName, takeWord, type ParsedLine } from './line';
+import {
+  reportLineProblem,
+  finishLine,
+  describeCurrentToken,
+  peekInLine,
+  takeDuration,
+  takeLine,
+  takeName,
+  takeWord,
+  type ParsedLine,
+} from './line';
 
 /** Parses `expect …`, with the cursor at `expect`. */
 export function parseExpect(cursor: Cursor): ExpectStatement {
@@ -17,21 +27,22 @@ export function parseExpect(cursor: Cursor): ExpectStatement {
 
 function parseTerm(line: ParsedLine): ExpectTerm | undefined {
   const next = line.tokens[line.at + 1];
-  if (peek(line)?.text === 'outage' && next?.text === 'of') {
+  if (peekInLine(line)?.text === 'outage' && next?.text === 'of') {
     line.at += 2;
     const subject = parseSubject(line);
     if (!subject) return undefined;
-    if (!takeWord(line, 'below')) return fail(line, `Expected 'below', found ${found(line)}.`);
+    if (!takeWord(line, 'below'))
+      return reportLineProblem(line, `Expected 'below', found ${describeCurrentToken(line)}.`);
     const below = takeDuration(line, 'below');
     return below && { kind: 'outage', subject, below };
   }
-  if (peek(line)?.text === 'no' && next?.text === 'outage') {
+  if (peekInLine(line)?.text === 'no' && next?.text === 'outage') {
     line.at += 2;
-    if (!takeWord(line, 'of')) return fail(line, `Expected 'of', found ${found(line)}.`);
+    if (!takeWord(line, 'of')) return reportLineProblem(line, `Expected 'of', found ${describeCurrentToken(line)}.`);
     const subject = parseSubject(line);
     return subject && { kind: 'no_outage', subject };
   }
-  if (peek(line)?.text === 'cluster' && (next?.text === 'running' || next?.text === 'stopped')) {
+  if (peekInLine(line)?.text === 'cluster' && (next?.text === 'running' || next?.text === 'stopped')) {
     line.at += 2;
     return { kind: 'cluster', state: wordOfToken(next) };
   }
@@ -41,13 +52,16 @@ function parseTerm(line: ParsedLine): ExpectTerm | undefined {
 
 function parseState(line: ParsedLine, subject: SubjectPhrase): ExpectTerm | undefined {
   if (takeWord(line, 'owned')) {
-    if (!takeWord(line, 'by')) return fail(line, `Expected 'by', found ${found(line)}.`);
+    if (!takeWord(line, 'by')) return reportLineProblem(line, `Expected 'by', found ${describeCurrentToken(line)}.`);
     const by = takeName(line, 'the name of a node');
     return by && { kind: 'owned', subject, by };
   }
-  const token = peek(line);
+  const token = peekInLine(line);
   if (token?.kind !== 'name' || !expectedStates.includes(token.text)) {
-    return fail(line, `Expected a state (${expectedStates.join(', ')}) or 'owned by', found ${found(line)}.`);
+    return reportLineProblem(
+      line,
+      `Expected a state (${expectedStates.join(', ')}) or 'owned by', found ${describeCurrentToken(line)}.`,
+    );
   }
   line.at += 1;
   const on = takeWord(line, 'on') ? takeName(line, 'the name of a node') : undefined;
@@ -57,7 +71,7 @@ function parseState(line: ParsedLine, subject: SubjectPhrase): ExpectTerm | unde
 function parseSubject(line: ParsedLine): SubjectPhrase | undefined {
   const first = takeName(line, 'the name of an element');
   if (!first) return undefined;
-  const token = peek(line);
+  const token = peekInLine(line);
   const isKind = !first.quoted && (subjectKinds as readonly string[]).includes(first.text);
   const named = token && isWord(token) && (token.kind === 'string' || !isStateWord(token.text));
   if (!isKind || !named) return { kind: undefined, name: first };

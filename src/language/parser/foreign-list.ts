@@ -1,7 +1,7 @@
 /** Recognizes lists in the syntax of PowerShell, YAML and other languages, and offers the correct form. */
 
 import { isBlockName } from '../schema/schema';
-import { cover } from '../span';
+import { coveringSpan } from '../span';
 import { writeName, writeString, type Token } from '../tokens';
 import type { ListValue, Value } from '../tree';
 import { isSign, isWord, onSameLine, spanOf, type Cursor } from './cursor';
@@ -81,7 +81,7 @@ export function parseForeignList(cursor: Cursor): ListValue | undefined {
   const first = cursor.peek();
   const last = cursor.peek(found.length - 1);
   cursor.skip(found.length);
-  const span = cover(spanOf(first), spanOf(last));
+  const span = coveringSpan(spanOf(first), spanOf(last));
   const items = found.items.map(({ kind, text }) => (kind === 'string' ? writeString(text) : writeName(text)));
   const meant = `[${items.join(', ')}]`;
   const written = cursor.text.slice(span.start, span.end).replaceAll(/\s+/g, ' ');

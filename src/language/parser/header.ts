@@ -1,7 +1,7 @@
 /** Recognizes block headers in the syntax of other languages, and offers the correct form. */
 
 import { attributeSchema, blockSchema, mayContain } from '../schema/schema';
-import { cover, type Span } from '../span';
+import { coveringSpan, type Span } from '../span';
 import { isNumber, writeName, type Token } from '../tokens';
 import type { Word } from '../tree';
 import { indentationAt, isSign, isWord, onSameLine, spanOf, type Cursor } from './cursor';
@@ -151,7 +151,7 @@ export function foreignHeader(cursor: Cursor, parent: string | undefined): Forei
   const keyword = isBlock(kind.text) ? kind.text.toLowerCase() : kind.text;
   const [name, ...others] = names;
   const label = name && {
-    span: cover(name.span, others.at(-1)?.span ?? name.span),
+    span: coveringSpan(name.span, others.at(-1)?.span ?? name.span),
     text: names.map(({ text }) => text).join(' '),
     quoted: name.quoted || others.length > 0,
   };

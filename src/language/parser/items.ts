@@ -3,7 +3,7 @@
 import { fitted } from '../../util/arrays';
 import type { Problem } from '../declaration';
 import { attributeSchema, blockSchema, keyedAttributes } from '../schema/schema';
-import { cover, type Span } from '../span';
+import { coveringSpan, type Span } from '../span';
 import type { Token } from '../tokens';
 import type { Block, Item, Word } from '../tree';
 import { parseAttribute, parseWithoutEquals } from './attribute';
@@ -184,7 +184,7 @@ function parseBlock(cursor: Cursor, around: Surroundings, labelToken: Token | un
   const indentation = indentationAt(cursor.text, cursor.peek().start);
   const keyword = wordOfToken(cursor.next());
   const label = labelToken ? wordOfToken(cursor.next()) : undefined;
-  const header = { keyword, label, span: label ? cover(keyword.span, label.span) : keyword.span, indentation };
+  const header = { keyword, label, span: label ? coveringSpan(keyword.span, label.span) : keyword.span, indentation };
   const open = cursor.peek();
   if (open.kind === '{') {
     cursor.next();
@@ -211,7 +211,7 @@ function parseForeign(cursor: Cursor, around: Surroundings, foreign: ForeignHead
   const header = {
     keyword,
     label,
-    span: label ? cover(keyword.span, label.span) : keyword.span,
+    span: label ? coveringSpan(keyword.span, label.span) : keyword.span,
     indentation: indentationAt(cursor.text, span.start),
   };
   cursor.skip(foreign.length);
@@ -283,7 +283,7 @@ function insideOf({ keyword, indentation }: Header, { depth }: Surroundings, byI
 
 /** Skips a block that is nested too deeply. `start` is the offset of its `{`, if it has one. */
 function tooDeep(cursor: Cursor, header: Header, start: number | undefined): Block {
-  cursor.report(`Too many nested blocks: at most ${String(maxDepth)} are allowed.`, header.span);
+  cursor.report(`Too many nested blocks: at most ${maxDepth} are allowed.`, header.span);
   if (start === undefined) return blockOf(header, undefined, []);
   skipBody(cursor);
   return blockOf(header, { start, end: cursor.lastEnd() }, []);

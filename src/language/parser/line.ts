@@ -32,14 +32,14 @@ export function takeLine(cursor: Cursor, begin = false): ParsedLine {
 }
 
 /** Returns the next token of a line; undefined at its end. */
-export function peek(line: ParsedLine): Token | undefined {
+export function peekInLine(line: ParsedLine): Token | undefined {
   return line.tokens[line.at];
 }
 
 /** Reports a problem at the current token. Only the first problem of a line is reported. */
-export function fail(line: ParsedLine, message: string): undefined {
+export function reportLineProblem(line: ParsedLine, message: string): undefined {
   if (!line.failed) {
-    const token = peek(line);
+    const token = peekInLine(line);
     line.report(message, token ? spanOf(token) : { start: line.end, end: line.end });
   }
   line.failed = true;
@@ -47,14 +47,14 @@ export function fail(line: ParsedLine, message: string): undefined {
 }
 
 /** Describes the current token for a message. */
-export function found(line: ParsedLine): string {
-  const token = peek(line);
+export function describeCurrentToken(line: ParsedLine): string {
+  const token = peekInLine(line);
   return token ? describeToken(token) : 'the end of the line';
 }
 
 /** Skips a keyword if it comes next. Returns whether it did. */
 export function takeWord(line: ParsedLine, word: string): boolean {
-  const token = peek(line);
+  const token = peekInLine(line);
   if (token?.kind !== 'name' || token.text !== word) return false;
   line.at += 1;
   return true;
@@ -62,17 +62,21 @@ export function takeWord(line: ParsedLine, word: string): boolean {
 
 /** Reads a name. `what` describes it in the error message if it is missing. */
 export function takeName(line: ParsedLine, what: string): Word | undefined {
-  const token = peek(line);
-  if (!token || !isWord(token)) return fail(line, `Expected ${what}, found ${found(line)}.`);
+  const token = peekInLine(line);
+  if (!token || !isWord(token))
+    return reportLineProblem(line, `Expected ${what}, found ${describeCurrentToken(line)}.`);
   line.at += 1;
   return wordOfToken(token);
 }
 
 /** Reads a time after the word `after`. */
 export function takeDuration(line: ParsedLine, after: string): NumberValue | undefined {
-  const token = peek(line);
+  const token = peekInLine(line);
   if (token?.kind !== 'number') {
-    return fail(line, `Expected a duration such as 30s after '${after}', found ${found(line)}.`);
+    return reportLineProblem(
+      line,
+      `Expected a duration such as 30s after '${after}', found ${describeCurrentToken(line)}.`,
+    );
   }
   line.at += 1;
   const number = numberOfToken(token);
@@ -105,11 +109,11 @@ function whyNoTime(value: number, unit: string | undefined): string {
 
 /** Reports the remaining tokens of a statement. After a name, they are often the rest of it: `Cluster Network 1`. */
 export function finishLine(line: ParsedLine): void {
-  const [last, token] = [line.tokens[line.at - 1], peek(line)];
+  const [last, token] = [line.tokens[line.at - 1], peekInLine(line)];
   if (!token) return;
   const isRest = last?.kind === 'name' && (token.kind === 'number' || /^[A-Z]/.test(token.text));
   const startsNext = token.text === 'expect' || token.text === 'at';
   const rest = isRest ? ' Put a name with spaces in quotation marks.' : '';
   const hint = startsNext ? ` Write it on a line of its own, or put ';' before it.` : rest;
-  fail(line, `Unexpected ${found(line)}.${hint}`);
+  reportLineProblem(line, `Unexpected ${describeCurrentToken(line)}.${hint}`);
 }

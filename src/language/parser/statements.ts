@@ -3,7 +3,7 @@
 import type { AtStatement } from '../tree';
 import { parseActionPhrase } from './actions';
 import { spanOf, type Cursor } from './cursor';
-import { finishLine, peek, takeDuration, takeLine, takeWord } from './line';
+import { finishLine, peekInLine, takeDuration, takeLine, takeWord } from './line';
 
 /** Parses `at TIME ACTION`, with the cursor at `at`. */
 export function parseAt(cursor: Cursor): AtStatement {
@@ -42,7 +42,7 @@ export function parseActionLine(cursor: Cursor): AtStatement {
   const start = cursor.peek().start;
   const line = takeLine(cursor, true);
   takeWord(line, 'at');
-  const time = peek(line)?.kind === 'number' ? takeDuration(line, 'at') : undefined;
+  const time = peekInLine(line)?.kind === 'number' ? takeDuration(line, 'at') : undefined;
   const action = parseActionPhrase(line);
   if (action) finishLine(line);
   return { kind: 'at', span: { start, end: line.end }, time, action };

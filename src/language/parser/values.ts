@@ -2,8 +2,8 @@
 
 import { fitted } from '../../util/arrays';
 import { knownUnit } from '../schema/units';
-import { cover } from '../span';
-import { match, type Token } from '../tokens';
+import { coveringSpan } from '../span';
+import { matchAt, type Token } from '../tokens';
 import type { NumberValue, Value } from '../tree';
 import { describeToken, isWord, onSameLine, spanOf, type Cursor } from './cursor';
 
@@ -14,7 +14,7 @@ const leadingDigits = /-?[0-9.]+/y;
 
 /** Splits a number token into number and unit. */
 export function numberOfToken(token: Token): NumberValue {
-  const digits = match(leadingDigits, token.text, 0) || '0';
+  const digits = matchAt(leadingDigits, token.text, 0) || '0';
   const unit = token.text.slice(digits.length);
   return {
     kind: 'number',
@@ -78,7 +78,7 @@ function join(kind: 'and' | 'or', operands: readonly Value[]): Value | undefined
   const [first] = operands;
   const last = operands.at(-1);
   if (!first || !last || first === last) return first;
-  return { kind, span: cover(first.span, last.span), operands: fitted(operands), parenthesized: false };
+  return { kind, span: coveringSpan(first.span, last.span), operands: fitted(operands), parenthesized: false };
 }
 
 function isOperator(token: Token, operator: string): boolean {
@@ -148,7 +148,7 @@ function parseNumber(cursor: Cursor, token: Token): NumberValue {
 function parseParentheses(cursor: Cursor, depth: number): Value | undefined {
   const open = cursor.next();
   if (depth > maxDepth) {
-    cursor.report(`Too many nested parentheses: at most ${String(maxDepth)} are allowed.`, spanOf(open));
+    cursor.report(`Too many nested parentheses: at most ${maxDepth} are allowed.`, spanOf(open));
     return skipNested(cursor, open);
   }
   const inner = startsValue(cursor.peek()) ? parseOr(cursor, depth) : undefined;
@@ -184,7 +184,7 @@ function skipNested(cursor: Cursor, open: Token): Value {
 function parseList(cursor: Cursor, depth: number): Value | undefined {
   const open = cursor.next();
   if (depth > maxDepth) {
-    cursor.report(`Too many nested lists: at most ${String(maxDepth)} are allowed.`, spanOf(open));
+    cursor.report(`Too many nested lists: at most ${maxDepth} are allowed.`, spanOf(open));
     return skipNested(cursor, open);
   }
   const items: Value[] = [];

@@ -114,7 +114,7 @@ function patternOf(pattern: string): string {
 }
 
 /** Returns the text of the language reference. */
-export function referenceMarkdown(): string {
+function referenceMarkdown(): string {
   return [
     '# The .hacluster language',
     '',

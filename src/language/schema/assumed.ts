@@ -1,7 +1,7 @@
 /** The attribute `assumed`, with which an import marks the values that its input did not contain. */
 import type { AttributeSchema } from './types';
 
-export const assumed = {
+export const assumedAttribute = {
   type: 'strings',
   doc: 'Attributes, or "name", that an import has made up because its input lacks them. Scripts do not apply them. Remove the entry when you have checked the value.',
 } as const satisfies AttributeSchema;

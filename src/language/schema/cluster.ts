@@ -1,7 +1,7 @@
 /** The `cluster` block, with `quorum` and `rules`. */
 
 import { sources } from '../sources';
-import { assumed } from './assumed';
+import { assumedAttribute } from './assumed';
 import type { BlockSchema } from './types';
 import { versions } from './version';
 
@@ -246,7 +246,7 @@ export const clusterBlocks = {
         doc: 'Whether the cluster opens the file share witness with a local account, so that it needs no domain controller.',
         source: sources.fileShareWitness,
       },
-      assumed,
+      assumed: assumedAttribute,
     },
   },
   rules: {

@@ -1,11 +1,11 @@
 /** The blocks for networks, nodes, sites, racks, storage and disks. */
 
 import { sources } from '../sources';
-import { assumed } from './assumed';
+import { assumedAttribute } from './assumed';
 import type { BlockSchema } from './types';
 
 /** The attributes of all elements that can fail in the availability calculation. */
-export const reliability = {
+export const reliabilityAttributes = {
   mtbf: {
     type: 'duration',
     min: 0,
@@ -50,7 +50,7 @@ export const fabricBlocks = {
         doc: 'Virtual switches that are connected to the network, by name. Virtual machines on them leave a node that loses the network (from 2012R2 on).',
         source: sources.networkAdapter,
       },
-      ...reliability,
+      ...reliabilityAttributes,
     },
   },
   node: {
@@ -150,14 +150,14 @@ export const fabricBlocks = {
         default: 0,
         doc: 'Time that the host needs to start, until its cluster service is running.',
       },
-      ...reliability,
+      ...reliabilityAttributes,
     },
   },
   site: {
     label: 'name',
     top: true,
     doc: 'A site: nodes, storage, switches and servers that can fail together.',
-    attributes: { ...reliability, assumed },
+    attributes: { ...reliabilityAttributes, assumed: assumedAttribute },
   },
   rack: {
     label: 'name',
@@ -165,7 +165,7 @@ export const fabricBlocks = {
     doc: 'A rack: nodes, switches and servers that can fail together.',
     attributes: {
       site: { type: 'reference', to: 'site', doc: 'Site of the rack.' },
-      ...reliability,
+      ...reliabilityAttributes,
     },
   },
   storage: {
@@ -245,7 +245,7 @@ export const fabricBlocks = {
         doc: 'Storage Spaces Direct: size of all cache drives in each node. Each TB adds 4GB to memory_reserve.',
         source: sources.planVolumes,
       },
-      ...reliability,
+      ...reliabilityAttributes,
     },
   },
   disk: {
@@ -302,8 +302,8 @@ export const fabricBlocks = {
         doc: 'Storage Spaces Direct: how the volume stores its data, and so how many servers it can lose.',
         source: sources.volumeResiliency,
       },
-      ...reliability,
-      assumed,
+      ...reliabilityAttributes,
+      assumed: assumedAttribute,
     },
   },
   volume: {

@@ -1,7 +1,7 @@
 /** The blocks for groups and affinity rules. */
 
 import { sources } from '../sources';
-import { assumed } from './assumed';
+import { assumedAttribute } from './assumed';
 import type { BlockSchema } from './types';
 
 /** Resource types that a group can contain, in the order of Failover Cluster Manager. */
@@ -134,7 +134,7 @@ export const groupBlocks = {
         doc: 'Site in which the group should run.',
         source: sources.groupProperties,
       },
-      assumed,
+      assumed: assumedAttribute,
     },
   },
   affinity_rule: {
@@ -160,7 +160,7 @@ export const groupBlocks = {
         doc: 'Groups that the rule applies to.',
         source: sources.affinityRules,
       },
-      assumed,
+      assumed: assumedAttribute,
     },
   },
 } as const satisfies Readonly<Record<string, BlockSchema>>;

@@ -1,6 +1,6 @@
 /** The blocks for the infrastructure of a cluster: switches, adapters, servers outside the cluster, and replicas. */
 import { sources } from '../sources';
-import { reliability } from './fabric';
+import { reliabilityAttributes } from './fabric';
 import type { BlockSchema } from './types';
 
 export const infrastructureBlocks = {
@@ -24,7 +24,7 @@ export const infrastructureBlocks = {
       },
       site: { type: 'reference', to: 'site', doc: 'Site of the switch.' },
       rack: { type: 'reference', to: 'rack', doc: 'Rack of the switch.' },
-      ...reliability,
+      ...reliabilityAttributes,
     },
   },
   adapter: {
@@ -44,7 +44,7 @@ export const infrastructureBlocks = {
         defaultText: 'a direct cable to the one other node, or the storage, on its network',
         doc: 'Switch that the adapter is connected to.',
       },
-      ...reliability,
+      ...reliabilityAttributes,
     },
   },
   server: {
@@ -66,7 +66,7 @@ export const infrastructureBlocks = {
       },
       site: { type: 'reference', to: 'site', doc: 'Site of the server.' },
       rack: { type: 'reference', to: 'rack', doc: 'Rack of the server.' },
-      ...reliability,
+      ...reliabilityAttributes,
     },
   },
   replica: {

@@ -1,7 +1,7 @@
 /** The blocks for the resources of a group, except virtual machines. */
 
 import { sources } from '../sources';
-import { assumed } from './assumed';
+import { assumedAttribute } from './assumed';
 import type { AttributeSchema, BlockSchema } from './types';
 
 const forever = 4_294_967_295;
@@ -102,7 +102,7 @@ export const commonResourceAttributes = {
     doc: 'Time between two thorough health checks.',
     source: sources.resourceProperties,
   },
-  assumed,
+  assumed: assumedAttribute,
 } as const satisfies Readonly<Record<string, AttributeSchema>>;
 
 /** Returns the attributes for the times in ms that a resource takes to come online and to go offline. */

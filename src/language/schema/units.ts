@@ -49,9 +49,9 @@ export function knownUnit(word: string): string | undefined {
 
 function write(units: Readonly<Record<string, number>>, value: number, smallest: string): string {
   for (const [unit, factor] of Object.entries(units)) {
-    if (value !== 0 && value % factor === 0) return `${String(value / factor)}${unit}`;
+    if (value !== 0 && value % factor === 0) return `${value / factor}${unit}`;
   }
-  return `${String(value)}${smallest}`;
+  return `${value}${smallest}`;
 }
 
 /**
@@ -59,7 +59,7 @@ function write(units: Readonly<Record<string, number>>, value: number, smallest:
  * up.
  */
 export function writeSize(bytes: number): string {
-  return bytes % 1024 === 0 ? write(sizeUnits, bytes, 'KB') : `${String(Math.ceil(bytes / 1024))}KB`;
+  return bytes % 1024 === 0 ? write(sizeUnits, bytes, 'KB') : `${Math.ceil(bytes / 1024)}KB`;
 }
 
 /** Formats a duration as in a design, with the largest unit that needs no decimals: `90s`, `6h`. */

@@ -3,7 +3,7 @@
 import type { Declaration, Finding } from '../../language/declaration';
 import { isBlockName } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
-import { fitted, ofEach, together } from '../../util/arrays';
+import { fitted, ofEach, concatenated } from '../../util/arrays';
 import { maxScenarioActions } from '../../util/limits';
 import { formatNumber } from '../../util/text';
 import {
@@ -97,7 +97,7 @@ export function bindDeclaration(declaration: Declaration, defaults: Defaults): B
     parts: partsIn(declared),
     words: wordsIn(declaration.blocks, defaults),
     uses: fitted(uses),
-    findings: together(syntaxFindings(declaration), reporter.findings),
+    findings: concatenated(syntaxFindings(declaration), reporter.findings),
   };
 }
 
@@ -258,14 +258,14 @@ export function partsIn(declared: readonly TopLevelElement[]): DeclarationParts 
   const byKind: ElementsByKind = {};
   for (const one of declared) add(byKind, one.kind, one.element);
   const { group: groups = none, guest_cluster: guestClusters = none, disk: disks = none } = byKind;
-  const allGroups = together(
+  const allGroups = concatenated(
     groups,
     ofEach(guestClusters, (guest) => guest.groups),
   );
   const resources = ofEach(allGroups, (group) => group.resources);
   const grouped = ofEach(groups, (group) => fitted(group.resources.filter(isVirtualMachine)));
   const standaloneMachines = byKind.virtual_machine ?? none;
-  const virtualMachines = together(grouped, standaloneMachines);
+  const virtualMachines = concatenated(grouped, standaloneMachines);
   return {
     cluster: byKind.cluster ?? none,
     networks: byKind.network ?? none,

@@ -16,7 +16,7 @@ export interface Defaults {
 }
 
 /** The context in which a block is read. Findings and references are added to it. */
-export interface Reading {
+export interface ReadContext {
   readonly defaults: Defaults;
   readonly reporter: Reporter;
   readonly uses: ReferenceUse[];
@@ -27,7 +27,7 @@ export interface Reading {
 /** Reads the attributes of a block, reports errors and adds the defaults. */
 export function readValues(
   block: Block,
-  { defaults, reporter, uses, partial }: Reading,
+  { defaults, reporter, uses, partial }: ReadContext,
 ): Readonly<Record<string, unknown>> {
   const schema = blockSchema(block.keyword.text);
   if (!schema) return {};
@@ -223,7 +223,7 @@ const copies: Readonly<Partial<Record<string, Copy>>> = {
 const known = new Map<BlockSchema, Map<Version, BlockTemplate>>();
 
 /** Returns the data for a kind of block in a release. Cached. */
-export function templateOf(keyword: string, schema: BlockSchema, version: Version): BlockTemplate {
+function templateOf(keyword: string, schema: BlockSchema, version: Version): BlockTemplate {
   const found = known.get(schema)?.get(version);
   if (found) return found;
   const blank = makeBlank(keyword, schema, version);

@@ -5,7 +5,7 @@ import { partsIn, type BoundDeclaration } from '../bind/declaration';
 import { writtenWords } from '../bind/written-words';
 import { completeGroup } from './group';
 import { disksNeeded, shortMachinesOf, type WrittenDesign } from './needs';
-import { createFactRecorder, declaredFactsIn, changedFactKeys } from './notes';
+import { createFactRecorder, declaredFactsIn, changedFactKeys } from './recorder';
 import { planGroup, type ResourceClaims, type GroupPlan } from './plan';
 
 /** The declarations of a design, including the resources implied by virtual machines in the short form. */

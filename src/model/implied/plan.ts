@@ -159,6 +159,6 @@ export function configurationName(
 function freeName({ resources, disks }: Pick<WrittenDesign, 'resources' | 'disks'>, name: string): string {
   let free = name;
   const isTaken = (key: string): boolean => resources.get(key) !== undefined || disks.get(key) !== undefined;
-  for (let number = 2; isTaken(free.toLowerCase()); number += 1) free = `${name} ${String(number)}`;
+  for (let number = 2; isTaken(free.toLowerCase()); number += 1) free = `${name} ${number}`;
   return free;
 }

@@ -2,14 +2,13 @@
 
 import type { Fault } from '../../analysis/failures/faults';
 import { exemptServices, servicesOf } from '../../analysis/failures/services';
-import { singlePointsAmong } from '../../analysis/tolerance/single-faults';
-import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
+import { singlePointsAmong, type SingleFault, type SingleFaults } from '../../analysis/tolerance/single-faults';
 import { ids } from '../../diagram/ids';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
-import { formatCount, formatList, someOf } from '../../util/text';
 import type { Verdict } from '../../protocol/interchange';
 import type { SideBarRow, VerdictRow } from '../../protocol/side-bar';
+import { formatCount, formatList, someOf } from '../../util/text';
 import { nodeVerdict } from '../tolerance/single-faults';
 import { pluralOfKind } from '../tolerance/verdict';
 import { describeWhyUntested, formatServiceCount } from '../verdict';

@@ -19,7 +19,7 @@ import { fixAll } from '../../checks/fix';
 import { hasSyntaxErrors } from '../../checks/queries/syntax';
 import type { Edit, Finding } from '../../language/declaration';
 import type { Document } from '../../language/document';
-import { touches } from '../../language/span';
+import { spanTouches } from '../../language/span';
 import { readDesign, type Design } from '../../model/design';
 import { machinesOf } from '../../model/owners';
 import { isRecord } from '../../protocol/parse';
@@ -301,10 +301,12 @@ export function formActions(
 ): CodeAction[] {
   const { cluster, documents } = design;
   const { declaration, offset } = document.spotAt(range.start);
-  const group = cluster.groups.all.find((one) => one.declaration === declaration && touches(one.block.span, offset));
+  const group = cluster.groups.all.find(
+    (one) => one.declaration === declaration && spanTouches(one.block.span, offset),
+  );
   if (!group || hasSyntaxErrors(declaration)) return [];
   const all = machinesOf(group);
-  const here = all.filter(({ block }) => touches(block.span, offset));
+  const here = all.filter(({ block }) => spanTouches(block.span, offset));
   const machines = here.length > 0 ? here.slice(0, 1) : all;
   const action = (title: string, edits: readonly Edit[] | undefined): CodeAction[] => {
     const own = edits && placed(edits, documents);

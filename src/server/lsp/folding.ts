@@ -3,7 +3,7 @@
 import { FoldingRangeKind, type FoldingRange, type SelectionRange } from 'vscode-languageserver';
 import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';
-import { touches, type Position, type Range, type Span } from '../../language/span';
+import { spanTouches, type Position, type Range, type Span } from '../../language/span';
 import type { Item } from '../../language/tree';
 import { syntaxItemsOf, syntaxValuesOf, whereIs } from './lookup';
 
@@ -111,7 +111,7 @@ export function selectionRangesAt(document: Document, positions: readonly Positi
     const { declaration, offset, blocks, item } = whereIs(document, position);
     const spans = [...blocks, ...(item ? [item] : [])]
       .flatMap(partsOf)
-      .filter((span) => touches(span, offset))
+      .filter((span) => spanTouches(span, offset))
       .sort((a, b) => b.end - b.start - (a.end - a.start) || a.start - b.start);
     // If several spans touch each other at the position, only one of them can be used.
     const nested = spans.reduce<readonly Span[]>((row, span) => {

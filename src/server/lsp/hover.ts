@@ -15,7 +15,7 @@ import { blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema, BlockSchema } from '../../language/schema/types';
 import { bytesOf, millisecondsOf } from '../../language/schema/units';
 import { atVersion, type Version } from '../../language/schema/version';
-import { touches, type Position, type Span } from '../../language/span';
+import { spanTouches, type Position, type Span } from '../../language/span';
 import type { AtStatement, NumberValue, Value } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
@@ -81,7 +81,7 @@ function ofPath({ design }: NamedSubject, where: Where): HoverText | undefined {
 
 function ofKeyword({ blocks, offset }: Where): HoverText | undefined {
   const keyword = blocks.at(-1)?.keyword;
-  const schema = keyword && touches(keyword.span, offset) ? blockSchema(keyword.text) : undefined;
+  const schema = keyword && spanTouches(keyword.span, offset) ? blockSchema(keyword.text) : undefined;
   return keyword && schema && { span: keyword.span, markdown: describeBlock(keyword.text, schema) };
 }
 
@@ -97,13 +97,13 @@ function numberInWords({ value, unit }: NumberValue): string | undefined {
 
 function innermost(value: Value, offset: number): Value {
   const inside = value.kind === 'list' ? value.items : 'operands' in value ? value.operands : [];
-  const found = inside.find(({ span }) => touches(span, offset));
+  const found = inside.find(({ span }) => spanTouches(span, offset));
   return found ? innermost(found, offset) : value;
 }
 
 function ofValue(name: string, value: Value, schema: AttributeSchema, offset: number): HoverText | undefined {
   const exact = innermost(value, offset);
-  if (!touches(exact.span, offset)) return undefined;
+  if (!spanTouches(exact.span, offset)) return undefined;
   const number = exact.kind === 'number' ? numberInWords(exact) : undefined;
   const meaning = `\`${name}\`: ${schema.doc}`;
   return { span: exact.span, markdown: number === undefined ? meaning : `${number}\n\n${meaning}` };
@@ -112,9 +112,9 @@ function ofValue(name: string, value: Value, schema: AttributeSchema, offset: nu
 function ofItem({ design }: NamedSubject, { blocks, item, offset }: Where): HoverText | undefined {
   if (item?.kind === 'at') {
     const { time, action } = item;
-    if (time && touches(time.span, offset)) return { span: time.span, markdown: numberInWords(time) ?? time.text };
+    if (time && spanTouches(time.span, offset)) return { span: time.span, markdown: numberInWords(time) ?? time.text };
     const markdown = describeAction(item);
-    return action && markdown !== undefined && touches(action.span, offset)
+    return action && markdown !== undefined && spanTouches(action.span, offset)
       ? { span: action.span, markdown }
       : undefined;
   }
@@ -122,7 +122,7 @@ function ofItem({ design }: NamedSubject, { blocks, item, offset }: Where): Hove
   const { name, value } = item;
   const schema = schemaOf(blocks.at(-1)?.keyword.text, name.text);
   if (!schema) return undefined;
-  if (touches(name.span, offset)) {
+  if (spanTouches(name.span, offset)) {
     return { span: name.span, markdown: describeAttribute(name.text, schema, design.cluster.version) };
   }
   return value && ofValue(name.text, value, schema, offset);

@@ -17,7 +17,7 @@ import type { Document } from '../../language/document';
 import { resourceKeywords } from '../../language/schema/group';
 import { attributeSchema, blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema } from '../../language/schema/types';
-import { touches, type Position, type Span } from '../../language/span';
+import { spanTouches, type Position, type Span } from '../../language/span';
 import type { Block, Item, Value } from '../../language/tree';
 import { blocksIn } from '../../model/bind/element';
 import type { Design } from '../../model/design';
@@ -40,7 +40,7 @@ export interface Where {
 
 /** Returns the item at `offset`. If two items touch there, the one that begins at `offset` is preferred. */
 function at<T extends Item>(items: readonly T[], offset: number): T | undefined {
-  const touched = items.filter(({ span }) => touches(span, offset));
+  const touched = items.filter(({ span }) => spanTouches(span, offset));
   return touched.find(({ span }) => offset < span.end) ?? touched[0];
 }
 
@@ -139,12 +139,12 @@ function namespacesOfBlock(keyword: string): readonly Namespace[] {
  */
 export function nameAt({ design }: NamedSubject, { declaration, offset, blocks }: Where): NameAt | undefined {
   const names = nameIndexOf(design);
-  const reference = referencesIn(design, declaration).find(({ ref }) => touches(ref.place.span, offset));
+  const reference = referencesIn(design, declaration).find(({ ref }) => spanTouches(ref.place.span, offset));
   const meaning = reference && resolveReference(names, reference);
   if (reference && meaning) return { span: reference.ref.place.span, declared: meaning };
   const block = blocks.at(-1);
   const label = block?.label;
-  if (!label || !touches(label.span, offset)) return undefined;
+  if (!label || !spanTouches(label.span, offset)) return undefined;
   // The adapters of one name are one element, in `defaults` and in all nodes.
   const adapter = block.keyword.text === 'adapter' ? names.find('adapter', label.text.toLowerCase()) : undefined;
   if (adapter) return { span: label.span, declared: adapter };
@@ -248,9 +248,9 @@ export function pathAt({ blocks, item, offset }: Where): PathAt | undefined {
   if (item?.kind === 'attribute') {
     const isPath = schemaOf(block.keyword.text, item.name.text)?.type === 'path';
     const path = isPath ? textOf(item.value) : undefined;
-    return path && touches(path.span, offset) ? path : undefined;
+    return path && spanTouches(path.span, offset) ? path : undefined;
   }
   const { label } = block;
   const isPath = blockSchema(block.keyword.text)?.label === 'path';
-  return isPath && label && touches(label.span, offset) ? { text: label.text, span: label.span } : undefined;
+  return isPath && label && spanTouches(label.span, offset) ? { text: label.text, span: label.span } : undefined;
 }

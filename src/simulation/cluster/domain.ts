@@ -1,11 +1,10 @@
 /** The domain: it is available to a node that reaches a domain controller, which can be a virtual machine of the cluster. */
-import { formatList } from '../../util/text';
 import { subjectOf } from '../../run/trace';
+import { formatList } from '../../util/text';
 import { lacksDomain, reachesController } from '../questions/domain';
 import { isUp } from '../questions/nodes';
 import { ruleDetails } from '../rules';
-import { record } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { record, type Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
 
 /** Notes which node has an open connection to the witness: the owner of the core group, if it could authenticate. */

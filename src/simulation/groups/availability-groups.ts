@@ -5,12 +5,10 @@
 import { inContact } from '../questions/networks';
 import { isUp } from '../questions/nodes';
 import { replicaOn } from '../questions/replicas';
-import { record } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { record, type Engine } from '../state/engine';
 import type { GroupRun, NodeRun } from '../state/records';
 import { mayLackData, promote, reviewSecondary } from '../storage/replication';
-import { mayMove, moveGroup } from './moves';
-import type { MoveOrder } from './moves';
+import { mayMove, moveGroup, type MoveOrder } from './moves';
 
 /** Makes the replica on the owner of each availability group its primary, and reviews the others. */
 export function reviewAvailabilityGroups(engine: Engine, cause: number): void {

@@ -1,15 +1,19 @@
-import { readFileSync, readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkDesign } from '../../../src/checks/check';
 import { addDisk, addNode, addRole, addVirtualMachine } from '../../../src/checks/edits/add-elements';
-import { changeMemory, changeOwner, editedDesign, withoutNewErrors } from '../../../src/checks/edits/change-element';
-import type { DesignEdit } from '../../../src/checks/edits/change-element';
+import {
+  changeMemory,
+  changeOwner,
+  editedDesign,
+  withoutNewErrors,
+  type DesignEdit,
+} from '../../../src/checks/edits/change-element';
 import { deleteElement } from '../../../src/checks/edits/delete-element';
 import { createDocument } from '../../../src/language/document';
 import { sizeUnits } from '../../../src/language/schema/units';
-import { readDesign } from '../../../src/model/design';
-import type { Design } from '../../../src/model/design';
+import { readDesign, type Design } from '../../../src/model/design';
 import { runToEnd } from '../../../src/util/slices';
 import { anyDesign } from '../../analysis/any-design';
 import { designOf } from '../../support/design';

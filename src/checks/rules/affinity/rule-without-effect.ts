@@ -48,7 +48,7 @@ function tooFewPlaces(rule: AffinityRule, kind: AffinityKind, { size }: Keys, { 
   const count = (isAboutNodes ? nodes : domains === 'rack' ? racks : sites).all.length;
   const needed = kind.startsWith('different') ? size : 2;
   if (count >= needed) return undefined;
-  const message = `${rule.name} needs ${countOf(needed, isAboutNodes ? 'node' : domains)}, but the design has ${String(count)}.`;
+  const message = `${rule.name} needs ${countOf(needed, isAboutNodes ? 'node' : domains)}, but the design has ${count}.`;
   return { message, place: writtenValueOf(rule, 'kind') };
 }
 

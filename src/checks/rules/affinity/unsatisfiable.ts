@@ -35,14 +35,14 @@ function oneTooMany(design: Checked, group: Group, name: string): readonly Found
   if (members.length < 2 || position > cluster.nodes.all.length) return [];
   const { isNever, room: placeableCount } = placeableGroups(cluster, members);
   if (position !== placeableCount) return [];
-  const who = `${String(members.length)} groups are in the enforced anti-affinity class ${name}`;
+  const who = `${members.length} groups are in the enforced anti-affinity class ${name}`;
   const rest = countOf(members.length - placeableCount, 'group');
   const place = classNamePlace(group, name);
   if (isNever) {
     const message = `${who}, but only ${countOf(placeableCount, 'node')} can own them: ${rest}, including ${group.name}, cannot run.`;
     return [{ message, place }];
   }
-  const message = `${who}: after ${countOf(cluster.tolerates, 'node failure')} only ${String(placeableCount)} of them can run, and ${rest} stays offline.`;
+  const message = `${who}: after ${countOf(cluster.tolerates, 'node failure')} only ${placeableCount} of them can run, and ${rest} stays offline.`;
   return [{ severity: 'warning', message, place }];
 }
 

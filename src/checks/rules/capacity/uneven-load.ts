@@ -6,7 +6,7 @@ import { nodeMb } from '../../../model/memory';
 import { nodesThatCanTake } from '../../../model/owners';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
-import { thresholds } from '../../phrases';
+import { ruleThresholds } from '../../phrases';
 import { groupMbAtStart, hostsAnything, isUpAtStart, loadMb, startOn } from '../../queries/load';
 import { headerOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
@@ -22,7 +22,7 @@ export const unevenLoad: DesignRule = {
       .map((node): Host => ({ node, usedMb: loadMb(design, node), hasMb: nodeMb(node) }));
     return hosts.flatMap((host) => {
       const share = shareOf(host);
-      return share > thresholds.busyShare && share <= 1 ? relieved(design, hosts, host) : [];
+      return share > ruleThresholds.busyShare && share <= 1 ? relieved(design, hosts, host) : [];
     });
   },
 };
@@ -71,7 +71,7 @@ function relieved(design: Checked, hosts: readonly Host[], from: Host): readonly
 function bestMove(design: Checked, hosts: readonly Host[], from: Host): Relief | undefined {
   const share = shareOf(from);
   const quiet = hosts
-    .filter((host) => shareOf(host) < share * thresholds.unevenPart)
+    .filter((host) => shareOf(host) < share * ruleThresholds.unevenPart)
     .sort((one, other) => other.hasMb - other.usedMb - (one.hasMb - one.usedMb));
   if (quiet.length === 0) return undefined;
   const shareWithout = (mb: number): number => (from.usedMb - mb) / from.hasMb;

@@ -46,5 +46,5 @@ function windowless(group: Group): readonly Found[] {
 }
 
 function hour(value: number): string {
-  return `${String(value)}:00`;
+  return `${value}:00`;
 }

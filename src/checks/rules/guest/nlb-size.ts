@@ -1,7 +1,7 @@
 /** The rule `guest/nlb-size`, explained in docs/rules/guest/nlb-size.md. */
 
 import { elementsIn } from '../../queries/elements';
-import { thresholds } from '../../phrases';
+import { ruleThresholds } from '../../phrases';
 import { memberRefs, membersPlace } from '../../queries/guests';
 import type { DeclarationRule } from '../../rule';
 
@@ -12,12 +12,12 @@ export const nlbSize: DeclarationRule = {
   about: ['nlb_cluster'],
   check: (declaration) =>
     elementsIn(declaration, 'nlb_cluster').flatMap((farm) => {
-      const max = thresholds.nlbHosts;
+      const max = ruleThresholds.nlbHosts;
       const hosts = memberRefs(farm).length;
       if (hosts <= max) return [];
       return [
         {
-          message: `${farm.name} has ${String(hosts)} hosts, but an NLB cluster supports only ${String(max)}: ${String(hosts - max)} of them cannot join.`,
+          message: `${farm.name} has ${hosts} hosts, but an NLB cluster supports only ${max}: ${hosts - max} of them cannot join.`,
           place: membersPlace(farm),
         },
       ];

@@ -1,7 +1,7 @@
 /** The rule `guest/too-few`, explained in docs/rules/guest/too-few.md. */
 
 import { countOf } from '../../../util/text';
-import { thresholds } from '../../phrases';
+import { ruleThresholds } from '../../phrases';
 import {
   guestRoleOf,
   memberRefs,
@@ -26,7 +26,7 @@ function fewIn(team: GuestOrNlbCluster): readonly Found[] {
   const needed = team.kind === 'nlb_cluster' ? team.values.minimum : 1;
   const has = `${team.name} has ${countOf(members, guestRoleOf(team))}`;
   const place = membersPlace(team);
-  if (members < needed) return [{ message: `${has} but needs ${String(needed)}, so it is never available.`, place }];
-  if (members >= thresholds.fewestMembers) return [];
+  if (members < needed) return [{ message: `${has} but needs ${needed}, so it is never available.`, place }];
+  if (members >= ruleThresholds.fewestMembers) return [];
   return [{ message: `${has}: if its virtual machine fails, nothing takes over.`, place }];
 }

@@ -29,7 +29,7 @@ function withoutWitness(cluster: Cluster, guest: GuestCluster): readonly Found[]
   const { scope } = split;
   return [
     {
-      message: `${guest.name} has ${String(scope.nodes)} nodes and no witness: ${effectOf(split, guest)}. Add a witness.`,
+      message: `${guest.name} has ${scope.nodes} nodes and no witness: ${effectOf(split, guest)}. Add a witness.`,
       place: modelPlace(scope),
       fixes: [useShare(scope)],
     },

@@ -2,9 +2,16 @@
 
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Design } from '../../../model/design';
-import { ofEach, together } from '../../../util/arrays';
+import { ofEach, concatenated } from '../../../util/arrays';
 import { elementsIn } from '../../queries/elements';
-import { firstNamed, namedIn, nameOf, type DeclaredName, type Labelled, type Namespace } from '../../queries/names';
+import {
+  firstNamed,
+  namedIn,
+  nameOf,
+  type DeclaredName,
+  type LabeledElement,
+  type Namespace,
+} from '../../queries/names';
 import { headerOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -49,7 +56,7 @@ export const duplicateName: DeclarationRule = {
   severity: 'error',
   inParts: true,
   check: (bound, design) =>
-    together(
+    concatenated(
       secondClusters(bound, design),
       ofEach(namespacesIn(bound), ({ namespace, kind }) =>
         ofEach(namedIn(bound, namespace), (one) => secondOf(one, design, namespace, kind)),
@@ -57,7 +64,7 @@ export const duplicateName: DeclarationRule = {
     ),
 };
 
-function secondOf(element: Labelled, { cluster }: Design, namespace: Namespace, kind: string): readonly Found[] {
+function secondOf(element: LabeledElement, { cluster }: Design, namespace: Namespace, kind: string): readonly Found[] {
   const earlier = firstNamed(cluster, namespace, element.key);
   // Duplicate implied names follow from duplicate virtual machines or groups, which are reported themselves.
   if (!earlier || earlier.block === element.block || element.isImplied === true) return [];

@@ -6,7 +6,7 @@ import { plainInSnippet, writeName } from '../../../language/tokens';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Design } from '../../../model/design';
 import type { Ref } from '../../../model/values';
-import { ofEach, together } from '../../../util/arrays';
+import { ofEach, concatenated } from '../../../util/arrays';
 import { foreignParts } from './action-parts';
 import { nearest } from '../../../util/text';
 import { writeTerm } from '../../edits/dependency';
@@ -46,7 +46,7 @@ export const unresolvedReference: DeclarationRule = {
   code: 'language/unresolved-reference',
   severity: 'error',
   check: (bound, design) =>
-    together(
+    concatenated(
       danglingIn(bound, design)
         .filter((reference) => !isLost(design, reference))
         .map((reference) => unresolved(bound, design, reference)),

@@ -4,7 +4,7 @@ import type { Place } from '../../../language/declaration';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Disk } from '../../../model/elements';
 import { adaptersOf } from '../../../model/cabling';
-import { together } from '../../../util/arrays';
+import { concatenated } from '../../../util/arrays';
 import { classKeysOf } from '../../edits/anti-affinity';
 import { attributeIn } from '../../edits/text';
 import type { Checked } from '../../facts/types';
@@ -19,7 +19,7 @@ export const unused: DeclarationRule = {
   severity: 'hint',
   about: ['disk', 'network', 'storage', 'switch', 'anti_affinity_class_names='],
   check: (bound, design) =>
-    together(
+    concatenated(
       unusedDisks(bound, design),
       unusedStorages(bound, design),
       unusedNetworks(bound, design),

@@ -1,10 +1,10 @@
 /** The rule `node/update-missing`, explained in docs/rules/node/update-missing.md. */
 
+import type { Version } from '../../../language/schema/version';
 import { elementsIn } from '../../queries/elements';
 import { addInstalled, lacksInstalled } from '../../queries/nodes';
-import type { DeclarationRule } from '../../rule';
 import { headerOf } from '../../queries/syntax';
-import { releaseUpdate } from './release-update';
+import type { DeclarationRule } from '../../rule';
 
 /** Finds Windows Server 2008 nodes with the beta version of Hyper-V. Only nodes with a list of updates are checked. */
 export const updateMissing: DeclarationRule = {
@@ -27,4 +27,10 @@ export const updateMissing: DeclarationRule = {
           },
         ],
       })),
+};
+
+/** The update that replaces the beta version of Hyper-V in Windows Server 2008 by the final one. */
+export const releaseUpdate: { readonly version: Version; readonly name: string } = {
+  version: '2008',
+  name: 'KB950050',
 };

@@ -6,7 +6,7 @@ import { countOf, shortListOf } from '../../../util/text';
 import { addInstalled, isSameInstalled, lacksInstalled } from '../../queries/nodes';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
-import { releaseUpdate } from './release-update';
+import { releaseUpdate } from './update-missing';
 
 /**
  * Finds nodes that lack updates which other nodes have. Only nodes with a list of updates are compared. One finding for

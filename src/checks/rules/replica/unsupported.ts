@@ -4,12 +4,16 @@ import type { Fix } from '../../../language/declaration';
 import { isAtLeast } from '../../../language/schema/version';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
-import { isAvailabilityGroup } from '../../../model/elements';
-import type { AvailabilityGroup, Disk, Group, Replica } from '../../../model/elements';
-import { setAttribute } from '../../edits/text';
-import { attributeIn, removeStatement } from '../../edits/text';
+import {
+  isAvailabilityGroup,
+  type AvailabilityGroup,
+  type Disk,
+  type Group,
+  type Replica,
+} from '../../../model/elements';
+import { attributeIn, removeStatement, setAttribute } from '../../edits/text';
 import { allGroupsIn, disksIn } from '../../queries/elements';
-import { headerOf, hasSyntaxErrors, labelOf, writtenValueOf } from '../../queries/syntax';
+import { hasSyntaxErrors, headerOf, labelOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds replicas, and settings of availability groups, that Windows or SQL Server does not support. */

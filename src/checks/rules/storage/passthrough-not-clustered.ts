@@ -12,7 +12,7 @@ import { requireAll } from '../../edits/dependency';
 import { addDiskResources, addToCluster, clusterDisk } from '../../edits/resources';
 import type { Checked } from '../../facts/types';
 import { describeFailedStart } from '../../phrases';
-import { requires } from '../../queries/dependencies';
+import { dependencyRequires } from '../../queries/dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn, type DiskHome } from '../../queries/disks';
 import { groupsIn } from '../../queries/elements';
 import { hasSyntaxErrors, isUnreadable, labelOf } from '../../queries/syntax';
@@ -104,7 +104,7 @@ function addToGroup(
   const isFree = home.kind === 'available' && groupsOnDisk(design, disk).every((one) => one === group);
   if ((!isNew && !isFree) || isUnreadable(machine, 'depends_on')) return [];
   if (isNew && machine.shortForm && isBuiltIn(cluster, disk)) return [addToCluster(disk)];
-  const depends = requires(machine.values.depends_on, disk.key) ? [] : requireAll(machine, [disk.name]);
+  const depends = dependencyRequires(machine.values.depends_on, disk.key) ? [] : requireAll(machine, [disk.name]);
   const title = `${isNew ? `Add disk ${disk.name} to the cluster and` : `Add disk ${disk.name}`} to group ${group.name}, and make ${machine.name} depend on it`;
   const edits = [...(isNew ? [clusterDisk(disk)] : []), addDiskResources(cluster, group, [disk]), ...depends];
   return [{ title, preferred: isFree && isBuiltIn(cluster, disk), edits }];

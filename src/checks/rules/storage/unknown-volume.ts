@@ -7,7 +7,7 @@ import type { Cluster } from '../../../model/cluster';
 import { isDiskResource, type Disk, type Group, type Resource } from '../../../model/elements';
 import { guidInPath, resolvePath } from '../../../model/paths';
 import type { PathValue } from '../../../model/values';
-import { ofEach, together } from '../../../util/arrays';
+import { ofEach, concatenated } from '../../../util/arrays';
 import { nearest } from '../../../util/text';
 import { insertion, insertStatements, lineBreakOf } from '../../edits/text';
 import type { Checked } from '../../facts/types';
@@ -45,7 +45,7 @@ interface UnknownPath {
 
 function ownersIn(bound: BoundDeclaration, design: Checked): readonly PathOwner[] {
   const { cluster } = design;
-  return together<PathOwner>(
+  return concatenated<PathOwner>(
     ofEach(groupsIn(bound), (group) => {
       const paths = ofEach(group.resources, (resource) => unknownPathsOf(design, resource));
       return paths.length === 0 ? [] : [{ name: group.name, group, paths }];
@@ -229,7 +229,7 @@ function newDisk(bound: BoundDeclaration, cluster: Cluster, path: PathValue, tit
 /** Returns `Disk1`, or the next number that is not in use. */
 function freeName(cluster: Cluster): string {
   for (let number = 1; ; number += 1) {
-    const name = `Disk${String(number)}`;
+    const name = `Disk${number}`;
     if (cluster.disks.spelling(name.toLowerCase()) === undefined) return name;
   }
 }

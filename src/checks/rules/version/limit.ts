@@ -9,7 +9,7 @@ import type { Storage, VirtualMachine } from '../../../model/elements';
 import { reaches } from '../../../model/owners';
 import { isPool, serversOf } from '../../../model/pools';
 import { profileFor, profiles, type MachineLimits } from '../../../model/profile';
-import { ofEach, together } from '../../../util/arrays';
+import { ofEach, concatenated } from '../../../util/arrays';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
 import { elementsIn, machinesIn } from '../../queries/elements';
@@ -24,7 +24,7 @@ export const limit: DeclarationRule = {
   about: ['cluster', 'guest_cluster', 'node', 'storage', 'virtual_machine'],
   oncePerPlace: true,
   check: (bound, design) =>
-    together(
+    concatenated(
       bound.declared.every(({ kind }) => kind === 'group') ? [] : ofEach(counts, (count) => count(bound, design)),
       ofEach(machinesIn(bound), (machine) => oversized(machine, design)),
       ofEach(machinesIn(bound), largeDisks),
@@ -41,7 +41,7 @@ function tooManyNodes(bound: BoundDeclaration, { cluster }: Checked): readonly F
     const first = cluster.nodes.get(node.key);
     if (first?.block !== node.block || first.id !== maximumNodes + 1) return [];
     return {
-      message: `A ${releaseName(version)} cluster supports at most ${String(maximumNodes)} nodes: ${node.name} exceeds the limit and cannot join.`,
+      message: `A ${releaseName(version)} cluster supports at most ${maximumNodes} nodes: ${node.name} exceeds the limit and cannot join.`,
       place: headerOf(node),
     };
   });
@@ -53,7 +53,7 @@ function tooManyMembers(bound: BoundDeclaration, { cluster }: Checked): readonly
     const count = guest.values.members?.length ?? 0;
     if (count <= maximumNodes) return [];
     return {
-      message: `A ${releaseName(version)} cluster supports at most ${String(maximumNodes)} nodes: ${guest.name} has ${String(count)}, and some of them cannot join.`,
+      message: `A ${releaseName(version)} cluster supports at most ${maximumNodes} nodes: ${guest.name} has ${count}, and some of them cannot join.`,
       place: writtenValueOf(guest, 'members'),
     };
   });
@@ -67,7 +67,7 @@ function tooManyMachines(bound: BoundDeclaration, { cluster, facts }: Checked): 
   if (running <= maximumMachines) return [];
   return [
     {
-      message: `A ${releaseName(version)} cluster supports at most ${String(maximumMachines)} running virtual machines; this design has ${String(running)}.`,
+      message: `A ${releaseName(version)} cluster supports at most ${maximumMachines} running virtual machines; this design has ${running}.`,
       place: headerOf(own),
     },
   ];
@@ -80,7 +80,7 @@ function crowdedNodes(bound: BoundDeclaration, { cluster, facts }: Checked): rea
     const count = facts.running(node.key).length;
     if (count <= maximumMachinesOnNode) return [];
     return {
-      message: `A ${releaseName(version)} host supports at most ${String(maximumMachinesOnNode)} running virtual machines; ${String(count)} start on ${node.name}.`,
+      message: `A ${releaseName(version)} host supports at most ${maximumMachinesOnNode} running virtual machines; ${count} start on ${node.name}.`,
       place: headerOf(node),
     };
   });
@@ -98,7 +98,7 @@ function tooManyPoolServers(bound: BoundDeclaration, { cluster }: Checked): read
   return own
     .filter(({ block }) => block === first?.block)
     .map((pool) => ({
-      message: `Storage Spaces Direct supports at most ${String(max)} servers in a cluster; this design has ${String(serversIn(pools))}.`,
+      message: `Storage Spaces Direct supports at most ${max} servers in a cluster; this design has ${serversIn(pools)}.`,
       place: writtenValueOf(pool, 'nodes'),
     }));
 }
@@ -113,7 +113,7 @@ function tooManyInRack(bound: BoundDeclaration, { cluster }: Checked): readonly 
       const max = Math.max(0, ...(serversOf(cluster, pool).racks ?? []).map((rack) => rack.length));
       if (max <= maxInRack) return [];
       return {
-        message: `A Storage Spaces Direct pool over two racks supports at most ${String(maxInRack)} servers in each rack; ${pool.name} has ${String(max)} in one.`,
+        message: `A Storage Spaces Direct pool over two racks supports at most ${maxInRack} servers in each rack; ${pool.name} has ${max} in one.`,
         place: writtenValueOf(pool, 'nodes'),
       };
     });
@@ -150,10 +150,10 @@ function oversized(machine: VirtualMachine, { cluster: { profile } }: Checked): 
   }
   if (values.processors > max.processors) {
     const place = writtenValueOf(machine, 'processors');
-    report(`${String(max.processors)} virtual processors`, String(values.processors), place);
+    report(`${max.processors} virtual processors`, String(values.processors), place);
   }
   const disks = vhds.length + passthroughDisks.length;
-  if (disks > max.disks) report(`${String(max.disks)} disks`, String(disks), headerOf(machine));
+  if (disks > max.disks) report(`${max.disks} disks`, String(disks), headerOf(machine));
   return found;
 }
 

@@ -1,10 +1,7 @@
 /** The rule `version/not-available`, explained in docs/rules/version/not-available.md. */
 
 import type { Fix, Place } from '../../../language/declaration';
-import { isAtLeast } from '../../../language/schema/version';
-import { withArticle } from '../../../util/text';
-import { headerOf } from '../../queries/syntax';
-import type { Version } from '../../../language/schema/version';
+import { isAtLeast, type Version } from '../../../language/schema/version';
 import type { Span } from '../../../language/span';
 import type { AtStatement, Attribute, Block } from '../../../language/tree';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
@@ -12,7 +9,8 @@ import type { Cluster } from '../../../model/cluster';
 import { diskFormatOf, diskFormats } from '../../../model/disk-formats';
 import { resolvePath } from '../../../model/paths';
 import { isShare } from '../../../model/quorum';
-import { ofEach, together } from '../../../util/arrays';
+import { concatenated, ofEach } from '../../../util/arrays';
+import { withArticle } from '../../../util/text';
 import { removeStatement } from '../../edits/text';
 import { machineFilesIn } from '../../queries/files';
 import {
@@ -24,6 +22,7 @@ import {
   type UnsupportedAttribute,
   type UnsupportedKeywords,
 } from '../../queries/releases';
+import { headerOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** First release that supports virtual machines with files on a file share. */
@@ -35,7 +34,7 @@ export const notAvailable: DeclarationRule = {
   severity: 'error',
   oncePerPlace: true,
   check: (bound, { cluster }) =>
-    together(unsupportedBlocks(bound, cluster), unsupportedFiles(bound, cluster), diskReplicas(bound, cluster)),
+    concatenated(unsupportedBlocks(bound, cluster), unsupportedFiles(bound, cluster), diskReplicas(bound, cluster)),
 };
 
 /** First release with Storage Replica. Availability groups depend on the version of SQL Server instead. */

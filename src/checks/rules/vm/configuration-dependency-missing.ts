@@ -5,7 +5,7 @@ import type { Cluster } from '../../../model/cluster';
 import { isConfiguration, isVirtualMachine, type Group, type VirtualMachine } from '../../../model/elements';
 import { requireAll } from '../../edits/dependency';
 import { describeFailedStart } from '../../phrases';
-import { requires, waitsFor } from '../../queries/dependencies';
+import { dependencyRequires, waitsFor } from '../../queries/dependencies';
 import { ofResources } from '../../queries/elements';
 import { headerOf, hasSyntaxErrors, isUnreadable, labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
@@ -25,7 +25,7 @@ function independent(cluster: Cluster, group: Group, machine: VirtualMachine): r
   const ref = machine.values.configuration;
   const configuration = ref && cluster.resources.get(ref.key);
   if (!configuration || !isConfiguration(configuration) || configuration.group !== group.key) return [];
-  if (requires(machine.values.depends_on, configuration.key)) return [];
+  if (dependencyRequires(machine.values.depends_on, configuration.key)) return [];
   if (hasSyntaxErrors(machine.declaration) || isUnreadable(machine, 'depends_on')) return [];
   const title = `Make ${machine.name} depend on ${configuration.name}`;
   const fix: Fix = { title, preferred: true, edits: requireAll(machine, [configuration.name]) };

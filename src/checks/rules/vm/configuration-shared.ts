@@ -9,7 +9,7 @@ import {
   type VirtualMachineConfiguration,
 } from '../../../model/elements';
 import { resolvePath } from '../../../model/paths';
-import { ofEach, together } from '../../../util/arrays';
+import { ofEach, concatenated } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import type { Checked } from '../../facts/types';
 import { describeFailedStart } from '../../phrases';
@@ -28,7 +28,7 @@ export const configurationShared: DeclarationRule = {
   oncePerPlace: true,
   check: (bound, design) =>
     ofEach(groupsIn(bound), (group) =>
-      together(
+      concatenated(
         ofEach(group.resources.filter(isConfiguration), (one) => misused(design, group, one)),
         unused(bound, design, group),
       ),

@@ -37,7 +37,7 @@ const limited: readonly Limited[] = [
     limit: 'processors',
     measure: ({ values }) => values.processors,
     placeOf: (machine) => writtenValueOf(machine, 'processors'),
-    describe: (count) => `${String(count)} virtual processors`,
+    describe: (count) => `${count} virtual processors`,
   },
   {
     limit: 'disks',
@@ -47,7 +47,7 @@ const limited: readonly Limited[] = [
       const surplus = disks.sort((one, other) => one.block.span.start - other.block.span.start)[max];
       return surplus ? labelOf(surplus) : headerOf(machine);
     },
-    describe: (count) => `${String(count)} disks`,
+    describe: (count) => `${count} disks`,
   },
 ];
 
@@ -71,7 +71,7 @@ function excess({ profile, version }: Cluster, machine: VirtualMachine, one: Lim
   if (other === undefined) return [];
   return [
     {
-      message: `${machine.name} has ${one.describe(value)}, but a generation ${String(own)} virtual machine supports at most ${one.describe(max)} on Windows Server ${version}, so it cannot start. Generation ${String(other)} supports it.`,
+      message: `${machine.name} has ${one.describe(value)}, but a generation ${own} virtual machine supports at most ${one.describe(max)} on Windows Server ${version}, so it cannot start. Generation ${other} supports it.`,
       place: one.placeOf(machine, max),
     },
   ];

@@ -5,7 +5,7 @@ import type { VirtualMachine } from '../../../model/elements';
 import type { Checked } from '../../facts/types';
 import { disksOfContents } from '../../high-availability/parts';
 import { planHighAvailability, type HighAvailabilityChange } from '../../high-availability/plan';
-import { thresholds, formatSomeNames } from '../../phrases';
+import { ruleThresholds, formatSomeNames } from '../../phrases';
 import { diskHomeOf } from '../../queries/disks';
 import { standaloneMachinesIn } from '../../queries/elements';
 import { headerOf, hasSyntaxErrors, labelOf } from '../../queries/syntax';
@@ -49,7 +49,7 @@ function machineWithFix(design: Checked, machine: VirtualMachine): VirtualMachin
   const sharing = disksOfContents(design, machine)
     .filter((disk) => ownable.has(diskHomeOf(design.cluster, disk).kind))
     .map((disk) => design.facts.standaloneOnDisk(disk.key))
-    .find((machines) => machines.length > thresholds.machinesOfferedEach);
+    .find((machines) => machines.length > ruleThresholds.machinesOfferedEach);
   return sharing?.reduce((first, one) => (one.key < first.key ? one : first));
 }
 

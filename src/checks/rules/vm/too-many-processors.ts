@@ -3,7 +3,7 @@
 import { isVirtualMachine, type ClusterNode, type VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
 import { lacksProcessors } from '../../../model/processors';
-import { ofEach, together } from '../../../util/arrays';
+import { ofEach, concatenated } from '../../../util/arrays';
 import { shortListOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
 import { standaloneMachinesIn, ofResources } from '../../queries/elements';
@@ -18,7 +18,7 @@ export const tooManyProcessors: DeclarationRule = {
   check: (bound, { cluster, facts }) => {
     // Most virtual machines fit on every node, and need not be checked again when a node changes.
     const fewest = Math.min(...facts.logicalProcessors(anyKey));
-    return together(
+    return concatenated(
       ofResources(bound, isVirtualMachine, (machine, group) =>
         machine.values.processors > fewest ? onNodes(machine, possibleOwners(cluster, group)) : [],
       ),

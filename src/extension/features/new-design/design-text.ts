@@ -1,6 +1,5 @@
 /** Writes the text of a new design: formatted, narrow enough for half a window, and with a scenario that passes. */
-import { machineMemoryMb, machineProcessors, namePrefixes, nodeProcessors, reserveGb } from './choices';
-import type { Answers } from './choices';
+import { machineMemoryMb, machineProcessors, namePrefixes, nodeProcessors, reserveGb, type Answers } from './choices';
 
 /** Lines of the text that belong together. Paragraphs are separated by an empty line. */
 type Paragraph = readonly string[];

@@ -11,8 +11,12 @@ import {
   readNodes,
   releases,
   storageChoices,
+  type Answers,
+  type ClusterKind,
+  type Nodes,
+  type StorageKind,
+  type Typed,
 } from './choices';
-import type { Answers, ClusterKind, Nodes, StorageKind, Typed } from './choices';
 
 /** A row of the list. Without `answer` it explains why the typed text is not valid. */
 interface Choice extends vscode.QuickPickItem {

@@ -1,6 +1,6 @@
 /** Finds out from the tokens around the cursor what can be written there. */
 
-import type { Spot } from '../../../language/document';
+import type { DocumentSpot } from '../../../language/document';
 import { lex } from '../../../language/lexer';
 import { blockSchema, keyedAttributes } from '../../../language/schema/schema';
 import type { Span } from '../../../language/span';
@@ -198,7 +198,7 @@ function expectedAfter(
  * Determines from the surrounding tokens what can be written at a position. undefined if nothing can be offered, for
  * example in a comment.
  */
-export function completionPlaceAt({ declaration, offset }: Spot): CompletionPlace | undefined {
+export function completionPlaceAt({ declaration, offset }: DocumentSpot): CompletionPlace | undefined {
   const { text } = declaration;
   const { tokens, comments } = lex(text);
   const inComment = comments.some(
