@@ -7,8 +7,8 @@ import { readXml } from '../support/xml';
 /** An element with the text as an attribute and inside another element. */
 const written = (text: string): string => toXml(element('a', { text }, [element('b', {}, [text])]));
 
-const allowed = ['<', '>', '&', '"', "'", ']]>', '&amp;', '\t', '\n', '\r', ' ', 'a', 'é', '\u0085', '😀'];
-const forbidden = ['\0', '\u001B', '\uFFFE'];
+const allowed = ['<', '>', '&', '"', "'", ']]>', '&amp;', '\t', '\n', '\r', ' ', 'a', 'é', '😀'];
+const forbidden = ['\0', '\u001B', '\u0085', '\uFFFE'];
 
 describe('XML text', () => {
   it.each([
@@ -20,7 +20,7 @@ describe('XML text', () => {
     expect(written(text)).toBe(`<?xml version="1.0" encoding="UTF-8"?>\n${around}\n  ${inside}\n</a>\n`);
   });
 
-  it('is read back as it was, except characters that XML forbids', () => {
+  it('is read back as it was, except characters that XML forbids or discourages', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom(...allowed, ...forbidden)), (pieces) => {
         const [around, inside] = readXml(written(pieces.join('')));

@@ -4,7 +4,7 @@
  */
 
 import { blocksSimulation } from '../../checks/codes';
-import { settingsIn } from '../../checks/suppressions';
+import { settingsIn, withLaterFindings } from '../../checks/suppressions';
 import type { Finding } from '../../language/declaration';
 import { traceOf, type Log } from '../errors';
 import { restoreFinding } from '../jobs/finding-transfer';
@@ -66,7 +66,10 @@ class SimulationFindings {
       const { id, design } = analysis;
       const found = await this.runner.run('findings', { design }, { signal });
       if (found === 'canceled') return;
-      const findings = [...analysis.findings, ...found.flatMap((one) => restoreFinding(design, one) ?? [])];
+      const findings = withLaterFindings(
+        analysis.findings,
+        found.flatMap((one) => restoreFinding(design, one) ?? []),
+      );
       this.completed.set(analysis, found.length > 0 ? { id: `${id}.simulated`, design, findings } : analysis);
       if (found.length === 0) continue;
       for (const open of workspace.all()) if (workspace.analyses(open).includes(analysis)) this.onFound(open.uri);
