@@ -1,6 +1,6 @@
 /** The table of planned moves: a row for each group, a column for each node, and the explanation of a cell. */
 
-import type { WhyOffline } from '../analysis/failures/reasons';
+import type { OfflineReason } from '../analysis/failures/reasons';
 import { movableGroups, planMoves, tryMove, type MovePlan } from '../analysis/moves/moves';
 import { writeName } from '../language/tokens';
 import type { Cluster } from '../model/cluster';
@@ -186,7 +186,7 @@ export function emptyMoveTable(cluster: Cluster, id: number): MoveTable {
 }
 
 /** The result of the move in a cell. */
-export type MoveResult = 'starts' | 'here' | 'barred' | WhyOffline;
+export type MoveResult = 'starts' | 'here' | 'barred' | OfflineReason;
 
 function fails(word: string, reason: string): MoveVerdict {
   return { tone: 'fails', word, sentence: `It does not start there: ${reason}.` };

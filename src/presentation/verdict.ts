@@ -33,10 +33,10 @@ export function formatServiceCount(services: readonly Kinded[], machineNoun?: st
 }
 
 /** Returns the names of a few services, and counts the others: `A, B, C and 9 more`. */
-export function formatServiceNames(services: readonly Pick<Service, 'name'>[], most?: number): string {
+export function formatServiceNames(services: readonly Pick<Service, 'name'>[], max?: number): string {
   return someOf(
     services.map(({ name }) => name),
-    most,
+    max,
   );
 }
 
@@ -56,7 +56,7 @@ export function formatOutage(ms: number): string {
   return formatDuration(Math.max(1, Math.round(ms / unit)) * unit);
 }
 
-/** Follows a fault that is only a problem from the placement that the cluster settles on. */
+/** The phrase after a fault that is only a problem once the load balancer has changed the placement. */
 export const afterSettling = 'after the cluster has redistributed its roles';
 
 /** Returns `, except 2 virtual machines that are not protected: A and B`, to end a verdict; empty if there are none. */
@@ -107,7 +107,10 @@ export function describeMissingSites(cluster: Cluster): readonly string[] {
   ];
 }
 
-/** Says how much more memory running virtual machines can take than they are counted with; those with a `memory_demand` count with that. */
+/**
+ * Says how much more memory running virtual machines can take than the verdict counts. Those with a `memory_demand` are
+ * counted with it.
+ */
 export function describeDynamicMemory(cluster: Cluster): readonly string[] {
   const extraOf = ({ values: { memory = 0, maximum_memory = 0, memory_demand } }: VirtualMachine): number =>
     memory_demand === undefined ? maximum_memory - memory : 0;
@@ -130,7 +133,7 @@ export function describeUncountedMemory(cluster: Cluster): readonly string[] {
 }
 
 /** Returns `3`, or `3 to 5`. */
-export function formatRange(numbers: readonly number[]): string {
-  const [least, most] = [Math.min(...numbers), Math.max(...numbers)];
-  return least === most ? formatNumber(least) : `${formatNumber(least)} to ${formatNumber(most)}`;
+export function formatNumberRange(numbers: readonly number[]): string {
+  const [min, max] = [Math.min(...numbers), Math.max(...numbers)];
+  return min === max ? formatNumber(min) : `${formatNumber(min)} to ${formatNumber(max)}`;
 }

@@ -28,7 +28,7 @@ export class NumberTable {
   #row = 0;
   #length = 0;
   /** The largest number that fits into a row now. */
-  #most = maxInTwoBytes;
+  #max = maxInTwoBytes;
 
   /** `width` is the number of columns. */
   constructor(width: number) {
@@ -42,7 +42,7 @@ export class NumberTable {
 
   /** Adds a row of zeros, which `put` fills. `bits` has every bit that any number of the row needs. */
   add(bits: number): void {
-    if (bits > this.#most) this.#widen();
+    if (bits > this.#max) this.#widen();
     this.#row += this.#width;
     if (this.#row >= this.#last.length) this.#addBlock();
     this.#length += 1;
@@ -67,13 +67,13 @@ export class NumberTable {
 
   #addBlock(): void {
     const size = rowsInBlock * this.#width;
-    this.#last = this.#most > maxInTwoBytes ? new Int32Array(size) : new Uint16Array(size);
+    this.#last = this.#max > maxInTwoBytes ? new Int32Array(size) : new Uint16Array(size);
     this.#blocks.push(this.#last);
     this.#row = 0;
   }
 
   #widen(): void {
-    this.#most = maxInFour;
+    this.#max = maxInFour;
     this.#blocks = this.#blocks.map((block) => Int32Array.from(block));
     this.#last = this.#blocks.at(-1) ?? noRows;
   }

@@ -269,7 +269,7 @@ export class EventLog {
   }
 
   /** Returns the state after all events of each instant, beginning with 0 ms. The times of events never decrease. */
-  *moments(initial: ClusterState): Generator<StatePeriod> {
+  *periods(initial: ClusterState): Generator<StatePeriod> {
     const words = new Map<number, number>();
     const state = this.#stateWith(words, initial);
     for (let from_ms = 0, applied = 0; from_ms < Infinity;) {

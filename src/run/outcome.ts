@@ -29,7 +29,7 @@ function gapsOf(
 ): readonly { readonly from_ms: number; readonly to_ms: number | null }[] {
   const gaps: { from_ms: number; to_ms: number | null }[] = [];
   const backdate = createBackdater(run.stalls);
-  for (const { from_ms, state } of run.log.moments(run.initial)) {
+  for (const { from_ms, state } of run.log.periods(run.initial)) {
     const last = gaps.at(-1);
     const open = last?.to_ms === null ? last : undefined;
     if (serves(state)) {
@@ -112,7 +112,7 @@ function windowOf(time: ExpectTime | undefined, since: number, end: number): Win
 
 /** Checks a condition during the window; `wanted` is the value to look for. */
 function look(run: RunRecord, { holds, describe }: Claim, window: Window, wanted: boolean): Judgement | undefined {
-  for (const { from_ms, to_ms, state } of run.log.moments(run.initial)) {
+  for (const { from_ms, to_ms, state } of run.log.periods(run.initial)) {
     if (to_ms <= window.from_ms) continue;
     const isFound = holds(state) === wanted;
     // The first period with the wanted value decides, or else the last one of the window.

@@ -60,7 +60,7 @@ export interface Recorder {
     text: string | Wording,
   ): number;
   addDetails(details: Details | undefined, placement: PlacementRecord | undefined): void;
-  /** `property` is its position, one of `at`; `word` is the number of the new value. */
+  /** `property` is its position, one of `propertyIndex`; `word` is the number of the new value. */
   set(subjectNumber: number, property: number, word: number): void;
   valueOf(subjectNumber: number, property: number): StateValue;
   /** Returns the value as the number of a word. */

@@ -1,7 +1,7 @@
 /** Holds every command against plain `simulate` and against the others, on random designs. Capacity and maintenance have such tests too. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { expectAvailability } from '../../src/analysis/availability/availability';
+import { estimateAvailability } from '../../src/analysis/availability/availability';
 import { findCutSets } from '../../src/analysis/availability/cut-sets';
 import { setsOf, someSubset } from '../../src/analysis/failures/combinations';
 import { faultKinds, type FaultKind } from '../../src/analysis/failures/fault-kinds';
@@ -11,7 +11,7 @@ import { simulationFindings } from '../../src/analysis/rules/rules';
 import { nodeFailures } from '../../src/analysis/tolerance/compare';
 import { failureEffects, servicesDown } from '../../src/analysis/tolerance/effects';
 import { reportedFailures } from '../../src/analysis/tolerance/report';
-import { verify } from '../../src/analysis/tolerance/verify';
+import { verifyTolerance } from '../../src/analysis/tolerance/verify';
 import { checkDesign } from '../../src/checks/check';
 import { blocksSimulation } from '../../src/checks/codes';
 import { inputOfActions } from '../../src/cli/commands/common';
@@ -75,7 +75,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     const request = { failures: 2, kinds };
     const faults = faultsOf(simulator.cluster, kinds);
     const expected = minimal(upToTwo(faults), (set) => !oracle.survives(set));
-    const { counterexamples } = runToEnd(verify(simulator, { ...request, ordered: false }));
+    const { counterexamples } = runToEnd(verifyTolerance(simulator, { ...request, ordered: false }));
     expect(counterexamples.map((one) => names(one.faults))).toEqual(expected);
     const failing = [...failureEffects(simulator, request)].flatMap(({ found }) =>
       found && servicesDown(found).length > 0 ? [found.faults.flatMap((position) => faults[position] ?? [])] : [],
@@ -89,7 +89,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     { orderedKinds: kinds },
   ) => {
     const sequences = upToTwo(faultsOf(simulator.cluster, kinds), true);
-    const { counterexamples } = runToEnd(verify(simulator, { failures: 2, kinds, ordered: true }));
+    const { counterexamples } = runToEnd(verifyTolerance(simulator, { failures: 2, kinds, ordered: true }));
     expect(counterexamples.map((one) => names(one.faults))).toEqual(
       minimal(sequences, (one) => !oracle.survivesInOrder(one)),
     );
@@ -97,7 +97,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
 
   'the actions of a counterexample, given to simulate, leave its services down': (simulator) => {
     for (const ordered of [false, true]) {
-      for (const { actions, lost } of runToEnd(verify(simulator, { failures: 2, kinds: ['node'], ordered }))
+      for (const { actions, lost } of runToEnd(verifyTolerance(simulator, { failures: 2, kinds: ['node'], ordered }))
         .counterexamples) {
         const { outages } = simulate(simulator.cluster, inputOfActions(actions.map(formatAction), '--at'));
         const down = outages.filter(({ to_ms }) => to_ms === null).map(({ subject }) => subject.name);
@@ -124,7 +124,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     oracle,
   ) => {
     const kinds = ['node', 'storage', 'switch', 'server'] as const;
-    const { subjects, unrated } = runToEnd(expectAvailability(simulator, kinds));
+    const { subjects, unrated } = runToEnd(estimateAvailability(simulator, kinds));
     const rated = faultsOf(simulator.cluster, kinds).filter(({ name }) => !names(unrated).split(' ').includes(name));
     const services = subjects.filter(({ subject }) => subject.kind !== 'workload');
     expect(names(services.map(({ subject }) => subject))).toBe(names(simulator.services));
@@ -148,7 +148,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
   'check, the report and compare agree with verify on the failure of nodes': (simulator, oracle, { text }) => {
     const { cluster } = simulator;
     const tolerates = (failures: number): boolean =>
-      runToEnd(verify(simulator, { failures, kinds: ['node'], ordered: false })).counterexamples.length === 0;
+      runToEnd(verifyTolerance(simulator, { failures, kinds: ['node'], ordered: false })).counterexamples.length === 0;
     const design = designOf(text);
     const earlier = checkDesign(design);
     const later = runToEnd(simulationFindings(design, earlier));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../src/analysis/rules/rules';
-import { verify } from '../../src/analysis/tolerance/verify';
+import { verifyTolerance } from '../../src/analysis/tolerance/verify';
 import { checkDesign } from '../../src/checks/check';
 import {
   defaultAnswers,
@@ -60,7 +60,7 @@ function problemsOf(answers: Answers): readonly string[] {
   const input = scenario && inputOfScenario(scenario);
   const verdicts = input ? simulate(design.cluster, input).verdicts : [];
   const { counterexamples } = runToEnd(
-    verify(new FailureSimulator(design.cluster), { failures: 1, kinds: ['node', 'switch'], ordered: false }),
+    verifyTolerance(new FailureSimulator(design.cluster), { failures: 1, kinds: ['node', 'switch'], ordered: false }),
   );
   return [
     ...findings.filter(({ severity }) => severity === 'error' || severity === 'warning').map(({ message }) => message),

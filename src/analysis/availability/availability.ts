@@ -259,7 +259,7 @@ class DowntimeEstimate {
  * Estimates the downtime of every service and workload. Faults are independent, so the second of two comes when the effects of the first
  * have ended; both orders count. If the load balancer changes the placement, each subject gets the worse figure of the two placements.
  */
-export function* expectAvailability(
+export function* estimateAvailability(
   simulator: FailureSimulator,
   kinds: readonly FaultKind[],
 ): Generator<Progress, Availability, undefined> {

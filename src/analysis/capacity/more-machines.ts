@@ -11,7 +11,7 @@ import { setsOf } from '../failures/combinations';
 import { faultsOf, type Fault } from '../failures/faults';
 import { runningMachines } from '../failures/services';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
-import { ownerIn, snapshotOf } from '../placement/snapshot';
+import { ownerIn, placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { proposeDistributions } from './distribution';
 import { createExtender, extraNames, type MachineSize, type ExtraOwners } from './extra-machines';
@@ -172,7 +172,7 @@ function* fitMachines(
   const asItIs = yield* findLimit(cluster);
   if (asItIs || maxCount <= 0) return { ...none, survives: !asItIs, limit: asItIs };
 
-  const snapshot = snapshotOf(cluster, stateAtStart(new FailureSimulator(cluster).atRest.run));
+  const snapshot = placementSnapshot(cluster, stateAtStart(new FailureSimulator(cluster).atRest.run));
   const needsMb = vmMemory / bytesPerMb + machineOverheadMb;
   const losses = plannedLosses(cluster, failures);
   const { bound, evenly, candidates } = proposeDistributions(snapshot, { needsMb, maxCount, losses });

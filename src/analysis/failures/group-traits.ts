@@ -24,7 +24,7 @@ import { balancing, firstWithStorageResiliency, isNever } from '../../simulation
 import type { DeviceElement } from '../../simulation/state/infrastructure';
 import type { GroupPart } from '../../simulation/structure/groups';
 import { structureOf } from '../../simulation/structure/structure';
-import { disksOfGroup, foreignDisks, looseDisks } from '../placement/disks';
+import { disksOfGroup, disksWithForeignFiles, ungroupedDisksInUse } from '../placement/disks';
 import { createReach } from '../placement/reach';
 import { enforcedClasses, ownerIn } from '../placement/snapshot';
 import { servicesOf, whyUnprotected } from './services';
@@ -82,7 +82,7 @@ function hasIndependentNodes(cluster: Cluster): boolean {
     servicesOf(cluster).some(({ group, machine }) => machine && !group && disksOfMachine(cluster, machine).length > 0)
   )
     return false;
-  return looseDisks(cluster).length + foreignDisks(cluster).length === 0;
+  return ungroupedDisksInUse(cluster).length + disksWithForeignFiles(cluster).length === 0;
 }
 
 /** Whether a group starts again after it has lost its node, and after its resources have used up its failover threshold. */

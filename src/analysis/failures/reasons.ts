@@ -13,11 +13,11 @@ import { disksOfGroup } from '../placement/disks';
 import type { Service } from './services';
 
 /** Why a group does not run: why a placement rejected the nodes, or what else is missing. */
-export type WhyOffline =
+export type OfflineReason =
   Rejection | 'cut_off' | 'quorum' | 'disk' | 'dependency' | 'no_auto_start' | 'no_replica' | 'no_domain';
 
 /** Why a service stays down. These words are part of the JSON output. */
-export type DownReason = WhyOffline | 'not_clustered' | 'guest_quorum' | 'too_few_hosts';
+export type DownReason = OfflineReason | 'not_clustered' | 'guest_quorum' | 'too_few_hosts';
 
 /** Each reason in a few words, to follow the name of a service. Findings, commands, pages and reports all use these. */
 export const reasons: Readonly<Record<DownReason, string>> = {
@@ -66,7 +66,7 @@ const rejections: readonly Rejection[] = [
 const decisive: ReadonlySet<Rejection> = new Set<Rejection>(['threshold', 'memory', 'affinity']);
 
 /** The reason for each obstacle that fails a resource; a missing file counts as its disk. */
-const obstacles: Readonly<Record<string, WhyOffline>> = {
+const obstacles: Readonly<Record<string, OfflineReason>> = {
   memory: 'memory',
   disk: 'disk',
   file: 'disk',
@@ -82,7 +82,7 @@ const obstacles: Readonly<Record<string, WhyOffline>> = {
 /** The last failure of a resource in a group, and the nodes on which any of them has failed. */
 interface ResourceFailure {
   readonly resource: string;
-  readonly why: WhyOffline;
+  readonly why: OfflineReason;
   readonly nodes: ReadonlySet<string>;
 }
 
@@ -124,12 +124,12 @@ function rejectionIn({ placement, failure }: GroupHistory): Rejection | undefine
 export function whyAfterFailure(
   group: Group,
   { resource, why }: Pick<ResourceFailure, 'resource' | 'why'>,
-): WhyOffline {
+): OfflineReason {
   const failed = group.resources.find(({ name }) => name === resource);
   return failed && isConfiguration(failed) ? 'dependency' : why;
 }
 
-function whyByState(state: ClusterState, group: Group): WhyOffline {
+function whyByState(state: ClusterState, group: Group): OfflineReason {
   const status = state.get('group', group.name, 'status');
   if (status === 'anti_affinity_conflict') return 'affinity';
   const owner = state.get('group', group.name, 'owner');
@@ -140,7 +140,7 @@ function whyByState(state: ClusterState, group: Group): WhyOffline {
 }
 
 /** Returns why a group is offline in the last state of a run in which the cluster keeps running. */
-export function whyOffline(state: ClusterState, group: Group, history: GroupHistory | undefined): WhyOffline {
+export function whyOffline(state: ClusterState, group: Group, history: GroupHistory | undefined): OfflineReason {
   const rejection = history && rejectionIn(history);
   if (rejection && decisive.has(rejection)) return rejection;
   if (history?.failure) return whyAfterFailure(group, history.failure);
@@ -148,7 +148,7 @@ export function whyOffline(state: ClusterState, group: Group, history: GroupHist
 }
 
 /** Returns why a group waits from the start: no placement is recorded for it until a node can take it. */
-function whyNeverPlaced(cluster: Cluster, state: ClusterState, group: Group): WhyOffline | undefined {
+function whyNeverPlaced(cluster: Cluster, state: ClusterState, group: Group): OfflineReason | undefined {
   if (state.get('group', group.name, 'status') !== 'queued') return undefined;
   const states = nodesThatCanTake(cluster, group).map(({ name }) => state.get('node', name, 'state'));
   const owners = possibleOwners(cluster, group);
@@ -193,7 +193,7 @@ function disksAwaitingFailover(
 }
 
 /** Returns why clients cannot use a role that is online; undefined if they can. */
-function whyUnreachable(state: ClusterState, { name }: Group): WhyOffline | undefined {
+function whyUnreachable(state: ClusterState, { name }: Group): OfflineReason | undefined {
   if (state.get('group', name, 'state') !== 'online' || state.get('group', name, 'reachable') !== false)
     return undefined;
   const reason = state.get('group', name, 'reason');

@@ -1,4 +1,4 @@
-/** What a design leaves open: faults whose effect it does not describe, and what verdicts assume in place of a missing attribute. */
+/** Finds faults whose effect a design does not describe, and the assumptions that replace missing attributes. */
 import { Connectivity, hasAdapters } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Network, Server, Storage, Switch } from '../../model/elements';
@@ -136,7 +136,7 @@ export interface MissingSites {
   readonly devices: readonly (Switch | Server)[];
 }
 
-/** Returns the elements on whose missing site a verdict about sites rests. */
+/** Returns the elements without a site, for which a verdict about sites has to make an assumption. */
 export function missingSites(cluster: Cluster): MissingSites {
   const { witness, disk } = quorumSetup(cluster);
   const hasSites = new Set(cluster.nodes.all.flatMap((node) => siteOf(cluster, node) ?? [])).size > 1;

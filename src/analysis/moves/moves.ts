@@ -9,19 +9,19 @@ import { endState, type ClusterState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { actionPhrase } from '../failures/faults';
-import { groupHistories, whyAfterFailure, whyOffline, type WhyOffline } from '../failures/reasons';
+import { groupHistories, whyAfterFailure, whyOffline, type OfflineReason } from '../failures/reasons';
 import { stateAtStart } from '../failures/simulator';
-import { foreignDisks, looseDisks } from '../placement/disks';
-import { groupMb, isMachineRunning, ownerIn, snapshotOf } from '../placement/snapshot';
+import { disksWithForeignFiles, ungroupedDisksInUse } from '../placement/disks';
+import { groupMb, isMachineRunning, ownerIn, placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
-import { nodeShape, shapesOf } from './shapes';
+import { nodeShape, groupShapes } from './shapes';
 
 /** A planned move of a group to a node that may own it, and whether it starts there. */
 export interface MoveTest {
   readonly group: Group;
   readonly to: ClusterNode;
   /** Undefined: it starts there. */
-  readonly why: WhyOffline | undefined;
+  readonly why: OfflineReason | undefined;
 }
 
 interface Move {
@@ -32,20 +32,23 @@ interface Move {
 
 /** A move that has been tried. */
 export interface TriedMove extends MoveTest {
-  /** Whether it was run itself; otherwise its outcome is that of an alike one that was. */
+  /** Whether it was simulated; otherwise it has the outcome of an equivalent move. */
   readonly isRun: boolean;
 }
 
-/** All moves there are to try, in the order of the groups, then of the nodes. */
+/** All moves to try, in the order of the groups, then of the nodes. */
 export interface MovePlan {
   readonly total: number;
-  /** Key of the node each group is on when a run starts, by the group's key; none for a group that is nowhere. */
+  /** The key of the node that each group starts on, by the key of the group. Groups without an owner are left out. */
   readonly homes: ReadonlyMap<string, string>;
-  /** Tries one after the other. */
+  /** Tries the moves one after the other. */
   readonly each: () => Generator<TriedMove, void, undefined>;
 }
 
-/** Groups with something in them that should run, virtual machines or, in a group without any, its other resources: those that are moved. */
+/**
+ * Returns the groups to move: those with virtual machines that should run or, if they have no virtual machines, other
+ * resources that should.
+ */
 export function movableGroups(cluster: Cluster): readonly Group[] {
   return cluster.groups.all.filter((group) => {
     if (machinesOf(group).length > 0) return startingMachines(group).length > 0;
@@ -53,7 +56,7 @@ export function movableGroups(cluster: Cluster): readonly Group[] {
   });
 }
 
-/** Whether the group runs: its virtual machines that should, or, without any, the group as a whole. */
+/** Checks whether all virtual machines of a group run that should. A group without any must be online as a whole. */
 function groupRuns(state: ClusterState, group: Group): boolean {
   const machines = startingMachines(group);
   if (machines.length === 0) return state.get('group', group.name, 'state') === 'online';
@@ -85,7 +88,7 @@ function homesIn(cluster: Cluster, state: ClusterState): ReadonlyMap<string, str
 }
 
 /** Why the cluster refuses a move: why it rejects the named node, or the file that is not available there. */
-function refusalIn(run: Run, { group, to }: Pick<Move, 'group' | 'to'>): WhyOffline | undefined {
+function refusalIn(run: Run, { group, to }: Pick<Move, 'group' | 'to'>): OfflineReason | undefined {
   const lacking = run.events.map(({ details }) => details?.['lacks_file']).find((name) => typeof name === 'string');
   if (lacking !== undefined) return whyAfterFailure(group, { resource: lacking, why: 'disk' });
   if (availabilityGroupOf(group) && run.events.some(({ details }) => details?.['refused'])) return 'no_replica';
@@ -109,8 +112,8 @@ function runMove(cluster: Cluster, { group, to }: Pick<Move, 'group' | 'to'>): R
   ]);
 }
 
-/** Why a group does not run on the node it was moved to, at the end of the run; undefined where it does. */
-function outcomeIn(cluster: Cluster, run: Run, move: Pick<Move, 'group' | 'to'>): WhyOffline | undefined {
+/** Returns why a group does not run on its target node at the end of the run; undefined if it does. */
+function outcomeIn(cluster: Cluster, run: Run, move: Pick<Move, 'group' | 'to'>): OfflineReason | undefined {
   const { group, to } = move;
   const state = endState(run);
   const isThere = state.get('group', group.name, 'owner') === to.name;
@@ -128,24 +131,28 @@ export function tryMove(cluster: Cluster, group: Group, to: ClusterNode): { read
 }
 
 /**
- * What a planned move depends on: the shape of the group, both nodes without what runs on them, and whether there is enough free memory; a planned
- * move takes nobody's place. A group of an anti-affinity class is like no other, and so is one that is not online yet.
+ * Returns a function that gives equivalent moves the same signature. It consists of the shape of the group, the shapes
+ * of both nodes, and whether the target has enough free memory; a planned move preempts nothing. A group that has an
+ * anti-affinity class, or is not online yet, gets a signature of its own.
  */
 function createSigner(cluster: Cluster, state: ClusterState): (move: Move) => string {
-  const shapes = shapesOf(cluster);
-  const free = new Map(snapshotOf(cluster, state).nodes.map(({ node, freeMb }) => [node.key, freeMb]));
+  const shapes = groupShapes(cluster);
+  const free = new Map(placementSnapshot(cluster, state).nodes.map(({ node, freeMb }) => [node.key, freeMb]));
   const hasOwnGuids = (key: string): boolean => cluster.volumes.some(({ values }) => values.guid_on.has(key));
-  // The place of a disk with files of other groups matters, and so does the memory of a group that is not online.
-  const unlike = new Set([
-    ...[...looseDisks(cluster), ...foreignDisks(cluster)].map(({ name }) => state.get('disk', name, 'owner')),
+  // A node is unique if it owns a disk with files of other groups, or a group that is not online and whose memory
+  // matters.
+  const uniqueNodes = new Set([
+    ...[...ungroupedDisksInUse(cluster), ...disksWithForeignFiles(cluster)].map(({ name }) =>
+      state.get('disk', name, 'owner'),
+    ),
     ...movableGroups(cluster)
       .filter(({ name }) => state.get('group', name, 'state') !== 'online')
       .map(({ name }) => state.get('group', name, 'owner')),
   ]);
-  const likes = new Map(
+  const nodeShapes = new Map(
     cluster.nodes.all.map((node) => {
-      const isUnlike = hasOwnGuids(node.key) || unlike.has(node.name);
-      return [node.key, isUnlike ? node.key : nodeShape(cluster, node)];
+      const isUnique = hasOwnGuids(node.key) || uniqueNodes.has(node.name);
+      return [node.key, isUnique ? node.key : nodeShape(cluster, node)];
     }),
   );
   const classesOf = antiAffinityClassesOf(cluster);
@@ -154,13 +161,18 @@ function createSigner(cluster: Cluster, state: ClusterState): (move: Move) => st
     const isOnline = state.get('group', group.name, 'state') === 'online';
     const isApart = !isOnline || classesOf(group).length > 0;
     const apart = isApart ? `${group.key} ${to.key}` : '';
-    // A group that has begun elsewhere may go to where files of it are.
+    // A group that started on another node may move to its declared owner, which has its files.
     const isHome = group.values.owner?.key === to.key;
-    return [shapes.get(group.key), likes.get(from ?? ''), likes.get(to.key), hasMemory, isHome, apart].join('\n');
+    return [shapes.get(group.key), nodeShapes.get(from ?? ''), nodeShapes.get(to.key), hasMemory, isHome, apart].join(
+      '\n',
+    );
   };
 }
 
-/** The moves of a design: every group that should run to every other node that may own it, each from the start of a run. Alike ones are run once. */
+/**
+ * Lists the moves of each group that should run to each other possible owner. Each is tried from the start of a run;
+ * equivalent moves are simulated once.
+ */
 export function planMoves(cluster: Cluster, reuseEquivalent = true): MovePlan {
   const atRest = stateAtStart(runWithoutBalancing(cluster, []));
   const homes = homesIn(cluster, atRest);
@@ -170,7 +182,7 @@ export function planMoves(cluster: Cluster, reuseEquivalent = true): MovePlan {
     total: moves.length,
     homes,
     each: function* () {
-      const known = new Map<string, { readonly why: WhyOffline | undefined }>();
+      const known = new Map<string, { readonly why: OfflineReason | undefined }>();
       for (const [position, move] of moves.entries()) {
         const signature = reuseEquivalent ? signatureOf(move) : String(position);
         const before = known.get(signature);

@@ -106,7 +106,7 @@ function nodesNamedBy({ values, resources }: Group): unknown {
  * groups that name different ones differ. A group with replicas, a domain controller or an affinity rule is unique. The
  * node that a group starts on only counts if some of its files stay there.
  */
-export function shapesOf(cluster: Cluster): ReadonlyMap<string, Shape> {
+export function groupShapes(cluster: Cluster): ReadonlyMap<string, Shape> {
   const ownDisks = privateDisks(cluster);
   const rulesOf = affinityRulesOf(cluster);
   const { groups: parts, infrastructure } = structureOf(cluster);

@@ -40,7 +40,7 @@ function findDisks(cluster: Cluster, group: Group): ReadonlySet<string> {
 }
 
 /** Returns the disks that groups have files on although they are in no group and not shared. It matters which node has them. */
-export function looseDisks(cluster: Cluster): readonly Disk[] {
+export function ungroupedDisksInUse(cluster: Cluster): readonly Disk[] {
   const unowned = cluster.disks.all.filter(
     ({ key, values }) => !values.shared_volume && !cluster.diskResources.get(key),
   );
@@ -55,7 +55,7 @@ export function looseDisks(cluster: Cluster): readonly Disk[] {
 }
 
 /** Returns the disks of groups that have files of other groups on them. */
-export function foreignDisks(cluster: Cluster): readonly Disk[] {
+export function disksWithForeignFiles(cluster: Cluster): readonly Disk[] {
   if (cluster.diskResources.all.length === 0) return [];
   const keys = cluster.groups.all.flatMap((group) =>
     [...disksOfGroup(cluster, group)].filter(

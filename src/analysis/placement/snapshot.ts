@@ -44,7 +44,7 @@ export function unclusteredMb({ virtualMachines }: Cluster): (node: ClusterNode)
 }
 
 /** Returns the placement in a state of a run. A group counts on its owner even while it waits there for memory. */
-export function snapshotOf(cluster: Cluster, state: ClusterState): PlacementSnapshot {
+export function placementSnapshot(cluster: Cluster, state: ClusterState): PlacementSnapshot {
   const owned = new Map(cluster.nodes.all.map(({ key }): [string, Group[]] => [key, []]));
   for (const group of cluster.groups.all)
     if (startingMachines(group).length > 0) owned.get(ownerIn(state, group) ?? '')?.push(group);

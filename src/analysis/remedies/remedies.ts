@@ -7,7 +7,7 @@ import { createDesignReader } from '../../model/design';
 import type { Outage, Run } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
-import { snapshotOf } from '../placement/snapshot';
+import { placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { anotherNode, largerNodes, smallerMachines } from './capacity';
 import { affectedGroupsOf, type Remedy, type RemedyKind } from './remedy';
@@ -84,7 +84,7 @@ export function* findRemedies(
   const before = new FailureSimulator(cluster).evaluate(run);
   if (isFine(before)) return [];
   const affected = affectedGroupsOf(cluster, run, before.down);
-  const context = { documents, cluster, findings, run, snapshot: snapshotOf(cluster, run.initial), affected };
+  const context = { documents, cluster, findings, run, snapshot: placementSnapshot(cluster, run.initial), affected };
   const remedies = [...new Map(kinds.flatMap((kind) => kind(context)).map((one) => [one.title, one])).values()];
   const names = new Set(affected.flatMap(({ group }) => [group, ...group.resources].map(({ name }) => name)));
   const repeat = createRepeater(documents, run);

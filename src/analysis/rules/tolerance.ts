@@ -7,7 +7,7 @@ import type { Group } from '../../model/elements';
 import { countOf, formatList } from '../../util/text';
 import type { FailureSimulator } from '../failures/simulator';
 import { pack } from '../placement/packing';
-import { placementProblem, snapshotOf, type PlacementProblem } from '../placement/snapshot';
+import { placementProblem, placementSnapshot, type PlacementProblem } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { checkNodeFailures } from '../tolerance/node-failures';
 import { snapshotBefore, waitingGroups } from '../tolerance/shortage';
@@ -103,7 +103,7 @@ export function* checkTolerance(simulator: FailureSimulator): Generator<Progress
   const { cluster, services } = simulator;
   const atRest = counterexampleAtRest(simulator);
   // capacity/node-overcommitted comes first: its fix changes the placement.
-  const isOvercommitted = snapshotOf(cluster, simulator.atRest.run.initial).nodes.some(
+  const isOvercommitted = placementSnapshot(cluster, simulator.atRest.run.initial).nodes.some(
     ({ node, groups, freeMb }) => freeMb < 0 && groups.length > 0 && node.values.state !== 'down',
   );
   const { counterexamples, isComplete } =

@@ -1,6 +1,6 @@
 /** The work behind the page of failure tolerance: the effects of the faults, then the downtime that they cause in a year. */
 import type { Cluster } from '../../model/cluster';
-import { expectAvailability, ratedFaults, type ExpectedDowntime } from '../availability/availability';
+import { estimateAvailability, ratedFaults, type ExpectedDowntime } from '../availability/availability';
 import { faultsOf } from '../failures/faults';
 import { FailureSimulator } from '../failures/simulator';
 import { failureEffects, type EffectsRequest, type EffectsStep } from './effects';
@@ -23,7 +23,7 @@ export function* toleranceSteps(cluster: Cluster, request: EffectsRequest): Gene
     yield { downtimes: rated === 0 ? 'no mtbf' : 'too many combinations' };
     return;
   }
-  const work = expectAvailability(simulator, request.kinds);
+  const work = estimateAvailability(simulator, request.kinds);
   let step = work.next();
   for (; !step.done; step = work.next()) yield { downtimes: undefined };
   const services = step.value.subjects.filter(({ subject }) => subject.kind !== 'workload');

@@ -30,7 +30,7 @@ export interface ReportedFailures extends SingleFaults {
   readonly hosts: ReadonlyMap<VirtualMachine, string>;
   readonly free: readonly FreeMemory[];
   /** Virtual machines that cannot start at once on their node in the design, and that the cluster starts later. */
-  readonly late: readonly VirtualMachine[];
+  readonly delayedMachines: readonly VirtualMachine[];
   /** Whether the load balancer moves virtual machines even without a fault. */
   readonly isBalanced: boolean;
   readonly assumptions: readonly Assumption[];
@@ -70,9 +70,19 @@ export function* reportedFailures(simulator: FailureSimulator): Generator<Progre
   const running = cluster.virtualMachines.all.filter(({ name }) => isMachineRunning(state, name));
   const hosts = new Map(running.map((machine) => [machine, machineHostKey(state, machine) ?? '']));
   const down = new Set(atRest.down);
-  const late = services.flatMap((one) =>
+  const delayedMachines = services.flatMap((one) =>
     one.machine && !hosts.has(one.machine) && !down.has(one) ? [one.machine] : [],
   );
-  const free = freeMemoryIn(cluster, late.length > 0 ? endState(atRest.run) : state);
-  return { ...single, nodes, pairs, longest, hosts, free, late, isBalanced, assumptions: [...assumptions.values()] };
+  const free = freeMemoryIn(cluster, delayedMachines.length > 0 ? endState(atRest.run) : state);
+  return {
+    ...single,
+    nodes,
+    pairs,
+    longest,
+    hosts,
+    free,
+    delayedMachines,
+    isBalanced,
+    assumptions: [...assumptions.values()],
+  };
 }

@@ -2,7 +2,7 @@
 import type { Group } from '../../model/elements';
 import { endState } from '../../run/state';
 import { stateAtStart, type FailureSimulator } from '../failures/simulator';
-import { placementExists, snapshotOf, type PlacementSnapshot } from '../placement/snapshot';
+import { placementExists, placementSnapshot, type PlacementSnapshot } from '../placement/snapshot';
 import type { Counterexample } from './verify';
 
 type Situation = Pick<Counterexample, 'faults' | 'isAfterSettling'>;
@@ -17,7 +17,7 @@ export function snapshotBefore(
   const { cluster, atRest } = simulator;
   const known = snapshots.get(simulator) ?? new Map<boolean, PlacementSnapshot>();
   const snapshot =
-    known.get(isAfterSettling) ?? snapshotOf(cluster, (isAfterSettling ? endState : stateAtStart)(atRest.run));
+    known.get(isAfterSettling) ?? placementSnapshot(cluster, (isAfterSettling ? endState : stateAtStart)(atRest.run));
   snapshots.set(simulator, known.set(isAfterSettling, snapshot));
   return snapshot;
 }

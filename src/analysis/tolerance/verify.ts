@@ -140,7 +140,7 @@ export function counterexampleAtRest({ atRest }: FailureSimulator): Counterexamp
 }
 
 /** Verifies a design. With `isFirstEnough` it stops at the first counterexample, and `survived` is incomplete. */
-export function* verify(
+export function* verifyTolerance(
   simulator: FailureSimulator,
   { failures, kinds, ordered }: VerifyRequest,
   isFirstEnough = false,
@@ -188,5 +188,5 @@ export function* findCounterexample(
   simulator: FailureSimulator,
   failures: number,
 ): Generator<Progress, Counterexample | undefined, undefined> {
-  return (yield* verify(simulator, { failures, kinds: ['node'], ordered: false }, true)).counterexamples[0];
+  return (yield* verifyTolerance(simulator, { failures, kinds: ['node'], ordered: false }, true)).counterexamples[0];
 }

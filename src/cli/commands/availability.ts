@@ -2,7 +2,7 @@
 
 import {
   availabilityAssumptions as assumptions,
-  expectAvailability,
+  estimateAvailability,
   type Availability,
   type ExpectedDowntime,
 } from '../../analysis/availability/availability';
@@ -68,7 +68,7 @@ export function availabilityCommand(call: AvailabilityCall, stdin: Uint8Array, o
   const { cluster, documents } = design;
   if (errors.length > 0) return notRunOutcome(call.format, documents[0]?.file ?? call.file, errors);
   const found = runWithProgress(
-    expectAvailability(new FailureSimulator(cluster), call.kinds),
+    estimateAvailability(new FailureSimulator(cluster), call.kinds),
     'combinations simulated',
     onProgress,
   );

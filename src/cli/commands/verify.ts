@@ -4,7 +4,7 @@ import { FailureSimulator } from '../../analysis/failures/simulator';
 import { tryMoves, type MoveTest } from '../../analysis/moves/moves';
 import { checkReserve } from '../../analysis/tolerance/reserve';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
-import { verify as verifyDesign, type Verification } from '../../analysis/tolerance/verify';
+import { verifyTolerance as verifyDesign, type Verification } from '../../analysis/tolerance/verify';
 import { verificationText } from '../../presentation/tolerance/text';
 import { describeMissingSites, formatAction } from '../../presentation/verdict';
 import { printedOutcome, formatJson, type CommandOutcome, type OnProgress, type VerifyCall } from '../call';

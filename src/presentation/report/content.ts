@@ -14,20 +14,20 @@ import { countOf, formatList, formatNumber } from '../../util/text';
 import { capacitySection, memoryFigure, reserveFigure, sizingSections, sizingSentences } from '../capacity/report';
 import { describeFailures, longestFailoverSections, singlePointsSection, testsSection } from '../tolerance/report';
 import { nodeVerdict } from '../tolerance/single-faults';
-import { formatRange, formatServiceNames } from '../verdict';
+import { formatNumberRange, formatServiceNames } from '../verdict';
 import { sectionTitles, type ReportDocument, type ReportFigure, type ReportSection } from './document';
 
 /** Virtual machines that are named in a cell or sentence. */
 const maxNames = 12;
 
-function describeStart({ nodes }: Cluster, { late }: ReportedFailures): readonly string[] {
+function describeStart({ nodes }: Cluster, { delayedMachines }: ReportedFailures): readonly string[] {
   const paused = nodes.all.filter(({ values }) => values.state === 'paused').map(({ name }) => name);
-  const [node, them] = late.length === 1 ? ['its node', 'it'] : ['their nodes', 'them'];
+  const [node, them] = delayedMachines.length === 1 ? ['its node', 'it'] : ['their nodes', 'them'];
   const [is, takes, it] = paused.length === 1 ? ['is', 'takes', 'it is'] : ['are', 'take', 'they are'];
   return [
-    ...(late.length > 0
+    ...(delayedMachines.length > 0
       ? [
-          `${formatServiceNames(late, maxNames)} cannot start at once on ${node} in the design; the cluster starts ${them} later.`,
+          `${formatServiceNames(delayedMachines, maxNames)} cannot start at once on ${node} in the design; the cluster starts ${them} later.`,
         ]
       : []),
     ...(paused.length > 0
@@ -40,7 +40,7 @@ function machinesFigure(cluster: Cluster, { hosts }: ReportedFailures): ReportFi
   const [all, off, running] = [cluster.virtualMachines.all.length, stoppedMachines(cluster).length, hosts.size];
   const counts = new Map<string, number>();
   for (const host of hosts.values()) counts.set(host, (counts.get(host) ?? 0) + 1);
-  const each = counts.size > 1 ? `, ${formatRange([...counts.values()])} on each` : '';
+  const each = counts.size > 1 ? `, ${formatNumberRange([...counts.values()])} on each` : '';
   const where = `${formatNumber(running)} ${running === 1 ? 'runs' : 'run'} on ${countOf(counts.size, 'node')}${each}.`;
   const waiting = all - off - running;
   return {

@@ -15,7 +15,7 @@ import {
   describeUntested,
   formatFault,
   formatOutage,
-  formatRange,
+  formatNumberRange,
   formatServiceCount,
   formatServiceNames,
   serviceNoun,
@@ -54,7 +54,8 @@ function describeOneNode({ nodes }: ReportedFailures): string {
   const maxLost = Math.max(...lost);
   if (maxLost > 0) {
     const noun = serviceNoun(nodes.flatMap((one) => one.lost.map(({ service }) => service)));
-    const count = lost.includes(0) && maxLost > 1 ? `up to ${maxLost}` : formatRange(lost.filter((one) => one > 0));
+    const count =
+      lost.includes(0) && maxLost > 1 ? `up to ${maxLost}` : formatNumberRange(lost.filter((one) => one > 0));
     return `${when}, ${count} ${noun}${maxLost === 1 ? '' : 's'} ${lost.includes(0) ? 'can stay' : maxLost === 1 ? 'stays' : 'stay'} down.`;
   }
   const slowest = nodes.reduce((one, other) => (longestInterruption(other) > longestInterruption(one) ? other : one));
@@ -126,7 +127,7 @@ function testRow(name: string, results: readonly SingleFault[], failures: Report
       .map((value, at) => value - (severityOf(one)[at] ?? 0))
       .find((order) => order !== 0) ?? 0;
   const [worst] = results.toSorted(compare);
-  const affected = formatRange(results.map((one) => downAfter(one).length + one.interrupted.length));
+  const affected = formatNumberRange(results.map((one) => downAfter(one).length + one.interrupted.length));
   if (!worst) return [];
   if (worst.untested) return [name, '', 'not tested', 'see below'];
   const down = downAfter(worst);

@@ -62,7 +62,7 @@ function recordAccess(engine: Engine, group: GroupRun, reachable: boolean | null
   });
 }
 
-/** Records that clients cannot use a role that is online, or that its state tells the truth again. */
+/** Records that clients cannot use a role that is online, or that they can again. */
 function reportProblem(engine: Engine, group: GroupRun, problem: Problem | undefined): void {
   const { reachable } = accessOf(engine, group);
   const { name } = group.subject;

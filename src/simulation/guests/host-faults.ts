@@ -16,7 +16,7 @@ import {
   reachesOutside,
 } from '../questions/networks';
 import { hostOf, takesGroups } from '../questions/nodes';
-import { diskOf, hasPath, pathKey } from '../questions/storage';
+import { diskOf, hasPathToDisk, pathKey } from '../questions/storage';
 import type { RuleId } from '../rules';
 import { record, type Engine, type GuestRun } from '../state/engine';
 import type { Partition } from '../state/faults';
@@ -279,7 +279,7 @@ export function followHostPaths(host: Engine, guest: GuestRun): void {
   const lost = pathsLostWithHosts(host.cluster, engine.cluster, (key, disk) => {
     const member = members.find(({ node }) => node.node.key === key);
     const on = member && hostOf(host, member.machine);
-    return on === undefined || hasPath(host, on, diskOf(host, disk.key));
+    return on === undefined || hasPathToDisk(host, on, diskOf(host, disk.key));
   });
   const changed = changedPaths(guest, paths, lost);
   if (changed.length === 0) return;

@@ -17,12 +17,12 @@ import { isAntiAffinityEnforced, neededMb, usedMb } from './groups';
 import { clientLoss, inContact, lostClientNetworks } from './networks';
 import { availableMb, freeMb, haveLostContact, isUp, takesGroups, uncommittedMb } from './nodes';
 import { whyNotPrimary, type FailoverMode } from './replicas';
-import { canUse, hasPath, missingFile, restrictedShares } from './storage';
+import { canUse, hasPathToDisk, missingFile, restrictedShares } from './storage';
 
 /** Checks whether a possible owner has a path to all disks of the group. */
 function reachesDisks(engine: Engine, { part }: GroupRun, node: NodeRun): boolean {
   if (engine.faults.paths.size === 0) return part.mayTake[node.position] === 1;
-  return part.disks.every((disk) => hasPath(engine, node, disk));
+  return part.disks.every((disk) => hasPathToDisk(engine, node, disk));
 }
 
 /**
@@ -32,7 +32,7 @@ function reachesDisks(engine: Engine, { part }: GroupRun, node: NodeRun): boolea
 export function canOwnAndAccess(engine: Engine, group: GroupRun, node: NodeRun): boolean {
   if (group.part.mayOwn[node.position] !== 1 || !reachesDisks(engine, group, node)) return false;
   if (whyNotPrimary(engine, group, node) !== undefined) return false;
-  return restrictedShares(engine, group).every((share) => hasPath(engine, node, share));
+  return restrictedShares(engine, group).every((share) => hasPathToDisk(engine, node, share));
 }
 
 /** Returns why a possible owner cannot take the group, whatever its memory; undefined if it can. */
@@ -53,7 +53,7 @@ function rejectionFor(
 }
 
 /** The possible owners of a group that take groups now, by what prevents them from taking this one. */
-export interface Candidates {
+export interface CandidateNodes {
   /** Nothing does. */
   readonly able: readonly NodeRun[];
   readonly lackingMemory: readonly NodeRun[];
@@ -73,7 +73,7 @@ export function candidatesFor(
   rivals: ReadonlySet<NodeRun>,
   tried: readonly NodeRun[],
   failoverMode?: FailoverMode,
-): Candidates {
+): CandidateNodes {
   const countsMemory = engine.cluster.profile.placement === 'ranked';
   const needed = neededMb(group);
   const { mayOwn, mayTake, hasReplicas } = group.part;
@@ -102,11 +102,11 @@ export function candidatesFor(
 }
 
 /** Rejects the candidates that cannot access the file shares of the group's virtual machines. */
-export function reachingShares(engine: Engine, group: GroupRun, candidates: Candidates): Candidates {
+export function reachingShares(engine: Engine, group: GroupRun, candidates: CandidateNodes): CandidateNodes {
   const shares = restrictedShares(engine, group);
   if (shares.length === 0) return candidates;
   const { able, lackingMemory, withRival, rejected } = candidates;
-  const hasPaths = (node: NodeRun): boolean => shares.every((share) => hasPath(engine, node, share));
+  const hasPaths = (node: NodeRun): boolean => shares.every((share) => hasPathToDisk(engine, node, share));
   const withoutPath = [...able, ...lackingMemory, ...withRival].filter((node) => !hasPaths(node));
   return {
     able: able.filter(hasPaths),
@@ -163,7 +163,7 @@ function ownerObstacle({ group }: ResourceRun, node: NodeRun): Obstacle | undefi
 function diskObstacle(engine: Engine, resource: ResourceRun, node: NodeRun): Obstacle | undefined {
   const { disk } = resource.part;
   if (disk === undefined || canUse(engine, node, disk)) return undefined;
-  return hasPath(engine, node, disk)
+  return hasPathToDisk(engine, node, disk)
     ? { reason: 'disk', text: `disk ${resource.subject.name} is unavailable` }
     : { reason: 'no_path', text: `${node.subject.name} has no path to disk ${resource.subject.name}` };
 }
@@ -296,7 +296,7 @@ export function obstacleBesidesMemory(
     if (state !== 'online') continue;
     const tooFew = processorsObstacle(part.machine, to);
     if (tooFew) return { text: tooFew.text };
-    if (part.disk && !hasPath(engine, to, part.disk))
+    if (part.disk && !hasPathToDisk(engine, to, part.disk))
       return { text: `${to.subject.name} has no path to disk ${part.subject.name}` };
     const file = missingFile(engine, part, to);
     if (file !== undefined) return { text: file, resource: part.subject.name };

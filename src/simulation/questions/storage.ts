@@ -35,7 +35,7 @@ export function hasPathTo({ faults }: Engine, node: NodeRun, storage: StoragePar
 }
 
 /** Checks whether the node has a path to the storage of the disk, or to that of its replica. */
-export function hasPath(engine: Engine, node: NodeRun, { storage, replica }: DiskPart): boolean {
+export function hasPathToDisk(engine: Engine, node: NodeRun, { storage, replica }: DiskPart): boolean {
   return hasPathTo(engine, node, storage) || (replica !== undefined && hasPathTo(engine, node, replica));
 }
 
@@ -102,7 +102,7 @@ export function lacksSource(engine: Engine, group: GroupRun): boolean {
 
 /** Checks whether the node can use the disk now. */
 export function canUse(engine: Engine, node: NodeRun, disk: DiskPart): boolean {
-  return isDiskWorking(engine, disk) && hasPath(engine, node, disk);
+  return isDiskWorking(engine, disk) && hasPathToDisk(engine, node, disk);
 }
 
 /** Checks whether any running node can use the disk, which is enough for a Cluster Shared Volume. */

@@ -1,6 +1,6 @@
 /**
  * What a resource needs to run, in three steps: where its files really are (`FilePlace`), what its `depends_on` says
- * (`Need`), and the difference: what it needs without depending on it (`UndeclaredNeeds`). The cluster does not order
+ * (`DependencyExpression`), and the difference: what it needs without depending on it (`UndeclaredNeeds`). The cluster does not order
  * starts and stops by the latter.
  */
 import type { Cluster } from '../../model/cluster';
@@ -60,7 +60,7 @@ function placeOf(cluster: Cluster, path: string, group: string, disks: DiskParts
 const none: readonly never[] = [];
 
 /** Returns the places of everything that a virtual machine or its configuration needs; empty for other resources. */
-export function placesOf(cluster: Cluster, resource: Resource, disks: DiskParts): readonly FilePlace[] {
+export function filePlacesOf(cluster: Cluster, resource: Resource, disks: DiskParts): readonly FilePlace[] {
   if (isConfiguration(resource)) {
     const path = resource.values.path?.text;
     const place = path === undefined ? undefined : placeOf(cluster, path, resource.group, disks);
@@ -91,30 +91,30 @@ export function onlyDiskOf(places: readonly FilePlace[], group: string): DiskPar
 }
 
 /** A dependency expression with positions of resources in their group instead of names. */
-export type Need =
+export type DependencyExpression =
   | { readonly kind: 'resource'; readonly positions: readonly number[] }
-  | { readonly kind: 'and' | 'or'; readonly operands: readonly Need[] };
+  | { readonly kind: 'and' | 'or'; readonly operands: readonly DependencyExpression[] };
 
 /** The dependencies of each resource of a group: its expression, its providers and its dependents, by position. */
 export interface Needs {
-  readonly needs: readonly (Need | undefined)[];
+  readonly needs: readonly (DependencyExpression | undefined)[];
   readonly providers: readonly (readonly number[])[];
   readonly dependents: readonly (readonly number[])[];
 }
 
 /** Replaces names by positions. A name that is not in the group has none, so it is never online. */
-function resolveNames(dependency: Dependency, byKey: ReadonlyMap<string, readonly number[]>): Need {
+function resolveNames(dependency: Dependency, byKey: ReadonlyMap<string, readonly number[]>): DependencyExpression {
   if (dependency.kind === 'resource') return { kind: 'resource', positions: byKey.get(dependency.ref.key) ?? none };
   return { kind: dependency.kind, operands: dependency.operands.map((operand) => resolveNames(operand, byKey)) };
 }
 
-function addPositions(need: Need, positions: Set<number>): void {
+function addPositions(need: DependencyExpression, positions: Set<number>): void {
   if (need.kind === 'resource') for (const position of need.positions) positions.add(position);
   else for (const operand of need.operands) addPositions(operand, positions);
 }
 
 /** Returns the positions in an expression, each once, in the order of the file. */
-function positionsIn(need: Need): readonly number[] {
+function positionsIn(need: DependencyExpression): readonly number[] {
   if (need.kind === 'resource') return need.positions;
   const positions = new Set<number>();
   addPositions(need, positions);
@@ -144,7 +144,7 @@ function dependentsOf(providers: readonly (readonly number[])[]): readonly (read
 }
 
 /** Checks whether one resource depends on another, directly or not. */
-function dependsOn(needs: readonly (Need | undefined)[], from: number, to: number): boolean {
+function dependsOn(needs: readonly (DependencyExpression | undefined)[], from: number, to: number): boolean {
   const found = new Set([from]);
   // The loop also visits what it adds.
   for (const position of found) {
@@ -155,7 +155,10 @@ function dependsOn(needs: readonly (Need | undefined)[], from: number, to: numbe
 }
 
 /** Adds dependencies on the disks that others are mounted on, except for cycles: neither disk would ever start. */
-function addMountDependencies(needs: (Need | undefined)[], parents: readonly (readonly number[])[]): void {
+function addMountDependencies(
+  needs: (DependencyExpression | undefined)[],
+  parents: readonly (readonly number[])[],
+): void {
   for (const [position, own] of parents.entries()) {
     for (const parent of own) {
       if (dependsOn(needs, parent, position)) continue;
@@ -165,10 +168,14 @@ function addMountDependencies(needs: (Need | undefined)[], parents: readonly (re
   }
 }
 
-const unsatisfiable: Need = { kind: 'resource', positions: none };
+const unsatisfiable: DependencyExpression = { kind: 'resource', positions: none };
 
 /** Checks whether the expression can only be true with the providers that the type of the resource requires. */
-function hasRequiredProviders(resource: Resource, need: Need | undefined, resources: readonly Resource[]): boolean {
+function hasRequiredProviders(
+  resource: Resource,
+  need: DependencyExpression | undefined,
+  resources: readonly Resource[],
+): boolean {
   return needsOf(resource).every((type) => need && !isSatisfied(need, resources, (one) => !provides(one, type)));
 }
 
@@ -188,7 +195,7 @@ function computeNeeds(resources: readonly Resource[], parents: ReturnType<Parent
 /** Checks whether an expression has this meaning among these resources. */
 function isSameExpression(
   dependency: Dependency | undefined,
-  need: Need | undefined,
+  need: DependencyExpression | undefined,
   resources: readonly Resource[],
 ): boolean {
   if (!dependency || !need) return dependency === need;
@@ -257,7 +264,11 @@ export function parentDisksFinder(cluster: Cluster): ParentDisksOf {
 }
 
 /** Checks whether the expression is true if `test` selects which resources count. */
-export function isSatisfied<T>(need: Need, resources: readonly T[], test: (resource: T) => boolean): boolean {
+export function isSatisfied<T>(
+  need: DependencyExpression,
+  resources: readonly T[],
+  test: (resource: T) => boolean,
+): boolean {
   switch (need.kind) {
     case 'resource':
       return isAny(resources, need.positions, test);
@@ -295,7 +306,7 @@ export interface UndeclaredNeeds {
 export const noUndeclaredNeeds: UndeclaredNeeds = { disks: [], configuration: undefined };
 
 /** Checks whether the expression needs the resource at this position, without an alternative. */
-function requires(need: Need, position: number): boolean {
+function requires(need: DependencyExpression, position: number): boolean {
   if (need.kind === 'resource') return need.positions.length === 1 && need.positions[0] === position;
   return need.kind === 'and' && need.operands.some((operand) => requires(operand, position));
 }

@@ -30,9 +30,9 @@ import {
   isSatisfied,
   noUndeclaredNeeds,
   onlyDiskOf,
-  placesOf,
+  filePlacesOf,
   type FilePlace,
-  type Need,
+  type DependencyExpression,
   type Needs,
   type UndeclaredNeeds,
 } from './dependencies';
@@ -135,7 +135,7 @@ export class GroupPart {
 export class ResourcePart {
   // Properties that each start and stop reads come first, so that they are close together in memory.
   /** Its dependency expression; names that are not in its group are left out, because Windows does not allow them. */
-  readonly needs: Need | undefined;
+  readonly needs: DependencyExpression | undefined;
   /** Positions of the resources that it depends on. */
   readonly providers: readonly number[];
   /** Positions of the resources that depend on it. */
@@ -233,7 +233,7 @@ export class ResourcePart {
   /** Returns where the files and pass-through disks of a virtual machine or configuration are. */
   files(cluster: Cluster): readonly FilePlace[] {
     if (!this.#files) {
-      this.#files = placesOf(cluster, this.resource, this.#disks);
+      this.#files = filePlacesOf(cluster, this.resource, this.#disks);
       const disk = onlyDiskOf(this.#files, this.group.group.key);
       this.#soleDeclaredDisk = disk && dependsOnAll(this, disk) ? disk : undefined;
     }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
-  expectAvailability,
+  estimateAvailability,
   type Availability,
   type DowntimeContribution,
 } from '../../../src/analysis/availability/availability';
@@ -22,7 +22,7 @@ function designWith(added: Readonly<Record<string, string>>): string {
 }
 
 function estimate(text: string, kinds: readonly FaultKind[]): Availability {
-  return runToEnd(expectAvailability(new FailureSimulator(clusterOf(text)), kinds));
+  return runToEnd(estimateAvailability(new FailureSimulator(clusterOf(text)), kinds));
 }
 
 function expected(added: Readonly<Record<string, string>>, kinds: readonly FaultKind[] = faultKinds): Availability {

@@ -6,7 +6,7 @@ import { extraMachines, type ExtraOwners } from '../../../src/analysis/capacity/
 import { faultsOf } from '../../../src/analysis/failures/faults';
 import { findService } from '../../../src/analysis/failures/services';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import { verify } from '../../../src/analysis/tolerance/verify';
+import { verifyTolerance } from '../../../src/analysis/tolerance/verify';
 import { attributeIn, removeStatement, setAttribute } from '../../../src/checks/edits/text';
 import { editedDocument } from '../../../src/checks/fix';
 import { sizeUnits, writeSize } from '../../../src/language/schema/units';
@@ -30,7 +30,7 @@ function staysDown(cluster: Cluster, actions: readonly TimedAction[]): readonly 
 
 function passesVerify(cluster: Cluster, failures: number): boolean {
   const request = { failures, kinds: ['node'], ordered: false } as const;
-  return runToEnd(verify(new FailureSimulator(cluster), request)).counterexamples.length === 0;
+  return runToEnd(verifyTolerance(new FailureSimulator(cluster), request)).counterexamples.length === 0;
 }
 
 /** Expects that `verify` passes, and that plain runs survive the loss of each node, at once and hours later. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import { verify } from '../../../src/analysis/tolerance/verify';
+import { verifyTolerance } from '../../../src/analysis/tolerance/verify';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
 
@@ -28,7 +28,7 @@ describe('a node without a client network', () => {
     ['Heartbeat', service, ['A']],
   ])('with B on %s, %s does not survive the loss of %j', (networks, resource, expected) => {
     const simulator = new FailureSimulator(clusterOf(design(networks, resource)));
-    const { counterexamples } = runToEnd(verify(simulator, { failures: 1, kinds: ['node'], ordered: false }));
+    const { counterexamples } = runToEnd(verifyTolerance(simulator, { failures: 1, kinds: ['node'], ordered: false }));
     expect(counterexamples.flatMap(({ faults }) => faults.map(({ name }) => name))).toEqual(expected);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { expectAvailability } from '../../../src/analysis/availability/availability';
+import { estimateAvailability } from '../../../src/analysis/availability/availability';
 import type { FaultKind } from '../../../src/analysis/failures/fault-kinds';
 import { faultsOf } from '../../../src/analysis/failures/faults';
 import { SurvivalProof } from '../../../src/analysis/failures/proof';
@@ -8,7 +8,7 @@ import { planMaintenance } from '../../../src/analysis/maintenance/plan';
 import { planMoves } from '../../../src/analysis/moves/moves';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { listSingleFaults } from '../../../src/analysis/tolerance/single-faults';
-import { verify, type Verification } from '../../../src/analysis/tolerance/verify';
+import { verifyTolerance, type Verification } from '../../../src/analysis/tolerance/verify';
 import { presentSingleFaults } from '../../../src/presentation/tolerance/single-faults';
 import { describeMissingSites } from '../../../src/presentation/verdict';
 import { runToEnd } from '../../../src/util/slices';
@@ -24,7 +24,7 @@ import { clusterOf, designOf } from '../../support/design';
 import { cabledDesign, edited } from '../../support/infrastructure';
 
 function verified(design: string, kinds: readonly FaultKind[], failures = 1): Verification {
-  return runToEnd(verify(new FailureSimulator(clusterOf(design)), { failures, kinds, ordered: false }));
+  return runToEnd(verifyTolerance(new FailureSimulator(clusterOf(design)), { failures, kinds, ordered: false }));
 }
 
 function names(faults: readonly { readonly name: string }[]): string {
@@ -132,7 +132,7 @@ describe('the list of single faults', () => {
 describe('availability', () => {
   it('counts the repair and the boot of the only switch', () => {
     const design = edited(switchless, ['boot_time = 2m', 'boot_time = 2m  mtbf = 365d  mttr = 1h']);
-    const { subjects } = runToEnd(expectAvailability(new FailureSimulator(clusterOf(design)), ['switch']));
+    const { subjects } = runToEnd(estimateAvailability(new FailureSimulator(clusterOf(design)), ['switch']));
     expect(subjects.map(({ downtime_ms }) => downtime_ms)).toEqual([62 * 60_000]);
   });
 });
