@@ -46,8 +46,8 @@ async function messageAt({ cluster, run }: ShownRun, step: number): Promise<ToPa
   const { time_ms = 0, text = '' } = run.events[step - 1] ?? {};
   const source = sourceInRun(cluster, [], run, { step, state: historyOf(run).at(step) });
   const diagram = await drawDiagram(source, { view: 'overview', width: viewport.width, height: 290 }, inlineLayout());
-  const moment = { run: identity.run, scenario: 'bench', step, steps: run.events.length, time_ms, text };
-  return { type: 'diagram', version: 1, diagram, moment };
+  const currentStep = { run: identity.run, scenario: 'bench', step, steps: run.events.length, time_ms, text };
+  return { type: 'diagram', version: 1, diagram, currentStep };
 }
 
 export async function measurePanel(shown: ShownRun, folder: string): Promise<readonly Figure[]> {

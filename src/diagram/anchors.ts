@@ -17,8 +17,18 @@ import { quorumSetup } from '../model/quorum';
 import { groupBy } from '../util/arrays';
 import { storagesOf } from '../model/replicas';
 import type { FindingCount, ViewName } from './diagram';
-import { filesOf } from './files';
-import { deviceId, ids, machineId, resourceId, roleId, serviceId, servicesOf, soleMachineOf, volumeId } from './ids';
+import { machineFilesOf } from './files';
+import {
+  deviceId,
+  ids,
+  machineId,
+  resourceId,
+  roleId,
+  machineClusterId,
+  machineClustersOf,
+  soleMachineOf,
+  volumeId,
+} from './ids';
 
 interface Declared {
   readonly name: string;
@@ -83,7 +93,7 @@ export function anchorsOf(
       view === 'overview' && witnessDisk !== undefined ? ids.disk(name) : ids.witness(name),
     );
     add(cluster.networks.all, ({ name }) => ids.network(name));
-    add(servicesOf(cluster), serviceId);
+    add(machineClustersOf(cluster), machineClusterId);
   }
   if (view === 'overview') {
     add(cluster.sites.all, ({ name }) => ids.site(name));
@@ -180,7 +190,7 @@ type Declares = readonly [id: string, place: Place];
 
 function* machinePlaces(cluster: Cluster, machine: VirtualMachine): Generator<Declares> {
   yield [machineId(machine), placeOf(machine)];
-  for (const { path, place } of filesOf(cluster, machine)) {
+  for (const { path, place } of machineFilesOf(cluster, machine)) {
     // An implied configuration file is not written in the design, so it gets the place of the whole machine.
     yield [ids.file(path), place.span.start === machine.block.header.start ? placeOf(machine) : place];
   }
@@ -200,7 +210,7 @@ export function* declaredPlaces(cluster: Cluster): Generator<Declares> {
   for (const device of [...cluster.switches.all, ...cluster.servers.all, ...adaptersOf(cluster)])
     yield [deviceId(cluster, device), placeOf(device)];
   for (const scenario of cluster.scenarios.all) yield [ids.scenario(scenario.name), placeOf(scenario)];
-  for (const service of servicesOf(cluster)) yield [serviceId(service), placeOf(service)];
+  for (const service of machineClustersOf(cluster)) yield [machineClusterId(service), placeOf(service)];
   for (const disk of cluster.disks.all) {
     yield [ids.disk(disk.name), placeOf(disk)];
     const resource = cluster.diskResources.get(disk.key);

@@ -7,13 +7,13 @@ import { paint } from './paint/paint';
 import { dependenciesView } from './views/dependencies';
 import { margins, viewInputOf, type DiagramSource, type View, type ViewInput } from './views/input';
 import { networkView } from './views/network';
-import { overview } from './views/overview';
+import { overviewView } from './views/overview';
 import { storageView } from './views/storage';
 
 const views: Readonly<
   Record<ViewName, readonly [title: string, build: (input: ViewInput, engine: LayoutEngine) => View | Promise<View>]>
 > = {
-  overview: ['Overview', overview],
+  overview: ['Overview', overviewView],
   dependencies: ['Dependencies', dependenciesView],
   storage: ['Storage', storageView],
   network: ['Network', networkView],

@@ -9,7 +9,7 @@ import type { PathValue } from '../model/values';
 import { groupBy } from '../util/arrays';
 
 /** A file of a virtual machine. `parent` is the path of the parent of a differencing disk. */
-export interface MachineFile {
+export interface StoredFile {
   readonly path: string;
   readonly role: 'configuration' | 'fixed' | 'dynamic' | 'differencing' | 'parent';
   /** In bytes; undefined if the design does not state it. */
@@ -26,8 +26,8 @@ function configurationPath(cluster: Cluster, machine: VirtualMachine): PathValue
 }
 
 /** Returns the files of a virtual machine in the order of the file, each parent before its differencing disks. */
-export function filesOf(cluster: Cluster, machine: VirtualMachine): readonly MachineFile[] {
-  const files: MachineFile[] = [];
+export function machineFilesOf(cluster: Cluster, machine: VirtualMachine): readonly StoredFile[] {
+  const files: StoredFile[] = [];
   const configuration = configurationPath(cluster, machine);
   if (configuration) {
     const { text: path, place } = configuration;
@@ -46,16 +46,16 @@ export function filesOf(cluster: Cluster, machine: VirtualMachine): readonly Mac
 }
 
 /** A path that is on no declared disk. */
-export type OffDisk = Exclude<Resolution, { readonly kind: 'volume' }>;
+export type OffDiskPath = Exclude<Resolution, { readonly kind: 'volume' }>;
 
 /** The drive, share or volume of such a path. */
-export interface Root {
+export interface PathRoot {
   readonly name: string;
   readonly detail: string;
 }
 
 /** Returns the drive, share or volume of a path that is on no declared disk. */
-export function rootOf(found: OffDisk): Root {
+export function rootOf(found: OffDiskPath): PathRoot {
   switch (found.kind) {
     case 'share':
       return { name: `\\\\${found.server}\\${found.share}`, detail: 'file share' };
@@ -67,7 +67,7 @@ export function rootOf(found: OffDisk): Root {
 }
 
 /** Where a file is: the key of a declared disk, or else a root. */
-export type FileLocation = string | Root;
+export type FileLocation = string | PathRoot;
 
 /** Returns where a path of a group leads. */
 export function locationOf(cluster: Cluster, path: string, group: string): FileLocation {
@@ -76,13 +76,13 @@ export function locationOf(cluster: Cluster, path: string, group: string): FileL
   return (found.kind === 'share' ? shareOfPath(cluster, path)?.key : undefined) ?? rootOf(found);
 }
 
-export interface LocatedFile extends MachineFile {
+export interface LocatedFile extends StoredFile {
   readonly location: FileLocation;
 }
 
 /** Returns the files of a virtual machine with their locations. */
 export function locatedFilesOf(cluster: Cluster, machine: VirtualMachine): readonly LocatedFile[] {
-  return filesOf(cluster, machine).map((file) => ({
+  return machineFilesOf(cluster, machine).map((file) => ({
     ...file,
     location: locationOf(cluster, file.path, machine.group),
   }));

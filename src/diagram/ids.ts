@@ -60,7 +60,7 @@ export function parseId(id: string): { readonly kind: string; readonly key: stri
 }
 
 /** Keeps the first of several items with the same id, because references to that name also find the first. */
-export function firstOfEach<T extends { readonly id: string }>(items: readonly T[]): readonly T[] {
+export function uniqueById<T extends { readonly id: string }>(items: readonly T[]): readonly T[] {
   const seen = new Set<string>();
   return items.filter(({ id }) => !seen.has(id) && seen.add(id));
 }
@@ -93,23 +93,23 @@ export function roleId(group: Group): string {
 }
 
 /** Hardware of the network that can fail. */
-export type Device = Switch | Server | Adapter;
+export type NetworkDevice = Switch | Server | Adapter;
 
 /** Returns the id of a switch, server or adapter. */
-export function deviceId({ nodes }: Cluster, device: Device): string {
+export function deviceId({ nodes }: Cluster, device: NetworkDevice): string {
   if (device.kind !== 'adapter') return ids[device.kind](device.name);
   return ids.adapter(nodes.get(device.node)?.name ?? device.node, device.name);
 }
 
 /** A cluster whose members are virtual machines. */
-export type Service = GuestCluster | NlbCluster;
+export type MachineCluster = GuestCluster | NlbCluster;
 
 /** Returns the guest clusters and NLB clusters of a design. */
-export function servicesOf({ guestClusters, nlbClusters }: Cluster): readonly Service[] {
+export function machineClustersOf({ guestClusters, nlbClusters }: Cluster): readonly MachineCluster[] {
   return [...guestClusters.all, ...nlbClusters.all];
 }
 
 /** Returns the id of a guest cluster or NLB cluster. */
-export function serviceId({ kind, name }: Service): string {
+export function machineClusterId({ kind, name }: MachineCluster): string {
   return kind === 'guest_cluster' ? ids.guestCluster(name) : ids.farm(name);
 }

@@ -10,7 +10,7 @@ const units = ['B', 'KB', 'MB', 'GB', 'TB', 'PB'] as const;
 const step = 1024;
 
 interface Measured {
-  readonly figure: string;
+  readonly amount: string;
   readonly unit: string;
 }
 
@@ -21,26 +21,26 @@ function measure(bytes: number): Measured {
     value /= step;
     unit += 1;
   }
-  const figure = Number.isInteger(value) ? String(value) : value.toFixed(1).replace(/\.0$/, '');
-  return { figure, unit: units[unit] ?? '' };
+  const amount = Number.isInteger(value) ? String(value) : value.toFixed(1).replace(/\.0$/, '');
+  return { amount, unit: units[unit] ?? '' };
 }
 
 /** Formats a size: `4 GB`, `1.5 TB`. Units are powers of 1024, as in PowerShell. `bytes` is not negative. */
 export function size(bytes: number): string {
-  const { figure, unit } = measure(bytes);
-  return `${figure} ${unit}`;
+  const { amount, unit } = measure(bytes);
+  return `${amount} ${unit}`;
 }
 
 /** Formats how much of something is used: `4 of 30 GB`, `142 GB of 4 TB`. Both values are in bytes. */
-export function sizeOf(used: number, whole: number): string {
+export function formatUsage(used: number, whole: number): string {
   const part = measure(used);
   const all = measure(whole);
   const partUnit = part.unit === all.unit || used === 0 ? '' : ` ${part.unit}`;
-  return `${part.figure}${partUnit} of ${all.figure} ${all.unit}`;
+  return `${part.amount}${partUnit} of ${all.amount} ${all.unit}`;
 }
 
 /** Joins the texts that are not empty with a middle dot. */
-export function line(...parts: readonly (string | undefined)[]): string {
+export function joinDetails(...parts: readonly (string | undefined)[]): string {
   return parts.filter((part) => part !== undefined && part !== '').join(' · ');
 }
 
@@ -62,7 +62,7 @@ const typeNames: Readonly<Record<ResourceKind, string>> = {
 };
 
 /** Returns the name of a resource's type. */
-export function typeName(resource: Resource): string {
+export function resourceTypeName(resource: Resource): string {
   return (resource.kind === 'resource' ? resource.values.type : undefined) ?? typeNames[resource.kind];
 }
 
@@ -124,7 +124,7 @@ export const kindNames: Readonly<Record<ShapeKind, string>> = {
 };
 
 /** Names a list briefly: `CSV1, CSV2`, `CSV1 to CSV8` if the numbers have no gaps, else `CSV1 and 7 more`. */
-export function formatRange(items: readonly { readonly name: string }[]): string {
+export function formatNameRange(items: readonly { readonly name: string }[]): string {
   if (items.length <= 2) return items.map(({ name }) => name).join(', ');
   const [first = '', last = ''] = [items[0]?.name, items.at(-1)?.name];
   const numberOf = (name: string): number => Number(/\d{1,9}$/.exec(name)?.[0]);

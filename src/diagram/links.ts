@@ -11,7 +11,7 @@ import { deviceId, ids } from './ids';
 export type LinkEnd = Switch | Server | Adapter | Storage | undefined;
 
 /** `from` is the end that several links share: the outside, a switch or a storage. */
-export interface Link {
+export interface CableLink {
   readonly from: LinkEnd;
   readonly to: NonNullable<LinkEnd>;
 }
@@ -56,9 +56,9 @@ export function storageSwitches(cluster: Cluster): ReadonlySet<Switch> {
   return new Set(cluster.switches.all.filter(({ key }) => plugged.get(key)?.every(isForStorage) && !isShared(key)));
 }
 
-function adapterLinks(cluster: Cluster): readonly Link[] {
+function adapterLinks(cluster: Cluster): readonly CableLink[] {
   const joined = new Set<Adapter>();
-  return adaptersOf(cluster).flatMap((adapter): readonly Link[] => {
+  return adaptersOf(cluster).flatMap((adapter): readonly CableLink[] => {
     const end = farEnd(cluster, adapter);
     if (!end || joined.has(adapter)) return [];
     if (end.kind !== 'adapter') return [{ from: end.kind === 'switch' ? end.switch : end.storage, to: adapter }];
@@ -68,11 +68,11 @@ function adapterLinks(cluster: Cluster): readonly Link[] {
 }
 
 /** Returns every link once. The link from a storage switch to the outside has no effect, and is left out. */
-export function linksOf(cluster: Cluster): readonly Link[] {
+export function linksOf(cluster: Cluster): readonly CableLink[] {
   const { switches, servers } = cluster;
   const plugged = adaptersBySwitch(cluster);
   const forStorage = storageSwitches(cluster);
-  const uplinks = switches.all.flatMap((to, index): readonly Link[] => {
+  const uplinks = switches.all.flatMap((to, index): readonly CableLink[] => {
     const keys = new Set(to.values.uplinks?.map(({ key }) => key));
     const toOutside = isConnectedToOutside(cluster, to) && !forStorage.has(to) ? [{ from: undefined, to }] : [];
     const isListed = (other: Switch, at: number): boolean =>

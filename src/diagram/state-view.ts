@@ -16,7 +16,7 @@ import { shouldRun, startingNode } from '../model/owners';
 import type { ClusterState } from '../run/state';
 import type { SubjectKind } from '../run/trace';
 import { adapterSubject, replicaSubject } from '../run/subjects';
-import type { Device } from './ids';
+import type { NetworkDevice } from './ids';
 
 /**
  * Owners and states of elements: at one step of a simulation or, without one, in the state in which a simulation
@@ -44,8 +44,8 @@ export interface StateView {
   /** State of a guest cluster or NLB cluster; undefined without a simulation. */
   serviceState(service: GuestCluster | NlbCluster): string | undefined;
   /** `up` or `down`. */
-  deviceState(device: Device): string;
-  isDeviceDown(device: Device): boolean;
+  deviceState(device: NetworkDevice): string;
+  isDeviceDown(device: NetworkDevice): boolean;
   /** The storage that the nodes use for a disk: its own, or that of its replica after a failover. */
   sourceStorageOf(disk: Disk): Storage | undefined;
   nodeState(node: ClusterNode): string;
@@ -91,7 +91,7 @@ export function stateViewOf(cluster: Cluster, state: ClusterState | undefined): 
   const nodeState = (node: ClusterNode): string => record.text('node', node.name, 'state') ?? node.values.state;
   const nameOfNode = (key: string | undefined): string | undefined => cluster.nodes.get(key)?.name;
   const lowestUp = (): string | undefined => cluster.nodes.all.find((node) => nodeState(node) === 'up')?.name;
-  const deviceState = (device: Device): string => {
+  const deviceState = (device: NetworkDevice): string => {
     const node = device.kind === 'adapter' ? nameOfNode(device.node) : undefined;
     const { kind, name } = node === undefined ? device : adapterSubject(node, device.name);
     return record.text(kind, name, 'state') ?? 'up';

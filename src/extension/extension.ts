@@ -9,9 +9,9 @@ import { registerHighAvailability } from './features/high-availability';
 import { registerInlineState } from './features/inline-state';
 import { registerInterchange } from './features/interchange/interchange';
 import { maintenancePlan } from './features/maintenance';
-import { registerRulePages } from './features/manual';
+import { registerManual } from './features/manual';
 import { movesPage } from './features/moves';
-import { registerDesigns } from './features/new-design/new-design';
+import { registerNewDesign } from './features/new-design/new-design';
 import { registerReports } from './features/report';
 import { registerSideBar } from './features/side-bar/side-bar';
 import { registerSimulation } from './features/simulation/simulation';
@@ -28,8 +28,8 @@ import { ElementSelection } from './shared/selection';
 import type { Feature } from './shared/services';
 
 const features: readonly Feature[] = [
-  registerDesigns,
-  registerRulePages,
+  registerNewDesign,
+  registerManual,
   registerDiagram,
   registerSimulation,
   registerSideBar,
@@ -56,7 +56,7 @@ function versionOf({ packageJSON }: vscode.Extension<unknown>): string {
 }
 
 /** Registers all features of the extension. `createClient` differs between desktop and browser. */
-export function compose(context: vscode.ExtensionContext, createClient: CreateClient): void {
+export function registerFeatures(context: vscode.ExtensionContext, createClient: CreateClient): void {
   const log = vscode.window.createOutputChannel('HA Cluster', { log: true });
   const server = createDesignServer(createClient, log, rulePagesOf(context.extensionUri));
   const { extension, extensionUri } = context;

@@ -4,7 +4,7 @@ import { Uri, type ExtensionContext } from 'vscode';
 import type { MessageTransports } from 'vscode-languageclient';
 import { BrowserMessageReader, BrowserMessageWriter, LanguageClient } from 'vscode-languageclient/browser';
 import { languageId } from '../protocol/server';
-import { compose } from './extension';
+import { registerFeatures } from './extension';
 
 /**
  * Creates the connection explicitly. The client cannot recognize the worker, because the extension host in a browser
@@ -18,7 +18,7 @@ function startWorker(script: string): MessageTransports {
 /** Starts the extension. The language server is a web worker. */
 export function activate(context: ExtensionContext): void {
   const script = Uri.joinPath(context.extensionUri, 'dist', 'web', 'server.js').toString(true);
-  compose(
+  registerFeatures(
     context,
     (name, options) => new LanguageClient(languageId, name, () => Promise.resolve(startWorker(script)), options),
   );

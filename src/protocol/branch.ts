@@ -34,13 +34,13 @@ export interface DifferenceRow {
 export interface ComparedRun {
   readonly session: string;
   /** The step that is compared. */
-  readonly moment: Step;
+  readonly comparedStep: Step;
   /** The step at which its session is paused. */
-  readonly stands: number;
+  readonly pausedAt: number;
 }
 
 /** A figure about the whole run. */
-export interface ComparedFigure {
+export interface ComparedMetric {
   readonly label: string;
   readonly own: string;
   readonly other: string;
@@ -59,7 +59,7 @@ export interface ComparedOutage {
   readonly other: { readonly total: string; readonly bars: readonly ComparedBar[] };
 }
 
-export interface Difference {
+export interface RunDifference {
   readonly cluster: string;
   /** The compared time, in ms. */
   readonly time_ms: number;
@@ -76,7 +76,7 @@ export interface Difference {
   /** Number of nodes and groups with the same state in both runs. */
   readonly same: number;
   /** Figures about both runs as a whole. */
-  readonly figures: readonly ComparedFigure[];
+  readonly metrics: readonly ComparedMetric[];
   /** The differing outages of both runs. `unlistedOutages` counts those that are left out. */
   readonly outages: readonly ComparedOutage[];
   readonly unlistedOutages: number;
@@ -84,7 +84,7 @@ export interface Difference {
   readonly end_ms: number;
 }
 /** null: one of the sessions has ended. */
-export type DifferenceResult = Difference | null;
+export type DifferenceResult = RunDifference | null;
 
 /** Messages to the page that shows two runs side by side. */
 export type ToBranchPage =
@@ -92,7 +92,7 @@ export type ToBranchPage =
       readonly type: 'difference';
       /** Titles of the runs. The branch is on the right. */
       readonly names: { readonly own: string; readonly other: string };
-      readonly difference: Difference;
+      readonly difference: RunDifference;
     }
   /** A session has ended. The page keeps showing the last comparison. */
   | { readonly type: 'ended'; readonly name: string }

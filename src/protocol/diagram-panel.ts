@@ -22,7 +22,7 @@ export type ToPanel =
       readonly type: 'diagram';
       readonly version: number;
       readonly diagram: Diagram;
-      readonly moment: Step | undefined;
+      readonly currentStep: Step | undefined;
     }
   /** The file has a syntax error: the last diagram remains visible. `line` counts from 0. */
   | { readonly type: 'unreadable'; readonly line: number; readonly message: string }
@@ -71,14 +71,14 @@ export type FromPanel =
   | { readonly type: 'png'; readonly bytes: Uint8Array | null };
 
 /** The version of the document and the run that the page showed when it sent a message. null: none. */
-export interface About {
+export interface ShownVersion {
   readonly version: number | null;
   readonly run: string | null;
 }
 
 /** A message from the page, as it is posted. */
-export interface Posted {
-  readonly about: About;
+export interface PostedMessage {
+  readonly about: ShownVersion;
   readonly message: FromPanel;
 }
 
@@ -86,7 +86,7 @@ export interface Posted {
 export const panelType = 'hacluster.diagram';
 
 /** The state that the page stores, so that the panel can be restored after a restart. */
-export interface PanelState {
+export interface SavedPanelState {
   readonly uri: string;
   readonly view: ViewName;
 }

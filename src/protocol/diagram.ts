@@ -48,7 +48,7 @@ export type DiagramResult =
       readonly kind: 'diagram';
       readonly version: number;
       readonly diagram: Diagram;
-      readonly moment: Step | undefined;
+      readonly currentStep: Step | undefined;
     }
   | { readonly kind: 'unreadable'; readonly version: number; readonly line: number; readonly message: string }
   | { readonly kind: 'unknown' };

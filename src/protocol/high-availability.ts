@@ -30,7 +30,7 @@ export interface HighAvailabilityCheck {
   readonly uri: string;
   readonly range: WireRange;
 }
-export interface HighAvailabilityPlan {
+export interface HighAvailabilityPlanView {
   readonly machine: string;
   readonly checks: readonly HighAvailabilityCheck[];
   /** The elements that will be created, as short phrases. */
@@ -41,7 +41,7 @@ export interface HighAvailabilityPlan {
   readonly files: readonly PlannedFile[];
 }
 /** null: the design has no virtual machine of this name outside groups. */
-export type HighAvailabilityPlanResult = HighAvailabilityPlan | null;
+export type HighAvailabilityPlanResult = HighAvailabilityPlanView | null;
 
 /** Lists the virtual machines outside the cluster. */
 export const looseMachinesRequest = new RequestType<LooseMachinesParams, LooseMachinesResult, void>(

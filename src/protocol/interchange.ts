@@ -72,11 +72,11 @@ export interface ImportReview {
 }
 
 /** The reason why the input cannot be used. */
-export interface Refused {
+export interface RefusedInput {
   readonly refused: string;
 }
 
-export type ImportReviewResult = ImportReview | Refused;
+export type ImportReviewResult = ImportReview | RefusedInput;
 
 export interface CompareParams {
   /** The design in the editor. */
@@ -114,7 +114,7 @@ export interface SettingGroup {
   readonly rows: readonly SettingRow[];
 }
 
-export interface Outcome {
+export interface ComparedOutcome {
   readonly state: 'online' | 'failed' | 'pending';
   readonly text: string;
 }
@@ -133,8 +133,8 @@ export interface ComparisonView {
     readonly node: string;
     /** The failure as an action of a simulation. */
     readonly action: string;
-    readonly a: readonly Outcome[];
-    readonly b: readonly Outcome[];
+    readonly a: readonly ComparedOutcome[];
+    readonly b: readonly ComparedOutcome[];
   }[];
   readonly settings: readonly SettingGroup[];
   readonly state: readonly SettingGroup[];
@@ -142,7 +142,7 @@ export interface ComparisonView {
 }
 
 /** A change of the text of a design. */
-export interface DesignEdit {
+export interface ComparisonEdit {
   readonly uri: string;
   readonly range: WireRange;
   readonly newText: string;
@@ -150,7 +150,8 @@ export interface DesignEdit {
 
 /** `script`: the fixes of all settings as a PowerShell script. `edits`: those that the rows name. */
 export type CompareResult =
-  { readonly comparison: ComparisonView; readonly script: string; readonly edits: readonly DesignEdit[] } | Refused;
+  | { readonly comparison: ComparisonView; readonly script: string; readonly edits: readonly ComparisonEdit[] }
+  | RefusedInput;
 
 /** A design for other programs or people. */
 export interface ExportDesignParams {
@@ -162,7 +163,7 @@ export interface ExportedDesign {
   /** The steps that are left to the administrator, in sentences. */
   readonly missing: readonly string[];
 }
-export type ExportDesignResult = ExportedDesign | Refused;
+export type ExportDesignResult = ExportedDesign | RefusedInput;
 
 /** Messages to the pages *Import* and *Compare*. */
 export type ToInterchangePage =

@@ -76,6 +76,6 @@ export function verdictLetter(place: number): string {
  * Returns the index in `MoveTable.verdicts` for a column, from the letters of its row. undefined if the result has not arrived
  * yet.
  */
-export function verdictPlace(letters: string, column: number): number | undefined {
+export function verdictIndex(letters: string, column: number): number | undefined {
   return column < letters.length ? letters.charCodeAt(column) - firstLetter : undefined;
 }

@@ -1,7 +1,7 @@
 /** Validates the messages and the saved state of the diagram panel. Other parsers use its basic checks too. */
 
 import type { DiagramOptions, ViewName } from '../diagram/diagram';
-import type { FromPanel, PanelCommand, PanelState, Posted } from './diagram-panel';
+import type { FromPanel, PanelCommand, SavedPanelState, PostedMessage } from './diagram-panel';
 import type { SessionAction } from './timeline';
 import type { WireRange } from './files';
 
@@ -33,7 +33,7 @@ function oneOf<T extends string>(known: readonly T[], value: unknown): T | undef
 }
 
 /** Checks whether a value is a list of strings. */
-export function isTexts(value: unknown): value is readonly string[] {
+export function isStringList(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((one) => typeof one === 'string');
 }
 
@@ -55,7 +55,7 @@ function parseOptions(value: unknown): DiagramOptions | undefined {
   const { width, height, unfolded = [], search, selected } = value;
   const view = oneOf(views, value['view']);
   const isSized = isPosition(width) && (height === undefined || isPosition(height));
-  const isValid = view && isSized && isTexts(unfolded) && isOptionalText(search) && isOptionalText(selected);
+  const isValid = view && isSized && isStringList(unfolded) && isOptionalText(search) && isOptionalText(selected);
   return isValid ? { view, width, height, unfolded, search, selected } : undefined;
 }
 
@@ -119,8 +119,8 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
       return known && { type, action: known };
     }
     case 'showSaving': {
-      const { saving } = value;
-      return isPosition(saving) && typeof title === 'string' ? { type, saving, title } : undefined;
+      const { saving: remedy } = value;
+      return isPosition(remedy) && typeof title === 'string' ? { type, remedy, title } : undefined;
     }
     case 'place':
       return typeof uri === 'string' && isPosition(value['line']) ? { type, uri, line: value['line'] } : undefined;
@@ -138,7 +138,7 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
 }
 
 /** Validates a posted message, including what the page displayed; undefined if it is invalid. */
-export function parsePosted(value: unknown): Posted | undefined {
+export function parsePosted(value: unknown): PostedMessage | undefined {
   if (!isRecord(value) || !isRecord(value['about'])) return undefined;
   const { version, run } = value['about'];
   const message = parseFromPanel(value['message']);
@@ -147,7 +147,7 @@ export function parsePosted(value: unknown): Posted | undefined {
 }
 
 /** Validates the state that VS Code has stored for the panel. A view that no longer exists becomes the Overview. */
-export function parsePanelState(value: unknown): PanelState | undefined {
+export function parseSavedPanelState(value: unknown): SavedPanelState | undefined {
   if (!isRecord(value) || typeof value['uri'] !== 'string') return undefined;
   return { uri: value['uri'], view: oneOf(views, value['view']) ?? 'overview' };
 }

@@ -3,7 +3,7 @@
 import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { CapacityValues, CapacityResult, CapacityAction } from './capacity';
 import type { PlannedFile } from './files';
-import type { Refused } from './interchange';
+import type { RefusedInput } from './interchange';
 import type { MaintenanceValues, MaintenanceView, MaintenanceAction } from './maintenance';
 
 /** The values of either page. */
@@ -21,7 +21,7 @@ export interface PlanParams {
   readonly part: PlanPart;
   readonly values: PlanValues;
 }
-export type PlanRequestResult = PlanResult | Refused | null;
+export type PlanRequestResult = PlanResult | RefusedInput | null;
 
 /** The progress of a long calculation. */
 export interface PlanProgressParams {
@@ -56,8 +56,8 @@ export type PlanActionResult =
       /** With their times: `0s fail node HV-01`. */
       readonly actions: readonly string[];
     }
-  | { readonly kind: 'save'; readonly text: string; readonly label: string; readonly ending: string }
-  | Refused;
+  | { readonly kind: 'save'; readonly text: string; readonly label: string; readonly suffix: string }
+  | RefusedInput;
 
 /** Messages to either page. */
 export type ToPlanPage =

@@ -34,7 +34,7 @@ export interface ResultView {
   /** For example `PROD-HV, simulated to 31 min 21.5 s, 63 events`. */
   readonly subtitle: string;
   readonly verdict: { readonly good: boolean; readonly title: string; readonly sentence: string };
-  readonly figures: readonly { readonly value: string; readonly label: string; readonly why: string }[];
+  readonly metrics: readonly { readonly value: string; readonly label: string; readonly why: string }[];
   readonly end_ms: number;
   /** Pairs of times. Nothing happens between them for so long that the axis omits the interval. */
   readonly folds: readonly number[];
@@ -81,7 +81,7 @@ export type ResultReportResult = string | null;
 /** The files of the design with one of the suggested changes. */
 export interface RemedyEditParams extends RunParams {
   /** Index in the list of suggestions. */
-  readonly saving: number;
+  readonly remedy: number;
 }
 export type RemedyEditResult = readonly { readonly uri: string; readonly text: string }[] | null;
 

@@ -66,7 +66,7 @@ export interface ScenarioVerdict extends ListedExpectation {
 }
 
 /** The result of a scenario. */
-export interface JudgedScenario {
+export interface TestedScenario {
   readonly kind: 'judged';
   readonly passed: boolean;
   /** Simulated time, ms. */
@@ -79,7 +79,7 @@ export interface JudgedScenario {
 }
 
 /** Explains why a scenario could not be run. */
-export interface RefusedScenario {
+export interface ScenarioRefusal {
   readonly kind: 'refused';
   readonly message: string;
   readonly uri: string;
@@ -88,8 +88,8 @@ export interface RefusedScenario {
 
 export type RunScenarioResult =
   /** `design` is a number that is unique for each version of each design. */
-  | (JudgedScenario & { readonly design: number })
-  | RefusedScenario
+  | (TestedScenario & { readonly design: number })
+  | ScenarioRefusal
   | { readonly kind: 'cancelled' }
   /** The file is not open, or does not contain the scenario. */
   | { readonly kind: 'unknown' };
@@ -105,7 +105,7 @@ export interface DeclaredElementName {
   readonly range: WireRange;
 }
 /** null: the file is not open. */
-export type DeclaredResult = { readonly design: number; readonly things: readonly DeclaredElementName[] } | null;
+export type DeclaredResult = { readonly design: number; readonly elements: readonly DeclaredElementName[] } | null;
 
 /** Lists the scenarios of designs. */
 export const scenariosRequest = new RequestType<ScenariosParams, ScenariosResult, void>('hacluster/scenarios');

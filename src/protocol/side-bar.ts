@@ -46,19 +46,19 @@ export const sideBarPathRequest = new RequestType<ElementTarget, readonly SideBa
 /** A verdict has been calculated, so the rows have changed. */
 export const sideBarChangedNotification = new NotificationType<{ readonly uri: string }>('hacluster/sideBar/changed');
 
-export interface Refusal {
+export interface ChangeRefusal {
   readonly refused: string;
 }
 
 /** An item of the menu as an action of the design language, such as `fail node HV-01`. `node` is the target of a move. */
 export const elementActionRequest = new RequestType<
   ElementTarget & { readonly action: ElementAction; readonly node?: string | undefined },
-  { readonly action: string } | Refusal,
+  { readonly action: string } | ChangeRefusal,
   void
 >('hacluster/sideBar/action');
 
 /** A value that the user can select. Sizes are in bytes. */
-export interface Choice<T> {
+export interface ValueChoice<T> {
   readonly label: string;
   readonly description: string;
   readonly value: T;
@@ -67,13 +67,13 @@ export interface Choice<T> {
 /** The values that the commands offer for an element or, if `element` is empty, for a new one. */
 export interface ElementChoices {
   readonly name: string;
-  readonly memory: readonly Choice<number>[];
-  readonly diskSizes: readonly Choice<number>[];
+  readonly memory: readonly ValueChoice<number>[];
+  readonly diskSizes: readonly ValueChoice<number>[];
   /** The nodes to which a role can go. */
-  readonly nodes: readonly Choice<string>[];
+  readonly nodes: readonly ValueChoice<string>[];
 }
 
-export const elementChoicesRequest = new RequestType<ElementTarget, ElementChoices | Refusal, void>(
+export const elementChoicesRequest = new RequestType<ElementTarget, ElementChoices | ChangeRefusal, void>(
   'hacluster/sideBar/choices',
 );
 
@@ -97,6 +97,6 @@ export interface PlannedChange {
 /** Returns the edits for a change. The extension applies them. */
 export const designChangeRequest = new RequestType<
   ElementTarget & { readonly change: DesignChange },
-  PlannedChange | Refusal,
+  PlannedChange | ChangeRefusal,
   void
 >('hacluster/sideBar/change');

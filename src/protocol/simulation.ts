@@ -145,7 +145,7 @@ export interface DebugEndParams {
 export interface StepParams {
   readonly uri: string;
   readonly session: string;
-  readonly moment: Step | null;
+  readonly currentStep: Step | null;
 }
 
 /**

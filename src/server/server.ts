@@ -10,19 +10,19 @@ import type { LayoutEngine } from '../diagram/layout/engine';
 import { isRecord } from '../protocol/parse';
 import type { ServerOptions } from '../protocol/server';
 import { createBoundary } from './errors';
-import { registerBranch } from './features/branch';
-import { registerDiagram } from './features/diagram/diagram';
-import { registerHighAvailability } from './features/high-availability';
-import { registerInlineState } from './features/inline-state';
-import { registerInterchange } from './features/interchange/interchange';
-import { registerMoves } from './features/moves';
-import { registerOverview } from './features/overview';
-import { registerReport } from './features/report';
-import { registerResult } from './features/result';
-import { registerScenarios } from './features/scenarios/scenarios';
-import { registerSideBar } from './features/side-bar/side-bar';
-import { registerSimulation } from './features/simulation/simulation';
-import { registerTolerance } from './features/tolerance';
+import { serveBranch } from './features/branch';
+import { serveDiagram } from './features/diagram/diagram';
+import { serveHighAvailability } from './features/high-availability';
+import { serveInlineState } from './features/inline-state';
+import { serveInterchange } from './features/interchange/interchange';
+import { serveMoves } from './features/moves';
+import { serveOverview } from './features/overview';
+import { serveReport } from './features/report';
+import { serveResult } from './features/result';
+import { serveScenarios } from './features/scenarios/scenarios';
+import { serveSideBar } from './features/side-bar/side-bar';
+import { serveSimulation } from './features/simulation/simulation';
+import { serveTolerance } from './features/tolerance';
 import type { JobRunner } from './jobs/runner';
 import { answerRefused, foldersOf, watchFiles } from './lifecycle';
 import {
@@ -31,10 +31,10 @@ import {
   notifyChangedFiles,
   pullsDiagnostics,
   pushDiagnostics,
-  refreshShown,
+  refreshAffectedFiles,
 } from './lsp/diagnostics';
-import { editingCapabilities, featureCapabilities, registerEditing, registerFeatures } from './lsp/register';
-import { registerPlans } from './features/planning';
+import { editingCapabilities, featureCapabilities, registerEditing, registerLanguageFeatures } from './lsp/register';
+import { servePlans } from './features/planning';
 import { Requests, type ServerContext } from './requests';
 import { clientFiles, type FileReader } from './workspace/files';
 import { withAllFindings } from './workspace/findings';
@@ -108,21 +108,21 @@ export function serve(connection: Connection, { layout, createRunner, files }: S
     onShutdown: (dispose) => void disposers.push(dispose),
   };
 
-  const simulations = registerSimulation(context, reader);
-  registerDiagram(context, simulations);
-  registerResult(context, simulations);
-  registerBranch(context, simulations);
-  registerInlineState(context, simulations);
-  registerSideBar(context, simulations, registerOverview(context));
-  registerMoves(context);
-  registerTolerance(context);
-  registerPlans(context);
-  registerReport(context);
-  registerInterchange(context);
-  registerHighAvailability(context);
-  const verdictOf = registerScenarios(context, reader);
+  const simulations = serveSimulation(context, reader);
+  serveDiagram(context, simulations);
+  serveResult(context, simulations);
+  serveBranch(context, simulations);
+  serveInlineState(context, simulations);
+  serveSideBar(context, simulations, serveOverview(context));
+  serveMoves(context);
+  serveTolerance(context);
+  servePlans(context);
+  serveReport(context);
+  serveInterchange(context);
+  serveHighAvailability(context);
+  const verdictOf = serveScenarios(context, reader);
   registerEditing({ ...context, boundary });
-  registerFeatures({ ...context, boundary, verdictOf });
+  registerLanguageFeatures({ ...context, boundary, verdictOf });
 
   connection.onInitialize((params) => {
     client = params.capabilities;
@@ -135,7 +135,7 @@ export function serve(connection: Connection, { layout, createRunner, files }: S
       );
     }
     if (options.knowsMethods) notifyChangedFiles(connection, workspace);
-    refreshShown(connection, workspace, client);
+    refreshAffectedFiles(connection, workspace, client);
     return resultFor(client);
   });
   const watch = watchFiles(connection, workspace, () => client);

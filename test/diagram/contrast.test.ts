@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { lightTheme, roles, type Role } from '../../src/diagram/paint/theme';
+import { lightTheme, colorRoles, type ColorRole } from '../../src/diagram/paint/theme';
 import { themes } from '../webview/harness/themes.mjs';
 import { colourOf, contrast, type Colour } from './contrast';
 import { panelColours } from './panel-colours';
 
 /** Colour roles of text, and of marks that are recognized by their shape. */
-const texts: readonly Role[] = ['text', 'muted', 'error'];
-const marks: readonly Role[] = [
+const texts: readonly ColorRole[] = ['text', 'muted', 'error'];
+const marks: readonly ColorRole[] = [
   ...(['online', 'offline', 'failed', 'pending', 'partial', 'paused'] as const),
   ...(['isolated', 'queued', 'edge', 'warning', 'accent', 'faint', 'error'] as const),
 ];
-const grounds: readonly Role[] = ['canvas', 'lane', 'card'];
+const grounds: readonly ColorRole[] = ['canvas', 'lane', 'card'];
 /** Backgrounds of cards in some states, and of virtual machines in a bar. */
-const tints = roles.filter((role) => role === 'block' || role.endsWith('-tint'));
+const tints = colorRoles.filter((role) => role === 'block' || role.endsWith('-tint'));
 /** On a tint, only text and the marks of the same state are used. */
-const onTints: readonly (readonly [mark: Role, tint: Role])[] = [
+const onTints: readonly (readonly [mark: ColorRole, tint: ColorRole])[] = [
   ['failed', 'failed-tint'],
   ['pending', 'pending-tint'],
   ['partial', 'partial-tint'],
@@ -24,11 +24,14 @@ const onTints: readonly (readonly [mark: Role, tint: Role])[] = [
   ['accent', 'moved-tint'],
 ];
 
-const file = Object.fromEntries(roles.map((role) => [role, colourOf(lightTheme[role])])) as Record<Role, Colour>;
+const file = Object.fromEntries(colorRoles.map((role) => [role, colourOf(lightTheme[role])])) as Record<
+  ColorRole,
+  Colour
+>;
 const palettes = [['a file', file] as const, ...Object.keys(themes).map((name) => [name, panelColours(name)] as const)];
 
 /** The number of findings is written in the colour of a card, on the colour of the severity. */
-const badges: readonly (readonly [text: Role, ground: Role])[] = [
+const badges: readonly (readonly [text: ColorRole, ground: ColorRole])[] = [
   ['card', 'error'],
   ['card', 'warning'],
 ];
@@ -37,12 +40,12 @@ const badges: readonly (readonly [text: Role, ground: Role])[] = [
 const least = { text: 4.5, mark: 3 } as const;
 
 describe.each(palettes)('colors of %s', (_, colours) => {
-  const tooWeak = (pairs: readonly (readonly [Role, Role])[], bound: number): readonly string[] =>
+  const tooWeak = (pairs: readonly (readonly [ColorRole, ColorRole])[], bound: number): readonly string[] =>
     pairs.flatMap(([role, ground]) => {
       const ratio = contrast(colours[role], colours[ground]);
       return ratio < bound ? [`${role} on ${ground}: ${ratio.toFixed(2)}`] : [];
     });
-  const all = (ones: readonly Role[], others: readonly Role[]) =>
+  const all = (ones: readonly ColorRole[], others: readonly ColorRole[]) =>
     ones.flatMap((one) => others.map((other) => [one, other] as const));
 
   it('have text that is readable on every background', () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
-import { servicesOf } from '../../src/diagram/ids';
+import { machineClustersOf } from '../../src/diagram/ids';
 import type { DiagramSource } from '../../src/diagram/views/input';
 import { allGroups } from '../../src/model/guest-clusters';
 import { observedState } from '../../src/run/observed';
@@ -140,7 +140,7 @@ function outOfView(diagram: Diagram, { cluster, state, run }: DiagramSource, vis
   );
   const hasMerged = inView.some(({ toggle, name }) => toggle && /VMs?$|roles?$/.test(name));
   return [
-    ...[...cluster.nodes.all, ...servicesOf(cluster)].filter(({ name }) => !names.has(name)),
+    ...[...cluster.nodes.all, ...machineClustersOf(cluster)].filter(({ name }) => !names.has(name)),
     ...roles.filter(
       (group) => ![group, ...group.resources].some(({ name }) => names.has(name)) && !(hasMerged && isMergedInView),
     ),

@@ -1,7 +1,7 @@
 /** Finds what is wrong with the geometry of a diagram. It reads the SVG tree, as a browser does. */
 
 import type { Box, Diagram, Shape } from '../../src/diagram/diagram';
-import { widthOf } from '../../src/diagram/paint/text';
+import { textWidth } from '../../src/diagram/paint/text';
 import type { Tree } from '../../src/diagram/paint/tree';
 import { contains } from './draw';
 
@@ -32,7 +32,7 @@ function textsIn(tree: Tree, left = 0, top = 0, shape?: string, isUpright = fals
   }
   const parts = [tree, ...elementsIn(tree)].map((part) => {
     const style = { size: Number(part.attributes['font-size']), bold: part.attributes['font-weight'] === 600 };
-    return { size: style.size, width: Number(part.attributes['dx'] ?? 0) + widthOf(ownText(part).trimEnd(), style) };
+    return { size: style.size, width: Number(part.attributes['dx'] ?? 0) + textWidth(ownText(part).trimEnd(), style) };
   });
   const length = parts.reduce((sum, { width }) => sum + width, 0);
   const size = Math.min(...parts.map((part) => part.size));

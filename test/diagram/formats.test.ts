@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { scaleFor } from '../../src/diagram/formats/pixels';
+import { pngScale } from '../../src/diagram/formats/pixels';
 import { mermaidWarning, sceneToJson, toDot, toMermaid } from '../../src/diagram/formats/text';
 import { sceneOf } from './draw';
 import { twoNodes } from './two-nodes-2008';
@@ -125,6 +125,6 @@ describe('the scale of a PNG file', () => {
     [{ width: 16_000, height: 100 }, 1],
     [{ width: 100, height: 64_000 }, 0.25],
   ])('of %j is %d', (size, scale) => {
-    expect(scaleFor(size)).toBe(scale);
+    expect(pngScale(size)).toBe(scale);
   });
 });

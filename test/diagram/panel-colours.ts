@@ -1,7 +1,7 @@
 /** Calculates the colors of diagrams from the style sheet of the panel. */
 
 import { readFileSync } from 'node:fs';
-import { roles, type Role } from '../../src/diagram/paint/theme';
+import { colorRoles, type ColorRole } from '../../src/diagram/paint/theme';
 import { themes } from '../webview/harness/themes.mjs';
 import { colourOf, type Colour } from './contrast';
 
@@ -35,7 +35,7 @@ function inside(text: string): string {
 }
 
 /** Returns the colours of the diagram in an editor theme, as determined by the style sheet of the panel. */
-export function panelColours(name: string): Readonly<Record<Role, Colour>> {
+export function panelColours(name: string): Readonly<Record<ColorRole, Colour>> {
   const theme = themes[name];
   if (!theme) throw new Error(`There is no theme "${name}".`);
   const own = rules.filter(({ selectors }) =>
@@ -59,5 +59,8 @@ export function panelColours(name: string): Readonly<Record<Role, Colour>> {
     const mixed = (at: 0 | 1 | 2): number => one[at] * part + other[at] * (1 - part);
     return [mixed(0), mixed(1), mixed(2)];
   };
-  return Object.fromEntries(roles.map((role) => [role, resolve(`var(--hacd-${role})`)])) as Record<Role, Colour>;
+  return Object.fromEntries(colorRoles.map((role) => [role, resolve(`var(--hacd-${role})`)])) as Record<
+    ColorRole,
+    Colour
+  >;
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { widthOf, wrap } from '../../src/diagram/paint/text';
-import { formatRange } from '../../src/diagram/labels';
+import { textWidth, wrapText } from '../../src/diagram/paint/text';
+import { formatNameRange } from '../../src/diagram/labels';
 
 const style = { size: 12 } as const;
 
@@ -13,15 +13,15 @@ describe('text in a given width', () => {
     ['SQL-NODE-01', 80, ['SQL-NODE-', '01']],
     ['WWWW', 30, ['WW', 'WW']],
   ])('%s in %i px', (text, width, expected) => {
-    expect(wrap(text, width, style)).toEqual(expected);
+    expect(wrapText(text, width, style)).toEqual(expected);
   });
 
   it('is complete, and never wider than the space', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 80 }), fc.integer({ min: 20, max: 300 }), (text, width) => {
-        const lines = wrap(text, width, style);
+        const lines = wrapText(text, width, style);
         expect(lines.join('')).toBe(text);
-        expect(Math.max(...lines.map((line) => widthOf(line.trimEnd(), style)))).toBeLessThanOrEqual(width);
+        expect(Math.max(...lines.map((line) => textWidth(line.trimEnd(), style)))).toBeLessThanOrEqual(width);
       }),
     );
   });
@@ -33,5 +33,5 @@ it.each([
   ['CSV1 CSV3 CSV5', 'CSV1 and 2 more'],
   ['A B C', 'A and 2 more'],
 ])('%s is named %s', (names, expected) => {
-  expect(formatRange(names.split(' ').map((name) => ({ name })))).toBe(expected);
+  expect(formatNameRange(names.split(' ').map((name) => ({ name })))).toBe(expected);
 });

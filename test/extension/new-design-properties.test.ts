@@ -5,10 +5,10 @@ import { verifyTolerance } from '../../src/analysis/tolerance/verify';
 import { checkDesign } from '../../src/checks/check';
 import {
   defaultAnswers,
-  maxMachines,
+  maxMachinesThatFit,
   releases,
   storageChoices,
-  type Answers,
+  type NewDesignAnswers,
   type Release,
 } from '../../src/extension/features/new-design/choices';
 import { newDesignText } from '../../src/extension/features/new-design/design-text';
@@ -29,16 +29,16 @@ const sizes = [
 ];
 
 /** Hundreds of virtual machines take long, so the maximum on large clusters is tried with two releases only. */
-function machineCounts(release: Release, nodes: Answers['nodes']): readonly number[] {
-  const max = maxMachines({ release, nodes });
+function machineCounts(release: Release, nodes: NewDesignAnswers['nodes']): readonly number[] {
+  const max = maxMachinesThatFit({ release, nodes });
   const triesMax = nodes.count <= 4 || (nodes.count === 16 && ['2008R2', '2025'].includes(release.version));
   return [0, 1, 5, ...(triesMax ? [max] : [])];
 }
 
-function answersFor(release: Release): readonly Answers[] {
+function answersFor(release: Release): readonly NewDesignAnswers[] {
   return sizes
     .filter(({ count }) => count <= release.maxNodes)
-    .flatMap((nodes): readonly Answers[] => {
+    .flatMap((nodes): readonly NewDesignAnswers[] => {
       const common = { ...defaultAnswers, release, nodes };
       return [
         { ...common, kind: 'sql-server', storage: 'disks', machines: 0 },
@@ -51,7 +51,7 @@ function answersFor(release: Release): readonly Answers[] {
 }
 
 /** Returns what is wrong with the design for some answers. */
-function problemsOf(answers: Answers): readonly string[] {
+function problemsOf(answers: NewDesignAnswers): readonly string[] {
   const document = documentOf(newDesignText(answers));
   const design = readDesign([document]);
   const checked = checkDesign(design);

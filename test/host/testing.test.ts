@@ -4,7 +4,7 @@ import { createScenarioItems, type ScenarioItem } from '../../src/extension/feat
 import { createCoverage, detailsFor, messageFor } from '../../src/extension/features/testing/runs';
 import { createContinuousRuns } from '../../src/extension/features/testing/testing';
 import type { DesignServer } from '../../src/extension/shared/client';
-import type { JudgedScenario, ListedFile, RunScenarioResult } from '../../src/protocol/scenarios';
+import type { TestedScenario, ListedFile, RunScenarioResult } from '../../src/protocol/scenarios';
 import { twoNodes, lineOf } from '../server/two-nodes-2008';
 import { closeAll, showFile, withChange } from './support/designs';
 import { verdicts, verdictsOf } from './support/lenses';
@@ -19,7 +19,7 @@ async function itemsIn(uri: vscode.Uri): Promise<readonly (readonly string[])[]>
   return vscode.commands.executeCommand('vscode.testing.getTestsInFile', uri);
 }
 
-async function testScenario(uri: vscode.Uri, name: string): Promise<JudgedScenario> {
+async function testScenario(uri: vscode.Uri, name: string): Promise<TestedScenario> {
   const result = await vscode.commands.executeCommand<RunScenarioResult>('hacluster.testScenario', uri, name);
   if (result.kind !== 'judged') throw new Error(`It was not judged: ${JSON.stringify(result)}`);
   return result;
@@ -253,7 +253,7 @@ describe('the items of the Test Explorer', () => {
       run.push(...these.map(({ name }) => name));
       return Promise.resolve([]);
     };
-    const continuous = createContinuousRuns(items, { runThese, run: () => Promise.resolve() });
+    const continuous = createContinuousRuns(items, { runScenarios: runThese, run: () => Promise.resolve() });
     const source = new vscode.CancellationTokenSource();
     continuous.follow(new vscode.TestRunRequest(), 'run', source.token);
     continuous.changed([other]);
@@ -271,24 +271,24 @@ describe('coverage', () => {
   const result = (design: number, exercised: readonly number[]): RunScenarioResult => {
     return { kind: 'judged', design, passed: true, duration_ms: 0, simulated: '0 s', expectations: [], exercised };
   };
-  const things = [
+  const elements = [
     { name: 'node HostA', uri: file.toString(), range: range(1) },
     { name: 'node HostB', uri: file.toString(), range: range(2) },
     { name: 'disk LUN1', uri: 'file:///designs/part.hacluster', range: range(1) },
   ];
-  const covered = async (design: number): Promise<{ files: vscode.FileCoverage[]; said: string[] }> => {
+  const covered = async (design: number): Promise<{ files: vscode.FileCoverage[]; messages: string[] }> => {
     const files: vscode.FileCoverage[] = [];
-    const said: string[] = [];
-    const server = { request: () => Promise.resolve({ design: 1, things }) } as unknown as DesignServer;
+    const messages: string[] = [];
+    const server = { request: () => Promise.resolve({ design: 1, elements }) } as unknown as DesignServer;
     const coverage = createCoverage(server);
     coverage.note(file, result(design, [0]));
     coverage.note(file, result(design, [0, 2]));
     coverage.note(file, { kind: 'cancelled' });
     await coverage.finish({
       addCoverage: (one: vscode.FileCoverage) => files.push(one),
-      appendOutput: (text: string) => said.push(text),
+      appendOutput: (text: string) => messages.push(text),
     } as unknown as vscode.TestRun);
-    return { files, said };
+    return { files, messages };
   };
 
   it('lists for each file of the design how many scenarios exercised each declaration', async () => {
@@ -317,8 +317,8 @@ describe('coverage', () => {
   });
 
   it('is left out with a message if the design was edited meanwhile', async () => {
-    const { files, said } = await covered(2);
+    const { files, messages } = await covered(2);
     assert.deepEqual(files, []);
-    assert.match(said.join(''), /edited during the run/);
+    assert.match(messages.join(''), /edited during the run/);
   });
 });

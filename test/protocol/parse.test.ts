@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseFromPanel, parsePanelState, parsePosted } from '../../src/protocol/parse';
+import { parseFromPanel, parseSavedPanelState, parsePosted } from '../../src/protocol/parse';
 
 const range = { start: { line: 1, character: 2 }, end: { line: 1, character: 5 } };
 
@@ -16,8 +16,8 @@ describe('messages of a panel', () => {
     { type: 'problem', message: 'm' },
     { type: 'simulate', action: 'fail node HostA' },
     { type: 'reveal', id: 'disk:LUN2' },
-{ type: 'select', id: null },
-{ type: 'drop', id: 'group:SQL', node: 'HostB' },
+    { type: 'select', id: null },
+    { type: 'drop', id: 'group:SQL', node: 'HostB' },
     { type: 'goToStep', step: 0 },
     { type: 'events', words: 'VM2', first: 100, count: 100 },
     { type: 'event', step: 7 },
@@ -99,6 +99,6 @@ describe('the state kept for a panel', () => {
     [{ view: 'storage' }, undefined],
     [undefined, undefined],
   ])('%j gives %j', (kept, state) => {
-    expect(parsePanelState(kept)).toEqual(state);
+    expect(parseSavedPanelState(kept)).toEqual(state);
   });
 });

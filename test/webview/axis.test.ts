@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { widthOf } from '../../src/diagram/paint/text';
+import { textWidth } from '../../src/diagram/paint/text';
 import { omittedIntervals } from '../../src/presentation/timeline/view';
-import { axisOf, within } from '../../webview/shared/axis';
-import { ticksOf, tickWord } from '../../webview/shared/ticks';
+import { axisOf, shrinkAxis } from '../../webview/shared/axis';
+import { ticksOf, formatTick } from '../../webview/shared/ticks';
 import { example, ran } from '../presentation/timeline/support';
 
 const { view } = ran(example('two-nodes-2008'), 'HostA loses power');
@@ -55,7 +55,7 @@ describe('the axis of a time line', () => {
   it('is not wider than the space available without scrolling', () => {
     fc.assert(
       fc.property(timed, room, (of, width) => {
-        const axis = within(axisOf(of, width), width);
+        const axis = shrinkAxis(axisOf(of, width), width);
         expect(axis.width).toBeLessThanOrEqual(width + 1e-6);
         expect(axis.xOf(of.end_ms)).toBeLessThanOrEqual(axis.width);
         for (const time of of.times) expect(Math.abs(axis.timeAt(axis.xOf(time)) - time)).toBeLessThan(1);
@@ -68,7 +68,7 @@ describe('the axis of a time line', () => {
       fc.property(timed, room, (of, width) => {
         let end = -Infinity;
         for (const { x, word, opens } of ticksOf(axisOf(of, width))) {
-          const wide = widthOf(word, { size: 11 });
+          const wide = textWidth(word, { size: 11 });
           const start = opens ? x : x - wide / 2;
           expect(start).toBeGreaterThan(end);
           end = start + wide;
@@ -86,9 +86,9 @@ describe('the axis of a time line', () => {
   });
 
   const words: readonly (readonly [said: string, expected: string])[] = [
-    [tickWord(0), '0 s'],
-    [tickWord(90_000), '1 min 30 s'],
-    [tickWord(3_660_000), '1 h 1 min'],
+    [formatTick(0), '0 s'],
+    [formatTick(90_000), '1 min 30 s'],
+    [formatTick(3_660_000), '1 h 1 min'],
   ];
   it.each(words)('has the label %s', (said, expected) => {
     expect(said).toBe(expected);

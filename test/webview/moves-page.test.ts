@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { moveResultLetter, moveDetails, moveRowsInSlices, emptyMoveTable } from '../../src/presentation/moves';
 import type { FromMovesPage, MoveTable, ToMovesPage } from '../../src/protocol/moves';
-import { coverageOf, nothingShown, verdictAt } from '../../webview/moves/state';
+import { coverageOf, initialMovesState, verdictAt } from '../../webview/moves/state';
 import { cellAfter, type CellAt } from '../../webview/shared/Grid';
 import { headOf, machineGroup } from '../simulation/support';
 import { clusterOf } from '../support/design';
@@ -66,14 +66,14 @@ describe('the note on moves that were not verified', () => {
     ],
   ] as const)('is %s', (_, cell, idle, words) => {
     const rows = [`${moveResultLetter('here')}${moveResultLetter(cell)}`];
-    const said = coverageOf({ ...nothingShown, progress, rows, table: { ...table, nodes: ['A', 'B'], idle } });
+    const said = coverageOf({ ...initialMovesState, progress, rows, table: { ...table, nodes: ['A', 'B'], idle } });
     expect(said).toEqual(['1 move was simulated.', ...(words === undefined ? [] : [words])]);
   });
 });
 
 describe('the next failure', () => {
   const [fails, starts] = [moveResultLetter('memory'), moveResultLetter('starts')];
-  const shown = { ...nothingShown, table: { ...table, nodes: ['A', 'B'] } };
+  const shown = { ...initialMovesState, table: { ...table, nodes: ['A', 'B'] } };
   const held = { ctrl: false, shift: false };
   it.each([
     ['the first cell, where none is selected', [`${fails}${starts}`, `${starts}${fails}`], undefined, [0, 0]],

@@ -94,8 +94,8 @@ function answering(
       const result = await client.request(resultRequest, { uri, run });
       if (result) yield { type: 'result', result };
     } else if (message.type === 'savings') {
-      const savings = await client.request(remediesRequest, { uri, run });
-      if (savings) yield { type: 'savings', run, savings };
+      const remedies = await client.request(remediesRequest, { uri, run });
+      if (remedies) yield { type: 'savings', run, remedies };
     }
   };
 }

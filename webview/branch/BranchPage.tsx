@@ -1,12 +1,13 @@
 /** The page *Side by Side*: a simulation and its branch at the same time, and how they differ. */
 import type { VNode } from 'preact';
-import type { ComparedRun, Difference, FromBranchPage, ToBranchPage } from '../../src/protocol/branch';
+import type { ComparedRun, RunDifference, FromBranchPage, ToBranchPage } from '../../src/protocol/branch';
 import { formatDuration } from '../../src/diagram/labels';
+import { formatNumber } from '../../src/util/text';
 import { usePageState, type PageHost } from '../shared/host';
 import { StateGlyph } from '../shared/StateGlyph';
 import { LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { VerdictLine, figure, type PageVerdict } from '../shared/parts';
+import { VerdictLine, type PageVerdict } from '../shared/parts';
 import { Outages } from './Outages';
 
 type Side = 'own' | 'other';
@@ -15,7 +16,7 @@ type Send = (message: FromBranchPage) => void;
 
 interface Shown {
   readonly names: Names;
-  readonly difference: Difference | undefined;
+  readonly difference: RunDifference | undefined;
   /** Name of the simulation that has ended. */
   readonly ended: string | undefined;
   readonly failed: string | undefined;
@@ -44,22 +45,22 @@ interface HeadProps {
 
 /** One of the two runs: the compared event, and links to go there or inject a fault. */
 function RunHead({ side, name, run, isOver, send }: HeadProps): VNode {
-  const { moment, stands } = run;
-  const isThere = stands === moment.step;
+  const { comparedStep, pausedAt } = run;
+  const isThere = pausedAt === comparedStep.step;
   return (
     <section class="run" aria-label={name}>
       <h2 title={name}>
         <Icon name={side === 'own' ? 'step' : 'branch'} />
         <span>{name}</span>
       </h2>
-      <p class="quiet">{`${formatDuration(moment.time_ms)}, event ${moment.step} of ${moment.steps}`}</p>
-      <p class="text">{moment.text}</p>
+      <p class="quiet">{`${formatDuration(comparedStep.time_ms)}, event ${comparedStep.step} of ${comparedStep.steps}`}</p>
+      <p class="text">{comparedStep.text}</p>
       {!isOver && (
         <div class="run-links">
           {isThere ? (
             <span class="quiet">Current event</span>
           ) : (
-            <LinkButton onClick={() => send({ type: 'goToStep', run: side, step: moment.step })}>
+            <LinkButton onClick={() => send({ type: 'goToStep', run: side, step: comparedStep.step })}>
               Go to Event
             </LinkButton>
           )}
@@ -93,15 +94,15 @@ function Head({ what, names }: { readonly what: string; readonly names: Names })
   );
 }
 
-function branchVerdict({ fork }: Difference): PageVerdict {
+function branchVerdict({ fork }: RunDifference): PageVerdict {
   const state = 'information';
   if (!fork) return { state, title: 'Both runs are identical', detail: '' };
   if (fork.step === 0) return { state, title: 'The runs differ from the start', detail: '' };
-  const events = fork.step === 1 ? 'the first event' : `the first ${figure(fork.step)} events`;
+  const events = fork.step === 1 ? 'the first event' : `the first ${formatNumber(fork.step)} events`;
   return { state, title: `The runs differ from ${formatDuration(fork.time_ms)}`, detail: `Both share ${events}.` };
 }
 
-function States({ difference, names }: { readonly difference: Difference; readonly names: Names }): VNode {
+function States({ difference, names }: { readonly difference: RunDifference; readonly names: Names }): VNode {
   const { rows, unlisted, same, time_ms } = difference;
   const count = rows.length + unlisted;
   if (count === 0) {
@@ -138,13 +139,13 @@ function States({ difference, names }: { readonly difference: Difference; readon
   );
 }
 
-function Figures({ difference, names }: { readonly difference: Difference; readonly names: Names }): VNode {
+function Metrics({ difference, names }: { readonly difference: RunDifference; readonly names: Names }): VNode {
   return (
     <table class="sides">
       <Columns />
       <Head what="Whole run" names={names} />
       <tbody>
-        {difference.figures.map(({ label, own, other }) => (
+        {difference.metrics.map(({ label, own, other }) => (
           <tr key={label} class={own === other ? 'same' : 'differs'}>
             <th scope="row">{label}</th>
             <td>{own}</td>
@@ -188,7 +189,7 @@ function Comparison({ shown, send }: { readonly shown: Shown; readonly send: Sen
           </section>
           <section>
             <h2>Complete runs</h2>
-            <Figures difference={difference} names={names} />
+            <Metrics difference={difference} names={names} />
           </section>
           <section>
             <h2>Different outages</h2>

@@ -3,11 +3,11 @@
 import type { VNode } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { panelInk } from '../../src/diagram/paint/theme';
-import type { ComparedBar, ComparedOutage, Difference } from '../../src/protocol/branch';
+import type { ComparedBar, ComparedOutage, RunDifference } from '../../src/protocol/branch';
 import { formatDuration } from '../../src/diagram/labels';
-import { axisOf, within, type Axis } from '../shared/axis';
+import { axisOf, shrinkAxis, type Axis } from '../shared/axis';
 import { BarPatterns, barLook } from '../shared/looks';
-import { useSeen } from '../shared/measure';
+import { useViewport } from '../shared/measure';
 import { ticksOf } from '../shared/ticks';
 
 const sizes = { head: 32, row: 32, bar: 12, least: 3 } as const;
@@ -57,13 +57,13 @@ function Bars({ bars, axis, now }: BarsProps): VNode {
 
 interface AxisHeadProps {
   readonly axis: Axis;
-  readonly room: number;
+  readonly width: number;
   /** Whether it defines the SVG patterns that all bars use. */
   readonly patterns: boolean;
 }
 
-function AxisHead({ axis, room, patterns }: AxisHeadProps): VNode {
-  const ticks = ticksOf(axis).filter(({ x }) => x < room - 16);
+function AxisHead({ axis, width, patterns }: AxisHeadProps): VNode {
+  const ticks = ticksOf(axis).filter(({ x }) => x < width - 16);
   return (
     <svg class="axis" width={axis.width} height={sizes.head} aria-hidden="true">
       {patterns && <BarPatterns />}
@@ -84,7 +84,7 @@ function times(outages: readonly ComparedOutage[], end_ms: number): readonly num
 }
 
 interface OutagesProps {
-  readonly difference: Difference;
+  readonly difference: RunDifference;
   readonly names: { readonly own: string; readonly other: string };
 }
 
@@ -92,9 +92,9 @@ interface OutagesProps {
 export function Outages({ difference, names }: OutagesProps): VNode {
   const { outages, unlistedOutages, end_ms, time_ms } = difference;
   const box = useRef<HTMLDivElement>(null);
-  const { width } = useSeen(box);
+  const { width } = useViewport(box);
   const axis = useMemo(
-    () => within(axisOf({ times: times(outages, end_ms), folds: [], end_ms }, Math.max(0, width)), width),
+    () => shrinkAxis(axisOf({ times: times(outages, end_ms), folds: [], end_ms }, Math.max(0, width)), width),
     [outages, end_ms, width],
   );
   const side = (of: ComparedOutage['own']): VNode => (
@@ -121,7 +121,7 @@ export function Outages({ difference, names }: OutagesProps): VNode {
             <th scope="col" class="bars">
               <span class="unseen">{`When, ${names.own}`}</span>
               <div ref={box}>
-                <AxisHead axis={axis} room={width} patterns />
+                <AxisHead axis={axis} width={width} patterns />
               </div>
             </th>
             <th scope="col" class="total">
@@ -129,7 +129,7 @@ export function Outages({ difference, names }: OutagesProps): VNode {
             </th>
             <th scope="col" class="bars">
               <span class="unseen">{`When, ${names.other}`}</span>
-              <AxisHead axis={axis} room={width} patterns={false} />
+              <AxisHead axis={axis} width={width} patterns={false} />
             </th>
             <th scope="col" class="total">
               Outage

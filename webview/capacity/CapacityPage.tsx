@@ -3,11 +3,11 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { CapacityMore, CapacityReplaced } from '../../src/protocol/capacity';
 import type { PlanAnswer, PlanReason } from '../../src/protocol/pages';
+import { formatNumber } from '../../src/util/text';
 import { Button, LinkButton } from '../shared/controls';
-import { figure } from '../shared/parts';
 import { usePlan, type PlanHost } from '../shared/plan-state';
-import { Amount, Choice, ExplainedRow, PlanPage, Why } from '../shared/planning';
-import { Needed } from './Needed';
+import { NumberField, SelectField, ExplainedRow, PlanPage, WhyNot } from '../shared/planning';
+import { NeededNodes } from './Needed';
 import { Question, sizes, type PartProps } from './Question';
 import './capacity.css';
 
@@ -19,7 +19,7 @@ function Bars({ title, bars, others }: CapacityMore): VNode {
       <table class="bars">
         <tbody>
           {bars.map(({ host, used, added, free }) => (
-            <ExplainedRow key={host} figure={free} columns={3}>
+            <ExplainedRow key={host} explained={free} columns={3}>
               <th scope="row" title={host}>
                 {host}
               </th>
@@ -36,7 +36,7 @@ function Bars({ title, bars, others }: CapacityMore): VNode {
       </table>
       <p class="key" aria-hidden="true">
         <i class="used" /> in use <i class="added" /> new <i class="free" /> free
-        {others > 0 && <span>{`${figure(others)} more nodes have at least as much free`}</span>}
+        {others > 0 && <span>{`${formatNumber(others)} more nodes have at least as much free`}</span>}
       </p>
     </figure>
   );
@@ -52,7 +52,7 @@ function More({ part, values, change, act }: PartProps & { readonly part: Capaci
       fields={
         <>
           {like.length > 0 && (
-            <Choice
+            <SelectField
               label="Like"
               value={alike?.name ?? ''}
               options={[
@@ -65,17 +65,17 @@ function More({ part, values, change, act }: PartProps & { readonly part: Capaci
               }}
             />
           )}
-          <Amount
+          <NumberField
             label="Memory of each"
             unit="GB"
             value={memory}
-            most={sizes.most}
+            max={sizes.max}
             steps={sizes.machine}
             onChange={(vmMemory) => change({ vmMemory })}
           />
         </>
       }
-      picture={<Bars {...part} />}
+      chart={<Bars {...part} />}
     >
       <Reply answer={part} />
       {part.stopped !== null && <p>{part.stopped}</p>}
@@ -83,10 +83,12 @@ function More({ part, values, change, act }: PartProps & { readonly part: Capaci
         {more > 0 && (
           <Button
             onClick={() => act('addMachines')}
-          >{`Add ${figure(more)} ${more === 1 ? 'VM' : 'VMs'} to Design`}</Button>
+          >{`Add ${formatNumber(more)} ${more === 1 ? 'VM' : 'VMs'} to Design`}</Button>
         )}
         {part.canStepThrough && (
-          <LinkButton onClick={() => act('stepThroughMore')}>{`Step Through with ${figure(part.tooMany)}`}</LinkButton>
+          <LinkButton
+            onClick={() => act('stepThroughMore')}
+          >{`Step Through with ${formatNumber(part.tooMany)}`}</LinkButton>
         )}
       </div>
     </Question>
@@ -95,31 +97,31 @@ function More({ part, values, change, act }: PartProps & { readonly part: Capaci
 
 function Replaced({ part, values, change, act }: PartProps & { readonly part: CapacityReplaced }): VNode {
   /** The row whose number is explained: at first that of the new host. */
-  const [asked, ask] = useState(1);
-  const most = Math.max(1, ...part.rows.map(({ more }) => more));
+  const [explainedRow, setExplainedRow] = useState(1);
+  const largest = Math.max(1, ...part.rows.map(({ more }) => more));
   const host = values.host ?? part.host;
   return (
     <Question
       title="What if a node is replaced?"
       fields={
         <>
-          <Choice
+          <SelectField
             label="Node"
             value={host}
             options={part.hosts.map((name) => ({ value: name, label: name }))}
             onChange={(name) => change({ host: name })}
           />
-          <Amount
+          <NumberField
             label="Memory of the new node"
             unit="GB"
             value={values.hostMemory ?? part.hostMemory}
-            most={sizes.most}
+            max={sizes.max}
             steps={sizes.server}
             onChange={(hostMemory) => change({ hostMemory })}
           />
         </>
       }
-      picture={
+      chart={
         <table class="choices">
           <thead>
             <tr>
@@ -132,15 +134,15 @@ function Replaced({ part, values, change, act }: PartProps & { readonly part: Ca
           </thead>
           <tbody>
             {part.rows.map(({ label, more }, index) => (
-              <tr key={index} class={index === asked ? 'chosen' : undefined}>
+              <tr key={index} class={index === explainedRow ? 'chosen' : undefined}>
                 <th scope="row">
-                  <button type="button" aria-pressed={index === asked} onClick={() => ask(index)}>
+                  <button type="button" aria-pressed={index === explainedRow} onClick={() => setExplainedRow(index)}>
                     {label}
                   </button>
                 </th>
-                <td class="end">{figure(more)}</td>
+                <td class="end">{formatNumber(more)}</td>
                 <td class="bar" aria-hidden="true">
-                  <i style={{ width: `${(more / most) * 100}%` }} />
+                  <i style={{ width: `${(more / largest) * 100}%` }} />
                 </td>
               </tr>
             ))}
@@ -148,7 +150,7 @@ function Replaced({ part, values, change, act }: PartProps & { readonly part: Ca
         </table>
       }
     >
-      <Reply answer={part} why={part.rows[asked]?.why ?? null} />
+      <Reply answer={part} why={part.rows[explainedRow]?.why ?? null} />
       <div class="actions">
         <Button onClick={() => act('changeHost')}>{`Change ${host} in Design`}</Button>
       </div>
@@ -164,7 +166,7 @@ export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
   const parts: PartProps = { values, change, act: (action) => host.send({ type: 'act', action }) };
   return (
     <PlanPage host={host} shown={shown} verdict={hosts?.verdict} waiting="Simulating the loss of each node…">
-      {hosts && <Needed part={hosts} {...parts} />}
+      {hosts && <NeededNodes part={hosts} {...parts} />}
       {more && <More part={more} {...parts} />}
       {replaced && <Replaced part={replaced} {...parts} />}
       <p class="quiet">{more?.about}</p>
@@ -182,7 +184,7 @@ function Reply({ answer, why = answer.why }: { readonly answer: PlanAnswer; read
     <div role="status">
       <h3 class="result">{title}</h3>
       <p>{detail}</p>
-      {why && <Why why={why} />}
+      {why && <WhyNot why={why} />}
     </div>
   );
 }

@@ -2,9 +2,9 @@
 import { Fragment, type VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { CapacityHosts, PoolSteps } from '../../src/protocol/capacity';
-import { Field } from '../shared/Field';
-import { figure } from '../shared/parts';
-import { Amount, ExplainedRow, Why } from '../shared/planning';
+import { formatNumber } from '../../src/util/text';
+import { InputField } from '../shared/Field';
+import { NumberField, ExplainedRow, WhyNot } from '../shared/planning';
 import { Question, sizes, type PartProps } from './Question';
 
 type NeededProps = PartProps & { readonly part: CapacityHosts };
@@ -13,7 +13,7 @@ interface OptionalProps {
   readonly label: string;
   readonly unit: string;
   readonly value: number;
-  readonly most: number;
+  readonly max: number;
   /** Shown while the field is empty. */
   readonly usual: string;
   readonly onChange: (value: number) => void;
@@ -27,9 +27,9 @@ function OptionalNumber({ value, onChange, ...field }: OptionalProps): VNode {
   }, [value]);
   const onInput = (typed: string): void => {
     setText(typed);
-    if (Number(typed) >= 0 && Number(typed) <= field.most) onChange(Number(typed));
+    if (Number(typed) >= 0 && Number(typed) <= field.max) onChange(Number(typed));
   };
-  return <Field {...field} value={text} onInput={onInput} />;
+  return <InputField {...field} value={text} onInput={onInput} />;
 }
 
 function Failures({ failures, change }: { readonly failures: number } & Pick<PartProps, 'change'>): VNode {
@@ -122,13 +122,13 @@ function OtherSizes({ part, values, change }: NeededProps): VNode {
       </thead>
       <tbody>
         {part.rows.map(({ memory, hosts, free }) => (
-          <ExplainedRow key={memory} figure={free} columns={3} class={memory === chosen ? 'chosen' : undefined}>
+          <ExplainedRow key={memory} explained={free} columns={3} class={memory === chosen ? 'chosen' : undefined}>
             <th scope="row">
               <button type="button" aria-pressed={memory === chosen} onClick={() => change({ newMemory: memory })}>
                 {`${memory} GB`}
               </button>
             </th>
-            <td class="end">{hosts === null ? 'none is enough' : figure(hosts)}</td>
+            <td class="end">{hosts === null ? 'none is enough' : formatNumber(hosts)}</td>
           </ExplainedRow>
         ))}
       </tbody>
@@ -137,18 +137,18 @@ function OtherSizes({ part, values, change }: NeededProps): VNode {
 }
 
 /** Shows why the nodes and storage of the opening sentence are needed. */
-export function Needed(props: NeededProps): VNode {
+export function NeededNodes(props: NeededProps): VNode {
   const { part, values, change } = props;
   return (
     <Question
       title="What is needed?"
       fields={
         <>
-          <Amount
+          <NumberField
             label="Memory of each node"
             unit="GB"
             value={values.newMemory ?? part.newMemory}
-            most={sizes.most}
+            max={sizes.max}
             steps={sizes.server}
             onChange={(newMemory) => change({ newMemory })}
           />
@@ -157,7 +157,7 @@ export function Needed(props: NeededProps): VNode {
             unit="logical"
             value={values.newProcessors ?? 0}
             usual={part.newProcessors > 0 ? String(part.newProcessors) : ''}
-            most={2048}
+            max={2048}
             onChange={(newProcessors) => change({ newProcessors })}
           />
           <OptionalNumber
@@ -165,13 +165,13 @@ export function Needed(props: NeededProps): VNode {
             unit="%"
             usual="0"
             value={values.growth ?? 0}
-            most={1000}
+            max={1000}
             onChange={(growth) => change({ growth })}
           />
           <Failures failures={values.failures ?? part.failures} change={change} />
         </>
       }
-      picture={
+      chart={
         <>
           {part.pools.map((pool) => (
             <Pool key={pool.title} {...pool} />
@@ -181,7 +181,7 @@ export function Needed(props: NeededProps): VNode {
       }
     >
       <Resources {...part} />
-      {part.why && <Why why={part.why} />}
+      {part.why && <WhyNot why={part.why} />}
       {part.notes !== '' && <p>{part.notes}</p>}
     </Question>
   );

@@ -6,7 +6,7 @@ import type { PlanAction, PlanValues } from '../../src/protocol/planning';
 export const sizes = {
   machine: [0.5, 1, 2, 4, 6, 8, 12, 16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512, 768, 1024],
   server: [32, 64, 96, 128, 192, 256, 384, 512, 768, 1024, 1536, 2048, 3072, 4096],
-  most: 24 * 1024,
+  max: 24 * 1024,
 } as const;
 
 /** The values of the page, and how a card changes them or presses a button. */
@@ -19,12 +19,12 @@ export interface PartProps {
 interface QuestionProps {
   readonly title: string;
   readonly fields: ComponentChildren;
-  readonly picture: ComponentChildren;
+  readonly chart: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
 /** A question with the values it depends on, its answer and a chart. */
-export function Question({ title, fields, picture, children }: QuestionProps): VNode {
+export function Question({ title, fields, chart, children }: QuestionProps): VNode {
   return (
     <section class="question" aria-label={title}>
       <div class="fields">
@@ -32,7 +32,7 @@ export function Question({ title, fields, picture, children }: QuestionProps): V
         <div>{fields}</div>
       </div>
       <div class="reply">{children}</div>
-      <div class="picture">{picture}</div>
+      <div class="picture">{chart}</div>
     </section>
   );
 }

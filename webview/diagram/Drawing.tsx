@@ -5,11 +5,11 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Diagram, Shape } from '../../src/diagram/diagram';
 import type { Tree } from '../../src/diagram/paint/tree';
 import { menuContext } from '../../src/protocol/element-menu';
-import { draw } from '../shared/drawing';
-import type { Send } from './host';
+import { renderDrawing } from '../shared/drawing';
+import type { SendFromPanel } from './host';
 import { shapeAfterKey } from './navigation';
 import { DragFeedback, useRoleDrag } from './RoleDrag';
-import type { Action, Selection } from './state';
+import type { PanelAction, PanelSelection } from './state';
 
 function elementOf(id: string): SVGElement | null {
   return document.querySelector<SVGElement>(`.drawing [data-id="${CSS.escape(id)}"]`);
@@ -75,11 +75,11 @@ function openMenu({ id }: Shape): void {
 interface DrawingProps {
   readonly uri: string;
   readonly diagram: Diagram;
-  readonly selection: Selection | undefined;
+  readonly selection: PanelSelection | undefined;
   /** The step of the simulation that the diagram shows. */
   readonly step: number | undefined;
-  readonly act: (action: Action) => void;
-  readonly send: Send;
+  readonly act: (action: PanelAction) => void;
+  readonly send: SendFromPanel;
 }
 
 /** The diagram, with its selection, context menus and dragging. */
@@ -104,8 +104,8 @@ export function Drawing({ uri, diagram, selection, step, act, send }: DrawingPro
       drawing.children.map((child) => {
         if (typeof child === 'string') return child;
         const shape = byId.get(String(child.attributes['data-id']));
-        if (shape) return draw(asButton(child, shape, shape === tabStop, selected, menuOf(shape)));
-        return draw({ ...child, attributes: { ...child.attributes, 'aria-hidden': 'true' } });
+        if (shape) return renderDrawing(asButton(child, shape, shape === tabStop, selected, menuOf(shape)));
+        return renderDrawing({ ...child, attributes: { ...child.attributes, 'aria-hidden': 'true' } });
       }),
     [drawing, tabStop],
   );

@@ -8,7 +8,7 @@ import { KindIcon } from '../shared/KindIcon';
 import { Button, LinkButton } from '../shared/controls';
 import { Icon, type IconName } from '../shared/icons';
 import { faultOf } from './faults';
-import type { Send } from './host';
+import type { SendFromPanel } from './host';
 import type { PanelState } from './state';
 
 const outcomeIcons: Readonly<Record<SingleFaultRow['outcome'], IconName>> = {
@@ -18,10 +18,27 @@ const outcomeIcons: Readonly<Record<SingleFaultRow['outcome'], IconName>> = {
   notTested: 'information',
 };
 
-const faultKinds: readonly ShapeKind[] = ['node', 'site', 'rack', 'storage', 'disk', 'network', 'witness', 'switch', 'adapter', 'server'];
+const faultKinds: readonly ShapeKind[] = [
+  'node',
+  'site',
+  'rack',
+  'storage',
+  'disk',
+  'network',
+  'witness',
+  'switch',
+  'adapter',
+  'server',
+];
 
 /** While the design is edited, the rows of the earlier version stay, so that nothing below them jumps. */
-export function SingleFaults({ state, send }: { readonly state: PanelState; readonly send: Send }): VNode | null {
+export function SingleFaultList({
+  state,
+  send,
+}: {
+  readonly state: PanelState;
+  readonly send: SendFromPanel;
+}): VNode | null {
   const { singleFaults, version = 0 } = state;
   const isCurrent = singleFaults !== undefined && singleFaults.version >= version;
   const { rows = [], notes = [] } = singleFaults?.faults ?? {};
@@ -68,14 +85,14 @@ interface FindingProps {
   readonly finding: ShapeFinding;
   /** Id of the element whose failure shows what the finding warns of. */
   readonly fails?: string | null;
-  readonly send: Send;
+  readonly send: SendFromPanel;
 }
 
 /** A short first sentence, with more after it, is the title of a finding. */
 const titlePattern = /^(.{1,80}?)\. (?=[A-Z])/;
 
 /** A finding with its fix and links. */
-export function Finding({ finding, fails, send }: FindingProps): VNode {
+export function FindingItem({ finding, fails, send }: FindingProps): VNode {
   const { severity, code, message, fix, uri, range } = finding;
   const [start = '', title] = titlePattern.exec(message) ?? [];
   const action = typeof fails === 'string' ? faultOf(fails) : undefined;
@@ -105,11 +122,11 @@ export function Finding({ finding, fails, send }: FindingProps): VNode {
 interface FindingsProps {
   readonly findings: FindingsView;
   readonly view: ViewName;
-  readonly send: Send;
+  readonly send: SendFromPanel;
 }
 
 /** The most severe findings of the design. */
-export function Findings({ findings, view, send }: FindingsProps): VNode | null {
+export function FindingList({ findings, view, send }: FindingsProps): VNode | null {
   const { listed, count } = findings;
   if (count === 0) return null;
   const rank = ({ isAboutCabling }: FindingRow): number => (view === 'network' && isAboutCabling ? 0 : 1);
@@ -119,7 +136,7 @@ export function Findings({ findings, view, send }: FindingsProps): VNode | null 
         {listed
           .toSorted((one, other) => rank(one) - rank(other))
           .map((finding, index) => (
-            <Finding key={index} finding={finding} fails={finding.fails} send={send} />
+            <FindingItem key={index} finding={finding} fails={finding.fails} send={send} />
           ))}
       </ul>
       {count > listed.length && <p class="quiet">{`The Problems view lists ${count - listed.length} more.`}</p>}

@@ -10,12 +10,12 @@ import { Icon } from '../shared/icons';
 import { RunControls } from '../simulation/RunControls';
 import { Headline, layoutOf, Simulation } from '../simulation/Simulation';
 import { Drawing } from './Drawing';
-import { Findings, SingleFaults } from './Lists';
+import { FindingList, SingleFaultList } from './Lists';
 import { SelectionDetails } from './Selection';
 import { DesignControls, SearchField, ViewTabs } from './Toolbar';
-import type { Host, Send } from './host';
-import { toPng } from './png';
-import { initialState, reduce, type Action, type PanelState } from './state';
+import type { PanelHost, SendFromPanel } from './host';
+import { svgToPng } from './png';
+import { initialState, reducePanel, type PanelAction, type PanelState } from './state';
 
 function useWindowSize(): { readonly width: number; readonly height: number } {
   const read = () => ({ width: window.innerWidth, height: window.innerHeight });
@@ -28,16 +28,16 @@ function useWindowSize(): { readonly width: number; readonly height: number } {
   return size;
 }
 
-async function sendPng(svg: string, send: Send): Promise<void> {
+async function sendPng(svg: string, send: SendFromPanel): Promise<void> {
   try {
-    send({ type: 'png', bytes: await toPng(svg) });
+    send({ type: 'png', bytes: await svgToPng(svg) });
   } catch (error) {
     send({ type: 'problem', message: String(error) });
     send({ type: 'png', bytes: null });
   }
 }
 
-function useConnection(host: Host, act: (action: Action) => void): void {
+function useConnection(host: PanelHost, act: (action: PanelAction) => void): void {
   useLayoutEffect(() => {
     host.listen((message: ToPanel) => {
       if (message.type === 'rasterize') void sendPng(message.svg, host.send);
@@ -58,7 +58,7 @@ function Failure({
   onRetry,
 }: {
   readonly message: string;
-  readonly send: Send;
+  readonly send: SendFromPanel;
   readonly onRetry?: () => void;
 }): VNode {
   const retry = (): void => {
@@ -78,7 +78,7 @@ function Failure({
 }
 
 /** The sentence above the diagram. A syntax error takes its place, so that nothing is covered. */
-function Sentence({ state, send }: { readonly state: PanelState; readonly send: Send }): VNode | null {
+function Sentence({ state, send }: { readonly state: PanelState; readonly send: SendFromPanel }): VNode | null {
   const { uri, diagram, problem, singleFaults, version } = state;
   if (problem?.type === 'unreadable') {
     const { line, message } = problem;
@@ -107,7 +107,7 @@ function Sentence({ state, send }: { readonly state: PanelState; readonly send: 
   );
 }
 
-function Empty({ send }: { readonly send: Send }): VNode {
+function Empty({ send }: { readonly send: SendFromPanel }): VNode {
   return (
     <div class="empty">
       <Icon name="group" size={32} />
@@ -121,7 +121,7 @@ function Empty({ send }: { readonly send: Send }): VNode {
 }
 
 /** The Network view of a design without switches. The text cannot be edited during a simulation. */
-function NoSwitches({ canEdit, send }: { readonly canEdit: boolean; readonly send: Send }): VNode {
+function NoSwitches({ canEdit, send }: { readonly canEdit: boolean; readonly send: SendFromPanel }): VNode {
   return (
     <div class="empty">
       <h1>The design has no switches or adapters</h1>
@@ -142,10 +142,10 @@ function NoSwitches({ canEdit, send }: { readonly canEdit: boolean; readonly sen
 }
 
 /** The whole page. It sends its options to the extension whenever they change. */
-export function Panel({ host }: { readonly host: Host }): VNode {
+export function Panel({ host }: { readonly host: PanelHost }): VNode {
   const { send } = host;
-  const [state, dispatch] = useReducer(reduce, host.saved, initialState);
-  const act = (action: Action): void => {
+  const [state, dispatch] = useReducer(reducePanel, host.saved, initialState);
+  const act = (action: PanelAction): void => {
     dispatch(action);
     if (action.type === 'select') send({ type: 'select', id: action.id ?? null });
   };
@@ -181,7 +181,7 @@ export function Panel({ host }: { readonly host: Host }): VNode {
         <Empty send={send} />
       )
     ) : (
-      <Drawing uri={uri} diagram={diagram} selection={selection} step={run?.moment.step} act={act} send={send} />
+      <Drawing uri={uri} diagram={diagram} selection={selection} step={run?.currentStep.step} act={act} send={send} />
     ));
   const failure = problem?.type === 'failed' && <Failure message={problem.message} send={send} />;
   const onView = (next: typeof view): void => act({ type: 'view', view: next });
@@ -217,8 +217,8 @@ export function Panel({ host }: { readonly host: Host }): VNode {
             <Sentence state={state} send={send} />
             {drawing}
             <SelectionDetails state={state} act={act} send={send} />
-            {diagram?.view === 'overview' && diagram.shapes.length > 0 && <SingleFaults state={state} send={send} />}
-            {state.findings && <Findings findings={state.findings} view={view} send={send} />}
+            {diagram?.view === 'overview' && diagram.shapes.length > 0 && <SingleFaultList state={state} send={send} />}
+            {state.findings && <FindingList findings={state.findings} view={view} send={send} />}
           </div>
         </main>
       )}

@@ -3,7 +3,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Box, Diagram, Shape } from '../../src/diagram/diagram';
-import { widthOf } from '../../src/diagram/paint/text';
+import { textWidth } from '../../src/diagram/paint/text';
 import './drag.css';
 
 interface Point {
@@ -104,7 +104,7 @@ export function DragFeedback({ diagram, drag, isSimulating }: DragFeedbackProps)
   const { role, pointer } = drag;
   const hovered = nodeAt(diagram, pointer);
   const hint = describeDrop(drag, hovered, isSimulating);
-  const width = 20 + Math.max(widthOf(role.name, { size: 12, bold: true }), widthOf(hint, { size: 11 }));
+  const width = 20 + Math.max(textWidth(role.name, { size: 12, bold: true }), textWidth(hint, { size: 11 }));
   const height = 40;
   const x = Math.max(2, Math.min(diagram.width - width - 2, pointer.x + 8));
   const y = Math.max(2, Math.min(diagram.height - height - 2, pointer.y + 12));

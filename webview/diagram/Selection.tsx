@@ -6,11 +6,11 @@ import { KindIcon } from '../shared/KindIcon';
 import { Button, IconButton, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { faultOf } from './faults';
-import type { Send } from './host';
-import { Finding } from './Lists';
-import type { Action, PanelState } from './state';
+import type { SendFromPanel } from './host';
+import { FindingItem } from './Lists';
+import type { PanelAction, PanelState } from './state';
 
-type Act = (action: Action) => void;
+type Act = (action: PanelAction) => void;
 
 function Dependents({
   dependents,
@@ -46,7 +46,7 @@ const onlyInCabling: readonly string[] = ['switch', 'adapter', 'server'];
 interface SelectionProps {
   readonly state: PanelState;
   readonly act: Act;
-  readonly send: Send;
+  readonly send: SendFromPanel;
 }
 
 /** An element that was clicked stays in view at the lower edge. One that was selected elsewhere only lists what needs it. */
@@ -74,7 +74,7 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
         {details && details.findings.length > 0 && (
           <ul>
             {details.findings.map((finding, index) => (
-              <Finding key={index} finding={finding} send={send} />
+              <FindingItem key={index} finding={finding} send={send} />
             ))}
           </ul>
         )}

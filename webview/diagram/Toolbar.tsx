@@ -8,8 +8,8 @@ import { Button, IconButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { Tabs } from '../shared/Tabs';
 import { scrollToShape } from './Drawing';
-import type { Send } from './host';
-import type { Action } from './state';
+import type { SendFromPanel } from './host';
+import type { PanelAction } from './state';
 
 const views: readonly (readonly [view: ViewName, label: string])[] = [
   ['overview', 'Overview'],
@@ -51,7 +51,7 @@ const textMenu = JSON.stringify({ preventDefaultContextMenuItems: false, haclust
 interface SearchFieldProps {
   readonly search: string;
   readonly diagram: Diagram | undefined;
-  readonly act: (action: Action) => void;
+  readonly act: (action: PanelAction) => void;
 }
 
 /** The server unfolds and marks the matches. Enter and Shift+Enter go from one to the next. */
@@ -101,7 +101,7 @@ export function SearchField({ search, diagram, act }: SearchFieldProps): VNode {
 }
 
 /** The right part of the row of controls outside a simulation. */
-export function DesignControls({ onFind, send }: { readonly onFind: () => void; readonly send: Send }): VNode {
+export function DesignControls({ onFind, send }: { readonly onFind: () => void; readonly send: SendFromPanel }): VNode {
   return (
     <>
       <span class="space" />

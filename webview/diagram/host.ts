@@ -1,37 +1,43 @@
 /** The connection of the panel to the extension. */
 
-import type { About, FromPanel, PanelState, Posted, ToPanel } from '../../src/protocol/diagram-panel';
-import { isRecord, isTexts, parsePanelState } from '../../src/protocol/parse';
+import type {
+  ShownVersion,
+  FromPanel,
+  SavedPanelState,
+  PostedMessage,
+  ToPanel,
+} from '../../src/protocol/diagram-panel';
+import { isRecord, isStringList, parseSavedPanelState } from '../../src/protocol/parse';
 import { connectWebview } from '../shared/host';
 
-export type Send = (message: FromPanel) => void;
+export type SendFromPanel = (message: FromPanel) => void;
 
 /** The state that the page keeps while it is hidden, and over a restart. */
-export interface Saved extends PanelState {
+export interface SavedPageState extends SavedPanelState {
   readonly unfolded: readonly string[];
 }
 
-export interface Host {
-  readonly send: Send;
+export interface PanelHost {
+  readonly send: SendFromPanel;
   readonly listen: (receive: (message: ToPanel) => void) => void;
-  readonly saved: Saved | undefined;
-  readonly save: (state: Saved) => void;
+  readonly saved: SavedPageState | undefined;
+  readonly save: (state: SavedPageState) => void;
 }
 
-function parseSaved(value: unknown): Saved | undefined {
-  const state = parsePanelState(value);
+function parseSaved(value: unknown): SavedPageState | undefined {
+  const state = parseSavedPanelState(value);
   const unfolded = isRecord(value) ? value['unfolded'] : undefined;
-  return state && { ...state, unfolded: isTexts(unfolded) ? unfolded : [] };
+  return state && { ...state, unfolded: isStringList(unfolded) ? unfolded : [] };
 }
 
 /** Can only be called once, because VS Code provides its interface only once. */
-export function connectHost(): Host {
-  const page = connectWebview<ToPanel, Posted>();
-  let about: About = { version: null, run: null };
+export function connectHost(): PanelHost {
+  const page = connectWebview<ToPanel, PostedMessage>();
+  let about: ShownVersion = { version: null, run: null };
   /** The element that had the focus when the user asked for a step. */
   let focused: Element | null = null;
   page.listen((message) => {
-    if (message.type === 'diagram') about = { version: message.version, run: message.moment?.run ?? null };
+    if (message.type === 'diagram') about = { version: message.version, run: message.currentStep?.run ?? null };
     // After each step, the debugger moves the focus to the editor.
     if (message.type !== 'keyboard' || !focused || document.hasFocus()) return;
     window.focus();

@@ -5,30 +5,30 @@ import type { ToPanel, ViewName } from '../../src/protocol/diagram-panel';
 import type { FindingsView, SingleFaultsView } from '../../src/protocol/overview';
 import type { RemedyRow, ResultView } from '../../src/protocol/result';
 import type { EventDetails, EventPage, RunView } from '../../src/protocol/timeline';
-import type { Saved } from './host';
+import type { SavedPageState } from './host';
 
 /** A simulation. Its step is always that of the diagram; the rest arrives later, or on request. */
 export interface RunState {
-  readonly moment: Step;
+  readonly currentStep: Step;
   readonly view?: RunView;
   readonly page?: EventPage;
   readonly details?: EventDetails;
   readonly result?: ResultView;
-  readonly savings?: readonly RemedyRow[];
+  readonly remedies?: readonly RemedyRow[];
 }
 
-export interface Selection {
+export interface PanelSelection {
   readonly id: string;
   /** Whether it was selected in the panel. Otherwise it follows the text or the side bar. */
   readonly isPicked: boolean;
 }
 
-export interface PanelState extends Saved {
+export interface PanelState extends SavedPageState {
   /** Counts the `design` messages. After each, the extension needs the options again. */
   readonly connection: number;
   /** undefined while the search field is closed. */
   readonly search?: string | undefined;
-  readonly selection?: Selection | undefined;
+  readonly selection?: PanelSelection | undefined;
   readonly version?: number;
   readonly diagram?: Diagram;
   readonly run?: RunState | undefined;
@@ -38,13 +38,13 @@ export interface PanelState extends Saved {
   readonly problem?: Extract<ToPanel, { readonly type: 'unreadable' | 'failed' }> | undefined;
 }
 
-export type Action =
+export type PanelAction =
   | ToPanel
   | { readonly type: 'select'; readonly id: string | undefined }
   | { readonly type: 'toggle'; readonly id: string }
   | { readonly type: 'search'; readonly search: string | undefined };
 
-export function initialState(saved: Saved | undefined): PanelState {
+export function initialState(saved: SavedPageState | undefined): PanelState {
   return { uri: '', view: 'overview', unfolded: [], ...saved, connection: 0 };
 }
 
@@ -55,11 +55,11 @@ function withDesign(state: PanelState, uri: string, view: ViewName): PanelState 
 
 /** Adds an answer about a run, unless another run is shown by now. */
 function withAnswer(state: PanelState, run: string, answer: Partial<RunState>): PanelState {
-  return state.run?.moment.run === run ? { ...state, run: { ...state.run, ...answer } } : state;
+  return state.run?.currentStep.run === run ? { ...state, run: { ...state.run, ...answer } } : state;
 }
 
 /** Returns the state after a message of the extension or an action of the user. */
-export function reduce(state: PanelState, action: Action): PanelState {
+export function reducePanel(state: PanelState, action: PanelAction): PanelState {
   switch (action.type) {
     case 'design':
       return withDesign(state, action.uri, action.view ?? state.view);
@@ -77,9 +77,9 @@ export function reduce(state: PanelState, action: Action): PanelState {
     case 'search':
       return { ...state, search: action.search };
     case 'diagram': {
-      const { version, diagram, moment } = action;
-      const isSameRun = moment?.run === state.run?.moment.run;
-      const run = moment && { ...(isSameRun && state.run), moment };
+      const { version, diagram, currentStep } = action;
+      const isSameRun = currentStep?.run === state.run?.currentStep.run;
+      const run = currentStep && { ...(isSameRun && state.run), currentStep };
       return { ...state, version, diagram, run, problem: undefined, ...(!isSameRun && { selection: undefined }) };
     }
     case 'unreadable':
@@ -100,7 +100,7 @@ export function reduce(state: PanelState, action: Action): PanelState {
     case 'result':
       return withAnswer(state, action.result.run, { result: action.result });
     case 'savings':
-      return withAnswer(state, action.run, { savings: action.savings });
+      return withAnswer(state, action.run, { remedies: action.remedies });
     case 'keyboard':
     case 'rasterize':
       return state;

@@ -1,19 +1,20 @@
 /** The page *Compare*: how a design differs from a real cluster or another design. */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { ComparisonView, Outcome, SettingGroup, SettingVerdict } from '../../src/protocol/interchange';
+import type { ComparisonView, ComparedOutcome, SettingGroup, SettingVerdict } from '../../src/protocol/interchange';
+import { formatNumber } from '../../src/util/text';
 import { StateGlyph } from '../shared/StateGlyph';
 import { Button, FilterField, LinkButton, ToolButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { figure, Notice, VerdictLine } from '../shared/parts';
-import { useContent, type PageProps, type Send } from './content';
+import { Notice, VerdictLine } from '../shared/parts';
+import { useContent, type PageProps, type SendFromPage } from './content';
 
 interface PartProps {
   readonly comparison: ComparisonView;
-  readonly send: Send;
+  readonly send: SendFromPage;
 }
 
-function Outcomes({ all, side }: { readonly all: readonly Outcome[]; readonly side: string }): VNode {
+function Outcomes({ all, side }: { readonly all: readonly ComparedOutcome[]; readonly side: string }): VNode {
   return (
     <td data-side={side}>
       {all.map(({ state, text }) => (
@@ -80,7 +81,7 @@ function pasteable(command: string): string {
 }
 
 /** The PowerShell that makes the cluster as designed, below the setting. Commands that remove something are comments behind what they cost. */
-function Fix({ text, send }: { readonly text: string; readonly send: Send }): VNode {
+function Fix({ text, send }: { readonly text: string; readonly send: SendFromPage }): VNode {
   const lines = text.split('\n');
   const isComment = lines.every((line) => line.startsWith('# '));
   const note = isComment ? lines[0]?.slice(2) : undefined;
@@ -188,10 +189,10 @@ function Settings({ comparison, send }: PartProps): VNode {
               <i aria-hidden="true">{signs[verdict]}</i>
               {words[verdict]}
             </span>
-            <b>{figure(all.filter((row) => row.verdict === verdict).length)}</b>
+            <b>{formatNumber(all.filter((row) => row.verdict === verdict).length)}</b>
           </button>
         ))}
-        <span class="quiet">{`${figure(same)} the same`}</span>
+        <span class="quiet">{`${formatNumber(same)} the same`}</span>
         <span class="space" />
         {all.length > 0 && (
           <FilterField
@@ -219,7 +220,7 @@ function Settings({ comparison, send }: PartProps): VNode {
 /** What differs between a design and a cluster, and which failures end differently because of it. */
 export function ComparePage(props: PageProps): VNode {
   const { content, isWorking, isOutdated, refused } = useContent(props, 'comparison');
-  const send: Send = (message) => props.host.send(message);
+  const send: SendFromPage = (message) => props.host.send(message);
   const comparison = content?.comparison;
   return (
     <div class="panel" aria-busy={isWorking}>

@@ -5,9 +5,9 @@ import type { ImportChoices, ImportReview } from '../../src/protocol/interchange
 import { Button, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { Notice, VerdictLine } from '../shared/parts';
-import { useContent, type PageProps, type Send } from './content';
+import { useContent, type PageProps, type SendFromPage } from './content';
 import { Preview, type ShownLine } from './Preview';
-import { Choice, Exclude, NewCluster, Nodes } from './choices';
+import { RadioCard, ExcludeField, NewClusterFields, NodeFields } from './choices';
 
 const headings = [
   ['missing', 'Not in the files', 'The design has a comment where each belongs.'],
@@ -50,7 +50,7 @@ function Remarks({ remarks, show }: RemarksProps): VNode {
 interface ReviewProps {
   readonly review: ImportReview;
   readonly choices: ImportChoices;
-  readonly send: Send;
+  readonly send: SendFromPage;
   readonly show: (line: number) => void;
 }
 
@@ -70,7 +70,7 @@ function Review({ review, choices, send, show }: ReviewProps): VNode {
           <h3>Cluster</h3>
           <div class="choices">
             {clusters.map((name) => (
-              <Choice
+              <RadioCard
                 key={name}
                 name="cluster"
                 isChosen={name === cluster}
@@ -93,10 +93,15 @@ function Review({ review, choices, send, show }: ReviewProps): VNode {
             </li>
           ))}
         </ul>
-        <Exclude chosen={choices.exclude} choose={(exclude) => choose({ exclude })} />
+        <ExcludeField chosen={choices.exclude} choose={(exclude) => choose({ exclude })} />
       </section>
-      <Nodes key={`nodes of ${cluster}`} review={review} chosen={choices.hosts} choose={(hosts) => choose({ hosts })} />
-      <NewCluster key={`name of ${cluster}`} review={review} choose={choose} />
+      <NodeFields
+        key={`nodes of ${cluster}`}
+        review={review}
+        chosen={choices.hosts}
+        choose={(hosts) => choose({ hosts })}
+      />
+      <NewClusterFields key={`name of ${cluster}`} review={review} choose={choose} />
       <Remarks remarks={remarks} show={show} />
     </div>
   );
@@ -105,7 +110,7 @@ function Review({ review, choices, send, show }: ReviewProps): VNode {
 /** Shows what the files contain and what is missing, before a design is made from them. */
 export function ImportPage(props: PageProps): VNode {
   const { content, isWorking, refused } = useContent(props, 'review');
-  const send: Send = (message) => props.host.send(message);
+  const send: SendFromPage = (message) => props.host.send(message);
   const [shown, setShown] = useState<ShownLine>({ line: undefined });
   return (
     <div class="panel" aria-busy={isWorking}>

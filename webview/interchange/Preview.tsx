@@ -1,8 +1,8 @@
 /** The preview of the imported design on the page *Import*, with syntax highlighting. */
 
 import type { VNode } from 'preact';
+import { formatNumber } from '../../src/util/text';
 import { useEffect, useRef } from 'preact/hooks';
-import { figure } from '../shared/parts';
 
 /** Maximum number of lines in the preview. */
 const maxLines = 400;
@@ -55,14 +55,14 @@ export function Preview({ text, shown }: PreviewProps): VNode {
   return (
     <aside class="preview" aria-label="Preview of the design">
       <h3>
-        Preview <span>{`${figure(lines.length)} lines`}</span>
+        Preview <span>{`${formatNumber(lines.length)} lines`}</span>
       </h3>
       <ol tabIndex={0} start={start + 1}>
         {lines.slice(start, start + maxLines).map((one, index) => (
           <Line key={start + index} text={one} mark={start + index === shown.line ? shown : undefined} />
         ))}
       </ol>
-      {rest > 0 && <p>{`… and ${figure(rest)} more lines`}</p>}
+      {rest > 0 && <p>{`… and ${formatNumber(rest)} more lines`}</p>}
     </aside>
   );
 }

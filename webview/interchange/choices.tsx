@@ -3,13 +3,13 @@ import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { HostChoice, ImportChoices, ImportReview } from '../../src/protocol/interchange';
 import { formatCount } from '../../src/util/text';
-import { Field } from '../shared/Field';
+import { InputField } from '../shared/Field';
 
 /** How long to wait after a keystroke before the fields are sent, ms. */
 const pause = 400;
 
 /** Returns a function that delays work until the user pauses. */
-function useLater(): (work: () => void) => void {
+function useDebounce(): (work: () => void) => void {
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   return (work) => {
     clearTimeout(timer.current);
@@ -26,7 +26,7 @@ interface ChoiceProps {
 }
 
 /** A radio button as a card. */
-export function Choice({ name, isChosen, title, detail, onChoose }: ChoiceProps): VNode {
+export function RadioCard({ name, isChosen, title, detail, onChoose }: ChoiceProps): VNode {
   return (
     <label class={isChosen ? 'choice chosen' : 'choice'}>
       <input type="radio" name={name} checked={isChosen} onChange={onChoose} />
@@ -54,8 +54,8 @@ interface NodesProps {
 }
 
 /** Whether the hosts of the input stay, or which new nodes replace them. An empty field shows the proposed value. */
-export function Nodes({ review: { hostsInFiles, hosts }, chosen, choose }: NodesProps): VNode {
-  const later = useLater();
+export function NodeFields({ review: { hostsInFiles, hosts }, chosen, choose }: NodesProps): VNode {
+  const later = useDebounce();
   const [isNew, setNew] = useState(chosen !== null || hostsInFiles === 0);
   const [fields, setFields] = useState({
     count: String(chosen?.count ?? ''),
@@ -72,10 +72,10 @@ export function Nodes({ review: { hostsInFiles, hosts }, chosen, choose }: Nodes
     first: texts.first || null,
   });
   const field = (name: keyof typeof fields, label: string, unit?: string): VNode => (
-    <Field
+    <InputField
       label={label}
       value={fields[name]}
-      {...(name !== 'first' && { most: max[name] })}
+      {...(name !== 'first' && { max: max[name] })}
       {...(unit !== undefined && { unit })}
       usual={name === 'first' ? 'HV01' : String(hosts?.[name] ?? '')}
       onInput={(value) => {
@@ -94,14 +94,14 @@ export function Nodes({ review: { hostsInFiles, hosts }, chosen, choose }: Nodes
       <h3>Nodes {isNew && <span>Empty fields take the proposed value.</span>}</h3>
       {hostsInFiles > 0 && (
         <div class="choices">
-          <Choice
+          <RadioCard
             name="hosts"
             isChosen={!isNew}
             title={`Keep the ${formatCount(hostsInFiles, 'host')}`}
             detail="as they are in the files"
             onChoose={() => select(false)}
           />
-          <Choice
+          <RadioCard
             name="hosts"
             isChosen={isNew}
             title="Plan new nodes"
@@ -129,8 +129,8 @@ interface ExcludeProps {
 }
 
 /** The names of the virtual machines that do not move to the new cluster. */
-export function Exclude({ chosen, choose }: ExcludeProps): VNode {
-  const later = useLater();
+export function ExcludeField({ chosen, choose }: ExcludeProps): VNode {
+  const later = useDebounce();
   const [text, setText] = useState(chosen ?? '');
   return (
     <div class="numbers">
@@ -156,14 +156,14 @@ interface NewClusterProps {
 }
 
 /** Name and Windows release of the cluster in the design. */
-export function NewCluster({ review: { name, version, versions }, choose }: NewClusterProps): VNode {
-  const later = useLater();
+export function NewClusterFields({ review: { name, version, versions }, choose }: NewClusterProps): VNode {
+  const later = useDebounce();
   const [text, setText] = useState(name);
   return (
     <section>
       <h3>New cluster</h3>
       <div class="numbers">
-        <Field
+        <InputField
           label="Name"
           value={text}
           onInput={(value) => {

@@ -8,25 +8,25 @@ export interface PageProps {
 }
 
 /** Sends a message to the extension. */
-export type Send = (message: FromInterchangePage) => void;
+export type SendFromPage = (message: FromInterchangePage) => void;
 
 /** The last content of a page, and the events since it arrived. */
-export interface Shown<T> {
+export interface PageContent<T> {
   readonly content: T | undefined;
   readonly isWorking: boolean;
   readonly isOutdated: boolean;
   readonly refused: string | undefined;
 }
 
-const loading: Shown<never> = { content: undefined, isWorking: true, isOutdated: false, refused: undefined };
+const loading: PageContent<never> = { content: undefined, isWorking: true, isOutdated: false, refused: undefined };
 
 /** Follows the messages of the extension. `type` is that of the message with the content. */
 export function useContent<T extends 'review' | 'comparison'>(
   { host }: PageProps,
   type: T,
-): Shown<Extract<ToInterchangePage, { readonly type: T }>> {
+): PageContent<Extract<ToInterchangePage, { readonly type: T }>> {
   type Content = Extract<ToInterchangePage, { readonly type: T }>;
-  const reduce = (before: Shown<Content>, message: ToInterchangePage): Shown<Content> => {
+  const reduce = (before: PageContent<Content>, message: ToInterchangePage): PageContent<Content> => {
     if (message.type === 'working') return { ...before, isWorking: true };
     if (message.type === 'outdated') return { ...before, isOutdated: before.content !== undefined };
     if (message.type === 'refused') return { ...before, isWorking: false, refused: message.message };

@@ -3,11 +3,11 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { MaintenanceStepView, MaintenanceView, NameList } from '../../src/protocol/maintenance';
 import type { PlanAction, PlanValues } from '../../src/protocol/planning';
-import { Field } from '../shared/Field';
+import { formatNumber } from '../../src/util/text';
+import { InputField } from '../shared/Field';
 import { Button, IconButton, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { figure } from '../shared/parts';
-import { Amount, Explanation, PlanPage, Why } from '../shared/planning';
+import { NumberField, ExplainedValue, PlanPage, WhyNot } from '../shared/planning';
 import { usePlan, type PlanHost } from '../shared/plan-state';
 import './maintenance.css';
 
@@ -29,7 +29,7 @@ function Fields({ plan, values, change }: PartProps): VNode {
   const [start, setStart] = useState(values.start ?? plan.start);
   return (
     <div class="assumptions">
-      <Field
+      <InputField
         label="Start time"
         usual="22:00"
         value={start}
@@ -38,19 +38,19 @@ function Fields({ plan, values, change }: PartProps): VNode {
           if (timeOfDay.test(typed)) change({ start: typed.padStart(5, '0') });
         }}
       />
-      <Amount
+      <NumberField
         label="Update of a node"
         unit="min"
         value={values.updateMinutes ?? plan.updateMinutes}
-        most={max.minutes}
+        max={max.minutes}
         onChange={(updateMinutes) => change({ updateMinutes })}
       />
       {plan.speed !== null && (
-        <Amount
+        <NumberField
           label="Live migration speed"
           unit="Gbit/s"
           value={values.speed ?? plan.speed}
-          most={max.speed}
+          max={max.speed}
           onChange={(speed) => change({ speed })}
         />
       )}
@@ -145,7 +145,7 @@ function TimeLine({ steps, ticks, shown }: MaintenanceView & { readonly shown: n
 /** Lists the roles that have to be off during a step, with the reason. */
 function Off({ label, list, why }: { label: string; list: NameList; why: string }): VNode | null {
   if (list.names.length === 0) return null;
-  const more = list.others > 0 ? [`${figure(list.others)} more`] : [];
+  const more = list.others > 0 ? [`${formatNumber(list.others)} more`] : [];
   return (
     <>
       <dt>{label}</dt>
@@ -206,7 +206,7 @@ function Step({ step, index, order, returns, act, change }: StepProps): VNode {
         <dt>Drain</dt>
         <dd>
           {load}
-          <Explanation {...drain} />
+          <ExplainedValue {...drain} />
         </dd>
         {targets.map((target) => [
           <dt key={target.host} class="quiet">{`to ${target.host}`}</dt>,
@@ -218,7 +218,7 @@ function Step({ step, index, order, returns, act, change }: StepProps): VNode {
                   {isInterrupted && <span class="unseen"> (interrupted)</span>}
                 </li>
               ))}
-              {target.others > 0 && <li>{`${figure(target.others)} more`}</li>}
+              {target.others > 0 && <li>{`${formatNumber(target.others)} more`}</li>}
             </ul>
           </dd>,
         ])}
@@ -227,20 +227,20 @@ function Step({ step, index, order, returns, act, change }: StepProps): VNode {
         <dt>Update</dt>
         <dd>
           and restart
-          <Explanation {...update} />
+          <ExplainedValue {...update} />
         </dd>
         {back !== null && [
           <dt key="return">Return</dt>,
           <dd key="return time">
             {returns ? 'the same roles' : 'to the cluster; the roles stay where they are'}
-            <Explanation {...back} />
+            <ExplainedValue {...back} />
           </dd>,
         ]}
         {repair !== null && [
           <dt key="storage">Storage</dt>,
           <dd key="storage time">
             repair, before the next node
-            <Explanation {...repair} />
+            <ExplainedValue {...repair} />
           </dd>,
         ]}
       </dl>
@@ -265,10 +265,10 @@ function Interrupted({ interrupted, act }: MaintenanceView & { readonly act: Act
           <ul>
             {machines.map(({ name, duration }) => (
               <li key={name}>
-                <b title={name}>{name}</b> <Explanation {...duration} />
+                <b title={name}>{name}</b> <ExplainedValue {...duration} />
               </li>
             ))}
-            {others > 0 && <li>{`${figure(others)} more`}</li>}
+            {others > 0 && <li>{`${formatNumber(others)} more`}</li>}
           </ul>
           {canRaise && <Button onClick={() => act('raisePriority')}>Raise to Medium Priority</Button>}
         </div>
@@ -284,7 +284,7 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
   const length = <Length count={order.length} isWhole={isWhole} setWhole={setWhole} />;
   return (
     <>
-      {plan.why && <Why why={plan.why} />}
+      {plan.why && <WhyNot why={plan.why} />}
       <div class="actions">
         <Button primary onClick={() => act('stepThroughPlan')}>
           Step Through
@@ -313,7 +313,15 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
       )}
       <ol class="steps">
         {plan.steps.slice(0, shown).map((step, index) => (
-          <Step key={step.host} {...{ step, index, order, change, act }} returns={plan.returns} />
+          <Step
+            key={step.host}
+            step={step}
+            index={index}
+            order={order}
+            change={change}
+            act={act}
+            returns={plan.returns}
+          />
         ))}
       </ol>
       {length}

@@ -2,33 +2,34 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { FromMovesPage, MoveVerdict, ToMovesPage } from '../../src/protocol/moves';
+import { formatNumber } from '../../src/util/text';
 import { Button, FilterField, LinkButton } from '../shared/controls';
 import { Grid, type CellAt, type GridCell, type GridProps } from '../shared/Grid';
 import { usePageState, type PageHost } from '../shared/host';
 import { Icon } from '../shared/icons';
-import { DeclarationLinks, NotVerified, Outdated, VerdictLine, WorkStatus, figure } from '../shared/parts';
+import { DeclarationLinks, NotVerified, Outdated, VerdictLine, WorkStatus } from '../shared/parts';
 import { StateGlyph } from '../shared/StateGlyph';
 import {
   coverageOf,
   movesVerdict,
-  nothingShown,
+  initialMovesState,
   reduceMoves,
   rowsShown,
   verdictAt,
   type MovesAction,
-  type MovesShown,
+  type MovesState,
 } from './state';
 import './moves.css';
 
 type Send = (message: FromMovesPage) => void;
 
 interface PartProps {
-  readonly state: MovesShown;
+  readonly state: MovesState;
   readonly send: Send;
 }
 
 interface FilterProps {
-  readonly state: MovesShown;
+  readonly state: MovesState;
   readonly act: (action: MovesAction) => void;
 }
 
@@ -40,7 +41,7 @@ function Filters({ state: { progress, onlyFailed, words }, act }: FilterProps): 
           All
         </button>
         <button type="button" aria-pressed={onlyFailed} onClick={() => act({ type: 'onlyFailed', only: true })}>
-          {`With a failure: ${figure(progress?.failedRows ?? 0)}`}
+          {`With a failure: ${formatNumber(progress?.failedRows ?? 0)}`}
         </button>
       </div>
       <FilterField
@@ -146,7 +147,7 @@ function Nothing({ state, act }: FilterProps): VNode {
 
 /** Shows the verdict, the table of moves, and the reason for the selected cell. */
 export function MovesPage({ host }: { readonly host: PageHost<ToMovesPage, FromMovesPage> }): VNode {
-  const [state, act] = usePageState(host, reduceMoves, nothingShown);
+  const [state, act] = usePageState(host, reduceMoves, initialMovesState);
   const { send } = host;
   const { table, rows, onlyFailed, words, refused, failed, outdated } = state;
   const shown = useMemo(() => rowsShown(state), [table, words, onlyFailed, onlyFailed ? rows : undefined]);

@@ -8,13 +8,13 @@ import type {
   MoveVerdict,
   ToMovesPage,
 } from '../../src/protocol/moves';
-import { verdictLetter, verdictPlace } from '../../src/protocol/pages';
+import { verdictLetter, verdictIndex } from '../../src/protocol/pages';
 import { formatCount, formatNumber } from '../../src/util/text';
 import type { CellAt } from '../shared/Grid';
 import type { PageVerdict } from '../shared/parts';
 
 /** The results, and the selection and filters of the user. */
-export interface MovesShown {
+export interface MovesState {
   readonly table: MoveTable | undefined;
   /** The rows that have arrived, with one letter for each cell. */
   readonly rows: readonly string[];
@@ -39,18 +39,26 @@ export type MovesAction =
   | { readonly type: 'find'; readonly words: string };
 
 /** The state before the table arrives. */
-export const nothingShown: MovesShown = {
-  ...{ table: undefined, rows: [], progress: undefined, work: 'working' },
-  ...{ refused: [], failed: undefined, outdated: false },
-  ...{ selected: undefined, details: undefined, onlyFailed: false, words: '' },
+export const initialMovesState: MovesState = {
+  table: undefined,
+  rows: [],
+  progress: undefined,
+  work: 'working',
+  refused: [],
+  failed: undefined,
+  outdated: false,
+  selected: undefined,
+  details: undefined,
+  onlyFailed: false,
+  words: '',
 };
 
 /** Returns the state after an action. */
-export function reduceMoves(state: MovesShown, action: MovesAction): MovesShown {
+export function reduceMoves(state: MovesState, action: MovesAction): MovesState {
   switch (action.type) {
     case 'table': {
       const { onlyFailed, words } = state;
-      return { ...nothingShown, onlyFailed, words, table: action.table };
+      return { ...initialMovesState, onlyFailed, words, table: action.table };
     }
     case 'tried': {
       const { id, first, rows, progress, state: work } = action;
@@ -58,9 +66,9 @@ export function reduceMoves(state: MovesShown, action: MovesAction): MovesShown 
       return { ...state, rows: [...state.rows.slice(0, first), ...rows], progress, work };
     }
     case 'refused':
-      return { ...nothingShown, refused: action.problems };
+      return { ...initialMovesState, refused: action.problems };
     case 'failed':
-      return { ...nothingShown, failed: action.message };
+      return { ...initialMovesState, failed: action.message };
     case 'outdated':
       return { ...state, outdated: true };
     case 'details': {
@@ -77,8 +85,8 @@ export function reduceMoves(state: MovesShown, action: MovesAction): MovesShown 
 }
 
 /** Returns the result of a cell; undefined if it has not arrived yet. */
-export function verdictAt({ table, rows }: Pick<MovesShown, 'table' | 'rows'>, at: CellAt): MoveVerdict | undefined {
-  const place = verdictPlace(rows[at.row] ?? '', at.column);
+export function verdictAt({ table, rows }: Pick<MovesState, 'table' | 'rows'>, at: CellAt): MoveVerdict | undefined {
+  const place = verdictIndex(rows[at.row] ?? '', at.column);
   return place === undefined ? undefined : table?.verdicts[place];
 }
 
@@ -90,7 +98,7 @@ function hasFailure({ verdicts }: MoveTable): (letters: string) => boolean {
 }
 
 /** Positions of the rows that the filter leaves, in their order. */
-export function rowsShown({ table, rows, onlyFailed, words }: MovesShown): readonly number[] {
+export function rowsShown({ table, rows, onlyFailed, words }: MovesState): readonly number[] {
   if (!table) return [];
   const isFailing = hasFailure(table);
   const wanted = words.trim().toLowerCase();
@@ -103,7 +111,7 @@ export function rowsShown({ table, rows, onlyFailed, words }: MovesShown): reado
 }
 
 /** Returns the verdict for the moves that have been verified so far. */
-export function movesVerdict({ progress, work, table }: MovesShown): PageVerdict {
+export function movesVerdict({ progress, work, table }: MovesState): PageVerdict {
   if (!progress) return { state: 'queued', title: 'Reading the design…', detail: '' };
   if (typeof work === 'object') return { state: 'failed', title: 'Could not verify the moves', detail: work.problem };
   const { done, total, failed, failedRows } = progress;
@@ -125,7 +133,7 @@ export function movesVerdict({ progress, work, table }: MovesShown): PageVerdict
 }
 
 /** Returns sentences about the moves that were simulated and those that were left out. */
-export function coverageOf({ progress, rows, table }: MovesShown): readonly string[] {
+export function coverageOf({ progress, rows, table }: MovesState): readonly string[] {
   if (!progress || !table) return [];
   const { done, run } = progress;
   const alike = done - run;

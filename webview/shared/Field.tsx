@@ -6,7 +6,7 @@ interface FieldProps {
   readonly label: string;
   readonly value: string;
   /** Largest number; undefined for a text. */
-  readonly most?: number;
+  readonly max?: number;
   readonly unit?: string;
   /** What applies if it is empty. */
   readonly usual?: string;
@@ -14,13 +14,13 @@ interface FieldProps {
 }
 
 /** A text or number with its label. */
-export function Field({ label, value, most, unit, usual, onInput }: FieldProps): VNode {
+export function InputField({ label, value, max, unit, usual, onInput }: FieldProps): VNode {
   return (
     <label class="number">
       <span>{label}</span>
       <span>
         <input
-          {...(most === undefined ? { type: 'text', maxLength: 64 } : { type: 'number', min: 0, max: most })}
+          {...(max === undefined ? { type: 'text', maxLength: 64 } : { type: 'number', min: 0, max })}
           value={value}
           placeholder={usual}
           onInput={({ currentTarget }) => onInput(currentTarget.value)}

@@ -1,7 +1,7 @@
 /** A table of results that draws only its visible cells, and its keyboard navigation. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { useSeen } from './measure';
+import { useViewport } from './measure';
 import './grid.css';
 
 /** Height of a row and width of a narrow table in px, as in grid.css; number of rows and columns drawn outside the view. */
@@ -91,7 +91,7 @@ function cellIn(target: EventTarget | null): CellAt | undefined {
 export function Grid(props: GridProps): VNode {
   const { label, corner, size, lines, columns: heads, headOf, cellOf, selected, isFailure, onSelect, onOpen } = props;
   const scroller = useRef<HTMLDivElement>(null);
-  const seen = useSeen(scroller);
+  const seen = useViewport(scroller);
   const isTight = seen.width < Math.min(sizes.narrow, size.name + heads.length * size.column);
   const name = seen.width > 0 && isTight ? size.narrowName : size.name;
   const rows = spanOf(seen.top, seen.height - size.head, sizes.row, lines.length);
@@ -272,18 +272,18 @@ function nextFailure({ rows, columns, isFailure }: GridCells, from: CellAt, by: 
 }
 
 /** Returns the cell that a key selects; undefined for any other key. */
-export function cellAfter(cells: GridCells, key: string, held: ModifierKeys): CellAt | undefined {
+export function cellAfter(cells: GridCells, key: string, modifiers: ModifierKeys): CellAt | undefined {
   const { rows, columns, selected, isFailure } = cells;
   if (rows.length === 0 || columns === 0) return undefined;
   const from = selected ?? { row: rows[0] ?? 0, column: 0 };
-  if (key.toLowerCase() === 'f' && !held.ctrl) {
+  if (key.toLowerCase() === 'f' && !modifiers.ctrl) {
     if (!selected && isFailure(from)) return from;
-    return nextFailure(cells, from, held.shift ? -1 : 1);
+    return nextFailure(cells, from, modifiers.shift ? -1 : 1);
   }
   const step = steps[key];
   if (!step) return undefined;
   if (!selected) return from;
-  const [down, right] = held.ctrl && step[0] === 0 ? [step[1], step[1]] : step;
+  const [down, right] = modifiers.ctrl && step[0] === 0 ? [step[1], step[1]] : step;
   const place = within(Math.max(0, rows.indexOf(from.row)) + down, rows.length);
   return { row: rows[place] ?? 0, column: within(from.column + right, columns) };
 }

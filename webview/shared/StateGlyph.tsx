@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { stateGlyph, stateLook } from '../../src/diagram/paint/states';
 import { panelInk } from '../../src/diagram/paint/theme';
-import { draw } from './drawing';
+import { renderDrawing } from './drawing';
 import { Icon } from './icons';
 
 interface StateGlyphProps {
@@ -17,7 +17,7 @@ export function StateGlyph({ state, size = 14 }: StateGlyphProps): VNode {
   if (!look) return <Icon name="information" size={size} />;
   return (
     <svg class="glyph" width={size} height={size} viewBox="0 0 14 14" aria-hidden="true">
-      {draw(stateGlyph(look, 0, 0, panelInk))}
+      {renderDrawing(stateGlyph(look, 0, 0, panelInk))}
     </svg>
   );
 }

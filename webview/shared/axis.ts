@@ -142,7 +142,7 @@ export function axisOf(
 }
 
 /** Shrinks an axis to at most `available` px, for places that cannot scroll. */
-export function within(axis: Axis, available: number): Axis {
+export function shrinkAxis(axis: Axis, available: number): Axis {
   if (axis.width <= available || available <= 0) return axis;
   const share = available / axis.width;
   return {

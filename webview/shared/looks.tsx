@@ -40,7 +40,7 @@ export function barLook(state: string): BarLook {
 const pending = panelInk('pending');
 const failed = panelInk('failed');
 const paused = panelInk('paused');
-const ground = (ink: string): string => `color-mix(in srgb, ${ink} var(--run-tint), ${panelInk('canvas')})`;
+const background = (ink: string): string => `color-mix(in srgb, ${ink} var(--run-tint), ${panelInk('canvas')})`;
 
 /** Defines the SVG patterns of bars. Each drawing needs them once. */
 export function BarPatterns(): VNode {
@@ -48,11 +48,11 @@ export function BarPatterns(): VNode {
   return (
     <defs>
       <pattern id="bar-pending" width="6" height="6" patternUnits={units} patternTransform="rotate(45)">
-        <rect width="6" height="6" fill={ground(pending)} />
+        <rect width="6" height="6" fill={background(pending)} />
         <rect width="2" height="6" fill={pending} opacity="0.75" />
       </pattern>
       <pattern id="bar-failed" width="6" height="6" patternUnits={units}>
-        <rect width="6" height="6" fill={ground(failed)} />
+        <rect width="6" height="6" fill={background(failed)} />
         <path d="M0 0L6 6M6 0L0 6" stroke={failed} stroke-width="1.1" />
       </pattern>
       <pattern id="bar-starting" width="4" height="4" patternUnits={units}>
@@ -64,7 +64,7 @@ export function BarPatterns(): VNode {
         <rect width="1" height="0.5" y="0.5" fill={pending} opacity="0.6" />
       </pattern>
       <pattern id="bar-paused" width="6" height="6" patternUnits={units}>
-        <rect width="6" height="6" fill={ground(paused)} />
+        <rect width="6" height="6" fill={background(paused)} />
         <rect width="1.5" height="6" fill={paused} />
       </pattern>
       <pattern id="bar-queued" width="5" height="5" patternUnits={units}>

@@ -4,7 +4,7 @@ import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 
 /** The visible part of a scrolling element, in px. */
-export interface Seen {
+export interface Viewport {
   readonly width: number;
   readonly height: number;
   readonly left: number;
@@ -12,8 +12,8 @@ export interface Seen {
 }
 
 /** Returns the visible part of an element, updated at most once for each frame. */
-export function useSeen(element: RefObject<HTMLElement | null>): Seen {
-  const [seen, setSeen] = useState<Seen>({ width: 0, height: 0, left: 0, top: 0 });
+export function useViewport(element: RefObject<HTMLElement | null>): Viewport {
+  const [seen, setSeen] = useState<Viewport>({ width: 0, height: 0, left: 0, top: 0 });
   useEffect(() => {
     const here = element.current;
     if (!here) return undefined;

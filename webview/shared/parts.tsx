@@ -126,8 +126,3 @@ export function NotVerified({ refused, failed, goTo }: NotVerifiedProps): VNode 
     </main>
   );
 }
-
-/** Formats a count with separators: `1,490`. */
-export function figure(count: number): string {
-  return count.toLocaleString('en-US');
-}

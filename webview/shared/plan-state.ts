@@ -7,11 +7,11 @@ import { usePageState, type PageHost } from './host';
 export type PlanHost = PageHost<ToPlanPage, FromPlanPage>;
 
 /** The newest answer to each part of a page. */
-export type Answers = { readonly [P in PlanPart]?: Extract<PlanResult, { readonly part: P }> };
+export type PlanAnswers = { readonly [P in PlanPart]?: Extract<PlanResult, { readonly part: P }> };
 
 /** The answers of a page, and the state of their calculation. */
-export interface PlanShown {
-  readonly answers: Answers;
+export interface PlanState {
+  readonly answers: PlanAnswers;
   /** Newer answers are on their way. */
   readonly isWorking: boolean;
   /** The progress of a long calculation. */
@@ -23,7 +23,7 @@ export interface PlanShown {
   readonly values: PlanValues | undefined;
 }
 
-const nothingPlanned: PlanShown = {
+const nothingPlanned: PlanState = {
   answers: {},
   isWorking: true,
   progress: undefined,
@@ -32,7 +32,7 @@ const nothingPlanned: PlanShown = {
   values: undefined,
 };
 
-function reducePlan(shown: PlanShown, message: ToPlanPage | Extract<FromPlanPage, { type: 'change' }>): PlanShown {
+function reducePlan(shown: PlanState, message: ToPlanPage | Extract<FromPlanPage, { type: 'change' }>): PlanState {
   switch (message.type) {
     case 'change':
       return { ...shown, values: message.values };
@@ -64,7 +64,7 @@ function reducePlan(shown: PlanShown, message: ToPlanPage | Extract<FromPlanPage
 const sendDelay_ms = 150;
 
 /** Returns the state of a page, and a function that changes its values. */
-export function usePlan(host: PlanHost): readonly [PlanShown, (values: PlanValues) => void] {
+export function usePlan(host: PlanHost): readonly [PlanState, (values: PlanValues) => void] {
   const [shown, dispatch] = usePageState(host, reducePlan, nothingPlanned);
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   const change = (changed: PlanValues): void => {

@@ -2,15 +2,15 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Explained, PlanReason } from '../../src/protocol/pages';
-import { Field } from './Field';
+import { InputField } from './Field';
 import { Icon } from './icons';
-import type { PlanHost, PlanShown } from './plan-state';
+import type { PlanHost, PlanState } from './plan-state';
 import { VerdictLine, WorkStatus, type PageVerdict } from './parts';
 import './planning.css';
 
 interface PlanPageProps {
   readonly host: PlanHost;
-  readonly shown: PlanShown;
+  readonly shown: PlanState;
   /** The sentence that opens the page; undefined until it has been calculated. */
   readonly verdict: PageVerdict | undefined;
   /** The text that is shown until then. */
@@ -52,7 +52,7 @@ export function PlanPage({ host, shown, verdict, waiting, children }: PlanPagePr
 }
 
 /** Explains why an answer is not better. */
-export function Why({ why }: { readonly why: PlanReason }): VNode {
+export function WhyNot({ why }: { readonly why: PlanReason }): VNode {
   return (
     <p class="why">
       <Icon name="information" />
@@ -64,7 +64,7 @@ export function Why({ why }: { readonly why: PlanReason }): VNode {
 }
 
 /** A figure that shows its explanation when it is selected. */
-export function Explanation({ text, why }: Explained): VNode {
+export function ExplainedValue({ text, why }: Explained): VNode {
   return (
     <details class="asked">
       <summary title={`Why ${text}?`}>{text}</summary>
@@ -76,36 +76,36 @@ export function Explanation({ text, why }: Explained): VNode {
 interface RowProps {
   /** Cells before the figure. */
   readonly children: ComponentChildren;
-  readonly figure: Explained | null;
+  readonly explained: Explained | null;
   readonly columns: number;
   readonly class?: string | undefined;
 }
 
 /** A row of a table that ends with a figure, and shows its explanation when the figure is selected. */
-export function ExplainedRow({ children, figure, columns, ...look }: RowProps): VNode {
+export function ExplainedRow({ children, explained, columns, ...look }: RowProps): VNode {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
       <tr {...look}>
         {children}
         <td class="end">
-          {figure && (
+          {explained && (
             <button
               type="button"
               class="figure"
-              title={`Why ${figure.text}?`}
+              title={`Why ${explained.text}?`}
               aria-expanded={isOpen}
               onClick={() => setOpen(!isOpen)}
             >
-              {figure.text}
+              {explained.text}
             </button>
           )}
         </td>
       </tr>
-      {isOpen && figure && (
+      {isOpen && explained && (
         <tr>
           <td class="reason" colSpan={columns}>
-            {figure.why}
+            {explained.why}
           </td>
         </tr>
       )}
@@ -113,18 +113,18 @@ export function ExplainedRow({ children, figure, columns, ...look }: RowProps): 
   );
 }
 
-interface AmountProps {
+interface NumberFieldProps {
   readonly label: string;
   readonly unit: string;
   readonly value: number;
-  readonly most: number;
+  readonly max: number;
   readonly onChange: (value: number) => void;
   /** Values of a slider beside the field. */
   readonly steps?: readonly number[];
 }
 
 /** A number with its unit. `onChange` is only called for valid numbers, and other text stays in the field. */
-export function Amount({ label, unit, value, most, onChange, steps }: AmountProps): VNode {
+export function NumberField({ label, unit, value, max, onChange, steps }: NumberFieldProps): VNode {
   const [text, setText] = useState(String(value));
   useEffect(() => {
     setText((typed) => (Number(typed) === value ? typed : String(value)));
@@ -132,14 +132,14 @@ export function Amount({ label, unit, value, most, onChange, steps }: AmountProp
   const step = steps?.findLastIndex((one) => one <= value) ?? 0;
   return (
     <div class="amount">
-      <Field
+      <InputField
         label={label}
         unit={unit}
-        most={most}
+        max={max}
         value={text}
         onInput={(typed) => {
           setText(typed);
-          if (Number(typed) > 0 && Number(typed) <= most) onChange(Number(typed));
+          if (Number(typed) > 0 && Number(typed) <= max) onChange(Number(typed));
         }}
       />
       {steps && (
@@ -165,7 +165,7 @@ interface ChoiceProps {
 }
 
 /** A list to choose from. */
-export function Choice({ label, value, options, onChange }: ChoiceProps): VNode {
+export function SelectField({ label, value, options, onChange }: ChoiceProps): VNode {
   return (
     <label class="number">
       <span>{label}</span>

@@ -1,6 +1,6 @@
 /** The labels of a time axis. */
 
-import { widthOf } from '../../src/diagram/paint/text';
+import { textWidth } from '../../src/diagram/paint/text';
 import { formatDuration } from '../../src/diagram/labels';
 import type { Axis, AxisPart } from './axis';
 
@@ -31,7 +31,7 @@ export interface Tick {
 }
 
 /** Formats a time for the axis, rounded to seconds: `0 s`, `1 min`, `1 h 1 min`. */
-export function tickWord(ms: number): string {
+export function formatTick(ms: number): string {
   return formatDuration(Math.round(ms / second) * second);
 }
 
@@ -53,8 +53,8 @@ export function ticksOf(axis: Axis): readonly Tick[] {
     places.forEach((time, index) => {
       const opens = part.opens && index === 0;
       const x = opens ? part.left : axis.xOf(time);
-      const word = tickWord(time);
-      const width = widthOf(word, { size: 11 });
+      const word = formatTick(time);
+      const width = textWidth(word, { size: 11 });
       const start = opens ? x + least.side : x - width / 2;
       const fits = start >= end + least.gap && (opens || start + width <= axis.width);
       if (!fits) return;

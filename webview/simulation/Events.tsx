@@ -4,11 +4,11 @@ import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { formatDuration } from '../../src/diagram/labels';
 import type { EventDetails, EventLink } from '../../src/protocol/timeline';
-import type { Send } from '../diagram/host';
+import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
 import { FilterField, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { Assumptions, Candidates, Disclosure, Expectations } from './parts';
+import { Assumptions, CandidateList, Disclosure, Expectations } from './parts';
 import { StateGlyph } from '../shared/StateGlyph';
 
 /** Events that are listed at once. */
@@ -16,7 +16,7 @@ const pageSize = 100;
 
 interface RunProps {
   readonly run: RunState;
-  readonly send: Send;
+  readonly send: SendFromPanel;
 }
 
 function Links({
@@ -26,7 +26,7 @@ function Links({
 }: {
   readonly title: string;
   readonly links: readonly EventLink[];
-  readonly send: Send;
+  readonly send: SendFromPanel;
 }): VNode | null {
   if (links.length === 0) return null;
   return (
@@ -59,16 +59,16 @@ function Changes({ changes, changeCount }: EventDetails): VNode | null {
   );
 }
 
-function CurrentEvent({ run: { moment, details }, send }: RunProps): VNode | null {
-  useEffect(() => send({ type: 'event', step: moment.step }), [moment.run, moment.step]);
-  if (details?.step !== moment.step) return null;
+function CurrentEvent({ run: { currentStep, details }, send }: RunProps): VNode | null {
+  useEffect(() => send({ type: 'event', step: currentStep.step }), [currentStep.run, currentStep.step]);
+  if (details?.step !== currentStep.step) return null;
   const { question, candidates, checks, chain, consequences, consequenceCount, facts, expectations } = details;
   return (
     <div class="event-details">
       {candidates.length > 0 && (
         <>
           <p>{question?.sentence}</p>
-          <Candidates candidates={candidates} />
+          <CandidateList candidates={candidates} />
           <p class="quiet">{checks.join(' · ')}</p>
         </>
       )}
@@ -98,7 +98,7 @@ interface EventListProps extends RunProps {
 
 /** Shows one page of the events at a time. */
 export function EventList({ run, words, first, count, follows, send }: EventListProps): VNode {
-  const { step, run: id } = run.moment;
+  const { step, run: id } = run.currentStep;
   const list = useRef<HTMLOListElement>(null);
   const own = follows && words === '' ? Math.floor(Math.max(0, step - 1 - first) / pageSize) * pageSize : 0;
   const [offset, setOffset] = useState(own);
@@ -157,7 +157,7 @@ export function AllEvents({ run, send }: RunProps): VNode {
   return (
     <div class="explanation all-events">
       <FilterField value={words} placeholder="Filter events" onInput={setWords} icon={<Icon name="find" size={14} />} />
-      <EventList run={run} words={words.trim()} first={0} count={run.moment.steps} follows send={send} />
+      <EventList run={run} words={words.trim()} first={0} count={run.currentStep.steps} follows send={send} />
     </div>
   );
 }

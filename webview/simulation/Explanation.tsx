@@ -2,27 +2,27 @@
 
 import type { VNode } from 'preact';
 import type { PhaseView } from '../../src/protocol/timeline';
-import type { Send } from '../diagram/host';
+import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
-import { Candidates, Disclosure } from './parts';
+import { CandidateList, Disclosure } from './parts';
 import { EventList } from './Events';
 
 interface ExplanationProps {
   readonly run: RunState;
   readonly phase: PhaseView;
-  readonly send: Send;
+  readonly send: SendFromPanel;
 }
 
 /** At the stop of a phase, its first decision is open. Otherwise, and if it has none, its events are. */
-export function Explanation({ run, phase, send }: ExplanationProps): VNode {
+export function PhaseExplanation({ run, phase, send }: ExplanationProps): VNode {
   const { decisions, first, last, stop } = phase;
-  const opensDecision = decisions.length > 0 && run.moment.step === stop;
+  const opensDecision = decisions.length > 0 && run.currentStep.step === stop;
   const count = last - first + 1;
   return (
     <div class="explanation">
       {decisions.map(({ event, question, candidates }, index) => (
         <Disclosure key={event} title={question} isOpen={index === 0 && opensDecision}>
-          <Candidates candidates={candidates} />
+          <CandidateList candidates={candidates} />
         </Disclosure>
       ))}
       <Disclosure
@@ -30,7 +30,14 @@ export function Explanation({ run, phase, send }: ExplanationProps): VNode {
         note={`${count} ${count === 1 ? 'event' : 'events'}`}
         isOpen={!opensDecision}
       >
-        <EventList run={run} words="" first={first - 1} count={count} follows={run.moment.step !== stop} send={send} />
+        <EventList
+          run={run}
+          words=""
+          first={first - 1}
+          count={count}
+          follows={run.currentStep.step !== stop}
+          send={send}
+        />
       </Disclosure>
     </div>
   );

@@ -3,30 +3,30 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { RemedyRow } from '../../src/protocol/result';
-import type { Send } from '../diagram/host';
+import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
 import { Button, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { Assumptions, Candidates, Disclosure, Expectations } from './parts';
+import { Assumptions, CandidateList, Disclosure, Expectations } from './parts';
 
 interface RemediesProps {
   /** undefined while they are simulated. */
-  readonly savings: readonly RemedyRow[] | undefined;
+  readonly remedies: readonly RemedyRow[] | undefined;
   readonly isDown: boolean;
-  readonly send: Send;
+  readonly send: SendFromPanel;
 }
 
-function Remedies({ savings, isDown, send }: RemediesProps): VNode | null {
-  if (!isDown && savings?.length === 0) return null;
+function Remedies({ remedies, isDown, send }: RemediesProps): VNode | null {
+  if (!isDown && remedies?.length === 0) return null;
   return (
-    <section class="remedies" aria-busy={savings === undefined}>
+    <section class="remedies" aria-busy={remedies === undefined}>
       <h2>
         {isDown ? 'What would have helped ' : 'What would have shortened it '}
-        <span>{savings ? 'each was simulated again' : 'simulating changes…'}</span>
+        <span>{remedies ? 'each was simulated again' : 'simulating changes…'}</span>
       </h2>
-      {savings?.length === 0 && <p class="quiet">No single change of the design prevents this outage.</p>}
+      {remedies?.length === 0 && <p class="quiet">No single change of the design prevents this outage.</p>}
       <ul class="rows">
-        {savings?.map(({ title, line, cost, outcome }, saving) => (
+        {remedies?.map(({ title, line, cost, outcome }, remedy) => (
           <li key={title}>
             <Icon name="idea" />
             <div>
@@ -36,7 +36,7 @@ function Remedies({ savings, isDown, send }: RemediesProps): VNode | null {
                 {line === null ? cost : <code>{line}</code>}
               </p>
             </div>
-            <Button title={`Show the change: ${title}`} onClick={() => send({ type: 'showSaving', saving, title })}>
+            <Button title={`Show the change: ${title}`} onClick={() => send({ type: 'showSaving', remedy, title })}>
               Show Change
             </Button>
           </li>
@@ -48,18 +48,18 @@ function Remedies({ savings, isDown, send }: RemediesProps): VNode | null {
 
 interface ResultProps {
   readonly run: RunState;
-  readonly send: Send;
+  readonly send: SendFromPanel;
   /** A further action. */
   readonly more: ComponentChildren;
 }
 
-export function Result({ run: { moment, view, result, savings }, send, more }: ResultProps): VNode {
+export function Result({ run: { currentStep, view, result, remedies }, send, more }: ResultProps): VNode {
   const isDown = view?.phases.at(-1)?.state === 'failed';
   const hasOutages = isDown || view?.rows.some(({ outage }) => outage !== '' && outage !== 'none') === true;
   useEffect(() => {
     if (!result) send({ type: 'result' });
-    if (hasOutages && !savings) send({ type: 'savings' });
-  }, [moment.run, hasOutages]);
+    if (hasOutages && !remedies) send({ type: 'savings' });
+  }, [currentStep.run, hasOutages]);
   const { expectations = [], assumptions = [], wait } = result ?? {};
   const passed = expectations.filter(({ state }) => state === 'passed').length;
   return (
@@ -81,10 +81,10 @@ export function Result({ run: { moment, view, result, savings }, send, more }: R
       {wait && (
         <section>
           <h2>{wait.title}</h2>
-          <Candidates candidates={wait.candidates} />
+          <CandidateList candidates={wait.candidates} />
         </section>
       )}
-      {hasOutages && <Remedies savings={savings} isDown={isDown} send={send} />}
+      {hasOutages && <Remedies remedies={remedies} isDown={isDown} send={send} />}
       <div class="actions">
         <Button primary onClick={() => send({ type: 'report' })}>
           Save Report…

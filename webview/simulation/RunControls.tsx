@@ -3,7 +3,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { SessionAction } from '../../src/protocol/timeline';
-import type { Send } from '../diagram/host';
+import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
 import { Menu } from '../shared/Menu';
 import { Button, IconButton, ToolButton } from '../shared/controls';
@@ -15,12 +15,12 @@ const phase_ms = 2500;
 interface RunControlsProps {
   readonly run: RunState;
   readonly onFind: () => void;
-  readonly send: Send;
+  readonly send: SendFromPanel;
 }
 
 /** The right part of the row of controls during a simulation. */
-export function RunControls({ run: { moment, view }, onFind, send }: RunControlsProps): VNode {
-  const { step, steps } = moment;
+export function RunControls({ run: { currentStep, view }, onFind, send }: RunControlsProps): VNode {
+  const { step, steps } = currentStep;
   const [isPlaying, setPlaying] = useState(false);
   const isOver = step >= steps;
   useEffect(() => {

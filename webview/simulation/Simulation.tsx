@@ -4,19 +4,19 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatDuration } from '../../src/diagram/labels';
 import type { PhaseView } from '../../src/protocol/timeline';
-import type { Send } from '../diagram/host';
+import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
 import { LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { AllEvents } from './Events';
-import { Explanation } from './Explanation';
+import { PhaseExplanation } from './Explanation';
 import { PhaseList, Stepper } from './Phases';
 import { Result } from './Result';
 import { StateGlyph } from '../shared/StateGlyph';
 import { Timeline } from './Timeline';
 
 /** How a simulation uses the size of the panel. */
-export interface Layout {
+export interface SimulationLayout {
   /** The phases are a list at the right. */
   readonly isWide: boolean;
   /** The panel is so low that details are left out. */
@@ -27,7 +27,7 @@ export interface Layout {
 }
 
 /** Chooses the layout of a simulation for the size of the panel in px. */
-export function layoutOf({ width, height }: { readonly width: number; readonly height: number }): Layout {
+export function layoutOf({ width, height }: { readonly width: number; readonly height: number }): SimulationLayout {
   const [isWide, isCompact] = [width >= 900, height < 700];
   const others = isWide ? 260 : isCompact ? 410 : 490;
   return {
@@ -39,13 +39,13 @@ export function layoutOf({ width, height }: { readonly width: number; readonly h
 }
 
 /** Returns the phase that contains the current event. Before the first event, that is the first phase. */
-function phaseOf({ view, moment }: RunState): PhaseView | undefined {
-  return view?.phases.find(({ last }) => moment.step <= last);
+function phaseOf({ view, currentStep }: RunState): PhaseView | undefined {
+  return view?.phases.find(({ last }) => currentStep.step <= last);
 }
 
 /** Between the stops of two phases, the headline is the current event, because that is what the diagram shows. */
-export function Headline({ run, send }: { readonly run: RunState; readonly send: Send }): VNode {
-  const { step, steps, time_ms, text, outdated } = run.moment;
+export function Headline({ run, send }: { readonly run: RunState; readonly send: SendFromPanel }): VNode {
+  const { step, steps, time_ms, text, outdated } = run.currentStep;
   const phase = phaseOf(run);
   const reached = phase?.stop === step ? phase : undefined;
   const position = `Event ${step} of ${steps}, at ${formatDuration(time_ms)}`;
@@ -79,8 +79,8 @@ export function Headline({ run, send }: { readonly run: RunState; readonly send:
 
 interface SimulationProps {
   readonly run: RunState;
-  readonly layout: Layout;
-  readonly send: Send;
+  readonly layout: SimulationLayout;
+  readonly send: SendFromPanel;
   /** The headline and the diagram. */
   readonly children: ComponentChildren;
   /** The details of the selected element. */
@@ -89,24 +89,26 @@ interface SimulationProps {
 
 /** Arranges the diagram and the parts of a simulation in one column or, if the panel is wide, in two. */
 export function Simulation({ run, layout, send, children, below }: SimulationProps): VNode {
-  const { view, moment } = run;
+  const { view, currentStep } = run;
   const { isWide, isCompact, diagramWidth } = layout;
   const [showsAll, setShowsAll] = useState(false);
   const phase = phaseOf(run);
-  const isResult = moment.step === moment.steps;
+  const isResult = currentStep.step === currentStep.steps;
   const goTo = (step: number): void => send({ type: 'goToStep', step });
   const toggleAll = (
     <LinkButton onClick={() => setShowsAll(!showsAll)}>
-      {showsAll ? 'Hide the Events' : `Show All ${moment.steps} Events`}
+      {showsAll ? 'Hide the Events' : `Show All ${currentStep.steps} Events`}
     </LinkButton>
   );
-  const position = view && phase && { view, phase, step: moment.step, goTo };
+  const position = view && phase && { view, phase, step: currentStep.step, goTo };
   const events = showsAll && <AllEvents run={run} send={send} />;
   const explanation = position && !showsAll && !isResult && (
-    <Explanation key={position.phase.first} run={run} phase={position.phase} send={send} />
+    <PhaseExplanation key={position.phase.first} run={run} phase={position.phase} send={send} />
   );
-  const ending = isResult ? <Result run={run} send={send} more={toggleAll} /> : <div class="actions">{toggleAll}</div>;
-  const timeline = position && <Timeline {...position} isResult={isResult} onlyAffected={isCompact && !isWide && !isResult} />;
+  const footer = isResult ? <Result run={run} send={send} more={toggleAll} /> : <div class="actions">{toggleAll}</div>;
+  const timeline = position && (
+    <Timeline {...position} isResult={isResult} onlyAffected={isCompact && !isWide && !isResult} />
+  );
   return (
     <div class="simulation">
       <main class="scroller" style={{ width: `${diagramWidth}px` }}>
@@ -118,7 +120,7 @@ export function Simulation({ run, layout, send, children, below }: SimulationPro
               {explanation}
               {events}
               {timeline}
-              {ending}
+              {footer}
             </>
           )}
           {isWide && timeline}
@@ -129,7 +131,7 @@ export function Simulation({ run, layout, send, children, below }: SimulationPro
         <aside class="scroller" aria-label="Phases">
           <PhaseList {...position}>{explanation}</PhaseList>
           {events}
-          {ending}
+          {footer}
         </aside>
       )}
     </div>

@@ -5,11 +5,11 @@ import { useMemo, useRef } from 'preact/hooks';
 import type { ShapeKind } from '../../src/diagram/diagram';
 import { formatDuration } from '../../src/diagram/labels';
 import { stateLook } from '../../src/diagram/paint/states';
-import { widthOf } from '../../src/diagram/paint/text';
+import { textWidth } from '../../src/diagram/paint/text';
 import type { RunView, TimelineRow } from '../../src/protocol/timeline';
 import { KindIcon } from '../shared/KindIcon';
-import { axisOf, within, type Axis } from '../shared/axis';
-import { useSeen } from '../shared/measure';
+import { axisOf, shrinkAxis, type Axis } from '../shared/axis';
+import { useViewport } from '../shared/measure';
 import { ticksOf } from '../shared/ticks';
 
 const font = { size: 11 } as const;
@@ -42,7 +42,7 @@ function barsOf({ bars }: TimelineRow, { times }: RunView, axis: Axis): readonly
         style={{ left: `${left}px`, width: `${width - 1}px` }}
         title={`${text} from ${formatDuration(timeOf(step))}`}
       >
-        {widthOf(text, font) + sizes.padding <= width && <span>{text}</span>}
+        {textWidth(text, font) + sizes.padding <= width && <span>{text}</span>}
       </span>
     );
   });
@@ -50,10 +50,10 @@ function barsOf({ bars }: TimelineRow, { times }: RunView, axis: Axis): readonly
 
 function Scale({ axis, now }: { readonly axis: Axis; readonly now: number | undefined }): VNode {
   const label = now === undefined ? '' : formatDuration(now);
-  const width = widthOf(label, { ...font, bold: true }) + sizes.padding;
+  const width = textWidth(label, { ...font, bold: true }) + sizes.padding;
   const left = Math.max(0, Math.min(axis.width - width, axis.xOf(now ?? 0) - width / 2));
   const ticks = ticksOf(axis).flatMap(({ x, word, opens }) => {
-    const own = widthOf(word, font);
+    const own = textWidth(word, font);
     const start = opens ? x : x - own / 2;
     const isCovered = now !== undefined && start < left + width + 4 && start + own > left - 4;
     return isCovered || start + own > axis.width ? [] : [{ start, word }];
@@ -86,8 +86,8 @@ interface TimelineProps {
 /** The bars of a run, with a marker at the current step. */
 export function Timeline({ view, step, goTo, isResult, onlyAffected }: TimelineProps): VNode {
   const scale = useRef<HTMLDivElement>(null);
-  const { width } = useSeen(scale);
-  const axis = useMemo(() => within(axisOf(view, width), width), [view, width]);
+  const { width } = useViewport(scale);
+  const axis = useMemo(() => shrinkAxis(axisOf(view, width), width), [view, width]);
   const bars = useMemo(() => new Map(view.rows.map((row) => [row, barsOf(row, view, axis)])), [view, axis]);
   const services = view.rows.filter(({ kind }) => kind !== 'node' && (isResult || kind !== 'rest'));
   const rows = (isResult || onlyAffected) && services.length > 0 ? services : view.rows;

@@ -4,7 +4,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { CandidateRow, ExpectationRow } from '../../src/protocol/common';
 import type { EventDetails } from '../../src/protocol/timeline';
-import type { Send } from '../diagram/host';
+import type { SendFromPanel } from '../diagram/host';
 import { LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { StateGlyph } from '../shared/StateGlyph';
@@ -53,7 +53,7 @@ function Candidate({ node, chosen, rule, free, needs }: CandidateRow): VNode {
 }
 
 /** The nodes of a decision: the chosen one, those that could have been chosen, and the rejected ones. */
-export function Candidates({ candidates }: { readonly candidates: readonly CandidateRow[] }): VNode {
+export function CandidateList({ candidates }: { readonly candidates: readonly CandidateRow[] }): VNode {
   const [showsAll, setShowsAll] = useState(false);
   const shown = showsAll || candidates.length <= maxCandidates ? candidates : candidates.slice(0, maxCandidates - 1);
   return (
@@ -78,7 +78,13 @@ const expectationStates: Readonly<Record<ExpectationRow['state'], string>> = {
   failed: 'failed',
 };
 
-export function Expectations({ rows, send }: { readonly rows: readonly ExpectationRow[]; readonly send: Send }): VNode {
+export function Expectations({
+  rows,
+  send,
+}: {
+  readonly rows: readonly ExpectationRow[];
+  readonly send: SendFromPanel;
+}): VNode {
   return (
     <ul class="rows expectations">
       {rows.map(({ text, state, detail, place }, index) => (
@@ -100,7 +106,7 @@ export function Assumptions({
   send,
 }: {
   readonly assumed: EventDetails['assumed'];
-  readonly send: Send;
+  readonly send: SendFromPanel;
 }): VNode {
   return (
     <>

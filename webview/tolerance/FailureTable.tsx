@@ -9,7 +9,7 @@ import { VerdictLine } from '../shared/parts';
 import { StateGlyph } from '../shared/StateGlyph';
 import { FailingKinds, FailureCount, type TableProps } from './Options';
 import { ToleranceSide } from './Side';
-import { cellAt, isFailure, linesOf, type ToleranceAction, type ToleranceShown } from './state';
+import { cellAt, isFailure, linesOf, type ToleranceAction, type ToleranceState } from './state';
 
 /** The glyph for each outcome of a role. */
 const glyphs: Readonly<Record<ToleranceTone, string>> = {
@@ -82,7 +82,7 @@ const scrollBar = 16;
 const rowHeight = 32;
 
 interface FailureTableProps extends TableProps {
-  readonly state: ToleranceShown;
+  readonly state: ToleranceState;
   readonly dispatch: (action: ToleranceAction) => void;
 }
 

@@ -1,8 +1,8 @@
 /** The controls that select which failures are simulated. */
 import type { VNode } from 'preact';
 import type { FromTolerancePage, ToleranceTable } from '../../src/protocol/tolerance';
+import { formatNumber } from '../../src/util/text';
 import { Icon } from '../shared/icons';
-import { figure } from '../shared/parts';
 
 /** The results, and the function that sends a message to the extension. */
 export interface TableProps {
@@ -59,7 +59,7 @@ export function FailingKinds({ table, send }: TableProps): VNode {
           type="button"
           class="chip"
           aria-pressed={isChosen}
-          title={`${isChosen ? 'Leave out' : 'Include'} ${figure(count)} of kind ${kind}`}
+          title={`${isChosen ? 'Leave out' : 'Include'} ${formatNumber(count)} of kind ${kind}`}
           onClick={() => toggle(kind)}
         >
           {isChosen && <Icon name="check" size={12} />}

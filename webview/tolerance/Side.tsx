@@ -4,7 +4,7 @@ import type { ToleranceCellAt, ToleranceDetails } from '../../src/protocol/toler
 import { Button, LinkButton } from '../shared/controls';
 import { DeclarationLinks } from '../shared/parts';
 import { failureCounts, verifyFailures, type TableProps } from './Options';
-import type { ToleranceShown } from './state';
+import type { ToleranceState } from './state';
 
 interface DetailsProps extends TableProps {
   readonly cell: ToleranceCellAt;
@@ -67,7 +67,7 @@ function SmallestSets(props: DetailsProps): VNode {
 }
 
 /** Explains the selected cell, as soon as its details have arrived. */
-export function ToleranceSide({ state, table, send }: TableProps & { readonly state: ToleranceShown }): VNode {
+export function ToleranceSide({ state, table, send }: TableProps & { readonly state: ToleranceState }): VNode {
   const { selected, details: last } = state;
   const isKnown = selected && last?.row === selected.row && last.column === selected.column;
   const known = isKnown ? { cell: selected, details: last.details, table, send } : undefined;

@@ -7,7 +7,7 @@ import { usePageState, type PageHost } from '../shared/host';
 import { NotVerified, Notice, Outdated, WorkStatus } from '../shared/parts';
 import { FailureTable } from './FailureTable';
 import { FactList } from './FactList';
-import { nothingShown, reduceTolerance } from './state';
+import { initialToleranceState, reduceTolerance } from './state';
 import './tolerance.css';
 
 interface TolerancePageProps {
@@ -17,7 +17,7 @@ interface TolerancePageProps {
 
 /** Shows what each failure does to each role, or one of the two lists that follow from it. */
 export function TolerancePage({ host, view }: TolerancePageProps): VNode {
-  const [state, dispatch] = usePageState(host, reduceTolerance, nothingShown);
+  const [state, dispatch] = usePageState(host, reduceTolerance, initialToleranceState);
   const { send } = host;
   const { table, refused, failed, outdated, selected } = state;
   // When the work ends, there can be more to say about the selected cell.

@@ -11,7 +11,7 @@ import type { Refusal } from '../../src/protocol/jobs';
 import type { CellAt } from '../shared/Grid';
 
 /** The results, and the selection and search of the user. */
-export interface ToleranceShown {
+export interface ToleranceState {
   readonly table: ToleranceTable | undefined;
   readonly refused: readonly Refusal[];
   readonly failed: string | undefined;
@@ -28,9 +28,14 @@ export type ToleranceAction =
   | { readonly type: 'find'; readonly words: string };
 
 /** The state before the first table arrives. */
-export const nothingShown: ToleranceShown = {
-  ...{ table: undefined, refused: [], failed: undefined, outdated: false },
-  ...{ selected: undefined, details: undefined, words: '' },
+export const initialToleranceState: ToleranceState = {
+  table: undefined,
+  refused: [],
+  failed: undefined,
+  outdated: false,
+  selected: undefined,
+  details: undefined,
+  words: '',
 };
 
 function hasCell({ rows, columns }: ToleranceTable, cell: ToleranceCellAt | undefined): boolean {
@@ -51,14 +56,14 @@ function firstProblem({ rows, columns }: ToleranceTable): ToleranceCellAt | unde
 }
 
 /** Returns the state after an action. */
-export function reduceTolerance(state: ToleranceShown, action: ToleranceAction): ToleranceShown {
+export function reduceTolerance(state: ToleranceState, action: ToleranceAction): ToleranceState {
   switch (action.type) {
     case 'table': {
       const { table } = action;
       const isSame = table.id === state.table?.id;
       const kept = hasCell(table, state.selected) ? state.selected : undefined;
       return {
-        ...nothingShown,
+        ...initialToleranceState,
         table,
         outdated: isSame && state.outdated,
         selected: kept ?? (table.isWorking ? undefined : firstProblem(table)),
@@ -67,9 +72,9 @@ export function reduceTolerance(state: ToleranceShown, action: ToleranceAction):
       };
     }
     case 'refused':
-      return { ...nothingShown, refused: action.problems };
+      return { ...initialToleranceState, refused: action.problems };
     case 'failed':
-      return { ...nothingShown, failed: action.message };
+      return { ...initialToleranceState, failed: action.message };
     case 'outdated':
       return { ...state, outdated: true };
     case 'details': {

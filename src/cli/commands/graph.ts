@@ -3,7 +3,7 @@
 import { declaredPlaces } from '../../diagram/anchors';
 import type { ViewName } from '../../diagram/diagram';
 import { drawDiagram } from '../../diagram/draw';
-import { scaleFor, sizeOf } from '../../diagram/formats/pixels';
+import { pngScale, drawingSize } from '../../diagram/formats/pixels';
 import { mermaidWarning, sceneToJson, toDot, toMermaid } from '../../diagram/formats/text';
 import { inlineLayout } from '../../diagram/layout/engine';
 import { imageOf } from '../../diagram/paint/paint';
@@ -65,7 +65,7 @@ async function drawImage(source: DiagramSource, call: GraphCall): Promise<Drawn>
   const svg = toSvgText(image);
   if (call.format !== 'png') return { content: `${svg}\n` };
   const { hasUnknownLetters, toPng } = await import('../png');
-  const scale = scaleFor(sizeOf(image));
+  const scale = pngScale(drawingSize(image));
   const notes = [...(scale < 1 ? [atScale(scale)] : []), ...(hasUnknownLetters(svg) ? [withoutLetters] : [])];
   return { content: await toPng(svg, scale), notes };
 }

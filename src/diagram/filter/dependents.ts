@@ -1,7 +1,7 @@
 /** Finds everything that needs an element. Where one of several is enough, the loss of one is not passed on. */
 
 import { groupBy } from '../../util/arrays';
-import type { DependencyGraph, Unit } from '../views/dependency-graph';
+import type { DependencyGraph, DependencyUnit } from '../views/dependency-graph';
 import type { Vertex } from '../views/dependency-vertices';
 
 /** Returns the ids of the lost vertices, and of all vertices that need them. */
@@ -24,10 +24,10 @@ export function lostVertices(vertices: readonly Vertex[], isLostAlready: (id: st
 export function lostUnits(
   { users }: DependencyGraph,
   first: string,
-  verticesOf: (unit: Unit) => readonly Vertex[],
+  verticesOf: (unit: DependencyUnit) => readonly Vertex[],
 ): ReadonlySet<string> {
   const lost = new Set([first]);
-  const isLost = (unit: Unit): boolean => {
+  const isLost = (unit: DependencyUnit): boolean => {
     if (unit.enough !== undefined) return unit.needs.filter((id) => !lost.has(id)).length < unit.enough;
     return !unit.hasAlternatives || lostVertices(verticesOf(unit), (id) => lost.has(id)).has(unit.id);
   };

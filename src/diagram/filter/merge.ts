@@ -5,7 +5,7 @@ import type { Shape } from '../diagram';
 import type { ViewInput } from '../views/input';
 
 /** One card: a single element, or several with a `toggle`. An unfolded entry is followed by those of its members. */
-export interface Entry<T> {
+export interface MergedEntry<T> {
   readonly id: string;
   readonly members: readonly [T, ...T[]];
   readonly toggle: Shape['toggle'];
@@ -33,15 +33,15 @@ export interface MergeRule<T> {
 const maxUnfolded = 150;
 const partSize = 100;
 
-function single<T extends { readonly id: string }>(item: T): Entry<T> {
+function single<T extends { readonly id: string }>(item: T): MergedEntry<T> {
   return { id: item.id, members: [item], toggle: undefined };
 }
 
 function entriesOf<T extends { readonly id: string }>(
   id: string,
-  members: Entry<T>['members'],
+  members: MergedEntry<T>['members'],
   unfolded: ReadonlySet<string>,
-): readonly Entry<T>[] {
+): readonly MergedEntry<T>[] {
   if (members.length === 1) return members.map(single);
   const head = { id, members, toggle: { id, unfolded: unfolded.has(id) } };
   if (!head.toggle.unfolded) return [head];
@@ -52,11 +52,11 @@ function entriesOf<T extends { readonly id: string }>(
 }
 
 /** Returns the cards for elements, in the order of their first members. */
-export function merge<T extends { readonly id: string }>(
+export function mergeAlike<T extends { readonly id: string }>(
   items: readonly T[],
   { options, unfolded, pinned }: ViewInput,
   { scope, over, keyOf, finer = [], maxCards = Infinity, keep }: MergeRule<T>,
-): readonly Entry<T>[] {
+): readonly MergedEntry<T>[] {
   if (items.length <= over || options.unmerged === true) return items.map(single);
   const isKept = (item: T): boolean => pinned.has(item.id) || keep?.(item) === true;
   const isCoarseEnough = (finerKey: (item: T) => string): boolean => {

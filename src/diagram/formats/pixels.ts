@@ -3,7 +3,7 @@
 import type { Tree } from '../paint/tree';
 
 /** Width and height in px. */
-export interface Size {
+export interface ImageSize {
   readonly width: number;
   readonly height: number;
 }
@@ -12,11 +12,11 @@ export interface Size {
 const limits = { scale: 2, longest: 16_000 } as const;
 
 /** Returns the size that a drawing declares. */
-export function sizeOf({ attributes: { width, height } }: Tree): Size {
+export function drawingSize({ attributes: { width, height } }: Tree): ImageSize {
   return { width: Number(width), height: Number(height) };
 }
 
 /** Returns the pixels for each px in a PNG file: two, or fewer if a side would be too long. */
-export function scaleFor({ width, height }: Size): number {
+export function pngScale({ width, height }: ImageSize): number {
   return Math.min(limits.scale, limits.longest / Math.max(width, height));
 }

@@ -64,7 +64,7 @@ export function toDot(scene: Scene): string {
 }
 
 /** Returns a short name for each id, because Mermaid and DOT allow only some characters in names. */
-export function shortNames(nodes: readonly SceneNode[]): ReadonlyMap<string, string> {
+function shortNames(nodes: readonly SceneNode[]): ReadonlyMap<string, string> {
   return new Map(nodes.map(({ id }, index) => [id, `n${index}`]));
 }
 

@@ -26,7 +26,8 @@ export interface PlacedCard extends Card, Box {
  * - `failed` is a cable to something that has failed, `warned` one with a finding, and `proposed` its fix.
  * - `move` leads from where something was to where it is.
  */
-export type LineStyle = 'link' | 'partial' | 'broken' | 'enforced' | 'implied' | 'missing' | 'failed' | 'warned' | 'proposed' | 'move';
+export type LineStyle =
+  'link' | 'partial' | 'broken' | 'enforced' | 'implied' | 'missing' | 'failed' | 'warned' | 'proposed' | 'move';
 
 /** A line through points, with stretches that are horizontal or vertical. */
 export interface Line {
@@ -47,7 +48,7 @@ export interface Canvas {
 }
 
 /** A part of a diagram that has a size, and can be placed. */
-export interface Block {
+export interface LayoutBlock {
   readonly width: number;
   readonly height: number;
   /** Places the block with its top left corner at `x`, `y`. A frame grows to `height`, to match its neighbors. */
@@ -55,21 +56,21 @@ export interface Block {
 }
 
 /** An empty block. */
-export function space(width: number, height: number): Block {
+export function space(width: number, height: number): LayoutBlock {
   return { width, height, place: () => undefined };
 }
 
 /** A card of a given width, as high as its text. */
-export function cardBlock(card: Card, width: number, marks: readonly Tree[] = []): Block {
+export function cardBlock(card: Card, width: number, marks: readonly Tree[] = []): LayoutBlock {
   const text = setText(card, width);
   const { height } = text;
   return { width, height, place: (canvas, x, y) => canvas.cards.push({ ...card, x, y, width, height, text, marks }) };
 }
 
 /** A card that grows to the height of its neighbors, with its text in the middle. */
-export function stretchedCard(card: Card, width: number): Block {
+export function stretchedCard(card: Card, width: number): LayoutBlock {
   const own = setText(card, width);
-  const place: Block['place'] = (canvas, x, y, height = own.height) => {
+  const place: LayoutBlock['place'] = (canvas, x, y, height = own.height) => {
     const text = { ...own, top: Math.floor((height - own.height) / 2) };
     canvas.cards.push({ ...card, x, y, width, height, text, marks: [] });
   };
@@ -77,19 +78,19 @@ export function stretchedCard(card: Card, width: number): Block {
 }
 
 /** A drawing that belongs to no card. */
-export function markBlock(width: number, height: number, draw: (x: number, y: number) => readonly Tree[]): Block {
+export function markBlock(width: number, height: number, draw: (x: number, y: number) => readonly Tree[]): LayoutBlock {
   return { width, height, place: (canvas, x, y) => canvas.marks.push(...draw(x, y)) };
 }
 
 /** Puts a block in the middle of a width. */
-export function centered(block: Block, width: number): Block {
+export function centered(block: LayoutBlock, width: number): LayoutBlock {
   const shift = Math.floor((width - block.width) / 2);
   return { width, height: block.height, place: (canvas, x, y) => block.place(canvas, x + shift, y) };
 }
 
 /** Puts blocks below each other. Empty blocks take no gap. */
-export function stack(all: readonly (Block | undefined)[], gap: number): Block {
-  const blocks = all.filter((block): block is Block => block !== undefined && block.height > 0);
+export function stack(all: readonly (LayoutBlock | undefined)[], gap: number): LayoutBlock {
+  const blocks = all.filter((block): block is LayoutBlock => block !== undefined && block.height > 0);
   return {
     width: blocks.reduce((widest, { width }) => Math.max(widest, width), 0),
     height: Math.max(
@@ -107,7 +108,7 @@ export function stack(all: readonly (Block | undefined)[], gap: number): Block {
 }
 
 /** Puts blocks side by side, all with the height of the highest. */
-export function row(blocks: readonly Block[], gap: number): Block {
+export function row(blocks: readonly LayoutBlock[], gap: number): LayoutBlock {
   const height = Math.max(0, ...blocks.map((block) => block.height));
   return {
     width: blocks.reduce((sum, { width }) => sum + width + gap, -gap),
@@ -123,7 +124,7 @@ export function row(blocks: readonly Block[], gap: number): Block {
 }
 
 /** Puts blocks side by side as far as they fit, and the others into further rows. */
-export function flow(blocks: readonly Block[], width: number, gap: number, rowGap: number): Block {
+export function flow(blocks: readonly LayoutBlock[], width: number, gap: number, rowGap: number): LayoutBlock {
   return stack(
     wrapRows(blocks, width, gap).map((some) => row(some, gap)),
     rowGap,
@@ -155,8 +156,8 @@ export function columnsFor(count: number, width: number, minWidth: number, gap: 
 export function grid<T>(
   items: readonly T[],
   { width, columns, gap }: { readonly width: number; readonly columns: number; readonly gap: number },
-  blockOf: (item: T, width: number) => Block,
-): Block {
+  blockOf: (item: T, width: number) => LayoutBlock,
+): LayoutBlock {
   const each = Math.floor((width - (columns - 1) * gap) / columns);
   const rows = Array.from({ length: Math.ceil(items.length / columns) }, (_, index) =>
     row(
@@ -172,10 +173,10 @@ export const minCardWidth = 140;
 const maxCardWidth = 240;
 
 /** Lays out cards of the same width and form inside a frame: with one line each or with two, whichever is lower. */
-export function cardGrid(cards: readonly Card[], width: number): Block {
-  const gridWith = (detailPlace: Card['detailPlace'], maxWidth: number): Block => {
+export function cardGrid(cards: readonly Card[], width: number): LayoutBlock {
+  const gridWith = (detailPlace: Card['detailPlace'], maxWidth: number): LayoutBlock => {
     const all = cards.map((card) => ({ ...card, detailPlace }));
-    const widest = all.reduce((most, card) => Math.max(most, naturalWidth(card)), minCardWidth);
+    const widest = all.reduce((max, card) => Math.max(max, naturalWidth(card)), minCardWidth);
     const columns = columnsFor(all.length, width, Math.min(maxWidth, widest), cardGap);
     return grid(all, { width, columns, gap: cardGap }, cardBlock);
   };
@@ -187,7 +188,12 @@ export function cardGrid(cards: readonly Card[], width: number): Block {
 export const padding = 6;
 
 /** A card that holds other blocks below its title. `reserved`: px of the title that something else uses. */
-export function frame(card: Card, width: number, content: Block, { inset = padding, reserved = 0 } = {}): Block {
+export function frame(
+  card: Card,
+  width: number,
+  content: LayoutBlock,
+  { inset = padding, reserved = 0 } = {},
+): LayoutBlock {
   const text = setText(card, width, reserved);
   const own = text.height + (content.height > 0 ? content.height + inset : 0);
   return {

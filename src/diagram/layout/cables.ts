@@ -5,7 +5,7 @@
 
 import { groupBy } from '../../util/arrays';
 import { paintPort } from '../paint/lines';
-import type { Block, Canvas, LineStyle, Point } from './blocks';
+import type { LayoutBlock, Canvas, LineStyle, Point } from './blocks';
 
 /** Where a cable is plugged into a box, relative to the box. */
 export interface Socket {
@@ -17,7 +17,7 @@ export interface Socket {
 
 export interface CabledBox {
   readonly id: string;
-  readonly block: Block;
+  readonly block: LayoutBlock;
   /** Left edge in its row. */
   readonly x: number;
   /**
@@ -95,8 +95,8 @@ function assignLanes(boxes: readonly CabledBox[], row: number, routes: readonly 
     bundles: [] as { readonly wanted: number; readonly routes: readonly Route[] }[],
   }));
   for (const bundle of groupBy(passing, ({ cable }) => `${cable.style} ${cable.from}`).values()) {
-    const ways = bundle.map(({ upper, lower, lanes }) => lanes.get(row - 1) ?? (upper.x + lower.x) / 2);
-    const wanted = ways.reduce((sum, x) => sum + x, 0) / ways.length;
+    const laneXs = bundle.map(({ upper, lower, lanes }) => lanes.get(row - 1) ?? (upper.x + lower.x) / 2);
+    const wanted = laneXs.reduce((sum, x) => sum + x, 0) / laneXs.length;
     const cost = ({ left, right, bundles }: (typeof gaps)[number]): number =>
       Math.abs((left + right) / 2 - wanted) +
       (left < 0 || right > width ? width / 4 : 0) +
@@ -154,7 +154,7 @@ export function cabledRows(
   rows: readonly (readonly CabledBox[])[],
   cables: readonly Cable[],
   { width, maxChannel }: { readonly width: number; readonly maxChannel: number },
-): Block {
+): LayoutBlock {
   const routes = routesOf(rows, cables);
   for (const [row, boxes] of rows.entries()) assignLanes(boxes, row, routes, width);
   assignPorts(routes);

@@ -1,8 +1,8 @@
 /** A card: an icon, a whole name, a detail and a state. This file sets its text to a width; texts wrap and are never cut. */
 
 import type { Shape, ShapeKind } from '../diagram';
-import { widthOf, wrap, type TextStyle } from '../paint/text';
-import type { Role } from '../paint/theme';
+import { textWidth, wrapText, type TextStyle } from '../paint/text';
+import type { ColorRole } from '../paint/theme';
 
 /**
  * - `frame` (filled) and `outline` hold other cards; `bar` is a network.
@@ -34,7 +34,7 @@ export interface Card {
   readonly kind: ShapeKind;
   readonly name: string;
   readonly detail?: string | undefined;
-  readonly detailColor?: Role | undefined;
+  readonly detailColor?: ColorRole | undefined;
   /**
    * `auto`, the default: behind the name if it fits, else below. `behind`: only there; if it does not fit, its first
    * part or nothing.
@@ -100,8 +100,8 @@ function nameStyle({ style = 'card', bold = false }: Card): TextStyle {
 /** Returns the width at which no text of the card wraps. */
 export function naturalWidth(card: Card): number {
   const [left, right] = metrics[card.style ?? 'card'];
-  const name = widthOf(card.name, nameStyle(card));
-  const detail = widthOf(card.detail ?? '', detailStyle);
+  const name = textWidth(card.name, nameStyle(card));
+  const detail = textWidth(card.detail ?? '', detailStyle);
   const text = card.detailPlace === 'below' || detail === 0 ? Math.max(name, detail) : name + detailGap + detail;
   return Math.ceil(left + text + right);
 }
@@ -123,13 +123,17 @@ export function setText(card: Card, width: number, reserved = 0): CardText {
   const available = width - left - right - reserved;
   const style = nameStyle(card);
   const fitsBehind = (text: string): boolean =>
-    widthOf(name, style) + detailGap + widthOf(text, detailStyle) <= available;
+    textWidth(name, style) + detailGap + textWidth(text, detailStyle) <= available;
   const choices = { auto: [detail], below: [], behind: [detail, detail.split(' · ')[0] ?? ''] }[detailPlace];
   const behind = detail === '' ? undefined : choices.find(fitsBehind);
   const isBelow = detail !== '' && behind === undefined && detailPlace !== 'behind';
   const rows = [
-    ...wrap(name, available, style).map((text) => ({ ...style, text, isDetail: false, detail: behind })),
-    ...(isBelow ? wrap(detail, available, detailStyle) : []).map((text) => ({ ...detailStyle, text, isDetail: true })),
+    ...wrapText(name, available, style).map((text) => ({ ...style, text, isDetail: false, detail: behind })),
+    ...(isBelow ? wrapText(detail, available, detailStyle) : []).map((text) => ({
+      ...detailStyle,
+      text,
+      isDetail: true,
+    })),
   ];
   const height = rows.length === 1 ? oneLine : oneLine - 2 + (rows.length - 1) * lineHeight;
   const first = (height - (rows.length - 1) * lineHeight) / 2 + 4;

@@ -4,11 +4,11 @@
  */
 
 import { groupBy } from '../../util/arrays';
-import { wrapRows, type Block, type Canvas } from './blocks';
+import { wrapRows, type LayoutBlock, type Canvas } from './blocks';
 import type { LayoutEngine, LayoutGraph, Position } from './engine';
-import { route, type Arrow, type Departure } from './routes';
+import { routeArrows, type Arrow, type ArrowStart } from './routes';
 
-export interface GraphBlock extends Block {
+export interface GraphBlock extends LayoutBlock {
   /** The arrows that leave at the bottom. Those of a fork start at one `x` and are marked as such. */
   readonly exits: readonly { readonly arrow: Arrow; readonly x: number; readonly isFork?: boolean }[];
 }
@@ -86,14 +86,14 @@ function totalWidth(widths: readonly number[]): number {
 /** Returns the boxes of a layer. Cards get even widths if there is space, and narrower ones if that saves a row. */
 function blocksOf(layer: Layer, even: number, width: number): readonly GraphBlock[] {
   const others = layer.map(({ node }) => (node.widths ? undefined : node.blockOf(width)));
-  const widthsWith = (least: number, most: number): number[] =>
+  const widthsWith = (least: number, max: number): number[] =>
     layer.map(({ node: { widths } }, index) =>
       widths
-        ? Math.min(width, Math.max(widths.least, Math.min(most, Math.max(least, widths.natural))))
+        ? Math.min(width, Math.max(widths.least, Math.min(max, Math.max(least, widths.natural))))
         : (others[index]?.width ?? 0),
     );
   let chosen = widthsWith(even, width);
-  for (let most = maxShrunkWidth; most > 0 && totalWidth(chosen) > width; most -= 8) chosen = widthsWith(0, most);
+  for (let max = maxShrunkWidth; max > 0 && totalWidth(chosen) > width; max -= 8) chosen = widthsWith(0, max);
   if (totalWidth(chosen) > width) {
     // The layer wraps. Most cards get one width, so that they form columns with gaps for the lines.
     const naturals = layer.flatMap(({ node }) => node.widths?.natural ?? []).sort((one, other) => one - other);
@@ -134,7 +134,7 @@ function rowsOf(layers: readonly Layer[], width: number): readonly (readonly Pla
   const all = layers.flat();
   const even = Math.min(
     maxEvenWidth,
-    all.reduce((most, { node }) => Math.max(most, node.widths?.natural ?? 0), 0),
+    all.reduce((max, { node }) => Math.max(max, node.widths?.natural ?? 0), 0),
   );
   const columns = all.flatMap(({ column }) => column ?? []);
   const [first, last] = [Math.min(...columns), Math.max(...columns)];
@@ -161,13 +161,13 @@ function arrange(layers: readonly Layer[], width: number, reserve: number) {
   const targets = new Map(spans.flat().map((span) => [span.id, span]));
   const departures = rows.flatMap((boxes, row) =>
     boxes.flatMap(({ block, left }) =>
-      block.exits.map(({ arrow, x, isFork }): Departure => {
+      block.exits.map(({ arrow, x, isFork }): ArrowStart => {
         const net = isFork === true ? `from ${arrow.from}` : `${arrow.line.style} to ${arrow.to}`;
         return { arrow, x: left + x, row, net, target: targets.get(arrow.to) };
       }),
     ),
   );
-  return { rows, spans, ...route(spans, departures, width) };
+  return { rows, spans, ...routeArrows(spans, departures, width) };
 }
 
 /** Returns the graph as one block of at most `width`. */
@@ -191,7 +191,7 @@ export function layeredBlock(layers: readonly Layer[], width: number): GraphBloc
     ...routes.flatMap(({ turns }) => turns.flatMap(({ x }) => [x - 2, x + 2])),
   ];
   const start = xs.reduce((least, x) => Math.min(least, x), width);
-  const end = xs.reduce((most, x) => Math.max(most, x), start);
+  const end = xs.reduce((max, x) => Math.max(max, x), start);
 
   const place = (canvas: Canvas, left: number, top: number): void => {
     const shift = left - start;

@@ -1,9 +1,9 @@
 /** The line below a diagram that explains its signs. */
 
 import { label } from '../paint/marks';
-import { widthOf, wrap } from '../paint/text';
+import { textWidth, wrapText } from '../paint/text';
 import type { Tree } from '../paint/tree';
-import { flow, type Block, type LineStyle } from './blocks';
+import { flow, type LayoutBlock, type LineStyle } from './blocks';
 import { detailStyle } from './card';
 
 export interface LegendItem {
@@ -18,12 +18,12 @@ const signWidth = 24;
 const lineHeight = 16;
 
 /** Lays out the items of a legend side by side, in as many rows as they need. */
-export function legend(items: readonly LegendItem[], width: number): Block {
-  const blocks = items.map(({ text, sign, isPlain }): Block => {
+export function legend(items: readonly LegendItem[], width: number): LayoutBlock {
+  const blocks = items.map(({ text, sign, isPlain }): LayoutBlock => {
     const left = sign === undefined ? 0 : signWidth + 6;
-    const lines = wrap(text, width - left, detailStyle);
+    const lines = wrapText(text, width - left, detailStyle);
     return {
-      width: Math.min(width, Math.ceil(left + widthOf(text, detailStyle))),
+      width: Math.min(width, Math.ceil(left + textWidth(text, detailStyle))),
       height: lines.length * lineHeight,
       place: (canvas, x, top) => {
         const y = top + lineHeight / 2;

@@ -13,19 +13,19 @@ export interface Arrow {
   readonly line: Line;
 }
 
-export interface Span {
+export interface RouteSpan {
   readonly left: number;
   readonly right: number;
 }
 
 /** An arrow where it leaves a box in `row`. Without a `target` in these rows it leaves them at the bottom. */
-export interface Departure {
+export interface ArrowStart {
   readonly arrow: Arrow;
   readonly x: number;
   readonly row: number;
   /** Arrows of the same net may share lines. */
   readonly net: string;
-  readonly target: (Span & { readonly row: number }) | undefined;
+  readonly target: (RouteSpan & { readonly row: number }) | undefined;
 }
 
 /** A stretch sideways to `x`, on a track of the channel above the row of that number. */
@@ -36,7 +36,7 @@ export interface Turn {
 }
 
 export interface Route {
-  readonly departure: Departure;
+  readonly departure: ArrowStart;
   readonly turns: readonly Turn[];
   /** The x at which it enters its target or leaves the rows. */
   readonly x: number;
@@ -67,7 +67,7 @@ function mean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
-function middleOf({ left, right }: Span): number {
+function middleOf({ left, right }: RouteSpan): number {
   return Math.round((left + right) / 2);
 }
 
@@ -76,11 +76,11 @@ function steps(from: number, to: number, step: number): number[] {
 }
 
 /** Gives each net the first track of a channel on which it meets no other; returns the number of tracks. */
-function assignTracks(stretches: readonly (Span & { readonly net: string; readonly turn: Turn })[]): number {
+function assignTracks(stretches: readonly (RouteSpan & { readonly net: string; readonly turn: Turn })[]): number {
   const nets = [...groupBy(stretches, ({ net }) => net).values()].map((own) => ({
     own,
     left: own.reduce((least, { left }) => Math.min(least, left), Infinity),
-    right: own.reduce((most, { right }) => Math.max(most, right), -Infinity),
+    right: own.reduce((max, { right }) => Math.max(max, right), -Infinity),
   }));
   const ends: number[] = [];
   for (const { own, left, right } of nets.sort((one, other) => one.left - other.left)) {
@@ -92,17 +92,21 @@ function assignTracks(stretches: readonly (Span & { readonly net: string; readon
   return ends.length;
 }
 
-export function route(rows: readonly (readonly Span[])[], departures: readonly Departure[], width: number): Routing {
+export function routeArrows(
+  rows: readonly (readonly RouteSpan[])[],
+  departures: readonly ArrowStart[],
+  width: number,
+): Routing {
   const verticals = Array.from({ length: rows.length + 1 }, (): Vertical[] => []);
   for (const { x, row, net } of departures) verticals[row + 1]?.push({ x, net });
   const collides = (one: Vertical, other: Vertical): boolean =>
     Math.abs(one.x - other.x) < clearance &&
     (one.net !== other.net || (one.exit !== undefined && other.exit !== undefined && one.exit !== other.exit));
-  const channelOf = ({ target }: Departure): number => target?.row ?? rows.length;
+  const channelOf = ({ target }: ArrowStart): number => target?.row ?? rows.length;
   let isCrowded = false;
 
   /** Finds the vertical line on which the arrows pass the rows between their ends. */
-  const trunkOf = (passing: readonly [Departure, ...Departure[]]): number => {
+  const trunkOf = (passing: readonly [ArrowStart, ...ArrowStart[]]): number => {
     const [{ net, target, arrow }] = passing;
     const exit = target ? undefined : arrow.to;
     const channels = passing.flatMap((one) => [one.row + 1, channelOf(one)]).sort((one, other) => one - other);
@@ -128,7 +132,7 @@ export function route(rows: readonly (readonly Span[])[], departures: readonly D
 
   /** Finds where the arrows enter their target: straight below `xs` if possible. */
   const entryOf = (
-    { left, right, row }: NonNullable<Departure['target']>,
+    { left, right, row }: NonNullable<ArrowStart['target']>,
     net: string,
     xs: readonly number[],
   ): number => {
@@ -150,7 +154,7 @@ export function route(rows: readonly (readonly Span[])[], departures: readonly D
     return x;
   };
 
-  const trunks = new Map<Departure, number>();
+  const trunks = new Map<ArrowStart, number>();
   const passing = departures.filter((one) => !one.target || channelOf(one) !== one.row + 1);
   for (const some of groupBy(passing, ({ net, target, arrow }) => (target ? net : `${net}\n${arrow.to}`)).values()) {
     const x = trunkOf(some);

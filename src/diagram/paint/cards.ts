@@ -6,12 +6,12 @@ import type { FindingCount } from '../diagram';
 import { icon } from './icons';
 import { label, noPathCross, stroke } from './marks';
 import { stateGlyph, stateLook } from './states';
-import { panelInk as ink, type Role } from './theme';
+import { panelInk as ink, type ColorRole } from './theme';
 import { element, type Tree } from './tree';
 
 interface BoxLook {
-  readonly fill: Role | undefined;
-  readonly line: Role | undefined;
+  readonly fill: ColorRole | undefined;
+  readonly line: ColorRole | undefined;
   readonly radius: number;
 }
 
@@ -72,7 +72,7 @@ function paintBox(card: PlacedCard): readonly Tree[] {
 
 function paintLine(card: PlacedCard, x: number, { text, y, size, bold, isDetail, detail }: TextLine): Tree {
   const detailColor = card.detailColor ?? 'muted';
-  const plain: Role = isFormer(card) ? 'muted' : card.style === 'link' ? 'accent-text' : 'text';
+  const plain: ColorRole = isFormer(card) ? 'muted' : card.style === 'link' ? 'accent-text' : 'text';
   const color = isDetail ? detailColor : isInverted(card) ? 'canvas' : plain;
   const behind = { dx: detailGap, 'font-size': detailStyle.size, 'font-weight': 400, fill: ink(detailColor) };
   const place =
@@ -119,8 +119,8 @@ function paintBadge({ severity, count }: FindingCount, x: number): Tree {
     ? element('path', { d: 'M0-11L10.5 7.5h-21z', ...look })
     : element('circle', { r: 8, ...look });
   const text = color === 'accent-text' ? 'i' : count > 9 ? '!' : String(count);
-  const figure = label(text, 0, isWarning ? 5.5 : 4, { color: 'canvas', anchor: 'middle', bold: true });
-  return element('g', { transform: `translate(${x} -1)` }, [sign, figure]);
+  const countText = label(text, 0, isWarning ? 5.5 : 4, { color: 'canvas', anchor: 'middle', bold: true });
+  return element('g', { transform: `translate(${x} -1)` }, [sign, countText]);
 }
 
 /** The selection, the search and the findings, which are drawn over a card. */

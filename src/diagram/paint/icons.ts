@@ -2,7 +2,7 @@
 
 import type { ShapeKind } from '../diagram';
 import { element, type Tree } from './tree';
-import type { Ink, Role } from './theme';
+import type { Ink, ColorRole } from './theme';
 
 type Stroke = readonly [
   tag: 'path' | 'rect' | 'circle' | 'ellipse',
@@ -90,7 +90,7 @@ const icons: Readonly<Record<ShapeKind, readonly Stroke[]>> = {
 };
 
 /** Draws the icon of a kind with its top left corner at `x`, `y`. */
-export function icon(kind: ShapeKind, x: number, y: number, role: Role, ink: Ink): Tree {
+export function icon(kind: ShapeKind, x: number, y: number, role: ColorRole, ink: Ink): Tree {
   const stroke = { stroke: ink(role), 'stroke-width': 1.2, 'stroke-linecap': 'round', 'stroke-linejoin': 'round' };
   return element(
     'g',

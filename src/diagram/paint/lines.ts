@@ -1,10 +1,10 @@
 /** Paints the lines of a diagram: orthogonal with round corners or, for cables, curved. */
 
 import type { Line, LineStyle, Point } from '../layout/blocks';
-import { panelInk as ink, type Role } from './theme';
+import { panelInk as ink, type ColorRole } from './theme';
 import { element, type Tree } from './tree';
 
-const looks: Readonly<Record<LineStyle, readonly [color: Role, width: number, dashes?: string]>> = {
+const looks: Readonly<Record<LineStyle, readonly [color: ColorRole, width: number, dashes?: string]>> = {
   link: ['edge', 1.25],
   partial: ['edge', 1.25, '4 3'],
   broken: ['faint', 1, '2 3'],
@@ -58,14 +58,15 @@ function pathOf(corners: readonly Point[]): string {
 function curveOf(points: readonly Point[]): string {
   const steps = points.map(({ x, y }, index) => {
     const isSideways = (from: number): boolean => from > 0 && points[from]?.x !== (points[from + 1] ?? points[from])?.x;
-    const command = index === 0 ? 'M' : isSideways(index) ? 'C' : isSideways(index - 1) || isSideways(index - 2) ? ' ' : 'L';
+    const command =
+      index === 0 ? 'M' : isSideways(index) ? 'C' : isSideways(index - 1) || isSideways(index - 2) ? ' ' : 'L';
     return `${command}${x} ${y}`;
   });
   return steps.join('');
 }
 
 /** Paints a line with its dot and arrowhead. */
-export function paintLine({ points, style, start, end, emphasis, isCurved = false }: Line): readonly Tree[] {
+function paintLine({ points, style, start, end, emphasis, isCurved = false }: Line): readonly Tree[] {
   const corners = isCurved ? points : cornersOf(points);
   const [first, before, last] = [corners[0], corners.at(-2), corners.at(-1)];
   if (!first || !before || !last) return [];

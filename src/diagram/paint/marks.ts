@@ -1,10 +1,10 @@
 /** Small drawings that the views share: labels, the memory bar and the signs for paths. */
 
-import { panelInk as ink, type Role } from './theme';
+import { panelInk as ink, type ColorRole } from './theme';
 import { element, type Tree } from './tree';
 
 export interface LabelStyle {
-  readonly color?: Role;
+  readonly color?: ColorRole;
   readonly anchor?: 'middle' | 'end';
   readonly bold?: boolean;
 }
@@ -18,19 +18,19 @@ export function label(text: string, x: number, y: number, { color = 'muted', anc
 }
 
 /** Draws an SVG path as a line. */
-export function stroke(d: string, color: Role, width = 1): Tree {
+export function stroke(d: string, color: ColorRole, width = 1): Tree {
   const ends = { 'stroke-linecap': 'round', 'stroke-linejoin': 'round' };
   return element('path', { d, fill: 'none', stroke: ink(color), 'stroke-width': width, ...ends });
 }
 
 /** Draws a filled box with round ends. */
-export function filledBox(x: number, y: number, width: number, height: number, color: Role): Tree {
+export function filledBox(x: number, y: number, width: number, height: number, color: ColorRole): Tree {
   return element('rect', { x, y, width, height, rx: Math.min(width, height) / 2, fill: ink(color) });
 }
 
 /** Draws a bar of which `used` is filled, and `arrived` of that in the accent color. Both are shares of 1. */
 export function memoryBar(x: number, y: number, width: number, used: number, arrived: number): readonly Tree[] {
-  const part = (share: number, color: Role): readonly Tree[] =>
+  const part = (share: number, color: ColorRole): readonly Tree[] =>
     share > 0 ? [filledBox(x, y, Math.max(3, Math.round(Math.min(1, share) * width)), 4, color)] : [];
   if (used > 1) return part(1, 'failed');
   return [...part(1, 'mark'), ...part(arrived > 0 ? used : 0, 'accent'), ...part(used - arrived, 'edge')];
@@ -42,6 +42,6 @@ export function pathRing(x: number, y: number): Tree {
 }
 
 /** A cross at `x`, `y`: the node has no path to the disk. */
-export function noPathCross(x: number, y: number, color: Role = 'failed'): Tree {
+export function noPathCross(x: number, y: number, color: ColorRole = 'failed'): Tree {
   return stroke(`M${x - 3.5} ${y - 3.5}l7 7m0-7l-7 7`, color, 1.6);
 }

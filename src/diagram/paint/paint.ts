@@ -9,7 +9,7 @@ import { kindNames } from '../labels';
 import { isFormer, paintCard } from './cards';
 import { dimmedOpacity, paintLines } from './lines';
 import { stateLook } from './states';
-import { fonts, lightTheme, panelInk, roles, type Theme } from './theme';
+import { fonts, lightTheme, panelInk, colorRoles, type Theme } from './theme';
 import { element, type Tree } from './tree';
 
 /** Returns the ids of the elements that a card stands for. An unfolded card leaves that to its members. */
@@ -88,7 +88,7 @@ function withColors(tree: Tree | string, colors: ReadonlyMap<unknown, string>): 
 
 /** Returns the diagram as an image that stands alone: in the colors of a theme, with a title for each shape. */
 export function imageOf({ drawing, shapes, title, width, height }: Diagram, theme: Theme = lightTheme): Tree {
-  const colors = new Map(roles.map((role) => [panelInk(role), theme[role]]));
+  const colors = new Map(colorRoles.map((role) => [panelInk(role), theme[role]]));
   const names = new Map(shapes.map(({ id, accessibleName: name }) => [id, name]));
   const titled = drawing.children.map((child) => {
     const name = typeof child === 'string' ? undefined : names.get(child.key ?? '');

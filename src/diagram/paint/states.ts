@@ -1,6 +1,6 @@
 /** The word, color and glyph of each state. */
 
-import type { Ink, Role } from './theme';
+import type { Ink, ColorRole } from './theme';
 import { element, type Tree } from './tree';
 
 export type GlyphName = 'online' | 'offline' | 'failed' | 'pending' | 'partial' | 'paused' | 'isolated' | 'queued';
@@ -9,8 +9,8 @@ export type GlyphName = 'online' | 'offline' | 'failed' | 'pending' | 'partial' 
 export interface StateLook {
   readonly word: string;
   readonly glyph: GlyphName;
-  readonly role: Role;
-  readonly tint: Role | undefined;
+  readonly role: ColorRole;
+  readonly tint: ColorRole | undefined;
 }
 
 const looks: Readonly<Record<GlyphName, Pick<StateLook, 'role' | 'tint'>>> = {
@@ -69,7 +69,7 @@ const bySeverity: readonly GlyphName[] = [
 ];
 
 /** Returns the most severe state; undefined if there is none. */
-export function worst(given: readonly (string | undefined)[]): string | undefined {
+export function worstState(given: readonly (string | undefined)[]): string | undefined {
   const weight = (state: string | undefined): number => {
     const look = stateLook(state);
     return look ? bySeverity.indexOf(look.glyph) : bySeverity.length;

@@ -40,7 +40,7 @@ export interface TextStyle {
 }
 
 /** Returns the largest width of a text in px. */
-export function widthOf(text: string, { size, bold = false }: TextStyle): number {
+export function textWidth(text: string, { size, bold = false }: TextStyle): number {
   let sum = 0;
   for (const character of text) {
     sum += widths.get(character) ?? ((character.codePointAt(0) ?? 0) >= firstWide ? wideWidth : otherWidth);
@@ -57,8 +57,8 @@ function piecesOf(text: string, fits: (text: string) => boolean, level = 0): rea
 }
 
 /** Breaks a text into lines of at most `width` px. Nothing is left out. */
-export function wrap(text: string, width: number, style: TextStyle): readonly string[] {
-  const fits = (candidate: string): boolean => widthOf(candidate.trimEnd(), style) <= width;
+export function wrapText(text: string, width: number, style: TextStyle): readonly string[] {
+  const fits = (candidate: string): boolean => textWidth(candidate.trimEnd(), style) <= width;
   if (fits(text)) return [text];
   const lines: string[] = [];
   let current = '';

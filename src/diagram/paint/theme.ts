@@ -1,7 +1,7 @@
 /** The colors and fonts of diagrams. */
 
 /** Color roles of a drawing. The style sheet of the panel assigns each a theme color of the editor. */
-export const roles = [
+export const colorRoles = [
   'canvas',
   'lane',
   'card',
@@ -35,9 +35,9 @@ export const roles = [
   'moved-tint',
 ] as const;
 
-export type Role = (typeof roles)[number];
+export type ColorRole = (typeof colorRoles)[number];
 
-export type Theme = Readonly<Record<Role, string>>;
+export type Theme = Readonly<Record<ColorRole, string>>;
 
 /**
  * Colors of exported images: the built-in light theme of VS Code, with a darker yellow for a contrast of at least 3:1.
@@ -77,7 +77,7 @@ export const lightTheme: Theme = {
 };
 
 /** Returns the color of a role as a custom property of the panel. */
-export type Ink = (role: Role) => string;
+export type Ink = (role: ColorRole) => string;
 
 export const panelInk: Ink = (role) => `var(--hacd-${role})`;
 

@@ -4,10 +4,10 @@ import { carriesHeartbeats } from '../../model/networks';
 import { quorumSetup } from '../../model/quorum';
 import { formatCount, formatList } from '../../util/text';
 import { ids } from '../ids';
-import { cardBlock, centered, stack, type Block } from '../layout/blocks';
+import { cardBlock, centered, stack, type LayoutBlock } from '../layout/blocks';
 import type { Card } from '../layout/card';
 import { layeredBlock } from '../layout/layers';
-import type { Need, Vertex } from './dependency-vertices';
+import type { VertexNeed, Vertex } from './dependency-vertices';
 import { cardNode } from './dependency-nodes';
 import { elementCard, networkCard, networkRoles, votesOf } from './elements';
 import type { ViewInput } from './input';
@@ -32,7 +32,7 @@ function clusterVertices(input: ViewInput): readonly (readonly Vertex[])[] {
     element: cluster.quorum && witness.id,
     detail: `at least ${formatCount(needed, 'vote')}`,
   });
-  const need = (vertex: Vertex): Need => ({ to: vertex.id, style: 'implied' });
+  const need = (vertex: Vertex): VertexNeed => ({ to: vertex.id, style: 'implied' });
   const choice =
     networks.length > 1 ? [{ id: 'core:networks', card: undefined, needs: networks.map(need), enough: 1 }] : [];
   const card = {
@@ -47,7 +47,7 @@ function clusterVertices(input: ViewInput): readonly (readonly Vertex[])[] {
 }
 
 /** Lays out the cluster above the networks and the quorum that it needs. `canFold`: it may be one line. */
-export function clusterSection(canFold: boolean, input: ViewInput): Block | undefined {
+export function clusterSection(canFold: boolean, input: ViewInput): LayoutBlock | undefined {
   const { cluster, width, options, pinned } = input;
   if (cluster.nodes.all.length === 0) return undefined;
   const id = 'cluster itself';

@@ -5,18 +5,24 @@
 
 import { capitalised, formatCount, formatNumber, formatList, someOf } from '../../util/text';
 import { lostUnits, lostVertices } from '../filter/dependents';
-import type { Entry } from '../filter/merge';
+import type { MergedEntry } from '../filter/merge';
 import { stack } from '../layout/blocks';
 import type { LayoutEngine } from '../layout/engine';
 import type { GraphNode } from '../layout/layers';
 import { legend, type LegendItem } from '../layout/legend';
-import { line } from '../labels';
+import { joinDetails } from '../labels';
 import { clusterSection } from './cluster-needs';
-import { dependencyGraphOf, type DependencyGraph, type Unit } from './dependency-graph';
-import { isUniform, itemsOf, mergedCard, mergeItems, type Item } from './dependency-merging';
+import { dependencyGraphOf, type DependencyGraph, type DependencyUnit } from './dependency-graph';
+import { isUniform, unitsAtStep, mergedCard, mergeUnits, type UnitAtStep } from './dependency-merging';
 import { cardNode, frameNode, gateOf, graphBlock, type DrawnVertex, type Emphasis } from './dependency-nodes';
-import { describeSelection, isRole, listDependents, selectionOf, type Selection } from './dependency-selection';
-import { needOfUnit, verticesOf, type Need } from './dependency-vertices';
+import {
+  describeSelection,
+  isRole,
+  listDependents,
+  selectionOf,
+  type DependencySelection,
+} from './dependency-selection';
+import { needOfUnit, verticesOf, type VertexNeed } from './dependency-vertices';
 import type { View, ViewInput } from './input';
 import { roleNoun, type Role } from './roles';
 
@@ -27,7 +33,7 @@ const maxHeightWithCluster = 400;
 
 /** A card or frame with everything that is drawn for it. */
 interface Drawn {
-  readonly entry: Entry<Item>;
+  readonly entry: MergedEntry<UnitAtStep>;
   readonly vertices: readonly DrawnVertex[];
   /** For a single disk, storage or network: the number of roles that need it. */
   readonly users?: number;
@@ -44,7 +50,7 @@ function verbFor(count: number): string {
   return count === 1 ? 'needs' : 'need';
 }
 
-function countUsers(graph: DependencyGraph, { id }: Unit, input: ViewInput): number {
+function countUsers(graph: DependencyGraph, { id }: DependencyUnit, input: ViewInput): number {
   let count = 0;
   for (const one of lostUnits(graph, id, (unit) => verticesOf(unit, input))) {
     const unit = graph.units.get(one);
@@ -71,14 +77,14 @@ function withAccessibleNames(drawn: readonly Drawn[]): readonly Drawn[] {
     const { card } = vertex;
     const needs = card ? describe(vertex) : '';
     return card && needs !== ''
-      ? { ...vertex, card: { ...card, description: line(card.description, `needs ${needs}`) } }
+      ? { ...vertex, card: { ...card, description: joinDetails(card.description, `needs ${needs}`) } }
       : vertex;
   };
   return drawn.map((one) => ({ ...one, vertices: one.vertices.map(described) }));
 }
 
 function drawnOf(
-  entries: readonly Entry<Item>[],
+  entries: readonly MergedEntry<UnitAtStep>[],
   graph: DependencyGraph,
   roles: readonly Role[],
   input: ViewInput,
@@ -87,11 +93,11 @@ function drawnOf(
   for (const { id, members } of entries)
     for (const member of members) if (graph.users.has(member.id)) cardOf.set(member.id, id);
   /** Redirects needs to the cards that show their targets, without duplicates. */
-  const redirect = (needs: readonly Need[], from: string): readonly Need[] => {
+  const redirect = (needs: readonly VertexNeed[], from: string): readonly VertexNeed[] => {
     const found = new Map(needs.map((need) => [cardOf.get(need.to) ?? need.to, need]));
     return [...found].flatMap(([to, need]) => (to === from && need.to !== from ? [] : [{ ...need, to }]));
   };
-  const merged = (entry: Entry<Item>): DrawnVertex => {
+  const merged = (entry: MergedEntry<UnitAtStep>): DrawnVertex => {
     const { id, members } = entry;
     const targets = new Set<string>();
     // Arrows from many guest clusters to merged members would lead everywhere and say nothing.
@@ -124,7 +130,7 @@ function drawnOf(
   return withAccessibleNames(drawn);
 }
 
-function emphasisFor(selection: Selection | undefined, drawn: readonly Drawn[], input: ViewInput): Emphasis {
+function emphasisFor(selection: DependencySelection | undefined, drawn: readonly Drawn[], input: ViewInput): Emphasis {
   if (!selection) return () => undefined;
   const isLost = (id: string): boolean => id === selection.id || selection.lost.has(id);
   const marked = new Set<string>();
@@ -159,24 +165,24 @@ function isAtBottom({ entry: { members } }: Drawn): boolean {
 function summarize(drawn: readonly Drawn[], roles: readonly Role[]): View['sentence'] {
   if (roles.length === 0) return { lead: 'The design has no roles', rest: '.' };
   const bottom = drawn.filter(isAtBottom);
-  const most = Math.max(0, ...bottom.map(({ users = 0 }) => users));
-  const names = bottom.filter(({ users }) => users === most).map(({ entry }) => entry.members[0].unit.element.name);
+  const maxUsers = Math.max(0, ...bottom.map(({ users = 0 }) => users));
+  const names = bottom.filter(({ users }) => users === maxUsers).map(({ entry }) => entry.members[0].unit.element.name);
   const hasFrames = drawn.some(({ vertices }) => vertices[0]?.card?.style === 'frame');
   const rest = hasFrames ? '; a role starts from the bottom up.' : '; select a card to see what needs it.';
-  if (most === 0) return { lead: `The design has ${formatCount(roles.length, 'role')}`, rest };
-  if (most === roles.length)
-    return { lead: `${capitalised(describeShare(most, roles))} ${verbFor(most)} ${someOf(names)}`, rest };
-  const lead = `${formatNumber(most)} of ${formatCount(roles.length, 'role')} ${verbFor(most)} ${names[0] ?? ''}`;
+  if (maxUsers === 0) return { lead: `The design has ${formatCount(roles.length, 'role')}`, rest };
+  if (maxUsers === roles.length)
+    return { lead: `${capitalised(describeShare(maxUsers, roles))} ${verbFor(maxUsers)} ${someOf(names)}`, rest };
+  const lead = `${formatNumber(maxUsers)} of ${formatCount(roles.length, 'role')} ${verbFor(maxUsers)} ${names[0] ?? ''}`;
   return { lead, rest: '; no storage or network is needed by all.' };
 }
 
 /** Builds the Dependencies view. */
 export async function dependenciesView(input: ViewInput, engine: LayoutEngine): Promise<View> {
   const graph = dependencyGraphOf(input.cluster);
-  const items = itemsOf(graph, input);
+  const items = unitsAtStep(graph, input);
   const roles = items.map(({ role }) => role).filter((role) => role !== undefined);
   const selection = selectionOf(graph, input);
-  const drawn = drawnOf(mergeItems(items, graph, selection?.lost, input), graph, roles, input);
+  const drawn = drawnOf(mergeUnits(items, graph, selection?.lost, input), graph, roles, input);
   const emphasisOf = emphasisFor(selection, drawn, input);
   const nodesOf = async ({ vertices }: Drawn): Promise<readonly GraphNode[]> => {
     const [head, ...inner] = vertices;

@@ -21,16 +21,16 @@ import { majorityOf } from '../../model/quorum';
 import type { Dependency } from '../../model/values';
 import { networksBySwitch, ofClients } from '../../model/virtual-switches';
 import { frameOrCardId, isOneCard } from '../anchors';
-import { locationOf, locationsOfMachine, type FileLocation, type Root } from '../files';
-import { ids, machineId, serviceId, servicesOf, type Service } from '../ids';
+import { locationOf, locationsOfMachine, type FileLocation, type PathRoot } from '../files';
+import { ids, machineId, machineClusterId, machineClustersOf, type MachineCluster } from '../ids';
 import { roleElementsOf } from './roles';
 
 /** An element that roles share. A root is a drive, share or volume that is on no declared disk. */
-type Shared = Disk | Storage | Network | (Root & { readonly kind: 'root' });
+type Shared = Disk | Storage | Network | (PathRoot & { readonly kind: 'root' });
 
-export type UnitElement = Group | VirtualMachine | Service | Shared;
+export type UnitElement = Group | VirtualMachine | MachineCluster | Shared;
 
-export interface Unit {
+export interface DependencyUnit {
   readonly id: string;
   readonly element: UnitElement;
   /** Whether it is drawn as a frame around its resources. */
@@ -45,9 +45,9 @@ export interface Unit {
 
 export interface DependencyGraph {
   /** By id: the roles in the order of the file, then everything else. */
-  readonly units: ReadonlyMap<string, Unit>;
+  readonly units: ReadonlyMap<string, DependencyUnit>;
   /** The units that refer to each unit, by its id. */
-  readonly users: ReadonlyMap<string, readonly Unit[]>;
+  readonly users: ReadonlyMap<string, readonly DependencyUnit[]>;
 }
 
 /** Returns the id of the card or frame of an element. */
@@ -59,7 +59,7 @@ export function unitId(element: UnitElement): string {
       return machineId(element);
     case 'guest_cluster':
     case 'nlb_cluster':
-      return serviceId(element);
+      return machineClusterId(element);
     case 'root':
       return `root:${element.name}`;
     default:
@@ -82,7 +82,7 @@ function sharedAt(cluster: Cluster, location: FileLocation, group: string): Shar
 }
 
 /** Returns what a resource needs although it declares no dependency on it. */
-export function impliedBy(cluster: Cluster, resource: Resource): readonly Shared[] {
+export function impliedNeedsOf(cluster: Cluster, resource: Resource): readonly Shared[] {
   if (isDiskResource(resource)) return storageOf(cluster, cluster.disks.get(resource.disk.key));
   if (resource.kind === 'ip_address') return present(networkOfAddress(cluster, resource));
   if (resource.kind === 'file_share' && resource.values.path) {
@@ -107,11 +107,11 @@ function neededBy(cluster: Cluster, element: UnitElement): readonly UnitElement[
   switch (element.kind) {
     case 'group': {
       const found = [...neededByGroup(cluster, element)];
-      for (const resource of element.resources) for (const one of impliedBy(cluster, resource)) found.push(one);
+      for (const resource of element.resources) for (const one of impliedNeedsOf(cluster, resource)) found.push(one);
       return found;
     }
     case 'virtual_machine':
-      return impliedBy(cluster, element);
+      return impliedNeedsOf(cluster, element);
     case 'guest_cluster':
     case 'nlb_cluster':
       return membersOf(cluster, element).map((machine) => cluster.groups.get(machine.group) ?? machine);
@@ -140,8 +140,8 @@ function hasOr(dependency: Dependency | undefined): boolean {
 }
 
 function buildGraph(cluster: Cluster): DependencyGraph {
-  const units = new Map<string, Unit>();
-  const users = new Map<string, Unit[]>();
+  const units = new Map<string, DependencyUnit>();
+  const users = new Map<string, DependencyUnit[]>();
   const elements = new Map<UnitElement, string>();
   const add = (element: UnitElement): string => {
     const id = elements.get(element) ?? unitId(element);
@@ -150,7 +150,8 @@ function buildGraph(cluster: Cluster): DependencyGraph {
   };
   const guestRoles = cluster.guestClusters.all.flatMap(({ groups }) => groups);
   const sharedVolumes = cluster.disks.all.filter(({ values }) => values.shared_volume);
-  for (const some of [roleElementsOf(cluster), guestRoles, servicesOf(cluster), sharedVolumes]) some.forEach(add);
+  for (const some of [roleElementsOf(cluster), guestRoles, machineClustersOf(cluster), sharedVolumes])
+    some.forEach(add);
   // The loop also visits the elements that it adds to the map.
   for (const [element, id] of elements) {
     if (units.has(id)) continue;

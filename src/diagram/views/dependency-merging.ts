@@ -2,18 +2,18 @@
 
 import { groupBy } from '../../util/arrays';
 import { formatCount } from '../../util/text';
-import { merge, type Entry } from '../filter/merge';
-import { formatRange, kindNames } from '../labels';
+import { mergeAlike, type MergedEntry } from '../filter/merge';
+import { formatNameRange, kindNames } from '../labels';
 import type { Card } from '../layout/card';
-import type { DependencyGraph, Unit } from './dependency-graph';
+import type { DependencyGraph, DependencyUnit } from './dependency-graph';
 import { verticesOf } from './dependency-vertices';
 import type { ViewInput } from './input';
 import { roleCard, roleKey, roleOf, rolesOf, type Role } from './roles';
 
 /** A unit at the current step. */
-export interface Item {
+export interface UnitAtStep {
   readonly id: string;
-  readonly unit: Unit;
+  readonly unit: DependencyUnit;
   readonly role: Role | undefined;
 }
 
@@ -26,7 +26,7 @@ const maxFrames = 4;
  */
 const maxMergedCards = 16;
 
-export function itemsOf({ units }: DependencyGraph, input: ViewInput): readonly Item[] {
+export function unitsAtStep({ units }: DependencyGraph, input: ViewInput): readonly UnitAtStep[] {
   const roles = rolesOf(input);
   let next = 0;
   return Array.from(units.values(), (unit) => {
@@ -40,48 +40,49 @@ export function itemsOf({ units }: DependencyGraph, input: ViewInput): readonly 
 }
 
 /** Whether all members of a card need the same. */
-export function isUniform({ members }: Entry<Item>): boolean {
+export function isUniform({ members }: MergedEntry<UnitAtStep>): boolean {
   const first = members[0].unit.needs;
   return members.every(
     ({ unit: { needs } }) => needs.length === first.length && needs.every((id, index) => id === first[index]),
   );
 }
 
-function headOf({ unit }: Item, input: ViewInput): Card | undefined {
+function headOf({ unit }: UnitAtStep, input: ViewInput): Card | undefined {
   return verticesOf(unit, input)[0]?.card;
 }
 
-function categoryOf({ unit: { element, isFrame } }: Item) {
+function categoryOf({ unit: { element, isFrame } }: UnitAtStep) {
   if (element.kind === 'group' && element.guestCluster !== undefined) return 'guest role';
   if (element.kind === 'group' || element.kind === 'virtual_machine') return isFrame ? 'frame' : 'role';
   return element.kind;
 }
 
 /** `marked`: ids of the units that need the selected element. They merge among themselves. */
-export function mergeItems(
-  items: readonly Item[],
+export function mergeUnits(
+  items: readonly UnitAtStep[],
   { units, users }: DependencyGraph,
   marked: ReadonlySet<string> | undefined,
   input: ViewInput,
-): readonly Entry<Item>[] {
+): readonly MergedEntry<UnitAtStep>[] {
   const perRow = Math.max(2, Math.floor(input.width / cardPitch));
   const categories = groupBy(items, categoryOf);
   const isLarge = (categories.get('role')?.length ?? 0) + (categories.get('frame')?.length ?? 0) > maxMergedCards;
-  const needsKey = ({ unit: { needs } }: Item): string => (needs.length === 1 ? (needs[0] ?? '') : needs.join(' '));
+  const needsKey = ({ unit: { needs } }: UnitAtStep): string =>
+    needs.length === 1 ? (needs[0] ?? '') : needs.join(' ');
   const storageOf = (id: string): string => {
     const unit = units.get(id);
     return unit?.element.kind === 'disk' ? (unit.needs[0] ?? '') : unit?.element.kind === 'group' ? '' : id;
   };
-  const storageKey = ({ unit: { needs } }: Item): string =>
+  const storageKey = ({ unit: { needs } }: UnitAtStep): string =>
     needs.length === 1 ? storageOf(needs[0] ?? '') : [...new Set(needs.map(storageOf))].sort().join(' ');
   /** Keeps apart roles that different elements need. The members of one guest cluster or NLB cluster stay together. */
-  const exactKey = (item: Item): string => {
+  const exactKey = (item: UnitAtStep): string => {
     const hasWorkloads = item.role?.info.machines.some(({ workloads }) => workloads.length > 0) === true;
     const dependents = users.get(item.id) ?? [];
     const isMember = dependents.some(({ enough }) => enough !== undefined);
     return [isMember ? '' : needsKey(item), hasWorkloads ? item.id : '', ...dependents.map(({ id }) => id)].join('/');
   };
-  const keyOf = (item: Item): string => {
+  const keyOf = (item: UnitAtStep): string => {
     const head = item.role ? undefined : headOf(item, input);
     const key = item.role ? roleKey(item.role) : `${head?.kind ?? ''}/${head?.state ?? ''}`;
     return marked?.has(item.id) === true ? `${key}/marked` : key;
@@ -91,7 +92,7 @@ export function mergeItems(
     over: number,
     finer: readonly (typeof needsKey)[] = [],
     maxCards = maxMergedCards,
-  ) => merge(categories.get(scope) ?? [], input, { scope, over, keyOf, finer, maxCards });
+  ) => mergeAlike(categories.get(scope) ?? [], input, { scope, over, keyOf, finer, maxCards });
 
   const byNeeds = [...(isLarge ? [] : [exactKey]), needsKey, storageKey];
   const roles = [...entriesOf('frame', maxFrames, byNeeds), ...entriesOf('role', perRow, byNeeds)];
@@ -115,13 +116,13 @@ const nouns: Readonly<Partial<Record<Card['kind'], string>>> = {
 
 function describePlace(roles: readonly [Role, ...Role[]]): string {
   const [{ node, info }] = roles;
-  if (roles.length <= 3) return formatRange(roles.map((role) => role.info));
+  if (roles.length <= 3) return formatNameRange(roles.map((role) => role.info));
   if (info.group?.guestCluster !== undefined) return 'in guest clusters';
   const nodes = new Set(roles.map((role) => role.node));
   return nodes.size === 1 ? `on ${node ?? 'no node'}` : `on ${nodes.size} nodes`;
 }
 
-export function mergedCard({ id, members, toggle }: Entry<Item>, input: ViewInput): Card {
+export function mergedCard({ id, members, toggle }: MergedEntry<UnitAtStep>, input: ViewInput): Card {
   const [first, ...others] = members;
   if (first.role) {
     const roles = [first.role, ...others.map(({ role }) => role).filter((role) => role !== undefined)] as const;
@@ -130,5 +131,5 @@ export function mergedCard({ id, members, toggle }: Entry<Item>, input: ViewInpu
   }
   const { kind = 'lane', state } = headOf(first, input) ?? {};
   const name = formatCount(members.length, nouns[kind] ?? kindNames[kind].toLowerCase());
-  return { id, members, toggle, kind, name, state, detail: formatRange(members.map(({ unit }) => unit.element)) };
+  return { id, members, toggle, kind, name, state, detail: formatNameRange(members.map(({ unit }) => unit.element)) };
 }

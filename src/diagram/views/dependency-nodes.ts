@@ -1,7 +1,7 @@
 /** Turns the vertices of the Dependencies view into boxes for the layered layout: cards with their forks, and frames. */
 
 import { groupBy } from '../../util/arrays';
-import { cardBlock, centered, frame, type Block } from '../layout/blocks';
+import { cardBlock, centered, frame, type LayoutBlock } from '../layout/blocks';
 import { naturalWidth, wordWidth, type Card } from '../layout/card';
 import type { LayoutEngine } from '../layout/engine';
 import { layeredBlock, layersOf, type GraphBlock, type GraphNode, type Layer } from '../layout/layers';
@@ -50,7 +50,7 @@ export function cardNode(vertex: DrawnVertex, emphasisOf: Emphasis): GraphNode {
     const top = body ? body.height + stem : 0;
     const height = hasGate ? top + pill.height : (body?.height ?? 0);
     const arrows = arrowsOf(vertex, emphasisOf);
-    const place: Block['place'] = (canvas, left, y) => {
+    const place: LayoutBlock['place'] = (canvas, left, y) => {
       const x = left + middle;
       body?.place(canvas, left, y);
       if (hasGate) pill.place(canvas, x - Math.round(pill.width / 2), y + top);
@@ -106,7 +106,7 @@ export async function frameNode(
     const isFree = (x: number): boolean => exits.every((exit) => Math.abs(exit.x - x) >= 10);
     const x = [0.5, 0.4, 0.6, 0.3, 0.7].map((share) => Math.round(width * share)).find(isFree) ?? framePadding;
     const own = arrowsOf(head, emphasisOf);
-    const place: Block['place'] = (canvas, left, y) => {
+    const place: LayoutBlock['place'] = (canvas, left, y) => {
       whole.place(canvas, left, y);
       for (const { line } of own) line.points.push({ x: left + x, y: y + whole.height - 1 });
     };
@@ -143,7 +143,7 @@ export async function graphBlock(
   bottom: readonly GraphNode[],
   width: number,
   engine: LayoutEngine,
-): Promise<Block> {
+): Promise<LayoutBlock> {
   const components = componentsOf(nodes).map((members) => ({
     members,
     needs: new Set(members.flatMap(({ targets }) => targets)),

@@ -6,33 +6,33 @@ import type { Dependent, Diagram } from '../diagram';
 import { lostUnits, lostVertices } from '../filter/dependents';
 import type { Card } from '../layout/card';
 import { kindNames } from '../labels';
-import type { DependencyGraph, Unit } from './dependency-graph';
+import type { DependencyGraph, DependencyUnit } from './dependency-graph';
 import { verticesOf } from './dependency-vertices';
 import { groupOfElement, type View, type ViewInput } from './input';
 import { roleOf } from './roles';
 
-export interface Selection {
+export interface DependencySelection {
   readonly id: string;
   readonly name: string;
   /** The unit that is or contains the element. */
-  readonly unit: Unit;
+  readonly unit: DependencyUnit;
   /** Ids of the units that are lost with it. */
   readonly lost: ReadonlySet<string>;
   /** The resources and workloads of its own role that need it. */
   readonly inside: readonly Card[];
   /** The other units that need it. */
-  readonly others: readonly Unit[];
+  readonly others: readonly DependencyUnit[];
 }
 
 const maxListed = 50;
 const maxNamed = 5;
 
-export function isRole({ element: { kind } }: Unit): boolean {
+export function isRole({ element: { kind } }: DependencyUnit): boolean {
   return kind === 'group' || kind === 'virtual_machine';
 }
 
 /** Returns undefined if nothing is selected that the graph shows. */
-export function selectionOf(graph: DependencyGraph, input: ViewInput): Selection | undefined {
+export function selectionOf(graph: DependencyGraph, input: ViewInput): DependencySelection | undefined {
   const { selected: id, cluster } = input;
   if (id === undefined) return undefined;
   const group = groupOfElement(cluster, id);
@@ -57,7 +57,7 @@ function dependentOf({ element, id, kind, name }: Card, node?: string): Dependen
 }
 
 export function listDependents(
-  { name, inside, others }: Selection,
+  { name, inside, others }: DependencySelection,
   input: ViewInput,
 ): NonNullable<Diagram['dependents']> {
   const outside = others.slice(0, maxListed).flatMap((unit) => {
@@ -73,7 +73,7 @@ export function listDependents(
 
 /** `total` is the number of roles in the design. */
 export function describeSelection(
-  { name, unit, inside, others }: Selection,
+  { name, unit, inside, others }: DependencySelection,
   total: number,
   input: ViewInput,
 ): View['sentence'] {
@@ -99,6 +99,6 @@ export function describeSelection(
   return { lead, rest: named(roles.length, () => roles.map((one) => nameOf(one, input))) };
 }
 
-function nameOf(unit: Unit, input: ViewInput): string {
+function nameOf(unit: DependencyUnit, input: ViewInput): string {
   return verticesOf(unit, input)[0]?.card?.name ?? unit.element.name;
 }

@@ -4,16 +4,16 @@ import type { Cluster } from '../../model/cluster';
 import { isDiskResource, isVirtualMachine, type Group, type Resource, type VirtualMachine } from '../../model/elements';
 import type { Dependency } from '../../model/values';
 import { someOf } from '../../util/text';
-import { firstOfEach, ids, machineId, resourceId } from '../ids';
-import { formatRange, kindNames, line, resourceKinds, size, typeName } from '../labels';
+import { uniqueById, ids, machineId, resourceId } from '../ids';
+import { formatNameRange, kindNames, joinDetails, resourceKinds, size, resourceTypeName } from '../labels';
 import type { Card } from '../layout/card';
-import { impliedBy, neededByGroup, unitId, type Unit, type UnitElement } from './dependency-graph';
+import { impliedNeedsOf, neededByGroup, unitId, type DependencyUnit, type UnitElement } from './dependency-graph';
 import { elementCard, networkCard, networkRoles, ownedDisk, serviceCard, storageCard } from './elements';
 import type { ViewInput } from './input';
 import { resourceState, roleCard, roleOf, stateDetail, type Role } from './roles';
 
 /** `part` is not drawn: a frame needs the resources in it. */
-export interface Need {
+export interface VertexNeed {
   readonly to: string;
   readonly style: 'enforced' | 'implied' | 'missing' | 'part';
 }
@@ -22,32 +22,36 @@ export interface Vertex {
   readonly id: string;
   /** undefined for a gate inside an expression. */
   readonly card: Card | undefined;
-  readonly needs: readonly Need[];
+  readonly needs: readonly VertexNeed[];
   /** How many of the needs are enough; left out: all. */
   readonly enough?: number | undefined;
 }
 
 /** Only the order in which groups start is enforced between units. */
-export function needOfUnit(element: UnitElement): Need {
+export function needOfUnit(element: UnitElement): VertexNeed {
   return { to: unitId(element), style: element.kind === 'group' ? 'enforced' : 'implied' };
 }
 
 function resourceDetail(resource: Resource, cluster: Cluster): string {
   if (isVirtualMachine(resource))
-    return line('VM', resource.values.memory === undefined ? undefined : size(resource.values.memory));
-  if (resource.kind === 'ip_address') return resource.values.address ?? typeName(resource);
+    return joinDetails('VM', resource.values.memory === undefined ? undefined : size(resource.values.memory));
+  if (resource.kind === 'ip_address') return resource.values.address ?? resourceTypeName(resource);
   if (resource.kind === 'availability_group') return `Replicas on ${someOf(resource.replicas.map(({ name }) => name))}`;
   if (resource.kind === 'file_server' && resource.values.scale_out) return 'Scale-Out File Server';
-  if (resource.kind === 'file_share') return resource.values.path?.text ?? typeName(resource);
-  if (!isDiskResource(resource)) return typeName(resource) === resource.name ? 'Resource' : typeName(resource);
+  if (resource.kind === 'file_share') return resource.values.path?.text ?? resourceTypeName(resource);
+  if (!isDiskResource(resource))
+    return resourceTypeName(resource) === resource.name ? 'Resource' : resourceTypeName(resource);
   const disk = cluster.disks.get(resource.disk.key);
   const letters = disk?.volumes.flatMap(({ path }) => (path?.text.length === 2 ? [path.text] : [])) ?? [];
-  return line(['Disk', ...letters].join(' '), disk?.values.size === undefined ? undefined : size(disk.values.size));
+  return joinDetails(
+    ['Disk', ...letters].join(' '),
+    disk?.values.size === undefined ? undefined : size(disk.values.size),
+  );
 }
 
 function describeOrder(group: Group | undefined): string | undefined {
   const earlier = group?.values.starts_after ?? [];
-  return earlier.length === 0 ? undefined : `starts after ${formatRange(earlier)}`;
+  return earlier.length === 0 ? undefined : `starts after ${formatNameRange(earlier)}`;
 }
 
 function workloadsOf(machine: VirtualMachine, state: string | undefined, input: ViewInput): readonly Vertex[] {
@@ -62,13 +66,13 @@ function workloadsOf(machine: VirtualMachine, state: string | undefined, input: 
 function resourceVertices(
   resource: Resource,
   role: Role,
-  missing: readonly Need[],
+  missing: readonly VertexNeed[],
   input: ViewInput,
 ): readonly Vertex[] {
   const { cluster } = input;
   const id = resourceId(resource);
   const extra: Vertex[] = [];
-  const needOf = (dependency: Dependency, path: readonly number[]): Need => {
+  const needOf = (dependency: Dependency, path: readonly number[]): VertexNeed => {
     if (dependency.kind !== 'resource') {
       const gate = ids.gate(resource.name, path);
       const needs = dependency.operands.map((operand, index) => needOf(operand, [...path, index]));
@@ -86,7 +90,7 @@ function resourceVertices(
     });
     return { to, style: 'missing' };
   };
-  const others = [...missing, ...impliedBy(cluster, resource).map(needOfUnit)];
+  const others = [...missing, ...impliedNeedsOf(cluster, resource).map(needOfUnit)];
   const { depends_on: expression } = resource.values;
   // The outermost gate belongs to the card, unless it is an OR and the resource needs other elements as well.
   const outermost =
@@ -106,7 +110,7 @@ function resourceVertices(
 function frameVertices(group: Group, role: Role, input: ViewInput): readonly Vertex[] {
   const id = ids.group(group.name);
   const missing = input.missingIn(group);
-  const inner = firstOfEach(
+  const inner = uniqueById(
     group.resources.flatMap((resource) => {
       const own = missing.filter(({ from }) => from === resourceId(resource));
       return resourceVertices(
@@ -119,11 +123,14 @@ function frameVertices(group: Group, role: Role, input: ViewInput): readonly Ver
   );
   const resources = inner.filter(({ card }) => card?.kind !== 'workload');
   const needed = new Set(resources.flatMap(({ needs }) => needs.map(({ to }) => to)));
-  const parts = resources.filter((one) => !needed.has(one.id)).map((one): Need => ({ to: one.id, style: 'part' }));
-  const place = role.node === undefined ? 'on no node' : line(`on ${role.node}`, role.from && `from ${role.from}`);
+  const parts = resources
+    .filter((one) => !needed.has(one.id))
+    .map((one): VertexNeed => ({ to: one.id, style: 'part' }));
+  const place =
+    role.node === undefined ? 'on no node' : joinDetails(`on ${role.node}`, role.from && `from ${role.from}`);
   const card: Card = {
     ...elementCard(id, 'group', group.name, role.state),
-    detail: line(place, describeOrder(group)),
+    detail: joinDetails(place, describeOrder(group)),
     detailColor: role.from === undefined ? undefined : 'accent-text',
     style: 'frame',
   };
@@ -136,13 +143,13 @@ function machineVertices(role: Role, input: ViewInput): readonly Vertex[] {
   const { group, machines } = role.info;
   const needed = [
     ...(group ? neededByGroup(cluster, group) : []),
-    ...machines.flatMap((machine) => impliedBy(cluster, machine)),
+    ...machines.flatMap((machine) => impliedNeedsOf(cluster, machine)),
   ];
   const base = roleCard({ id: role.id, members: [role], toggle: undefined }, cluster);
   const card =
     base.detailColor || role.node === undefined
       ? base
-      : { ...base, detail: line(`on ${role.node}`, describeOrder(group)) };
+      : { ...base, detail: joinDetails(`on ${role.node}`, describeOrder(group)) };
   const workloads = machines.flatMap((machine) => workloadsOf(machine, role.state, input));
   return [{ id: role.id, card, needs: needed.map(needOfUnit) }, ...workloads];
 }
@@ -167,7 +174,10 @@ function cardOf(element: Exclude<UnitElement, Group | VirtualMachine>, input: Vi
 }
 
 /** The first vertex has the id of the unit; for a frame it is the frame, and the others are inside it. */
-export function verticesOf({ id, element, isFrame, needs, enough }: Unit, input: ViewInput): readonly Vertex[] {
+export function verticesOf(
+  { id, element, isFrame, needs, enough }: DependencyUnit,
+  input: ViewInput,
+): readonly Vertex[] {
   if (element.kind !== 'group' && element.kind !== 'virtual_machine') {
     return [{ id, card: cardOf(element, input), needs: needs.map((to) => ({ to, style: 'implied' })), enough }];
   }

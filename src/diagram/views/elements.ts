@@ -5,10 +5,10 @@ import { membersOf } from '../../model/guest-clusters';
 import { countVotes, majorityOf, quorumSetup } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
 import { formatCount } from '../../util/text';
-import { ids, serviceId, type Service } from '../ids';
+import { ids, machineClusterId, type MachineCluster } from '../ids';
 import type { Card } from '../layout/card';
 import type { ShapeKind } from '../diagram';
-import { line } from '../labels';
+import { joinDetails } from '../labels';
 import { steadyCache, type ViewInput } from './input';
 import { isDomainController, roleOf, stateDetail } from './roles';
 
@@ -35,7 +35,7 @@ export function isOnNetwork(node: ClusterNode, network: Network, input: ViewInpu
 }
 
 /** Whether a node has a working path to a storage now. */
-export function hasPath(node: ClusterNode, storage: Storage | undefined, input: ViewInput): boolean {
+export function hasWorkingPath(node: ClusterNode, storage: Storage | undefined, input: ViewInput): boolean {
   if (!storage) return true;
   return input.connectivity.reachesStorage(node, storage) && !input.isDisconnected(node.key, 'storage', storage.key);
 }
@@ -43,7 +43,7 @@ export function hasPath(node: ClusterNode, storage: Storage | undefined, input: 
 /** Whether a node has a path to a disk or to its replica. */
 export function hasPathToCopy(node: ClusterNode, disk: Disk, input: ViewInput): boolean {
   const storages = storagesOf(input.cluster, disk);
-  return storages.length === 0 || storages.some((storage) => hasPath(node, storage, input));
+  return storages.length === 0 || storages.some((storage) => hasWorkingPath(node, storage, input));
 }
 
 /** The card of a switch or server. The detail says what has happened to it, or what a server is for. */
@@ -51,7 +51,7 @@ export function deviceCard(device: Switch | Server, { cluster, stateView }: View
   const { kind, name } = device;
   const state = stateView.deviceState(device);
   const isWitness = quorumSetup(cluster).witness?.toLowerCase().startsWith(`\\\\${device.key}\\`) === true;
-  const uses = line(
+  const uses = joinDetails(
     isDomainController(cluster, device) ? 'domain controller' : undefined,
     isWitness ? 'witness' : undefined,
   );
@@ -73,7 +73,7 @@ export function storageCard({ name, values }: Storage, input: ViewInput): Card {
   const site = input.cluster.sites.get(values.site?.key);
   return {
     ...elementCard(ids.storage(name), 'storage', name, state),
-    detail: line(storageKinds[values.kind], site?.name),
+    detail: joinDetails(storageKinds[values.kind], site?.name),
   };
 }
 
@@ -117,7 +117,7 @@ export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
 const mapDisks = steadyCache<OwnedDisk>();
 
 /** Returns all disks with their current owners and states. */
-export function disksOf(input: ViewInput): readonly OwnedDisk[] {
+export function ownedDisksOf(input: ViewInput): readonly OwnedDisk[] {
   const { disks, diskResources } = input.cluster;
   const isSteady = ({ disk: { key, replica }, owner = '' }: OwnedDisk, changing: ReadonlySet<string>): boolean =>
     !replica &&
@@ -137,7 +137,7 @@ export function countDisks(disks: readonly OwnedDisk[]): string {
   return formatCount(disks.length, diskNoun(disks));
 }
 
-export interface VoteCount {
+export interface ShownVotes {
   readonly present: number;
   readonly total: number;
   readonly needed: number;
@@ -145,7 +145,7 @@ export interface VoteCount {
 }
 
 /** Returns the current votes of the cluster. */
-export function votesOf({ cluster, source: { state } }: ViewInput): VoteCount {
+export function votesOf({ cluster, source: { state } }: ViewInput): ShownVotes {
   if (state) {
     const read = (property: 'present' | 'votes' | 'needed'): number =>
       Number(state.get('cluster', cluster.name, property));
@@ -163,7 +163,7 @@ export function votesOf({ cluster, source: { state } }: ViewInput): VoteCount {
 }
 
 /** The detail names the members, or says how many of them run. */
-export function serviceCard(service: Service, input: ViewInput): Card {
+export function serviceCard(service: MachineCluster, input: ViewInput): Card {
   const members = membersOf(input.cluster, service);
   const running = members.filter((machine) => {
     const group = input.cluster.groups.get(machine.group);
@@ -179,5 +179,8 @@ export function serviceCard(service: Service, input: ViewInput): Card {
       : members.length > 4
         ? all
         : members.map(({ name }) => name).join(', ');
-  return { ...elementCard(serviceId(service), service.kind, service.name, state), detail: line(kind, count) };
+  return {
+    ...elementCard(machineClusterId(service), service.kind, service.name, state),
+    detail: joinDetails(kind, count),
+  };
 }

@@ -12,7 +12,7 @@ import type { SubjectKind } from '../../run/trace';
 import { anchorsOf, findingCounts, frameOrCardId, isOneCard } from '../anchors';
 import type { Diagram, DiagramOptions, FindingCount } from '../diagram';
 import { parseId, resourceId, roleId } from '../ids';
-import type { Block } from '../layout/blocks';
+import type { LayoutBlock } from '../layout/blocks';
 import { stateViewOf, type StateView } from '../state-view';
 import { missingDependencies } from './missing-dependencies';
 
@@ -77,7 +77,7 @@ export interface ViewInput {
 
 /** A view that is ready to be placed. */
 export interface View extends Pick<Diagram, 'sentence'>, Partial<Pick<Diagram, 'dependents'>> {
-  readonly block: Block;
+  readonly block: LayoutBlock;
 }
 
 /** Space around every view in px. Badges and the ring of the selection reach into it. */

@@ -7,7 +7,7 @@ import { isDiskResource, isVirtualMachine, type Group, type Resource } from '../
 import { resolvePath } from '../../model/paths';
 import type { Dependency } from '../../model/values';
 import { groupBy } from '../../util/arrays';
-import { filesOf } from '../files';
+import { machineFilesOf } from '../files';
 import { resourceId } from '../ids';
 
 /** Codes of the rules that report a missing dependency between resources. */
@@ -28,7 +28,7 @@ function disksNeeded(resource: Resource, cluster: Cluster): ReadonlySet<string> 
     resource.kind === 'virtual_machine_configuration'
       ? [resource.values.path?.text ?? '']
       : isVirtualMachine(resource)
-        ? filesOf(cluster, resource).map((file) => file.path)
+        ? machineFilesOf(cluster, resource).map((file) => file.path)
         : [];
   const disks = new Set(
     paths.flatMap((path) => {

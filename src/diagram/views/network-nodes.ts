@@ -3,13 +3,13 @@
 import { farEnd } from '../../model/cabling';
 import type { Adapter, Switch } from '../../model/elements';
 import { formatCount } from '../../util/text';
-import { merge, type Entry } from '../filter/merge';
+import { mergeAlike, type MergedEntry } from '../filter/merge';
 import { deviceId, ids } from '../ids';
-import { cardBlock, cardGap, columnsFor, grid, padding, stretchedCard, type Block } from '../layout/blocks';
+import { cardBlock, cardGap, columnsFor, grid, padding, stretchedCard, type LayoutBlock } from '../layout/blocks';
 import type { Socket } from '../layout/cables';
 import { nameWidth, setText, type Card } from '../layout/card';
 import { networkNames } from '../links';
-import { formatRange, line } from '../labels';
+import { formatNameRange, joinDetails } from '../labels';
 import { elementCard } from './elements';
 import type { ViewInput } from './input';
 import { roleEntries, secondariesOf, type NodeWithRoles } from './overview-nodes';
@@ -28,7 +28,7 @@ export interface NodeBox {
   readonly adapters: readonly Adapter[];
   /** In px: with less, names of adapters wrap or lose their icons. */
   readonly minWidth: number;
-  layOut(width: number): { readonly block: Block; readonly sockets: ReadonlyMap<string, Socket> };
+  layOut(width: number): { readonly block: LayoutBlock; readonly sockets: ReadonlyMap<string, Socket> };
 }
 
 /** All sizes are in px. */
@@ -58,11 +58,16 @@ export function mergeCabledAlike(
   hosts: readonly NodeWithRoles[],
   over: number,
   input: ViewInput,
-): readonly Entry<NodeWithRoles>[] {
+): readonly MergedEntry<NodeWithRoles>[] {
   const { cluster, pinned } = input;
   const describe = (adapter: Adapter): string =>
-    line(adapter.key, farEndName(adapter, input), ...networkNames(cluster, [adapter]), adapterProblem(adapter, input));
-  return merge(hosts, input, {
+    joinDetails(
+      adapter.key,
+      farEndName(adapter, input),
+      ...networkNames(cluster, [adapter]),
+      adapterProblem(adapter, input),
+    );
+  return mergeAlike(hosts, input, {
     scope: 'cabled',
     over,
     keyOf: ({ node, state }) => [state, ...node.adapters.map(describe)].join('/'),
@@ -71,13 +76,20 @@ export function mergeCabledAlike(
 }
 
 /** The card that stands for merged nodes. */
-export function mergedNodesCard({ id, members, toggle }: Entry<NodeWithRoles>): Card {
-  return { id, members, toggle, kind: 'node', name: formatCount(members.length, 'node'), detail: formatRange(members) };
+export function mergedNodesCard({ id, members, toggle }: MergedEntry<NodeWithRoles>): Card {
+  return {
+    id,
+    members,
+    toggle,
+    kind: 'node',
+    name: formatCount(members.length, 'node'),
+    detail: formatNameRange(members),
+  };
 }
 
 function adapterCard(
   adapter: Adapter,
-  { id, members, toggle }: Entry<NodeWithRoles>,
+  { id, members, toggle }: MergedEntry<NodeWithRoles>,
   cabling: Cabling,
   input: ViewInput,
 ): Card {
@@ -87,7 +99,10 @@ function adapterCard(
     ...elementCard(deviceId(cluster, adapter), 'adapter', adapter.name, adapterProblem(adapter, input)),
     detail: networkNames(cluster, [adapter]).join(', '),
     detailPlace: 'behind',
-    description: line(toggle ? undefined : `of ${members[0].name}`, far === undefined ? 'no cable' : `to ${far}`),
+    description: joinDetails(
+      toggle ? undefined : `of ${members[0].name}`,
+      far === undefined ? 'no cable' : `to ${far}`,
+    ),
     style: 'adapter',
     emphasis: cabling.proposed.has(adapter) ? 'warned' : undefined,
   };
@@ -114,7 +129,7 @@ function adapterRows(cards: readonly Card[], width: number, side: Socket['side']
   const rowHeight = Math.max(0, ...blocks.map(({ height }) => height));
   const leftOf = (index: number): number => Math.round((index % columns) * pitch + (pitch - cardGap - each) / 2);
   const rowOf = (index: number): number => Math.floor(index / columns);
-  const block: Block = {
+  const block: LayoutBlock = {
     width,
     height: Math.max(0, rowCount * (rowHeight + cardGap) - cardGap),
     place: (canvas, x, y) => {
@@ -130,7 +145,7 @@ function adapterRows(cards: readonly Card[], width: number, side: Socket['side']
 }
 
 /** Returns the frame of one node, or of several that are merged. */
-export function nodeBox(entry: Entry<NodeWithRoles>, cabling: Cabling, input: ViewInput): NodeBox {
+export function nodeBox(entry: MergedEntry<NodeWithRoles>, cabling: Cabling, input: ViewInput): NodeBox {
   const { cluster } = input;
   const { id, members, toggle } = entry;
   const [{ name, node, state }] = members;
@@ -162,7 +177,7 @@ export function nodeBox(entry: Entry<NodeWithRoles>, cabling: Cabling, input: Vi
     const text = { ...setText(title, width), top: upperCards.length === 0 ? 0 : padding + upper.block.height };
     const listTop = text.top + text.height;
     const least = [list, lower.block].reduce((sum, { height }) => sum + (height > 0 ? height + padding : 0), listTop);
-    const place: Block['place'] = (canvas, x, y, height = least) => {
+    const place: LayoutBlock['place'] = (canvas, x, y, height = least) => {
       canvas.cards.push({ ...title, x, y, width, height, text, marks: [] });
       upper.block.place(canvas, x + padding, y + padding);
       list.place(canvas, x + padding, y + listTop);

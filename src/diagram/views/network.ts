@@ -19,7 +19,7 @@ import {
   padding,
   stack,
   stretchedCard,
-  type Block,
+  type LayoutBlock,
   type LineStyle,
 } from '../layout/blocks';
 import { cabledRows, type Cable, type CabledBox } from '../layout/cables';
@@ -32,10 +32,10 @@ import {
   linksOf,
   networkNames,
   storageSwitches,
-  type Link,
+  type CableLink,
   type LinkEnd,
 } from '../links';
-import { formatRange, line } from '../labels';
+import { formatNameRange, joinDetails } from '../labels';
 import { deviceCard, storageCard } from './elements';
 import type { View, ViewInput } from './input';
 import { mergeCabledAlike, mergedNodesCard, minNodeWidth, nodeBox, type Cabling, type NodeBox } from './network-nodes';
@@ -77,7 +77,7 @@ function cardRows(cards: readonly Card[], width: number, ends: 'ports' | 'straig
 }
 
 /** The outside, with the servers in it that have no switch. They are behind its name if they fit there. */
-function outsideBlock(servers: readonly Card[], width: number): Block {
+function outsideBlock(servers: readonly Card[], width: number): LayoutBlock {
   const card: Card = {
     id: ids.outside,
     kind: 'outside',
@@ -92,7 +92,7 @@ function outsideBlock(servers: readonly Card[], width: number): Block {
   if (naturalWidth(title) + needed > width) return frame(title, width, cardGrid(servers, width - 2 * padding));
   const bar = stretchedCard(title, width);
   const height = Math.max(...blocks.map((block) => block.height)) + 2 * cardGap;
-  const place: Block['place'] = (canvas, x, y, stretched = height) => {
+  const place: LayoutBlock['place'] = (canvas, x, y, stretched = height) => {
     bar.place(canvas, x, y, stretched);
     let left = x + width - needed;
     for (const block of blocks) {
@@ -126,7 +126,7 @@ function outsideRows(input: ViewInput): readonly Row[] {
 }
 
 /** Returns how many uplinks lie between each switch and the outside. Switches that never reach it get 0. */
-function switchDepths(cluster: Cluster, links: readonly Link[]): ReadonlyMap<LinkEnd, number> {
+function switchDepths(cluster: Cluster, links: readonly CableLink[]): ReadonlyMap<LinkEnd, number> {
   const depths = new Map<LinkEnd, number>(
     cluster.switches.all.filter((one) => isConnectedToOutside(cluster, one)).map((one) => [one, 0]),
   );
@@ -147,14 +147,19 @@ function cabledStorageCard(storage: Storage, input: ViewInput): Card {
   const disks = cluster.disks.all.filter(({ values }) => values.storage?.key === storage.key);
   const attached = cluster.nodes.all.filter((node) => storagePaths(node, storage).length > 0);
   const counts = attached.map((node) => input.connectivity.workingPaths(node, storage).length);
-  const [least, most] = [Math.min(...counts), Math.max(...counts)];
-  const paths = `${least < most ? `${least} to ` : ''}${formatCount(most, 'path')} from each node`;
-  const detail = line(card.detail, formatRange(disks), counts.length === 0 ? undefined : paths);
+  const [least, max] = [Math.min(...counts), Math.max(...counts)];
+  const paths = `${least < max ? `${least} to ` : ''}${formatCount(max, 'path')} from each node`;
+  const detail = joinDetails(card.detail, formatNameRange(disks), counts.length === 0 ? undefined : paths);
   return { ...card, detail, ...stateDetail(card.state), detailPlace: 'below', bold: true };
 }
 
 /** Each switch is next to a row of nodes that use it: above the first or, if it leads to storage, below the last. */
-function rowsOf(nodes: readonly NodeBox[], links: readonly Link[], cabling: Cabling, input: ViewInput): readonly Row[] {
+function rowsOf(
+  nodes: readonly NodeBox[],
+  links: readonly CableLink[],
+  cabling: Cabling,
+  input: ViewInput,
+): readonly Row[] {
   const { cluster, width } = input;
   const widest = Math.max(minNodeWidth, ...nodes.map(({ minWidth }) => minWidth));
   // Adapters may lose their icons if that lets all nodes share one row.
@@ -203,7 +208,7 @@ function rowsOf(nodes: readonly NodeBox[], links: readonly Link[], cabling: Cabl
   ];
 }
 
-function cableStyle({ from, to }: Link, { proposed }: Cabling, input: ViewInput): LineStyle {
+function cableStyle({ from, to }: CableLink, { proposed }: Cabling, input: ViewInput): LineStyle {
   const { cluster, stateView } = input;
   const hasFailed = (end: LinkEnd): boolean =>
     end?.kind === 'storage'

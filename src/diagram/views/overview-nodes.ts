@@ -5,9 +5,9 @@ import { mbPerGb, nodeMb } from '../../model/memory';
 import { siteOf } from '../../model/sites';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatNumber } from '../../util/text';
-import { merge, type Entry } from '../filter/merge';
+import { mergeAlike, type MergedEntry } from '../filter/merge';
 import { ids } from '../ids';
-import { formatDuration, formatRange, size } from '../labels';
+import { formatDuration, formatNameRange, size } from '../labels';
 import {
   cardBlock,
   columnsFor,
@@ -16,17 +16,17 @@ import {
   markBlock,
   padding,
   stack,
-  type Block,
+  type LayoutBlock,
   type Canvas,
 } from '../layout/blocks';
 import { detailStyle, nameWidth, naturalWidth, wordWidth, type Card } from '../layout/card';
 import { moveArrows, type MoveEnd } from '../layout/moves';
 import { label, memoryBar } from '../paint/marks';
-import { worst } from '../paint/states';
-import { widthOf } from '../paint/text';
+import { worstState } from '../paint/states';
+import { textWidth } from '../paint/text';
 import { elementCard } from './elements';
 import type { NodeStop, ViewInput } from './input';
-import { hasReplicas, isOnEveryNode, secondaryCards } from './replicas';
+import { isAvailabilityGroupRole, isOnEveryNode, secondaryCards } from './replicas';
 import { ghostCard, ghostOf, isGhost, memoryOf, movableRoleCard, roleKey, stateDetail, type Role } from './roles';
 
 /** A node with the roles that are on it, and those that have left it in this run. */
@@ -56,7 +56,7 @@ export interface Terminal {
 }
 
 export interface NodeArea {
-  readonly block: Block;
+  readonly block: LayoutBlock;
   readonly terminals: readonly Terminal[];
   /** Draws the moves of the run, after the block has been placed. */
   drawMoves(canvas: Canvas): void;
@@ -80,14 +80,14 @@ export function nodesWithRoles({ cluster, stateView }: ViewInput, roles: readonl
   const owned = roles.filter((role) => !isOnEveryNode(role));
   // A former primary replica keeps its card as a secondary, so it needs no placeholder.
   const stays = groupBy(
-    owned.filter((role) => role.from === undefined || !hasReplicas(role)),
+    owned.filter((role) => role.from === undefined || !isAvailabilityGroupRole(role)),
     ({ node, from }) => from ?? node,
   );
   const arrives = groupBy(
     owned.filter(({ from }) => from !== undefined),
     ({ node }) => node,
   );
-  const spreadRoles = roles.filter((role) => isOnEveryNode(role) || hasReplicas(role));
+  const spreadRoles = roles.filter((role) => isOnEveryNode(role) || isAvailabilityGroupRole(role));
   return cluster.nodes.all.map((node) => {
     const own = (stays.get(node.name) ?? []).map((role) => (role.from === undefined ? role : ghostOf(role)));
     const all = [...own, ...(arrives.get(node.name) ?? [])];
@@ -103,22 +103,26 @@ export function nodesWithRoles({ cluster, stateView }: ViewInput, roles: readonl
 }
 
 /** Returns the cards of the secondary replicas and scale-out file servers on the nodes of a card. */
-export function secondariesOf({ id, members }: Entry<NodeWithRoles>, input: ViewInput): readonly Card[] {
+export function secondariesOf({ id, members }: MergedEntry<NodeWithRoles>, input: ViewInput): readonly Card[] {
   const nodes = members.map(({ node }) => node);
   return secondaryCards(nodes, members[0].spreadRoles, id, input);
 }
 
-function mergeNodes(hosts: readonly NodeWithRoles[], input: ViewInput, scope: string): readonly Entry<NodeWithRoles>[] {
+function mergeNodes(
+  hosts: readonly NodeWithRoles[],
+  input: ViewInput,
+  scope: string,
+): readonly MergedEntry<NodeWithRoles>[] {
   const { cluster, source } = input;
   const over = cluster.nodes.all.length > maxNodes[source.run ? 'inRun' : 'atRest'] ? 1 : Infinity;
   if (!source.run) {
     const keyOf = ({ state, node }: NodeWithRoles): string => `${state}/${Math.floor((node.id - 1) / nodesInRange)}`;
-    return merge(hosts, input, { scope, over, keyOf });
+    return mergeAlike(hosts, input, { scope, over, keyOf });
   }
   const isAffected = ({ roles }: NodeWithRoles): boolean => roles.some((role) => role.isAffected);
   const isNamed = hosts.filter((host) => isAffected(host) && host.state === 'up').length <= maxReceivingNodes;
   const keyOf = (host: NodeWithRoles): string => `${host.state}/${isAffected(host) ? 'affected' : 'others'}`;
-  return merge(hosts, input, {
+  return mergeAlike(hosts, input, {
     scope,
     over,
     keyOf,
@@ -141,15 +145,15 @@ function statusLine(
   roles: readonly Role[],
   width: number,
   { source }: ViewInput,
-): { block: Block; text: string } {
-  const trouble = stateDetail(worst(hosts.map(({ state }) => state)));
+): { block: LayoutBlock; text: string } {
+  const trouble = stateDetail(worstState(hosts.map(({ state }) => state)));
   if (trouble) {
     const color = trouble.detailColor;
     const [stop, other] = new Set(
       hosts.map(({ name, state }) => describeStop(state === 'down' ? source.run?.stops.get(name) : undefined)),
     );
     const detail =
-      stop !== undefined && other === undefined && widthOf(stop, detailStyle) <= width - 3 ? stop : trouble.detail;
+      stop !== undefined && other === undefined && textWidth(stop, detailStyle) <= width - 3 ? stop : trouble.detail;
     return { text: detail, block: markBlock(width, 12, (x, y) => [label(detail, x + 3, y + 8, { color })]) };
   }
   const here = roles.filter((role) => !isGhost(role));
@@ -160,7 +164,7 @@ function statusLine(
     hosts.reduce((sum, { node }) => sum + Math.max(0, nodeMb(node)), 0),
   );
   const text = formatMemory(used, total);
-  const bar = Math.floor(width - 10 - widthOf(formatMemory(Math.max(used, total), total), detailStyle));
+  const bar = Math.floor(width - 10 - textWidth(formatMemory(Math.max(used, total), total), detailStyle));
   const draw = (x: number, y: number) => [
     ...(bar >= 12 ? memoryBar(x + 3, y + 2, bar, used / total, arrived / total) : []),
     label(text, x + width - 3, y + 8, { anchor: 'end', color: used > total ? 'failed' : 'muted' }),
@@ -175,10 +179,10 @@ export function roleEntries(
   scope: string,
   columns: number,
   folding: Folding,
-): readonly Entry<Role>[] {
+): readonly MergedEntry<Role>[] {
   const maxNamed = folding.affectedRoles === true ? 0 : maxRolesInColumn - (folding.unaffectedRoles === true ? 1 : 0);
   const isNamed = roles.filter(({ isAffected }) => isAffected).length <= maxNamed;
-  return merge(roles, input, {
+  return mergeAlike(roles, input, {
     scope,
     over: folding.unaffectedRoles === true ? 1 : maxRolesInColumn * columns,
     keyOf: (role) => (isGhost(role) ? 'left' : roleKey(role)),
@@ -189,7 +193,7 @@ export function roleEntries(
 /** A site, a rack or a node. `minWidth` is the width of one column of nodes in it. */
 interface Part extends Terminal {
   readonly minWidth: number;
-  blockOf(width: number): Block;
+  blockOf(width: number): LayoutBlock;
 }
 
 /** Lays out the nodes of the Overview. */
@@ -198,9 +202,9 @@ export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, fold
   const hasMachines = cluster.virtualMachines.all.length > 0;
   const innerGap = source.run ? 14 : 8;
   /** The entries of the roles on each node card, by the id of the card. */
-  const shown = new Map<string, readonly Entry<Role>[]>();
+  const shown = new Map<string, readonly MergedEntry<Role>[]>();
 
-  const cardsOf = (entries: readonly Entry<Role>[], width: number): readonly Card[] =>
+  const cardsOf = (entries: readonly MergedEntry<Role>[], width: number): readonly Card[] =>
     entries.map((entry) => {
       const card = isGhost(entry.members[0]) ? ghostCard(entry) : movableRoleCard(entry, input);
       const isMachine = card.kind === 'virtual_machine';
@@ -217,11 +221,11 @@ export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, fold
       return { ...card, detailPlace: card.detailColor ? 'auto' : 'behind' };
     });
 
-  const nodePart = (entry: Entry<NodeWithRoles>): Part => {
+  const nodePart = (entry: MergedEntry<NodeWithRoles>): Part => {
     const { id, members, toggle } = entry;
     const secondaries = secondariesOf(entry, input);
     const [{ name, node }] = members;
-    const state = worst(members.map((host) => host.state));
+    const state = worstState(members.map((host) => host.state));
     const memory = hasMachines || node.values.memory === undefined ? undefined : size(node.values.memory);
     const card: Card = toggle
       ? {
@@ -230,7 +234,7 @@ export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, fold
           toggle,
           kind: 'node',
           name: formatCount(members.length, 'node'),
-          detail: formatRange(members),
+          detail: formatNameRange(members),
           detailPlace: source.run ? 'behind' : 'auto',
           state,
           style: 'frame',
@@ -238,14 +242,14 @@ export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, fold
       : { ...elementCard(id, 'node', name, state), detail: memory, detailPlace: 'behind', style: 'frame' };
     const roles = toggle?.unfolded === true ? [] : members.flatMap((host) => host.roles);
     const named = roles.length > maxRolesInColumn ? [] : roles.map(({ info }) => wordWidth(info) + 2 * padding);
-    const blockOf = (width: number): Block => {
+    const blockOf = (width: number): LayoutBlock => {
       if (toggle?.unfolded === true) return frame(card, width, stack([], 0));
       const inner = width - 2 * padding;
       // Arrows leave and enter a card at the side, so a simulation has one column.
       const fitting = source.run ? 1 : Math.max(1, Math.floor(inner / (minRoleWidth + roleGap)));
       const entries = roleEntries(roles, input, id, fitting, folding);
       shown.set(id, entries);
-      const widest = entries.reduce((most, { members: [{ info }] }) => Math.max(most, nameWidth(info)), minRoleWidth);
+      const widest = entries.reduce((max, { members: [{ info }] }) => Math.max(max, nameWidth(info)), minRoleWidth);
       const count = entries.length > maxRolesInColumn ? entries.length : 1;
       const columns = Math.min(fitting, columnsFor(count, inner, Math.min(maxNameWidth, widest), roleGap));
       const detailPlace = folding.secondLines === true ? 'behind' : 'below';
@@ -265,7 +269,7 @@ export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, fold
   };
 
   const widestOf = (parts: readonly Part[]): number => Math.max(...parts.map(({ minWidth }) => minWidth));
-  const partsGrid = (parts: readonly Part[], width: number, between: number): Block => {
+  const partsGrid = (parts: readonly Part[], width: number, between: number): LayoutBlock => {
     const columns = columnsFor(parts.length, width, widestOf(parts), between);
     return grid(parts, { width, columns, gap: between }, (part, each) => part.blockOf(each));
   };
@@ -273,7 +277,7 @@ export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, fold
     const all = parts.flatMap((part) => part.hosts);
     const inset = source.run ? 10 : padding;
     const states = new Set(all.map(({ state }) => state));
-    const state = !states.has('down') ? worst([...states]) : states.size === 1 ? 'down' : 'partial_online';
+    const state = !states.has('down') ? worstState([...states]) : states.size === 1 ? 'down' : 'partial_online';
     const whole: Card = { ...card, state, style: 'outline', detailPlace: 'behind' };
     return {
       id: card.id,

@@ -6,9 +6,9 @@ import { siteOf } from '../../model/sites';
 import { quorumSetup, witnessKinds } from '../../model/quorum';
 import { groupBy } from '../../util/arrays';
 import { formatCount, someOf } from '../../util/text';
-import { merge, type Entry } from '../filter/merge';
-import { ids, serviceId, servicesOf, type Service } from '../ids';
-import { formatRange, line } from '../labels';
+import { mergeAlike, type MergedEntry } from '../filter/merge';
+import { ids, machineClusterId, machineClustersOf, type MachineCluster } from '../ids';
+import { formatNameRange, joinDetails } from '../labels';
 import {
   cardBlock,
   cardGap,
@@ -22,17 +22,17 @@ import {
   row,
   space,
   stack,
-  type Block,
+  type LayoutBlock,
 } from '../layout/blocks';
 import { detailStyle, type Card } from '../layout/card';
 import { label } from '../paint/marks';
-import { worst } from '../paint/states';
-import { wrap } from '../paint/text';
+import { worstState } from '../paint/states';
+import { wrapText } from '../paint/text';
 import {
   countDisks,
-  disksOf,
+  ownedDisksOf,
   elementCard,
-  hasPath,
+  hasWorkingPath,
   serviceCard,
   storageCard,
   votesOf,
@@ -51,14 +51,14 @@ const quorumWidth = 176;
 const maxCards = 6;
 const maxServices = 4;
 
-function diskCard({ id, members, toggle }: Entry<OwnedDisk>, input: ViewInput): Card {
+function diskCard({ id, members, toggle }: MergedEntry<OwnedDisk>, input: ViewInput): Card {
   const [{ kind, name, owner, from, state, disk }] = members;
   const detailColor = from === undefined ? undefined : 'accent-text';
   const owners = new Set(members.map((one) => one.owner));
   const owned =
     owners.size > 1 ? formatCount(owners.size, 'owner') : owner === undefined ? 'no owner' : `owner ${owner}`;
   if (toggle) {
-    const detail = line(formatRange(members), owned);
+    const detail = joinDetails(formatNameRange(members), owned);
     return { id, members, toggle, kind, name: countDisks(members), state, detail, detailColor, ...stateDetail(state) };
   }
   const votes = kind === 'witness' ? votesOf(input) : undefined;
@@ -80,8 +80,8 @@ function describeChanges(disks: readonly OwnedDisk[], input: ViewInput): Partial
   const troubled = disks.filter(
     ({ state, disk }) => state !== 'online' && state !== input.initialView?.diskState(disk),
   );
-  const trouble = stateDetail(worst(troubled.map(({ state }) => state)));
-  const nameOf = (some: readonly OwnedDisk[]): string => (some.length === 1 ? formatRange(some) : countDisks(some));
+  const trouble = stateDetail(worstState(troubled.map(({ state }) => state)));
+  const nameOf = (some: readonly OwnedDisk[]): string => (some.length === 1 ? formatNameRange(some) : countDisks(some));
   if (trouble) return { ...trouble, detail: `${nameOf(troubled)} ${trouble.detail}` };
   const moved = disks.filter(({ from }) => from !== undefined);
   const [owner, other] = new Set(moved.map((disk) => disk.owner));
@@ -96,7 +96,7 @@ function describeChanges(disks: readonly OwnedDisk[], input: ViewInput): Partial
 interface LowerBox {
   readonly id: string;
   readonly isConnected: boolean;
-  blockOf(width: number): Block;
+  blockOf(width: number): LayoutBlock;
 }
 
 function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewInput, folding: Folding): LowerBox {
@@ -111,7 +111,7 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
   const expected = cluster.nodes.all.filter(
     (node) => site === undefined || siteOf(cluster, node) === site || reaches(node, storage),
   );
-  const cut = isForGuests ? [] : expected.filter((node) => !hasPath(node, storage, input));
+  const cut = isForGuests ? [] : expected.filter((node) => !hasWorkingPath(node, storage, input));
   const reached = expected.filter((node) => !cut.includes(node));
   const names = (nodes: typeof cut): string =>
     someOf(
@@ -124,9 +124,9 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
       : reached.length > 0 && reached.length < cut.length
         ? `only ${names(reached)}`
         : `no path from ${names(cut)}`;
-  const note = isForGuests ? `for ${formatRange(guests)}` : paths;
-  const card: Card = { ...base, style: 'frame', detail: line(base.detail, note), ...stateDetail(base.state) };
-  const blockOf = (width: number): Block => {
+  const note = isForGuests ? `for ${formatNameRange(guests)}` : paths;
+  const card: Card = { ...base, style: 'frame', detail: joinDetails(base.detail, note), ...stateDetail(base.state) };
+  const blockOf = (width: number): LayoutBlock => {
     if (folding.storage === true) {
       if (isForGuests && disks.every(({ state }) => state === 'online') && base.state === 'online')
         return space(width, 0);
@@ -141,7 +141,7 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
     }
     const keyOf = ({ kind, state, from }: OwnedDisk): string => `${kind}/${state ?? ''}/${String(from !== undefined)}`;
     const over = Math.max(maxCards, 2 * Math.floor(width / minCardWidth));
-    const cards = merge(disks, input, { scope: base.id, over, keyOf }).map((entry) => diskCard(entry, input));
+    const cards = mergeAlike(disks, input, { scope: base.id, over, keyOf }).map((entry) => diskCard(entry, input));
     return frame(card, width, cardGrid([...cards, ...diskReplicaCards(storage, input)], width - 2 * padding));
   };
   return { id: base.id, isConnected: !isForGuests, blockOf };
@@ -164,18 +164,18 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
   const votes = `${present} of ${formatCount(total, 'vote')}`;
   const place = witness === undefined ? 'no witness' : isWitness ? witness : `witness on disk “${witness}”`;
   const description = own === 'online' ? place : `${place}: ${own}`;
-  const blockOf = (width: number): Block => {
+  const blockOf = (width: number): LayoutBlock => {
     if (folding.storage === true) return cardBlock({ ...card, bold: true, detail: votes, detailColor: color }, width);
     const inner = width - 2 * padding;
     const tally = `${votes}, ${needed} needed`;
     const lines = [
-      ...wrap(description, inner - 4, detailStyle).map((text) => ({ text, color: 'text' }) as const),
-      ...wrap(tally, inner - 4, detailStyle).map((text) => ({ text, color }) as const),
+      ...wrapText(description, inner - 4, detailStyle).map((text) => ({ text, color: 'text' }) as const),
+      ...wrapText(tally, inner - 4, detailStyle).map((text) => ({ text, color }) as const),
     ];
     const texts = markBlock(inner, lines.length * 16 + 2, (x, y) =>
       lines.map((one, index) => label(one.text, x + 3, y + 12 + index * 16, one)),
     );
-    const own = frame({ ...card, style: 'frame', description: line(witness, tally) }, width, texts);
+    const own = frame({ ...card, style: 'frame', description: joinDetails(witness, tally) }, width, texts);
     // It grows to the height of its neighbor only if that leaves little empty space.
     return {
       ...own,
@@ -190,12 +190,12 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
 export function storageArea(
   input: ViewInput,
   folding: Folding,
-): { readonly block: Block; readonly connected: readonly string[] } {
+): { readonly block: LayoutBlock; readonly connected: readonly string[] } {
   const { cluster, width } = input;
-  const disks = groupBy(disksOf(input), ({ storage }) => storage?.key);
+  const disks = groupBy(ownedDisksOf(input), ({ storage }) => storage?.key);
   const all = cluster.storages.all.map((storage) => ({ ...storageCard(storage, input), storage }));
   const keyOf = ({ storage, state }: (typeof all)[number]): string => `${storage.values.kind}/${state ?? ''}`;
-  const storages = merge(all, input, { scope: 'storage', over: maxCards, keyOf }).map(
+  const storages = mergeAlike(all, input, { scope: 'storage', over: maxCards, keyOf }).map(
     ({ id, members, toggle }): LowerBox => {
       const [{ storage, detail, state }] = members;
       if (!toggle) return storageBox(storage, disks.get(storage.key) ?? [], input, folding);
@@ -234,12 +234,12 @@ export function storageArea(
 }
 
 /** A guest cluster with its roles, or an NLB cluster.  */
-function serviceBlock(service: Service, width: number, input: ViewInput, folding: Folding): Block {
+function serviceBlock(service: MachineCluster, width: number, input: ViewInput, folding: Folding): LayoutBlock {
   const { cluster } = input;
   const card = serviceCard(service, input);
   const isFolded = folding.storage === true;
   const groups = (service.kind === 'guest_cluster' ? service.groups : []).map((group) => roleOf(group, input));
-  const roles = merge(
+  const roles = mergeAlike(
     groups.filter((role) => !isFolded || role.from !== undefined || role.state !== 'online'),
     input,
     {
@@ -258,14 +258,14 @@ function serviceBlock(service: Service, width: number, input: ViewInput, folding
 }
 
 /** Lays out the guest clusters and NLB clusters. */
-export function serviceArea(input: ViewInput, folding: Folding): Block {
+export function serviceArea(input: ViewInput, folding: Folding): LayoutBlock {
   const { cluster, width } = input;
-  const all = servicesOf(cluster).map((service) => ({
-    id: serviceId(service),
+  const all = machineClustersOf(cluster).map((service) => ({
+    id: machineClusterId(service),
     service,
     state: input.observed(service.kind, service.name) ?? serviceCard(service, input).state,
   }));
-  const entries = merge(all, input, {
+  const entries = mergeAlike(all, input, {
     scope: 'guests',
     over: maxServices,
     keyOf: ({ service, state }) => `${service.kind}/${state ?? ''}`,

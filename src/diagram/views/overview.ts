@@ -8,10 +8,19 @@ import type { Network } from '../../model/elements';
 import { isConnected } from '../../model/networks';
 import { formatCount, formatNumber } from '../../util/text';
 import type { Box } from '../diagram';
-import { merge, type Entry } from '../filter/merge';
-import { formatRange, line } from '../labels';
+import { mergeAlike, type MergedEntry } from '../filter/merge';
+import { formatNameRange, joinDetails } from '../labels';
 import { deviceId, ids } from '../ids';
-import { cardBlock, cardGrid, frame, padding, stack, type Block, type Canvas, type LineStyle } from '../layout/blocks';
+import {
+  cardBlock,
+  cardGrid,
+  frame,
+  padding,
+  stack,
+  type LayoutBlock,
+  type Canvas,
+  type LineStyle,
+} from '../layout/blocks';
 import type { Card } from '../layout/card';
 import { stateLook } from '../paint/states';
 import { deviceCard, elementCard, isOnNetwork, networkCard, networkRoles } from './elements';
@@ -42,7 +51,7 @@ const maxNetworks = 3;
 
 type NetworkItem = Card & { readonly network: Network };
 
-function networkBar({ id, members, toggle }: Entry<NetworkItem>, input: ViewInput): Card {
+function networkBar({ id, members, toggle }: MergedEntry<NetworkItem>, input: ViewInput): Card {
   const [first] = members;
   if (toggle) {
     const name = formatCount(members.length, 'network');
@@ -67,7 +76,7 @@ function networkBar({ id, members, toggle }: Entry<NetworkItem>, input: ViewInpu
   return {
     ...first,
     ...trouble,
-    detail: line(trouble?.detail ?? line(subnet, networkRoles[role]), some),
+    detail: joinDetails(trouble?.detail ?? joinDetails(subnet, networkRoles[role]), some),
     style: 'bar',
   };
 }
@@ -97,7 +106,7 @@ function centerOf({ x, width }: Box): number {
 function drawNetworkLinks(
   canvas: Canvas,
   boxOf: (id: string) => Box | undefined,
-  bars: readonly Entry<NetworkItem>[],
+  bars: readonly MergedEntry<NetworkItem>[],
   terminals: readonly Terminal[],
   input: ViewInput,
 ): void {
@@ -159,7 +168,7 @@ function drawBus(canvas: Canvas, upper: readonly (Box & { readonly isDown: boole
 }
 
 /** Roles whose owner is unknown, or that have none. */
-function unplacedArea(roles: readonly Role[], input: ViewInput, folding: Folding): Block | undefined {
+function unplacedArea(roles: readonly Role[], input: ViewInput, folding: Folding): LayoutBlock | undefined {
   const names = new Set<string | undefined>(input.cluster.nodes.all.map(({ name }) => name));
   const unplaced = roles.filter((role) => !names.has(role.node) && !isOnEveryNode(role));
   if (unplaced.length === 0) return undefined;
@@ -194,21 +203,28 @@ function deviceCards(input: ViewInput): readonly Card[] {
     });
   const cards = [...[...cluster.servers.all, ...switches].map((device) => deviceCard(device, input)), ...adapters];
   const keyOf = ({ kind, state }: Card): string => `${kind}/${state ?? ''}`;
-  return merge(cards, input, { scope: 'devices', over: maxDevices, keyOf }).map(({ id, members, toggle }): Card => {
-    const [first] = members;
-    const { kind, state } = first;
-    const name = kind === 'switch' ? `${members.length} switches` : formatCount(members.length, kind);
-    return toggle
-      ? { id, members, toggle, kind, name, state, detail: formatRange(members), ...stateDetail(state) }
-      : first;
-  });
+  return mergeAlike(cards, input, { scope: 'devices', over: maxDevices, keyOf }).map(
+    ({ id, members, toggle }): Card => {
+      const [first] = members;
+      const { kind, state } = first;
+      const name = kind === 'switch' ? `${members.length} switches` : formatCount(members.length, kind);
+      return toggle
+        ? { id, members, toggle, kind, name, state, detail: formatNameRange(members), ...stateDetail(state) }
+        : first;
+    },
+  );
 }
 
-function layOut(input: ViewInput, roles: readonly Role[], hosts: readonly NodeWithRoles[], folding: Folding): Block {
+function layOut(
+  input: ViewInput,
+  roles: readonly Role[],
+  hosts: readonly NodeWithRoles[],
+  folding: Folding,
+): LayoutBlock {
   const { cluster, width } = input;
   const networks = cluster.networks.all.map((network) => ({ ...networkCard(network, input), network }));
   const over = folding.networks === true ? 1 : maxNetworks;
-  const bars = merge(networks, input, { scope: 'networks', over, keyOf: ({ state }) => state ?? '' });
+  const bars = mergeAlike(networks, input, { scope: 'networks', over, keyOf: ({ state }) => state ?? '' });
   const nodes = hosts.length === 0 ? undefined : nodeArea(hosts, input, folding);
   const storage = storageArea(input, folding);
   const isTight = folding.secondLines === true;
@@ -274,14 +290,14 @@ const maxNodesToFit = 8;
 /** The diagram may exceed the requested height by this many px to keep the names of affected roles. */
 const maxExcess = 280;
 
-function fit(input: ViewInput, now: ReturnType<typeof prepare>): Block {
+function fit(input: ViewInput, now: ReturnType<typeof prepare>): LayoutBlock {
   const { source, options } = input;
   const { height } = options;
   if (!source.run || height === undefined) return now.layOut({});
   if (now.hosts.length > maxNodesToFit) return now.layOut({ networks: true, secondLines: true, storage: true });
   // The end of the run has to fit too, so that most steps have the same layout.
   const last = prepare(viewInputOf({ ...source, state: source.run.final, findings: [] }, options));
-  let lowest: { readonly block: Block; readonly height: number } | undefined;
+  let lowest: { readonly block: LayoutBlock; readonly height: number } | undefined;
   for (const folding of foldings) {
     const block = now.layOut(folding);
     const needed = Math.max(block.height, last.layOut(folding).height) + margins.top + margins.bottom;
@@ -294,7 +310,7 @@ function fit(input: ViewInput, now: ReturnType<typeof prepare>): Block {
 }
 
 /** Builds the Overview. */
-export function overview(input: ViewInput): View {
+export function overviewView(input: ViewInput): View {
   const now = prepare(input);
   return { block: fit(input, now), sentence: { lead: summarize(now.roles, now.hosts, input), rest: '' } };
 }

@@ -5,10 +5,10 @@ import { carriesClients } from '../../model/networks';
 import { availabilityGroupOf, storagesOf } from '../../model/replicas';
 import { formatCount } from '../../util/text';
 import { replicaSubject } from '../../run/subjects';
-import { merge } from '../filter/merge';
+import { mergeAlike } from '../filter/merge';
 import { ids } from '../ids';
 import type { Card } from '../layout/card';
-import { worst } from '../paint/states';
+import { worstState } from '../paint/states';
 import { elementCard, isOnNetwork } from './elements';
 import type { ViewInput } from './input';
 import { isScaleOut, stateDetail, type Role } from './roles';
@@ -31,12 +31,14 @@ function replicaCard(owner: string, place: string, replica: Replica, isDown: boo
 
 function mergeCards(cards: readonly Card[], scope: string, input: ViewInput): readonly Card[] {
   const keyOf = ({ kind, state }: Card): string => `${kind}/${state ?? ''}`;
-  return merge(cards, input, { scope: `replicas:${scope}`, over: maxCards, keyOf }).map(({ id, members, toggle }) => {
-    const [first] = members;
-    if (!toggle) return first;
-    const name = formatCount(members.length, first.kind === 'replica' ? 'replica' : 'file server');
-    return { id, members, toggle, kind: first.kind, name, state: first.state, ...stateDetail(first.state) };
-  });
+  return mergeAlike(cards, input, { scope: `replicas:${scope}`, over: maxCards, keyOf }).map(
+    ({ id, members, toggle }) => {
+      const [first] = members;
+      if (!toggle) return first;
+      const name = formatCount(members.length, first.kind === 'replica' ? 'replica' : 'file server');
+      return { id, members, toggle, kind: first.kind, name, state: first.state, ...stateDetail(first.state) };
+    },
+  );
 }
 
 /** Returns the cards of the replicas that a storage holds. A disk itself is shown in the storage that is its source. */
@@ -57,7 +59,7 @@ export function isOnEveryNode({ info: { group } }: Role): boolean {
 }
 
 /** Whether a role is an availability group, which has replicas on nodes other than its owner. */
-export function hasReplicas({ info: { kind } }: Role): boolean {
+export function isAvailabilityGroupRole({ info: { kind } }: Role): boolean {
   return kind === 'availability_group';
 }
 
@@ -84,7 +86,7 @@ export function secondaryCards(
     const { group, kind, name } = role.info;
     const availabilityGroup = group && availabilityGroupOf(group);
     if (!availabilityGroup) {
-      const state = worst(nodes.map((node) => stateOnNode(role, node, input)));
+      const state = worstState(nodes.map((node) => stateOnNode(role, node, input)));
       const card = { ...elementCard(role.id, kind, name, state), id: `${scope}>${role.id}` };
       return [{ ...card, detail: 'scale-out', ...stateDetail(state) }];
     }

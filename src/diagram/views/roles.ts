@@ -14,12 +14,12 @@ import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import type { ShapeKind } from '../diagram';
-import type { Entry } from '../filter/merge';
+import type { MergedEntry } from '../filter/merge';
 import { ids, machineId, roleId, soleMachineOf } from '../ids';
-import { line, size } from '../labels';
+import { joinDetails, size } from '../labels';
 import type { Card } from '../layout/card';
-import { stateLook, worst } from '../paint/states';
-import type { Role as Color } from '../paint/theme';
+import { stateLook, worstState } from '../paint/states';
+import type { ColorRole as Color } from '../paint/theme';
 import type { StateView } from '../state-view';
 import { steadyCache, type ViewInput } from './input';
 
@@ -225,26 +225,27 @@ function describe({ group, machines, kind }: RoleInfo, cluster: Cluster): string
   if (machines.some((machine) => isDomainController(cluster, machine))) return 'domain controller';
   if (kind === 'availability_group') return 'primary replica';
   if (group && isScaleOut(group)) return 'scale-out';
-  if (kind === 'virtual_machine') return line(size(bytes), group ? machines[0]?.workloads[0]?.name : 'not clustered');
-  if (machines.length > 0) return line(formatCount(machines.length, 'VM'), size(bytes));
+  if (kind === 'virtual_machine')
+    return joinDetails(size(bytes), group ? machines[0]?.workloads[0]?.name : 'not clustered');
+  if (machines.length > 0) return joinDetails(formatCount(machines.length, 'VM'), size(bytes));
   const resources = group?.resources ?? [];
   const [address] = resources.flatMap((one) => (one.kind === 'ip_address' ? (one.values.address ?? []) : []));
   const disks = resources.filter(isDiskResource).map(({ disk }) => cluster.disks.get(disk.key)?.volumes[0]?.path?.text);
   const letters = disks.filter((path): path is string => path?.length === 2);
   if (disks.length === 0) return address ?? '';
   const areNamed = letters.length === disks.length && disks.length <= 3;
-  return line(
+  return joinDetails(
     address,
     areNamed ? `${disks.length === 1 ? 'disk' : 'disks'} ${formatList(letters)}` : formatCount(disks.length, 'disk'),
   );
 }
 
 /** Returns the card of one role or of several that are merged. Its detail says what has happened, or else what it is. */
-export function roleCard({ id, members, toggle }: Entry<Role>, cluster: Cluster): Card {
+export function roleCard({ id, members, toggle }: MergedEntry<Role>, cluster: Cluster): Card {
   const [first] = members;
   const on = members.filter((role) => !isOff(role));
   const shown = on.length > 0 ? on : members;
-  const state = worst([...new Set(shown.map((role) => role.state))]);
+  const state = worstState([...new Set(shown.map((role) => role.state))]);
   const hasMoved = first.from !== undefined;
   const origin = members.every(({ from }) => from === first.from) ? `from ${first.from ?? ''}` : 'moved here';
   const moved =
@@ -279,7 +280,7 @@ export function roleCard({ id, members, toggle }: Entry<Role>, cluster: Cluster)
 }
 
 /** Returns the card of a role on a node. A single clustered role can be dragged to its other possible owners. */
-export function movableRoleCard(entry: Entry<Role>, { cluster, source, stateView }: ViewInput): Card {
+export function movableRoleCard(entry: MergedEntry<Role>, { cluster, source, stateView }: ViewInput): Card {
   const card = roleCard(entry, cluster);
   const [{ info, node: owner }] = entry.members;
   if (entry.toggle || !info.group) return card;
@@ -299,7 +300,7 @@ export function isGhost({ id, info }: Role): boolean {
 }
 
 /** Returns the dashed card of one or several roles that have left a node. */
-export function ghostCard({ id, members, toggle }: Entry<Role>): Card {
+export function ghostCard({ id, members, toggle }: MergedEntry<Role>): Card {
   const [{ info, node, state }] = members;
   if (toggle) {
     const noun = roleNoun(members);

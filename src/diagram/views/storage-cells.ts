@@ -7,22 +7,22 @@ import type { ClusterNode, Storage } from '../../model/elements';
 import { groupOfDisk, possibleOwners } from '../../model/owners';
 import { groupBy } from '../../util/arrays';
 import { formatCount } from '../../util/text';
-import { merge } from '../filter/merge';
+import { mergeAlike } from '../filter/merge';
 import { ids } from '../ids';
-import { line } from '../labels';
-import { cardBlock, flow, markBlock, padding, stack, type Block, type Canvas } from '../layout/blocks';
+import { joinDetails } from '../labels';
+import { cardBlock, flow, markBlock, padding, stack, type LayoutBlock, type Canvas } from '../layout/blocks';
 import { detailStyle, naturalWidth, type Card } from '../layout/card';
 import { filledBox, label, noPathCross, pathRing, stroke } from '../paint/marks';
-import { stateLook, worst } from '../paint/states';
-import { widthOf } from '../paint/text';
+import { stateLook, worstState } from '../paint/states';
+import { textWidth } from '../paint/text';
 import { panelInk as ink } from '../paint/theme';
 import { element } from '../paint/tree';
-import { countDisks, hasPath, hasPathToCopy, type OwnedDisk } from './elements';
+import { countDisks, hasWorkingPath, hasPathToCopy, type OwnedDisk } from './elements';
 import type { ViewInput } from './input';
 import { ghostCard, ghostOf, isOff, roleCard, roleKey, roleNoun, type Role } from './roles';
 
 /** One disk, several that are merged, or a place that is not a disk. */
-export interface Row {
+export interface StorageRow {
   readonly id: string;
   readonly disks: readonly OwnedDisk[];
   readonly users: readonly Role[];
@@ -42,7 +42,7 @@ interface Cell {
   readonly lostRoles: readonly Role[];
 }
 
-function cellsOf({ disks, users, storage }: Row, input: ViewInput): readonly Cell[] {
+function cellsOf({ disks, users, storage }: StorageRow, input: ViewInput): readonly Cell[] {
   const { cluster, stateView } = input;
   const [owned, lostDisks] = [groupBy(disks, ({ owner }) => owner), groupBy(disks, ({ from }) => from)];
   const [roles, lostRoles] = [groupBy(users, ({ node }) => node), groupBy(users, ({ from }) => from)];
@@ -56,7 +56,8 @@ function cellsOf({ disks, users, storage }: Row, input: ViewInput): readonly Cel
   const pathOf = (node: ClusterNode): Cell['path'] => {
     if (!storage) return undefined;
     const hasReplica = disks.length > 0 && disks.every(({ disk }) => hasPathToCopy(node, disk, input));
-    if (!hasPath(node, storage, input)) return hasReplica ? 'replica' : owners.includes(node) ? 'none' : 'unneeded';
+    if (!hasWorkingPath(node, storage, input))
+      return hasReplica ? 'replica' : owners.includes(node) ? 'none' : 'unneeded';
     return stateView.nodeState(node) === 'down' ? 'down' : 'path';
   };
   return cluster.nodes.all.map((node) => ({
@@ -85,7 +86,7 @@ function pathSign(path: Cell['path'], x: number, y: number) {
 }
 
 /** Returns for screen readers which nodes have no path. */
-export function describePaths(row: Row, input: ViewInput): string | undefined {
+export function describePaths(row: StorageRow, input: ViewInput): string | undefined {
   const missing = cellsOf({ ...row, users: [] }, input).filter(({ path }) => path === 'none');
   return missing.length === 0 ? undefined : `no path from ${missing.map(({ name }) => name).join(', ')}`;
 }
@@ -94,7 +95,12 @@ function nameOf(disks: readonly OwnedDisk[]): string {
   return disks.length === 1 ? (disks[0]?.name ?? '') : countDisks(disks);
 }
 
-function pill(row: Row, { id, owned, name }: Cell, width: number, text = `owns ${nameOf(owned)}`): Block | undefined {
+function pill(
+  row: StorageRow,
+  { id, owned, name }: Cell,
+  width: number,
+  text = `owns ${nameOf(owned)}`,
+): LayoutBlock | undefined {
   const [first] = owned;
   if (!first) return undefined;
   const isOne = row.disks.length === 1;
@@ -114,8 +120,14 @@ function pill(row: Row, { id, owned, name }: Cell, width: number, text = `owns $
 const gap = 4;
 const maxRolesInCell = 4;
 
-function roleCards(row: Row, cell: Cell, roles: readonly Role[], width: number, input: ViewInput): readonly Block[] {
-  const entries = merge(roles, input, { scope: `${row.id}>${cell.id}`, over: maxRolesInCell, keyOf: roleKey });
+function roleCards(
+  row: StorageRow,
+  cell: Cell,
+  roles: readonly Role[],
+  width: number,
+  input: ViewInput,
+): readonly LayoutBlock[] {
+  const entries = mergeAlike(roles, input, { scope: `${row.id}>${cell.id}`, over: maxRolesInCell, keyOf: roleKey });
   return entries.map((entry) => {
     const card = roleCard(entry, input.cluster);
     const id = entry.toggle ? card.id : `${row.id}>${card.id}`;
@@ -124,7 +136,13 @@ function roleCards(row: Row, cell: Cell, roles: readonly Role[], width: number, 
 }
 
 /** Puts the cards that moved together into one box: dashed at the old place, blue at the new one. */
-function together(id: string, style: 'ghost' | 'moved', name: string, width: number, content: Block): Block {
+function together(
+  id: string,
+  style: 'ghost' | 'moved',
+  name: string,
+  width: number,
+  content: LayoutBlock,
+): LayoutBlock {
   if (content.height === 0) return content;
   const height = content.height + 2 * gap;
   return {
@@ -137,11 +155,11 @@ function together(id: string, style: 'ghost' | 'moved', name: string, width: num
   };
 }
 
-function namedCell(row: Row, cell: Cell, width: number, input: ViewInput): Block {
+function namedCell(row: StorageRow, cell: Cell, width: number, input: ViewInput): LayoutBlock {
   const { owned, lostDisks, path } = cell;
   const inner = width - 2 * gap;
   const id = `${row.id}>${cell.id}`;
-  const lostRoles = merge(cell.lostRoles.map(ghostOf), input, {
+  const lostRoles = mergeAlike(cell.lostRoles.map(ghostOf), input, {
     scope: `left:${id}`,
     over: maxRolesInCell,
     keyOf: () => '',
@@ -166,8 +184,8 @@ function namedCell(row: Row, cell: Cell, width: number, input: ViewInput): Block
     input,
   );
   const arrived = stack([isNewOwner ? pill(row, cell, inner) : undefined, ...arrivals], gap);
-  const isSaid = path === undefined || (path !== 'none' && (owned.length > 0 || left.height + arrived.height > 0));
-  const sign = isSaid
+  const needsNoSign = path === undefined || (path !== 'none' && (owned.length > 0 || left.height + arrived.height > 0));
+  const sign = needsNoSign
     ? undefined
     : markBlock(width, 22, (x, y) => [
         ...pathSign(path, x + 9, y + 11),
@@ -192,13 +210,13 @@ function namedCell(row: Row, cell: Cell, width: number, input: ViewInput): Block
 }
 
 /** A cell with the number of roles, in a pill if the node owns the disk. Its color is that of the worst state. */
-function countCell({ owned, roles, path, lostDisks, lostRoles }: Cell, width: number): Block {
-  const look = stateLook(worst([...new Set(roles.filter((role) => !isOff(role)).map(({ state }) => state))]));
+function countCell({ owned, roles, path, lostDisks, lostRoles }: Cell, width: number): LayoutBlock {
+  const look = stateLook(worstState([...new Set(roles.filter((role) => !isOff(role)).map(({ state }) => state))]));
   const hasArrived = [...owned, ...roles].some(({ from }) => from !== undefined);
   const trouble = path === 'none' ? 'failed' : look && look.glyph !== 'online' ? look.role : undefined;
   const color = trouble ?? (hasArrived ? 'accent-text' : undefined);
   const count = roles.length === 0 ? '' : String(roles.length);
-  const wide = Math.min(width - 2, Math.max(24, Math.ceil(widthOf(count, detailStyle)) + 8));
+  const wide = Math.min(width - 2, Math.max(24, Math.ceil(textWidth(count, detailStyle)) + 8));
   return markBlock(width, 20, (left, y) => {
     const x = left + width / 2;
     const text = (fill: 'canvas' | 'text' | NonNullable<typeof color>) =>
@@ -221,7 +239,7 @@ function movesOf(cells: readonly Cell[]): readonly (readonly [from: number, to: 
 }
 
 /** The columns of the matrix. `edges` are the x of their borders, counted from the left of a row. */
-export interface Columns {
+export interface StorageColumns {
   readonly edges: readonly number[];
   readonly hasNames: boolean;
 }
@@ -229,7 +247,7 @@ export interface Columns {
 /** Space on each side of a border that an arrow crosses. */
 const arrowInset = 10;
 
-export function matrixCells(row: Row, { edges, hasNames }: Columns, input: ViewInput): Block {
+export function matrixCells(row: StorageRow, { edges, hasNames }: StorageColumns, input: ViewInput): LayoutBlock {
   const cells = cellsOf(row, input);
   const moves = movesOf(cells);
   const isBeside = ([from, to]: (typeof moves)[number]): boolean => hasNames && Math.abs(from - to) === 1;
@@ -277,7 +295,7 @@ export function matrixCells(row: Row, { edges, hasNames }: Columns, input: ViewI
 const maxListed = 4;
 
 /** Lists only the nodes that own, use or miss the disk. */
-export function listedCells(row: Row, width: number, input: ViewInput): Block {
+export function listedCells(row: StorageRow, width: number, input: ViewInput): LayoutBlock {
   const cells = cellsOf(row, input);
   const inner = width - 2 * padding;
   const owners = cells.filter(({ owned }) => owned.length > 0);
@@ -285,12 +303,12 @@ export function listedCells(row: Row, width: number, input: ViewInput): Block {
   const origin = owner?.owned[0]?.from;
   const pills =
     owner && owners.length === 1
-      ? [pill(row, owner, inner, line(`owner ${owner.name}`, origin && `from ${origin}`))]
+      ? [pill(row, owner, inner, joinDetails(`owner ${owner.name}`, origin && `from ${origin}`))]
       : [];
   const stateOf = ({ roles }: Pick<Cell, 'roles'>) =>
-    worst([...new Set(roles.filter((role) => !isOff(role)).map(({ state }) => state))]);
+    worstState([...new Set(roles.filter((role) => !isOff(role)).map(({ state }) => state))]);
   const hasArrived = ({ roles }: Cell): boolean => roles.some(({ from }) => from !== undefined);
-  const entries = merge(
+  const entries = mergeAlike(
     cells.filter(({ roles, path }) => roles.length > 0 || path === 'none'),
     input,
     {
@@ -310,7 +328,7 @@ export function listedCells(row: Row, width: number, input: ViewInput): Block {
       toggle,
       kind: 'node',
       name: toggle ? formatCount(members.length, 'node') : first.name,
-      detail: line(isCut ? 'no path' : undefined, used),
+      detail: joinDetails(isCut ? 'no path' : undefined, used),
       detailColor: isCut ? 'failed' : undefined,
       state: isCut ? 'failed' : stateOf({ roles }),
       style: hasArrived(first) ? 'moved' : 'card',

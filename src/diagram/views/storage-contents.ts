@@ -14,10 +14,10 @@ import {
   type FileLocation,
   type LocatedFile,
 } from '../files';
-import { merge } from '../filter/merge';
-import { firstOfEach, ids, volumeId } from '../ids';
-import { line, size } from '../labels';
-import { cardBlock, row, space, stack, type Block } from '../layout/blocks';
+import { mergeAlike } from '../filter/merge';
+import { uniqueById, ids, volumeId } from '../ids';
+import { joinDetails, size } from '../labels';
+import { cardBlock, row, space, stack, type LayoutBlock } from '../layout/blocks';
 import type { Card } from '../layout/card';
 import { stroke } from '../paint/marks';
 import type { ViewInput } from './input';
@@ -37,18 +37,18 @@ export function locationsOf(cluster: Cluster, { group, machines }: RoleInfo): re
 }
 
 /** A line of the list that unfolds under a disk. `depth` counts the parents of a differencing disk. */
-export interface Content extends Card {
+export interface DiskContent extends Card {
   readonly depth: number;
   readonly isFile: boolean;
   /** Declared size in bytes. */
   readonly bytes: number;
 }
 
-function plainContent(id: string, kind: Card['kind'], name: string, detail: string): Content {
+function plainContent(id: string, kind: Card['kind'], name: string, detail: string): DiskContent {
   return { id, element: id, kind, name, detail, depth: 0, isFile: false, bytes: 0 };
 }
 
-function fileContents(machines: readonly VirtualMachine[], key: string, cluster: Cluster): readonly Content[] {
+function fileContents(machines: readonly VirtualMachine[], key: string, cluster: Cluster): readonly DiskContent[] {
   const files = new Map<string, LocatedFile & { readonly machine: string }>();
   for (const machine of machines) {
     for (const file of locatedFilesOf(cluster, machine)) {
@@ -68,14 +68,14 @@ function fileContents(machines: readonly VirtualMachine[], key: string, cluster:
         : depth === 0 && parent !== undefined
           ? `differencing, parent ${parent}`
           : role;
-    const detail = line(what, bytes === undefined ? undefined : size(bytes));
+    const detail = joinDetails(what, bytes === undefined ? undefined : size(bytes));
     return { ...plainContent(ids.file(path), kind, path, detail), depth, isFile: true, bytes: bytes ?? 0 };
   });
 }
 
 /** Returns the volumes that are mounted in a folder of each disk, by the key of that disk. */
-export function mountPointsOf(cluster: Cluster): ReadonlyMap<string, readonly Content[]> {
-  const found = new Map<string, Content[]>();
+export function mountPointsOf(cluster: Cluster): ReadonlyMap<string, readonly DiskContent[]> {
+  const found = new Map<string, DiskContent[]>();
   for (const volume of cluster.volumes) {
     const host = hostVolumeOf(cluster, volume)?.disk;
     const disk = host === undefined ? undefined : cluster.disks.get(volume.disk);
@@ -96,9 +96,9 @@ export function contentsOf(
   key: string,
   disk: Disk | undefined,
   users: readonly Role[],
-  mounted: readonly Content[],
+  mounted: readonly DiskContent[],
   cluster: Cluster,
-): readonly Content[] {
+): readonly DiskContent[] {
   const machines = users.flatMap(({ info }) => info.machines);
   const attached = machines.filter(({ passthroughDisks }) => passthroughDisks.some((one) => one.disk.key === key));
   const shares = users
@@ -120,10 +120,10 @@ export function contentsOf(
           ),
         ]
       : [];
-  return firstOfEach([...passthrough, ...mounted, ...shares, ...fileContents(machines, key, cluster)]);
+  return uniqueById([...passthrough, ...mounted, ...shares, ...fileContents(machines, key, cluster)]);
 }
 
-export function countContents(contents: readonly Content[]): string {
+export function countContents(contents: readonly DiskContent[]): string {
   return formatCount(contents.length, contents.every(({ isFile }) => isFile) ? 'file' : 'item');
 }
 
@@ -133,8 +133,13 @@ const maxLines = 150;
 const indent = 20;
 const maxDepth = 6;
 
-export function contentList(contents: readonly Content[], scope: string, width: number, input: ViewInput): Block {
-  const entries = merge(contents, input, {
+export function contentList(
+  contents: readonly DiskContent[],
+  scope: string,
+  width: number,
+  input: ViewInput,
+): LayoutBlock {
+  const entries = mergeAlike(contents, input, {
     scope,
     over: maxLines,
     keyOf: ({ kind }) => (kind === 'differencing' ? 'vhd' : kind),

@@ -3,24 +3,33 @@
 import type { ClusterNode, Storage } from '../../model/elements';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatList } from '../../util/text';
-import { locationKey, type Root } from '../files';
-import { merge, type Entry } from '../filter/merge';
+import { locationKey, type PathRoot } from '../files';
+import { mergeAlike, type MergedEntry } from '../filter/merge';
 import { ids } from '../ids';
-import { formatRange, line, size, sizeOf } from '../labels';
-import { cardBlock, cardGrid, frame, row as sideBySide, space, stack, type Block } from '../layout/blocks';
+import { formatNameRange, joinDetails, size, formatUsage } from '../labels';
+import { cardBlock, cardGrid, frame, row as sideBySide, space, stack, type LayoutBlock } from '../layout/blocks';
 import { detailStyle, naturalWidth, setText, wordWidth, type Card } from '../layout/card';
 import { legend, type LegendItem } from '../layout/legend';
 import { icon } from '../paint/icons';
 import { filledBox, label, pathRing, stroke } from '../paint/marks';
 import { stateGlyph, stateLook } from '../paint/states';
-import { widthOf } from '../paint/text';
+import { textWidth } from '../paint/text';
 import { panelInk as ink } from '../paint/theme';
 import { element } from '../paint/tree';
-import { countDisks, diskNoun, disksOf, elementCard, hasPath, hasPathToCopy, storageCard, type OwnedDisk } from './elements';
+import {
+  countDisks,
+  diskNoun,
+  ownedDisksOf,
+  elementCard,
+  hasWorkingPath,
+  hasPathToCopy,
+  storageCard,
+  type OwnedDisk,
+} from './elements';
 import type { View, ViewInput } from './input';
 import { diskReplicaCards } from './replicas';
 import { roleCard, roleKey, roleNoun, roleOf, rolesOf, stateDetail, type Role } from './roles';
-import { describePaths, listedCells, matrixCells, type Columns, type Row } from './storage-cells';
+import { describePaths, listedCells, matrixCells, type StorageColumns, type StorageRow } from './storage-cells';
 import { contentList, contentsOf, countContents, locationsOf, mountPointsOf } from './storage-contents';
 
 /** All sizes are in px. */
@@ -42,13 +51,13 @@ const maxRows = 16;
 /** Everything that the rows of one diagram share. */
 interface Matrix {
   readonly input: ViewInput;
-  readonly columns: Columns | undefined;
+  readonly columns: StorageColumns | undefined;
   /** The roles that use each location, by its key. */
   readonly users: ReadonlyMap<string, readonly Role[]>;
   readonly mountPoints: ReturnType<typeof mountPointsOf>;
 }
 
-function columnsOf({ cluster, width, source }: ViewInput, roles: readonly Role[]): Columns | undefined {
+function columnsOf({ cluster, width, source }: ViewInput, roles: readonly Role[]): StorageColumns | undefined {
   const count = cluster.nodes.all.length;
   const each = (width - 2 * inset) / count;
   if (count === 0 || (count > maxColumns && each < minNamedColumn) || each < minColumn) return undefined;
@@ -59,7 +68,7 @@ function columnsOf({ cluster, width, source }: ViewInput, roles: readonly Role[]
 }
 
 /** A node above a narrow column: its name is below its state, and is upright if it is too long. */
-function narrowHead(card: Card, width: number, uprightHeight: number): Block {
+function narrowHead(card: Card, width: number, uprightHeight: number): LayoutBlock {
   const look = stateLook(card.state);
   const hasIcon = width >= 38;
   const height = uprightHeight > 0 ? uprightHeight + 32 : 44;
@@ -83,7 +92,7 @@ function narrowHead(card: Card, width: number, uprightHeight: number): Block {
 }
 
 /** The nodes above their columns, with lines to the storage below. */
-function columnHeads({ edges, hasNames }: Columns, disks: readonly OwnedDisk[], input: ViewInput): Block {
+function columnHeads({ edges, hasNames }: StorageColumns, disks: readonly OwnedDisk[], input: ViewInput): LayoutBlock {
   const { cluster, stateView } = input;
   const owned = groupBy(disks, ({ owner }) => owner);
   const gap = hasNames ? 8 : 2;
@@ -93,7 +102,7 @@ function columnHeads({ edges, hasNames }: Columns, disks: readonly OwnedDisk[], 
     const detail =
       own.length === 0
         ? 'owns no disk'
-        : `owns ${own.length === 1 ? formatRange(own) : formatCount(own.length, 'disk')}`;
+        : `owns ${own.length === 1 ? formatNameRange(own) : formatCount(own.length, 'disk')}`;
     return {
       ...elementCard(ids.node(node.name), 'node', node.name, state),
       detail,
@@ -104,7 +113,7 @@ function columnHeads({ edges, hasNames }: Columns, disks: readonly OwnedDisk[], 
   };
   const cards = cluster.nodes.all.map(cardOf);
   const narrowest = (edges[1] ?? 0) - gap - 1;
-  const longest = Math.ceil(Math.max(...cards.map(({ name }) => widthOf(name, { ...detailStyle, bold: true }))));
+  const longest = Math.ceil(Math.max(...cards.map(({ name }) => textWidth(name, { ...detailStyle, bold: true }))));
   const isWide = hasNames && (narrowest >= minWideHead || longest > narrowest - 4);
   const heads = cards.map((card, index) => {
     const width = (edges[index + 1] ?? 0) - (edges[index] ?? 0) - gap;
@@ -121,7 +130,7 @@ function columnHeads({ edges, hasNames }: Columns, disks: readonly OwnedDisk[], 
       if (!storage || second) return;
       for (const [index, node] of cluster.nodes.all.entries()) {
         const x = left + inset + Math.round(((edges[index] ?? 0) + (edges[index + 1] ?? 0)) / 2);
-        const style = hasPath(node, storage, input) && stateView.nodeState(node) !== 'down' ? 'link' : 'broken';
+        const style = hasWorkingPath(node, storage, input) && stateView.nodeState(node) !== 'down' ? 'link' : 'broken';
         canvas.lines.push({
           points: [
             { x, y: y + all.height - 1 },
@@ -138,24 +147,29 @@ function describeDisk({ disk, kind, owner }: OwnedDisk, usedBytes: number, { inp
   const { size: bytes, clustered } = disk.values;
   const guest = input.stateView.guestClusterOf(disk);
   const paths = disk.volumes.flatMap(({ path }) => path?.text ?? []).join(', ');
-  return line(
+  return joinDetails(
     guest
       ? `owner ${owner ?? 'none'} in ${guest.name}`
       : columns?.hasNames === false && owner !== undefined
         ? `owner ${owner}`
         : paths,
-    bytes === undefined ? undefined : usedBytes > 0 ? sizeOf(usedBytes, bytes) : size(bytes),
+    bytes === undefined ? undefined : usedBytes > 0 ? formatUsage(usedBytes, bytes) : size(bytes),
     kind === 'witness' ? 'has a vote' : undefined,
     clustered ? undefined : 'not clustered',
   );
 }
 
 /** Names the roles below cells with counts: all if they are few or unfolded, else the selected and found ones. */
-function roleList(row: Row, isUnfolded: boolean, width: number, { input, columns }: Matrix): Block | undefined {
+function roleList(
+  row: StorageRow,
+  isUnfolded: boolean,
+  width: number,
+  { input, columns }: Matrix,
+): LayoutBlock | undefined {
   if (columns?.hasNames === true) return undefined;
   const roles =
     isUnfolded || row.users.length <= maxAlwaysListed ? row.users : row.users.filter(({ id }) => input.pinned.has(id));
-  const cards = merge(roles, input, { scope: `roles:${row.id}`, over: 12, keyOf: roleKey }).map((entry): Card => {
+  const cards = mergeAlike(roles, input, { scope: `roles:${row.id}`, over: 12, keyOf: roleKey }).map((entry): Card => {
     const card = roleCard(entry, input.cluster);
     return entry.toggle
       ? card
@@ -172,11 +186,11 @@ function roleList(row: Row, isUnfolded: boolean, width: number, { input, columns
 /** A row: its title with the link that unfolds it, its cells, and what is unfolded. */
 function rowBlock(
   title: Card,
-  row: Row,
+  row: StorageRow,
   contents: ReturnType<typeof contentsOf>,
   width: number,
   matrix: Matrix,
-): Block {
+): LayoutBlock {
   const { input, columns } = matrix;
   const id = `contents:${row.id}`;
   const hasNames = columns?.hasNames === true || row.users.length <= maxAlwaysListed;
@@ -192,7 +206,7 @@ function rowBlock(
     toggle: { id, unfolded: isUnfolded },
   };
   const linkWidth = canUnfold ? naturalWidth(link) : 0;
-  const card: Card = { ...title, bold: true, description: line(title.description, describePaths(row, input)) };
+  const card: Card = { ...title, bold: true, description: joinDetails(title.description, describePaths(row, input)) };
   const text = setText(card, width, linkWidth);
   const isHead = title.toggle?.unfolded === true || (row.storage === undefined && row.users.length === 0);
   const cells = isHead ? undefined : columns ? matrixCells(row, columns, input) : listedCells(row, width, input);
@@ -217,17 +231,22 @@ function rowBlock(
 }
 
 function diskRow(
-  { id, members, toggle }: Entry<OwnedDisk>,
+  { id, members, toggle }: MergedEntry<OwnedDisk>,
   storage: Storage | undefined,
   width: number,
   matrix: Matrix,
-): Block {
+): LayoutBlock {
   const { input, users: usersOf, mountPoints } = matrix;
   const [first] = members;
   const { disk, kind, name, state } = first;
   const users = [...new Set(members.flatMap((one) => usersOf.get(one.disk.key) ?? []))];
   const isInGuest = input.stateView.guestClusterOf(disk) !== undefined;
-  const row: Row = { id, disks: members, users: isInGuest ? [] : users, storage: isInGuest ? undefined : storage };
+  const row: StorageRow = {
+    id,
+    disks: members,
+    users: isInGuest ? [] : users,
+    storage: isInGuest ? undefined : storage,
+  };
   if (toggle) {
     const origins = new Set(members.map(({ from }) => from));
     const origin = origins.size === 1 ? (first.from ?? '') : formatCount(origins.size, 'node');
@@ -240,7 +259,7 @@ function diskRow(
       kind,
       name: countDisks(members),
       state,
-      detail: formatRange(members),
+      detail: formatNameRange(members),
       ...(stateDetail(state) ?? moved),
     };
     return rowBlock(title, row, [], width, matrix);
@@ -255,19 +274,19 @@ function diskRow(
   const trouble = stateDetail(state);
   const title = {
     ...elementCard(id, isPassthrough ? 'passthrough' : kind, name, state),
-    detail: line(trouble?.detail, detail),
+    detail: joinDetails(trouble?.detail, detail),
     description:
       first.owner === undefined || detail.includes(`owner ${first.owner}`) ? undefined : `owner ${first.owner}`,
   };
   return rowBlock(title, row, contents, width, matrix);
 }
 
-function storageFrame(storage: Storage | undefined, disks: readonly OwnedDisk[], matrix: Matrix): Block {
+function storageFrame(storage: Storage | undefined, disks: readonly OwnedDisk[], matrix: Matrix): LayoutBlock {
   const { input } = matrix;
   const base: Card = storage ? storageCard(storage, input) : { id: 'no storage', kind: 'lane', name: 'No storage' };
   const isUsedBySelection = ({ disk }: OwnedDisk): boolean =>
     input.pinned.size > 0 && (matrix.users.get(disk.key)?.some(({ id }) => input.pinned.has(id)) ?? false);
-  const entries = merge(disks, input, {
+  const entries = mergeAlike(disks, input, {
     scope: base.id,
     over: input.cluster.disks.all.length > maxRows ? 2 : Infinity,
     keyOf: ({ kind, state, from, disk }) =>
@@ -280,19 +299,22 @@ function storageFrame(storage: Storage | undefined, disks: readonly OwnedDisk[],
   const replicas = storage ? diskReplicaCards(storage, input) : [];
   const card: Card = {
     ...base,
-    detail: line(base.detail, disks.length > 0 ? countDisks(disks) : replicas.length > 0 ? 'only replicas' : 'no disks'),
+    detail: joinDetails(
+      base.detail,
+      disks.length > 0 ? countDisks(disks) : replicas.length > 0 ? 'only replicas' : 'no disks',
+    ),
     style: 'frame',
   };
   return frame(card, input.width, stack([...rows, cardGrid(replicas, input.width - 2 * inset)], rowGap), { inset });
 }
 
 /** Files on local drives, on shares of other servers and on volumes that are not declared. */
-function rootsFrame(roots: readonly Root[], matrix: Matrix): Block | undefined {
+function rootsFrame(roots: readonly PathRoot[], matrix: Matrix): LayoutBlock | undefined {
   const { input } = matrix;
   if (roots.length === 0) return undefined;
   const width = input.width - 2 * inset;
   const items = roots.map((root) => ({ ...root, id: `root:${root.name}`, key: locationKey(root) }));
-  const rows = merge(items, input, { scope: 'roots', over: maxRows, keyOf: ({ detail }) => detail }).map(
+  const rows = mergeAlike(items, input, { scope: 'roots', over: maxRows, keyOf: ({ detail }) => detail }).map(
     ({ id, members, toggle }) => {
       const [{ name, detail, key }] = members;
       const users = [...new Set(members.flatMap((one) => matrix.users.get(one.key) ?? []))];
@@ -322,7 +344,7 @@ function summarize(disks: readonly OwnedDisk[], input: ViewInput): View['sentenc
   const [first] = owners;
   if (!first) return { lead: disks.length === 0 ? 'The design has no disks' : 'No node owns a disk', rest: '.' };
   const what = (some: readonly OwnedDisk[]): string => {
-    if (some.length === 1) return formatRange(some);
+    if (some.length === 1) return formatNameRange(some);
     if (some.length < disks.length) return countDisks(some);
     return some.length === 2 ? `both ${diskNoun(some)}s` : `all ${countDisks(some)}`;
   };
@@ -365,7 +387,7 @@ export function storageView(input: ViewInput): View {
   const guestRoles = cluster.guestClusters.all.flatMap(({ groups }) => groups.map((group) => roleOf(group, input)));
   const roles = rolesOf(input);
   const users = new Map<string, Role[]>();
-  const roots = new Map<string, Root>();
+  const roots = new Map<string, PathRoot>();
   for (const role of [...roles, ...guestRoles]) {
     for (const location of locationsOf(cluster, role.info)) {
       const key = locationKey(location);
@@ -375,7 +397,7 @@ export function storageView(input: ViewInput): View {
       if (typeof location !== 'string' && role.info.group?.guestCluster === undefined) roots.set(key, location);
     }
   }
-  const disks = disksOf(input);
+  const disks = ownedDisksOf(input);
   const witnessLast = disks.toSorted((one, other) => Number(one.kind === 'witness') - Number(other.kind === 'witness'));
   const byStorage = groupBy(witnessLast, ({ storage }) => storage);
   const matrix: Matrix = { input, columns: columnsOf(input, roles), users, mountPoints: mountPointsOf(cluster) };

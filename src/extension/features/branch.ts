@@ -64,9 +64,9 @@ class BranchPanel extends PagePanel<ToBranchPage> {
       },
     });
     this.add(
-      server.on(stepNotification, ({ session, moment }) => {
+      server.on(stepNotification, ({ session, currentStep }) => {
         const side = sideOf(session);
-        if (!side || !moment) return;
+        if (!side || !currentStep) return;
         lead = side;
         compare();
       }),

@@ -5,7 +5,7 @@ import {
   looseMachinesRequest,
   highAvailabilityPlanRequest,
   type HighAvailabilityCheck,
-  type HighAvailabilityPlan,
+  type HighAvailabilityPlanView,
 } from '../../protocol/high-availability';
 import type { DesignServer } from '../shared/client';
 import { commands, registerCommand } from '../shared/commands';
@@ -18,23 +18,23 @@ const showReport = 'Show Report';
 /** Maximum number of phrases in the notification. The report contains all. */
 const maxPhrases = 3;
 
-async function openReport({ report }: HighAvailabilityPlan): Promise<void> {
+async function openReport({ report }: HighAvailabilityPlanView): Promise<void> {
   const document = await vscode.workspace.openTextDocument({ language: 'markdown', content: report });
   await vscode.window.showTextDocument(document, { viewColumn: vscode.ViewColumn.Beside });
 }
 
-function summarizePlan({ machine, summary }: HighAvailabilityPlan): string {
+function summarizePlan({ machine, summary }: HighAvailabilityPlanView): string {
   const more = summary.length - maxPhrases;
   const shown = summary.slice(0, maxPhrases).join('. ');
-  return `${machine} is now highly available. ${shown}.${more > 0 ? ` And ${String(more)} more.` : ''}`;
+  return `${machine} is now highly available. ${shown}.${more > 0 ? ` And ${more} more.` : ''}`;
 }
 
 /**
  * Requests the plan for the current design. First opens the files that it changes, so that their versions can be
  * compared.
  */
-async function planFor(uri: vscode.Uri, machine: string, server: DesignServer): Promise<HighAvailabilityPlan> {
-  const ask = async (): Promise<HighAvailabilityPlan> => {
+async function planFor(uri: vscode.Uri, machine: string, server: DesignServer): Promise<HighAvailabilityPlanView> {
+  const ask = async (): Promise<HighAvailabilityPlanView> => {
     const plan = await server.request(highAvailabilityPlanRequest, { uri: uri.toString(), machine });
     if (!plan) throw new UserError(`The design has no unclustered virtual machine ${machine}.`);
     return plan;
@@ -102,7 +102,7 @@ function section(title: string, lines: readonly Line[]): readonly Line[] {
   return lines.length > 0 ? [heading(title), ...lines] : [];
 }
 
-function linesOf({ checks, summary }: HighAvailabilityPlan): readonly Line[] {
+function linesOf({ checks, summary }: HighAvailabilityPlanView): readonly Line[] {
   const lines = (severity: HighAvailabilityCheck['severity']): readonly Line[] =>
     checks
       .filter((check) => check.severity === severity)
@@ -125,7 +125,7 @@ function linesOf({ checks, summary }: HighAvailabilityPlan): readonly Line[] {
   ];
 }
 
-function question({ checks }: HighAvailabilityPlan, isChanged: boolean): string {
+function question({ checks }: HighAvailabilityPlanView, isChanged: boolean): string {
   if (checks.some(({ severity }) => severity === 'error')) {
     return 'Fix these problems first. Select a problem to go to it.';
   }
@@ -134,8 +134,8 @@ function question({ checks }: HighAvailabilityPlan, isChanged: boolean): string 
 }
 
 /** Shows the plan and asks the user what to do. `isChanged`: the plan is shown again because the design has changed. */
-export async function askForConfirmation(
-  plan: HighAvailabilityPlan,
+async function askForConfirmation(
+  plan: HighAvailabilityPlanView,
   isChanged: boolean,
 ): Promise<ConfirmationAnswer | undefined> {
   const picked = await vscode.window.showQuickPick(linesOf(plan), {
@@ -147,7 +147,7 @@ export async function askForConfirmation(
 }
 
 /** Asks the user for a virtual machine. The one at the cursor comes first. undefined if the user cancels. */
-export async function pickMachine(uri: vscode.Uri, server: DesignServer): Promise<string | undefined> {
+async function pickMachine(uri: vscode.Uri, server: DesignServer): Promise<string | undefined> {
   const cursor = editorOf(uri)?.selection.active;
   const machines = await server.request(looseMachinesRequest, {
     uri: uri.toString(),

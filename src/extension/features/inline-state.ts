@@ -106,8 +106,8 @@ export const registerInlineState: Feature = ({ log, server }) => {
   };
 
   disposables.add(
-    server.on(stepNotification, ({ session, moment }) => {
-      if (moment) sessions.add(session);
+    server.on(stepNotification, ({ session, currentStep }) => {
+      if (currentStep) sessions.add(session);
       else sessions.delete(session);
       refresh();
     }),

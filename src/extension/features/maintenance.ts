@@ -1,6 +1,6 @@
 /** *Plan Maintenance*: drains and updates all nodes, one after the other. */
 import type { MaintenanceValues } from '../../protocol/maintenance';
-import { isTexts } from '../../protocol/parse';
+import { isStringList } from '../../protocol/parse';
 import { numbersWithin, type PlanPageOptions } from '../shared/plan-page';
 
 /** Updates of up to a week, and a speed in Gbit/s. */
@@ -16,7 +16,7 @@ export const maintenancePlan: PlanPageOptions = {
     const { order, start } = values;
     return {
       ...numbersWithin(values, limits),
-      ...(isTexts(order) && { order }),
+      ...(isStringList(order) && { order }),
       ...(typeof start === 'string' && timeOfDay.test(start) && { start }),
     };
   },

@@ -1,4 +1,4 @@
-/** *Open Manual…*: shows the pages of the manual and of the rules in the editor. */
+/** The commands that help the user: *Open Manual…*, *Show Log* and *Restart Language Server*. */
 
 import * as vscode from 'vscode';
 import { commands, registerCommand } from '../shared/commands';
@@ -28,10 +28,10 @@ async function choosePage(): Promise<string | undefined> {
 }
 
 /**
- * Registers the command that opens the manual. Also provides its pages as documents if the editor cannot open them in
- * the folder of the extension.
+ * Registers these commands. Also provides the pages of the manual as documents if the editor cannot open them in the
+ * folder of the extension.
  */
-export const registerRulePages: Feature = ({ extensionUri, log }) => {
+export const registerManual: Feature = ({ extensionUri, log, server }) => {
   const disposables = createDisposables();
   disposables.add(
     vscode.workspace.registerTextDocumentContentProvider(rulePageScheme, {
@@ -49,5 +49,11 @@ export const registerRulePages: Feature = ({ extensionUri, log }) => {
       await showMarkdown(vscode.Uri.joinPath(manualOf(extensionUri), page).with({ fragment }));
     }),
   );
+  disposables.add(
+    registerCommand(log, commands.showLog, 'show the log', () => {
+      log.show();
+    }),
+  );
+  disposables.add(registerCommand(log, commands.restartServer, 'restart the language server', () => server.restart()));
   return disposables;
 };

@@ -1,6 +1,6 @@
 /** *Verify Failure Tolerance*: simulates each failure. The same results give the single points of failure and the availability. */
 import * as vscode from 'vscode';
-import { isPosition, isTexts } from '../../protocol/parse';
+import { isPosition, isStringList } from '../../protocol/parse';
 import {
   stopToleranceNotification,
   toleranceDetailsRequest,
@@ -26,7 +26,7 @@ const maxFailures = 3;
 function parseChoice({ failures, kinds }: Readonly<Record<string, unknown>>): ToleranceChoice {
   return {
     failures: isPosition(failures) ? Math.min(maxFailures, Math.max(1, failures)) : 1,
-    kinds: isTexts(kinds) ? kinds : undefined,
+    kinds: isStringList(kinds) ? kinds : undefined,
   };
 }
 

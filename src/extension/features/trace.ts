@@ -15,15 +15,15 @@ import type { DesignServer } from '../shared/client';
 import { commands, registerCommand } from '../shared/commands';
 import { revealRange } from '../shared/designs';
 import { guard, UserError } from '../shared/errors';
-import { fileNameOf } from '../shared/files';
+import { fileNameOfUri } from '../shared/files';
 import type { Feature, Services } from '../shared/services';
 import { writeWhole } from '../shared/write';
 
 /** Type of the editor that opens `.hatrace` files. */
 const editorType = 'hacluster.trace';
 
-const ending = 'hatrace';
-const filters = { 'HA Cluster trace': [ending] };
+const traceExtension = 'hatrace';
+const filters = { 'HA Cluster trace': [traceExtension] };
 
 /**
  * Maximum length of the run's name in a file name. File systems allow 255 bytes, and the name of the design comes
@@ -41,8 +41,8 @@ function asFileName(text: string): string {
 function defaultTarget(uri: vscode.Uri, name: string): vscode.Uri | undefined {
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
   const beside = uri.scheme === 'untitled' ? folder : vscode.Uri.joinPath(uri, '..');
-  const design = fileNameOf(uri).replace(/\.hacluster$/, '');
-  return beside && vscode.Uri.joinPath(beside, `${design}-${asFileName(name)}.${ending}`);
+  const design = fileNameOfUri(uri).replace(/\.hacluster$/, '');
+  return beside && vscode.Uri.joinPath(beside, `${design}-${asFileName(name)}.${traceExtension}`);
 }
 
 async function saveTrace({ server, version }: Services, uri: vscode.Uri, given: unknown): Promise<void> {
@@ -96,7 +96,7 @@ export const registerTraces: Feature = (services) => {
     resolveCustomEditor: async ({ uri }, panel) => {
       const allowed = [commands.openTrace, commands.runTraceAgain];
       panel.webview.options = { enableCommandUris: allowed, localResourceRoots: [] };
-      const result = await guard(log, 'open the trace', () => readTrace(server, uri));
+      const result = await guard(log, 'open the trace', () => requestTrace(server, uri));
       if (!result) return;
       panel.webview.html = tracePage(uri, result);
       // If VS Code restores the tab in the background, the trace is only opened when the user asks for it.
@@ -111,7 +111,7 @@ const asText = 'Open as Text';
 const again = 'Rerun with Current Design';
 
 async function reportDamaged({ message, at }: DamagedTrace, uri: vscode.Uri): Promise<void> {
-  const choice = await vscode.window.showErrorMessage(`${fileNameOf(uri)}: ${message}`, asText);
+  const choice = await vscode.window.showErrorMessage(`${fileNameOfUri(uri)}: ${message}`, asText);
   if (choice !== asText) return;
   const { line, character } = at ?? { line: 0, character: 0 };
   await revealRange(uri, new vscode.Range(line, character, line, character));
@@ -120,7 +120,7 @@ async function reportDamaged({ message, at }: DamagedTrace, uri: vscode.Uri): Pr
 async function reportStale(located: LocatedTrace): Promise<void> {
   const { uri, program } = located;
   const choice = await vscode.window.showWarningMessage(
-    `${fileNameOf(program)} has changed since ${fileNameOf(uri)} was saved. The saved run is shown. Elements that did not change in it are shown as in the current design.`,
+    `${fileNameOfUri(program)} has changed since ${fileNameOfUri(uri)} was saved. The saved run is shown. Elements that did not change in it are shown as in the current design.`,
     again,
   );
   if (choice === again) await startTrace(located, 'again');
@@ -130,7 +130,7 @@ async function reportStale(located: LocatedTrace): Promise<void> {
  * Opens a saved trace in a debug session, or reports why it cannot be opened. If the design has changed since, the user
  * can rerun the trace with the current design.
  */
-export async function openTrace({ log, server }: Services, uri: vscode.Uri): Promise<void> {
+async function openTrace({ log, server }: Services, uri: vscode.Uri): Promise<void> {
   const located = await locateTrace(server, uri);
   if (!located) return;
   if ('kind' in located) {
@@ -142,7 +142,7 @@ export async function openTrace({ log, server }: Services, uri: vscode.Uri): Pro
 }
 
 /** Simulates the actions of a saved trace with the current design. */
-export async function runTraceAgain({ log, server }: Services, uri: vscode.Uri): Promise<void> {
+async function runTraceAgain({ log, server }: Services, uri: vscode.Uri): Promise<void> {
   const located = await locateTrace(server, uri);
   if (!located) return;
   if ('kind' in located) void guard(log, 'show the file', () => reportDamaged(located, uri));
@@ -183,7 +183,7 @@ function contentOf(uri: vscode.Uri, result: OpenTraceResult): string {
     row('Design', `${file} (${state})`),
     row('Actions', faults.join(', ')),
     row('Events', String(events)),
-    ...(all > 0 ? [row('Expectations', `${String(passed)} of ${String(all)} passed`)] : []),
+    ...(all > 0 ? [row('Expectations', `${passed} of ${all} passed`)] : []),
     row('Saved by', madeBy),
     '</table>',
     commandLink(commands.openTrace, uri, 'Step Through'),
@@ -192,7 +192,7 @@ function contentOf(uri: vscode.Uri, result: OpenTraceResult): string {
 }
 
 /** Returns the page of a `.hatrace` file, with a summary of the run and its commands. It contains no scripts. */
-export function tracePage(uri: vscode.Uri, result: OpenTraceResult): string {
+function tracePage(uri: vscode.Uri, result: OpenTraceResult): string {
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -226,7 +226,7 @@ async function askForDesign(file: string): Promise<vscode.Uri | undefined> {
 }
 
 /** Reads a trace. If its design is found, it is opened, so that the server can check whether it has changed. */
-export async function readTrace(server: DesignServer, uri: vscode.Uri): Promise<OpenTraceResult> {
+async function requestTrace(server: DesignServer, uri: vscode.Uri): Promise<OpenTraceResult> {
   const address = uri.toString();
   const first = await server.request(openTraceRequest, { uri: address });
   if (first.kind === 'damaged' || first.program === null) return first;
@@ -235,11 +235,8 @@ export async function readTrace(server: DesignServer, uri: vscode.Uri): Promise<
 }
 
 /** Reads a trace and finds its design. If necessary, the user is asked for the file; undefined if the user cancels. */
-export async function locateTrace(
-  server: DesignServer,
-  uri: vscode.Uri,
-): Promise<LocatedTrace | DamagedTrace | undefined> {
-  const found = await readTrace(server, uri);
+async function locateTrace(server: DesignServer, uri: vscode.Uri): Promise<LocatedTrace | DamagedTrace | undefined> {
+  const found = await requestTrace(server, uri);
   if (found.kind === 'damaged') return found;
   if (found.program !== null) return { uri, program: vscode.Uri.parse(found.program), trace: found };
   const program = await askForDesign(found.file);
@@ -250,13 +247,13 @@ export async function locateTrace(
 }
 
 /** Starts a debug session that shows the saved run, or one that simulates the same actions with the current design. */
-export async function startTrace({ uri, program, trace }: LocatedTrace, how: 'as it was' | 'again'): Promise<void> {
+async function startTrace({ uri, program, trace }: LocatedTrace, how: 'as it was' | 'again'): Promise<void> {
   const { scenario, written, faults, until } = trace;
   const what = written && how === 'again' ? { scenario } : { faults };
   const configuration = {
     type: languageId,
     request: 'launch',
-    name: how === 'again' ? scenario : `${scenario} (${fileNameOf(uri)})`,
+    name: how === 'again' ? scenario : `${scenario} (${fileNameOfUri(uri)})`,
     program: program.toString(),
     ...what,
     ...(until !== null && { until }),

@@ -12,7 +12,7 @@ import { languageId, type ServerOptions } from '../../protocol/server';
 import { createDisposables, type Disposable } from './async';
 import { commands } from './commands';
 import { UserError } from './errors';
-import { answerForFiles } from './files';
+import { answerFileRequests } from './files';
 
 /** The language server. It starts when the first design is opened or the first request is sent. */
 export interface DesignServer extends Disposable {
@@ -52,7 +52,7 @@ export function createDesignServer(
     initializationOptions,
     uriConverters: { code2Protocol: (uri) => uri.toString(), protocol2Code: (uri) => uriFromServer(uri, rulePages) },
   });
-  for (const one of answerForFiles(client)) disposables.add(one);
+  for (const one of answerFileRequests(client)) disposables.add(one);
 
   /** Checks whether the server has stopped permanently. If the client is restarting it, its state is "starting". */
   const hasDied = (): boolean => started !== undefined && client.state === State.Stopped;

@@ -40,7 +40,7 @@ export function sameUri(one: vscode.Uri, other: vscode.Uri): boolean {
 }
 
 /** Returns the items that belong to the same design as a file. `programOf` returns the URI of an item's design. */
-export async function ofDesign<T>(
+export async function filterByDesign<T>(
   server: DesignServer,
   uri: vscode.Uri,
   items: readonly T[],

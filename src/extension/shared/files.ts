@@ -23,7 +23,7 @@ const reasons: Readonly<Record<string, string>> = {
 };
 
 /** Returns the file name in a URI. */
-export function fileNameOf(uri: vscode.Uri): string {
+export function fileNameOfUri(uri: vscode.Uri): string {
   return uri.path.slice(uri.path.lastIndexOf('/') + 1);
 }
 
@@ -56,6 +56,6 @@ async function findFiles({ folders, most }: FindFilesParams): Promise<FindFilesR
  * Answers the server's requests for files. The server may not have access itself, for example in a browser or a virtual
  * file system.
  */
-export function answerForFiles(client: BaseLanguageClient): readonly Disposable[] {
+export function answerFileRequests(client: BaseLanguageClient): readonly Disposable[] {
   return [client.onRequest(readFileRequest, readFile), client.onRequest(findFilesRequest, findFiles)];
 }

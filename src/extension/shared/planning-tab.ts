@@ -14,7 +14,7 @@ import { isRecord } from '../../protocol/parse';
 import { createDisposables } from './async';
 import { commands, registerCommand, type CommandId } from './commands';
 import { sameUri } from './designs';
-import { fileNameOf } from './files';
+import { fileNameOfUri } from './files';
 import { PageChannel, PagePanel, besideEditor, type PagePanelOptions, type PageParser } from './page-panel';
 import type { Feature, Services } from './services';
 
@@ -72,7 +72,7 @@ export interface PlanningState {
  * Validates the saved state of a tab. In version 0.2.0 each page had its own type of panel and saved only its own
  * state; `page` names the page of such a panel.
  */
-export function parsePlanningState(state: unknown, page?: PlanningPageName): PlanningState | undefined {
+function parsePlanningState(state: unknown, page?: PlanningPageName): PlanningState | undefined {
   if (!isRecord(state)) return undefined;
   const { uri, view, pages } = state;
   if (typeof uri !== 'string' || uri === '') return undefined;
@@ -116,7 +116,7 @@ class PlanningTab extends PagePanel<ToPlanningTab> {
     options: Pick<PagePanelOptions, 'panel' | 'onActivity'>,
   ) {
     const uri = vscode.Uri.parse(state.uri);
-    super(services, { ...options, bundle: 'planning', title: `Planning: ${fileNameOf(uri)}` });
+    super(services, { ...options, bundle: 'planning', title: `Planning: ${fileNameOfUri(uri)}` });
     this.uri = uri;
     this.#services = services;
     this.#pages = pages;

@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import type { ReportOptions } from '../../protocol/result';
-import { fileNameOf } from './files';
+import { fileNameOfUri } from './files';
 import { showMarkdown } from './manual';
 import { columnOfPages } from './page-panel';
 import { writeWhole } from './write';
@@ -10,15 +10,15 @@ import { writeWhole } from './write';
 /** Asks where to save a text that was made from a design, beside it at first, and saves it. Returns whether it was saved. */
 export async function saveBeside(
   design: vscode.Uri,
-  { label, ending }: { readonly label: string; readonly ending: string },
+  { label, suffix }: { readonly label: string; readonly suffix: string },
   text: string,
 ): Promise<boolean> {
-  const name = fileNameOf(design).replace(/\.hacluster$/i, '');
+  const name = fileNameOfUri(design).replace(/\.hacluster$/i, '');
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
   const beside = design.scheme === 'untitled' ? folder : vscode.Uri.joinPath(design, '..');
   const target = await vscode.window.showSaveDialog({
-    ...(beside && { defaultUri: vscode.Uri.joinPath(beside, `${name}${ending}`) }),
-    filters: { [label]: [ending.split('.').at(-1) ?? ''] },
+    ...(beside && { defaultUri: vscode.Uri.joinPath(beside, `${name}${suffix}`) }),
+    filters: { [label]: [suffix.split('.').at(-1) ?? ''] },
   });
   if (target) await writeWhole(vscode.workspace.fs, target, new TextEncoder().encode(text));
   return target !== undefined;
@@ -29,8 +29,8 @@ const reportPanelType = 'hacluster.report';
 const filters = { 'HTML page': ['html'], Markdown: ['md'] };
 
 /** Asks where to save a report: at first beside the design or, if it was never saved, in the workspace. */
-export async function askForReportFile(design: vscode.Uri, ending: string): Promise<vscode.Uri | undefined> {
-  const name = `${fileNameOf(design).replace(/\.hacluster$/, '')}-${ending}.html`;
+export async function askForReportFile(design: vscode.Uri, suffix: string): Promise<vscode.Uri | undefined> {
+  const name = `${fileNameOfUri(design).replace(/\.hacluster$/, '')}-${suffix}.html`;
   const folder =
     design.scheme === 'untitled' ? vscode.workspace.workspaceFolders?.[0]?.uri : vscode.Uri.joinPath(design, '..');
   const beside = folder && { defaultUri: vscode.Uri.joinPath(folder, name) };
@@ -52,7 +52,12 @@ export function reportOptions(target: vscode.Uri, version: string): ReportOption
 /** Shows an HTML report in a tab. It cannot run scripts or load files, and has a content security policy of its own. */
 function showHtmlReport(target: vscode.Uri, html: string): void {
   const options = { enableScripts: false, enableFindWidget: true, localResourceRoots: [] };
-  const { webview } = vscode.window.createWebviewPanel(reportPanelType, fileNameOf(target), columnOfPages(), options);
+  const { webview } = vscode.window.createWebviewPanel(
+    reportPanelType,
+    fileNameOfUri(target),
+    columnOfPages(),
+    options,
+  );
   webview.html = html;
 }
 
@@ -60,7 +65,7 @@ function showHtmlReport(target: vscode.Uri, html: string): void {
 async function offerBrowser(target: vscode.Uri): Promise<void> {
   if (vscode.env.uiKind !== vscode.UIKind.Desktop || vscode.env.remoteName !== undefined) return;
   const open = 'Open in Browser';
-  const chosen = await vscode.window.showInformationMessage(`Saved ${fileNameOf(target)}.`, open);
+  const chosen = await vscode.window.showInformationMessage(`Saved ${fileNameOfUri(target)}.`, open);
   if (chosen === open) await vscode.env.openExternal(target);
 }
 

@@ -28,7 +28,7 @@ function isInGuests({ subject }: TraceEvent): boolean {
 }
 
 /** The time from the first action to the first reaction of the host cluster or, if it has none, of a cluster in its virtual machines. */
-function reactionFigure({ events }: Run): ResultView['figures'][number] {
+function reactionFigure({ events }: Run): ResultView['metrics'][number] {
   const label = 'until the failure was detected';
   const action = events.find(({ kind }) => kind === 'action');
   if (!action) return { value: '–', label, why: 'The scenario has no action.' };
@@ -40,7 +40,7 @@ function reactionFigure({ events }: Run): ResultView['figures'][number] {
   return { value: formatTime(first.time_ms - action.time_ms), label, why: `${first.text}.` };
 }
 
-function figuresOf(cluster: Cluster, run: Run, table: OutageTable): ResultView['figures'] {
+function figuresOf(cluster: Cluster, run: Run, table: OutageTable): ResultView['metrics'] {
   const [longest] = table.rows;
   const simulator = new FailureSimulator(cluster);
   const { down, unprotected, interrupted } = simulator.evaluate(run);
@@ -112,7 +112,7 @@ export function resultView(
     scenario: input.scenario,
     subtitle: `${cluster.name}, simulated to ${formatTime(end_ms)}, ${countOf(events.length, 'event')}`,
     verdict: runVerdict(run, table, isRunningAtEnd(cluster, run)),
-    figures: figuresOf(cluster, run, table),
+    metrics: figuresOf(cluster, run, table),
     end_ms,
     folds: omittedIntervals(
       events.map(({ time_ms }) => time_ms),
@@ -270,7 +270,7 @@ export function resultReport(
   remedies: readonly RemedyRow[] | undefined,
   { format, origin }: ReportOptions,
 ): string {
-  const { scenario, subtitle, verdict, figures } = result;
+  const { scenario, subtitle, verdict, metrics: figures } = result;
   const report: ReportDocument = {
     kind: 'simulation report',
     name: scenario,

@@ -9,7 +9,7 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group, VirtualMachine } from '../../model/elements';
 import { bytesPerMb, formatMemory, nodeMb } from '../../model/memory';
 import { nodesThatCanTake } from '../../model/owners';
-import type { Choice } from '../../protocol/side-bar';
+import type { ValueChoice } from '../../protocol/side-bar';
 import { groupBy } from '../../util/arrays';
 import { formatState, someOf } from '../../util/text';
 
@@ -32,7 +32,7 @@ function sizeChoices(
   usual: readonly number[],
   fallback: number,
   existing: readonly Sized[],
-): readonly Choice<number>[] {
+): readonly ValueChoice<number>[] {
   const bySize = groupBy(existing, ({ bytes }) => bytes);
   const [mostUsed] = [...bySize].sort(([, one], [, other]) => other.length - one.length);
   const sizes = new Set([mostUsed?.[0] ?? fallback * GB, ...usual.map((gb) => gb * GB)]);
@@ -47,7 +47,10 @@ function memoryOfAll(elements: readonly (ClusterNode | VirtualMachine)[]): reado
 }
 
 /** Returns sizes for the memory of an element or, without one, of a new virtual machine. */
-export function memoryChoices(cluster: Cluster, element?: ClusterNode | VirtualMachine): readonly Choice<number>[] {
+export function memoryChoices(
+  cluster: Cluster,
+  element?: ClusterNode | VirtualMachine,
+): readonly ValueChoice<number>[] {
   const machines = memoryOfAll(cluster.virtualMachines.all);
   const largestNode = Math.max(0, ...cluster.nodes.all.map(nodeMb)) * bytesPerMb;
   if (!element)
@@ -64,14 +67,14 @@ export function memoryChoices(cluster: Cluster, element?: ClusterNode | VirtualM
           4,
           machines,
         );
-  const describe = ({ value, description }: Choice<number>): string => {
+  const describe = ({ value, description }: ValueChoice<number>): string => {
     if (value === element.values.memory) return 'current';
     return element.kind !== 'node' && value >= largestNode ? 'more than any node has free' : description;
   };
   return choices.map((one) => ({ ...one, description: describe(one) })).sort((one, other) => one.value - other.value);
 }
 
-export function diskSizeChoices({ disks }: Cluster): readonly Choice<number>[] {
+export function diskSizeChoices({ disks }: Cluster): readonly ValueChoice<number>[] {
   const existing = disks.all.filter(({ volumes }) => volumes.length > 0);
   return sizeChoices(
     usualSizes.disk,
@@ -81,7 +84,7 @@ export function diskSizeChoices({ disks }: Cluster): readonly Choice<number>[] {
 }
 
 /** Returns the nodes other than the owner of a role: those that can take it first, and then by free memory. */
-export function nodeChoices(source: DiagramSource, role: Group | VirtualMachine): readonly Choice<string>[] {
+export function nodeChoices(source: DiagramSource, role: Group | VirtualMachine): readonly ValueChoice<string>[] {
   const { cluster } = source;
   const stateView = stateViewOf(cluster, source.state);
   const owner = role.kind === 'group' ? stateView.ownerOf(role) : stateView.hostOf(role);

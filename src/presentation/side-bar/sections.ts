@@ -1,16 +1,16 @@
 /** The sections of the side bar below the verdicts. Owners and states are those that the diagrams show. */
 
-import { ids, resourceId, servicesOf } from '../../diagram/ids';
+import { ids, resourceId, machineClustersOf } from '../../diagram/ids';
 import { stateLook } from '../../diagram/paint/states';
 import type { GlyphName } from '../../diagram/paint/states';
 import { groupBy } from '../../util/arrays';
-import { disksOf, networkRoles, serviceCard, storageCard } from '../../diagram/views/elements';
+import { ownedDisksOf, networkRoles, serviceCard, storageCard } from '../../diagram/views/elements';
 import type { OwnedDisk } from '../../diagram/views/elements';
 import { viewInputOf } from '../../diagram/views/input';
 import type { DiagramSource, ViewInput } from '../../diagram/views/input';
 import { memoryOf, resourceState, roleOf, rolesOf } from '../../diagram/views/roles';
 import type { Role } from '../../diagram/views/roles';
-import { line, resourceKinds, typeName } from '../../diagram/labels';
+import { joinDetails, resourceKinds, resourceTypeName } from '../../diagram/labels';
 import type { Adapter, ClusterNode, Replica, Resource } from '../../model/elements';
 import { isAvailabilityGroup, isVirtualMachine } from '../../model/elements';
 import { mbPerGb, nodeMb } from '../../model/memory';
@@ -81,7 +81,7 @@ function elementRow(input: ViewInput, { id, kind, name, state }: Element, descri
     key: id,
     element: id,
     label: name,
-    description: hasError ? line(formatCount(finding.count, 'problem'), description) : description,
+    description: hasError ? joinDetails(formatCount(finding.count, 'problem'), description) : description,
     detail: hasError ? finding.message : undefined,
     icon: tone === 'bad' ? 'error' : (icons[kind] ?? 'circle-small'),
     tone,
@@ -92,7 +92,7 @@ function elementRow(input: ViewInput, { id, kind, name, state }: Element, descri
 /** The row of an element whose state is only shown when it does not work. */
 function plainRow(input: ViewInput, element: Element, description?: string): SideBarRow {
   const look = stateLook(element.state);
-  return elementRow(input, element, line(look?.glyph === 'online' ? undefined : look?.word, description));
+  return elementRow(input, element, joinDetails(look?.glyph === 'online' ? undefined : look?.word, description));
 }
 
 function entryOf(row: SideBarRow, children: readonly TreeEntry[], fold?: 'expanded'): TreeEntry {
@@ -103,7 +103,11 @@ function entryOf(row: SideBarRow, children: readonly TreeEntry[], fold?: 'expand
 function replicaEntry(input: ViewInput, owner: string, { name, isSynchronous, isAutomatic }: Replica): TreeEntry {
   const subject = replicaSubject(owner, name);
   const state = input.observed(subject.kind, subject.name);
-  const description = line(state, isSynchronous ? 'synchronous' : 'asynchronous', isAutomatic ? 'automatic' : 'manual');
+  const description = joinDetails(
+    state,
+    isSynchronous ? 'synchronous' : 'asynchronous',
+    isAutomatic ? 'automatic' : 'manual',
+  );
   const row = elementRow(input, { id: ids.replica(owner, name), kind: 'replica', name, state }, description);
   return { row: { ...row, label: `Replica on ${name}`, tone: state === 'outdated' ? 'warning' : row.tone } };
 }
@@ -124,7 +128,7 @@ function resourceEntry(input: ViewInput, role: Role, resource: Resource): TreeEn
   };
   const replicas = isAvailabilityGroup(resource) ? resource.replicas.map((one) => replicaEntry(input, name, one)) : [];
   return entryOf(
-    plainRow(input, element, typeName(resource)),
+    plainRow(input, element, resourceTypeName(resource)),
     [...replicas, ...workloadEntries(input, resource)],
     'expanded',
   );
@@ -134,7 +138,7 @@ function resourceEntry(input: ViewInput, role: Role, resource: Resource): TreeEn
 function roleEntry(input: ViewInput, role: Role): TreeEntry {
   const { id, info, node, state, problem } = role;
   const place = [stateLook(state)?.word, node && `on ${node}`].filter((word) => word !== undefined).join(' ');
-  const description = line(problem ?? place, info.group ? undefined : 'not clustered');
+  const description = joinDetails(problem ?? place, info.group ? undefined : 'not clustered');
   const own = elementRow(input, { id, kind: info.kind, name: info.name, state }, description);
   const row: SideBarRow = problem === undefined ? own : { ...own, tone: 'bad' };
   const machine = info.kind === 'virtual_machine' ? info.machines[0] : undefined;
@@ -147,7 +151,7 @@ function roleEntry(input: ViewInput, role: Role): TreeEntry {
 }
 
 function serviceEntries(input: ViewInput): readonly TreeEntry[] {
-  return servicesOf(input.cluster).map((service) => {
+  return machineClustersOf(input.cluster).map((service) => {
     const { id, state, detail } = serviceCard(service, input);
     const groups = service.kind === 'guest_cluster' ? service.groups : [];
     const roles = groups.map((group) => roleEntry(input, roleOf(group, input)));
@@ -164,7 +168,9 @@ function adapterEntry(input: ViewInput, node: ClusterNode, { name, values }: Ada
     state: input.observed(subject.kind, subject.name),
   };
   const networks = values.networks?.map((network) => network.name).join(', ');
-  return { row: plainRow(input, element, line(values.switch ? `to ${values.switch.name}` : 'direct cable', networks)) };
+  return {
+    row: plainRow(input, element, joinDetails(values.switch ? `to ${values.switch.name}` : 'direct cable', networks)),
+  };
 }
 
 function nodeEntry(input: ViewInput, node: ClusterNode, roles: readonly Role[]): TreeEntry {
@@ -173,7 +179,7 @@ function nodeEntry(input: ViewInput, node: ClusterNode, roles: readonly Role[]):
   const usedMb = roles.reduce((sum, role) => sum + memoryOf(role), 0);
   const hasMemory = state !== 'down' && input.cluster.virtualMachines.all.length > 0;
   const memory = hasMemory ? `${gb(usedMb)} of ${gb(nodeMb(node))} GB` : undefined;
-  const description = line(stateLook(state)?.word, formatCount(roles.length, 'role'), memory);
+  const description = joinDetails(stateLook(state)?.word, formatCount(roles.length, 'role'), memory);
   const row = elementRow(input, { id: ids.node(node.name), kind: 'node', name: node.name, state }, description);
   return entryOf(
     row,
@@ -211,7 +217,7 @@ function diskEntry(input: ViewInput, owned: OwnedDisk): TreeEntry {
   const row = plainRow(
     input,
     owned,
-    line(kind === 'witness' && disk.key !== 'witness' ? 'witness' : undefined, owner && `owner ${owner}`),
+    joinDetails(kind === 'witness' && disk.key !== 'witness' ? 'witness' : undefined, owner && `owner ${owner}`),
   );
   return entryOf(row, disk.replica ? [replicaEntry(input, disk.name, disk.replica)] : [], 'expanded');
 }
@@ -225,7 +231,7 @@ function foldOf(count: number): 'expanded' | 'collapsed' {
 
 function storageEntries(input: ViewInput): readonly TreeEntry[] {
   const { cluster } = input;
-  const disks = groupBy(disksOf(input), ({ disk }) => disk.values.storage?.key);
+  const disks = groupBy(ownedDisksOf(input), ({ disk }) => disk.values.storage?.key);
   const storages = cluster.storages.all.map((storage): TreeEntry => {
     const { id, state, detail } = storageCard(storage, input);
     const row = plainRow(input, { id, kind: 'storage', name: storage.name, state }, detail);
@@ -276,7 +282,7 @@ function scenarioSection({ cluster, source }: ViewInput, outcomes: ReadonlyMap<s
     const found = entries.filter(({ row }) => row.tone === tone).length;
     return found > 0 ? `${formatNumber(found)} ${word}` : undefined;
   };
-  const description = line(count('bad', 'failed'), count('good', 'passed')) || formatNumber(entries.length);
+  const description = joinDetails(count('bad', 'failed'), count('good', 'passed')) || formatNumber(entries.length);
   return section({ label: 'Scenarios', icon: 'beaker', description }, entries.length, () => entries);
 }
 
@@ -294,7 +300,7 @@ export function sideBarSections(
   const adding = (name: string, ...items: readonly MenuItem[]) =>
     source.run ? {} : { menu: [name, ...items].join(' ') };
   const counted = (all: number, problems: number, word: string): string =>
-    line(formatNumber(all), problems > 0 ? `${formatNumber(problems)} ${word}` : undefined);
+    joinDetails(formatNumber(all), problems > 0 ? `${formatNumber(problems)} ${word}` : undefined);
   const notOnline = roles.filter(({ info, state = 'online' }) => info.isWanted && state !== 'online').length;
   const nodes = cluster.nodes.all;
   const notUp = nodes.filter((node) => input.stateView.nodeState(node) !== 'up').length;

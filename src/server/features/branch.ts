@@ -6,7 +6,7 @@ import { allGroups } from '../../model/guest-clusters';
 import { totalDuration } from '../../presentation/result/outages';
 import {
   differenceRequest,
-  type ComparedFigure,
+  type ComparedMetric,
   type ComparedOutage,
   type ComparedRun,
   type ComparedState,
@@ -49,7 +49,7 @@ export function alignedStep(one: Run, step: number, other: Run): number {
 type Kind = DifferenceRow['kind'];
 
 /** Maximum number of rows to list. The rest is only counted. */
-const most = { rows: 500, outages: 200 } as const;
+const limits = { rows: 500, outages: 200 } as const;
 
 function textIn(state: ClusterState, kind: Kind, name: string, property: 'state' | 'owner' | 'status'): string | null {
   const value = state.get(kind, name, property);
@@ -70,12 +70,12 @@ function comparedIn(state: ClusterState, kind: Kind, name: string): ComparedStat
  * the one it started with.
  */
 function elementsOf(clusters: readonly Cluster[]): readonly (readonly [Kind, string])[] {
-  const things = new Map<string, readonly [Kind, string]>();
+  const elements = new Map<string, readonly [Kind, string]>();
   for (const cluster of new Set(clusters)) {
-    for (const { name, key } of cluster.nodes.all) things.set(`node ${key}`, ['node', name]);
-    for (const { name, key } of allGroups(cluster)) things.set(`group ${key}`, ['group', name]);
+    for (const { name, key } of cluster.nodes.all) elements.set(`node ${key}`, ['node', name]);
+    for (const { name, key } of allGroups(cluster)) elements.set(`group ${key}`, ['group', name]);
   }
-  return [...things.values()];
+  return [...elements.values()];
 }
 
 /** Returns a simulation as if it were paused at a step. */
@@ -88,8 +88,8 @@ function simulationAt(running: RunningSimulation, step: number): RunningSimulati
   };
 }
 
-function comparedRun(at: RunningSimulation, stands: number): ComparedRun {
-  return { session: at.session, moment: stepOf(at), stands };
+function comparedRun(at: RunningSimulation, pausedAt: number): ComparedRun {
+  return { session: at.session, comparedStep: stepOf(at), pausedAt };
 }
 
 /** Compares two simulations at the current time of the leading one, and both runs as a whole. */
@@ -101,8 +101,8 @@ export function differenceOf(simulations: Simulations, { session, other, lead }:
   const one = isOwnLead ? first : simulationAt(first, alignedStep(otherRun, second.presentation.step, run));
   const two = isOwnLead ? simulationAt(second, alignedStep(run, first.presentation.step, otherRun)) : second;
   const { design, state } = one.presentation;
-  const things = elementsOf([design.cluster, two.presentation.design.cluster]);
-  const rows = things.flatMap(([kind, name]): readonly DifferenceRow[] => {
+  const elements = elementsOf([design.cluster, two.presentation.design.cluster]);
+  const rows = elements.flatMap(([kind, name]): readonly DifferenceRow[] => {
     const own = comparedIn(state, kind, name);
     const theirs = comparedIn(two.presentation.state, kind, name);
     return own.text === theirs.text ? [] : [{ kind, name, own, other: theirs }];
@@ -116,12 +116,12 @@ export function differenceOf(simulations: Simulations, { session, other, lead }:
     own: comparedRun(one, first.presentation.step),
     other: comparedRun(two, second.presentation.step),
     fork: next === Infinity ? null : { step: shared, time_ms: next },
-    rows: rows.slice(0, most.rows),
-    unlisted: Math.max(0, rows.length - most.rows),
-    same: things.length - rows.length,
-    figures: figuresOf(run, otherRun),
-    outages: outages.slice(0, most.outages),
-    unlistedOutages: Math.max(0, outages.length - most.outages),
+    rows: rows.slice(0, limits.rows),
+    unlisted: Math.max(0, rows.length - limits.rows),
+    same: elements.length - rows.length,
+    metrics: metricsOf(run, otherRun),
+    outages: outages.slice(0, limits.outages),
+    unlistedOutages: Math.max(0, outages.length - limits.outages),
     end_ms: Math.max(run.end_ms, otherRun.end_ms),
   };
 }
@@ -135,15 +135,15 @@ const known = new WeakMap<Run, Outages>();
 function outagesOf(run: Run): Outages {
   const before = known.get(run);
   if (before) return before;
-  const things = new Map<string, Outage[]>();
+  const elements = new Map<string, Outage[]>();
   for (const outage of run.outages) {
     const key = `${outage.subject.kind} ${outage.subject.name}`;
-    const list = things.get(key);
+    const list = elements.get(key);
     if (list) list.push(outage);
-    else things.set(key, [outage]);
+    else elements.set(key, [outage]);
   }
-  known.set(run, things);
-  return things;
+  known.set(run, elements);
+  return elements;
 }
 
 const none: readonly Outage[] = [];
@@ -163,7 +163,7 @@ function isDown(outages: readonly Outage[]): boolean {
 }
 
 function longestIn(machines: readonly (readonly Outage[])[]): string {
-  const longest = machines.reduce((most, one) => (totalDuration(one) > totalDuration(most) ? one : most), none);
+  const longest = machines.reduce((limits, one) => (totalDuration(one) > totalDuration(limits) ? one : limits), none);
   const name = longest[0]?.subject.name;
   return name === undefined ? 'none' : `${totalOf(longest)}, ${name}`;
 }
@@ -175,11 +175,11 @@ function expectationsIn({ verdicts }: Run): string {
 }
 
 /** Compares the key numbers of two complete runs. */
-export function figuresOf(own: Run, other: Run): readonly ComparedFigure[] {
+function metricsOf(own: Run, other: Run): readonly ComparedMetric[] {
   const [ownMachines, otherMachines] = [machinesIn(outagesOf(own)), machinesIn(outagesOf(other))];
   const down = (machines: readonly (readonly Outage[])[]): string => String(machines.filter(isDown).length);
   const ends = (run: Run): string => `${formatDuration(run.end_ms)}, ${countOf(run.events.length, 'event')}`;
-  const figures: readonly ComparedFigure[] = [
+  const metrics: readonly ComparedMetric[] = [
     { label: 'VMs with an outage', own: String(ownMachines.length), other: String(otherMachines.length) },
     { label: 'Longest outage', own: longestIn(ownMachines), other: longestIn(otherMachines) },
     { label: 'VMs down at the end', own: down(ownMachines), other: down(otherMachines) },
@@ -187,8 +187,8 @@ export function figuresOf(own: Run, other: Run): readonly ComparedFigure[] {
     { label: 'Runs to', own: ends(own), other: ends(other) },
   ];
   return own.verdicts.length + other.verdicts.length > 0
-    ? figures
-    : figures.filter(({ label }) => label !== 'Expectations');
+    ? metrics
+    : metrics.filter(({ label }) => label !== 'Expectations');
 }
 
 function barsOf(outages: readonly Outage[]): ComparedOutage['own'] {
@@ -203,7 +203,7 @@ function isSame(one: readonly Outage[], other: readonly Outage[]): boolean {
 }
 
 /** Returns the outages that differ between the runs, the largest difference first. */
-export function outagesThatDiffer(own: Run, other: Run): readonly ComparedOutage[] {
+function outagesThatDiffer(own: Run, other: Run): readonly ComparedOutage[] {
   const [ours, theirs] = [outagesOf(own), outagesOf(other)];
   const keys = [...new Set([...ours.keys(), ...theirs.keys()])];
   const rows = keys.flatMap((key) => {
@@ -219,7 +219,7 @@ export function outagesThatDiffer(own: Run, other: Run): readonly ComparedOutage
     .map(({ row }) => row);
 }
 
-export function registerBranch({ requests }: ServerContext, simulations: Simulations): void {
+export function serveBranch({ requests }: ServerContext, simulations: Simulations): void {
   requests.handle(differenceRequest, 'The comparison of two simulations', (params) =>
     differenceOf(simulations, params),
   );

@@ -12,7 +12,7 @@ import type { VirtualMachine } from '../../model/elements';
 import {
   looseMachinesRequest,
   highAvailabilityPlanRequest,
-  type HighAvailabilityPlan,
+  type HighAvailabilityPlanView,
   type HighAvailabilityPlanParams,
   type HighAvailabilityPlanResult,
   type LooseMachine,
@@ -57,7 +57,7 @@ export function wizardActions(open: OpenDesign, analysis: Analysis, range: Range
   ];
 }
 
-function planOf(workspace: Workspace, { design }: Analysis, machine: VirtualMachine): HighAvailabilityPlan {
+function planOf(workspace: Workspace, { design }: Analysis, machine: VirtualMachine): HighAvailabilityPlanView {
   const plan = planHighAvailability(checkedOf(design), machine);
   const edits = placed(plan.edits, design.documents) ?? [];
   return {
@@ -73,7 +73,7 @@ function planOf(workspace: Workspace, { design }: Analysis, machine: VirtualMach
 }
 
 /** Creates the service. It plans for the current design, and changes nothing. */
-export function createHighAvailability(workspace: Workspace): HighAvailability {
+function createHighAvailability(workspace: Workspace): HighAvailability {
   const analysisOf = async (uri: string): Promise<readonly [OpenDesign, Analysis] | undefined> => {
     await workspace.ready(uri);
     const open = workspace.get(uri);
@@ -98,7 +98,7 @@ export function createHighAvailability(workspace: Workspace): HighAvailability {
   };
 }
 
-export function registerHighAvailability({ requests, workspace }: ServerContext): void {
+export function serveHighAvailability({ requests, workspace }: ServerContext): void {
   const wizard = createHighAvailability(workspace);
   requests.handle(looseMachinesRequest, 'Virtual machines outside groups', (params) => wizard.machines(params));
   requests.handle(highAvailabilityPlanRequest, 'The plan for high availability', (params) => wizard.plan(params));

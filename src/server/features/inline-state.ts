@@ -27,7 +27,7 @@ import type { Simulations } from './simulation/sessions';
 const maxCauses = 8;
 
 /** Returns the keys of the elements that an event changed. */
-export function changedBy({ changes }: TraceEvent): ReadonlySet<string> {
+function changedBy({ changes }: TraceEvent): ReadonlySet<string> {
   return new Set(changes.flatMap(({ subject }) => declaredKeys(subject)));
 }
 
@@ -37,7 +37,7 @@ function causeLines(events: readonly TraceEvent[], event: TraceEvent): readonly 
 }
 
 /** Returns the last event up to a step that changed one of these subjects, and its causes. Empty if there is none. */
-export function lastChange(
+function lastChange(
   { events }: Pick<Run, 'events'>,
   history: History,
   step: number,
@@ -89,10 +89,10 @@ function declarationsIn(document: Document, { ranges }: LineStatesParams): Reado
 
 /** Returns the elements whose headers are in the requested lines. Of several in one line, only the first. */
 function visible(document: Document, cluster: Cluster, params: LineStatesParams): readonly Placed[] {
-  const things = elementsByDeclaration(cluster);
+  const elements = elementsByDeclaration(cluster);
   const first = new Map<number, { readonly declared: CoverableElement; readonly character: number }>();
   for (const declaration of declarationsIn(document, params)) {
-    for (const declared of things.get(declaration) ?? []) {
+    for (const declared of elements.get(declaration) ?? []) {
       const start = document.rangeOf({ declaration, span: declared.block.header })?.start;
       if (!start || !params.ranges.some((range) => range.start <= start.line && start.line <= range.end)) continue;
       const there = first.get(start.line);
@@ -117,7 +117,7 @@ function subjectsOf({ subject, block }: CoverableElement): readonly Subject[] {
  * Returns the states of the elements in the requested lines. Elements are found by name, so a declaration that was
  * edited since the run started still has its state.
  */
-export async function lineStates(
+async function lineStates(
   workspace: Workspace,
   simulations: Simulations,
   params: LineStatesParams,
@@ -163,7 +163,7 @@ const tones: Readonly<Record<string, StateTone>> = {
  * Returns a function that describes the state of an element. It returns undefined if the run has no state for the
  * element. Free memory is only computed if a node is requested.
  */
-export function stateWords(cluster: Cluster, state: ClusterState): (one: CoverableElement) => StateWords | undefined {
+function stateWords(cluster: Cluster, state: ClusterState): (one: CoverableElement) => StateWords | undefined {
   let free: ReadonlyMap<string, number> | undefined;
   return ({ subject }) => {
     const { kind, name } = subject;
@@ -188,7 +188,7 @@ export function stateWords(cluster: Cluster, state: ClusterState): (one: Coverab
   };
 }
 
-export function registerInlineState({ requests, workspace }: ServerContext, simulations: Simulations): void {
+export function serveInlineState({ requests, workspace }: ServerContext, simulations: Simulations): void {
   requests.handleOrNull(lineStatesRequest, 'States at the ends of lines', (params) =>
     lineStates(workspace, simulations, params),
   );

@@ -100,6 +100,6 @@ export const maintenanceActions: PlanActions<MaintenanceAction, MaintenancePlann
   *saveChecklist(planner, { values }) {
     const { design, plan } = yield* planner.plan(values, values.speed);
     const text = maintenanceChecklist(design.cluster, plan, describeObstacles(plan));
-    return { kind: 'save', text, label: 'PowerShell', ending: '-maintenance.ps1' };
+    return { kind: 'save', text, label: 'PowerShell', suffix: '-maintenance.ps1' };
   },
 };

@@ -25,7 +25,7 @@ interface MoveResults {
 
 const noProgress: MoveProgress = { done: 0, total: 0, run: 0, failed: 0, failedRows: 0 };
 
-export function registerMoves(context: ServerContext): void {
+export function serveMoves(context: ServerContext): void {
   const { requests } = context;
   const tables = createTableJobs<MoveResults>(context, (id) => requests.notify(movesOutdatedNotification, { id }));
 

@@ -67,7 +67,7 @@ interface SingleFaultsJob {
 export type SingleFaultsOf = (uri: string, design: Design) => Promise<SingleFaultsAnswers | undefined>;
 
 /** Single faults are simulated for one design at a time. An edit cancels the job; its answer is null then. */
-export function registerOverview({ requests, workspace, createRunner, onShutdown }: ServerContext): SingleFaultsOf {
+export function serveOverview({ requests, workspace, createRunner, onShutdown }: ServerContext): SingleFaultsOf {
   let job: SingleFaultsJob | undefined;
   const cancel = (): void => {
     job?.controller.abort();

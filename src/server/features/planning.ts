@@ -133,7 +133,7 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
 }
 
 /** Registers the requests of both pages. */
-export function registerPlans({ requests, workspace }: ServerContext): void {
+export function servePlans({ requests, workspace }: ServerContext): void {
   const plans = createPlans(workspace, (progress) => requests.notify(planProgressNotification, progress));
   requests.handle(planRequest, 'The plan', (params) => plans.plan(params));
   requests.handle(planActionRequest, 'The plan', (params) => plans.act(params));

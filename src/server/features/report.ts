@@ -27,6 +27,6 @@ async function designReport(
   return { text: await writeReport({ ...simulated, origin }, format, layout) };
 }
 
-export function registerReport({ requests, workspace, layout }: ServerContext): void {
+export function serveReport({ requests, workspace, layout }: ServerContext): void {
   requests.handle(designReportRequest, 'The report of the design', (params) => designReport(workspace, layout, params));
 }

@@ -28,19 +28,19 @@ import type { RunningSimulation, Simulations } from './simulation/sessions';
 /** Answers the requests of the result page. The answer is null if the run is no longer shown. */
 export interface Results {
   result(params: ResultParams): ResultResult;
-  savings(params: RemediesParams): Promise<RemediesResult>;
+  remedies(params: RemediesParams): Promise<RemediesResult>;
   report(params: ResultReportParams): Promise<ResultReportResult>;
   change(params: RemedyEditParams): Promise<RemedyEditResult>;
 }
 
 /** Returns changes that would have prevented the outages, then changes that would have shortened them. */
-function* helpful(design: CheckedDesign, run: Run): Generator<unknown, readonly TestedRemedy[], undefined> {
+function* helpfulChanges(design: CheckedDesign, run: Run): Generator<unknown, readonly TestedRemedy[], undefined> {
   const saved = yield* findRemedies(design, run);
   return [...saved, ...(yield* shorterOutages(design, run))];
 }
 
 /** Creates the service for the running simulations. Suggestions are computed once for each run. */
-export function createResults(simulations: Simulations): Results {
+function createResults(simulations: Simulations): Results {
   const known = new WeakMap<Run, Promise<readonly TestedRemedy[] | undefined>>();
   const shown = ({ uri, run }: RunParams): RunningSimulation | undefined => {
     const running = simulations.presentationOf(uri);
@@ -52,7 +52,7 @@ export function createResults(simulations: Simulations): Results {
   }: RunningSimulation): Promise<readonly TestedRemedy[] | undefined> => {
     const { run, design } = presentation;
     const isWanted = (): boolean => simulations.presentationIn(session)?.presentation.run === run;
-    const work = known.get(run) ?? inSlices(() => helpful(design, run), isWanted);
+    const work = known.get(run) ?? inSlices(() => helpfulChanges(design, run), isWanted);
     known.set(run, work);
     const found = await work;
     // The work was canceled. The next request starts it again.
@@ -78,24 +78,24 @@ export function createResults(simulations: Simulations): Results {
       const found = await remediesOf(running);
       return resultReport(viewOf(running), found?.map(remedyRow), params);
     },
-    savings: async (params) => {
+    remedies: async (params) => {
       const running = shown(params);
       const found = running && (await remediesOf(running));
       return found?.map(remedyRow) ?? null;
     },
     change: async (params) => {
       const running = shown(params);
-      const saving = running && (await remediesOf(running))?.[params.saving];
-      if (!saving) return null;
-      return changedFiles(running.presentation.design.documents, saving.remedy.edits);
+      const found = running && (await remediesOf(running))?.[params.remedy];
+      if (!found) return null;
+      return changedFiles(running.presentation.design.documents, found.remedy.edits);
     },
   };
 }
 
-export function registerResult({ requests }: ServerContext, simulations: Simulations): void {
+export function serveResult({ requests }: ServerContext, simulations: Simulations): void {
   const results = createResults(simulations);
   requests.handle(resultRequest, 'The result of the run', (params) => results.result(params));
-  requests.handle(remediesRequest, 'The remedies', (params) => results.savings(params));
+  requests.handle(remediesRequest, 'The remedies', (params) => results.remedies(params));
   requests.handle(remedyEditRequest, 'A change of the design', (params) => results.change(params));
   requests.handle(resultReportRequest, 'The report of the run', (params) => results.report(params));
 }

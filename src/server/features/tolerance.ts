@@ -78,7 +78,7 @@ function withParts(results: ToleranceResults, parts: readonly ToleranceStep[]): 
   return { ...results, found: found.length > 0 ? [...results.found, ...found] : results.found, done, downtimes };
 }
 
-export function registerTolerance(context: ServerContext): void {
+export function serveTolerance(context: ServerContext): void {
   const { requests } = context;
   const tables = createTableJobs<TableState>(context, (id) => requests.notify(toleranceOutdatedNotification, { id }));
   const tableNow = (id: number, current: TableState): ToleranceTable => {

@@ -31,7 +31,7 @@ import { diagnosticOf, diagnosticSupport, type DiagnosticSupport } from './diagn
 import { editsTo, placed, workspaceEditOf, type PlacedEdit, type VersionOf } from './edits';
 
 /** Kind of the action that applies all preferred fixes. Users can add it to `editor.codeActionsOnSave`. */
-export const fixAllKind = `${CodeActionKind.SourceFixAll}.hacluster`;
+const fixAllKind = `${CodeActionKind.SourceFixAll}.hacluster`;
 
 /** Identifies an action until its edit is requested. */
 export interface FixAllData {
@@ -60,18 +60,14 @@ function isFixable({ fixes }: Finding): boolean {
  * Returns the action that fixes all findings of a design, without its edit. Returns nothing if no finding has a
  * preferred fix.
  */
-export function fixAllAction({ uri, version }: OpenDesign, { findings }: Analysis): CodeAction[] {
+function fixAllAction({ uri, version }: OpenDesign, { findings }: Analysis): CodeAction[] {
   if (!findings.some(isFixable)) return [];
   const data: FixAllData = { uri, version };
   return [{ title: 'Fix all findings of the design', kind: fixAllKind, data }];
 }
 
 /** For each code with several fixable findings, returns an action that fixes all of them, without its edit. */
-export function fixAllOfKind(
-  { uri, version }: OpenDesign,
-  { findings }: Analysis,
-  codes: ReadonlySet<string>,
-): CodeAction[] {
+function fixAllOfKind({ uri, version }: OpenDesign, { findings }: Analysis, codes: ReadonlySet<string>): CodeAction[] {
   return [...codes].flatMap((code) => {
     const fixable = findings.filter((finding) => finding.code === code && isFixable(finding));
     if (fixable.length < 2) return [];
@@ -104,7 +100,7 @@ function hasNoNewErrors({ documents }: Design, fixed: ReadonlyMap<Document, Docu
  * that the user has turned off are not fixed. The action stays without an edit if the file has changed since, or if
  * another design would get new errors.
  */
-export function withFixAllEdit(
+function withFixAllEdit(
   action: CodeAction,
   { version, code }: FixAllData,
   open: OpenDesign,
@@ -160,7 +156,7 @@ export function createCodeActions(
     const { document } = open;
     const own = support();
     const single = quickFixes(document, workspace.analyses(open), range, own, versionOf);
-    if (!own.later) return single;
+    if (!own.resolvesEdits) return single;
     const analysis = workspace.analyse(open);
     const codes = new Set(findingsAt(document, analysis, range).map(({ code }) => code));
     return [...single, ...fixAllOfKind(open, analysis, codes)];
@@ -178,7 +174,7 @@ export function createCodeActions(
    */
   const all = (open: OpenDesign): CodeAction[] => {
     const offered = fixAllAction(open, workspace.analyse(open));
-    return support().later ? offered : offered.map(withEdit).filter(({ edit }) => edit);
+    return support().resolvesEdits ? offered : offered.map(withEdit).filter(({ edit }) => edit);
   };
 
   return {
@@ -212,17 +208,17 @@ export interface EditSupport {
   readonly versions: boolean;
   readonly snippets: boolean;
   /** The edit of an action can be requested when the user selects the action. */
-  readonly later: boolean;
+  readonly resolvesEdits: boolean;
 }
 
 /** Reads the supported features from the capabilities of the client. */
-export function editSupport({ workspace, textDocument }: ClientCapabilities): EditSupport {
+function editSupport({ workspace, textDocument }: ClientCapabilities): EditSupport {
   const edit = workspace?.workspaceEdit;
   const action = textDocument?.codeAction;
   return {
     versions: edit?.documentChanges === true,
     snippets: edit?.snippetEditSupport === true,
-    later: action?.dataSupport === true && action.resolveSupport?.properties.includes('edit') === true,
+    resolvesEdits: action?.dataSupport === true && action.resolveSupport?.properties.includes('edit') === true,
   };
 }
 
@@ -262,7 +258,7 @@ function actionsFor(
 }
 
 /** Returns the findings that touch a range in one file of the design. */
-export function findingsAt(document: Document, { findings }: Analysis, range: Range): readonly Finding[] {
+function findingsAt(document: Document, { findings }: Analysis, range: Range): readonly Finding[] {
   return findings.filter(({ place }) => {
     const at = document.rangeOf(place);
     return at !== undefined && touchesRange(at, range);
@@ -273,7 +269,7 @@ export function findingsAt(document: Document, { findings }: Analysis, range: Ra
  * Returns the fixes of all findings that touch the range. If several designs offer the same fix, it is returned once.
  * Fixes with placeholders are left out if the client does not support snippets.
  */
-export function quickFixes(
+function quickFixes(
   document: Document,
   analyses: readonly Analysis[],
   range: Range,
@@ -292,7 +288,7 @@ export function quickFixes(
  * Returns the actions that change virtual machines to the short form, or write out what it implies: for the virtual
  * machine at a range, or for all in the group there. Only offered if the meaning of the design does not change.
  */
-export function formActions(
+function formActions(
   { document }: OpenDesign,
   { design }: Analysis,
   range: Range,

@@ -48,7 +48,7 @@ function dataOf(uri: string, { keyword, label }: Block): readonly LensData[] {
 }
 
 /** Returns the last result of a scenario as text; undefined if it was not run. */
-export type VerdictOf = (document: Document, name: string) => string | undefined;
+export type ScenarioResultText = (document: Document, name: string) => string | undefined;
 
 /**
  * The editor reserves space for every line with a lens, even outside the visible part. With more groups than this, it
@@ -62,7 +62,7 @@ const isGroup = ({ keyword }: Block): boolean => keyword.text === 'group';
  * Returns the lenses for groups and scenarios: commands, and the last result of a scenario. Commands are added when a
  * lens becomes visible. In very large documents, groups have no lenses.
  */
-export function lensesOf(document: Document, verdictOf: VerdictOf): CodeLens[] {
+export function lensesOf(document: Document, verdictOf: ScenarioResultText): CodeLens[] {
   const groups = document.declarations.filter(({ blocks }) => blocks.some(isGroup)).length;
   return document.declarations.flatMap((declaration) =>
     declaration.blocks.flatMap((block) => {

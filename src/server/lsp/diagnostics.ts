@@ -51,10 +51,10 @@ export function diagnosticSupport(
   { textDocument }: ClientCapabilities,
   { rulePages }: Pick<ServerOptions, 'rulePages'>,
 ): DiagnosticSupport {
-  const ways = [textDocument?.diagnostic, textDocument?.publishDiagnostics];
+  const modes = [textDocument?.diagnostic, textDocument?.publishDiagnostics];
   return {
-    related: ways.some((way) => way?.relatedInformation === true),
-    tags: ways.some((way) => way?.tagSupport !== undefined),
+    related: modes.some((mode) => mode?.relatedInformation === true),
+    tags: modes.some((mode) => mode?.tagSupport !== undefined),
     pages: rulePages,
   };
 }
@@ -93,7 +93,7 @@ export function diagnosticOf(
 }
 
 /** All findings in one document. */
-export function lspDiagnosticsOf(
+function lspDiagnosticsOf(
   { design, findings }: Analysis,
   document: Document,
   support: DiagnosticSupport,
@@ -102,36 +102,32 @@ export function lspDiagnosticsOf(
 }
 
 /** Returns a key that is the same for equal findings of different designs. */
-function nameOf({ code, range }: Diagnostic): string {
+function diagnosticKey({ code, range }: Diagnostic): string {
   return JSON.stringify([code, range]);
 }
 
 /** Returns the findings in a document that belongs to several designs, without duplicates. */
-export function diagnosticsOfAll(
-  analyses: readonly Analysis[],
-  document: Document,
-  support: DiagnosticSupport,
-): Diagnostic[] {
+function diagnosticsOfAll(analyses: readonly Analysis[], document: Document, support: DiagnosticSupport): Diagnostic[] {
   const [first, ...others] = analyses;
   const found = first ? lspDiagnosticsOf(first, document, support) : [];
   for (const analysis of others) {
-    const known = new Set(found.map(nameOf));
-    found.push(...lspDiagnosticsOf(analysis, document, support).filter((one) => !known.has(nameOf(one))));
+    const known = new Set(found.map(diagnosticKey));
+    found.push(...lspDiagnosticsOf(analysis, document, support).filter((one) => !known.has(diagnosticKey(one))));
   }
   return found;
 }
 
 /** A file of a design that is not open in the editor, with the analyses of all designs that contain it. */
-export interface ClosedPart {
+export interface ClosedFile {
   readonly document: Document;
   readonly analyses: readonly Analysis[];
 }
 
 /** Returns the closed files in the designs of open files, by URI. Designs without closed files are not analyzed. */
-export function closedParts(workspace: Workspace, open: readonly OpenDesign[]): ReadonlyMap<string, ClosedPart> {
+function closedFiles(workspace: Workspace, open: readonly OpenDesign[]): ReadonlyMap<string, ClosedFile> {
   const isClosed = ({ file }: Document): boolean => workspace.get(file) === undefined;
   const analyses = open.flatMap((one) => (workspace.files(one).some(isClosed) ? workspace.analyses(one) : []));
-  const parts = new Map<string, ClosedPart>();
+  const parts = new Map<string, ClosedFile>();
   for (const analysis of new Set(analyses)) {
     for (const document of analysis.design.documents.filter(isClosed)) {
       const known = parts.get(document.file)?.analyses ?? [];
@@ -159,7 +155,7 @@ export function answerDiagnostics(
   const given = new Set<string>();
 
   const related = (own: readonly Analysis[]): RelatedReports => {
-    const closed = closedParts(workspace, workspace.all());
+    const closed = closedFiles(workspace, workspace.all());
     const reports: RelatedReports = {};
     for (const uri of given) {
       if (!closed.has(uri)) reports[uri] = full([]);
@@ -202,21 +198,21 @@ export function answerDiagnostics(
 }
 
 /** The files whose diagnostics are pushed: all, or only the closed ones, which the client does not pull. */
-export type Pushed = 'all files' | 'closed parts';
+export type PushedFiles = 'all files' | 'closed parts';
 
 /** A file whose diagnostics are pushed, and the analyses that they come from. */
-interface Due {
+interface FileToPush {
   readonly document: Document;
   /** undefined for a file that is not open. */
   readonly version: number | undefined;
   readonly analyses: readonly Analysis[];
 }
 
-interface Sent extends Due {
+interface PushedFile extends FileToPush {
   readonly isEmpty: boolean;
 }
 
-function isSame(one: Due, other: Due): boolean {
+function isSame(one: FileToPush, other: FileToPush): boolean {
   return (
     one.version === other.version &&
     one.analyses.length === other.analyses.length &&
@@ -225,14 +221,14 @@ function isSame(one: Due, other: Due): boolean {
 }
 
 /** Returns the files whose diagnostics are pushed, by URI. */
-function dueFiles(workspace: Workspace, pushed: Pushed): ReadonlyMap<string, Due> {
+function filesToPush(workspace: Workspace, pushed: PushedFiles): ReadonlyMap<string, FileToPush> {
   const open = workspace.all();
-  const closed = [...closedParts(workspace, open)].map(([uri, part]): [string, Due] => [
+  const closed = [...closedFiles(workspace, open)].map(([uri, part]): [string, FileToPush] => [
     uri,
     { ...part, version: undefined },
   ]);
   if (pushed === 'closed parts') return new Map(closed);
-  const own = open.map((one): [string, Due] => [
+  const own = open.map((one): [string, FileToPush] => [
     one.uri,
     { document: one.document, version: one.version, analyses: workspace.analyses(one) },
   ]);
@@ -246,19 +242,19 @@ function dueFiles(workspace: Workspace, pushed: Pushed): ReadonlyMap<string, Due
 export function pushDiagnostics(
   connection: Connection,
   workspace: Workspace,
-  pushed: Pushed,
+  pushed: PushedFiles,
   support: () => DiagnosticSupport,
 ): void {
-  const sent = new Map<string, Sent>();
+  const sent = new Map<string, PushedFile>();
   let isWaiting = false;
 
-  const send = (uri: string, due: Due): void => {
+  const send = (uri: string, file: FileToPush): void => {
     const known = sent.get(uri);
-    if (known && isSame(known, due)) return;
-    const { document, version, analyses } = due;
+    if (known && isSame(known, file)) return;
+    const { document, version, analyses } = file;
     const diagnostics = diagnosticsOfAll(analyses, document, support());
     const isEmpty = diagnostics.length === 0;
-    sent.set(uri, { ...due, isEmpty });
+    sent.set(uri, { ...file, isEmpty });
     if (isEmpty && version === undefined && known?.isEmpty !== false) return;
     void connection.sendDiagnostics({ uri, ...(version !== undefined && { version }), diagnostics });
   };
@@ -266,8 +262,8 @@ export function pushDiagnostics(
     isWaiting = false;
     await workspace.allReady();
     await workspace.allChecked();
-    const files = dueFiles(workspace, pushed);
-    for (const [uri, due] of files) send(uri, due);
+    const files = filesToPush(workspace, pushed);
+    for (const [uri, file] of files) send(uri, file);
     for (const [uri, { version, isEmpty }] of [...sent]) {
       if (files.has(uri)) continue;
       sent.delete(uri);
@@ -288,21 +284,25 @@ export function pushDiagnostics(
 }
 
 /** Changes within this time lead to one notification. In ms; too short for a person to notice. */
-const together_ms = 100;
+const debounce_ms = 100;
 
 /** Calls `notify` once, shortly after a series of changes, with the other open files that they may affect. */
-function afterChanges(connection: Connection, workspace: Workspace, tell: (uris: string[]) => Promise<unknown>): void {
+function afterChanges(
+  connection: Connection,
+  workspace: Workspace,
+  notify: (uris: string[]) => Promise<unknown>,
+): void {
   const touched = new Set<string>();
   const begin = (): void => {
     const uris = [...touched];
     touched.clear();
-    tell(uris).catch((error: unknown) => {
+    notify(uris).catch((error: unknown) => {
       connection.console.error(`Reporting changes in ${uris.join(', ')}: ${traceOf(error)}`);
     });
   };
   workspace.onDidChange(({ others }) => {
     if (others.length === 0) return;
-    if (touched.size === 0) setTimeout(begin, together_ms);
+    if (touched.size === 0) setTimeout(begin, debounce_ms);
     for (const uri of others) touched.add(uri);
   });
 }
@@ -313,7 +313,7 @@ export function notifyChangedFiles(connection: Connection, workspace: Workspace)
 }
 
 /** Asks the client to refresh diagnostics and inlay hints when another file of a design was edited. */
-export function refreshShown(connection: Connection, workspace: Workspace, client: ClientCapabilities): void {
+export function refreshAffectedFiles(connection: Connection, workspace: Workspace, client: ClientCapabilities): void {
   const { diagnostics, inlayHint } = client.workspace ?? {};
   if (diagnostics?.refreshSupport === true) {
     afterChanges(connection, workspace, () => connection.languages.diagnostics.refresh());

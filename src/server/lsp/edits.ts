@@ -27,13 +27,13 @@ const maxChangedLines = 2000;
 /** `oldText` begins at the offset `start` and is replaced by `newText`. */
 interface Replacement {
   readonly start: number;
-  readonly old: string;
-  readonly put: string;
+  readonly oldText: string;
+  readonly newText: string;
 }
 
-function replacements(text: string, newText: string): readonly Replacement[] {
-  const changes = diffLines(text, newText, { maxEditLength: maxChangedLines });
-  if (!changes) return [{ start: 0, old: text, put: newText }];
+function replacements(text: string, changedText: string): readonly Replacement[] {
+  const changes = diffLines(text, changedText, { maxEditLength: maxChangedLines });
+  if (!changes) return [{ start: 0, oldText: text, newText: changedText }];
   const found: Replacement[] = [];
   let at = 0;
   let open: Replacement | undefined;
@@ -44,8 +44,8 @@ function replacements(text: string, newText: string): readonly Replacement[] {
       at += value.length;
       continue;
     }
-    const { start, old, put } = open ?? { start: at, old: '', put: '' };
-    open = added ? { start, old, put: put + value } : { start, old: old + value, put };
+    const { start, oldText, newText } = open ?? { start: at, oldText: '', newText: '' };
+    open = added ? { start, oldText, newText: newText + value } : { start, oldText: oldText + value, newText };
     if (removed) at += value.length;
   }
   return open ? [...found, open] : found;
@@ -57,29 +57,29 @@ function isInside(text: string, offset: number): boolean {
 }
 
 /** Removes the parts that the old and new text have in common at both ends. */
-function trimmed({ start, old, put }: Replacement): Replacement {
-  const most = Math.min(old.length, put.length);
+function trimmed({ start, oldText, newText }: Replacement): Replacement {
+  const maxCommon = Math.min(oldText.length, newText.length);
   let before = 0;
-  while (before < most && old[before] === put[before]) before += 1;
-  while (isInside(old, before) || isInside(put, before)) before -= 1;
+  while (before < maxCommon && oldText[before] === newText[before]) before += 1;
+  while (isInside(oldText, before) || isInside(newText, before)) before -= 1;
   let behind = 0;
-  while (behind < most - before && old.at(-1 - behind) === put.at(-1 - behind)) behind += 1;
-  while (isInside(old, old.length - behind) || isInside(put, put.length - behind)) behind -= 1;
+  while (behind < maxCommon - before && oldText.at(-1 - behind) === newText.at(-1 - behind)) behind += 1;
+  while (isInside(oldText, oldText.length - behind) || isInside(newText, newText.length - behind)) behind -= 1;
   return {
     start: start + before,
-    old: old.slice(before, old.length - behind),
-    put: put.slice(before, put.length - behind),
+    oldText: oldText.slice(before, oldText.length - behind),
+    newText: newText.slice(before, newText.length - behind),
   };
 }
 
 /** Returns the smallest edits that change a document to the new text, so that all other text stays untouched. */
-export function editsTo(document: Document, newText: string): readonly PlacedEdit[] {
-  return replacements(document.text(), newText)
+export function editsTo(document: Document, changedText: string): readonly PlacedEdit[] {
+  return replacements(document.text(), changedText)
     .map(trimmed)
-    .map(({ start, old, put }) => ({
+    .map(({ start, oldText, newText }) => ({
       uri: document.file,
-      range: { start: document.positionAt(start), end: document.positionAt(start + old.length) },
-      newText: put,
+      range: { start: document.positionAt(start), end: document.positionAt(start + oldText.length) },
+      newText,
     }));
 }
 

@@ -5,7 +5,7 @@ import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import { spanTouches, type Position, type Range, type Span } from '../../language/span';
 import type { Item } from '../../language/tree';
-import { syntaxItemsOf, syntaxValuesOf, whereIs } from './lookup';
+import { syntaxItemsOf, syntaxValuesOf, syntaxAt } from './lookup';
 
 /** Returns the line of an offset, from 0 at the start of the declaration. */
 function lineAt({ lineStarts }: Declaration, offset: number): number {
@@ -108,7 +108,7 @@ function chain(ranges: readonly Range[], whole: Range): SelectionRange {
 export function selectionRangesAt(document: Document, positions: readonly Position[]): SelectionRange[] {
   const whole = { start: { line: 0, character: 0 }, end: document.positionAt(document.length) };
   return positions.map((position) => {
-    const { declaration, offset, blocks, item } = whereIs(document, position);
+    const { declaration, offset, blocks, item } = syntaxAt(document, position);
     const spans = [...blocks, ...(item ? [item] : [])]
       .flatMap(partsOf)
       .filter((span) => spanTouches(span, offset))

@@ -4,7 +4,7 @@ import type { Position, Range, TextEdit } from 'vscode-languageserver';
 import { createDocument, type Document } from '../../language/document';
 import { formatEdits } from '../../language/format/format';
 import type { Block } from '../../language/tree';
-import { whereIs } from './lookup';
+import { syntaxAt } from './lookup';
 
 /**
  * Returns the edits that format a document or the lines of a range. Editor settings such as the tab size are ignored.
@@ -49,7 +49,7 @@ function moved({ start, end }: Range, lines: number): Range {
 
 /** Returns the block whose `}` was typed, or in which a line break was typed. */
 function blockAt(document: Document, position: Position, typed: string): { block: Block; lines: Range } | undefined {
-  const where = whereIs(document, position);
+  const where = syntaxAt(document, position);
   const isMeant = ({ span }: Block): boolean => typed === '\n' || span.end === where.offset;
   const block = where.blocks.findLast(isMeant);
   const lines = block && document.rangeOf({ declaration: where.declaration, span: block.span });

@@ -13,7 +13,7 @@ import { machinesOf, shouldRun } from '../../model/owners';
 /**
  * The memory of the nodes in one version of a design, in MB, with the groups and virtual machines that were counted.
  */
-interface Booked {
+interface MemoryUse {
   readonly groups: readonly Group[];
   readonly machines: readonly VirtualMachine[];
   readonly free: ReadonlyMap<string, number>;
@@ -25,7 +25,7 @@ interface Booked {
  * Cache. The collection of nodes stays the same object until a node changes, so the next version only counts the
  * differences.
  */
-const known = new WeakMap<Cluster['nodes'], Booked>();
+const known = new WeakMap<Cluster['nodes'], MemoryUse>();
 
 function memoryOf(machines: readonly VirtualMachine[]): number {
   return machines
@@ -34,12 +34,12 @@ function memoryOf(machines: readonly VirtualMachine[]): number {
 }
 
 /** Returns the memory of nodes without any virtual machines. */
-function emptyNodes({ nodes }: Cluster): Booked {
+function emptyNodes({ nodes }: Cluster): MemoryUse {
   const free = nodes.all.map((node) => [node.key, nodeMb(node)] as const);
   return { groups: [], machines: [], free: new Map(free), moving: new Map() };
 }
 
-function bookedIn(cluster: Cluster, before: Booked): Booked {
+function bookedIn(cluster: Cluster, before: MemoryUse): MemoryUse {
   const groups = cluster.groups.all;
   const machines = cluster.virtualMachines.all;
   const free = new Map(before.free);
@@ -48,11 +48,11 @@ function bookedIn(cluster: Cluster, before: Booked): Booked {
     const left = key === undefined ? undefined : free.get(key);
     if (key !== undefined && left !== undefined) free.set(key, left + mb);
   };
-  const standing = stateViewOf(cluster, undefined);
+  const stateView = stateViewOf(cluster, undefined);
   const count = (sign: number, some: readonly Group[], others: readonly VirtualMachine[]): void => {
     for (const group of some) {
       if (!shouldRun(group)) continue;
-      const owner = standing.ownerOf(group)?.toLowerCase();
+      const owner = stateView.ownerOf(group)?.toLowerCase();
       const mb = memoryOf(machinesOf(group));
       give(owner, sign * mb);
       if (owner !== undefined) moving.set(owner, (moving.get(owner) ?? 0) - sign * mb);
@@ -76,14 +76,14 @@ export function freeMemoryOfNodes(cluster: Cluster): ReadonlyMap<string, number>
   return book(cluster).free;
 }
 
-function book(cluster: Cluster): Booked {
+function book(cluster: Cluster): MemoryUse {
   const booked = bookedIn(cluster, known.get(cluster.nodes) ?? emptyNodes(cluster));
   known.set(cluster.nodes, booked);
   return booked;
 }
 
 /** The effect of a node failure on memory, in MB. */
-export interface AfterFailure {
+export interface MemoryAfterFailure {
   /** Memory that the virtual machines in its groups need on other nodes. */
   readonly needed: number;
   /** Total free memory of the other nodes that are up, before the failure. */
@@ -95,7 +95,7 @@ export interface AfterFailure {
  * sufficient; a simulation shows whether each group finds a node. Empty if there is only one node, or if the memory of
  * a node is not declared.
  */
-export function afterFailures(cluster: Cluster): ReadonlyMap<string, AfterFailure> {
+export function memoryAfterFailures(cluster: Cluster): ReadonlyMap<string, MemoryAfterFailure> {
   const nodes = cluster.nodes.all.filter(({ values }) => values.state === 'up');
   if (nodes.length < 2 || nodes.some(({ values }) => values.memory === undefined)) return new Map();
   const { free, moving } = book(cluster);

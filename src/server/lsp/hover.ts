@@ -24,7 +24,7 @@ import { resolvePath } from '../../model/paths';
 import { countOf, formatList } from '../../util/text';
 import { describeFreeMemory, freeMemoryOfNodes } from './free-memory';
 import { adapterFacts, describeReplica, infrastructureFacts, type ElementFacts } from './infrastructure-facts';
-import { nameAt, pathAt, schemaOf, whereIs, type NamedSubject, type Where } from './lookup';
+import { nameAt, pathAt, attributeSchemaOf, syntaxAt, type NamedSubject, type SyntaxPosition } from './lookup';
 
 /** The hover text for a range. */
 interface HoverText {
@@ -43,11 +43,11 @@ function escape(text: string): string {
   return text.replace(special, String.raw`\$&`);
 }
 
-function ofName(subject: NamedSubject, where: Where): HoverText | undefined {
+function ofName(subject: NamedSubject, where: SyntaxPosition): HoverText | undefined {
   const found = nameAt(subject, where);
   if (!found) return undefined;
   const { declared, span } = found;
-  const facts = factsOf(subject.design.cluster, declared).map((fact) => `- ${escape(fact)}`);
+  const facts = elementFactsOf(subject.design.cluster, declared).map((fact) => `- ${escape(fact)}`);
   return {
     span,
     markdown: `**${escape(declared.name)}**: ${describeKind(declared.kind)}\n\n${facts.join('\n')}`.trim(),
@@ -74,12 +74,12 @@ function whereTo(cluster: Cluster, path: string): string {
   }
 }
 
-function ofPath({ design }: NamedSubject, where: Where): HoverText | undefined {
+function ofPath({ design }: NamedSubject, where: SyntaxPosition): HoverText | undefined {
   const path = pathAt(where);
   return path && { span: path.span, markdown: escape(whereTo(design.cluster, path.text)) };
 }
 
-function ofKeyword({ blocks, offset }: Where): HoverText | undefined {
+function ofKeyword({ blocks, offset }: SyntaxPosition): HoverText | undefined {
   const keyword = blocks.at(-1)?.keyword;
   const schema = keyword && spanTouches(keyword.span, offset) ? blockSchema(keyword.text) : undefined;
   return keyword && schema && { span: keyword.span, markdown: describeBlock(keyword.text, schema) };
@@ -109,7 +109,7 @@ function ofValue(name: string, value: Value, schema: AttributeSchema, offset: nu
   return { span: exact.span, markdown: number === undefined ? meaning : `${number}\n\n${meaning}` };
 }
 
-function ofItem({ design }: NamedSubject, { blocks, item, offset }: Where): HoverText | undefined {
+function ofItem({ design }: NamedSubject, { blocks, item, offset }: SyntaxPosition): HoverText | undefined {
   if (item?.kind === 'at') {
     const { time, action } = item;
     if (time && spanTouches(time.span, offset)) return { span: time.span, markdown: numberInWords(time) ?? time.text };
@@ -120,7 +120,7 @@ function ofItem({ design }: NamedSubject, { blocks, item, offset }: Where): Hove
   }
   if (item?.kind !== 'attribute') return undefined;
   const { name, value } = item;
-  const schema = schemaOf(blocks.at(-1)?.keyword.text, name.text);
+  const schema = attributeSchemaOf(blocks.at(-1)?.keyword.text, name.text);
   if (!schema) return undefined;
   if (spanTouches(name.span, offset)) {
     return { span: name.span, markdown: describeAttribute(name.text, schema, design.cluster.version) };
@@ -133,7 +133,7 @@ function ofItem({ design }: NamedSubject, { blocks, item, offset }: Where): Hove
  * attribute or action.
  */
 export function hoverAt(subject: NamedSubject, position: Position): Hover | null {
-  const where = whereIs(subject.document, position);
+  const where = syntaxAt(subject.document, position);
   const text = ofName(subject, where) ?? ofPath(subject, where) ?? ofKeyword(where) ?? ofItem(subject, where);
   if (!text) return null;
   const range = subject.document.rangeOf({ declaration: where.declaration, span: text.span });
@@ -158,7 +158,7 @@ function defaultLine(schema: AttributeSchema, version: Version): string | undefi
 }
 
 /** Describes an attribute in Markdown. */
-export function describeAttribute(name: string, schema: AttributeSchema, version: Version): string {
+function describeAttribute(name: string, schema: AttributeSchema, version: Version): string {
   const range = describeRange(schema);
   const head = `${code(name)}: ${[describeType(schema), ...(range === undefined ? [] : [range])].join(', ')}`;
   const facts = bullets([
@@ -171,7 +171,7 @@ export function describeAttribute(name: string, schema: AttributeSchema, version
 }
 
 /** Describes a block in Markdown. */
-export function describeBlock(keyword: string, schema: BlockSchema): string {
+function describeBlock(keyword: string, schema: BlockSchema): string {
   const facts = bullets([
     ['Windows resource type', schema.property === undefined ? undefined : code(schema.property)],
     ['Available', describeSince(schema.since)],
@@ -180,7 +180,7 @@ export function describeBlock(keyword: string, schema: BlockSchema): string {
 }
 
 /** Describes an action of a scenario in Markdown; undefined if the action is not valid. */
-export function describeAction({ action }: AtStatement): string | undefined {
+function describeAction({ action }: AtStatement): string | undefined {
   const form = actionForms.find(({ id }) => id === action?.form);
   return form && `${code(form.pattern.replaceAll('?', ''))}\n\n${form.doc}`;
 }
@@ -295,6 +295,6 @@ const ofResource: ElementFacts = (cluster, key) => {
 };
 
 /** Returns the most important properties of an element as short texts, for example `32 GB memory` or `12 GB free`. */
-export function factsOf(cluster: Cluster, { kind, key }: Pick<DeclaredName, 'kind' | 'key'>): readonly string[] {
+export function elementFactsOf(cluster: Cluster, { kind, key }: Pick<DeclaredName, 'kind' | 'key'>): readonly string[] {
   return (facts[kind] ?? ofResource)(cluster, key).flatMap((fact) => fact ?? []);
 }

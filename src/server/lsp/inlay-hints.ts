@@ -9,7 +9,7 @@ import { formatMemory } from '../../model/memory';
 import { possibleOwners } from '../../model/owners';
 import { countVotes, quorumSetup, type Votes } from '../../model/quorum';
 import { countOf, formatList } from '../../util/text';
-import { afterFailures, describeFreeMemory, type AfterFailure } from './free-memory';
+import { memoryAfterFailures, describeFreeMemory, type MemoryAfterFailure } from './free-memory';
 import type { NamedSubject } from './lookup';
 
 interface Hint {
@@ -62,7 +62,7 @@ function nodeHints(node: ClusterNode, votes: Votes): readonly Hint[] {
 }
 
 /** Shows the free memory after the failure of a node. Only if it has virtual machines that would move. */
-function failureHints(after: AfterFailure | undefined): readonly Hint[] {
+function failureHints(after: MemoryAfterFailure | undefined): readonly Hint[] {
   if (!after || after.needed === 0) return [];
   const { needed, free } = after;
   return [
@@ -91,13 +91,13 @@ function hintedBlocksIn({ document, design }: NamedSubject, range: Range): reado
   const isShown = ({ declaration }: { readonly declaration: Declaration }): boolean => shown.has(declaration);
   const groups = cluster.groups.all.filter(isShown);
   const nodes = cluster.nodes.all.filter(isShown);
-  const standing = stateViewOf(cluster, undefined);
+  const stateView = stateViewOf(cluster, undefined);
   const votes = nodes.length > 0 ? votesOf(cluster) : undefined;
-  const failures = nodes.length > 0 ? afterFailures(cluster) : undefined;
+  const failures = nodes.length > 0 ? memoryAfterFailures(cluster) : undefined;
   const { settings } = cluster;
   const hasVersion = settings?.block.items.some((item) => item.kind === 'attribute' && item.name.text === 'version');
   return [
-    ...groups.map((group) => ({ ...headerOf(group), hints: groupHints(cluster, group, standing.ownerOf(group)) })),
+    ...groups.map((group) => ({ ...headerOf(group), hints: groupHints(cluster, group, stateView.ownerOf(group)) })),
     ...nodes.map((node) => ({
       ...headerOf(node),
       hints: [...(votes ? nodeHints(node, votes) : []), ...failureHints(failures?.get(node.key))],
@@ -123,7 +123,7 @@ function versionHint({ version }: Cluster): Hint {
  * Returns the hints in a range. They are at the end of the line on which their block begins, so that they never push
  * the values of a one-line block out of view.
  */
-export function hintsIn(subject: NamedSubject, range: Range): InlayHint[] {
+export function inlayHintsIn(subject: NamedSubject, range: Range): InlayHint[] {
   return hintedBlocksIn(subject, range).flatMap(({ declaration, header, hints }) => {
     const end = endOfLine(declaration.text, header.end);
     const at = subject.document.rangeOf({ declaration, span: { start: end, end } })?.end;

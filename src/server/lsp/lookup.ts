@@ -29,7 +29,7 @@ export interface NamedSubject {
 }
 
 /** A position in the syntax tree. */
-export interface Where {
+export interface SyntaxPosition {
   readonly declaration: Declaration;
   readonly offset: number;
   /** The enclosing blocks, outermost first. */
@@ -45,7 +45,7 @@ function at<T extends Item>(items: readonly T[], offset: number): T | undefined 
 }
 
 /** Finds a position in the syntax tree. */
-export function whereIs(document: Document, position: Position): Where {
+export function syntaxAt(document: Document, position: Position): SyntaxPosition {
   const { declaration, offset } = document.spotAt(position);
   const blocks: Block[] = [];
   let item: Item | undefined = at(declaration.blocks, offset);
@@ -57,7 +57,7 @@ export function whereIs(document: Document, position: Position): Where {
 }
 
 /** Returns the current location of a place, or undefined if no document of the design contains it any longer. */
-export function locate({ documents }: Design, place: Place): Location | undefined {
+export function locationOfPlace({ documents }: Design, place: Place): Location | undefined {
   for (const document of documents) {
     const range = document.rangeOf(place);
     if (range) return { uri: document.file, range };
@@ -66,7 +66,7 @@ export function locate({ documents }: Design, place: Place): Location | undefine
 }
 
 /** Returns the schema of an attribute in a block with this keyword. */
-export function schemaOf(keyword: string | undefined, name: string): AttributeSchema | undefined {
+export function attributeSchemaOf(keyword: string | undefined, name: string): AttributeSchema | undefined {
   const block = keyword === undefined ? undefined : blockSchema(keyword);
   return block && attributeSchema(block, name);
 }
@@ -81,7 +81,7 @@ const diskResources: ReadonlySet<string> = new Set(['physical_disk', 'storage_cl
 /**
  * Returns the element that has the name. For the resource of a declared disk, that is the disk: both share one name.
  */
-function bearerOf(names: NameIndex, declared: DeclaredName): DeclaredName {
+function elementWithName(names: NameIndex, declared: DeclaredName): DeclaredName {
   return diskResources.has(declared.kind) ? (names.find('disk', declared.key) ?? declared) : declared;
 }
 
@@ -137,7 +137,7 @@ function namespacesOfBlock(keyword: string): readonly Namespace[] {
  * Returns the name at a position, in a reference or a declaration, or undefined if there is no name or it is
  * undeclared.
  */
-export function nameAt({ design }: NamedSubject, { declaration, offset, blocks }: Where): NameAt | undefined {
+export function nameAt({ design }: NamedSubject, { declaration, offset, blocks }: SyntaxPosition): NameAt | undefined {
   const names = nameIndexOf(design);
   const reference = referencesIn(design, declaration).find(({ ref }) => spanTouches(ref.place.span, offset));
   const meaning = reference && resolveReference(names, reference);
@@ -173,7 +173,7 @@ function adapterLabels({ bound }: Design): readonly Reference[] {
 }
 
 /** An element and all references to it. */
-export interface Named {
+export interface ElementUses {
   readonly declared: DeclaredName;
   readonly references: readonly Reference[];
 }
@@ -182,12 +182,12 @@ export interface Named {
  * Finds all references to the element that a name refers to. A disk and its resource count as one element because they
  * share a name.
  */
-export function named(design: Design, declared: DeclaredName): Named {
+export function usesOf(design: Design, declared: DeclaredName): ElementUses {
   const names = nameIndexOf(design);
-  const bearer = bearerOf(names, declared);
+  const bearer = elementWithName(names, declared);
   const means = (reference: Reference): boolean => {
     const found = resolveReference(names, reference);
-    return found !== undefined && isSame(bearerOf(names, found), bearer);
+    return found !== undefined && isSame(elementWithName(names, found), bearer);
   };
   const all = bearer.kind === 'adapter' ? [...adapterLabels(design), ...referencesOf(design)] : referencesOf(design);
   const references = all.filter((reference) => reference.ref.key === bearer.key && means(reference));
@@ -198,15 +198,15 @@ export function named(design: Design, declared: DeclaredName): Named {
  * Returns the namespaces that contain the name of an element. A clustered virtual machine is also a resource, and a
  * disk can have a resource.
  */
-export function namespacesOf(design: Design, { declared }: Named): readonly Namespace[] {
+export function namespacesOf(design: Design, { declared }: ElementUses): readonly Namespace[] {
   const names = nameIndexOf(design);
   return namespaces.filter((namespace) =>
-    names.all(namespace).some((one) => one.key === declared.key && isSame(bearerOf(names, one), declared)),
+    names.all(namespace).some((one) => one.key === declared.key && isSame(elementWithName(names, one), declared)),
   );
 }
 
 /** Returns every place where the name of an element is written, its declaration first, without duplicates. */
-export function placesOf({ declared, references }: Named): readonly Place[] {
+export function placesOfName({ declared, references }: ElementUses): readonly Place[] {
   const others = references
     .map(({ ref }) => ref.place)
     .filter(
@@ -242,11 +242,11 @@ function textOf(value: Value | undefined): PathAt | undefined {
 }
 
 /** Returns the path at a position, in a value or in the label of a file; undefined if there is none. */
-export function pathAt({ blocks, item, offset }: Where): PathAt | undefined {
+export function pathAt({ blocks, item, offset }: SyntaxPosition): PathAt | undefined {
   const block = blocks.at(-1);
   if (!block) return undefined;
   if (item?.kind === 'attribute') {
-    const isPath = schemaOf(block.keyword.text, item.name.text)?.type === 'path';
+    const isPath = attributeSchemaOf(block.keyword.text, item.name.text)?.type === 'path';
     const path = isPath ? textOf(item.value) : undefined;
     return path && spanTouches(path.span, offset) ? path : undefined;
   }

@@ -22,7 +22,16 @@ import { resolvePath } from '../../model/paths';
 import type { Ref } from '../../model/values';
 import { addressOf } from '../workspace/includes';
 import { describeKind } from './hover';
-import { locate, nameAt, named, pathAt, placesOf, whereIs, type NamedSubject, type Where } from './lookup';
+import {
+  locationOfPlace,
+  nameAt,
+  usesOf,
+  pathAt,
+  placesOfName,
+  syntaxAt,
+  type NamedSubject,
+  type SyntaxPosition,
+} from './lookup';
 import { symbolKindOf } from './symbols';
 
 /** A declaration, and the text that refers to it. */
@@ -31,7 +40,7 @@ interface Target {
   readonly to: Place;
 }
 
-function targetOf(subject: NamedSubject, where: Where): Target | undefined {
+function targetOf(subject: NamedSubject, where: SyntaxPosition): Target | undefined {
   const { declaration } = where;
   const name = nameAt(subject, where);
   if (name) return { from: { declaration, span: name.span }, to: name.declared.place };
@@ -57,10 +66,10 @@ function blockAround({ declaration, span }: Place): Place {
 
 /** Returns the declaration of the name at a position. For a file path, that is the volume that contains the file. */
 export function definitionAt(subject: NamedSubject, position: Position): LocationLink[] {
-  const target = targetOf(subject, whereIs(subject.document, position));
+  const target = targetOf(subject, syntaxAt(subject.document, position));
   if (!target) return [];
-  const selection = locate(subject.design, target.to);
-  const block = locate(subject.design, blockAround(target.to));
+  const selection = locationOfPlace(subject.design, target.to);
+  const block = locationOfPlace(subject.design, blockAround(target.to));
   const origin = subject.document.rangeOf(target.from);
   if (!selection || !block) return [];
   return [
@@ -75,11 +84,11 @@ export function definitionAt(subject: NamedSubject, position: Position): Locatio
 
 /** Returns all references to the element at a position, in all files of the design. */
 export function referencesAt(subject: NamedSubject, position: Position, withDeclaration: boolean): Location[] {
-  const name = nameAt(subject, whereIs(subject.document, position));
+  const name = nameAt(subject, syntaxAt(subject.document, position));
   if (!name) return [];
-  const [declaration, ...others] = placesOf(named(subject.design, name.declared));
+  const [declaration, ...others] = placesOfName(usesOf(subject.design, name.declared));
   const places = withDeclaration && declaration ? [declaration, ...others] : others;
-  return places.flatMap((place) => locate(subject.design, place) ?? []);
+  return places.flatMap((place) => locationOfPlace(subject.design, place) ?? []);
 }
 
 /**
@@ -87,9 +96,9 @@ export function referencesAt(subject: NamedSubject, position: Position, withDecl
  * references as read.
  */
 export function highlightsAt(subject: NamedSubject, position: Position): DocumentHighlight[] {
-  const name = nameAt(subject, whereIs(subject.document, position));
+  const name = nameAt(subject, syntaxAt(subject.document, position));
   if (!name) return [];
-  return placesOf(named(subject.design, name.declared)).flatMap((place, index) => {
+  return placesOfName(usesOf(subject.design, name.declared)).flatMap((place, index) => {
     const range = subject.document.rangeOf(place);
     const kind = index === 0 ? DocumentHighlightKind.Write : DocumentHighlightKind.Read;
     return range ? [{ range, kind }] : [];
@@ -110,8 +119,8 @@ export function documentLinksOf(document: Document): DocumentLink[] {
 
 function itemOf(design: Design, resource: Resource): CallHierarchyItem | undefined {
   const { block, declaration, key } = resource;
-  const whole = locate(design, { declaration, span: block.span });
-  const label = locate(design, { declaration, span: (block.label ?? block.keyword).span });
+  const whole = locationOfPlace(design, { declaration, span: block.span });
+  const label = locationOfPlace(design, { declaration, span: (block.label ?? block.keyword).span });
   if (!whole || !label) return undefined;
   const disk = isDiskResource(resource) ? design.cluster.disks.get(resource.disk.key) : undefined;
   const kind: SymbolKind = symbolKindOf(resource.kind);
@@ -127,14 +136,14 @@ function itemOf(design: Design, resource: Resource): CallHierarchyItem | undefin
 }
 
 function rangesOf(design: Design, refs: readonly Ref[]): Range[] {
-  return refs.flatMap(({ place }) => locate(design, place)?.range ?? []);
+  return refs.flatMap(({ place }) => locationOfPlace(design, place)?.range ?? []);
 }
 
 /** Returns the resource at a position. For a disk, returns its resource. */
 export function dependencyItemsAt(subject: NamedSubject, position: Position): CallHierarchyItem[] {
   const { design } = subject;
   const { cluster } = design;
-  const name = nameAt(subject, whereIs(subject.document, position));
+  const name = nameAt(subject, syntaxAt(subject.document, position));
   if (!name) return [];
   const { key, kind } = name.declared;
   const resource = kind === 'disk' ? cluster.diskResources.get(key) : cluster.resources.get(key);

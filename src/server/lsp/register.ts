@@ -44,7 +44,7 @@ import { workspaceEditOf } from './edits';
 import { foldingOf, selectionRangesAt } from './folding';
 import { editsWhileTyping, formattingOf, layoutTriggers } from './formatting';
 import { hoverAt } from './hover';
-import { hintsIn } from './inlay-hints';
+import { inlayHintsIn } from './inlay-hints';
 import type { NamedSubject } from './lookup';
 import {
   definitionAt,
@@ -58,12 +58,12 @@ import {
 import { renameInAll, renameRangeAt } from './rename';
 import { semanticTokenLegend, semanticTokensOf, tokenEdits } from './semantic-tokens';
 import type {
-  AtPosition,
+  PositionParams,
   FeatureServices,
-  InRange,
-  OfDocument,
-  OfItem,
-  OfUri,
+  RangeParams,
+  DocumentParams,
+  CallHierarchyParams,
+  UriParams,
   SubjectOf,
   SubjectsOf,
 } from './services';
@@ -92,7 +92,7 @@ export const featureCapabilities: ServerCapabilities = {
 };
 
 /** Registers the language features. All of them use the current version of the document. */
-export function registerFeatures(services: FeatureServices): void {
+export function registerLanguageFeatures(services: FeatureServices): void {
   const { workspace } = services;
   const subjectOf = async (uri: string): Promise<NamedSubject | undefined> => {
     await workspace.ready(uri);
@@ -113,43 +113,47 @@ export function registerFeatures(services: FeatureServices): void {
 }
 
 /** Registers completion, hover and inlay hints. */
-export function registerWriting({ connection, boundary, client }: FeatureServices, subjectOf: SubjectOf): void {
+function registerWriting({ connection, boundary, client }: FeatureServices, subjectOf: SubjectOf): void {
   connection.onCompletion(
-    boundary.orElse<AtPosition, CompletionList | null>('Completion', null, async ({ textDocument, position }) => {
+    boundary.orElse<PositionParams, CompletionList | null>('Completion', null, async ({ textDocument, position }) => {
       const subject = await subjectOf(textDocument.uri);
       const snippets = client().textDocument?.completion?.completionItem?.snippetSupport === true;
       return subject ? completionAt(subject, position, snippets) : null;
     }),
   );
   connection.onHover(
-    boundary.orElse<AtPosition, Hover | null>('Hover', null, async ({ textDocument, position }) => {
+    boundary.orElse<PositionParams, Hover | null>('Hover', null, async ({ textDocument, position }) => {
       const subject = await subjectOf(textDocument.uri);
       return subject ? hoverAt(subject, position) : null;
     }),
   );
   connection.languages.inlayHint.on(
-    boundary.orElse<InRange, InlayHint[]>('Inlay hints', [], async ({ textDocument, range }) => {
+    boundary.orElse<RangeParams, InlayHint[]>('Inlay hints', [], async ({ textDocument, range }) => {
       const subject = await subjectOf(textDocument.uri);
-      return subject ? hintsIn(subject, range) : [];
+      return subject ? inlayHintsIn(subject, range) : [];
     }),
   );
 }
 
 /** Registers definitions, references and highlights. */
-export function registerNavigation({ connection, boundary, client }: FeatureServices, subjectsOf: SubjectsOf): void {
+function registerNavigation({ connection, boundary, client }: FeatureServices, subjectsOf: SubjectsOf): void {
   connection.onDefinition(
-    boundary.orElse<AtPosition, LocationLink[] | Location[]>('Definition', [], async ({ textDocument, position }) => {
-      const subjects = await subjectsOf(textDocument.uri);
-      const links = unique(
-        subjects.flatMap((subject) => definitionAt(subject, position)),
-        (link) => link,
-      );
-      if (client().textDocument?.definition?.linkSupport === true) return links;
-      return links.map(({ targetUri, targetSelectionRange }) => ({ uri: targetUri, range: targetSelectionRange }));
-    }),
+    boundary.orElse<PositionParams, LocationLink[] | Location[]>(
+      'Definition',
+      [],
+      async ({ textDocument, position }) => {
+        const subjects = await subjectsOf(textDocument.uri);
+        const links = unique(
+          subjects.flatMap((subject) => definitionAt(subject, position)),
+          (link) => link,
+        );
+        if (client().textDocument?.definition?.linkSupport === true) return links;
+        return links.map(({ targetUri, targetSelectionRange }) => ({ uri: targetUri, range: targetSelectionRange }));
+      },
+    ),
   );
   connection.onReferences(
-    boundary.orElse<AtPosition & { readonly context: { readonly includeDeclaration: boolean } }, Location[]>(
+    boundary.orElse<PositionParams & { readonly context: { readonly includeDeclaration: boolean } }, Location[]>(
       'References',
       [],
       async ({ textDocument, position, context }) => {
@@ -162,7 +166,7 @@ export function registerNavigation({ connection, boundary, client }: FeatureServ
     ),
   );
   connection.onDocumentHighlight(
-    boundary.orElse<AtPosition, DocumentHighlight[]>('Highlights', [], async ({ textDocument, position }) => {
+    boundary.orElse<PositionParams, DocumentHighlight[]>('Highlights', [], async ({ textDocument, position }) => {
       const subjects = await subjectsOf(textDocument.uri);
       return unique(
         subjects.flatMap((subject) => highlightsAt(subject, position)),
@@ -173,13 +177,13 @@ export function registerNavigation({ connection, boundary, client }: FeatureServ
 }
 
 /** Registers renaming. */
-export function registerRename(
+function registerRename(
   { connection, boundary, workspace, client }: FeatureServices,
   subjectOf: SubjectOf,
   subjectsOf: SubjectsOf,
 ): void {
   connection.onPrepareRename(
-    boundary.orElse<AtPosition, { range: Range; placeholder: string } | null>(
+    boundary.orElse<PositionParams, { range: Range; placeholder: string } | null>(
       'Prepare rename',
       null,
       async ({ textDocument, position }) => {
@@ -189,7 +193,7 @@ export function registerRename(
     ),
   );
   connection.onRenameRequest(
-    boundary.orFail<AtPosition & { readonly newName: string }, WorkspaceEdit | ResponseError | null>(
+    boundary.orFail<PositionParams & { readonly newName: string }, WorkspaceEdit | ResponseError | null>(
       'Renaming',
       async ({ textDocument, position, newName }) => {
         const subjects = await subjectsOf(textDocument.uri);
@@ -204,35 +208,43 @@ export function registerRename(
 }
 
 /** Registers the call hierarchy, which shows the dependencies between resources. */
-export function registerCallHierarchy({ connection, boundary }: FeatureServices, subjectOf: SubjectOf): void {
+function registerCallHierarchy({ connection, boundary }: FeatureServices, subjectOf: SubjectOf): void {
   connection.languages.callHierarchy.onPrepare(
-    boundary.orElse<AtPosition, CallHierarchyItem[]>('Dependencies', [], async ({ textDocument, position }) => {
+    boundary.orElse<PositionParams, CallHierarchyItem[]>('Dependencies', [], async ({ textDocument, position }) => {
       const subject = await subjectOf(textDocument.uri);
       return subject ? dependencyItemsAt(subject, position) : [];
     }),
   );
-  const outgoing = boundary.orElse<OfItem, CallHierarchyOutgoingCall[]>('Depends on', [], async ({ uri, item }) => {
-    const subject = await subjectOf(uri);
-    return subject ? dependencyCalls(subject.design, item) : [];
-  });
-  const incoming = boundary.orElse<OfItem, CallHierarchyIncomingCall[]>('Required by', [], async ({ uri, item }) => {
-    const subject = await subjectOf(uri);
-    return subject ? dependentsOf(subject.design, item) : [];
-  });
+  const outgoing = boundary.orElse<CallHierarchyParams, CallHierarchyOutgoingCall[]>(
+    'Depends on',
+    [],
+    async ({ uri, item }) => {
+      const subject = await subjectOf(uri);
+      return subject ? dependencyCalls(subject.design, item) : [];
+    },
+  );
+  const incoming = boundary.orElse<CallHierarchyParams, CallHierarchyIncomingCall[]>(
+    'Required by',
+    [],
+    async ({ uri, item }) => {
+      const subject = await subjectOf(uri);
+      return subject ? dependentsOf(subject.design, item) : [];
+    },
+  );
   connection.languages.callHierarchy.onOutgoingCalls(({ item }) => outgoing({ uri: item.uri, item }));
   connection.languages.callHierarchy.onIncomingCalls(({ item }) => incoming({ uri: item.uri, item }));
 }
 
 /** Registers features that only need the syntax tree. They do not wait for included files. */
-export function registerStructure({ connection, boundary, workspace, options, verdictOf }: FeatureServices): void {
+function registerStructure({ connection, boundary, workspace, options, verdictOf }: FeatureServices): void {
   connection.onFoldingRanges(
-    boundary.orElse<OfDocument, FoldingRange[]>('Folding', [], ({ textDocument }) => {
+    boundary.orElse<DocumentParams, FoldingRange[]>('Folding', [], ({ textDocument }) => {
       const open = workspace.get(textDocument.uri);
       return open ? foldingOf(open.document) : [];
     }),
   );
   connection.onSelectionRanges(
-    boundary.orElse<OfDocument & { readonly positions: Position[] }, SelectionRange[]>(
+    boundary.orElse<DocumentParams & { readonly positions: Position[] }, SelectionRange[]>(
       'Selection',
       [],
       ({ textDocument, positions }) => {
@@ -242,7 +254,7 @@ export function registerStructure({ connection, boundary, workspace, options, ve
     ),
   );
   connection.onCodeLens(
-    boundary.orElse<OfDocument, CodeLens[]>('Code lenses', [], ({ textDocument }) => {
+    boundary.orElse<DocumentParams, CodeLens[]>('Code lenses', [], ({ textDocument }) => {
       const open = workspace.get(textDocument.uri);
       return open && options().knowsMethods === true ? lensesOf(open.document, verdictOf) : [];
     }),
@@ -259,13 +271,15 @@ export function registerStructure({ connection, boundary, workspace, options, ve
     ),
   );
   connection.onDocumentLinks(
-    boundary.orElse<OfDocument, DocumentLink[]>('Links', [], ({ textDocument }) => {
+    boundary.orElse<DocumentParams, DocumentLink[]>('Links', [], ({ textDocument }) => {
       const open = workspace.get(textDocument.uri);
       return open ? documentLinksOf(open.document) : [];
     }),
   );
-  const symbols = boundary.orElse<OfUri & { readonly query: string }, SymbolInformation[]>('Symbols', [], ({ query }) =>
-    workspaceSymbols([...new Set(workspace.all().flatMap((open) => workspace.files(open)))], query),
+  const symbols = boundary.orElse<UriParams & { readonly query: string }, SymbolInformation[]>(
+    'Symbols',
+    [],
+    ({ query }) => workspaceSymbols([...new Set(workspace.all().flatMap((open) => workspace.files(open)))], query),
   );
   connection.onWorkspaceSymbol(async ({ query }) => {
     await workspace.allReady();
@@ -274,7 +288,7 @@ export function registerStructure({ connection, boundary, workspace, options, ve
 }
 
 /** Registers semantic highlighting. The last tokens are stored, so that only the differences are sent after an edit. */
-export function registerTokens({ connection, boundary, workspace }: FeatureServices): void {
+function registerTokens({ connection, boundary, workspace }: FeatureServices): void {
   const noTokens: SemanticTokens = { data: [] };
   const sent = new Map<string, SemanticTokens>();
   const send = (uri: string): SemanticTokens => {
@@ -286,10 +300,12 @@ export function registerTokens({ connection, boundary, workspace }: FeatureServi
   };
   workspace.documents.onDidClose(({ document }) => sent.delete(document.uri));
   connection.languages.semanticTokens.on(
-    boundary.orElse<OfDocument, SemanticTokens>('Colouring', noTokens, ({ textDocument }) => send(textDocument.uri)),
+    boundary.orElse<DocumentParams, SemanticTokens>('Colouring', noTokens, ({ textDocument }) =>
+      send(textDocument.uri),
+    ),
   );
   connection.languages.semanticTokens.onDelta(
-    boundary.orElse<OfDocument & { readonly previousResultId: string }, SemanticTokens | SemanticTokensDelta>(
+    boundary.orElse<DocumentParams & { readonly previousResultId: string }, SemanticTokens | SemanticTokensDelta>(
       'Colouring',
       noTokens,
       ({ textDocument, previousResultId }) => {
@@ -302,7 +318,7 @@ export function registerTokens({ connection, boundary, workspace }: FeatureServi
     ),
   );
   connection.languages.semanticTokens.onRange(
-    boundary.orElse<InRange, SemanticTokens>('Colouring', noTokens, ({ textDocument, range }) => {
+    boundary.orElse<RangeParams, SemanticTokens>('Colouring', noTokens, ({ textDocument, range }) => {
       const open = workspace.get(textDocument.uri);
       return open ? semanticTokensOf(open.document, range) : noTokens;
     }),
@@ -319,7 +335,7 @@ export const editingCapabilities: ServerCapabilities = {
 
 interface EditingServices {
   readonly connection: Connection;
-  readonly boundary: ErrorBoundary<OfDocument | OfUri>;
+  readonly boundary: ErrorBoundary<DocumentParams | UriParams>;
   readonly workspace: Workspace;
   readonly client: () => ClientCapabilities;
   readonly options: () => ServerOptions;

@@ -21,7 +21,16 @@ import { capitalised, withArticle } from '../../util/text';
 import { fileNameOf } from '../workspace/includes';
 import type { PlacedEdit } from './edits';
 import { describeKind } from './hover';
-import { locate, nameAt, named, namespacesOf, placesOf, whereIs, type Named, type NamedSubject } from './lookup';
+import {
+  locationOfPlace,
+  nameAt,
+  usesOf,
+  namespacesOf,
+  placesOfName,
+  syntaxAt,
+  type ElementUses,
+  type NamedSubject,
+} from './lookup';
 
 /** The edits that rename an element, or the reason why it cannot be renamed. */
 export type Renaming = { readonly edits: readonly PlacedEdit[] } | { readonly refused: string };
@@ -31,7 +40,7 @@ export function renameRangeAt(
   subject: NamedSubject,
   position: Position,
 ): { range: Range; placeholder: string } | undefined {
-  const where = whereIs(subject.document, position);
+  const where = syntaxAt(subject.document, position);
   const name = nameAt(subject, where);
   const range = name && subject.document.rangeOf({ declaration: where.declaration, span: name.span });
   return range && { range, placeholder: name.declared.name };
@@ -41,8 +50,22 @@ export function renameRangeAt(
 const statementWords: ReadonlySet<string> = new Set([
   ...expectedStates,
   ...subjectKinds,
-  ...['at', 'always', 'by', 'below', 'cluster', 'from', 'live', 'no', 'of', 'on', 'outage', 'owned'],
-  ...['permanently', 'quick', 'to', 'within'],
+  'at',
+  'always',
+  'by',
+  'below',
+  'cluster',
+  'from',
+  'live',
+  'no',
+  'of',
+  'on',
+  'outage',
+  'owned',
+  'permanently',
+  'quick',
+  'to',
+  'within',
 ]);
 
 /** Formats a name for a place: in quotes if the old name had them or the new one needs them. */
@@ -58,12 +81,12 @@ function describePlace({ documents }: Design, { uri, range }: Location): string 
 }
 
 function line(design: Design, { place }: DeclaredName): string {
-  const found = locate(design, place);
+  const found = locationOfPlace(design, place);
   return found ? ` in ${describePlace(design, found)}` : '';
 }
 
 /** Returns an error message if another element in the same namespace already has the new name. */
-function collision(design: Design, element: Named, name: string): string | undefined {
+function collisionError(design: Design, element: ElementUses, name: string): string | undefined {
   const names = nameIndexOf(design);
   const key = name.toLowerCase();
   if (key === element.declared.key) return undefined;
@@ -77,7 +100,7 @@ function collision(design: Design, element: Named, name: string): string | undef
 }
 
 /** Returns an error message if a name in an expectation would refer to another element after renaming. */
-function confusion(design: Design, element: Named, name: string): string | undefined {
+function ambiguityError(design: Design, element: ElementUses, name: string): string | undefined {
   const names = nameIndexOf(design);
   const key = name.toLowerCase();
   if (key === element.declared.key) return undefined;
@@ -97,29 +120,29 @@ function confusion(design: Design, element: Named, name: string): string | undef
       rankOfElement(reference) < rankOfOther(reference),
   );
   const changed = lost ?? taken;
-  const at = changed && locate(design, changed.ref.place);
+  const at = changed && locationOfPlace(design, changed.ref.place);
   if (!at) return undefined;
   return `${name} in ${describePlace(design, at)} would then refer to another element. Write its kind before the name, or use another name.`;
 }
 
-function refusal(design: Design, element: Named, name: string): string | undefined {
+function refusal(design: Design, element: ElementUses, name: string): string | undefined {
   if (element.declared.isImplied)
     return `${element.declared.name} is not declared: it gets its name from a virtual machine. Rename the virtual machine.`;
   if (name.trim() === '') return 'A name cannot be empty.';
   if (name !== name.trim()) return 'A name cannot begin or end with a space.';
   if (/[\r\n]/.test(name)) return 'A name cannot contain a line break.';
-  return collision(design, element, name) ?? confusion(design, element, name);
+  return collisionError(design, element, name) ?? ambiguityError(design, element, name);
 }
 
 /** Renames references to the implied configuration resource of a virtual machine, which is named after the machine. */
-function followers(design: Design, { declared }: Named, name: string): readonly PlacedEdit[] {
+function impliedRenames(design: Design, { declared }: ElementUses, name: string): readonly PlacedEdit[] {
   const { cluster } = design;
   const machine = cluster.virtualMachines.get(declared.key);
   const configuration = cluster.resources.get(machine?.values.configuration?.key);
   if (declared.kind !== 'virtual_machine' || machine?.shortForm === undefined || !configuration?.isImplied) return [];
   const next = machine.key === name.toLowerCase() ? `${name} Configuration` : configurationName(cluster, { name });
-  return named(design, nameOf(cluster, configuration)).references.flatMap(({ ref, attribute }) => {
-    const at = locate(design, ref.place);
+  return usesOf(design, nameOf(cluster, configuration)).references.flatMap(({ ref, attribute }) => {
+    const at = locationOfPlace(design, ref.place);
     return at ? [{ ...at, newText: written(next, ref.place, attribute === undefined) }] : [];
   });
 }
@@ -135,20 +158,20 @@ function unquoted(text: string): string {
  */
 export function renameAt(subject: NamedSubject, position: Position, newName: string): Renaming {
   const { design } = subject;
-  const found = nameAt(subject, whereIs(subject.document, position));
+  const found = nameAt(subject, syntaxAt(subject.document, position));
   if (!found) return { refused: 'Select the name of an element to rename it.' };
-  const element = named(design, found.declared);
+  const element = usesOf(design, found.declared);
   const name = unquoted(newName);
   const refused = refusal(design, element, name);
   if (refused !== undefined) return { refused };
   const statements = new Set(
     element.references.filter(({ attribute }) => attribute === undefined).map(({ ref }) => ref.place),
   );
-  const edits = placesOf(element).flatMap((place) => {
-    const at = locate(design, place);
+  const edits = placesOfName(element).flatMap((place) => {
+    const at = locationOfPlace(design, place);
     return at ? [{ ...at, newText: written(name, place, statements.has(place)) }] : [];
   });
-  return { edits: [...edits, ...followers(design, element, name)] };
+  return { edits: [...edits, ...impliedRenames(design, element, name)] };
 }
 
 /** Renames in every design that contains the file. If one of them refuses, nothing is renamed. */

@@ -53,8 +53,8 @@ interface Coloured {
   readonly declares?: true;
 }
 
-function typeOf(thing: string): SemanticTokenTypes {
-  return tokenTypesByKeyword[thing.toLowerCase()] ?? variable;
+function typeOf(kind: string): SemanticTokenTypes {
+  return tokenTypesByKeyword[kind.toLowerCase()] ?? variable;
 }
 
 function inHeader({ keyword: word, label }: Block, schema: BlockSchema): readonly Coloured[] {

@@ -5,26 +5,26 @@ import type { Position, Range } from '../../language/span';
 import type { ServerOptions } from '../../protocol/server';
 import type { ErrorBoundary } from '../errors';
 import type { Workspace } from '../workspace/workspace';
-import type { VerdictOf } from './code-lens';
+import type { ScenarioResultText } from './code-lens';
 import type { NamedSubject } from './lookup';
 
-export interface OfDocument {
+export interface DocumentParams {
   readonly textDocument: { readonly uri: string };
 }
 
-export interface OfUri {
+export interface UriParams {
   readonly uri: string;
 }
 
-export interface AtPosition extends OfDocument {
+export interface PositionParams extends DocumentParams {
   readonly position: Position;
 }
 
-export interface InRange extends OfDocument {
+export interface RangeParams extends DocumentParams {
   readonly range: Range;
 }
 
-export interface OfItem extends OfUri {
+export interface CallHierarchyParams extends UriParams {
   readonly item: CallHierarchyItem;
 }
 
@@ -32,13 +32,13 @@ export interface OfItem extends OfUri {
 export interface FeatureServices {
   readonly connection: Connection;
   readonly workspace: Workspace;
-  readonly boundary: ErrorBoundary<OfDocument | OfUri>;
+  readonly boundary: ErrorBoundary<DocumentParams | UriParams>;
   /** Capabilities of the client. Available after initialization. */
   readonly client: () => ClientCapabilities;
   /** Which of our own methods and commands the client supports. */
   readonly options: () => ServerOptions;
   /** Returns the last result of a scenario as text. */
-  readonly verdictOf: VerdictOf;
+  readonly verdictOf: ScenarioResultText;
 }
 
 /** Returns the current design of a file after all included files have been read. */

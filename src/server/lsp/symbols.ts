@@ -4,7 +4,7 @@ import { SymbolKind, type DocumentSymbol, type SymbolInformation } from 'vscode-
 import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Block } from '../../language/tree';
-import { mayMean } from './completion/item';
+import { matchesTypedLetters } from './completion/item';
 
 /** Symbol kinds for the outline, by keyword. All other blocks are objects. */
 const symbolKinds: Readonly<Record<string, SymbolKind>> = {
@@ -55,11 +55,11 @@ function symbolOf(document: Document, declaration: Declaration, block: Block, is
 /**
  * The editor requests the whole outline after each edit. With more declarations than this, inner blocks are left out.
  */
-const mostWithInner = 3000;
+const maxWithInnerBlocks = 3000;
 
 /** Returns the outline of a document: its blocks and their inner blocks. */
 export function symbolsOf(document: Document): DocumentSymbol[] {
-  const isLarge = document.declarations.length > mostWithInner;
+  const isLarge = document.declarations.length > maxWithInnerBlocks;
   return document.declarations.flatMap((declaration) =>
     declaration.blocks.flatMap((block) => symbolOf(document, declaration, block, isLarge)),
   );
@@ -81,7 +81,7 @@ function nameOf({ label, keyword }: Block): string {
 function* blocksIn(blocks: readonly Block[], query: string, container?: string): Generator<Found> {
   for (const block of blocks) {
     const name = nameOf(block);
-    if (mayMean(name, query)) yield { block, container };
+    if (matchesTypedLetters(name, query)) yield { block, container };
     yield* blocksIn(
       block.items.filter((item) => item.kind === 'block'),
       query,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { linksInSlices } from '../../../src/presentation/timeline/events';
 import { runViewOf, timelineInSlices } from '../../../src/presentation/timeline/view';
-import { runWork, type RunOfDesign } from '../../../src/server/features/simulation/timeline';
+import { createRunComputation, type RunOfDesign } from '../../../src/server/features/simulation/timeline';
 import { runToEnd } from '../../../src/util/slices';
 import { example, identity, ran } from './support';
 
@@ -50,7 +50,7 @@ describe('work on a run', () => {
 
   function counting(isWanted: () => boolean): { readonly begun: () => number; readonly ask: () => Promise<unknown> } {
     let begun = 0;
-    const work = runWork(function* () {
+    const work = createRunComputation(function* () {
       begun += 1;
       yield;
       return 'done';
@@ -75,7 +75,7 @@ describe('work on a run', () => {
 
   it('restarts after a failure', async () => {
     let fails = true;
-    const work = runWork(
+    const work = createRunComputation(
       function* () {
         yield;
         if (fails) throw new Error('No luck.');

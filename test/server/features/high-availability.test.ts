@@ -4,7 +4,7 @@ import type { CodeAction } from 'vscode-languageserver/node';
 import {
   looseMachinesRequest,
   highAvailabilityPlanRequest,
-  type HighAvailabilityPlan,
+  type HighAvailabilityPlanView,
 } from '../../../src/protocol/high-availability';
 import { positionIn } from '../../support/markers';
 import { startClient, type TestClient } from '../client';
@@ -31,14 +31,17 @@ afterEach(() => {
   client.stop();
 });
 
-async function planOf(file: string, machine: string): Promise<HighAvailabilityPlan> {
+async function planOf(file: string, machine: string): Promise<HighAvailabilityPlanView> {
   const plan = await client.request(highAvailabilityPlanRequest, { uri: file, machine });
   if (!plan) throw new Error('no plan');
   return plan;
 }
 
 /** Applies the edits and returns the codes of all errors, and of the finding about the virtual machine. */
-async function findingsAfter(plan: HighAvailabilityPlan, texts: Readonly<Record<string, string>>): Promise<unknown> {
+async function findingsAfter(
+  plan: HighAvailabilityPlanView,
+  texts: Readonly<Record<string, string>>,
+): Promise<unknown> {
   for (const { uri: file, version, edits } of plan.files) {
     const text = texts[file] ?? '';
     const edited = TextDocument.applyEdits(

@@ -11,7 +11,7 @@ import {
   type MovesTriedParams,
   type MoveTable,
 } from '../../../src/protocol/moves';
-import { verdictPlace } from '../../../src/protocol/pages';
+import { verdictIndex } from '../../../src/protocol/pages';
 import { JobRunner } from '../../../src/server/jobs/runner';
 import { headOf, machineGroup } from '../../simulation/support';
 import { startClient, type TestClient } from '../client';
@@ -38,7 +38,7 @@ group "Lost" { owner = HV-01
 
 /** Formats a row of the table as text. */
 function formatRow({ rows, verdicts }: MoveTable, row: number, letters: string): string {
-  const words = Array.from(letters, (letter) => verdicts[verdictPlace(letter, 0) ?? -1]?.word ?? 'unknown');
+  const words = Array.from(letters, (letter) => verdicts[verdictIndex(letter, 0) ?? -1]?.word ?? 'unknown');
   return `${rows[row]?.group ?? '?'}: ${words.join(', ')}`;
 }
 

@@ -136,7 +136,7 @@ describe('the result of a run', () => {
   });
 
   it('separates the time waiting for memory from the time failing over', () => {
-    const { outages, wait, unharmed, figures } = resultFor(
+    const { outages, wait, unharmed, metrics } = resultFor(
       `${crowded}\nscenario "S" { at 0s fail node HV-01\n  at 30m repair node HV-01\n}`,
     );
     expect(outages.map(({ name, memory }) => [name, memory])).toEqual([['ERP', '24 GB']]);
@@ -147,7 +147,7 @@ describe('the result of a run', () => {
       'HV-02 rejected: memory, 6.1 GB short',
     ]);
     expect(unharmed).toBe(1);
-    expect(figures.map(({ value }) => value)).toContain('1');
+    expect(metrics.map(({ value }) => value)).toContain('1');
   });
 
   it.each([
@@ -156,16 +156,16 @@ describe('the result of a run', () => {
     ['an NLB cluster before a later move', 'offline group A\n at 1h move group B', '5.0 s', /^NLB cluster Farm/],
     ['nobody', 'pause node HV-01', '–', /^No membership changed/],
   ])('counts the time until a failure is detected by %s', (_, action, value, why) => {
-    const { figures } = resultFor(pair('nlb_cluster Farm { members = [A, B] }', `at 0s ${action}`));
-    expect(figures[2]).toMatchObject({ value, why: expect.stringMatching(why) as string });
+    const { metrics } = resultFor(pair('nlb_cluster Farm { members = [A, B] }', `at 0s ${action}`));
+    expect(metrics[2]).toMatchObject({ value, why: expect.stringMatching(why) as string });
   });
 
   it.each([
     ['fail node HV-01', ['ERP.', 'ERP.']],
     ['pause node HV-01', ['No running VM was interrupted.', 'Every VM that should run is running.']],
   ])('names the virtual machines behind its key numbers: %s', (action, expected) => {
-    const { figures } = resultFor(`${crowded}\nscenario "S" { at 0s ${action} }`);
-    expect([figures[0]?.why, figures[3]?.why]).toEqual(expected);
+    const { metrics } = resultFor(`${crowded}\nscenario "S" { at 0s ${action} }`);
+    expect([metrics[0]?.why, metrics[3]?.why]).toEqual(expected);
   });
 
   it('property: the parts of an outage follow each other and cover it', () => {

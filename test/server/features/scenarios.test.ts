@@ -6,7 +6,7 @@ import {
   declaredRequest,
   runScenarioRequest,
   scenariosRequest,
-  type JudgedScenario,
+  type TestedScenario,
   type RunScenarioResult,
   type ScenariosResult,
 } from '../../../src/protocol/scenarios';
@@ -62,7 +62,7 @@ function namesIn(listed: ScenariosResult): unknown {
   return Object.fromEntries(listed.map((file) => [file.uri, file.scenarios.map(({ name }) => name)]));
 }
 
-function judged(result: RunScenarioResult): JudgedScenario {
+function judged(result: RunScenarioResult): TestedScenario {
   if (result.kind !== 'judged') throw new Error(`It was not judged: ${JSON.stringify(result)}`);
   return result;
 }
@@ -249,10 +249,10 @@ describe('a scenario that is run', () => {
     const declared = await one.request(declaredRequest, { uri });
     if (result.kind !== 'judged' || !declared) throw new Error('It was not run.');
     expect(result.design).toBe(declared.design);
-    const names = result.exercised.map((position) => declared.things[position]?.name);
+    const names = result.exercised.map((position) => declared.elements[position]?.name);
     expect(names).toContain('group V');
     expect(names).not.toContain('disk W disk');
-    expect(declared.things.find(({ name }) => name === 'group V')).toMatchObject({
+    expect(declared.elements.find(({ name }) => name === 'group V')).toMatchObject({
       uri,
       range: { start: { line: lineOf(design, 'group "V"') } },
     });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createDocument } from '../../../src/language/document';
 import { createDesignReader, readDesign } from '../../../src/model/design';
-import { afterFailures, freeMemoryOfNodes, describeFreeMemory } from '../../../src/server/lsp/free-memory';
+import { memoryAfterFailures, freeMemoryOfNodes, describeFreeMemory } from '../../../src/server/lsp/free-memory';
 import { base, subjectOf } from './subject';
 
 const mbPerGb = 1024;
@@ -47,7 +47,7 @@ describe('the free memory of the nodes', () => {
     ],
     ['what is in no group stays', 'virtual_machine V { memory = 2GB  host = A }', [0, 7], [0, 14 - machine(2)]],
   ])('after the failure of a node, where %s', (_, text, ofA, ofB) => {
-    const after = afterFailures(subjectOf(nodes + text).design.cluster);
+    const after = memoryAfterFailures(subjectOf(nodes + text).design.cluster);
     const figures = [...after.values()].map(({ needed, free }) => [needed / mbPerGb, free / mbPerGb]);
     expect(figures).toEqual([ofA, ofB]);
   });
@@ -57,7 +57,7 @@ describe('the free memory of the nodes', () => {
     ['where there is one node', 'node A { memory = 1GB }'],
     ['where the other is down', 'node A { memory = 1GB }\nnode B { memory = 1GB  state = down }'],
   ])('is not calculated after a failure %s', (_, text) => {
-    expect(afterFailures(subjectOf(text).design.cluster).size).toBe(0);
+    expect(memoryAfterFailures(subjectOf(text).design.cluster).size).toBe(0);
   });
 
   it('matches the text after every edit', () => {
@@ -77,7 +77,7 @@ describe('the free memory of the nodes', () => {
       const fresh = readDesign([createDocument('a', document.text())]);
       const { cluster } = reader.read([document]);
       expect([...freeMemoryOfNodes(cluster)]).toEqual([...freeMemoryOfNodes(fresh.cluster)]);
-      expect([...afterFailures(cluster)]).toEqual([...afterFailures(fresh.cluster)]);
+      expect([...memoryAfterFailures(cluster)]).toEqual([...memoryAfterFailures(fresh.cluster)]);
     }
   });
 

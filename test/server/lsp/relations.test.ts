@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createDocument } from '../../../src/language/document';
 import { lensesOf, resolveLens } from '../../../src/server/lsp/code-lens';
-import { hintsIn } from '../../../src/server/lsp/inlay-hints';
+import { inlayHintsIn } from '../../../src/server/lsp/inlay-hints';
 import { dependencyCalls, dependencyItemsAt, dependentsOf, documentLinksOf } from '../../../src/server/lsp/navigation';
 import { subjectOf, textIn, uri } from './subject';
 
@@ -103,7 +103,7 @@ describe('inlay hints', () => {
 
   function hints(source: string, range = everything): readonly string[] {
     const subject = subjectOf(source);
-    return hintsIn(subject, range).map(({ position, label }) => {
+    return inlayHintsIn(subject, range).map(({ position, label }) => {
       const line = subject.text.split('\n')[position.line] ?? '';
       expect(position.character).toBe(line.length);
       return `${line.replace(/ \{.*/, '')} ${typeof label === 'string' ? label : ''}`;

@@ -7,7 +7,7 @@ import { lensesOf } from '../../../src/server/lsp/code-lens';
 import { completionAt } from '../../../src/server/lsp/completion/completion';
 import { foldingOf, selectionRangesAt } from '../../../src/server/lsp/folding';
 import { hoverAt } from '../../../src/server/lsp/hover';
-import { hintsIn } from '../../../src/server/lsp/inlay-hints';
+import { inlayHintsIn } from '../../../src/server/lsp/inlay-hints';
 import type { NamedSubject } from '../../../src/server/lsp/lookup';
 import {
   definitionAt,
@@ -39,7 +39,7 @@ function everything(subject: NamedSubject, position: Position): unknown {
     items,
     items.map((item) => [dependencyCalls(design, item), dependentsOf(design, item)]),
     selectionRangesAt(document, [position]),
-    hintsIn(subject, whole),
+    inlayHintsIn(subject, whole),
     lensesOf(document, () => undefined),
     documentLinksOf(document),
     workspaceSymbols([document], ''),

@@ -4,15 +4,15 @@ import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterState } from '../../../run/state';
 import type { ViewName } from '../../diagram';
-import { firstOfEach } from '../../ids';
+import { uniqueById } from '../../ids';
 import { stateViewOf } from '../../state-view';
 import { dependenciesScene } from './dependencies';
 import { networkScene } from './network';
 import { overviewScene } from './overview';
-import type { Graph, Scene, SceneInput } from './scene';
+import type { SceneGraph, Scene, SceneInput } from './scene';
 import { storageScene } from './storage';
 
-const builders: Readonly<Record<ViewName, (input: SceneInput) => Graph>> = {
+const builders: Readonly<Record<ViewName, (input: SceneInput) => SceneGraph>> = {
   overview: overviewScene,
   dependencies: dependenciesScene,
   storage: storageScene,
@@ -27,5 +27,5 @@ export function buildScene(
   findings: readonly Finding[] = [],
 ): Scene {
   const { nodes, edges } = builders[view]({ cluster, stateView: stateViewOf(cluster, state), findings });
-  return { view, title: cluster.name, nodes: firstOfEach(nodes), edges: firstOfEach(edges) };
+  return { view, title: cluster.name, nodes: uniqueById(nodes), edges: uniqueById(edges) };
 }

@@ -5,8 +5,8 @@ import type { Group, Resource, VirtualMachine } from '../../../model/elements';
 import type { Dependency } from '../../../model/values';
 import { ids, resourceId } from '../../ids';
 import { missingDependencies } from '../../views/missing-dependencies';
-import { line, resourceKinds, formatDuration, size, typeName } from '../../labels';
-import { containers, type Graph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
+import { joinDetails, resourceKinds, formatDuration, size, resourceTypeName } from '../../labels';
+import { unownedContainers, type SceneGraph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 
 /** Returns the most important property of a resource, shown after its type. */
 function particular(cluster: Cluster, resource: Resource): string | undefined {
@@ -32,7 +32,7 @@ function groupDetail(group: Group, { stateView }: SceneInput): string {
   const owner = stateView.ownerOf(group);
   const { failover_threshold: threshold, failover_period: period } = group.values;
   const times = threshold === 1 ? 'once' : `${threshold} times`;
-  return line(
+  return joinDetails(
     owner === undefined ? 'no owner' : `on ${owner}`,
     group.guestCluster === undefined ? undefined : 'in a guest cluster',
     threshold === undefined ? undefined : `fails over at most ${times} in ${formatDuration(period)}`,
@@ -87,7 +87,7 @@ function resourceNode(resource: Resource, group: string, input: SceneInput): Sce
     id,
     kind: resourceKinds[resource.kind],
     label: resource.name,
-    detail: line(typeName(resource), particular(input.cluster, resource)),
+    detail: joinDetails(resourceTypeName(resource), particular(input.cluster, resource)),
     parent: group,
     state: input.stateView.resourceState(resource),
   };
@@ -95,7 +95,7 @@ function resourceNode(resource: Resource, group: string, input: SceneInput): Sce
 
 function standaloneMachines(machines: readonly VirtualMachine[], input: SceneInput): readonly SceneNode[] {
   if (machines.length === 0) return [];
-  const id = containers.notClustered;
+  const id = unownedContainers.notClustered;
   const plain = { parent: undefined, state: undefined } as const;
   const detail = 'they stay on their host';
   return [
@@ -114,7 +114,7 @@ function groupsInOrder(cluster: Cluster): readonly Group[] {
 }
 
 /** Creates the dependencies view: a container for each group, with its resources and their dependencies. */
-export function dependenciesScene(input: SceneInput): Graph {
+export function dependenciesScene(input: SceneInput): SceneGraph {
   const { cluster, stateView } = input;
   const groups = groupsInOrder(cluster);
   const missing = missingDependencies(cluster, input.findings);

@@ -2,10 +2,10 @@
 
 import { deviceId, ids } from '../../ids';
 import { adaptersBySwitch, cabledStorages, linkEndId, linksOf, networkNames } from '../../links';
-import type { Graph, SceneEdge, SceneInput, SceneNode } from './scene';
+import type { SceneGraph, SceneEdge, SceneInput, SceneNode } from './scene';
 
 /** Creates the graph of the Network view. Adapters are inside their nodes. */
-export function networkScene({ cluster, stateView }: SceneInput): Graph {
+export function networkScene({ cluster, stateView }: SceneInput): SceneGraph {
   const plugged = adaptersBySwitch(cluster);
   const sceneNode = (id: string, kind: SceneNode['kind'], label: string, more: Partial<SceneNode>): SceneNode => ({
     id,
@@ -34,10 +34,12 @@ export function networkScene({ cluster, stateView }: SceneInput): Graph {
   ]);
   const storages = cabledStorages(cluster).map(({ name }) => sceneNode(ids.storage(name), 'storage', name, {}));
   const outsideServers = cluster.servers.all.filter(({ values }) => !values.switch);
-  const edges = [...outsideServers.map((to) => ({ from: undefined, to })), ...linksOf(cluster)].map((link): SceneEdge => {
-    const [from, to] = [linkEndId(cluster, link.from), linkEndId(cluster, link.to)];
-    return { id: `cable:${from}>${to}`, from, to, kind: 'cable' };
-  });
+  const edges = [...outsideServers.map((to) => ({ from: undefined, to })), ...linksOf(cluster)].map(
+    (link): SceneEdge => {
+      const [from, to] = [linkEndId(cluster, link.from), linkEndId(cluster, link.to)];
+      return { id: `cable:${from}>${to}`, from, to, kind: 'cable' };
+    },
+  );
   const outside = sceneNode(ids.outside, 'outside', 'Outside', { detail: 'clients' });
   return { nodes: [outside, ...devices, ...nodes, ...storages], edges };
 }

@@ -6,10 +6,10 @@ import { bytesPerMb, nodeMb } from '../../../model/memory';
 import { possibleOwners, shouldRun } from '../../../model/owners';
 import { siteOf } from '../../../model/sites';
 import { countOf, formatList } from '../../../util/text';
-import { ids, machineId, serviceId, servicesOf, type Service } from '../../ids';
+import { ids, machineId, machineClusterId, machineClustersOf, type MachineCluster } from '../../ids';
 import type { StateView } from '../../state-view';
-import { line, size } from '../../labels';
-import { containers, type Graph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
+import { joinDetails, size } from '../../labels';
+import { unownedContainers, type SceneGraph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 
 /** Where a virtual machine is drawn. `words`: why it is down, or what it waits for. */
 interface Place {
@@ -52,10 +52,11 @@ function placeOf(machine: VirtualMachine, input: SceneInput): Place {
   if (running !== undefined) return { home: ids.node(running), state };
   const host = stateView.hostOf(machine);
   const node = cluster.nodes.get(host?.toLowerCase());
-  if (!node) return { home: containers.noNode, state };
-  if (stateView.nodeState(node) === 'down' && isMeantToRun(machine, input)) return strandedOn(node.name, machine, input);
+  if (!node) return { home: unownedContainers.noNode, state };
+  if (stateView.nodeState(node) === 'down' && isMeantToRun(machine, input))
+    return strandedOn(node.name, machine, input);
   if (state === 'queued' || state === 'anti_affinity_conflict') {
-    return { home: containers.noRoom, state };
+    return { home: unownedContainers.noRoom, state };
   }
   return { home: ids.node(node.name), state };
 }
@@ -63,12 +64,12 @@ function placeOf(machine: VirtualMachine, input: SceneInput): Place {
 function machineNode(machine: VirtualMachine, input: SceneInput): SceneNode {
   const { home, state, words } = placeOf(machine, input);
   const { memory } = machine.values;
-  const detail = line(memory === undefined ? undefined : size(memory), words);
+  const detail = joinDetails(memory === undefined ? undefined : size(memory), words);
   return { id: machineId(machine), kind: 'virtual_machine', label: machine.name, detail, parent: home, state };
 }
 
 /** Returns a text such as `guest cluster, 2 members`. */
-function serviceWords(service: Service, members: number): string {
+function serviceWords(service: MachineCluster, members: number): string {
   if (service.kind === 'guest_cluster') return `guest cluster, ${countOf(members, 'member')}`;
   return `NLB cluster, ${countOf(members, 'host')}, ${service.values.minimum} needed`;
 }
@@ -142,8 +143,8 @@ function hosts(input: SceneInput): readonly SceneNode[] {
 }
 
 const apartNodes: readonly (readonly [id: string, label: string, words: readonly [one: string, many: string]])[] = [
-  [containers.noRoom, 'Not enough memory', ['has no node', 'have no node']],
-  [containers.noNode, 'Not on any node', ['is not on a node', 'are not on a node']],
+  [unownedContainers.noRoom, 'Not enough memory', ['has no node', 'have no node']],
+  [unownedContainers.noNode, 'Not on any node', ['is not on a node', 'are not on a node']],
 ];
 
 /** Returns the containers for virtual machines on no node. Their text says how many there are. */
@@ -157,7 +158,7 @@ function apart(machines: readonly SceneNode[]): readonly SceneNode[] {
 
 /** Returns the state of a guest cluster or NLB cluster. If a member is not running, it is partially online or down. */
 function serviceState(
-  service: Service,
+  service: MachineCluster,
   members: number,
   running: number,
   { stateView }: SceneInput,
@@ -168,11 +169,14 @@ function serviceState(
   return state === 'running' ? 'pending' : state;
 }
 
-function serviceNodes(service: Service, input: SceneInput): { readonly node: SceneNode; readonly edges: SceneEdge[] } {
+function serviceNodes(
+  service: MachineCluster,
+  input: SceneInput,
+): { readonly node: SceneNode; readonly edges: SceneEdge[] } {
   const { cluster, stateView } = input;
   const members = membersOf(cluster, service);
   const running = members.filter((machine) => stateView.runsOn(machine) !== undefined).length;
-  const id = serviceId(service);
+  const id = machineClusterId(service);
   const node: SceneNode = {
     id,
     kind: service.kind,
@@ -188,9 +192,9 @@ function serviceNodes(service: Service, input: SceneInput): { readonly node: Sce
   return { node, edges };
 }
 
-export function overviewScene(input: SceneInput): Graph {
+export function overviewScene(input: SceneInput): SceneGraph {
   const machines = input.cluster.virtualMachines.all.map((machine) => machineNode(machine, input));
-  const services = servicesOf(input.cluster).map((one) => serviceNodes(one, input));
+  const services = machineClustersOf(input.cluster).map((one) => serviceNodes(one, input));
   return {
     nodes: [...hosts(input), ...apart(machines), ...machines, ...services.map(({ node }) => node)],
     edges: services.flatMap(({ edges }) => edges),

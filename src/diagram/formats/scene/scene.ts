@@ -34,18 +34,18 @@ export interface SceneEdge {
 }
 
 /** Nodes and edges in the order of the file. */
-export interface Graph {
+export interface SceneGraph {
   readonly nodes: readonly SceneNode[];
   readonly edges: readonly SceneEdge[];
 }
 
-export interface Scene extends Graph {
+export interface Scene extends SceneGraph {
   readonly view: ViewName;
   readonly title: string;
 }
 
 /** Ids of the containers for everything that no node owns. */
-export const containers = {
+export const unownedContainers = {
   sharedVolumes: 'gathering:shared volumes', // words-ok: ids are part of the JSON
   witness: 'gathering:witness',
   available: 'gathering:available storage',

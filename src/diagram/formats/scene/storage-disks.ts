@@ -6,8 +6,8 @@ import { bytesPerMb, mbPerGb, nodeMb } from '../../../model/memory';
 import { groupOfDisk, possibleOwners, reaches } from '../../../model/owners';
 import { hostVolumeOf } from '../../../model/paths';
 import { ids, machineId, volumeId } from '../../ids';
-import { line, size, sizeOf } from '../../labels';
-import { containers, type SceneEdge, type SceneInput, type SceneNode } from './scene';
+import { joinDetails, size, formatUsage } from '../../labels';
+import { unownedContainers, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 
 /** Total declared size of the files on each volume in bytes, by the id of the volume. */
 export type VolumeUse = ReadonlyMap<string, number>;
@@ -23,37 +23,43 @@ function hasSharedOnly(cluster: Cluster): boolean {
 }
 
 /** Returns the id of the container in which a disk is drawn: its owner, or a container for disks without one. */
-export function homeOf(disk: Disk, { cluster, stateView }: SceneInput): string {
+export function diskContainerId(disk: Disk, { cluster, stateView }: SceneInput): string {
   const guest = stateView.guestClusterOf(disk);
   if (guest) return ids.guestCluster(guest.name);
-  if (disk.values.shared_volume) return containers.sharedVolumes;
+  if (disk.values.shared_volume) return unownedContainers.sharedVolumes;
   if (!disk.values.clustered) {
     const nodes = cluster.storages.get(disk.values.storage?.key)?.values.nodes;
     const only = nodes?.length === 1 ? cluster.nodes.get(nodes[0]?.key) : undefined;
-    return only ? ids.node(only.name) : containers.notClustered;
+    return only ? ids.node(only.name) : unownedContainers.notClustered;
   }
   const owner = stateView.ownerOfDisk(disk);
-  if (owner === undefined) return containers.noOwner;
-  if (isWitness(disk, cluster)) return hasSharedOnly(cluster) ? containers.witness : ids.node(owner);
-  return groupOfDisk(cluster, disk) ? ids.node(owner) : containers.available;
+  if (owner === undefined) return unownedContainers.noOwner;
+  if (isWitness(disk, cluster)) return hasSharedOnly(cluster) ? unownedContainers.witness : ids.node(owner);
+  return groupOfDisk(cluster, disk) ? ids.node(owner) : unownedContainers.available;
 }
 
 const plain = { parent: undefined, state: undefined } as const;
 
 const containerNodes: readonly SceneNode[] = [
   {
-    id: containers.sharedVolumes,
+    id: unownedContainers.sharedVolumes,
     kind: 'shared_volume',
     label: 'CSVs',
     detail: 'open on every node',
     ...plain,
   },
-  { id: containers.witness, kind: 'witness', label: 'Quorum witness', detail: 'one node owns it', ...plain },
-  { id: containers.available, kind: 'group', label: 'Available Storage', detail: 'not in a group', ...plain },
-  { id: containers.noFiles, kind: 'virtual_machine', label: 'Without storage', detail: 'no file, no disk', ...plain },
-  { id: containers.noOwner, kind: 'lane', label: 'No owner', detail: 'no node owns these', ...plain },
+  { id: unownedContainers.witness, kind: 'witness', label: 'Quorum witness', detail: 'one node owns it', ...plain },
+  { id: unownedContainers.available, kind: 'group', label: 'Available Storage', detail: 'not in a group', ...plain },
   {
-    id: containers.notClustered,
+    id: unownedContainers.noFiles,
+    kind: 'virtual_machine',
+    label: 'Without storage',
+    detail: 'no file, no disk',
+    ...plain,
+  },
+  { id: unownedContainers.noOwner, kind: 'lane', label: 'No owner', detail: 'no node owns these', ...plain },
+  {
+    id: unownedContainers.notClustered,
     kind: 'lane',
     label: 'Not clustered',
     detail: 'not managed by the cluster',
@@ -66,7 +72,7 @@ const containerNodes: readonly SceneNode[] = [
  * uses.
  */
 function ownersOfAvailable(input: SceneInput): string {
-  const disks = input.cluster.disks.all.filter((disk) => homeOf(disk, input) === containers.available);
+  const disks = input.cluster.disks.all.filter((disk) => diskContainerId(disk, input) === unownedContainers.available);
   const owners = new Set(disks.map((disk) => input.stateView.ownerOfDisk(disk)));
   const [owner] = owners;
   return owners.size === 1 && owner !== undefined ? `owned by ${owner}` : 'owned by several nodes';
@@ -76,7 +82,7 @@ function ownersOfAvailable(input: SceneInput): string {
 export function containersUsed(used: ReadonlySet<string>, input: SceneInput): readonly SceneNode[] {
   return containerNodes
     .filter(({ id }) => used.has(id))
-    .map((node) => (node.id === containers.available ? { ...node, detail: ownersOfAvailable(input) } : node));
+    .map((node) => (node.id === unownedContainers.available ? { ...node, detail: ownersOfAvailable(input) } : node));
 }
 
 /** A longer text about memory leaves out the word "used". */
@@ -88,13 +94,13 @@ const maxCharacters = 16;
  */
 function usedWords(usedMb: number, whole: number): string {
   const rounded = usedMb < mbPerGb ? usedMb : Math.round(usedMb / mbPerGb) * mbPerGb;
-  const words = sizeOf(rounded * bytesPerMb, whole);
+  const words = formatUsage(rounded * bytesPerMb, whole);
   const sentence = `${words} used`;
   return sentence.length > maxCharacters ? words : sentence;
 }
 
 /** Returns a node. `usedMb`: memory in use by its virtual machines, in MB. */
-export function nodeNode(node: ClusterNode, usedMb: number, { stateView }: SceneInput): SceneNode {
+export function clusterNodeInScene(node: ClusterNode, usedMb: number, { stateView }: SceneInput): SceneNode {
   const id = ids.node(node.name);
   const state = stateView.nodeState(node);
   const whole = node.values.memory === undefined ? undefined : Math.max(0, nodeMb(node)) * bytesPerMb;
@@ -108,10 +114,10 @@ function volumeNodes(disk: Disk, home: string, use: VolumeUse, input: SceneInput
     const path = volume.path?.text;
     const hostVolume = hostVolumeOf(input.cluster, volume);
     const host = hostVolume && input.cluster.disks.get(hostVolume.disk);
-    const nested = host !== undefined && host !== disk && homeOf(host, input) === home;
+    const nested = host !== undefined && host !== disk && diskContainerId(host, input) === home;
     const used = use.get(id) ?? 0;
     const whole = disk.values.size;
-    const sizeText = whole === undefined ? '' : used > 0 ? sizeOf(used, whole) : size(whole);
+    const sizeText = whole === undefined ? '' : used > 0 ? formatUsage(used, whole) : size(whole);
     return {
       id,
       kind: disk.values.shared_volume ? 'shared_volume' : host ? 'mount_point' : 'volume',
@@ -162,7 +168,7 @@ function specialNodes(disk: Disk, input: SceneInput, passthrough: boolean): read
   } else if (disk.values.shared_volume) {
     const detail = 'metadata writes';
     nodes.push({ id, kind: 'node', label: `${owner} coordinates`, detail, ...bare });
-  } else if (homeOf(disk, input) === containers.witness) {
+  } else if (diskContainerId(disk, input) === unownedContainers.witness) {
     nodes.push({ id, kind: 'node', label: `${owner} owns it`, detail: 'and has its vote', ...bare });
   }
   return nodes;
@@ -209,7 +215,7 @@ export function diskNodes(
 ): { readonly nodes: readonly SceneNode[]; readonly edges: readonly SceneEdge[] } {
   const { stateView } = input;
   const id = ids.disk(disk.name);
-  const home = homeOf(disk, input);
+  const home = diskContainerId(disk, input);
   const inside = stateView.guestClusterOf(disk) !== undefined;
   const lun = disk.values.lun === undefined ? undefined : `LUN ${disk.values.lun}`;
   const sizeText = disk.values.size === undefined ? undefined : size(disk.values.size);
@@ -217,16 +223,16 @@ export function diskNodes(
     id,
     kind: 'disk',
     label: disk.name,
-    detail: line(disk.values.storage?.name, lun, sizeText),
+    detail: joinDetails(disk.values.storage?.name, lun, sizeText),
     parent: home,
     state: stateView.diskState(disk),
   };
-  const held = [...volumeNodes(disk, home, use, input), ...specialNodes(disk, input, passthrough)];
-  const holds = held
+  const contents = [...volumeNodes(disk, home, use, input), ...specialNodes(disk, input, passthrough)];
+  const holds = contents
     .filter((one) => !isHolder(one))
     .map(({ id: to }): SceneEdge => ({ id: `holds:${id}>${to}`, from: id, to, kind: 'holds' }));
   return {
-    nodes: [node, ...held],
+    nodes: [node, ...contents],
     edges: [...(inside ? guestEdges(disk, input) : nodeEdges(disk, input)), ...holds],
   };
 }

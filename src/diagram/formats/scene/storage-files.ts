@@ -3,15 +3,15 @@
 import type { Cluster } from '../../../model/cluster';
 import type { VirtualMachine } from '../../../model/elements';
 import { resolvePath, sharedVolumePath } from '../../../model/paths';
-import { filesOf, inTreeOrder, rootOf, type MachineFile, type OffDisk } from '../../files';
+import { machineFilesOf, inTreeOrder, rootOf, type StoredFile, type OffDiskPath } from '../../files';
 import { ids, machineId, volumeId } from '../../ids';
-import { line, size } from '../../labels';
-import { containers, type SceneEdge, type SceneInput, type SceneNode } from './scene';
-import { homeOf } from './storage-disks';
+import { joinDetails, size } from '../../labels';
+import { unownedContainers, type SceneEdge, type SceneInput, type SceneNode } from './scene';
+import { diskContainerId } from './storage-disks';
 
 /** A file with its volume, and the container in which the volume is drawn. */
 interface Placed {
-  readonly file: MachineFile;
+  readonly file: StoredFile;
   readonly volume: string;
   readonly home: string;
 }
@@ -28,21 +28,21 @@ export interface FileMap {
   readonly homes: ReadonlyMap<string, string>;
 }
 
-function detailOf(file: MachineFile): string {
-  return line(file.role, file.size === undefined ? undefined : size(file.size));
+function detailOf(file: StoredFile): string {
+  return joinDetails(file.role, file.size === undefined ? undefined : size(file.size));
 }
 
-function looseVolume(cluster: Cluster, host: string | undefined, found: OffDisk): SceneNode {
+function looseVolume(cluster: Cluster, host: string | undefined, found: OffDiskPath): SceneNode {
   const node = cluster.nodes.get(host?.toLowerCase());
   const { name: label, detail } = rootOf(found);
   const isShared = found.kind === 'unknown' && sharedVolumePath.test(label);
-  const home = node ? ids.node(node.name) : containers.noOwner;
+  const home = node ? ids.node(node.name) : unownedContainers.noOwner;
   return {
     id: ids.looseVolume(isShared ? 'shared volumes' : (host ?? 'no owner'), label), // words-ok: an id
     kind: isShared ? 'shared_volume' : 'volume',
     label,
     detail,
-    parent: isShared ? containers.sharedVolumes : home,
+    parent: isShared ? unownedContainers.sharedVolumes : home,
     state: undefined,
   };
 }
@@ -57,14 +57,14 @@ export function mapFiles(input: SceneInput): FileMap {
   const use = new Map<string, number>();
   const homes = new Map<string, string>();
 
-  const placeFile = (machine: VirtualMachine, file: MachineFile): Placed => {
+  const placeFile = (machine: VirtualMachine, file: StoredFile): Placed => {
     const found = resolvePath(cluster, file.path);
     if (found.kind === 'volume') {
-      return { file, volume: volumeId(found.disk, found.volume), home: homeOf(found.disk, input) };
+      return { file, volume: volumeId(found.disk, found.volume), home: diskContainerId(found.disk, input) };
     }
     const volume = looseVolume(cluster, stateView.hostOf(machine), found);
     if (!loose.has(volume.id)) loose.set(volume.id, volume);
-    return { file, volume: volume.id, home: volume.parent ?? containers.noOwner };
+    return { file, volume: volume.id, home: volume.parent ?? unownedContainers.noOwner };
   };
 
   const addRow = ({ file, volume }: Placed): string => {
@@ -81,7 +81,7 @@ export function mapFiles(input: SceneInput): FileMap {
 
   for (const machine of cluster.virtualMachines.all) {
     const to = machineId(machine);
-    const placed = filesOf(cluster, machine).map((file) => placeFile(machine, file));
+    const placed = machineFilesOf(cluster, machine).map((file) => placeFile(machine, file));
     for (const one of placed) {
       const from = addRow(one);
       if (one.file.role !== 'parent')
@@ -93,9 +93,9 @@ export function mapFiles(input: SceneInput): FileMap {
       edges.set(id, { id, from: parent, to: from, kind: 'parent_of' });
     }
     const host = stateView.hostOf(machine);
-    const own = host === undefined ? containers.noOwner : ids.node(host);
+    const own = host === undefined ? unownedContainers.noOwner : ids.node(host);
     const ofFiles = placed.some(({ home }) => home === own) ? own : placed[0]?.home;
-    homes.set(to, ofFiles ?? (machine.passthroughDisks.length > 0 ? own : containers.noFiles));
+    homes.set(to, ofFiles ?? (machine.passthroughDisks.length > 0 ? own : unownedContainers.noFiles));
   }
   const known = [...edges.values()].filter(({ from }) => rows.has(from));
   const parentOf = ({ id, parent }: SceneNode): SceneNode | undefined => {

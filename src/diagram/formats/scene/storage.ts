@@ -4,9 +4,9 @@ import type { VirtualMachine } from '../../../model/elements';
 import { machineMb } from '../../../model/memory';
 import { countOf } from '../../../util/text';
 import { ids, machineId } from '../../ids';
-import { line, size } from '../../labels';
-import { containers, type Graph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
-import { containersUsed, diskNodes, nodeNode } from './storage-disks';
+import { joinDetails, size } from '../../labels';
+import { unownedContainers, type SceneGraph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
+import { containersUsed, diskNodes, clusterNodeInScene } from './storage-disks';
 import { mapFiles } from './storage-files';
 
 /**
@@ -45,14 +45,14 @@ function machineNode(machine: VirtualMachine, home: string, input: SceneInput): 
   const { stateView } = input;
   const id = machineId(machine);
   const host = stateView.runsOn(machine);
-  const isAway = home === containers.sharedVolumes || home === containers.noFiles;
+  const isAway = home === unownedContainers.sharedVolumes || home === unownedContainers.noFiles;
   const elsewhere = isAway && host !== undefined;
   const memory = machine.values.memory === undefined ? undefined : size(machine.values.memory);
   return {
     id,
     kind: 'virtual_machine',
     label: machine.name,
-    detail: line(memory, elsewhere ? `runs on ${host}` : purpose(machine, input)),
+    detail: joinDetails(memory, elsewhere ? `runs on ${host}` : purpose(machine, input)),
     parent: home,
     state: stateView.machineState(machine),
   };
@@ -62,7 +62,7 @@ function machineNode(machine: VirtualMachine, home: string, input: SceneInput): 
  * Creates the storage view: nodes, their disks, the volumes and files on them, and the virtual machines that use the
  * files.
  */
-export function storageScene(input: SceneInput): Graph {
+export function storageScene(input: SceneInput): SceneGraph {
   const { cluster } = input;
   const files = mapFiles(input);
   const machines = cluster.virtualMachines.all;
@@ -70,7 +70,7 @@ export function storageScene(input: SceneInput): Graph {
   const memory = memoryTaken(input);
   const disks = cluster.disks.all.map((disk) => diskNodes(disk, files.use, wholeDisks.has(disk.key), input));
   const machineNodes = machines.map((one) =>
-    machineNode(one, files.homes.get(machineId(one)) ?? containers.noOwner, input),
+    machineNode(one, files.homes.get(machineId(one)) ?? unownedContainers.noOwner, input),
   );
   const passthroughEdges = machines.flatMap((machine) =>
     machine.passthroughDisks.flatMap(({ disk }): readonly SceneEdge[] => {
@@ -83,7 +83,7 @@ export function storageScene(input: SceneInput): Graph {
   );
   const contents = [...disks.flatMap(({ nodes }) => nodes), ...files.looseVolumes, ...files.nodes, ...machineNodes];
   const homes = new Set(contents.flatMap(({ parent }) => parent ?? []));
-  const nodes = cluster.nodes.all.map((node) => nodeNode(node, memory.get(node.name) ?? 0, input));
+  const nodes = cluster.nodes.all.map((node) => clusterNodeInScene(node, memory.get(node.name) ?? 0, input));
   return {
     nodes: [...nodes, ...containersUsed(homes, input), ...guestClusterNodes(homes, input), ...contents],
     edges: [...disks.flatMap((disk) => disk.edges), ...files.edges, ...passthroughEdges],

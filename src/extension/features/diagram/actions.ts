@@ -35,7 +35,11 @@ async function applyFix(file: vscode.Uri, range: vscode.Range, title: string): P
 }
 
 /** Performs an action that was requested in the panel, which shows the design `uri`. */
-export async function actOn(message: Action, uri: vscode.Uri, { server }: Pick<Services, 'server'>): Promise<void> {
+export async function performPanelAction(
+  message: Action,
+  uri: vscode.Uri,
+  { server }: Pick<Services, 'server'>,
+): Promise<void> {
   switch (message.type) {
     case 'why':
     case 'reveal': {
@@ -67,7 +71,7 @@ const scheme = 'hacluster-change';
 /** Opens documents from the result page of a panel. */
 export interface ResultDocuments {
   /** Shows the design with a suggested change next to the current text. Nothing is changed. */
-  showSaving(uri: vscode.Uri, run: string, saving: number, title: string): Promise<void>;
+  showRemedy(uri: vscode.Uri, run: string, remedy: number, title: string): Promise<void>;
   /** Saves the result as a report. */
   report(uri: vscode.Uri, run: string): Promise<void>;
   dispose(): void;
@@ -101,8 +105,8 @@ export function createResultDocuments({ server, version }: Pick<Services, 'serve
     }
   };
   return {
-    showSaving: async (uri, run, saving, title) => {
-      const files = await server.request(remedyEditRequest, { uri: uri.toString(), run, saving });
+    showRemedy: async (uri, run, remedy, title) => {
+      const files = await server.request(remedyEditRequest, { uri: uri.toString(), run, remedy });
       if (!files) throw new UserError(endedMessage);
       await compare(uri, title, files);
     },

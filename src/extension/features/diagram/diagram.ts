@@ -2,9 +2,9 @@
 
 import * as vscode from 'vscode';
 import { designChangedNotification, diagramTextRequest } from '../../../protocol/diagram';
-import { panelType, type PanelState, type ViewName } from '../../../protocol/diagram-panel';
+import { panelType, type SavedPanelState, type ViewName } from '../../../protocol/diagram-panel';
 import type { ElementTarget } from '../../../protocol/element-menu';
-import { isRecord, parsePanelState } from '../../../protocol/parse';
+import { isRecord, parseSavedPanelState } from '../../../protocol/parse';
 import { stepNotification } from '../../../protocol/simulation';
 import { createDisposables } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
@@ -53,7 +53,7 @@ export const registerDiagram: Feature = (services) => {
   const activity = designs.follow(panels);
   const current = (): DiagramPanel | undefined => [...panels][0];
 
-  const adopt = (webview: vscode.WebviewPanel, state: PanelState): DiagramPanel => {
+  const adopt = (webview: vscode.WebviewPanel, state: SavedPanelState): DiagramPanel => {
     const panel = createDiagramPanel(services, webview, state, {
       runs,
       results,
@@ -97,7 +97,7 @@ export const registerDiagram: Feature = (services) => {
     ),
     vscode.window.registerWebviewPanelSerializer(panelType, {
       deserializeWebviewPanel: (webview, saved: unknown) => {
-        const state = parsePanelState(saved);
+        const state = parseSavedPanelState(saved);
         if (state && !current()) adopt(webview, state);
         else webview.dispose();
         return Promise.resolve();
@@ -120,14 +120,14 @@ export const registerDiagram: Feature = (services) => {
     server.on(designChangedNotification, ({ uris }) => {
       for (const uri of uris) refresh(vscode.Uri.parse(uri));
     }),
-    server.on(stepNotification, ({ uri, session, moment }) => {
+    server.on(stepNotification, ({ uri, session, currentStep }) => {
       const design = vscode.Uri.parse(uri);
-      if (moment && !sessions.has(session)) show(design, keepsView(feedOf(design)) ? undefined : 'overview');
-      if (moment) sessions.add(session);
+      if (currentStep && !sessions.has(session)) show(design, keepsView(feedOf(design)) ? undefined : 'overview');
+      if (currentStep) sessions.add(session);
       else sessions.delete(session);
       // The panel may show another file of the same design. The server knows whether the run belongs to it.
       current()?.feed.draw();
-      if (!moment) current()?.feed.list();
+      if (!currentStep) current()?.feed.list();
     }),
   ];
   for (const listener of listeners) disposables.add(listener);
@@ -136,9 +136,9 @@ export const registerDiagram: Feature = (services) => {
 };
 
 /** Asks the user for a format and a location, by default next to the design, and saves what the panel shows. */
-export async function exportDiagram(panel: DiagramPanel, server: DesignServer): Promise<void> {
+async function exportDiagram(panel: DiagramPanel, server: DesignServer): Promise<void> {
   const { uri } = panel;
-  const choice = await vscode.window.showQuickPick(formats, {
+  const choice = await vscode.window.showQuickPick(exportFormats, {
     placeHolder: 'Select an image format',
     ignoreFocusOut: true,
   });
@@ -160,7 +160,7 @@ export async function exportDiagram(panel: DiagramPanel, server: DesignServer): 
 }
 
 /** The formats of *Export Diagram…*: images, and text for other tools. */
-export const formats = [
+const exportFormats = [
   { format: 'svg', label: 'SVG', description: 'sharp at any size, for documents and web pages', extension: 'svg' },
   { format: 'png', label: 'PNG', description: 'pixels at twice the size', extension: 'png' },
   { format: 'mermaid', label: 'Mermaid', description: 'text for Markdown files and wikis', extension: 'mmd' },

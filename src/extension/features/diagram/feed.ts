@@ -97,13 +97,14 @@ export function createPanelFeed(
     // The first diagram of a large design is drawn before its checks have ended.
     const result = await fetchDiagram({ ...chosen, ...(!last && { anyway: true }) });
     // A file with a syntax error is drawn as far as it can be read, unless the page has this view already.
-    const isPartial = result.kind === 'unreadable' && (last?.diagram.view !== chosen.view || last.moment !== undefined);
+    const isPartial =
+      result.kind === 'unreadable' && (last?.diagram.view !== chosen.view || last.currentStep !== undefined);
     const drawn = isPartial ? await fetchDiagram({ ...chosen, anyway: true }) : result;
     if (drawn.kind === 'diagram') {
-      const { version, diagram, moment } = drawn;
-      last = { type: 'diagram', version, diagram, moment };
+      const { version, diagram, currentStep } = drawn;
+      last = { type: 'diagram', version, diagram, currentStep };
       post(last);
-      run.show(moment);
+      run.show(currentStep);
       sendDetails();
     }
     if (result.kind === 'unreadable') post({ type: 'unreadable', line: result.line, message: result.message });
@@ -163,7 +164,7 @@ export interface RunFeed {
   /** Id of the displayed run. */
   readonly run: string | undefined;
   /** Call this with the step of each diagram; undefined if it shows no run. */
-  show(moment: Step | undefined): void;
+  show(currentStep: Step | undefined): void;
   /** Sends the run again, after the page was reloaded. */
   repeat(): void;
   /** Answers a request, unless the run has ended in the meantime. */
@@ -171,9 +172,9 @@ export interface RunFeed {
 }
 
 /** Creates the feed of one panel. `post` sends a message to its page. */
-export function createRunFeed({ log, server }: Services, uri: vscode.Uri, post: (message: ToPanel) => void): RunFeed {
+function createRunFeed({ log, server }: Services, uri: vscode.Uri, post: (message: ToPanel) => void): RunFeed {
   const address = uri.toString();
-  let moment: Step | undefined;
+  let currentStep: Step | undefined;
   let view: RunView | undefined;
   /** Id of the run that was requested last. */
   let requested: string | undefined;
@@ -199,10 +200,10 @@ export function createRunFeed({ log, server }: Services, uri: vscode.Uri, post: 
       return view?.session;
     },
     get run() {
-      return moment?.run;
+      return currentStep?.run;
     },
     show: (next) => {
-      moment = next;
+      currentStep = next;
       if (!next) {
         view = undefined;
         requested = undefined;
@@ -212,7 +213,7 @@ export function createRunFeed({ log, server }: Services, uri: vscode.Uri, post: 
     },
     repeat: postView,
     answer: async (request) => {
-      const run = moment?.run;
+      const run = currentStep?.run;
       if (run === undefined) return;
       if (request.type === 'events') {
         const { words, first, count } = request;
@@ -222,8 +223,8 @@ export function createRunFeed({ log, server }: Services, uri: vscode.Uri, post: 
         const result = await server.request(resultRequest, { uri: address, run });
         if (result) post({ type: 'result', result });
       } else if (request.type === 'savings') {
-        const savings = await server.request(remediesRequest, { uri: address, run });
-        if (savings) post({ type: 'savings', run, savings });
+        const remedies = await server.request(remediesRequest, { uri: address, run });
+        if (remedies) post({ type: 'savings', run, remedies });
       } else {
         const details = await server.request(runEventRequest, { uri: address, run, step: request.step });
         if (details) post({ type: 'event', details });

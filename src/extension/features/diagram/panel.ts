@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import type { DiagramOptions } from '../../../protocol/diagram';
-import type { About, FromPanel, PanelState, ToPanel, ViewName } from '../../../protocol/diagram-panel';
+import type { ShownVersion, FromPanel, SavedPanelState, ToPanel, ViewName } from '../../../protocol/diagram-panel';
 import { parsePosted } from '../../../protocol/parse';
 import type { Disposable } from '../../shared/async';
 import { commands } from '../../shared/commands';
@@ -10,7 +10,7 @@ import { editorOf, sameUri } from '../../shared/designs';
 import { guard, UserError } from '../../shared/errors';
 import { pageInPanel, fillPanel } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
-import { actOn, type ResultDocuments, type RunControl } from './actions';
+import { performPanelAction, type ResultDocuments, type RunControl } from './actions';
 import { createPanelFeed, type PanelFeed } from './feed';
 
 export interface DiagramPanel extends Disposable {
@@ -57,7 +57,7 @@ function sessionNameOf(action: string): string {
 export function createDiagramPanel(
   services: Services,
   panel: vscode.WebviewPanel,
-  first: PanelState,
+  first: SavedPanelState,
   { runs, results, activity, closed }: PanelOwner,
 ): DiagramPanel {
   const { extensionUri, log, selection, server } = services;
@@ -142,7 +142,7 @@ export function createDiagramPanel(
       case 'session':
         return runs.act(run.session, message.action, uri);
       case 'showSaving':
-        return results.showSaving(uri, run.run ?? '', message.saving, message.title);
+        return results.showRemedy(uri, run.run ?? '', message.remedy, message.title);
       case 'report':
         return results.report(uri, run.run ?? '');
       case 'events':
@@ -151,7 +151,7 @@ export function createDiagramPanel(
       case 'savings':
         return run.answer(message);
       default:
-        return actOn(message, uri, services);
+        return performPanelAction(message, uri, services);
     }
   };
 
@@ -260,10 +260,10 @@ const runActions: ReadonlySet<MessageType> = new Set(['goToStep', 'session', 'sh
  * Checks whether a message is about another run or version than the current one; undefined if it is not. Other
  * messages refer to elements by name, which are looked up again. `notice` is the message for the user, if one is needed.
  */
-export function outdated(
+function outdated(
   { type }: FromPanel,
-  about: About,
-  current: About,
+  about: ShownVersion,
+  current: ShownVersion,
 ): { readonly notice: string | undefined } | undefined {
   if (about.run !== current.run) {
     if (runRequests.has(type)) return { notice: undefined };

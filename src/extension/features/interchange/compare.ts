@@ -5,7 +5,7 @@ import {
   compareRequest,
   noChoices,
   type FromComparePage,
-  type DesignEdit,
+  type ComparisonEdit,
   type InterchangeState,
 } from '../../../protocol/interchange';
 import { isPosition } from '../../../protocol/parse';
@@ -15,12 +15,12 @@ import { UserError } from '../../shared/errors';
 import { parsePlace, placeHandler, columnOfPages, type PageParser } from '../../shared/page-panel';
 import { saveBeside } from '../../shared/save';
 import type { Services } from '../../shared/services';
-import { InterchangePanel, chooseFiles, fileNamesOf, readAll, type PagePlace } from './page';
+import { InterchangePanel, chooseFiles, fileNamesOf, readChosenFiles, type PagePlace } from './page';
 
 const title = 'Compare with a Cluster or Design';
 
 /** Changes a design as one step that can be undone. */
-async function apply({ uri, range: { start, end }, newText }: DesignEdit): Promise<void> {
+async function apply({ uri, range: { start, end }, newText }: ComparisonEdit): Promise<void> {
   const edit = new vscode.WorkspaceEdit();
   const range = new vscode.Range(start.line, start.character, end.line, end.character);
   edit.replace(vscode.Uri.parse(uri), range, newText);
@@ -61,7 +61,7 @@ export async function showComparison(
   let state = start;
   let script = '';
   /** The edits that the page offers. They are dropped as soon as the design changes. */
-  let edits: readonly DesignEdit[] = [];
+  let edits: readonly ComparisonEdit[] = [];
   let textChanges = 0;
   const compare = (changes: Partial<InterchangeState> = {}): Promise<void> => {
     state = { ...state, ...changes };
@@ -69,7 +69,7 @@ export async function showComparison(
     return page.show(state, async () => {
       edits = [];
       await vscode.workspace.openTextDocument(uri);
-      const chosen = await readAll(files);
+      const chosen = await readChosenFiles(files);
       const before = textChanges;
       const params = { uri: uri.toString(), files: chosen, other: choices.cluster };
       const result = await server.request(compareRequest, params);
@@ -100,7 +100,7 @@ export async function showComparison(
     edit: { task: 'change the design', run: ({ edit }) => change(edit) },
     saveFixes: {
       task: 'save the fixes',
-      run: () => saveBeside(uri, { label: 'PowerShell', ending: '-fixes.ps1' }, script),
+      run: () => saveBeside(uri, { label: 'PowerShell', suffix: '-fixes.ps1' }, script),
     },
     simulate: {
       task: 'simulate the failure',

@@ -12,7 +12,7 @@ import {
 import { createDesign } from '../../shared/open-design';
 import type { PageParser } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
-import { InterchangePanel, parseInputMessage, chooseFiles, fileNamesOf, readAll, type PagePlace } from './page';
+import { InterchangePanel, parseInputMessage, chooseFiles, fileNamesOf, readChosenFiles, type PagePlace } from './page';
 
 const importTitle = 'Import Cluster';
 
@@ -32,7 +32,7 @@ export async function showImport(services: Services, place: PagePlace, start: In
     if (changes.files) files = undefined;
     shown = undefined;
     return page.show(state, async () => {
-      files ??= await readAll(state.files);
+      files ??= await readChosenFiles(state.files);
       const result = await server.request(reviewImportRequest, { uri: page.id, files, choices });
       if ('refused' in result) return { type: 'refused', message: result.refused };
       shown = result;

@@ -9,12 +9,12 @@ import { saveBeside } from '../../shared/save';
 import type { Feature, Services } from '../../shared/services';
 import { showComparison, compareWith } from './compare';
 import { showImport, importCluster } from './import';
-import { parseState } from './page';
+import { parseInterchangeState } from './page';
 
 /** Formats of *Export Design…*. */
 const formats = [
-  { label: 'PowerShell', description: 'a script that builds the cluster', to: 'powershell', ending: '.ps1' },
-  { label: 'JSON', description: 'the design as data, for other programs', to: 'json', ending: '.json' },
+  { label: 'PowerShell', description: 'a script that builds the cluster', to: 'powershell', suffix: '.ps1' },
+  { label: 'JSON', description: 'the design as data, for other programs', to: 'json', suffix: '.json' },
 ] as const;
 
 async function exportDesign({ server }: Services, uri: vscode.Uri): Promise<void> {
@@ -51,7 +51,7 @@ export const registerInterchange: Feature = (services) => {
   disposables.add(
     vscode.window.registerWebviewPanelSerializer(interchangePanelTypes.import, {
       deserializeWebviewPanel: async (panel, kept: unknown) => {
-        const state = parseState(kept);
+        const state = parseInterchangeState(kept);
         if (state) await showImport(services, panel, state);
         else panel.dispose();
       },
@@ -60,7 +60,7 @@ export const registerInterchange: Feature = (services) => {
   disposables.add(
     vscode.window.registerWebviewPanelSerializer(interchangePanelTypes.compare, {
       deserializeWebviewPanel: async (panel, kept: unknown) => {
-        const state = parseState(kept);
+        const state = parseInterchangeState(kept);
         if (state?.design) await showComparison(services, panel, vscode.Uri.parse(state.design), state);
         else panel.dispose();
       },

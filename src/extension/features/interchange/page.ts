@@ -14,7 +14,7 @@ import {
 import { isRecord } from '../../../protocol/parse';
 import { importLimits } from '../../../util/limits';
 import { messageOf, UserError } from '../../shared/errors';
-import { fileNameOf } from '../../shared/files';
+import { fileNameOfUri } from '../../shared/files';
 import { PagePanel, type PageParser } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
 
@@ -94,7 +94,7 @@ function parseChoices(value: unknown): ImportChoices {
 }
 
 /** Validates the saved state of a page; undefined if it is invalid. */
-export function parseState(value: unknown): InterchangeState | undefined {
+export function parseInterchangeState(value: unknown): InterchangeState | undefined {
   if (!isRecord(value)) return undefined;
   const { files, choices, design } = value;
   const names = Array.isArray(files) ? files.filter((one) => typeof one === 'string') : [];
@@ -123,7 +123,7 @@ function base64Of(bytes: Uint8Array): string {
 }
 
 /** Reads chosen files. */
-export async function readAll(addresses: readonly string[]): Promise<readonly ChosenFile[]> {
+export async function readChosenFiles(addresses: readonly string[]): Promise<readonly ChosenFile[]> {
   const files: ChosenFile[] = [];
   let total = 0;
   for (const address of addresses) {
@@ -132,9 +132,9 @@ export async function readAll(addresses: readonly string[]): Promise<readonly Ch
     total += size;
     if (size > importLimits.fileBytes || total > importLimits.totalBytes)
       throw new UserError(
-        `${fileNameOf(uri)} is too large: a file can have ${importLimits.fileBytes / megabyte} MB, all together ${importLimits.totalBytes / megabyte} MB. Export fewer virtual machines at a time.`,
+        `${fileNameOfUri(uri)} is too large: a file can have ${importLimits.fileBytes / megabyte} MB, all together ${importLimits.totalBytes / megabyte} MB. Export fewer virtual machines at a time.`,
       );
-    files.push({ name: fileNameOf(uri), data: base64Of(await vscode.workspace.fs.readFile(uri)) });
+    files.push({ name: fileNameOfUri(uri), data: base64Of(await vscode.workspace.fs.readFile(uri)) });
   }
   return files;
 }
@@ -162,5 +162,5 @@ export async function chooseFiles(
 /** Names of files for a title. */
 export function fileNamesOf(files: readonly string[]): string {
   const [first] = files;
-  return files.length === 1 && first !== undefined ? fileNameOf(vscode.Uri.parse(first)) : `${files.length} files`;
+  return files.length === 1 && first !== undefined ? fileNameOfUri(vscode.Uri.parse(first)) : `${files.length} files`;
 }

@@ -32,16 +32,16 @@ export interface Release {
 }
 
 /** The number of nodes, and the memory of each in GB. */
-export interface Nodes {
+export interface NodeSizing {
   readonly count: number;
   readonly memoryGb: number;
 }
 
 /** The answers from which a new design is written. Only a Hyper-V cluster has virtual machines and a choice of storage. */
-export interface Answers {
+export interface NewDesignAnswers {
   readonly kind: ClusterKind;
   readonly release: Release;
-  readonly nodes: Nodes;
+  readonly nodes: NodeSizing;
   readonly storage: StorageKind;
   readonly machines: number;
   readonly name: string;
@@ -70,7 +70,7 @@ export const namePrefixes: Readonly<Record<ClusterKind, string>> = {
 };
 
 /** The answers of a user who takes the first choice of every list. */
-export const defaultAnswers: Answers = {
+export const defaultAnswers: NewDesignAnswers = {
   kind: 'hyper-v',
   release: releases[0],
   nodes: { count: 2, memoryGb: 64 },
@@ -80,7 +80,7 @@ export const defaultAnswers: Answers = {
 };
 
 /** The sizes of cluster that are listed. Others can be typed. */
-export const commonNodes: readonly Nodes[] = [
+export const commonNodes: readonly NodeSizing[] = [
   defaultAnswers.nodes,
   { count: 2, memoryGb: 256 },
   { count: 3, memoryGb: 128 },
@@ -94,7 +94,7 @@ export const commonNodes: readonly Nodes[] = [
 export const commonMachineCounts: readonly number[] = [defaultAnswers.machines, 5, 10, 25, 50, 100, 0];
 
 /** The answers that limit the storage and the virtual machines. */
-export type Hardware = Pick<Answers, 'release' | 'nodes'>;
+export type Hardware = Pick<NewDesignAnswers, 'release' | 'nodes'>;
 
 const maxPoolNodes = 16;
 
@@ -104,7 +104,7 @@ export function storageChoices({ release, nodes }: Hardware): readonly StorageKi
 }
 
 /** Returns the `memory_reserve` of a node in GB. A test keeps it equal to `recommendedReserve` of the model. */
-export function reserveGb(nodes: Nodes): number {
+export function reserveGb(nodes: NodeSizing): number {
   return Math.max(4, Math.ceil(nodes.memoryGb * 0.08));
 }
 
@@ -132,7 +132,7 @@ function machinesThatFit(hardware: Hardware, machineMb: number): number {
 }
 
 /** Returns the memory of each virtual machine in MB: 4 GB, or less if they would not all fit after a node has failed. */
-export function machineMemoryMb(answers: Answers): number {
+export function machineMemoryMb(answers: NewDesignAnswers): number {
   return [4096, 2048, 1024].find((size) => machinesThatFit(answers, size) >= answers.machines) ?? smallestMachineMb;
 }
 
@@ -140,17 +140,17 @@ export function machineMemoryMb(answers: Answers): number {
 const maxNewMachines = 500;
 
 /** Returns the highest number of virtual machines that still run after one node has failed. */
-export function maxMachines(hardware: Hardware): number {
+export function maxMachinesThatFit(hardware: Hardware): number {
   const byProcessors = (nodeProcessors(hardware) * processorRatio) / machineProcessors;
   const onOneNode = Math.min(hardware.release.maxMachinesOnNode, byProcessors);
   return Math.min(maxNewMachines, (hardware.nodes.count - 1) * onOneNode, machinesThatFit(hardware, smallestMachineMb));
 }
 
 /** A typed answer, or the message that says what to type instead. */
-export type Typed<T> = { readonly value: T } | { readonly problem: string };
+export type ParsedAnswer<T> = { readonly value: T } | { readonly problem: string };
 
 /** Reads a text such as `4 x 64GB` or `3 nodes with 1 TB`. */
-export function readNodes(text: string, { name, maxNodes }: Release): Typed<Nodes> {
+export function readNodes(text: string, { name, maxNodes }: Release): ParsedAnswer<NodeSizing> {
   const parts = /^(\d+)\s*(?:hosts?|nodes?)?\s*(?:[x×*,\s]|with|of)\s*(\d+)\s*(?:([GT])B?)?$/i.exec(text.trim());
   if (!parts) return { problem: 'Type the number of nodes and the memory of each, such as 5 x 384GB.' };
   const count = Number(parts[1]);
@@ -161,8 +161,8 @@ export function readNodes(text: string, { name, maxNodes }: Release): Typed<Node
 }
 
 /** Reads the number of virtual machines. */
-export function readMachineCount(text: string, hardware: Hardware): Typed<number> {
-  const max = maxMachines(hardware);
+export function readMachineCount(text: string, hardware: Hardware): ParsedAnswer<number> {
+  const max = maxMachinesThatFit(hardware);
   const isNumber = /^\d+$/.test(text.trim());
   if (isNumber && Number(text) <= max) return { value: Number(text) };
   const reason = isNumber && max < maxNewMachines ? ': more cannot run after one node has failed' : '';
@@ -170,7 +170,7 @@ export function readMachineCount(text: string, hardware: Hardware): Typed<number
 }
 
 /** Reads the name of the cluster, which is a computer name in Windows. */
-export function readClusterName(text: string): Typed<string> {
+export function readClusterName(text: string): ParsedAnswer<string> {
   const name = text.trim();
   if (/^[a-z](?:[a-z0-9-]{0,13}[a-z0-9])?$/i.test(name)) return { value: name };
   return { problem: 'Type up to 15 letters, digits and hyphens, beginning with a letter.' };

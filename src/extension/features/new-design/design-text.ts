@@ -1,5 +1,12 @@
 /** Writes the text of a new design: formatted, narrow enough for half a window, and with a scenario that passes. */
-import { machineMemoryMb, machineProcessors, namePrefixes, nodeProcessors, reserveGb, type Answers } from './choices';
+import {
+  machineMemoryMb,
+  machineProcessors,
+  namePrefixes,
+  nodeProcessors,
+  reserveGb,
+  type NewDesignAnswers,
+} from './choices';
 
 /** Lines of the text that belong together. Paragraphs are separated by an empty line. */
 type Paragraph = readonly string[];
@@ -25,14 +32,14 @@ function numberedNames(prefix: string, count: number): readonly string[] {
 }
 
 /** Returns the value of `witness`; undefined if a witness would make the number of votes even. */
-function witnessOf({ nodes, storage, release }: Answers): string | undefined {
+function witnessOf({ nodes, storage, release }: NewDesignAnswers): string | undefined {
   // From 2012 R2 on, dynamic quorum removes the vote of the witness when it is not needed.
   const alwaysVotes = ['2008', '2008R2', '2012'].includes(release.version);
   if (alwaysVotes && nodes.count % 2 === 1) return undefined;
   return storage === 'direct' ? String.raw`"\\FILESERVER\Witness"` : 'Quorum';
 }
 
-function clusterBlock(answers: Answers): Paragraph {
+function clusterBlock(answers: NewDesignAnswers): Paragraph {
   const witness = witnessOf(answers);
   return block(
     `cluster "${answers.name}"`,
@@ -52,7 +59,7 @@ const adapters = [1, 2].flatMap((number) =>
   block(`adapter NIC${number}`, { switch: `Switch${number}`, networks: '[LAN, Heartbeat]' }),
 );
 
-function nodeDefaults(answers: Answers): Paragraph {
+function nodeDefaults(answers: NewDesignAnswers): Paragraph {
   const hardware = {
     memory: `${answers.nodes.memoryGb}GB`,
     memory_reserve: `${reserveGb(answers.nodes)}GB  # for Windows itself`,
@@ -74,7 +81,7 @@ function diskOnSan(name: string, lun: number, size: string, volume: string): Par
 const vhdGb = 40;
 
 /** Returns one Cluster Shared Volume for every 25 virtual machines, but not more than there are nodes. */
-function sharedVolumes({ nodes, machines, storage }: Answers): readonly Disk[] {
+function sharedVolumes({ nodes, machines, storage }: NewDesignAnswers): readonly Disk[] {
   const count = Math.max(1, Math.min(nodes.count, Math.ceil(machines / 25)));
   const size = `${Math.ceil(((machines / count + 1) * vhdGb * 1.25) / 1024)}TB`;
   return Array.from({ length: count }, (_, index) => {
@@ -91,7 +98,7 @@ function sharedVolumes({ nodes, machines, storage }: Answers): readonly Disk[] {
 const driveLetters = 'EFGHIJKLMNOPQRSTUVWXYZ';
 
 /** Returns a disk for each virtual machine. The volumes have GUIDs if there are not enough drive letters. */
-function ownDisks({ machines }: Answers): readonly Disk[] {
+function ownDisks({ machines }: NewDesignAnswers): readonly Disk[] {
   const hasLetters = machines <= driveLetters.length;
   return Array.from({ length: machines }, (_, index) => {
     const guid = `{00000000-0000-0000-0000-${String(index + 1).padStart(12, '0')}}`;
@@ -101,7 +108,7 @@ function ownDisks({ machines }: Answers): readonly Disk[] {
   });
 }
 
-function virtualMachines(answers: Answers, nodes: readonly string[]): Workload {
+function virtualMachines(answers: NewDesignAnswers, nodes: readonly string[]): Workload {
   const names = numberedNames('VM', answers.machines);
   const disks = answers.storage === 'disks' ? ownDisks(answers) : sharedVolumes(answers);
   const memoryMb = machineMemoryMb(answers);
@@ -151,7 +158,7 @@ function fileServer(owner: string): Workload {
   return { disks: [diskOnSan('Data', 1, '2TB', '"F:"')], groups: [group], firstRole: 'Files' };
 }
 
-function workloadOf(answers: Answers, nodes: readonly string[]): Workload {
+function workloadOf(answers: NewDesignAnswers, nodes: readonly string[]): Workload {
   if (answers.kind === 'hyper-v') return virtualMachines(answers, nodes);
   return (answers.kind === 'sql-server' ? sqlServer : fileServer)(nodes[0] ?? '');
 }
@@ -162,7 +169,7 @@ function scenario(node: string, role: string | undefined): Paragraph {
 }
 
 /** Returns the text of a design that has no errors or warnings and survives the failure of any one node. */
-export function newDesignText(answers: Answers): string {
+export function newDesignText(answers: NewDesignAnswers): string {
   const nodes = numberedNames(namePrefixes[answers.kind], answers.nodes.count);
   const { disks, groups, firstRole } = workloadOf(answers, nodes);
   const paragraphs = [

@@ -48,16 +48,10 @@ async function showStartupDesign(): Promise<void> {
 }
 
 /** Registers the commands that create a design, and shows the startup design. */
-export const registerDesigns: Feature = ({ extensionUri, log, server }) => {
+export const registerNewDesign: Feature = ({ extensionUri, log }) => {
   const disposables = createDisposables();
   disposables.add(registerCommand(log, commands.newDesign, 'create a design', newDesign));
   disposables.add(registerCommand(log, commands.openExample, 'open the example', () => openExample(extensionUri)));
-  disposables.add(
-    registerCommand(log, commands.showLog, 'show the log', () => {
-      log.show();
-    }),
-  );
-  disposables.add(registerCommand(log, commands.restartServer, 'restart the language server', () => server.restart()));
   void guard(log, 'show the design of the setting hacluster.startupDesign', showStartupDesign);
   return disposables;
 };

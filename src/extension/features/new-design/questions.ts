@@ -4,23 +4,23 @@ import {
   commonMachineCounts,
   commonNodes,
   defaultAnswers,
-  maxMachines,
+  maxMachinesThatFit,
   namePrefixes,
   readClusterName,
   readMachineCount,
   readNodes,
   releases,
   storageChoices,
-  type Answers,
+  type NewDesignAnswers,
   type ClusterKind,
-  type Nodes,
+  type NodeSizing,
   type StorageKind,
-  type Typed,
+  type ParsedAnswer,
 } from './choices';
 
 /** A row of the list. Without `answer` it explains why the typed text is not valid. */
 interface Choice extends vscode.QuickPickItem {
-  readonly answer?: Partial<Answers>;
+  readonly answer?: Partial<NewDesignAnswers>;
 }
 
 interface Question {
@@ -47,7 +47,7 @@ function openQuestion<T>(
   prompt: string,
   values: readonly T[],
   choiceOf: (value: T) => Choice,
-  read: (text: string) => Typed<T>,
+  read: (text: string) => ParsedAnswer<T>,
 ): Question {
   const typed = (text: string): Choice => {
     const result = read(text);
@@ -74,8 +74,8 @@ function askRelease(): Question {
   };
 }
 
-function askNodes({ release }: Answers): Question {
-  const choiceOf = (nodes: Nodes): Choice => ({
+function askNodes({ release }: NewDesignAnswers): Question {
+  const choiceOf = (nodes: NodeSizing): Choice => ({
     label: `${nodes.count} nodes with ${nodes.memoryGb} GB each`,
     answer: { nodes },
   });
@@ -83,35 +83,35 @@ function askNodes({ release }: Answers): Question {
   return openQuestion(prompt, commonNodes, choiceOf, (text) => readNodes(text, release));
 }
 
-function askStorage(answers: Answers): Question {
+function askStorage(answers: NewDesignAnswers): Question {
   return {
     prompt: 'Select the storage of the virtual machines',
     choices: storageChoices(answers).map((storage) => ({ ...storageNames[storage], answer: { storage } })),
   };
 }
 
-function askMachines(answers: Answers): Question {
+function askMachines(answers: NewDesignAnswers): Question {
   const choiceOf = (machines: number): Choice => ({
     label: `${machines === 0 ? 'No' : machines} virtual ${machines === 1 ? 'machine' : 'machines'}`,
     answer: { machines },
   });
-  const counts = commonMachineCounts.filter((count) => count <= maxMachines(answers));
+  const counts = commonMachineCounts.filter((count) => count <= maxMachinesThatFit(answers));
   const prompt = 'Select the number of virtual machines, or type another';
   return openQuestion(prompt, counts, choiceOf, (text) => readMachineCount(text, answers));
 }
 
-function askName({ kind }: Answers): Question {
+function askName({ kind }: NewDesignAnswers): Question {
   const choiceOf = (name: string): Choice => ({ label: name, description: 'Create the design', answer: { name } });
   const prompt = 'Select the name of the cluster, or type another';
   return openQuestion(prompt, [`${namePrefixes[kind]}-CLUSTER`], choiceOf, readClusterName);
 }
 
-function questionsFor({ kind }: Answers): readonly ((answers: Answers) => Question)[] {
+function questionsFor({ kind }: NewDesignAnswers): readonly ((answers: NewDesignAnswers) => Question)[] {
   return [askKind, askRelease, askNodes, ...(kind === 'hyper-v' ? [askStorage, askMachines] : []), askName];
 }
 
 /** Asks for the answers of a new design. Undefined if the user cancels. */
-export function askForDesign(): Promise<Answers | undefined> {
+export function askForDesign(): Promise<NewDesignAnswers | undefined> {
   const list = vscode.window.createQuickPick<Choice>();
   list.title = 'New Design';
   list.ignoreFocusOut = true;
@@ -119,7 +119,7 @@ export function askForDesign(): Promise<Answers | undefined> {
   const chosen: Choice[] = [];
   let question = askKind();
 
-  const answers = (): Answers => chosen.reduce((all, { answer }) => ({ ...all, ...answer }), defaultAnswers);
+  const answers = (): NewDesignAnswers => chosen.reduce((all, { answer }) => ({ ...all, ...answer }), defaultAnswers);
   const showChoices = (): void => {
     const typed = list.value.trim() === '' ? undefined : question.typed?.(list.value);
     list.items = typed ? [{ ...typed, alwaysShow: true }] : question.choices;

@@ -8,22 +8,22 @@ import {
   designChangeRequest,
   elementActionRequest,
   elementChoicesRequest,
-  type Choice,
+  type ValueChoice,
   type DesignChange,
   type ElementChoices,
-  type Refusal,
+  type ChangeRefusal,
 } from '../../../protocol/side-bar';
 import { commands, registerCommand } from '../../shared/commands';
 import { applyFiles, revealLine, revealRange } from '../../shared/designs';
 import { UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
 
-function accepted<T extends object>(answer: T | Refusal): T {
+function accepted<T extends object>(answer: T | ChangeRefusal): T {
   if ('refused' in answer) throw new UserError(answer.refused);
   return answer;
 }
 
-async function pick<T>(title: string, placeHolder: string, choices: readonly Choice<T>[]): Promise<T | undefined> {
+async function pick<T>(title: string, placeHolder: string, choices: readonly ValueChoice<T>[]): Promise<T | undefined> {
   return (await vscode.window.showQuickPick(choices, { title, placeHolder }))?.value;
 }
 

@@ -13,7 +13,7 @@ import {
 } from '../../../protocol/simulation';
 import type { Disposable } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
-import { ofDesign } from '../../shared/designs';
+import { filterByDesign } from '../../shared/designs';
 import { guard, messageOf, UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
 
@@ -32,13 +32,15 @@ function isStop(message: vscode.DebugProtocolMessage): message is Stop {
 const terminated: vscode.DebugProtocolMessage & DebugProtocol.Event = { seq: 0, type: 'event', event: 'terminated' };
 
 /** Makes VS Code deselect a session: its thread has ended. VS Code then selects the next session that stops. */
-const letGo: vscode.DebugProtocolMessage & DebugProtocol.ThreadEvent = {
-  ...{ seq: 0, type: 'event', event: 'thread' },
+const threadExited: vscode.DebugProtocolMessage & DebugProtocol.ThreadEvent = {
+  seq: 0,
+  type: 'event',
+  event: 'thread',
   body: { reason: 'exited', threadId: clusterThread },
 };
 
 /** Forwards the messages of one debug session to the server, which runs the simulation, and back. */
-export class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
+class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
   private readonly sent = new vscode.EventEmitter<vscode.DebugProtocolMessage>();
   private readonly listening: readonly Disposable[];
   /** The server has stopped, so there is no session left to end. */
@@ -72,14 +74,14 @@ export class ServerAdapter extends vscode.Disposable implements vscode.DebugAdap
   handleMessage(message: vscode.DebugProtocolMessage): void {
     if (this.isGone) return;
     const { log, server } = this.services;
-    this.keyboard.asked(message);
+    this.keyboard.onClientMessage(message);
     void guard(log, 'send a request to the simulation', () =>
       server.notify(debugMessageNotification, { session: this.session, message }),
     );
   }
 
   /** Whether the session has stopped at least once. */
-  get stands(): boolean {
+  get hasStopped(): boolean {
     return this.lastStop !== undefined;
   }
 
@@ -88,20 +90,20 @@ export class ServerAdapter extends vscode.Disposable implements vscode.DebugAdap
    * the other one is deselected first.
    */
   private pass(message: vscode.DebugProtocolMessage): void {
-    this.keyboard.told(message);
+    this.keyboard.onServerMessage(message);
     if (!isStop(message)) {
       this.sent.fire(message);
       return;
     }
     this.lastStop = message;
     const other = this.inFront();
-    other?.sent.fire(letGo);
+    other?.sent.fire(threadExited);
     this.sent.fire(message);
-    other?.standAgain();
+    other?.repeatStop();
   }
 
   /** Reports the last stop again, without asking VS Code to select the session. */
-  private standAgain(): void {
+  private repeatStop(): void {
     if (!this.lastStop) return;
     const { reason, description, text } = this.lastStop.body;
     const body = {
@@ -139,12 +141,12 @@ export function createAdapters(services: Services): Adapters {
   /** Id of the session that the panels show. */
   let shown: string | undefined;
   const listening = [
-    server.on(stepNotification, ({ session, moment }) => {
-      if (moment) shown = session;
+    server.on(stepNotification, ({ session, currentStep }) => {
+      if (currentStep) shown = session;
     }),
     vscode.debug.onDidChangeActiveDebugSession((session) => {
-      if (!session || session.id === shown || !adapters.get(session.id)?.stands) return;
-      void guard(log, 'show the simulation', () => ask(session, 'show'));
+      if (!session || session.id === shown || !adapters.get(session.id)?.hasStopped) return;
+      void guard(log, 'show the simulation', () => requestFromSession(session, 'show'));
     }),
     vscode.debug.onDidTerminateDebugSession(({ id }) => adapters.delete(id)),
   ];
@@ -176,7 +178,11 @@ export interface Sessions extends Disposable {
 }
 
 /** Sends a request to a session. Throws a UserError with the message of the session if it fails. */
-export async function ask(session: vscode.DebugSession, command: string, given: object = {}): Promise<unknown> {
+export async function requestFromSession(
+  session: vscode.DebugSession,
+  command: string,
+  given: object = {},
+): Promise<unknown> {
   try {
     return await session.customRequest(command, given);
   } catch (error) {
@@ -189,7 +195,12 @@ export function createSessions(server: DesignServer): Sessions {
   const sessions = new Map<string, vscode.DebugSession>();
   const ended = vscode.debug.onDidTerminateDebugSession(({ id }) => sessions.delete(id));
   const of = async (uri: vscode.Uri): Promise<vscode.DebugSession | undefined> => {
-    const own = await ofDesign(server, uri, [...sessions.values()], ({ configuration }) => configuration['program']);
+    const own = await filterByDesign(
+      server,
+      uri,
+      [...sessions.values()],
+      ({ configuration }) => configuration['program'],
+    );
     return own.find(({ id }) => id === vscode.debug.activeDebugSession?.id) ?? own.at(-1);
   };
   const found = (session: vscode.DebugSession | undefined): vscode.DebugSession => {
@@ -217,19 +228,29 @@ const named = /(?:\b([a-z_]+)[ \t]+)?("(?:[^"]|"")+"|[A-Za-z_][A-Za-z0-9_-]*)/g;
  * name.
  */
 const kinds: ReadonlySet<string> = new Set([
-  ...['node', 'group', 'disk', 'storage', 'network', 'site', 'rack'],
-  ...['virtual_machine', 'physical_disk', 'workload', 'guest_cluster', 'nlb_cluster'],
+  'node',
+  'group',
+  'disk',
+  'storage',
+  'network',
+  'site',
+  'rack',
+  'virtual_machine',
+  'physical_disk',
+  'workload',
+  'guest_cluster',
+  'nlb_cluster',
 ]);
 
 /** An expression for the debugger, and its position in the line. */
-export interface Hovered {
+export interface HoveredExpression {
   readonly expression: string;
   readonly start: number;
   readonly end: number;
 }
 
 /** Returns the name at a character of a line, with its kind if it is declared there. */
-export function hoveredNameAt(line: string, character: number): Hovered | undefined {
+export function hoveredNameAt(line: string, character: number): HoveredExpression | undefined {
   for (const match of line.matchAll(named)) {
     const [whole, kind = '', name = ''] = match;
     const end = match.index + whole.length;
@@ -261,13 +282,13 @@ export const hoveredNames: vscode.EvaluatableExpressionProvider = {
 /** Keeps the focus in the debug console if the user enters an action there. */
 export interface ConsoleKeyboard {
   /** Call this for each message from VS Code to the session. */
-  asked(message: unknown): void;
+  onClientMessage(message: unknown): void;
   /** Call this for each message from the session to VS Code. */
-  told(message: unknown): void;
+  onServerMessage(message: unknown): void;
 }
 
 /** Moves the focus back to the console after the debugger has shown the new position. */
-function giveBack(session: string): void {
+function refocusConsole(session: string): void {
   const listening = vscode.debug.onDidChangeActiveStackItem((item) => {
     if (!(item instanceof vscode.DebugStackFrame) || item.session.id !== session) return;
     listening.dispose();
@@ -279,17 +300,17 @@ function giveBack(session: string): void {
  * At each stop, VS Code moves the focus to the editor by default. After an action entered in the console, further
  * typing would change the design.
  */
-export function createConsoleKeyboard(session: string): ConsoleKeyboard {
+function createConsoleKeyboard(session: string): ConsoleKeyboard {
   /** Sequence number of the console input that has not been answered yet. */
   let typed: unknown;
   return {
-    asked: (message) => {
+    onClientMessage: (message) => {
       if (!isRecord(message) || message['command'] !== 'evaluate' || !isRecord(message['arguments'])) return;
       if (message['arguments']['context'] === 'repl') typed = message['seq'];
     },
-    told: (message) => {
+    onServerMessage: (message) => {
       if (typed === undefined || !isRecord(message)) return;
-      if (message['event'] === 'stopped') giveBack(session);
+      if (message['event'] === 'stopped') refocusConsole(session);
       if (message['event'] === 'stopped' || message['request_seq'] === typed) typed = undefined;
     },
   };

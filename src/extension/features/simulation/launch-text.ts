@@ -27,7 +27,7 @@ function blockAround(text: string, offset: number): { readonly start: number; re
 }
 
 /** Matches a value of `scenario` or `faults`, or an item in its list, that begins before the cursor. */
-const begun = /"(scenario|faults)"\s*:\s*(?:\[(?:\s*"(?:[^"\\\n]|\\.)*"\s*,)*\s*)?"((?:[^"\\\n]|\\.)*)$/;
+const valueStart = /"(scenario|faults)"\s*:\s*(?:\[(?:\s*"(?:[^"\\\n]|\\.)*"\s*,)*\s*)?"((?:[^"\\\n]|\\.)*)$/;
 const type = /"type"\s*:\s*"hacluster"/;
 export const program = /"program"\s*:\s*("(?:[^"\\\n]|\\.)*")/;
 
@@ -47,7 +47,7 @@ export function launchValueAt(text: string, offset: number): LaunchValue | undef
   const block = blockAround(text, offset);
   if (!block) return undefined;
   const whole = text.slice(block.start, block.end);
-  const [, setting, written = ''] = begun.exec(text.slice(block.start, offset)) ?? [];
+  const [, setting, written = ''] = valueStart.exec(text.slice(block.start, offset)) ?? [];
   if (!type.test(whole) || (setting !== 'scenario' && setting !== 'faults')) return undefined;
   const rest = /^(?:[^"\\\n]|\\.)*/.exec(text.slice(offset))?.[0] ?? '';
   const closed = text[offset + rest.length] === '"';

@@ -14,10 +14,10 @@ import type { DesignServer } from '../../shared/client';
 import { guard, UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
 import { launchValueAt, type LaunchValue } from './launch-text';
-import { pickFaults, timed } from './pick';
+import { pickFaults, askForTimes } from './pick';
 
 /** The attributes of a launch configuration that determine what is simulated. */
-export type What = Partial<Pick<LaunchSettings, 'scenario' | 'faults' | 'branchOf'>>;
+export type SimulationAttributes = Partial<Pick<LaunchSettings, 'scenario' | 'faults' | 'branchOf'>>;
 
 /** URIs have a scheme of at least two letters. A single letter is the drive of a Windows path. */
 const uriPattern = /^[a-z][a-z0-9+.-]+:/i;
@@ -43,7 +43,7 @@ function consoleOptions({ noDebug }: vscode.DebugConfiguration): string {
 }
 
 /** Creates a launch configuration for a design. */
-export function configurationFor(uri: vscode.Uri, name: string, what: What): vscode.DebugConfiguration {
+export function configurationFor(uri: vscode.Uri, name: string, what: SimulationAttributes): vscode.DebugConfiguration {
   return { type: languageId, request: 'launch', name, program: uri.toString(), ...what };
 }
 
@@ -56,7 +56,7 @@ async function openedTrace(server: DesignServer, given: unknown): Promise<{ read
   return { trace };
 }
 
-function saysWhatHappens(configuration: vscode.DebugConfiguration): boolean {
+function specifiesActions(configuration: vscode.DebugConfiguration): boolean {
   return ['scenario', 'faults', 'branchOf', 'trace'].some((setting) => configuration[setting] !== undefined);
 }
 
@@ -98,9 +98,9 @@ export function createConfigurations({ designs, log, server }: Services): vscode
           ...trace,
           program: uri.toString(),
         };
-        if (saysWhatHappens(configuration)) return complete;
+        if (specifiesActions(configuration)) return complete;
         const actions = await pickFaults(uri, server);
-        const faults = actions && (await timed(actions));
+        const faults = actions && (await askForTimes(actions));
         return faults && { ...complete, faults };
       }),
   };

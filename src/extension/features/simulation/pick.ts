@@ -42,13 +42,13 @@ const headings: Readonly<Record<FaultChoice['group'], string>> = {
  * The context of the list: a group, whose dependencies come first, or the id of a session, at whose current step the
  * action happens.
  */
-interface Asked {
+interface PickContext {
   readonly group?: string;
   readonly session?: string;
 }
 
 /** Adds a heading before the first choice of each group. */
-function itemsOf(choices: readonly FaultChoice[], { group }: Asked): ChoiceItem[] {
+function itemsOf(choices: readonly FaultChoice[], { group }: PickContext): ChoiceItem[] {
   const headingOf = (choice: FaultChoice): string =>
     choice.near && group !== undefined ? `Dependencies of ${group}` : headings[choice.group];
   let last: string | undefined;
@@ -61,19 +61,23 @@ function itemsOf(choices: readonly FaultChoice[], { group }: Asked): ChoiceItem[
   });
 }
 
-async function choicesOf(uri: vscode.Uri, server: DesignServer, asked: Asked = {}): Promise<readonly FaultChoice[]> {
+async function choicesOf(
+  uri: vscode.Uri,
+  server: DesignServer,
+  context: PickContext = {},
+): Promise<readonly FaultChoice[]> {
   await vscode.workspace.openTextDocument(uri);
-  return server.request(faultsRequest, { uri: uri.toString(), ...asked });
+  return server.request(faultsRequest, { uri: uri.toString(), ...context });
 }
 
 const written: ChoiceItem = { label: '$(edit) Enter an action…', alwaysShow: true, isTyped: true };
 
-async function askAction(title: string, begun: string): Promise<string | undefined> {
+async function askAction(title: string, start: string): Promise<string | undefined> {
   const action = await vscode.window.showInputBox({
     title,
     prompt: 'Enter an action as in a scenario, without “at”.',
     placeHolder: 'fail node HostB',
-    value: begun,
+    value: start,
     ignoreFocusOut: true,
     validateInput: (text) => (text.trim() === '' ? 'Enter an action, such as fail node HostB.' : undefined),
   });
@@ -81,7 +85,7 @@ async function askAction(title: string, begun: string): Promise<string | undefin
 }
 
 /** The first row that a text typed into a list leaves visible. VS Code highlights none in a list with check boxes. */
-export function firstMatch<T extends vscode.QuickPickItem>(items: readonly T[], typed: string): T | undefined {
+function firstMatch<T extends vscode.QuickPickItem>(items: readonly T[], typed: string): T | undefined {
   const words = typed.trim().toLowerCase();
   const rows = items.filter(({ kind }) => kind !== vscode.QuickPickItemKind.Separator);
   const has = ({ label, description = '' }: T): boolean => `${label}\n${description}`.toLowerCase().includes(words);
@@ -130,11 +134,11 @@ async function pickActions(
   uri: vscode.Uri,
   server: DesignServer,
   words: { readonly title: string; readonly placeHolder: string },
-  asked: Asked,
+  context: PickContext,
 ): Promise<readonly string[] | undefined> {
-  const choices = (await choicesOf(uri, server, asked)).filter(({ group }) => group !== 'scenario');
+  const choices = (await choicesOf(uri, server, context)).filter(({ group }) => group !== 'scenario');
   if (choices.length === 0) throw new UserError('The design has no node, disk or network that can fail.');
-  const taken = await pickSeveral([...itemsOf(choices, asked), written], words);
+  const taken = await pickSeveral([...itemsOf(choices, context), written], words);
   if (!taken) return undefined;
   const actions = taken.items.flatMap(({ choice }) => choice?.action ?? []);
   if (!taken.items.some(({ isTyped }) => isTyped)) return actions;
@@ -171,8 +175,10 @@ export async function pickScenario(uri: vscode.Uri, server: DesignServer): Promi
   if (choices.length === 0) throw new UserError('The design has no scenario. Add one, or use Simulate Failover.');
   const items = choices.map(({ label, description }) => ({ label, description }));
   const options = {
-    ...{ title: 'Run Scenario', placeHolder: 'Select a scenario' },
-    ...{ matchOnDescription: true, ignoreFocusOut: true },
+    title: 'Run Scenario',
+    placeHolder: 'Select a scenario',
+    matchOnDescription: true,
+    ignoreFocusOut: true,
   };
   return (await vscode.window.showQuickPick(items, options))?.label;
 }
@@ -239,7 +245,7 @@ async function askTime(action: string, number: number, count: number): Promise<s
  * Asks the user when each of several actions happens. Returns the actions with their times, as they are written after
  * `at`; undefined if the user cancels. A single action happens at the start.
  */
-export async function timed(actions: readonly string[]): Promise<readonly string[] | undefined> {
+export async function askForTimes(actions: readonly string[]): Promise<readonly string[] | undefined> {
   const at = (time: (index: number) => string): readonly string[] =>
     actions.map((action, index) => `${time(index)} ${action}`);
   if (actions.length < 2) return at(() => '0s');

@@ -1,24 +1,24 @@
 import * as vscode from 'vscode';
-import { isRecord, isTexts } from '../../../protocol/parse';
+import { isRecord, isStringList } from '../../../protocol/parse';
 import { languageId } from '../../../protocol/server';
 import { clusterThread, textChangedEvent, type WhyAnswer } from '../../../protocol/simulation';
 import { createDisposables, type Disposable } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
 import { commands, registerCommand, type CommandId } from '../../shared/commands';
-import { isDesign, ofDesign } from '../../shared/designs';
+import { isDesign, filterByDesign } from '../../shared/designs';
 import { guard, UserError } from '../../shared/errors';
-import { fileNameOf } from '../../shared/files';
+import { fileNameOfUri } from '../../shared/files';
 import type { Feature } from '../../shared/services';
-import { ask, createAdapters, createSessions, hoveredNames } from './adapter';
+import { requestFromSession, createAdapters, createSessions, hoveredNames } from './adapter';
 import {
   configurationFor,
   createConfigurations,
   createLaunchCompletion,
   createScenarioConfigurations,
   launchFiles,
-  type What,
+  type SimulationAttributes,
 } from './launch';
-import { pickFaults, pickInjected, pickMove, pickScenario, timed } from './pick';
+import { pickFaults, pickInjected, pickMove, pickScenario, askForTimes } from './pick';
 
 /** Returns the group that a code lens belongs to. */
 function groupOf(given: unknown): string | undefined {
@@ -34,7 +34,7 @@ function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-async function start(uri: vscode.Uri, name: string, what: What, noDebug = false): Promise<void> {
+async function start(uri: vscode.Uri, name: string, what: SimulationAttributes, noDebug = false): Promise<void> {
   const folder = vscode.workspace.getWorkspaceFolder(uri);
   // Nothing has to be saved first, because a simulation uses the text in the editor.
   await vscode.debug.startDebugging(folder, configurationFor(uri, name, what), {
@@ -62,13 +62,14 @@ export const registerSimulation: Feature = (services) => {
   const step =
     (request: 'next' | 'stepBack'): Command =>
     async (uri) => {
-      await ask(await sessions.pick(uri, undefined), request, { threadId: clusterThread });
+      await requestFromSession(await sessions.pick(uri, undefined), request, { threadId: clusterThread });
     };
   /** With a name, the actions that are given have their times. */
   const simulateFailover: Command = async (uri, given, name) => {
-    if (isTexts(given) && typeof name === 'string') return start(uri, name, { faults: given });
-    const actions = isTexts(given) ? given : await pickFaults(uri, server, groupOf(given));
-    const faults = actions && (isTexts(given) ? actions.map((action) => `0s ${action}`) : await timed(actions));
+    if (isStringList(given) && typeof name === 'string') return start(uri, name, { faults: given });
+    const actions = isStringList(given) ? given : await pickFaults(uri, server, groupOf(given));
+    const faults =
+      actions && (isStringList(given) ? actions.map((action) => `0s ${action}`) : await askForTimes(actions));
     if (actions && faults) await start(uri, capitalised(actions.join(', ')), { faults });
   };
   const runScenario: Command = async (uri, name, how) => {
@@ -79,13 +80,14 @@ export const registerSimulation: Feature = (services) => {
   const performAction: Command = async (uri, action) => {
     if (typeof action !== 'string') return;
     const session = await sessions.of(uri);
-    if (session) await ask(session, 'inject', { action });
+    if (session) await requestFromSession(session, 'inject', { action });
     else await start(uri, capitalised(action), { faults: [`0s ${action}`] });
   };
   const moveGroup: Command = async (uri, group) => performAction(uri, await pickMove(uri, server, group));
   const injectFault: Command = async (uri, id) => {
     const session = await sessions.pick(uri, id);
-    for (const action of (await pickInjected(uri, server, session.id)) ?? []) await ask(session, 'inject', { action });
+    for (const action of (await pickInjected(uri, server, session.id)) ?? [])
+      await requestFromSession(session, 'inject', { action });
   };
   const branchHere: Command = async (uri, id) => {
     const { id: branchOf, name } = await sessions.pick(uri, id);
@@ -168,7 +170,7 @@ function isConfiguration(value: unknown): value is vscode.DebugConfiguration {
 }
 
 /** Stores the simulations in `memory`. */
-export function createLastRun(memory: vscode.Memento, server: DesignServer): LastRun {
+function createLastRun(memory: vscode.Memento, server: DesignServer): LastRun {
   /** The last simulation comes first. Version 0.1.0 stored only one, without a list. */
   const remembered = (): readonly vscode.DebugConfiguration[] =>
     [memory.get<unknown>(key)].flat().filter(isConfiguration);
@@ -182,9 +184,9 @@ export function createLastRun(memory: vscode.Memento, server: DesignServer): Las
     },
     again: async (uri) => {
       const all = remembered();
-      const [last] = uri ? await ofDesign(server, uri, all, ({ program }) => program) : all;
+      const [last] = uri ? await filterByDesign(server, uri, all, ({ program }) => program) : all;
       if (!last) {
-        const what = uri ? `No simulation of ${fileNameOf(uri)}` : 'No simulation';
+        const what = uri ? `No simulation of ${fileNameOfUri(uri)}` : 'No simulation';
         throw new UserError(`${what} has run yet. Start one with Simulate Failover.`);
       }
       const folder = vscode.workspace.getWorkspaceFolder(vscode.Uri.parse(String(last['program'])));
@@ -196,13 +198,13 @@ export function createLastRun(memory: vscode.Memento, server: DesignServer): Las
 const runAgain = 'Run Again';
 
 /** Notifies the user, once for each run, that the design has changed, and offers to run the simulation again. */
-export function watchOutdated(log: vscode.LogOutputChannel): Disposable {
+function watchOutdated(log: vscode.LogOutputChannel): Disposable {
   return vscode.debug.onDidReceiveDebugSessionCustomEvent(({ session, event }) => {
     if (session.type !== languageId || event !== textChangedEvent) return;
     void guard(log, 'run the simulation again', async () => {
       const text = 'The design has changed since this run started.';
       const choice = await vscode.window.showInformationMessage(text, runAgain);
-      if (choice === runAgain) await ask(session, 'restart');
+      if (choice === runAgain) await requestFromSession(session, 'restart');
     });
   });
 }
@@ -218,14 +220,14 @@ interface WhyItem extends vscode.QuickPickItem {
  * Returns the position of the cursor in a design. Without an open design the result is empty, which stands for the
  * current event.
  */
-function pointed(): object {
+function cursorPosition(): object {
   const editor = vscode.window.activeTextEditor;
   if (!editor || !isDesign(editor.document)) return {};
   return { source: editor.document.uri.toString(), line: editor.selection.active.line };
 }
 
 /** Converts the argument of the command: the name of an element, or the position of its declaration. */
-function askedFor(given: unknown): object | undefined {
+function whyArguments(given: unknown): object | undefined {
   if (typeof given === 'string') return { subject: given };
   if (!isRecord(given)) return undefined;
   const { source, line } = given;
@@ -245,7 +247,7 @@ interface VariableContext {
 /**
  * Returns the row of the Variables view that a command was called for, or undefined if it was called from elsewhere.
  */
-export function variableOf(given: unknown): VariableContext | undefined {
+function variableOf(given: unknown): VariableContext | undefined {
   if (!isRecord(given) || !isRecord(given['variable'])) return undefined;
   const { sessionId, variable } = given;
   const { evaluateName } = variable;
@@ -279,8 +281,8 @@ function itemsOf({ chain, decision, candidates }: WhyAnswer): readonly WhyItem[]
  * Explains the state of an element: shows the chain of causes, from which the user can go to an event, and the nodes
  * that were considered. `subject` is a name or the position of a declaration; by default, the element at the cursor.
  */
-export async function showWhy(session: vscode.DebugSession, subject: unknown): Promise<void> {
-  const answer = await ask(session, 'why', askedFor(subject) ?? pointed());
+async function showWhy(session: vscode.DebugSession, subject: unknown): Promise<void> {
+  const answer = await requestFromSession(session, 'why', whyArguments(subject) ?? cursorPosition());
   if (!isAnswer(answer)) return;
   const items = itemsOf(answer);
   const [first = ''] = answer.text.split('\n');
@@ -296,6 +298,6 @@ export async function showWhy(session: vscode.DebugSession, subject: unknown): P
     placeHolder: sentence,
     ignoreFocusOut: true,
   });
-  if (picked?.step !== undefined) await ask(session, 'goToStep', { step: picked.step });
+  if (picked?.step !== undefined) await requestFromSession(session, 'goToStep', { step: picked.step });
   if (picked?.reason !== undefined) void vscode.window.showInformationMessage(picked.reason);
 }

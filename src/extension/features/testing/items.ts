@@ -45,7 +45,7 @@ export function createScenarioItems(controller: vscode.TestController): Scenario
     return item;
   };
   const expectationItem = (parent: vscode.TestItem, { text, range }: ListedExpectation, position: number) => {
-    const item = child(parent, `expect ${String(position)}`, text);
+    const item = child(parent, `expect ${position}`, text);
     item.range = rangeOf(range);
     item.sortText = sortText(position);
     return item;

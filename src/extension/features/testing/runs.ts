@@ -5,7 +5,7 @@ import {
   declaredRequest,
   runScenarioRequest,
   type DeclaredElementName,
-  type RefusedScenario,
+  type ScenarioRefusal,
   type RunScenarioResult,
   type ScenarioVerdict,
   type VerdictCause,
@@ -23,8 +23,8 @@ export type TestMode = 'run' | 'coverage' | 'debug';
 export interface TestRuns {
   run(request: vscode.TestRunRequest, mode: TestMode, token: vscode.CancellationToken): Promise<void>;
   /** Runs only these scenarios and returns their results. */
-  runThese(
-    these: readonly ScenarioItem[],
+  runScenarios(
+    scenarios: readonly ScenarioItem[],
     request: vscode.TestRunRequest,
     mode: TestMode,
     token: vscode.CancellationToken,
@@ -37,7 +37,7 @@ export function createTestRuns(
   items: ScenarioItems,
   discovered: () => Promise<void>,
 ): TestRuns {
-  const judge = async (
+  const requestResult = async (
     { uri, name }: ScenarioItem,
     mode: TestMode,
     token: vscode.CancellationToken,
@@ -59,10 +59,10 @@ export function createTestRuns(
     try {
       if (mode === 'debug') await debugScenario(scenario, run);
       // VS Code cancels the test run when its debug session ends. The scenario still gets its result.
-      const judging = mode === 'debug' ? new vscode.CancellationTokenSource().token : token;
-      const begun = performance.now();
-      const result = await judge(scenario, mode, judging);
-      reportResult(run, scenario, result, performance.now() - begun);
+      const resultToken = mode === 'debug' ? new vscode.CancellationTokenSource().token : token;
+      const started = performance.now();
+      const result = await requestResult(scenario, mode, resultToken);
+      reportResult(run, scenario, result, performance.now() - started);
       return result;
     } catch (error) {
       if (token.isCancellationRequested) {
@@ -74,13 +74,13 @@ export function createTestRuns(
       return { kind: 'unknown' };
     }
   };
-  const runThese: TestRuns['runThese'] = async (these, request, mode, token) => {
+  const runScenarios: TestRuns['runScenarios'] = async (scenarios, request, mode, token) => {
     const run = controller.createTestRun(request);
     const coverage = createCoverage(server);
     const results: RunScenarioResult[] = [];
-    for (const { item } of these) run.enqueued(item);
+    for (const { item } of scenarios) run.enqueued(item);
     try {
-      for (const scenario of these) {
+      for (const scenario of scenarios) {
         if (token.isCancellationRequested) {
           run.skipped(scenario.item);
           continue;
@@ -97,10 +97,10 @@ export function createTestRuns(
   };
 
   return {
-    runThese,
+    runScenarios,
     run: async (request, mode, token) => {
       if (!request.include) await discovered();
-      await runThese(items.scenarios(request.include, request.exclude ?? []), request, mode, token);
+      await runScenarios(items.scenarios(request.include, request.exclude ?? []), request, mode, token);
     },
   };
 }
@@ -111,7 +111,7 @@ let lastNumber = 0;
 /**
  * Runs a scenario in the debugger and resolves when the session has ended. Returns false if it could not be started.
  */
-export async function debugScenario({ uri, name }: ScenarioItem, run: vscode.TestRun): Promise<boolean> {
+async function debugScenario({ uri, name }: ScenarioItem, run: vscode.TestRun): Promise<boolean> {
   const test = (lastNumber += 1);
   // Stored because another simulation can be active when the tests are canceled.
   let own: vscode.DebugSession | undefined;
@@ -168,10 +168,10 @@ export function messageFor({ text, detail, uri, range, causes }: ScenarioVerdict
   return message;
 }
 
-function refusal({ message, uri, range }: RefusedScenario): vscode.TestMessage {
-  const said = new vscode.TestMessage(message);
-  if (range) said.location = new vscode.Location(vscode.Uri.parse(uri), rangeOf(range));
-  return said;
+function refusal({ message, uri, range }: ScenarioRefusal): vscode.TestMessage {
+  const testMessage = new vscode.TestMessage(message);
+  if (range) testMessage.location = new vscode.Location(vscode.Uri.parse(uri), rangeOf(range));
+  return testMessage;
 }
 
 function reportVerdict(run: vscode.TestRun, item: vscode.TestItem | undefined, verdict: ScenarioVerdict): void {
@@ -187,7 +187,7 @@ function reportVerdict(run: vscode.TestRun, item: vscode.TestItem | undefined, v
  * Reports the result of a scenario and of each of its expectations. `took_ms` is the real duration, which VS Code
  * displays.
  */
-export function reportResult(
+function reportResult(
   run: vscode.TestRun,
   { item, name }: ScenarioItem,
   result: RunScenarioResult,
@@ -210,14 +210,14 @@ export function reportResult(
   const time = `Simulated time: ${simulated}`;
   run.appendOutput(`${passed ? 'passed' : 'FAILED'}: ${name}. ${time}${newLine}`, undefined, item);
   expectations.forEach((verdict, index) => {
-    reportVerdict(run, item.children.get(`expect ${String(index)}`), verdict);
+    reportVerdict(run, item.children.get(`expect ${index}`), verdict);
   });
   if (passed) {
     run.passed(item, took_ms);
     return;
   }
   const failed = expectations.filter((one) => !one.passed).length;
-  const summary = `${String(failed)} of ${String(expectations.length)} expectations failed. ${time}`;
+  const summary = `${failed} of ${expectations.length} expectations failed. ${time}`;
   run.failed(item, new vscode.TestMessage(summary), took_ms);
 }
 
@@ -233,10 +233,10 @@ const details = new WeakMap<vscode.FileCoverage, readonly vscode.FileCoverageDet
 /** Returns the coverage of a file's declarations. Each counts as one declaration, and its header as one statement. */
 function detailsOf(
   file: string,
-  things: readonly DeclaredElementName[],
+  elements: readonly DeclaredElementName[],
   counts: ReadonlyMap<number, number>,
 ): vscode.FileCoverageDetail[] {
-  return things.flatMap(({ name, uri, range }, position) => {
+  return elements.flatMap(({ name, uri, range }, position) => {
     if (uri !== file) return [];
     const executed = counts.get(position) ?? 0;
     const place = rangeOf(range);
@@ -250,14 +250,14 @@ export function detailsFor(coverage: vscode.FileCoverage): vscode.FileCoverageDe
 }
 
 /** How often each declaration of a design was exercised, by index. `uri`: one of its files. */
-interface Noted {
+interface ExerciseCounts {
   readonly uri: vscode.Uri;
   readonly counts: Map<number, number>;
 }
 
 /** Creates an empty count. */
 export function createCoverage(server: DesignServer): CoverageOfRun {
-  const noted = new Map<number, Noted>();
+  const noted = new Map<number, ExerciseCounts>();
   return {
     note: (uri, result) => {
       if (result.kind !== 'judged') return;
@@ -272,8 +272,8 @@ export function createCoverage(server: DesignServer): CoverageOfRun {
           run.appendOutput(`No coverage of ${vscode.workspace.asRelativePath(uri)}: it was edited during the run.\r\n`);
           continue;
         }
-        for (const file of new Set(declared.things.map(({ uri: one }) => one))) {
-          const found = detailsOf(file, declared.things, counts);
+        for (const file of new Set(declared.elements.map(({ uri: one }) => one))) {
+          const found = detailsOf(file, declared.elements, counts);
           const coverage = vscode.FileCoverage.fromDetails(vscode.Uri.parse(file), found);
           details.set(coverage, found);
           run.addCoverage(coverage);

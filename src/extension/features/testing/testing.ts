@@ -81,7 +81,7 @@ export const registerTesting: Feature = (services) => {
   const test = async ({ item, ...one }: ScenarioItem): Promise<RunScenarioResult | undefined> => {
     const source = new vscode.CancellationTokenSource();
     const request = new vscode.TestRunRequest([item], undefined, runProfile);
-    const [result] = await runs.runThese([{ item, ...one }], request, 'run', source.token);
+    const [result] = await runs.runScenarios([{ item, ...one }], request, 'run', source.token);
     return result;
   };
   disposables.add(
@@ -115,43 +115,43 @@ export interface ContinuousRuns extends Disposable {
 }
 
 /** A continuous run, and the files that have changed since it last finished. */
-interface Followed {
+interface ContinuousRun {
   readonly request: vscode.TestRunRequest;
-  readonly manner: TestMode;
+  readonly mode: TestMode;
   readonly changed: Set<string>;
   timer: ReturnType<typeof setTimeout> | undefined;
   round: vscode.CancellationTokenSource | undefined;
 }
 
 export function createContinuousRuns(items: ScenarioItems, runs: TestRuns): ContinuousRuns {
-  const all = new Set<Followed>();
+  const all = new Set<ContinuousRun>();
 
-  const stop = (one: Followed): void => {
+  const stop = (one: ContinuousRun): void => {
     clearTimeout(one.timer);
     one.round?.cancel();
     one.round?.dispose();
     one.round = undefined;
   };
   /** Cancels the previous round, which uses outdated text, and starts the next one. */
-  const begin = (one: Followed): void => {
-    const { request, manner: mode, changed } = one;
+  const begin = (one: ContinuousRun): void => {
+    const { request, mode, changed } = one;
     stop(one);
     const round = new vscode.CancellationTokenSource();
     one.round = round;
-    const these = items
+    const scenarios = items
       .scenarios(request.include, request.exclude ?? [])
       .filter(({ uri }) => changed.has(uri.toString()));
-    if (these.length === 0) return;
-    const include = these.map(({ item }) => item);
+    if (scenarios.length === 0) return;
+    const include = scenarios.map(({ item }) => item);
     const next = new vscode.TestRunRequest(include, request.exclude, request.profile, true);
-    void runs.runThese(these, next, mode, round.token).then(() => {
+    void runs.runScenarios(scenarios, next, mode, round.token).then(() => {
       if (!round.token.isCancellationRequested) changed.clear();
     });
   };
 
   return {
     follow: (request, mode, token) => {
-      const one: Followed = { request, manner: mode, changed: new Set(), timer: undefined, round: undefined };
+      const one: ContinuousRun = { request, mode, changed: new Set(), timer: undefined, round: undefined };
       all.add(one);
       token.onCancellationRequested(() => {
         all.delete(one);

@@ -96,9 +96,9 @@ export function createDiagrams(
     const broken = anyway || running ? undefined : firstUnreadable(analysis);
     if (broken) return unreadable(broken, open);
     const { version } = running?.presentation.design ?? open;
-    const moment = running && stepOf(running, cluster !== running.presentation.design.cluster);
+    const currentStep = running && stepOf(running, cluster !== running.presentation.design.cluster);
     const diagram = await drawDiagram(sourceOf(uri, analysis, checking ? [] : analysis.findings), params, layout);
-    return { kind: 'diagram', version, diagram, moment };
+    return { kind: 'diagram', version, diagram, currentStep };
   };
 
   return {
@@ -139,7 +139,7 @@ export function createDiagrams(
   };
 }
 
-export function registerDiagram(context: ServerContext, simulations: Simulations): void {
+export function serveDiagram(context: ServerContext, simulations: Simulations): void {
   const { connection, requests, workspace, layout, log } = context;
   const onChanged = (uri: string): void => requests.notify(designChangedNotification, { uris: [uri] });
   const diagrams = createDiagrams(workspace, simulations, layout, onChanged, log);

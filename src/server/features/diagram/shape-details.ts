@@ -10,7 +10,7 @@ import { adapterProblem } from '../../../diagram/views/network-nodes';
 import { resourceState, roleOf } from '../../../diagram/views/roles';
 import { adaptersOf } from '../../../model/cabling';
 import type { ShapeDetailsResult, ShapeFinding } from '../../../protocol/diagram';
-import { factsOf } from '../../lsp/hover';
+import { elementFactsOf } from '../../lsp/hover';
 import type { Analysis } from '../../workspace/workspace';
 
 interface Status {
@@ -95,7 +95,7 @@ export function shapeDetailsOf(
   const fact = (label: string, value: string | undefined) => (value === undefined ? [] : [{ label, value }]);
   return {
     facts: [...fact('State', stateLook(status?.state)?.word ?? status?.state), ...fact('Owner', status?.owner)],
-    notes: status ? factsOf(source.cluster, { kind: status.kind, key: parseId(id).key }) : [],
+    notes: status ? elementFactsOf(source.cluster, { kind: status.kind, key: parseId(id).key }) : [],
     findings,
   };
 }

@@ -29,8 +29,8 @@ import type {
   CompareParams,
   CompareResult,
   ComparisonView,
-  DesignEdit,
-  Outcome,
+  ComparisonEdit,
+  ComparedOutcome,
   SettingGroup,
   SettingRow,
   SettingVerdict,
@@ -76,7 +76,7 @@ function groupsOf(
   differences: readonly SettingDifference[],
   documents: readonly Document[],
   isCause: (name: string) => boolean,
-  edits: DesignEdit[],
+  edits: ComparisonEdit[],
 ): readonly SettingGroup[] {
   const groups = new Map<string, { readonly name: string; readonly note: string; readonly rows: SettingRow[] }>();
   for (const { subject, part, setting, a, b, verdict, places, fix, adoption } of differences) {
@@ -107,7 +107,7 @@ function groupsOf(
 }
 
 /** Describes the outcome of a node failure for an element in one of the clusters. */
-function outcomeOf({ service }: ServiceOutage, failure: NodeFailure | undefined): Outcome {
+function outcomeOf({ service }: ServiceOutage, failure: NodeFailure | undefined): ComparedOutcome {
   const { name } = service;
   if (!failure) return { state: 'online', text: 'The node does not exist' };
   if (!failure.services.has(serviceKey(service))) return { state: 'online', text: `${name} does not exist` };
@@ -179,7 +179,7 @@ export function compareDesign(cluster: Cluster, documents: readonly Document[], 
   try {
     const { imported: b, clusters: available, chosen } = otherSide(compared, cluster);
     const a = designSide(cluster);
-    const edits: DesignEdit[] = [];
+    const edits: ComparisonEdit[] = [];
     const result = compareSettings(a, b);
     const { same, differences, state } = result;
     const clusters = [cluster, b.simulated(cluster)] as const;

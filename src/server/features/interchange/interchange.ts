@@ -15,7 +15,7 @@ function problemOf({ design, findings }: Analysis): string | undefined {
   return error && `Fix the errors in the design first: ${error.message}`;
 }
 
-export function registerInterchange({ requests, workspace, createRunner }: ServerContext): void {
+export function serveInterchange({ requests, workspace, createRunner }: ServerContext): void {
   const running = new Map<string, AbortController>();
   /** Runs a job for a page. It cancels the job that still runs for the same page. */
   const runNewest = async <N extends 'import' | 'compare'>(name: N, params: JobParams<N>) => {

@@ -9,12 +9,12 @@ import {
   scenariosRequest,
   scenariosChangedNotification,
   runScenarioRequest,
-  type JudgedScenario,
-  type RefusedScenario,
+  type TestedScenario,
+  type ScenarioRefusal,
   type RunScenarioResult,
 } from '../../../protocol/scenarios';
 import { traceOf } from '../../errors';
-import type { VerdictOf } from '../../lsp/code-lens';
+import type { ScenarioResultText } from '../../lsp/code-lens';
 import { rangeIn } from '../../lsp/edits';
 import type { ServerContext } from '../../requests';
 import type { FileReader } from '../../workspace/files';
@@ -26,7 +26,7 @@ const onlyAPart =
   'This file is only a part of a design. Open the file that declares the cluster and includes this file.';
 
 /** Returns the error that prevents all scenarios of a design from running, as in `hacluster test`. */
-function obstacleOf(open: OpenDesign, { design, findings }: Analysis): RefusedScenario | undefined {
+function obstacleOf(open: OpenDesign, { design, findings }: Analysis): ScenarioRefusal | undefined {
   const found = findings.find(({ code }) => blocksSimulation(code));
   if (found) {
     const at = rangeIn(design.documents, found.place);
@@ -38,7 +38,7 @@ function obstacleOf(open: OpenDesign, { design, findings }: Analysis): RefusedSc
 }
 
 /** Changes and results within this time are reported together. In ms; too short to be noticed. */
-const together_ms = 100;
+const debounce_ms = 100;
 
 /** Returns a function that calls `notify` after a short delay. Further calls during the delay have no effect. */
 function debounced(notify: () => Promise<unknown>, report: (error: unknown) => void): () => void {
@@ -47,12 +47,12 @@ function debounced(notify: () => Promise<unknown>, report: (error: unknown) => v
     timer ??= setTimeout(() => {
       timer = undefined;
       notify().catch(report);
-    }, together_ms);
+    }, debounce_ms);
   };
 }
 
 /** Registers the requests. Returns a function that describes the last result of a scenario, for its code lens. */
-export function registerScenarios(context: ServerContext, files: FileReader): VerdictOf {
+export function serveScenarios(context: ServerContext, files: FileReader): ScenarioResultText {
   const { connection, requests, workspace, log, client, options } = context;
   const scenarioList = createScenarioList(workspace, files);
   const verdicts = createVerdicts();
@@ -97,7 +97,7 @@ export function registerScenarios(context: ServerContext, files: FileReader): Ve
     const open = await openAt(uri);
     if (!open) return null;
     const { design } = workspace.analyse(open);
-    return { design: numberOf(design), things: declaredElements(design) };
+    return { design: numberOf(design), elements: declaredElements(design) };
   });
 
   const changed = new Set<string>();
@@ -130,7 +130,7 @@ function signalOf(token: CancellationToken): AbortSignal {
 /** Remembers the results of scenarios until the server stops. */
 interface Verdicts {
   /** Stores the result of a scenario. */
-  keep(uri: string, name: string, design: Design, result: JudgedScenario | RefusedScenario): void;
+  keep(uri: string, name: string, design: Design, result: TestedScenario | ScenarioRefusal): void;
   /**
    * Returns the text to show above a scenario. It mentions if `documents`, the current files of the design, differ from
    * those that were tested.
@@ -143,7 +143,7 @@ interface Kept {
   readonly title: string;
 }
 
-function titleFor(result: JudgedScenario | RefusedScenario): string {
+function titleFor(result: TestedScenario | ScenarioRefusal): string {
   if (result.kind === 'refused') return '$(error) Could not be run';
   const { passed, expectations } = result;
   if (passed) return '$(pass) Passed';

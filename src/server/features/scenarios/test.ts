@@ -14,8 +14,8 @@ import type { Design } from '../../../model/design';
 import { formatDuration, formatTime } from '../../../model/duration';
 import type {
   DeclaredElementName,
-  JudgedScenario,
-  RefusedScenario,
+  TestedScenario,
+  ScenarioRefusal,
   ScenarioVerdict,
   VerdictCause,
 } from '../../../protocol/scenarios';
@@ -25,14 +25,14 @@ import { formatState } from '../../../util/text';
 import { rangeIn } from '../../lsp/edits';
 
 /** A request to run one scenario of a design. */
-export interface ScenarioRun {
+export interface ScenarioTestRequest {
   readonly design: Design;
   readonly name: string;
   readonly coverage: boolean;
 }
 
 /** The result; undefined if the design does not have this scenario. */
-export type ScenarioRunResult = JudgedScenario | RefusedScenario | undefined;
+export type ScenarioTestResult = TestedScenario | ScenarioRefusal | undefined;
 
 /** Maximum number of causes for a failed expectation. Most chains of causes are shorter. */
 const maxCauses = 30;
@@ -53,7 +53,7 @@ function placesOf(cluster: Cluster, run: Run): (event: TraceEvent) => Place | un
   };
 }
 
-function describeRun({ design, coverage }: ScenarioRun, run: Run): JudgedScenario {
+function describeRun({ design, coverage }: ScenarioTestRequest, run: Run): TestedScenario {
   const { cluster, documents } = design;
   const placeOf = placesOf(cluster, run);
   const causeOf = (event: TraceEvent): VerdictCause => {
@@ -78,7 +78,7 @@ function describeRun({ design, coverage }: ScenarioRun, run: Run): JudgedScenari
 }
 
 /** Runs a scenario in slices. The result contains no references to the design, so it can be sent to another thread. */
-export function* testScenario(request: ScenarioRun): Generator<unknown, ScenarioRunResult, undefined> {
+export function* testScenario(request: ScenarioTestRequest): Generator<unknown, ScenarioTestResult, undefined> {
   const { cluster, documents } = request.design;
   const scenario = cluster.scenarios.get(request.name.toLowerCase());
   if (!scenario) return undefined;

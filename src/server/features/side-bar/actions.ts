@@ -7,7 +7,7 @@ import type { ActionPhrase } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
 import { isConfiguration, isDiskResource, type Group, type Resource } from '../../../model/elements';
 import type { ElementAction } from '../../../protocol/element-menu';
-import { lastOf } from '../simulation/actions';
+import { lastPerformed } from '../simulation/actions';
 
 /** Actions by the kind of element. `{}` stands for its name. */
 const patterns: Readonly<Record<string, Partial<Record<ElementAction, string>>>> = {
@@ -72,7 +72,7 @@ export function actionText(
     return resource && `fail resource ${writeName(resource.name)}`;
   }
   if (kind === 'node' && action === 'repair') {
-    const lostBy = lastOf(performed, [...Object.keys(nodeRepairs), 'repair node', 'rejoin node'], [name]);
+    const lostBy = lastPerformed(performed, [...Object.keys(nodeRepairs), 'repair node', 'rejoin node'], [name]);
     // A node that is out of service although it was repaired is in quarantine.
     if (lostBy !== undefined) return fill(nodeRepairs[lostBy] ?? 'start node {}');
   }

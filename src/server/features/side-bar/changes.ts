@@ -12,11 +12,11 @@ import type { Design } from '../../../model/design';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
 import { findGroup } from '../../../model/guest-clusters';
 import { diskSizeChoices, memoryChoices, nodeChoices } from '../../../presentation/side-bar/choices';
-import type { DesignChange, ElementChoices, PlannedChange, Refusal } from '../../../protocol/side-bar';
+import type { DesignChange, ElementChoices, PlannedChange, ChangeRefusal } from '../../../protocol/side-bar';
 import { placed, plannedFiles, type PlacedEdit, type VersionOf } from '../../lsp/edits';
 import { renameAt } from '../../lsp/rename';
 
-const notDeclared: Refusal = { refused: 'This element is no longer declared in the design.' };
+const notDeclared: ChangeRefusal = { refused: 'This element is no longer declared in the design.' };
 
 /** The collection of each kind of id. */
 const collections = {
@@ -55,7 +55,7 @@ function findWithMemory(cluster: Cluster, id: string): ClusterNode | VirtualMach
 }
 
 /** Returns the values that the commands offer for an element; if `id` is empty, for a new virtual machine or disk. */
-export function choicesFor(source: DiagramSource, id: string): ElementChoices | Refusal {
+export function choicesFor(source: DiagramSource, id: string): ElementChoices | ChangeRefusal {
   const { cluster } = source;
   const name = id === '' ? '' : findElement(cluster, id)?.name;
   if (name === undefined) return notDeclared;
@@ -109,7 +109,7 @@ function editFor(
 }
 
 /** Renames an element. The group of a virtual machine follows if it has the same name. */
-function rename(design: Design, id: string, name: string, versionOf: VersionOf): PlannedChange | Refusal {
+function rename(design: Design, id: string, name: string, versionOf: VersionOf): PlannedChange | ChangeRefusal {
   const element = findElement(design.cluster, id);
   if (!element) return notDeclared;
   const group = element.kind === 'virtual_machine' ? groupOfElement(design.cluster, id) : undefined;
@@ -132,7 +132,7 @@ export function* planChange(
   id: string,
   change: DesignChange,
   versionOf: VersionOf,
-): Generator<undefined, PlannedChange | Refusal, undefined> {
+): Generator<undefined, PlannedChange | ChangeRefusal, undefined> {
   if (change.kind === 'rename') return rename(design, id, change.name, versionOf);
   const edit = yield* withoutNewErrors(design, editFor(design, id, change) ?? notDeclared);
   if ('refused' in edit) return edit;

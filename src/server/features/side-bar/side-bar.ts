@@ -26,11 +26,7 @@ import { DesignVerdicts } from './verdicts';
 
 const notOpen = { refused: 'The design is not open.' } as const;
 
-export function registerSideBar(
-  context: ServerContext,
-  simulations: Simulations,
-  singleFaultsOf: SingleFaultsOf,
-): void {
+export function serveSideBar(context: ServerContext, simulations: Simulations, singleFaultsOf: SingleFaultsOf): void {
   const { requests, workspace, log } = context;
   let verdicts: DesignVerdicts | undefined;
   /** One update of the tree takes a request for each expanded row. They share the sections while `inputs` are the same. */

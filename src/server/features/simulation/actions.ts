@@ -160,7 +160,7 @@ export function naming(names: readonly string[]): string {
  * Returns the last of the performed actions that has one of these forms and names no other elements, with its option;
  * undefined if there is none. The state of a run does not contain which connections are lost.
  */
-export function lastOf(
+export function lastPerformed(
   performed: readonly ActionPhrase[],
   forms: readonly string[],
   names: readonly string[],
@@ -191,7 +191,7 @@ export function pathChoices(
       .filter((node) => reaches(node, storage))
       .map(({ name }) => {
         const [node, target] = [writeName(name), writeName(storage.name)];
-        return lastOf(performed, forms, [name, storage.name]) === 'disconnect storage'
+        return lastPerformed(performed, forms, [name, storage.name]) === 'disconnect storage'
           ? choice(
               `connect node ${node} to storage ${target}`,
               `${name} has its path to ${storage.name} again`,
@@ -218,7 +218,7 @@ export function linkChoices(
       .filter((node) => isConnected(node, network))
       .map(({ name }) => {
         const [node, target] = [writeName(name), writeName(network.name)];
-        return lastOf(performed, forms, [name, network.name]) === 'disconnect network'
+        return lastPerformed(performed, forms, [name, network.name]) === 'disconnect network'
           ? choice(`connect node ${node} to network ${target}`, `${name} is connected to ${network.name} again`)
           : choice(`disconnect node ${node} from network ${target}`, `${name} loses its connection to ${network.name}`);
       }),
@@ -231,7 +231,7 @@ export function isolationChoices(
   nodes: readonly ClusterNode[],
 ): readonly FaultChoice[] {
   return nodes.map(({ name }) =>
-    lastOf(performed, ['isolate node', 'rejoin node'], [name]) === 'isolate node'
+    lastPerformed(performed, ['isolate node', 'rejoin node'], [name]) === 'isolate node'
       ? choice(`rejoin node ${writeName(name)}`, `${name} is connected to all cluster networks again`, 'partition')
       : choice(`isolate node ${writeName(name)}`, `${name} loses all cluster networks`, 'partition'),
   );
@@ -243,7 +243,7 @@ interface Part {
 }
 
 /** Returns the parts into which a cluster can be partitioned: its sites, else its racks, else two halves. */
-function partsOf(cluster: Cluster, { nodes, sites, racks }: Scope): readonly Part[] {
+function partsOf(cluster: Cluster, { nodes, sites, racks }: FaultScope): readonly Part[] {
   const partOf = (name: string, isIn: (node: ClusterNode) => boolean): readonly Part[] => {
     const inside = nodes.filter(isIn).map((node) => node.name);
     return inside.length > 0 ? [{ name, nodes: inside }] : [];
@@ -262,7 +262,7 @@ function partsOf(cluster: Cluster, { nodes, sites, racks }: Scope): readonly Par
 export function partitionChoices(
   performed: readonly ActionPhrase[],
   cluster: Cluster,
-  scope: Scope,
+  scope: FaultScope,
 ): readonly FaultChoice[] {
   const listed = ({ nodes }: Part): string => `[${nodes.map(writeName).join(', ')}]`;
   const parts = partsOf(cluster, scope);
@@ -284,7 +284,7 @@ export function partitionChoices(
 }
 
 /** The elements for which actions are offered: those of the whole design, or those that one group needs. */
-export interface Scope {
+export interface FaultScope {
   readonly nodes: readonly ClusterNode[];
   readonly witness: string | undefined;
   readonly disks: readonly Disk[];
@@ -300,7 +300,7 @@ export interface Scope {
   readonly nlbClusters: readonly NlbCluster[];
 }
 
-export function wholeDesign(cluster: Cluster): Scope {
+export function wholeDesign(cluster: Cluster): FaultScope {
   return {
     nodes: cluster.nodes.all,
     witness: cluster.quorum?.values.witness?.text,
@@ -327,7 +327,7 @@ function networksOf(cluster: Cluster, { resources }: Group): readonly Network[] 
 }
 
 /** The owner of a group, its disks with their storage, its networks, and its resources. */
-export function elementsNeededBy(cluster: Cluster, group: Group, owner: string | undefined): Scope {
+export function elementsNeededBy(cluster: Cluster, group: Group, owner: string | undefined): FaultScope {
   const disks = cluster.disks.all.filter(({ key }) => cluster.diskResources.get(key)?.group === group.key);
   const storages = new Set(disks.map(({ values }) => values.storage?.key));
   const nodes = cluster.nodes.all.filter(({ name }) => name === owner);

@@ -20,7 +20,7 @@ import {
   actionsOn,
   elementsNeededBy,
   isolationChoices,
-  lastOf,
+  lastPerformed,
   linkChoices,
   maintenanceOf,
   naming,
@@ -28,7 +28,7 @@ import {
   pathChoices,
   wholeDesign,
   type ActionChoice,
-  type Scope,
+  type FaultScope,
 } from './actions';
 import {
   adapterChoices,
@@ -42,7 +42,7 @@ import {
 const maxOfAKind = 200;
 
 /** The current step of a simulation: the state, and the actions up to then. */
-export interface Step {
+export interface SimulationStep {
   readonly state: ClusterState;
   readonly performed: readonly ActionPhrase[];
 }
@@ -73,11 +73,11 @@ const downAfter: Readonly<Record<string, string>> = {
 /** The state of a node; if it is down, also `stopped` (its cluster service only) or `off` (its host was shut down). */
 function nodeState({ view, performed }: PickerContext, node: ClusterNode): string {
   const state = view.nodeState(node);
-  const last = state === 'down' ? lastOf(performed, Object.keys(downAfter), [node.name]) : undefined;
+  const last = state === 'down' ? lastPerformed(performed, Object.keys(downAfter), [node.name]) : undefined;
   return downAfter[last ?? ''] ?? state;
 }
 
-function ofNodes(context: PickerContext, { nodes }: Scope): readonly FaultChoice[] {
+function ofNodes(context: PickerContext, { nodes }: FaultScope): readonly FaultChoice[] {
   const groupsOn = (node: string): string[] =>
     [...context.owners].filter(([, owner]) => owner === node).map(([group]) => group.name);
   const choices = nodes.map((node) => ({ node, groups: groupsOn(node.name) }));
@@ -89,7 +89,7 @@ function ofNodes(context: PickerContext, { nodes }: Scope): readonly FaultChoice
   });
 }
 
-function ofWitness({ stateOf }: PickerContext, { witness }: Scope): readonly FaultChoice[] {
+function ofWitness({ stateOf }: PickerContext, { witness }: FaultScope): readonly FaultChoice[] {
   if (witness === undefined) return [];
   return described(actionsOn('witness', witness, stateOf('witness', witness)), 'witness', witness);
 }
@@ -100,7 +100,7 @@ function machinesOn(cluster: Cluster, disk: Disk): readonly VirtualMachine[] {
   return group?.resources.filter(isVirtualMachine) ?? [];
 }
 
-function ofDisks({ cluster, stateOf }: PickerContext, { disks }: Scope): readonly FaultChoice[] {
+function ofDisks({ cluster, stateOf }: PickerContext, { disks }: FaultScope): readonly FaultChoice[] {
   const choices = disks
     .filter(({ key, values }) => values.clustered && key !== cluster.quorum?.values.witness?.key)
     .map((disk) => ({ disk, machines: machinesOn(cluster, disk) }));
@@ -112,21 +112,21 @@ function ofDisks({ cluster, stateOf }: PickerContext, { disks }: Scope): readonl
   });
 }
 
-function ofStorages({ cluster, stateOf }: PickerContext, { storages }: Scope): readonly FaultChoice[] {
+function ofStorages({ cluster, stateOf }: PickerContext, { storages }: FaultScope): readonly FaultChoice[] {
   return storages.flatMap(({ name, key }) => {
     const count = cluster.disks.all.filter(({ values }) => values.storage?.key === key).length;
     return described(actionsOn('storage', name, stateOf('storage', name)), 'storage', countOf(count, 'disk'));
   });
 }
 
-function ofNetworks({ stateOf }: PickerContext, { networks }: Scope): readonly FaultChoice[] {
+function ofNetworks({ stateOf }: PickerContext, { networks }: FaultScope): readonly FaultChoice[] {
   return networks.flatMap(({ name, values }) =>
     described(actionsOn('network', name, stateOf('network', name)), 'network', values.subnet ?? ''),
   );
 }
 
 /** Sites and racks with nodes: they fail as a whole, and are repaired when all their nodes are down. */
-function ofDomains({ cluster, view }: PickerContext, { sites, racks }: Scope): readonly FaultChoice[] {
+function ofDomains({ cluster, view }: PickerContext, { sites, racks }: FaultScope): readonly FaultChoice[] {
   const choicesOf = (kind: 'site' | 'rack', name: string, isIn: (node: ClusterNode) => boolean) => {
     const nodes = cluster.nodes.all.filter(isIn);
     if (nodes.length === 0) return [];
@@ -139,13 +139,13 @@ function ofDomains({ cluster, view }: PickerContext, { sites, racks }: Scope): r
   ];
 }
 
-function ofMachines({ view }: PickerContext, { machines }: Scope): readonly FaultChoice[] {
+function ofMachines({ view }: PickerContext, { machines }: FaultScope): readonly FaultChoice[] {
   return machines
     .slice(0, maxOfAKind)
     .flatMap((one) => described(actionsOn('virtual_machine', one.name, view.machineState(one)), 'virtual_machine'));
 }
 
-function ofWorkloads({ stateOf }: PickerContext, { machines }: Scope): readonly FaultChoice[] {
+function ofWorkloads({ stateOf }: PickerContext, { machines }: FaultScope): readonly FaultChoice[] {
   const all = machines.flatMap((machine) => machine.workloads.map(({ name }) => ({ name, machine: machine.name })));
   return all
     .slice(0, maxOfAKind)
@@ -154,11 +154,11 @@ function ofWorkloads({ stateOf }: PickerContext, { machines }: Scope): readonly 
     );
 }
 
-function ofMaintenance(context: PickerContext, { nodes }: Scope): readonly FaultChoice[] {
+function ofMaintenance(context: PickerContext, { nodes }: FaultScope): readonly FaultChoice[] {
   const { cluster, performed } = context;
   const isStopped = context.stateOf('cluster', cluster.name) === 'stopped';
   const force = ({ name }: ClusterNode): readonly ActionChoice[] =>
-    isStopped && lastOf(performed, ['fail node', 'repair node'], [name]) !== 'fail node'
+    isStopped && lastPerformed(performed, ['fail node', 'repair node'], [name]) !== 'fail node'
       ? [
           {
             action: `force quorum on node ${writeName(name)}`,
@@ -173,7 +173,7 @@ function ofMaintenance(context: PickerContext, { nodes }: Scope): readonly Fault
 }
 
 /** Virtual machines that are hosts of NLB clusters can finish their connections and leave the cluster. */
-function ofNlbClusters(_: PickerContext, { nlbClusters }: Scope): readonly FaultChoice[] {
+function ofNlbClusters(_: PickerContext, { nlbClusters }: FaultScope): readonly FaultChoice[] {
   return nlbClusters.flatMap(({ name: cluster, values }) =>
     (values.members ?? []).map(({ name }): FaultChoice => ({
       action: `drain nlb_host ${writeName(name)}`,
@@ -184,7 +184,7 @@ function ofNlbClusters(_: PickerContext, { nlbClusters }: Scope): readonly Fault
   );
 }
 
-function ofMoves({ cluster, owners }: PickerContext, { groups }: Scope): readonly FaultChoice[] {
+function ofMoves({ cluster, owners }: PickerContext, { groups }: FaultScope): readonly FaultChoice[] {
   return groups.slice(0, maxOfAKind).flatMap((group) => {
     const owner = owners.get(group);
     const targets = availabilityGroupOf(group) ? possibleOwners(cluster, group) : cluster.nodes.all;
@@ -198,24 +198,24 @@ function ofMoves({ cluster, owners }: PickerContext, { groups }: Scope): readonl
   });
 }
 
-function ofGroups({ view }: PickerContext, { groups }: Scope): readonly FaultChoice[] {
+function ofGroups({ view }: PickerContext, { groups }: FaultScope): readonly FaultChoice[] {
   return groups
     .slice(0, maxOfAKind)
     .flatMap((group) => described(actionsOn('group', group.name, view.groupState(group)), 'resource'));
 }
 
-function ofResources({ view, performed }: PickerContext, { resources }: Scope): readonly FaultChoice[] {
+function ofResources({ view, performed }: PickerContext, { resources }: FaultScope): readonly FaultChoice[] {
   return resources.slice(0, maxOfAKind).flatMap((resource) => {
     const { name } = resource;
     const fails = 'fail resource permanently';
     const repair = { action: `repair resource ${writeName(name)}`, label: `Resource ${name} is repaired` };
-    const repairs = lastOf(performed, [fails, 'repair resource'], [name]) === fails ? [repair] : [];
+    const repairs = lastPerformed(performed, [fails, 'repair resource'], [name]) === fails ? [repair] : [];
     return described([...repairs, ...actionsOn('resource', name, view.resourceState(resource))], 'resource');
   });
 }
 
 /** The most likely first. */
-const kinds: readonly ((context: PickerContext, scope: Scope) => readonly FaultChoice[])[] = [
+const kinds: readonly ((context: PickerContext, scope: FaultScope) => readonly FaultChoice[])[] = [
   ofNodes,
   forcedFailoverChoices,
   switchChoices,
@@ -239,7 +239,7 @@ const kinds: readonly ((context: PickerContext, scope: Scope) => readonly FaultC
   ofResources,
 ];
 
-function choicesIn(context: PickerContext, scope: Scope): readonly FaultChoice[] {
+function choicesIn(context: PickerContext, scope: FaultScope): readonly FaultChoice[] {
   return kinds.flatMap((choices) => choices(context, scope).slice(0, maxOfAKind));
 }
 
@@ -255,7 +255,7 @@ function scenarios(cluster: Cluster): readonly FaultChoice[] {
  * with VMs, and so on. `step`: it happens at this step of a simulation, not at the start of one. `group` is the name of
  * a group: the elements that it needs come before all others.
  */
-export function faultChoices(cluster: Cluster, step?: Step, group?: string): readonly FaultChoice[] {
+export function faultChoices(cluster: Cluster, step?: SimulationStep, group?: string): readonly FaultChoice[] {
   const view = stateViewOf(cluster, step?.state);
   const owned = cluster.groups.all.flatMap((one): [Group, string][] => {
     const owner = view.ownerOf(one);
@@ -268,8 +268,10 @@ export function faultChoices(cluster: Cluster, step?: Step, group?: string): rea
     performed: step?.performed ?? [],
     stateOf: (kind, name) => step?.state.get(kind, name, 'state'),
   };
-  const asked = cluster.groups.get(group?.toLowerCase());
-  const needed = asked ? choicesIn(context, elementsNeededBy(cluster, asked, context.owners.get(asked))) : [];
+  const requested = cluster.groups.get(group?.toLowerCase());
+  const needed = requested
+    ? choicesIn(context, elementsNeededBy(cluster, requested, context.owners.get(requested)))
+    : [];
   const near = needed.map((one): FaultChoice => ({ ...one, near: true }));
   const first = new Set(near.map(({ action }) => action));
   const others = choicesIn(context, wholeDesign(cluster)).filter(({ action }) => !first.has(action));

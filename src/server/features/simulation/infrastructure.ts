@@ -9,7 +9,7 @@ import type { FaultChoice } from '../../../protocol/simulation';
 import { adapterSubject, replicaSubject } from '../../../run/subjects';
 import type { StateValue, SubjectKind } from '../../../run/trace';
 import { capitalised, countOf, formatList } from '../../../util/text';
-import { lastOf, type Scope } from './actions';
+import { lastPerformed, type FaultScope } from './actions';
 
 /** A design at the step at which an action is added. */
 export interface FaultContext {
@@ -33,12 +33,12 @@ function deviceChoices(
   });
   if (stateOf(kind, name) !== 'down') return [choice('fail', 'fails'), choice('restart', 'restarts')];
   const forms = ['fail', 'repair', 'restart'].map((verb) => `${verb} ${kind}`);
-  const isBooting = ![undefined, `fail ${kind}`].includes(lastOf(performed, forms, [name]));
+  const isBooting = ![undefined, `fail ${kind}`].includes(lastPerformed(performed, forms, [name]));
   return isBooting ? [choice('fail', 'fails')] : [choice('repair', 'is repaired')];
 }
 
 /** Switches can fail or restart. */
-export function switchChoices(context: FaultContext, { switches }: Scope): readonly FaultChoice[] {
+export function switchChoices(context: FaultContext, { switches }: FaultScope): readonly FaultChoice[] {
   const adapters = adaptersOf(context.cluster);
   return switches.flatMap((one) => {
     const count = adapters.filter(({ values }) => values.switch?.key === one.key).length;
@@ -47,7 +47,7 @@ export function switchChoices(context: FaultContext, { switches }: Scope): reado
 }
 
 /** Servers outside the cluster can fail or restart. */
-export function serverChoices(context: FaultContext, { servers }: Scope): readonly FaultChoice[] {
+export function serverChoices(context: FaultContext, { servers }: FaultScope): readonly FaultChoice[] {
   const controllers = context.cluster.settings?.values.domain_controllers ?? [];
   return servers.flatMap((one) =>
     deviceChoices(context, one, controllers.some(({ key }) => key === one.key) ? 'domain controller' : ''),
@@ -55,7 +55,7 @@ export function serverChoices(context: FaultContext, { servers }: Scope): readon
 }
 
 /** The adapters of nodes can fail, with their cables. */
-export function adapterChoices({ stateOf }: FaultContext, { nodes }: Scope): readonly FaultChoice[] {
+export function adapterChoices({ stateOf }: FaultContext, { nodes }: FaultScope): readonly FaultChoice[] {
   return nodes.flatMap((node) =>
     node.adapters.map(({ name, values }): FaultChoice => {
       const isDown = stateOf('adapter', adapterSubject(node.name, name).name) === 'down';
@@ -73,7 +73,7 @@ export function adapterChoices({ stateOf }: FaultContext, { nodes }: Scope): rea
 /** During a simulation, an administrator can force a failover to any replica that is not the primary. */
 export function forcedFailoverChoices(
   { cluster, stateOf }: FaultContext,
-  { disks, resources }: Scope,
+  { disks, resources }: FaultScope,
 ): readonly FaultChoice[] {
   const replicated = [...disks.filter(({ replica }) => replica), ...resources.filter(isAvailabilityGroup)];
   return replicated.flatMap(({ name, key }) =>

@@ -10,20 +10,20 @@ import type { Workspace } from '../../workspace/workspace';
 import type { Simulations } from './sessions';
 
 /** Answers requests about the owners of groups and the nodes they can move to. */
-export interface Moves {
+export interface MoveService {
   groups(params: MovesParams): Promise<MovesResult>;
   targets(params: MoveTargetsParams): Promise<MoveTargetsResult>;
 }
 
 /** A design and, during a simulation, its current state. */
-interface Seen {
+interface CurrentCluster {
   readonly cluster: Cluster;
   readonly state: ClusterState | undefined;
 }
 
 /** Creates the service. It uses the current design or, during a simulation, its current step. */
-export function createMoves(workspace: Workspace, simulations: Simulations): Moves {
-  const see = async (uri: string): Promise<Seen | undefined> => {
+export function createMoveService(workspace: Workspace, simulations: Simulations): MoveService {
+  const currentCluster = async (uri: string): Promise<CurrentCluster | undefined> => {
     await workspace.ready(uri);
     const running = simulations.presentationOf(uri)?.presentation;
     if (running) return { cluster: running.design.cluster, state: running.state };
@@ -32,25 +32,25 @@ export function createMoves(workspace: Workspace, simulations: Simulations): Mov
   };
   return {
     groups: async ({ uri }) => {
-      const seen = await see(uri);
-      if (!seen) return [];
-      const standing = stateViewOf(seen.cluster, seen.state);
-      return seen.cluster.groups.all.map((group) => {
-        return { group: group.name, written: writeName(group.name), owner: standing.ownerOf(group) ?? null };
+      const current = await currentCluster(uri);
+      if (!current) return [];
+      const stateView = stateViewOf(current.cluster, current.state);
+      return current.cluster.groups.all.map((group) => {
+        return { group: group.name, written: writeName(group.name), owner: stateView.ownerOf(group) ?? null };
       });
     },
     targets: async ({ uri, group: name }) => {
-      const seen = await see(uri);
-      const group = seen?.cluster.groups.get(name.toLowerCase());
-      if (!seen || !group) return [];
-      const { cluster } = seen;
-      const standing = stateViewOf(cluster, seen.state);
+      const current = await currentCluster(uri);
+      const group = current?.cluster.groups.get(name.toLowerCase());
+      if (!current || !group) return [];
+      const { cluster } = current;
+      const stateView = stateViewOf(cluster, current.state);
       const owners = new Set(possibleOwners(cluster, group));
-      const others = cluster.nodes.all.filter((node) => node.name !== standing.ownerOf(group));
+      const others = cluster.nodes.all.filter((node) => node.name !== stateView.ownerOf(group));
       const targets = others.map((node) => ({
         node: node.name,
         written: writeName(node.name),
-        state: standing.nodeState(node),
+        state: stateView.nodeState(node),
         possible: owners.has(node),
       }));
       return [...targets.filter(({ possible }) => possible), ...targets.filter(({ possible }) => !possible)];

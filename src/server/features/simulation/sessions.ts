@@ -23,7 +23,7 @@ export interface RunningSimulation {
 /** Receives the messages of the sessions. */
 export interface SimulationClient {
   readonly message: (params: DebugMessageParams) => void;
-  readonly moment: (params: StepParams) => void;
+  readonly currentStep: (params: StepParams) => void;
 }
 
 /** The running simulations. Each belongs to a debug session. */
@@ -125,9 +125,9 @@ export function createSimulations(
     if (presentation) {
       const moved = { session, run: runIdOf(session, before, presentation), presentation };
       running.set(session, moved);
-      client.moment({ uri: presentation.design.uri, session, moment: stepOf(moved) });
+      client.currentStep({ uri: presentation.design.uri, session, currentStep: stepOf(moved) });
     } else if (before) {
-      client.moment({ uri: before.presentation.design.uri, session, moment: null });
+      client.currentStep({ uri: before.presentation.design.uri, session, currentStep: null });
     }
   };
 
@@ -166,9 +166,9 @@ export function createSimulations(
   });
 
   const end = ({ session }: DebugEndParams): void => {
-    const ending = sessions.get(session);
+    const ended = sessions.get(session);
     sessions.delete(session);
-    ending?.dispose();
+    ended?.dispose();
   };
 
   return {

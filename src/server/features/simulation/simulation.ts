@@ -17,26 +17,26 @@ import { inTurn } from '../../jobs/scheduling';
 import type { ServerContext } from '../../requests';
 import type { FileReader } from '../../workspace/files';
 import { faultChoices } from './faults';
-import { createMoves } from './moves';
+import { createMoveService } from './moves';
 import { createSimulations, isSameDesign, type Simulations } from './sessions';
-import { createRuns } from './timeline';
+import { createTimelineService } from './timeline';
 import { createTraces, saveTrace } from './traces';
-import { createWarming } from './warm-up';
+import { createWarmUp } from './warm-up';
 
 /** Returns the running simulations, which other features show. */
-export function registerSimulation(context: ServerContext, files: FileReader): Simulations {
+export function serveSimulation(context: ServerContext, files: FileReader): Simulations {
   const { requests, workspace, log, options, onShutdown } = context;
   const traces = createTraces(workspace, files);
   const simulations = createSimulations(
     workspace,
     {
       message: (params) => requests.notify(debugMessageNotification, params),
-      moment: (params) => requests.notify(stepNotification, params),
+      currentStep: (params) => requests.notify(stepNotification, params),
     },
     log,
     (uri, design) => traces.runOf(uri, design),
   );
-  const warming = createWarming(
+  const warming = createWarmUp(
     workspace,
     () => options().knowsMethods === true,
     (error) => log.error(`Warming a design: ${traceOf(error)}`),
@@ -74,11 +74,11 @@ export function registerSimulation(context: ServerContext, files: FileReader): S
     return others.filter((other) => isSameDesign(workspace, other, uri));
   });
 
-  const moves = createMoves(workspace, simulations);
+  const moves = createMoveService(workspace, simulations);
   requests.handle(movesRequest, 'The groups that can be moved', (params) => moves.groups(params));
   requests.handle(moveTargetsRequest, 'The target nodes of a group', (params) => moves.targets(params));
 
-  const runs = createRuns(simulations);
+  const runs = createTimelineService(simulations);
   requests.handle(runRequest, 'The run', (params) => runs.run(params));
   requests.handle(runEventsRequest, 'The events of the run', (params) => runs.events(params));
   requests.handle(runEventRequest, 'The details of an event', (params) => runs.event(params));

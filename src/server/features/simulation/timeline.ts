@@ -22,7 +22,7 @@ import type { RunningSimulation, Simulations } from './sessions';
 const maxEvents = 500;
 
 /** Answers the requests of panels about the run they show. */
-export interface Runs {
+export interface TimelineService {
   run(params: RunParams): Promise<RunResult>;
   events(params: RunEventsParams): Promise<RunEventsResult>;
   event(params: RunEventParams): Promise<RunEventResult>;
@@ -36,11 +36,11 @@ function lineOf(location: SourceLocation | undefined): EventLink['place'] {
  * Creates the service for the running simulations. The answer is null if the run is no longer shown. Slow computations
  * are done once for each run, in slices, so that the user can continue stepping.
  */
-export function createRuns(simulations: Simulations): Runs {
+export function createTimelineService(simulations: Simulations): TimelineService {
   const isWanted = (run: Run): boolean => simulations.isShown(run);
-  const linksOf = runWork(({ run }) => linksInSlices(run), isWanted);
-  const textsOf = runWork(({ run }) => searchTextsInSlices(run), isWanted);
-  const timelineOf = runWork(({ run, design }) => timelineInSlices(design.cluster, run), isWanted);
+  const linksOf = createRunComputation(({ run }) => linksInSlices(run), isWanted);
+  const textsOf = createRunComputation(({ run }) => searchTextsInSlices(run), isWanted);
+  const timelineOf = createRunComputation(({ run, design }) => timelineInSlices(design.cluster, run), isWanted);
   const shown = ({ uri, run }: RunParams): RunningSimulation | undefined => {
     const running = simulations.presentationOf(uri);
     return running?.run === run ? running : undefined;
@@ -80,13 +80,13 @@ export function createRuns(simulations: Simulations): Runs {
 export type RunOfDesign = Pick<PausedStep, 'run' | 'design'>;
 
 /** A computation about a run that is done once, in slices, and shared by all callers. undefined if it was canceled. */
-export type RunWork<T> = (shown: RunOfDesign) => Promise<T | undefined>;
+export type RunComputation<T> = (shown: RunOfDesign) => Promise<T | undefined>;
 
 /** Creates such a computation. It starts with the first call, and starts again after it was canceled or has failed. */
-export function runWork<T>(
+export function createRunComputation<T>(
   begin: (shown: RunOfDesign) => Generator<unknown, T, undefined>,
   isWanted: (run: Run) => boolean,
-): RunWork<T> {
+): RunComputation<T> {
   const known = new WeakMap<Run, Promise<T | undefined>>();
   return ({ run, design }) => {
     const found = known.get(run);

@@ -74,10 +74,10 @@ export function createTraces(workspace: Workspace, files: FileReader): Traces {
         expectations: { passed: expectations.filter(({ passed }) => passed).length, all: expectations.length },
       };
     },
-    runOf: (uri, { cluster, blockingErrors: unclear }) => {
+    runOf: (uri, { cluster, blockingErrors }) => {
       const trace = opened.get(keyOf(uri));
       // A design with errors has no initial state.
-      return trace && replayedRun(trace, cluster, unclear.length > 0 ? emptyState() : startRun(cluster).initial);
+      return trace && replayedRun(trace, cluster, blockingErrors.length > 0 ? emptyState() : startRun(cluster).initial);
     },
   };
 }

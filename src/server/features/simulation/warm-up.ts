@@ -14,7 +14,7 @@ import type { Analysis, Workspace, WorkspaceChange } from '../../workspace/works
 const quiet_ms: Readonly<Partial<Record<WorkspaceChange['cause'], number>>> = { open: 50, edit: 8000, disk: 8000 };
 
 /** Prepares simulations before the user starts one, because all runs of a design have the same initial state. */
-export interface Warming {
+export interface WarmUp {
   /** Prepares a design immediately, because the user is about to select a fault. */
   begin(analysis: Analysis): void;
   dispose(): void;
@@ -38,11 +38,7 @@ export function* warmUp({
  * Prepares the open designs after a delay. Edits cancel this. Designs that cannot be simulated are skipped. `isWanted`:
  * whether the client supports simulations.
  */
-export function createWarming(
-  workspace: Workspace,
-  isWanted: () => boolean,
-  report: (error: unknown) => void,
-): Warming {
+export function createWarmUp(workspace: Workspace, isWanted: () => boolean, report: (error: unknown) => void): WarmUp {
   const warmed = new WeakSet<Cluster>();
   let timer: ReturnType<typeof setTimeout> | undefined;
   let round = 0;

@@ -12,9 +12,9 @@ import type { Cluster, Collection } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
 import type { Disk } from '../../../model/elements';
 import { freeMemoryOfNodes } from '../free-memory';
-import { schemaOf, type NamedSubject } from '../lookup';
-import { completionPlaceAt, type CompletionPlace, type Frame, type Typed } from './context';
-import { inRelease, itemOf, maxNames, nameProposals, wordProposal, type Proposal } from './item';
+import { attributeSchemaOf, type NamedSubject } from '../lookup';
+import { completionPlaceAt, type CompletionPlace, type OpenBlock, type TypedWord } from './context';
+import { rankByRelease, completionItemOf, maxProposedNames, nameProposals, wordProposal, type Proposal } from './item';
 import { statementProposals } from './statements';
 import { diskProposals, keyProposals, pathProposals, replicaProposals, valueProposals } from './values';
 
@@ -41,11 +41,11 @@ function proposalsAt(design: Design, place: CompletionPlace): readonly Proposal[
     case 'label':
       return labelProposals(design, expected.keyword, place);
     case 'key': {
-      const schema = schemaOf(frame.keyword, expected.attribute);
+      const schema = attributeSchemaOf(frame.keyword, expected.attribute);
       return schema ? keyProposals(schema, { design, frames, typed, listed: new Set() }) : [];
     }
     case 'value': {
-      const schema = schemaOf(frame.keyword, expected.attribute);
+      const schema = attributeSchemaOf(frame.keyword, expected.attribute);
       const question = { design, frames, typed, listed: expected.listed };
       return schema ? valueProposals(expected.attribute, schema, question) : [];
     }
@@ -55,7 +55,7 @@ function proposalsAt(design: Design, place: CompletionPlace): readonly Proposal[
 }
 
 /** Returns the range that a proposal replaces: the typed word, with or without its quotation marks. */
-function replaced(typed: Typed, text: string, insideQuotes: boolean): Typed['span'] {
+function replaced(typed: TypedWord, text: string, insideQuotes: boolean): TypedWord['span'] {
   if (!insideQuotes || typed.kind !== 'string') return typed.span;
   const { start, end } = typed.span;
   return { start: start + 1, end: end - start > 1 && text[end - 1] === '"' ? end - 1 : end };
@@ -81,9 +81,9 @@ export function completionAt(
   const items = proposals.flatMap((proposal, index): CompletionItem[] => {
     const span = replaced(place.typed, spot.declaration.text, proposal.insideQuotes === true);
     const range = document.rangeOf({ declaration: spot.declaration, span });
-    return range ? [itemOf(snippets ? proposal : withoutPlaceholders(proposal), range, index)] : [];
+    return range ? [completionItemOf(snippets ? proposal : withoutPlaceholders(proposal), range, index)] : [];
   });
-  return { isIncomplete: proposals.length >= maxNames, items };
+  return { isIncomplete: proposals.length >= maxProposedNames, items };
 }
 
 const ranks = { required: 1, attribute: 3, block: 6 } as const;
@@ -147,7 +147,7 @@ function blockProposal(keyword: string, schema: BlockSchema, text: string): Prop
   };
 }
 
-function blocksFor({ keyword, blocks }: Frame, cluster: Cluster): readonly Proposal[] {
+function blocksFor({ keyword, blocks }: OpenBlock, cluster: Cluster): readonly Proposal[] {
   const schema = keyword === undefined ? undefined : blockSchema(keyword);
   const allowed: readonly string[] = keyword === undefined ? [...topKeywords] : (schema?.blocks ?? []);
   const isTop = keyword === undefined;
@@ -156,7 +156,7 @@ function blocksFor({ keyword, blocks }: Frame, cluster: Cluster): readonly Propo
     if (!inner || (inner.single === true && blocks.has(one))) return [];
     if (one === 'cluster' && cluster.settings) return [];
     const text = (isTop ? blockOfDesign(one, cluster) : undefined) ?? blockText(one, inner, keyword === 'defaults');
-    return [inRelease(blockProposal(one, inner, text), inner.since, cluster.version)];
+    return [rankByRelease(blockProposal(one, inner, text), inner.since, cluster.version)];
   });
   return isTop ? [...found, machineProposal(cluster)] : found;
 }
@@ -165,11 +165,11 @@ function blocksFor({ keyword, blocks }: Frame, cluster: Cluster): readonly Propo
  * Proposes attributes that the block does not have yet, and inner blocks. Those of later releases come last. If the
  * user is changing the name of an attribute, only attributes are proposed.
  */
-export function itemProposals(frame: Frame, cluster: Cluster, beforeEquals: boolean): readonly Proposal[] {
+function itemProposals(frame: OpenBlock, cluster: Cluster, beforeEquals: boolean): readonly Proposal[] {
   const schema = frame.keyword === undefined ? undefined : blockSchema(frame.keyword);
   const attributes = Object.entries(schema?.attributes ?? {})
     .filter(([name, one]) => one.keyed !== undefined || !frame.given.has(name))
-    .map(([name, one]) => inRelease(attributeProposal(name, one, beforeEquals), one.since, cluster.version));
+    .map(([name, one]) => rankByRelease(attributeProposal(name, one, beforeEquals), one.since, cluster.version));
   return beforeEquals ? attributes : [...attributes, ...blocksFor(frame, cluster)];
 }
 
@@ -296,12 +296,12 @@ const writers: Readonly<Partial<Record<string, (cluster: Cluster) => string>>> =
  * Returns the snippet of a top-level block that refers to hosts, disks and volumes of this design and has new names;
  * undefined for other blocks.
  */
-export function blockOfDesign(keyword: string, cluster: Cluster): string | undefined {
+function blockOfDesign(keyword: string, cluster: Cluster): string | undefined {
   return writers[keyword]?.(cluster);
 }
 
 /** Proposes `vm` as an abbreviation for a virtual machine together with its group, which makes it highly available. */
-export function machineProposal(cluster: Cluster): Proposal {
+function machineProposal(cluster: Cluster): Proposal {
   return {
     label: 'vm',
     kind: CompletionItemKind.Snippet,

@@ -7,7 +7,7 @@ import type { Span } from '../../../language/span';
 import type { Token } from '../../../language/tokens';
 
 /** A block that is open at the cursor. */
-export interface Frame {
+export interface OpenBlock {
   /** undefined at top level. */
   readonly keyword: string | undefined;
   readonly label: string | undefined;
@@ -18,7 +18,7 @@ export interface Frame {
 }
 
 /** The word that is being typed. */
-export interface Typed {
+export interface TypedWord {
   readonly span: Span;
   /** The part of the word before the cursor, without an opening quote. */
   readonly prefix: string;
@@ -28,7 +28,7 @@ export interface Typed {
 }
 
 /** The kind of text that can be written at the cursor. */
-export type Expected =
+export type ExpectedText =
   | { readonly kind: 'item'; readonly operators: boolean }
   | { readonly kind: 'label'; readonly keyword: string }
   | { readonly kind: 'key'; readonly attribute: string }
@@ -39,17 +39,17 @@ export type Expected =
 
 export interface CompletionPlace {
   /** Outermost first. The first is the top level. */
-  readonly frames: readonly Frame[];
-  readonly typed: Typed;
-  readonly expected: Expected;
+  readonly frames: readonly OpenBlock[];
+  readonly typed: TypedWord;
+  readonly expected: ExpectedText;
 }
 
-function frameOf(keyword: string | undefined, label: string | undefined): Frame {
+function frameOf(keyword: string | undefined, label: string | undefined): OpenBlock {
   return { keyword, label, given: new Set(), blocks: new Set() };
 }
 
 /** Returns the block whose `{` is at `index`. */
-function opened(tokens: readonly Token[], index: number): Frame {
+function opened(tokens: readonly Token[], index: number): OpenBlock {
   const last = tokens[index - 1];
   const before = tokens[index - 2];
   const hasLabel = before?.kind === 'name' && last?.startsLine === false && blockSchema(before.text) !== undefined;
@@ -57,9 +57,9 @@ function opened(tokens: readonly Token[], index: number): Frame {
 }
 
 /** Returns the blocks that are open at `offset`, with their contents. The token `typed` is ignored. */
-function framesAt(tokens: readonly Token[], offset: number, typed: Token | undefined): readonly Frame[] {
+function framesAt(tokens: readonly Token[], offset: number, typed: Token | undefined): readonly OpenBlock[] {
   const stack = [frameOf(undefined, undefined)];
-  let here: readonly Frame[] | undefined;
+  let here: readonly OpenBlock[] | undefined;
   for (const [index, token] of tokens.entries()) {
     if (!here && token.start >= offset) here = [...stack];
     const innermost = stack.at(-1);
@@ -87,7 +87,7 @@ function isTyped(text: string, token: Token, offset: number): boolean {
   return token.kind === 'name' || token.kind === 'number';
 }
 
-function typedAt(text: string, offset: number, token: Token | undefined, next: Token | undefined): Typed {
+function typedAt(text: string, offset: number, token: Token | undefined, next: Token | undefined): TypedWord {
   if (!token || (token.kind !== 'name' && token.kind !== 'number' && token.kind !== 'string')) {
     return { span: { start: offset, end: offset }, prefix: '', kind: 'none', beforeEquals: false };
   }
@@ -158,7 +158,7 @@ function isOpenList(tokens: readonly Token[]): boolean {
 }
 
 /** Returns what can follow the tokens on the same line, or undefined if it is free text, such as a new name. */
-function afterWord(before: readonly Token[]): Expected | undefined {
+function afterWord(before: readonly Token[]): ExpectedText | undefined {
   const last = before.at(-1);
   const previous = before.at(-2);
   const isValue = leavesOpen(previous);
@@ -175,8 +175,8 @@ function expectedAfter(
   before: readonly Token[],
   behind: readonly Token[],
   sameLine: boolean,
-  frame: Frame | undefined,
-): Expected | undefined {
+  frame: OpenBlock | undefined,
+): ExpectedText | undefined {
   const last = before.at(-1);
   const isScenario = frame?.keyword !== undefined && blockSchema(frame.keyword)?.statements === true;
   if (isScenario) {

@@ -6,8 +6,8 @@ import { isAtLeast, type Version } from '../../../language/schema/version';
 import type { Range } from '../../../language/span';
 import { isBareName, writeString } from '../../../language/tokens';
 import type { Design } from '../../../model/design';
-import { describeKind, factsOf } from '../hover';
-import type { Typed } from './context';
+import { describeKind, elementFactsOf } from '../hover';
+import type { TypedWord } from './context';
 
 /** A proposal without the range that it replaces. */
 export interface Proposal {
@@ -31,7 +31,7 @@ const middleRank = 5;
 const lastRank = 9;
 
 /** Moves a proposal to the end and adds a note if the release of the design does not support it yet. */
-export function inRelease(proposal: Proposal, since: Version | undefined, version: Version): Proposal {
+export function rankByRelease(proposal: Proposal, since: Version | undefined, version: Version): Proposal {
   if (since === undefined || isAtLeast(version, since)) return proposal;
   const note = `not in ${version}, came with ${since}`;
   return { ...proposal, rank: lastRank, detail: proposal.detail === undefined ? note : `${note}; ${proposal.detail}` };
@@ -40,7 +40,7 @@ export function inRelease(proposal: Proposal, since: Version | undefined, versio
 const operators: ReadonlySet<string> = new Set(['and', 'or']);
 
 /** Proposes a name. It is in quotes if necessary, or if the user has typed an opening quote. */
-export function nameProposal(name: string, typed: Typed, more: Partial<Proposal> = {}): Proposal {
+function nameProposal(name: string, typed: TypedWord, more: Partial<Proposal> = {}): Proposal {
   const bare = isBareName(name) && !operators.has(name) && typed.kind !== 'string';
   return {
     label: name,
@@ -57,7 +57,7 @@ export function wordProposal(word: string, more: Partial<Proposal> = {}): Propos
 }
 
 /** Converts a proposal to the format of the protocol. It replaces `range`. */
-export function itemOf(
+export function completionItemOf(
   { label, kind, text, filter, detail, doc, snippet, rank }: Proposal,
   range: Range,
   index: number,
@@ -75,10 +75,10 @@ export function itemOf(
 }
 
 /** Maximum number of names to propose. Typing more characters narrows them down. */
-export const maxNames = 200;
+export const maxProposedNames = 200;
 
 /** Checks whether the typed letters occur in a name in the same order, which is how editors filter. */
-export function mayMean(name: string, prefix: string): boolean {
+export function matchesTypedLetters(name: string, prefix: string): boolean {
   const wanted = prefix.toLowerCase();
   let found = 0;
   for (const letter of name.toLowerCase()) if (letter === wanted[found]) found += 1;
@@ -87,7 +87,7 @@ export function mayMean(name: string, prefix: string): boolean {
 
 /** Returns the text next to a proposed name. For nodes, this is their free memory. */
 function detailOf({ cluster }: Design, declared: DeclaredName): string {
-  const facts = factsOf(cluster, declared);
+  const facts = elementFactsOf(cluster, declared);
   const free = declared.kind === 'node' ? facts.find((fact) => /(?:free|too little)$/.test(fact)) : undefined;
   return free ?? [describeKind(declared.kind), ...facts].join(', ');
 }
@@ -96,15 +96,15 @@ function detailOf({ cluster }: Design, declared: DeclaredName): string {
 export function nameProposals(
   design: Design,
   namespace: Namespace,
-  typed: Typed,
+  typed: TypedWord,
   without: ReadonlySet<string>,
   fits: (declared: DeclaredName) => boolean = () => true,
 ): readonly Proposal[] {
   const seen = new Set(without);
   const chosen: DeclaredName[] = [];
   for (const declared of nameIndexOf(design).all(namespace)) {
-    if (chosen.length > maxNames) break;
-    if (seen.has(declared.key) || !mayMean(declared.name, typed.prefix) || !fits(declared)) continue;
+    if (chosen.length > maxProposedNames) break;
+    if (seen.has(declared.key) || !matchesTypedLetters(declared.name, typed.prefix) || !fits(declared)) continue;
     seen.add(declared.key);
     chosen.push(declared);
   }

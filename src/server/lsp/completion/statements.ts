@@ -6,7 +6,7 @@ import { actionForms, expectedStates, subjectKinds, wordingsOf } from '../../../
 import type { Token } from '../../../language/tokens';
 import type { Design } from '../../../model/design';
 import { failoverTargetsOf } from '../../../model/replicas';
-import type { Typed } from './context';
+import type { TypedWord } from './context';
 import { nameProposals, wordProposal, type Proposal } from './item';
 import { durationProposals } from './values';
 
@@ -114,7 +114,7 @@ function filterFor(
   return ({ key }) => cluster.nodes.get(key)?.adapters.some((one) => one.key === after('adapter')) ?? false;
 }
 
-function namesFor(slot: string, design: Design, typed: Typed, words: readonly Token[]): readonly Proposal[] {
+function namesFor(slot: string, design: Design, typed: TypedWord, words: readonly Token[]): readonly Proposal[] {
   const without = new Set(slot === 'NODES' ? words.map(({ text }) => text.toLowerCase()) : []);
   const fits = filterFor(slot, design, words);
   const found = (slots[slot] ?? []).flatMap((namespace) => nameProposals(design, namespace, typed, without, fits));
@@ -125,7 +125,7 @@ function proposalsFor(
   word: string,
   doc: string,
   design: Design,
-  typed: Typed,
+  typed: TypedWord,
   words: readonly Token[],
 ): readonly Proposal[] {
   const keyword = { kind: CompletionItemKind.Keyword };
@@ -155,7 +155,7 @@ const beginnings: readonly Proposal[] = [
 ];
 
 /** Proposes the next word of a statement. `words` are its tokens before the one that is being typed. */
-export function statementProposals(design: Design, words: readonly Token[], typed: Typed): readonly Proposal[] {
+export function statementProposals(design: Design, words: readonly Token[], typed: TypedWord): readonly Proposal[] {
   const [first, ...rest] = words;
   if (!first) return beginnings;
   const rows = first.text === 'at' ? actionRows : first.text === 'expect' ? expectRows : [];

@@ -16,36 +16,36 @@ import { machineMb, machineOverheadMb } from '../../../model/memory';
 import { firstWithModel } from '../../../model/profile';
 import { failoverTargetsOf } from '../../../model/replicas';
 import { describeFreeMemory, freeMemoryOfNodes } from '../free-memory';
-import type { Frame, Typed } from './context';
-import { inRelease, nameProposals, wordProposal, type Proposal } from './item';
+import type { OpenBlock, TypedWord } from './context';
+import { rankByRelease, nameProposals, wordProposal, type Proposal } from './item';
 
 /** The context in which a value is completed. */
-export interface ValueQuestion {
+export interface ValueContext {
   readonly design: Design;
-  readonly frames: readonly Frame[];
-  readonly typed: Typed;
+  readonly frames: readonly OpenBlock[];
+  readonly typed: TypedWord;
   /** Names that the value already contains, in lower case. */
   readonly listed: ReadonlySet<string>;
 }
 
 /** Proposes the typed number with each unit. Returns nothing if no number was typed. */
-export function unitProposals(typed: Typed, units: Readonly<Record<string, number>>): readonly Proposal[] {
+function unitProposals(typed: TypedWord, units: Readonly<Record<string, number>>): readonly Proposal[] {
   const digits = /^-?[0-9.]+/.exec(typed.prefix)?.[0];
   if (digits === undefined) return [];
   return Object.keys(units).map((unit) => wordProposal(digits + unit, { kind: CompletionItemKind.Unit }));
 }
 
 /** Proposes the typed number with each unit of time. */
-export function durationProposals(typed: Typed): readonly Proposal[] {
+export function durationProposals(typed: TypedWord): readonly Proposal[] {
   return unitProposals(typed, durationUnits);
 }
 
-function frameOf(frames: readonly Frame[], keyword: string): Frame | undefined {
+function frameOf(frames: readonly OpenBlock[], keyword: string): OpenBlock | undefined {
   return frames.findLast((frame) => frame.keyword === keyword);
 }
 
 /** Returns the members of the guest cluster around the cursor. They are the nodes of its groups. */
-function membersAround({ design, frames }: ValueQuestion): ReadonlySet<string> | undefined {
+function membersAround({ design, frames }: ValueContext): ReadonlySet<string> | undefined {
   const guest = frameOf(frames, 'guest_cluster');
   if (!guest || frames.at(-1) === guest) return undefined;
   const members = design.cluster.guestClusters.get(guest.label?.toLowerCase())?.values.members ?? [];
@@ -53,7 +53,7 @@ function membersAround({ design, frames }: ValueQuestion): ReadonlySet<string> |
 }
 
 /** Returns the keys of the other resources in the group around the cursor. */
-function siblings({ design, frames }: ValueQuestion): ReadonlySet<string> {
+function siblings({ design, frames }: ValueContext): ReadonlySet<string> {
   const key = frameOf(frames, 'group')?.label?.toLowerCase();
   const self = frames.at(-1)?.label?.toLowerCase();
   const { cluster } = design;
@@ -62,7 +62,7 @@ function siblings({ design, frames }: ValueQuestion): ReadonlySet<string> {
   return new Set(group?.resources.map((one) => one.key).filter((one) => one !== self));
 }
 
-function references(to: RefKind, question: ValueQuestion, attribute: string): readonly Proposal[] {
+function references(to: RefKind, question: ValueContext, attribute: string): readonly Proposal[] {
   const { design, typed, listed } = question;
   if (to === 'resource') {
     const near = siblings(question);
@@ -80,7 +80,7 @@ function references(to: RefKind, question: ValueQuestion, attribute: string): re
 }
 
 /** Proposes where a replica can be: on another storage than its disk, or on a node without a replica. */
-export function replicaProposals(question: ValueQuestion): readonly Proposal[] {
+export function replicaProposals(question: ValueContext): readonly Proposal[] {
   const { cluster } = question.design;
   const { keyword, label } = question.frames.at(-1) ?? {};
   const taken = failoverTargetsOf(cluster, label?.toLowerCase() ?? '').map(({ key }) => key);
@@ -90,7 +90,7 @@ export function replicaProposals(question: ValueQuestion): readonly Proposal[] {
 }
 
 /** Proposes disks for a resource of this kind: clustered disks that do not belong to a group yet. */
-export function diskProposals(design: Design, keyword: string, typed: Typed): readonly Proposal[] {
+export function diskProposals(design: Design, keyword: string, typed: TypedWord): readonly Proposal[] {
   const { cluster } = design;
   const isFree = ({ key }: DeclaredName): boolean => {
     const disk = cluster.disks.get(key);
@@ -114,7 +114,7 @@ function rankOf({ diskResources }: Cluster, { key, values }: Disk, group: Group 
  * Proposes the paths of declared volumes, the most suitable first. Inside a string, a proposal replaces the whole
  * string.
  */
-export function pathProposals({ design, frames, typed }: ValueQuestion): readonly Proposal[] {
+export function pathProposals({ design, frames, typed }: ValueContext): readonly Proposal[] {
   const { cluster } = design;
   const group = cluster.groups.get(frameOf(frames, 'group')?.label?.toLowerCase());
   return cluster.volumes.flatMap((volume): Proposal[] => {
@@ -139,7 +139,7 @@ export function pathProposals({ design, frames, typed }: ValueQuestion): readonl
   });
 }
 
-function witnessProposals({ design, typed, listed }: ValueQuestion): readonly Proposal[] {
+function witnessProposals({ design, typed, listed }: ValueContext): readonly Proposal[] {
   const disks = nameProposals(design, 'disk', typed, listed);
   if (typed.kind === 'string') return disks;
   const share: Proposal = {
@@ -153,7 +153,7 @@ function witnessProposals({ design, typed, listed }: ValueQuestion): readonly Pr
 }
 
 /** Proposes the default in the release of the design. */
-function defaultProposal(schema: AttributeSchema, { design, typed }: ValueQuestion): readonly Proposal[] {
+function defaultProposal(schema: AttributeSchema, { design, typed }: ValueContext): readonly Proposal[] {
   if (typed.kind !== 'none' || schema.default === undefined) return [];
   const value = typeof schema.default === 'object' ? atVersion(schema.default, design.cluster.version) : schema.default;
   const text = defaultIn(schema, value);
@@ -169,12 +169,12 @@ function sinceOf(attribute: string, schema: AttributeSchema, word: string): Vers
 function keywordProposals(
   attribute: string,
   schema: AttributeSchema & { readonly type: 'keyword' },
-  { design, typed }: ValueQuestion,
+  { design, typed }: ValueContext,
 ): readonly Proposal[] {
   return schema.words.map((word) => {
     const text = typed.kind === 'string' ? writeString(word) : writeName(word);
     const proposal = wordProposal(word, { text, filter: typed.kind === 'string' ? text : word });
-    return inRelease(proposal, sinceOf(attribute, schema, word), design.cluster.version);
+    return rankByRelease(proposal, sinceOf(attribute, schema, word), design.cluster.version);
   });
 }
 
@@ -187,7 +187,7 @@ function uniqueOf(proposals: readonly Proposal[]): readonly Proposal[] {
 export function valueProposals(
   attribute: string,
   schema: AttributeSchema,
-  question: ValueQuestion,
+  question: ValueContext,
 ): readonly Proposal[] {
   const { typed } = question;
   switch (schema.type) {
@@ -229,7 +229,7 @@ export function valueProposals(
 /**
  * Proposes texts that the design uses in the same attribute elsewhere, for example class names, switches or features.
  */
-function stringProposals(attribute: string, { design, typed, listed, frames }: ValueQuestion): readonly Proposal[] {
+function stringProposals(attribute: string, { design, typed, listed, frames }: ValueContext): readonly Proposal[] {
   const keyword = frames.at(-1)?.keyword;
   const known = new Map<string, string>();
   for (const { declaration } of design.bound) {
@@ -250,7 +250,7 @@ function stringProposals(attribute: string, { design, typed, listed, frames }: V
 }
 
 /** Proposes the nodes for which an attribute with a key can be set. */
-export function keyProposals(schema: AttributeSchema, { design, typed }: ValueQuestion): readonly Proposal[] {
+export function keyProposals(schema: AttributeSchema, { design, typed }: ValueContext): readonly Proposal[] {
   return schema.keyed === undefined || nameIndexOf(design).all(schema.keyed).length === 0
     ? []
     : nameProposals(design, schema.keyed, typed, new Set());
@@ -278,7 +278,7 @@ interface Host {
  * Returns the host on which the virtual machine around the cursor starts, with the memory of the virtual machine
  * counted as free. If it is unknown, returns the host with the most free memory.
  */
-function hostOf({ cluster }: Design, frames: readonly Frame[]): Host | undefined {
+function hostOf({ cluster }: Design, frames: readonly OpenBlock[]): Host | undefined {
   const label = (keyword: string): string | undefined =>
     frames.findLast((frame) => frame.keyword === keyword)?.label?.toLowerCase();
   const group = cluster.groups.get(label('group'));
@@ -304,7 +304,7 @@ function proposalsOf(sizes: readonly number[], detail?: string): readonly Propos
  * Proposes sizes for an attribute of the block at the cursor. For the memory of a virtual machine: common sizes that
  * are free on its host, and all of its free memory.
  */
-export function sizeProposals(attribute: string, design: Design, frames: readonly Frame[]): readonly Proposal[] {
+function sizeProposals(attribute: string, design: Design, frames: readonly OpenBlock[]): readonly Proposal[] {
   const keyword = frames.at(-1)?.keyword ?? '';
   if (keyword !== 'virtual_machine' || !attribute.endsWith('memory')) {
     return proposalsOf(usual[`${keyword}.${attribute}`] ?? []);

@@ -52,7 +52,7 @@ describe('a simulation in the server', () => {
     expect(client.moments.at(-1)).toMatchObject({
       uri,
       session: 'one',
-      moment: { run: 'one', step: 2, time_ms: 0, text: 'HostA loses power' },
+      currentStep: { run: 'one', step: 2, time_ms: 0, text: 'HostA loses power' },
     });
   });
 
@@ -60,11 +60,11 @@ describe('a simulation in the server', () => {
     expect((await shape('node:HostA'))?.state).toBe('up');
     begin('one', ['0s fail node HostA']);
     const result = await client.request(diagramRequest, { uri, view: 'storage', width: 540 });
-    expect(result).toMatchObject({ kind: 'diagram', version: 1, moment: { run: 'one', step: 2 } });
+    expect(result).toMatchObject({ kind: 'diagram', version: 1, currentStep: { run: 'one', step: 2 } });
     expect((await shape('node:HostA'))?.state).toBe('down');
     client.endDebug('one');
     expect((await shape('node:HostA'))?.state).toBe('up');
-    await expect.poll(() => client.moments.at(-1)).toEqual({ uri, session: 'one', moment: null });
+    await expect.poll(() => client.moments.at(-1)).toEqual({ uri, session: 'one', currentStep: null });
   });
 
   it('shows the disk with its new owner at the end', async () => {

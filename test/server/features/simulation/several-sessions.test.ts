@@ -66,16 +66,20 @@ describe('two sessions of one design', () => {
       rows: [],
       same: 4,
       fork: null,
-      own: { stands: 0 },
-      other: { stands: 0 },
+      own: { pausedAt: 0 },
+      other: { pausedAt: 0 },
     });
     await move('two', 'inject', { action: 'crash virtual_machine VM1' });
     await move('two', 'continue');
     const atEnd = await compare('other');
-    expect(atEnd?.other).toMatchObject({ session: 'two', stands: atEnd?.other.moment.steps });
-    expect(atEnd?.own).toMatchObject({ session: 'one', stands: 0, moment: { step: atEnd?.own.moment.steps } });
+    expect(atEnd?.other).toMatchObject({ session: 'two', pausedAt: atEnd?.other.comparedStep.steps });
+    expect(atEnd?.own).toMatchObject({
+      session: 'one',
+      pausedAt: 0,
+      comparedStep: { step: atEnd?.own.comparedStep.steps },
+    });
     const atStart = await compare('own');
-    expect(atStart).toMatchObject({ time_ms: 0, rows: [], same: 4, other: { moment: { step: 0 } } });
+    expect(atStart).toMatchObject({ time_ms: 0, rows: [], same: 4, other: { comparedStep: { step: 0 } } });
     client.endDebug('two');
     expect(await compare('own')).toBeNull();
   });
@@ -97,7 +101,7 @@ describe('two sessions of one design', () => {
       })),
     ]);
     expect(found?.fork?.step).toBeGreaterThanOrEqual(3);
-    expect(found?.figures.find(({ label }) => label === 'VMs down at the end')).toMatchObject({ own: '0', other: '2' });
+    expect(found?.metrics.find(({ label }) => label === 'VMs down at the end')).toMatchObject({ own: '0', other: '2' });
     expect(found?.outages.map(({ name, other }) => [name, other.total]).toSorted()).toEqual([
       ['VM1', 'to the end'],
       ['VM2', 'to the end'],

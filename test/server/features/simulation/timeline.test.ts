@@ -49,7 +49,7 @@ describe('a run in the server', () => {
     expect(await client.request(runRequest, { uri, run: 'other' })).toBeNull();
     expect(await client.request(runEventsRequest, { uri, run: 'other', words: '', first: 0, count: 1 })).toBeNull();
     client.endDebug('one');
-    await expect.poll(() => client.moments.at(-1)?.moment).toBeNull();
+    await expect.poll(() => client.moments.at(-1)?.currentStep).toBeNull();
     expect(await client.request(runRequest, { uri, run: 'one' })).toBeNull();
     expect(await client.request(runEventRequest, { uri, run: 'one', step: 1 })).toBeNull();
   });
@@ -57,21 +57,21 @@ describe('a run in the server', () => {
   it('gets a new id when its session is restarted', async () => {
     await begin('one');
     ask('one', 'restart');
-    await expect.poll(() => client.moments.at(-1)?.moment?.run).toBe('one#2');
+    await expect.poll(() => client.moments.at(-1)?.currentStep?.run).toBe('one#2');
     expect(await client.request(runRequest, { uri, run: 'one' })).toBeNull();
     expect(await client.request(runRequest, { uri, run: 'one#2' })).toMatchObject({ session: 'one' });
     ask('one', 'restart');
-    await expect.poll(() => client.moments.at(-1)?.moment?.run).toBe('one#3');
+    await expect.poll(() => client.moments.at(-1)?.currentStep?.run).toBe('one#3');
   });
 
   it('says when the text has changed since it began', async () => {
     await begin('one');
     const before = await client.request(diagramRequest, { uri, view: 'storage', width: 540 });
-    expect(before).toMatchObject({ moment: { run: 'one' } });
-    expect(before).not.toMatchObject({ moment: { outdated: true } });
+    expect(before).toMatchObject({ currentStep: { run: 'one' } });
+    expect(before).not.toMatchObject({ currentStep: { outdated: true } });
     client.change(uri, 2, [{ text: twoNodes.replace('size = 200GB', 'size = 300GB') }]);
     expect(await client.request(diagramRequest, { uri, view: 'storage', width: 540 })).toMatchObject({
-      moment: { outdated: true },
+      currentStep: { outdated: true },
     });
   });
 });

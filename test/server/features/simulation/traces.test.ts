@@ -29,7 +29,7 @@ function ask(one: TestClient, session: string, command: string, given: object = 
 }
 
 async function stopped(one: TestClient, times: number): Promise<void> {
-  await expect.poll(() => one.moments.filter(({ moment }) => moment).length).toBeGreaterThanOrEqual(times);
+  await expect.poll(() => one.moments.filter(({ currentStep }) => currentStep).length).toBeGreaterThanOrEqual(times);
 }
 
 async function begin(one: TestClient, session: string, launch: object): Promise<void> {
@@ -59,13 +59,13 @@ function opened(result: OpenTraceResult): Extract<OpenTraceResult, { readonly ki
 /** Steps through a session to its end and returns the text of every step. */
 async function story(one: TestClient, session: string): Promise<readonly string[]> {
   const own = (): readonly string[] =>
-    one.moments.flatMap((told) => (told.session === session && told.moment ? [told.moment.text] : []));
-  const steps = one.moments.at(-1)?.moment?.steps ?? 0;
+    one.moments.flatMap((told) => (told.session === session && told.currentStep ? [told.currentStep.text] : []));
+  const steps = one.moments.at(-1)?.currentStep?.steps ?? 0;
   for (let step = 1; step <= steps; step += 1) {
     const before = one.moments.length;
     ask(one, session, 'stepIn', { threadId: 1 });
     await expect.poll(() => one.moments.length).toBeGreaterThan(before);
-    if (one.moments.at(-1)?.moment?.step === steps) break;
+    if (one.moments.at(-1)?.currentStep?.step === steps) break;
   }
   return own();
 }
@@ -150,7 +150,7 @@ describe('a run that is saved', () => {
     one.open(uri, twoNodes.replace('witness = Witness', 'witness = '));
     await one.request(openTraceRequest, { uri: beside, program: uri });
     await begin(one, 'saved', { trace: beside });
-    expect(one.moments.at(-1)).toMatchObject({ moment: { scenario: 'HostA loses power', step: 0 } });
+    expect(one.moments.at(-1)).toMatchObject({ currentStep: { scenario: 'HostA loses power', step: 0 } });
   });
 
   it('is refused by a session if it has not been opened', async () => {

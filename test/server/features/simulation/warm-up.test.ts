@@ -9,7 +9,7 @@ vi.mock('../../../../src/simulation/structure/structure', { spy: true });
 // Test files share loaded modules. The reset ensures that this test observes the first import.
 vi.resetModules();
 const { structureInSlices } = await import('../../../../src/simulation/structure/structure');
-const { createWarming } = await import('../../../../src/server/features/simulation/warm-up');
+const { createWarmUp } = await import('../../../../src/server/features/simulation/warm-up');
 
 const uri = 'file:///designs/two-nodes-2008.hacluster';
 const clear: readonly Finding[] = [];
@@ -63,7 +63,7 @@ describe('designs', () => {
 
   it('are prepared once, after a delay, when they are opened', async () => {
     const { workspace, change } = opened();
-    createWarming(workspace, () => true, report);
+    createWarmUp(workspace, () => true, report);
     change('open');
     expect(warmed()).toBe(0);
     await vi.advanceTimersByTimeAsync(5000);
@@ -76,7 +76,7 @@ describe('designs', () => {
 
   it('are not prepared while the user types, but only in their last version', async () => {
     const { workspace, change } = opened();
-    createWarming(workspace, () => true, report);
+    createWarmUp(workspace, () => true, report);
     for (let key = 0; key < 20; key += 1) {
       change('edit');
       await vi.advanceTimersByTimeAsync(2000);
@@ -88,7 +88,7 @@ describe('designs', () => {
 
   it('are prepared at once when the user opens the fault picker', async () => {
     const { workspace } = opened();
-    createWarming(workspace, () => true, report).begin(analysed(clear));
+    createWarmUp(workspace, () => true, report).begin(analysed(clear));
     await vi.advanceTimersByTimeAsync(100);
     expect(warmed()).toBe(1);
   });
@@ -99,7 +99,7 @@ describe('designs', () => {
     ['because of settings', true, clear, 'settings'],
   ] as const)('are not prepared %s', async (_, simulates, findings, cause) => {
     const { workspace, change } = opened(findings);
-    createWarming(workspace, () => simulates, report);
+    createWarmUp(workspace, () => simulates, report);
     change(cause);
     await vi.advanceTimersByTimeAsync(60_000);
     expect(warmed()).toBe(0);
@@ -107,7 +107,7 @@ describe('designs', () => {
 
   it('are not prepared after the server has ended', async () => {
     const { workspace, change } = opened();
-    const warming = createWarming(workspace, () => true, report);
+    const warming = createWarmUp(workspace, () => true, report);
     change('open');
     warming.dispose();
     await vi.advanceTimersByTimeAsync(60_000);
