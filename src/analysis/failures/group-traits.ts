@@ -77,6 +77,7 @@ function hasIndependentNodes(cluster: Cluster): boolean {
   if (cluster.storages.all.some((storage) => isPool(storage) || isZoned(storage))) return false;
   const { replicatedDisks, availabilityGroups, scaleOutRoles, domainControllers } = structureOf(cluster).infrastructure;
   if (replicatedDisks.length + availabilityGroups.length + scaleOutRoles.length > 0) return false;
+  if (structureOf(cluster).infrastructure.withoutClients.size > 0) return false;
   if (domainControllers.length > 0 && domainControllers.every(({ kind }) => kind !== 'server')) return false;
   if (
     servicesOf(cluster).some(({ group, machine }) => machine && !group && disksOfMachine(cluster, machine).length > 0)

@@ -2,7 +2,6 @@
 import { isAtLeast } from '../../language/schema/version';
 import type { Network } from '../../model/elements';
 import { carriesClients } from '../../model/networks';
-import { ofClients } from '../../model/virtual-switches';
 import { formatList } from '../../util/text';
 import {
   beginLiveMigration,
@@ -14,7 +13,17 @@ import {
 import { machineOf, setCutOff } from '../machines/virtual-machine';
 import { placeGroup, recordPlacement, type Placement } from '../placement/placement';
 import { isActive, latestEventOf } from '../questions/groups';
-import { firstLostNetwork, hasNetwork, hasNetworkFaults, inContact, lostProtectedNetwork } from '../questions/networks';
+import {
+  describeMissingNetwork,
+  firstLostNetwork,
+  hasNetwork,
+  hasNetworkFaults,
+  inContact,
+  lostProtectedNetwork,
+  mayLackClients,
+  missingClientNetwork,
+  neverHasClients,
+} from '../questions/networks';
 import { liveObstacle } from '../questions/obstacles';
 import { firstWithProtectedNetworks, ruleDetails } from '../rules';
 import { record, type Engine } from '../state/engine';
@@ -41,11 +50,11 @@ function groupsCutOff({ cutOffMachines, resources }: Engine): ReadonlySet<GroupR
   return new Set(groups.filter((group) => group !== undefined));
 }
 
-/** Returns the groups on nodes that have lost a network which virtual machines may use. */
+/** Returns the groups on nodes that lack a network which virtual machines may use. */
 function groupsOnNodesWithoutNetwork(engine: Engine): readonly GroupRun[] {
   const networks = engine.cluster.networks.all.filter((one) => carriesClients(one) || one.values.virtual_switches);
   return engine.nodeList
-    .filter((node) => firstLostNetwork(engine, [networks], node))
+    .filter((node) => neverHasClients(engine, node) || firstLostNetwork(engine, [networks], node))
     .flatMap(({ groups }) => [...groups]);
 }
 
@@ -71,9 +80,9 @@ export function reviewMachineNetworks(engine: Engine, cause: number): void {
   }
 }
 
-/** Returns the first network that the node has lost and over which clients reach the virtual machine. */
+/** Returns the first network that the node lacks and over which clients reach the virtual machine. */
 function lostClientNetwork(engine: Engine, { part }: ResourceRun, node: NodeRun): Network | undefined {
-  return firstLostNetwork(engine, ofClients(part.networks(engine.cluster)), node);
+  return missingClientNetwork(engine, part.networks(engine.cluster), node);
 }
 
 function namesOf(machines: readonly ResourceRun[]): string {
@@ -155,10 +164,10 @@ function reportCutOff(
     node,
     cause,
     text:
-      why === undefined
-        ? `Clients cannot reach ${names}: ${node} has lost network ${network.name}`
+      why === undefined || neverHasClients(engine, owner)
+        ? `Clients cannot reach ${names}: ${describeMissingNetwork(engine, owner, network)}`
         : `Group ${group.subject.name} stays on ${node} without network ${network.name}: ${why}; clients cannot reach ${names}`,
-    details: ruleDetails['leaves-lost-network'],
+    details: neverHasClients(engine, owner) ? undefined : ruleDetails['leaves-lost-network'],
     sets: cutOffSettings(engine, found, true),
   });
 }
@@ -170,7 +179,7 @@ function reportCutOff(
  */
 export function leaveLostNetwork(engine: Engine, group: GroupRun, retried = 0): void {
   const { owner } = group;
-  if ((!hasNetworkFaults(engine) && engine.cutOffMachines.size === 0) || !owner || group.move) return;
+  if ((!mayLackClients(engine) && engine.cutOffMachines.size === 0) || !owner || group.move) return;
   reconnect(engine, group, owner);
   const running = runningMachines(group);
   // The loss of a client network cuts virtual machines off; that of a protected `network` makes the cluster move them.

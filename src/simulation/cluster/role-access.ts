@@ -5,7 +5,13 @@
 import { formatDuration } from '../../model/duration';
 import { lacksDomain } from '../questions/domain';
 import { latestEventOf } from '../questions/groups';
-import { hasNetworkFaults, lostClientNetworks, reachesOutside } from '../questions/networks';
+import {
+  describeMissingNetwork,
+  mayLackClients,
+  missingClientNetwork,
+  neverHasClients,
+  reachesOutside,
+} from '../questions/networks';
 import { isUp } from '../questions/nodes';
 import { diskOf, isAccessible, pathKey } from '../questions/storage';
 import { ruleDetails, timings } from '../rules';
@@ -90,16 +96,16 @@ function reviewRole(engine: Engine, part: GroupPart): void {
   const group = engine.groups.of(part);
   const { owner } = group;
   const unregistered = nameProblem(engine, group);
-  const network = owner && lostClientNetworks(engine, owner);
-  const text = `${owner?.subject.name ?? ''} has lost network ${network?.name ?? ''}`;
+  const network = owner && missingClientNetwork(engine, [], owner);
+  const text = network && describeMissingNetwork(engine, owner, network);
   const cause = latestEventOf(group, engine.networksChanged);
-  reportProblem(engine, group, network ? { reason: 'cut_off', text, cause } : unregistered);
+  reportProblem(engine, group, text ? { reason: 'cut_off', text, cause } : unregistered);
 }
 
 /** Returns why no node serves the shares of a scale-out file server; undefined if one does. */
 function scaleOutProblem(engine: Engine, group: GroupRun, { volumes }: ScaleOutRole): Problem | undefined {
   const members = engine.nodeList.filter((node) => isUp(node) && group.part.mayOwn[node.position] === 1);
-  if (!members.some((node) => reachesOutside(engine, node)))
+  if (!members.some((node) => !neverHasClients(engine, node) && reachesOutside(engine, node)))
     return { reason: 'cut_off', text: 'they reach none of its nodes', cause: latestCause(engine, group) };
   const disk = volumes.map((key) => diskOf(engine, key)).find((one) => !isAccessible(engine, one))?.subject;
   if (!disk) return nameProblem(engine, group);
@@ -169,7 +175,7 @@ export function reviewRoleAccess(engine: Engine): void {
   for (const role of scaleOutRoles) reviewScaleOut(engine, role);
   if (otherRoles.length === 0) return;
   const { roleAccess, withoutDomain } = engine.infrastructure;
-  const mayHaveProblems = hasNetworkFaults(engine) || withoutDomain.size > 0;
+  const mayHaveProblems = mayLackClients(engine) || withoutDomain.size > 0;
   for (const part of otherRoles) {
     const access = roleAccess.get(part);
     if (mayHaveProblems || access?.reachable === false || access?.isNameUnregistered) reviewRole(engine, part);

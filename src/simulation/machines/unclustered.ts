@@ -1,7 +1,7 @@
 /** Virtual machines outside any group. They stay on their host, and the cluster does not monitor them. */
 import { machineMb } from '../../model/memory';
-import { networksBySwitch, ofClients } from '../../model/virtual-switches';
-import { firstLostNetwork, hasNetworkFaults } from '../questions/networks';
+import { networksBySwitch } from '../../model/virtual-switches';
+import { describeMissingNetwork, mayLackClients, missingClientNetwork } from '../questions/networks';
 import { freeMb, isUp, uncommittedMb } from '../questions/nodes';
 import { memoryObstacle, processorsObstacle } from '../questions/obstacles';
 import { lostLocalDisk } from '../questions/storage';
@@ -52,16 +52,14 @@ export function followLocalDisks(engine: Engine): void {
  * its networks.
  */
 function followLocalNetwork(engine: Engine, { run, host, active, starting }: LocalMachine, cause: number): void {
-  const runs = active && !starting && hasNetworkFaults(engine);
-  const network = runs
-    ? firstLostNetwork(engine, ofClients(networksBySwitch(engine.cluster, run.machine)), host)
-    : undefined;
+  const runs = active && !starting && mayLackClients(engine);
+  const network = runs ? missingClientNetwork(engine, networksBySwitch(engine.cluster, run.machine), host) : undefined;
   if (engine.cutOffMachines.has(run) === (network !== undefined)) return;
   const sets = setCutOff(engine, run, network !== undefined);
   if (sets.length === 0) return;
   const { name } = run.subject;
   const text = network
-    ? `Clients cannot reach ${name}: its host ${host.subject.name} has lost network ${network.name}`
+    ? `Clients cannot reach ${name}: its host ${describeMissingNetwork(engine, host, network)}`
     : `Clients can reach ${name} again: ${host.subject.name} has the network`;
   const { subject } = run;
   engine.clientAccessChanged = record(engine, {

@@ -4,6 +4,7 @@ import { isAtLeast } from '../../language/schema/version';
 import type { Network } from '../../model/elements';
 import { attachments, heartbeatNetworks } from '../../model/heartbeats';
 import { carriesClients, carriesHeartbeats, isConnected } from '../../model/networks';
+import { ofClients } from '../../model/virtual-switches';
 import type { Rejection } from '../../run/trace';
 import { firstWithProtectedNetworks, type RuleId } from '../rules';
 import type { Engine } from '../state/engine';
@@ -149,8 +150,8 @@ export function hasNetwork(engine: Engine, node: NodeRun, network: Network): boo
 export function clientLoss(engine: Engine, node: NodeRun, network: Network): NetworkLoss | undefined {
   const loss = lossOf(engine, node, network);
   if (loss !== undefined || !hasNetworkFaults(engine)) return loss;
-  const ofClients = engine.cluster.networks.all.filter(carriesClients);
-  const networksOf = (other: NodeRun): readonly Network[] => ofClients.filter((one) => isConnected(other.node, one));
+  const forClients = engine.cluster.networks.all.filter(carriesClients);
+  const networksOf = (other: NodeRun): readonly Network[] => forClients.filter((one) => isConnected(other.node, one));
   const partners = engine.nodeList
     .filter((other) => other !== node && isUp(other) && inContact(engine, node, other))
     .filter((other) => networksOf(other).length > 0);
@@ -185,6 +186,36 @@ export function firstLostNetwork(
     if (lost) return lost;
   }
   return undefined;
+}
+
+/** Checks whether clients may be unable to reach some node: after a network fault, or by design. */
+export function mayLackClients(engine: Engine): boolean {
+  return hasNetworkFaults(engine) || engine.structure.infrastructure.withoutClients.size > 0;
+}
+
+/** Checks whether the adapters of a node lead to no client network even without a fault. */
+export function neverHasClients({ structure }: Engine, { node }: NodeRun): boolean {
+  return structure.infrastructure.withoutClients.has(node.key);
+}
+
+/**
+ * Returns a network that clients need and that the node has lost or never had. `networks` are those of each virtual
+ * switch of a virtual machine; a role has none.
+ */
+export function missingClientNetwork(
+  engine: Engine,
+  networks: readonly (readonly Network[])[],
+  node: NodeRun,
+): Network | undefined {
+  const needed = networks.length > 0 ? networks.flat() : engine.cluster.networks.all;
+  const absent = neverHasClients(engine, node) ? needed.find(carriesClients) : undefined;
+  return absent ?? firstLostNetwork(engine, ofClients(networks), node);
+}
+
+/** Returns `HV-01 has lost network LAN`, or that the node never had a way to clients. */
+export function describeMissingNetwork(engine: Engine, node: NodeRun, network: Network): string {
+  const lack = neverHasClients(engine, node) ? 'no adapter that leads to clients' : `lost network ${network.name}`;
+  return `${node.subject.name} has ${lack}`;
 }
 
 /**

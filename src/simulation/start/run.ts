@@ -8,12 +8,13 @@ import { recordGuest, type EventDraft, type OnEvent, type PropertyUpdate } from 
 import { propertyIndex, CurrentState, type ClusterState } from '../../run/state';
 import { subjectOf, type Subject } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
+import { reviewMachineNetworks } from '../cluster/client-networks';
 import { consequences } from '../consequences';
 import { retryLater } from '../groups/restart-policy';
 import { placeStrandedGroups } from '../groups/stranded';
 import { placeWaitingGroups, waitingSettings } from '../groups/waiting';
 import { nlbRun, nlbSettings } from '../guests/nlb-cluster';
-import { reportMissingCapacity } from '../machines/unclustered';
+import { followLocalNetworks, reportMissingCapacity } from '../machines/unclustered';
 import { updateReservation } from '../placement/reservations';
 import { derivedState } from '../questions/groups';
 import { lostLocalDisk } from '../questions/storage';
@@ -182,11 +183,17 @@ function addNestedClusters(engine: Engine, { initial, guests }: Prepared, shared
   engine.guests.takeAffected();
 }
 
-/** Plans checks at 0 ms that no event would lead to: of the witness share, and of disks outside any group. */
+/** Plans checks at 0 ms that no event would lead to: of the witness share, of disks outside any group, and of nodes without clients. */
 function planFirstChecks(engine: Engine, { watchers, lacksDisks }: Prepared): void {
   if ([...watchers.values()].some(({ witness }) => witness)) {
     schedule(engine, 0, { class: 'quorum' }, () => {
       engine.witnessServerChanged = true;
+    });
+  }
+  if (engine.structure.infrastructure.withoutClients.size > 0) {
+    schedule(engine, 0, { class: 'membership' }, () => {
+      reviewMachineNetworks(engine, 0);
+      followLocalNetworks(engine, 0);
     });
   }
   if (lacksDisks) {

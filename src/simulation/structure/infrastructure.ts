@@ -2,7 +2,7 @@
  * What all runs of a design share about its optional parts: cabling, storage paths, replicas and domain controllers. In
  * a design without them every list is empty.
  */
-import { Connectivity, hasAdapters } from '../../model/cabling';
+import { Connectivity, hasAdapters, nodesWithoutClients } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { isOtherRole, type Switch } from '../../model/elements';
 import type { ClusterNode, Disk, Network, Replica, Server, Storage, VirtualMachine } from '../../model/elements';
@@ -35,6 +35,8 @@ export interface Infrastructure {
   readonly connectivity: Connectivity;
   /** By the position of the node: the client networks that lead to the outside. Only in a design with adapters. */
   readonly clientNetworks: readonly (readonly Network[])[];
+  /** The keys of the nodes whose adapters lead to no client network, although those of other nodes do. */
+  readonly withoutClients: ReadonlySet<string>;
   /** Storages that name their networks. A pool is not among them: its traffic can use any cluster network. */
   readonly storagesWithPaths: readonly Storage[];
   readonly replicatedDisks: readonly ReplicatedDisk[];
@@ -106,6 +108,7 @@ export function infrastructureOf(
     clientNetworks: nodes.map((node) =>
       forClients.filter((network) => isConnected(node, network) && connectivity.reachesOutside(node, network)),
     ),
+    withoutClients: new Set(nodesWithoutClients(cluster).map(({ key }) => key)),
     storagesWithPaths: cluster.storages.all.filter((storage) => storage.values.networks?.length && !isPool(storage)),
     replicatedDisks: replicatedDisksOf(cluster),
     availabilityGroups: groups.filter(({ availabilityGroup }) => availabilityGroup !== undefined),

@@ -20,6 +20,7 @@ import {
   twoPaths,
   virtualDomain,
 } from '../../simulation/infrastructure-designs';
+import { runOf } from '../../simulation/support';
 import { clusterOf, designOf } from '../../support/design';
 import { cabledDesign, edited } from '../../support/infrastructure';
 
@@ -58,6 +59,35 @@ describe('verify', () => {
 
   it('does not judge the switches of an iSCSI storage that names no networks', () => {
     expect(verified(pathsUnknown, ['switch'], 2).untested.map(({ faults }) => names(faults))).toEqual(['SAN1 + SAN2']);
+  });
+});
+
+describe('a node without an adapter that leads to clients', () => {
+  const design = (service: string): string => `cluster C { version = "2022"  quorum { witness = "cloud" } }
+switch ToR
+network LAN { virtual_switches = [External] }
+network Heartbeat { role = cluster }
+node A { memory = 64GB  adapter NIC1 { switch = ToR  networks = [LAN, Heartbeat] } }
+node B { memory = 64GB  adapter NIC1 { switch = ToR  networks = [Heartbeat] } }
+${service}`;
+
+  it.each([
+    ['group VM { owner = A  virtual_machine VM { memory = 4GB } }', []],
+    ['group VM { owner = B  virtual_machine VM { memory = 4GB } }', ['VM: cut_off']],
+    ['group VM { owner = B  virtual_machine VM { memory = 4GB  virtual_switches = [External] } }', ['VM: cut_off']],
+    ['virtual_machine VM { host = B  memory = 4GB }', ['VM: cut_off']],
+    ['group App { owner = B  generic_service Spooler }', ['App: cut_off']],
+  ])('with %s, %j is down even without a failure', (service, expected) => {
+    const { down, whyDown, run } = new FailureSimulator(clusterOf(design(service))).atRest;
+    expect(down.map((one) => `${one.name}: ${whyDown(one)}`)).toEqual(expected);
+    const reports = run.events.filter(({ text }) => text.endsWith('B has no adapter that leads to clients'));
+    expect(reports.map(({ cause }) => cause)).toEqual(expected.map(() => null));
+  });
+
+  it('no longer keeps clients from a virtual machine that has moved away', () => {
+    const cluster = clusterOf(design('group VM { owner = B  virtual_machine VM { memory = 4GB } }'));
+    const { outages } = runOf(cluster, ['1m move group VM to A']);
+    expect(outages.map(({ from_ms, to_ms }) => [from_ms, to_ms !== null])).toEqual([[0, true]]);
   });
 });
 
