@@ -78,7 +78,7 @@ import { workloadUnmonitored } from './rules/vm/workload-unmonitored';
 import { nodeOvercommitted } from './rules/capacity/node-overcommitted';
 import { idleReserve } from './rules/capacity/idle-reserve';
 import { unevenLoad } from './rules/capacity/uneven-load';
-import { processors } from './rules/capacity/processors';
+import { tooManyVirtualProcessors } from './rules/capacity/processors';
 import { brokenAtStart } from './rules/affinity/broken-at-start';
 import { unsatisfiable } from './rules/affinity/unsatisfiable';
 import { familyTogether } from './rules/affinity/family-together';
@@ -193,7 +193,7 @@ export const rules: readonly Rule[] = [
   nodeOvercommitted,
   idleReserve,
   unevenLoad,
-  processors,
+  tooManyVirtualProcessors,
   unsatisfiable,
   brokenAtStart,
   familyTogether,

@@ -7,7 +7,7 @@ import type { Adapter, ClusterNode } from '../model/elements';
 import type { MiscabledPaths } from '../model/single-paths';
 import { shortListOf } from '../util/text';
 import { insertStatements, setAttribute } from './edits/text';
-import { headerOf } from './queries/syntax';
+import { blockHeaderOf } from './queries/syntax';
 import type { Found } from './rule';
 
 /** Maximum number of nodes to name in a message. */
@@ -53,8 +53,8 @@ export function wrongCableFindings(
         : ` ${formatNodes(models)} ${models.length > 1 ? 'have their' : 'has its'} ${adapter.name} on ${proposed.name}.`;
     return {
       message: `${adapters.length > 2 ? 'All' : 'Both'} ${purpose} adapters of ${nodes} are on switch ${current.name}. If ${current.name} fails, ${describeEffect(nodes, group.length > 1)}.${others}`,
-      place: headerOf(adapter),
-      related: [{ place: headerOf(current), message: `Switch ${current.name} is declared here.` }],
+      place: blockHeaderOf(adapter),
+      related: [{ place: blockHeaderOf(current), message: `Switch ${current.name} is declared here.` }],
       fixes: [reconnect(cluster, group)],
     };
   });

@@ -87,7 +87,7 @@ export function pathTimeoutMs(node: ClusterNode, storage: Storage): number {
 const outside = 0;
 
 /**
- * What is connected while some switches and adapters are down. It knows only the cabling: the caller accounts for
+ * Answers which devices are connected while some switches and adapters are down. It knows only the cabling: the caller accounts for
  * failed nodes, networks and servers. A network that no adapter lists is always connected. Create a new instance
  * whenever `isDown` changes.
  */
@@ -154,7 +154,7 @@ export class Connectivity {
     return segment !== undefined && this.#throughAdapters(node, network, (one) => this.#segmentOf(one) === segment);
   }
 
-  /** Checks whether a switch works and has a way to the outside. */
+  /** Checks whether a switch works and has a path to the outside. */
   leadsOutside({ key }: Switch): boolean {
     return this.#segments.get(key) === outside;
   }

@@ -138,7 +138,7 @@ export function groupOfDisk(cluster: Cluster, disk: Disk): Group | undefined {
 }
 
 /** Files of a virtual machine with their paths as written: its disks, and the parents of differencing disks. */
-export function filesOf(
+export function machineFilePaths(
   machine: VirtualMachine,
 ): readonly { readonly path: string; readonly role: 'vhd' | 'parent' }[] {
   return ofEach(machine.vhds, (vhd) => [
@@ -153,7 +153,7 @@ export function filesOf(
  */
 export function disksOfMachine(cluster: Cluster, machine: VirtualMachine): readonly Disk[] {
   const found = new Set<Disk>();
-  for (const { path } of filesOf(machine)) {
+  for (const { path } of machineFilePaths(machine)) {
     const resolution = resolveInGroup(cluster, path, machine.group);
     if (resolution.kind === 'volume') found.add(resolution.disk);
   }

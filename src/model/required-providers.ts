@@ -33,7 +33,7 @@ const needsOfTypes: ReadonlyMap<string, readonly Provider[]> = new Map([
 ]);
 
 /** Returns the providers on which a resource must depend because of its type. */
-export function needsOf(resource: Resource): readonly Provider[] {
+export function requiredProvidersOf(resource: Resource): readonly Provider[] {
   if (resource.kind !== 'resource') return needsOfKinds[resource.kind] ?? [];
   return needsOfTypes.get(resource.values.type?.toLowerCase() ?? '') ?? [];
 }

@@ -2,7 +2,7 @@
 
 import type { Cluster } from './cluster';
 import type { Disk, Server, VirtualMachine } from './elements';
-import { disksOfMachine, filesOf } from './owners';
+import { disksOfMachine, machineFilePaths } from './owners';
 import { resolvePath } from './paths';
 
 /** Number of parts in a path `\\server\share`: two empty ones, the server and the share. */
@@ -28,7 +28,7 @@ export function shareOfPath({ disks, paths }: Cluster, path: string): Disk | und
  * and file shares.
  */
 export function sharedDisksOf(cluster: Cluster, machine: VirtualMachine): readonly string[] {
-  const shares = filesOf(machine)
+  const shares = machineFilePaths(machine)
     .filter(({ path }) => resolvePath(cluster, path).kind === 'share')
     .map(({ path }) => shareOfPath(cluster, path))
     .filter((disk) => disk !== undefined);
@@ -38,7 +38,7 @@ export function sharedDisksOf(cluster: Cluster, machine: VirtualMachine): readon
 
 /** Returns the names of the computers whose file shares, declared or not, hold files of the machine. */
 export function shareHostsOf(cluster: Cluster, machine: VirtualMachine): readonly string[] {
-  return filesOf(machine).flatMap(({ path }) => {
+  return machineFilePaths(machine).flatMap(({ path }) => {
     const found = resolvePath(cluster, path);
     return found.kind === 'share' ? [found.server] : [];
   });

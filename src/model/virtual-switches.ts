@@ -43,7 +43,7 @@ export function usesClientNetworks(cluster: Cluster, group: Group): boolean {
  * Returns a function that finds the nodes that lack a virtual switch of a group, or a client network for it. Its
  * declared owner is never among them.
  */
-export function unpluggedFinder(
+export function createMissingSwitchFinder(
   cluster: Cluster,
   nodes: readonly ClusterNode[],
 ): (group: Group) => ReadonlySet<string> {

@@ -48,7 +48,7 @@ export function unique<T>(all: readonly T[], key: (one: T) => unknown): T[] {
  * Copies an array to one of exactly its length. Arrays that grew with `push` or `filter` reserve memory for sixteen
  * more entries, which is a sixth of the memory of a large design.
  */
-export function fitted<T>(row: readonly T[]): readonly T[] {
+export function trimmedToLength<T>(row: readonly T[]): readonly T[] {
   return row.length === 0 ? none : row.slice();
 }
 

@@ -1,3 +1,5 @@
+/** Generates small correct designs, and errors to insert into them, for property tests. */
+
 import fc from 'fast-check';
 
 /** Parameters of a small correct design, whose groups have a disk and a virtual machine each. */

@@ -67,7 +67,7 @@ const more = (size: string): string => `${String(Number.parseInt(size, 10) + 1)}
 
 /** Returns designs that reach a limit of a release, and designs that exceed it. */
 function designsOf(version: Version): readonly (readonly [string, string, string])[] {
-  const { nodes: mostNodes, poolServers, machinesOnHost, memory, processors } = limits[version];
+  const { nodes: maxNodes, poolServers, machinesOnHost, memory, processors } = limits[version];
   const generations = ([1, 2] as const).flatMap((generation) => {
     const bytes = memory[generation];
     const count = processors[generation];
@@ -98,7 +98,7 @@ function designsOf(version: Version): readonly (readonly [string, string, string
           ],
         ];
   return [
-    [`${String(mostNodes)} nodes`, nodes(mostNodes), nodes(mostNodes + 1)],
+    [`${String(maxNodes)} nodes`, nodes(maxNodes), nodes(maxNodes + 1)],
     [
       `${String(machinesOnHost)} virtual machines on a host`,
       machinesOnOneHost(machinesOnHost),

@@ -17,12 +17,12 @@ import { ruleExamples } from '../support/rule-pages';
 function foundElsewhere(text: string): readonly string[] {
   const design = checkedOf(readDesign([createDocument('a', text)]));
   return design.bound.flatMap((bound) => {
-    const asked = checksFor(bound);
-    const askedFacts = asked.facts.flat().map(({ name }) => name);
-    const rulesLeftOut = rules.filter((rule) => 'check' in rule && !asked.rules.includes(rule));
+    const checks = checksFor(bound);
+    const applicableFacts = checks.facts.flat().map(({ name }) => name);
+    const rulesLeftOut = rules.filter((rule) => 'check' in rule && !checks.rules.includes(rule));
     const factsLeftOut = factTables
       .flatMap((table) => Object.entries(table))
-      .filter(([name]) => !askedFacts.includes(name));
+      .filter(([name]) => !applicableFacts.includes(name));
     return [
       ...rulesLeftOut.flatMap((rule) => ('check' in rule && rule.check(bound, design).length > 0 ? [rule.code] : [])),
       ...factsLeftOut.flatMap(([name, fact]) => (fact.collect(bound, design).length > 0 ? [name] : [])),

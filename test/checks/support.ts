@@ -1,3 +1,5 @@
+/** Helpers that the tests of rules and fixes share. */
+
 import { checkDesign } from '../../src/checks/check';
 import { applyEdits, fixAll } from '../../src/checks/fix';
 import type { Finding, Fix, Place } from '../../src/language/declaration';

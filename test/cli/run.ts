@@ -1,3 +1,5 @@
+/** Runs commands in the test process, with temporary files. */
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -83,8 +83,8 @@ describe('breakpoints on lines', () => {
     lines({ line: at('group "VM2"'), logMessage: 'now on {owner}, {state}, {HostA.state} {nonsense}' });
     expect(stops()).toEqual([]);
     const output = session.events('output').map(({ body }) => body.output);
-    const said = output.findIndex((line) => line.endsWith('now on HostB, online, down {nonsense}\n'));
-    expect(output.slice(said - 1, said + 1)).toEqual([
+    const logIndex = output.findIndex((line) => line.endsWith('now on HostB, online, down {nonsense}\n'));
+    expect(output.slice(logIndex - 1, logIndex + 1)).toEqual([
       '26.5 s  Group VM2 is online on HostB\n',
       '26.5 s  now on HostB, online, down {nonsense}\n',
     ]);

@@ -1,3 +1,5 @@
+/** Helpers for debug sessions on an example design. */
+
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { afterEach, beforeEach, expect } from 'vitest';
 import { twoNodes, lineOf } from '../server/two-nodes-2008';

@@ -15,19 +15,19 @@ const [scenario] = cluster.scenarios.all;
 if (!scenario) throw new Error('The design has no scenario.');
 const run = simulate(cluster, inputOfScenario(scenario));
 const history = historyOf(run);
-const things = declarationIndexOf(cluster);
+const declarations = declarationIndexOf(cluster);
 
 /** The step at which group VM2 is online on HostB again. */
 const step = run.events.findIndex(({ text }) => text === 'Group VM2 is online on HostB') + 1;
-const moment: ObservedStep = {
+const observed: ObservedStep = {
   cluster,
-  declarations: things,
+  declarations: declarations,
   state: history.at(step),
   time_ms: run.events[step - 1]?.time_ms ?? 0,
   subject: { kind: 'group', name: 'VM2' },
 };
 
-function valueOf(text: string, at = moment): string {
+function valueOf(text: string, at = observed): string {
   const parsed = parseExpression(text);
   if ('problem' in parsed) return parsed.problem;
   const result = evaluate(at, parsed.expression);
@@ -124,8 +124,8 @@ describe('an expression', () => {
     );
     const pieced = fc.array(words, { maxLength: 12 }).map((all) => all.join(' '));
     fc.assert(
-      fc.property(fc.oneof(fc.string(), pieced), fc.boolean(), (text, isAtThing) => {
-        const at = isAtThing ? moment : { ...moment, subject: undefined };
+      fc.property(fc.oneof(fc.string(), pieced), fc.boolean(), (text, hasSubject) => {
+        const at = hasSubject ? observed : { ...observed, subject: undefined };
         expect(typeof valueOf(text, at)).toBe('string');
       }),
     );

@@ -34,11 +34,11 @@ describe('addresses', () => {
 
 describe('the elements of a design', () => {
   const document = documentOf(twoNodes);
-  const things = declarationIndexOf(readDesign([document]).cluster);
+  const declarations = declarationIndexOf(readDesign([document]).cluster);
 
   function at(text: string): string | undefined {
     const { declaration, offset } = document.spotAt(document.positionAt(twoNodes.indexOf(text)));
-    const found = things.at(declaration, offset)?.subject;
+    const found = declarations.at(declaration, offset)?.subject;
     return found && `${found.kind} ${found.name}`;
   }
 
@@ -63,6 +63,6 @@ describe('the elements of a design', () => {
     ['HostA', undefined, 'node'],
     ['HostA', 'disk', undefined],
   ])('%s (%s) means a %s', (name, kind, found) => {
-    expect(things.named(name, kind)?.subject.kind).toBe(found);
+    expect(declarations.named(name, kind)?.subject.kind).toBe(found);
   });
 });

@@ -1,3 +1,5 @@
+/** A synchronous client of the debug adapter, for tests. */
+
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { normalizeAddress } from '../../src/debug/declarations';
 import type { Playback, PausedStep, SimulatedDesign } from '../../src/debug/playback';
@@ -72,7 +74,7 @@ export interface SessionClient {
   dispose(): void;
 }
 
-function designOf(text: string, version: number, unclear: readonly string[]): SimulatedDesign {
+function designOf(text: string, version: number, blockingErrors: readonly string[]): SimulatedDesign {
   const document = createDocument(uri, text);
   return {
     uri,
@@ -80,7 +82,7 @@ function designOf(text: string, version: number, unclear: readonly string[]): Si
     cluster: readDesign([document]).cluster,
     documents: [document],
     findings: [],
-    blockingErrors: unclear,
+    blockingErrors: blockingErrors,
     locate: (place) => {
       const range = document.rangeOf(place);
       return range && { uri, range };
@@ -94,11 +96,11 @@ function designOf(text: string, version: number, unclear: readonly string[]): Si
 
 /** Optional conditions of a test. */
 export interface Surroundings {
-  readonly unclear?: readonly string[];
+  readonly blockingErrors?: readonly string[];
   /** The runs of other sessions, by session id. */
   readonly others?: Readonly<Record<string, () => Playback | undefined>>;
   /** If set, postponed work is collected here and not done. */
-  readonly held?: (() => void)[];
+  readonly postponed?: (() => void)[];
   /** The run of the only saved trace. */
   readonly saved?: Run;
 }
@@ -106,18 +108,20 @@ export interface Surroundings {
 /** Creates a session for a design. `textNow` returns the text of the design each time a run starts. */
 export function sessionOver(
   textNow: () => string,
-  { unclear = [], others = {}, held, saved }: Surroundings = {},
+  { blockingErrors = [], others = {}, postponed, saved }: Surroundings = {},
 ): SessionClient {
   const presented: (PausedStep | undefined)[] = [];
   const reported: string[] = [];
   let version = 0;
   const session = new SimulationSession({
     open: (program) =>
-      normalizeAddress(program) === normalizeAddress(uri) ? designOf(textNow(), (version += 1), unclear) : undefined,
+      normalizeAddress(program) === normalizeAddress(uri)
+        ? designOf(textNow(), (version += 1), blockingErrors)
+        : undefined,
     playbackOf: (other) => others[other]?.(),
     savedRun: () => saved,
     defer: (work) => {
-      if (held) held.push(work);
+      if (postponed) postponed.push(work);
       else work();
     },
     present: (presentation) => presented.push(presentation),

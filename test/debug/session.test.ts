@@ -204,22 +204,22 @@ describe('stepping', () => {
   it('reaches the same step forwards and backwards', () => {
     const forwards = sessionOver(() => text);
     forwards.start({ ...scenario, stopOnEntry: true });
-    const moments = [forwards.scope('Groups')];
+    const scopesByStep = [forwards.scope('Groups')];
     const names = [forwards.frames()[0]?.name];
     while (forwards.presented.at(-1)?.step !== forwards.presented.at(-1)?.steps) {
       names.push(forwards.move('stepIn'));
-      moments.push(forwards.scope('Groups'));
+      scopesByStep.push(forwards.scope('Groups'));
     }
     forwards.dispose();
     session.start({ ...scenario, stopOnEntry: true });
     fc.assert(
       fc.property(fc.array(fc.constantFrom('stepIn', 'stepBack', 'stepOut' as const), { maxLength: 30 }), (moves) => {
         for (const move of moves) {
-          if (move !== 'stepBack' && session.presented.at(-1)?.step === moments.length - 1) continue;
+          if (move !== 'stepBack' && session.presented.at(-1)?.step === scopesByStep.length - 1) continue;
           session.move(move);
           const step = session.presented.at(-1)?.step ?? -1;
           expect(session.frames()[0]?.name).toBe(names[step]);
-          expect(session.scope('Groups')).toEqual(moments[step]);
+          expect(session.scope('Groups')).toEqual(scopesByStep[step]);
         }
       }),
       { numRuns: 30 },

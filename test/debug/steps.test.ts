@@ -27,18 +27,18 @@ function name(): string | undefined {
 
 describe('a launch', () => {
   it('is refused with all errors of the design', () => {
-    const unclear = ['Line 3: no such node.', 'Line 9: a brace is missing.'];
-    const other = sessionOver(() => twoNodes, { unclear });
+    const blockingErrors = ['Line 3: no such node.', 'Line 9: a brace is missing.'];
+    const other = sessionOver(() => twoNodes, { blockingErrors });
     other.ask('initialize');
     const { message } = other.ask('launch', { program: uri, ...failHostA });
-    for (const one of unclear) expect(message).toContain(one);
+    for (const one of blockingErrors) expect(message).toContain(one);
     expect(other.ask('stackTrace', { threadId: 1 }).message).toBe('The simulation has not been started.');
     other.dispose();
   });
 
   it('of a design with many errors names the first and how many more there are', () => {
     const other = sessionOver(() => twoNodes, {
-      unclear: Array.from({ length: 25 }, (_, line) => `Line ${line}: wrong.`),
+      blockingErrors: Array.from({ length: 25 }, (_, line) => `Line ${line}: wrong.`),
     });
     other.ask('initialize');
     const { message } = other.ask('launch', { program: uri, ...failHostA });
@@ -118,12 +118,12 @@ describe('going to a step', () => {
   it('takes any number of events, and stops at the end of the run', () => {
     session.start(failHostA);
     const steps = session.playback()?.steps;
-    for (const [asked, reached] of [
+    for (const [requested, reached] of [
       [0, 0],
       [7, 7],
       [1_000_000, steps],
     ] as const) {
-      session.ask('goToStep', { step: asked });
+      session.ask('goToStep', { step: requested });
       expect(session.playback()?.step).toBe(reached);
       expect(stop()?.reason).toBe('goto');
     }
@@ -173,8 +173,10 @@ describe('the text of the design', () => {
     session.noteTextChange();
     session.noteTextChange();
     expect(session.events(textChangedEvent)).toMatchObject([{ body: { uri } }]);
-    const said = session.events('output').map(({ body }) => body.output);
-    expect(said).toEqual(['The design has changed since this run started. Restart to use the current design.\n']);
+    const consoleLines = session.events('output').map(({ body }) => body.output);
+    expect(consoleLines).toEqual([
+      'The design has changed since this run started. Restart to use the current design.\n',
+    ]);
     session.ask('restart');
     session.noteTextChange();
     expect(session.events(textChangedEvent)).toHaveLength(1);
@@ -277,23 +279,23 @@ describe('a large cluster', () => {
   });
 
   it('is simulated in slices, reports progress, and can be canceled', () => {
-    const held: (() => void)[] = [];
+    const postponed: (() => void)[] = [];
     const names = readNames(generateDesign(8, 400));
     const faults = names.flatMap((node, hour) => [
       `${hour}h fail node ${node}`,
       `${hour * 60 + 30}m repair node ${node}`,
     ]);
-    const other = sessionOver(() => generateDesign(8, 400), { held });
+    const other = sessionOver(() => generateDesign(8, 400), { postponed });
     other.send('initialize', { supportsProgressReporting: true });
     other.send('launch', { program: uri, faults });
     expect(other.answered('launch')).toBeUndefined();
     expect(other.events('progressStart')).toMatchObject([{ body: { title: 'Simulating', cancellable: true } }]);
-    held.shift()?.();
+    postponed.shift()?.();
     expect(other.events('progressUpdate')).toHaveLength(1);
     other.send('cancel', { progressId: 'run 1' });
     expect(other.answered('launch')).toMatchObject({ success: false, message: 'The simulation was canceled.' });
     expect(other.events('progressEnd')).toHaveLength(1);
-    while (held.length > 0) held.shift()?.();
+    while (postponed.length > 0) postponed.shift()?.();
     expect(other.events('terminated')).toEqual([]);
     other.dispose();
   });

@@ -14,7 +14,7 @@ disk Bare { storage = S  volume { guid = "{AAAA-1}"  guid_on B = ["{bbbb-2}", "c
 disk OnLocal { storage = S  volume "D:\\Mount" }
 `);
 
-function said(resolution: Resolution): string {
+function formatResolution(resolution: Resolution): string {
   switch (resolution.kind) {
     case 'volume':
       return [resolution.disk.name, resolution.by, resolution.onlyOn].filter((part) => part !== undefined).join(' ');
@@ -50,7 +50,7 @@ describe('a path resolves to the longest volume path that ends at a backslash', 
     ['\\\\server\\share\\VM\\a.vhdx', 'share server share'],
     ['', 'unknown '],
   ])('%s: %s', (path, expected) => {
-    expect(said(resolvePath(cluster, path))).toBe(expected);
+    expect(formatResolution(resolvePath(cluster, path))).toBe(expected);
   });
 });
 
@@ -93,6 +93,6 @@ virtual_machine V { memory = 1GB  configuration_path = "G:/V/v.xml"  vhd "G:/Mou
     expect(machine?.values.configuration_path?.text).toBe('G:\\V\\v.xml');
     const [file] = machine?.vhds ?? [];
     expect([file?.name, file?.values.parent?.text]).toEqual(['G:\\Mounts\\Data\\a.vhd', '\\\\server\\share\\a.vhd']);
-    expect(said(resolvePath(written, file?.name ?? ''))).toBe('Data mount_point');
+    expect(formatResolution(resolvePath(written, file?.name ?? ''))).toBe('Data mount_point');
   });
 });

@@ -5,7 +5,7 @@ import { createDesignReader, readDesign } from '../../src/model/design';
 import { isDiskResource, type Resource } from '../../src/model/elements';
 import type { Dependency } from '../../src/model/values';
 
-const ground = `cluster C { version = "2022"  quorum { witness = Witness } }
+const baseDesign = `cluster C { version = "2022"  quorum { witness = Witness } }
 node A { memory = 64GB }
 storage SAN { }
 storage NAS { kind = smb }
@@ -21,22 +21,22 @@ disk Third { storage = Other  volume "T:" }
 disk VM1 { storage = SAN  volume "V:" }
 `;
 
-function say(expression: Dependency | undefined): string {
+function formatDependency(expression: Dependency | undefined): string {
   if (!expression) return '-';
   return expression.kind === 'resource'
     ? expression.ref.name
-    : expression.operands.map(say).join(` ${expression.kind} `);
+    : expression.operands.map(formatDependency).join(` ${expression.kind} `);
 }
 
-function sayResource(resource: Resource): string {
+function formatResource(resource: Resource): string {
   const { name, values, isImplied } = resource;
   const path = resource.kind === 'virtual_machine_configuration' ? ` at ${resource.values.path?.text ?? '-'}` : '';
   const disk = isDiskResource(resource) && resource.disk.name !== name ? ` of ${resource.disk.name}` : '';
-  return `${isImplied === true ? '+ ' : ''}${name}${disk}${path} <- ${say(values.depends_on)}`;
+  return `${isImplied === true ? '+ ' : ''}${name}${disk}${path} <- ${formatDependency(values.depends_on)}`;
 }
 
 function resourcesOf({ groups }: Cluster, group: string): readonly string[] {
-  return (groups.get(group)?.resources ?? []).map(sayResource);
+  return (groups.get(group)?.resources ?? []).map(formatResource);
 }
 
 const vm = (inner: string, name = 'VM1'): string => `virtual_machine ${name} { memory = 1GB  ${inner} }`;
@@ -84,12 +84,12 @@ describe('a virtual machine in the short form', () => {
     ['depends_on is written', vm('vhd "F:\\a.vhdx"  depends_on = LUN1'), ['VM1 <- LUN1']],
     ['configuration is written, perhaps misspelt', vm('vhd "F:\\a.vhdx"  configuraton = C'), ['VM1 <- -']],
   ])('implies the resources that the wizard creates: %s', (_, resources, expected) => {
-    const { cluster } = readDesign([createDocument('a', `${ground}group G { ${resources} }\n`)]);
+    const { cluster } = readDesign([createDocument('a', `${baseDesign}group G { ${resources} }\n`)]);
     expect(resourcesOf(cluster, 'g')).toEqual(expected);
   });
 
   it('leaves a disk in the first group that needs it, and avoids declared names', () => {
-    const text = `${ground}group G { ${vm('vhd "F:\\a.vhdx"')} }
+    const text = `${baseDesign}group G { ${vm('vhd "F:\\a.vhdx"')} }
 group H { ${vm('vhd "F:\\b.vhdx"', 'VM2')} }
 group I { generic_service "VM2 Configuration" }
 `;
@@ -107,7 +107,7 @@ group I { generic_service "VM2 Configuration" }
     ['an earlier group takes the disk', 'group G { ', 'group G { physical_disk LUN1 '],
     ['a written resource takes the name', 'generic_service S', 'generic_service "VM2 Configuration"'],
   ])('is updated when another declaration changes: %s', (_, from, to) => {
-    const text = `${ground}group G { generic_service S }\ngroup H { ${vm('vhd "F:\\b.vhdx"', 'VM2')} }\n`;
+    const text = `${baseDesign}group G { generic_service S }\ngroup H { ${vm('vhd "F:\\b.vhdx"', 'VM2')} }\n`;
     const reader = createDesignReader();
     const document = createDocument('a', text);
     const before = resourcesOf(reader.read([document]).cluster, 'h');

@@ -3,7 +3,7 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { machineMb } from '../../model/memory';
 import { nodesThatCanTake } from '../../model/owners';
-import { unpluggedFinder } from '../../model/virtual-switches';
+import { createMissingSwitchFinder } from '../../model/virtual-switches';
 import type { TimedAction } from '../../run/input';
 import { endState } from '../../run/state';
 import type { Fault } from '../failures/faults';
@@ -40,7 +40,7 @@ export interface CapacityLimit {
  */
 function tooFull(cluster: Cluster, group: Group, free: readonly FreeMemory[]): readonly FreeMemory[] {
   const able = new Set(nodesThatCanTake(cluster, group));
-  const unplugged = unpluggedFinder(cluster, cluster.nodes.all)(group);
+  const unplugged = createMissingSwitchFinder(cluster, cluster.nodes.all)(group);
   return free.filter(({ node, mb }) => mb < groupMb(group) && able.has(node) && !unplugged.has(node.key));
 }
 

@@ -1,7 +1,7 @@
 /** Groups and nodes without their names, so that equivalent moves are simulated only once. */
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, isVirtualMachine, type ClusterNode, type Disk, type Group } from '../../model/elements';
-import { affinityRulesOf, filesOf } from '../../model/owners';
+import { affinityRulesOf, machineFilePaths } from '../../model/owners';
 import {
   guidInPath,
   hiddenFrom,
@@ -48,7 +48,7 @@ function describePath(cluster: Cluster, path: string, nameOf: Naming): string {
 function pathsOf({ resources }: Group): readonly string[] {
   return resources.flatMap((resource) => {
     if (isConfiguration(resource)) return resource.values.path ? [resource.values.path.text] : [];
-    return isVirtualMachine(resource) ? filesOf(resource).map(({ path }) => path) : [];
+    return isVirtualMachine(resource) ? machineFilePaths(resource).map(({ path }) => path) : [];
   });
 }
 

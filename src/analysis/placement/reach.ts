@@ -2,7 +2,7 @@
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { nodesThatCanTake } from '../../model/owners';
-import { unpluggedFinder } from '../../model/virtual-switches';
+import { createMissingSwitchFinder } from '../../model/virtual-switches';
 import type { FilePlace } from '../../simulation/structure/dependencies';
 import { structureOf } from '../../simulation/structure/structure';
 import { ofEach } from '../../util/arrays';
@@ -18,7 +18,7 @@ export interface Reach {
 /** Returns a function that finds the reach of a group, once for each. `ownerOf` returns the key of the node that it starts on. */
 export function createReach(cluster: Cluster, ownerOf: (group: Group) => string | undefined): (group: Group) => Reach {
   const known = new Map<Group, Reach>();
-  const unpluggedFrom = unpluggedFinder(cluster, cluster.nodes.all);
+  const unpluggedFrom = createMissingSwitchFinder(cluster, cluster.nodes.all);
   const lists = new Map<string, readonly ClusterNode[]>();
   const shared = (nodes: readonly ClusterNode[]): readonly ClusterNode[] => {
     if (nodes.length === cluster.nodes.all.length) return cluster.nodes.all;

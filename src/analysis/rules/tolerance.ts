@@ -1,6 +1,6 @@
 /** Simulates the node failures that a cluster claims to tolerate, and sorts those that it does not survive by the rule that reports them. */
 import { attributeIn } from '../../checks/edits/text';
-import { headerOf, writtenValueOf } from '../../checks/queries/syntax';
+import { blockHeaderOf, writtenValueOf } from '../../checks/queries/syntax';
 import type { Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
@@ -126,7 +126,7 @@ export function isTolerant({ shortfalls, conflicts, misses, others }: Tolerance)
 /** Returns the place of `tolerates`, or the header of the cluster if it is not set. */
 export function toleratesPlace({ settings }: Cluster): Place | undefined {
   if (!settings) return undefined;
-  return attributeIn(settings.block, 'tolerates') ? writtenValueOf(settings, 'tolerates') : headerOf(settings);
+  return attributeIn(settings.block, 'tolerates') ? writtenValueOf(settings, 'tolerates') : blockHeaderOf(settings);
 }
 
 /** Returns `If HV-01 and HV-02 fail at once` or `Even if no node fails`. */

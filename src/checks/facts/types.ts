@@ -136,7 +136,7 @@ export interface StorageFacts {
 
 /** The files of clustered virtual machines. */
 export interface FileFacts {
-  /** By resource key: its files and the volumes that contain them. Used by `filesOf`. */
+  /** By resource key: its files and the volumes that contain them. Used by `filesOfResource`. */
   readonly files: ClusteredFile;
 }
 

@@ -7,7 +7,7 @@ import type { ClusterNode, GuestCluster, NlbCluster, VirtualMachine } from '../.
 import { startingNode } from '../../model/owners';
 import type { Ref } from '../../model/values';
 import { elementsIn } from './elements';
-import { headerOf, hasSyntaxErrors, isUnreadable, writtenValueOf } from './syntax';
+import { blockHeaderOf, hasSyntaxErrors, isUnreadable, writtenValueOf } from './syntax';
 
 /** A guest cluster or NLB cluster. */
 export type GuestOrNlbCluster = GuestCluster | NlbCluster;
@@ -37,7 +37,7 @@ export function initialHostOf(cluster: Cluster, machine: VirtualMachine): Cluste
 
 /** Returns the place of the list of members. */
 export function membersPlace(team: GuestOrNlbCluster): Place {
-  return hasSyntaxErrors(team.declaration) ? headerOf(team) : writtenValueOf(team, 'members');
+  return hasSyntaxErrors(team.declaration) ? blockHeaderOf(team) : writtenValueOf(team, 'members');
 }
 
 /** A guest operating system, as far as its name is known. */

@@ -18,7 +18,7 @@ import type { Found } from '../rule';
 import { dependencyRequires, waitsFor } from './dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn } from './disks';
 import { filesOfResource } from './files';
-import { headerOf, hasSyntaxErrors, isUnreadable, labelOf } from './syntax';
+import { blockHeaderOf, hasSyntaxErrors, isUnreadable, labelOf } from './syntax';
 
 type Stored = VirtualMachine | VirtualMachineConfiguration;
 
@@ -120,7 +120,7 @@ export function missingDisk(
     : `so it may come online before the disk: ${describeFailedStart(cluster, group, machine)}`;
   return {
     message: `${resource.name} does not depend on disk ${disk.name}, which contains ${holds(needed, resource)}, ${what}.`,
-    place: headerOf(resource),
+    place: blockHeaderOf(resource),
     related: [use],
     fixes,
   };

@@ -12,7 +12,7 @@ import { attributeIn } from '../edits/text';
 import { elementsIn } from './elements';
 import { memberRefs, initialHostOf } from './guests';
 import { guestRelease } from './releases';
-import { headerOf, isUnreadable, writtenValueOf } from './syntax';
+import { blockHeaderOf, isUnreadable, writtenValueOf } from './syntax';
 
 /** The quorum of a cluster, with the numbers that determine its votes. */
 export interface QuorumScope {
@@ -90,7 +90,7 @@ function hasDynamicQuorum(
 
 /** Returns the place of the quorum model, or where it belongs. */
 export function modelPlace({ quorum, element }: QuorumScope): Place {
-  return quorum ? writtenValueOf(quorum, 'model') : headerOf(element);
+  return quorum ? writtenValueOf(quorum, 'model') : blockHeaderOf(element);
 }
 
 /** Returns the number of simultaneous node failures that fixed votes survive while the witness is available. */

@@ -14,7 +14,7 @@ interface Written {
 }
 
 /** Returns the header of a block. Missing attributes are reported there. */
-export function headerOf({ block, declaration }: Written): Place {
+export function blockHeaderOf({ block, declaration }: Written): Place {
   return { declaration, span: block.header };
 }
 
@@ -26,7 +26,7 @@ export function labelOf({ block, declaration }: Written): Place {
 /** Returns the place of an attribute's value, or the header of the block if the attribute is set elsewhere. */
 export function writtenValueOf(element: Written, name: string): Place {
   const span = attributeIn(element.block, name)?.value?.span;
-  return span ? { declaration: element.declaration, span } : headerOf(element);
+  return span ? { declaration: element.declaration, span } : blockHeaderOf(element);
 }
 
 /** Checks whether a declaration has syntax errors. Elements or attributes that seem to be missing may then exist. */

@@ -1,6 +1,6 @@
 /** Parses blocks and the items in them, and recovers from missing or extra braces. */
 
-import { fitted } from '../../util/arrays';
+import { trimmedToLength } from '../../util/arrays';
 import type { Problem } from '../declaration';
 import { attributeSchema, blockSchema, keyedAttributes } from '../schema/schema';
 import { coveringSpan, type Span } from '../span';
@@ -44,9 +44,9 @@ export function parseItems(cursor: Cursor, around: Surroundings): readonly Item[
   const items: Item[] = [];
   for (;;) {
     const token = cursor.peek();
-    if (token.kind === 'end' || (token.kind === '}' && around.inBraces)) return fitted(items);
-    if (token.kind === around.closer) return fitted(items);
-    if (around.byIndentation && endsByIndentation(cursor, token, around)) return fitted(items);
+    if (token.kind === 'end' || (token.kind === '}' && around.inBraces)) return trimmedToLength(items);
+    if (token.kind === around.closer) return trimmedToLength(items);
+    if (around.byIndentation && endsByIndentation(cursor, token, around)) return trimmedToLength(items);
     const header = token.kind === ';' ? undefined : foreignHeader(cursor, around.parent);
     if (header) items.push(parseForeign(cursor, around, header));
     else if (token.kind === ';') cursor.next();

@@ -1,6 +1,6 @@
 /** The entry points of the parser: for a declaration, and for an action that the user types. */
 
-import { fitted } from '../../util/arrays';
+import { trimmedToLength } from '../../util/arrays';
 import type { Declaration, Problem } from '../declaration';
 import { lex } from '../lexer';
 import { lineStartsOf, type Span } from '../span';
@@ -22,10 +22,10 @@ export function parseDeclaration(file: string, text: string): Declaration {
   return {
     file,
     text,
-    blocks: fitted(blocks),
-    comments: fitted(comments),
-    problems: fitted(all.sort((a, b) => a.span.start - b.span.start)),
-    lineStarts: fitted(lineStartsOf(text)),
+    blocks: trimmedToLength(blocks),
+    comments: trimmedToLength(comments),
+    problems: trimmedToLength(all.sort((a, b) => a.span.start - b.span.start)),
+    lineStarts: trimmedToLength(lineStartsOf(text)),
   };
 }
 

@@ -1,6 +1,6 @@
 /** Parses the value of an attribute: a name, text, number, list or dependency expression. */
 
-import { fitted } from '../../util/arrays';
+import { trimmedToLength } from '../../util/arrays';
 import { knownUnit } from '../schema/units';
 import { coveringSpan } from '../span';
 import { matchAt, type Token } from '../tokens';
@@ -78,7 +78,7 @@ function join(kind: 'and' | 'or', operands: readonly Value[]): Value | undefined
   const [first] = operands;
   const last = operands.at(-1);
   if (!first || !last || first === last) return first;
-  return { kind, span: coveringSpan(first.span, last.span), operands: fitted(operands), parenthesized: false };
+  return { kind, span: coveringSpan(first.span, last.span), operands: trimmedToLength(operands), parenthesized: false };
 }
 
 function isOperator(token: Token, operator: string): boolean {
@@ -207,7 +207,7 @@ function parseList(cursor: Cursor, depth: number): Value | undefined {
     if (item) items.push(item);
     parseSeparator(cursor);
   }
-  return { kind: 'list', span: { start: open.start, end: cursor.lastEnd() }, items: fitted(items) };
+  return { kind: 'list', span: { start: open.start, end: cursor.lastEnd() }, items: trimmedToLength(items) };
 }
 
 /** Parses the separator between two items of a list. A missing comma is reported, and the list continues. */

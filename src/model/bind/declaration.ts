@@ -3,7 +3,7 @@
 import type { Declaration, Finding } from '../../language/declaration';
 import { isBlockName } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
-import { fitted, ofEach, concatenated } from '../../util/arrays';
+import { trimmedToLength, ofEach, concatenated } from '../../util/arrays';
 import { maxScenarioActions } from '../../util/limits';
 import { formatNumber } from '../../util/text';
 import {
@@ -93,10 +93,10 @@ export function bindDeclaration(declaration: Declaration, defaults: Defaults): B
   return {
     declaration,
     defaults,
-    declared: fitted(declared),
+    declared: trimmedToLength(declared),
     parts: partsIn(declared),
     words: wordsIn(declaration.blocks, defaults),
-    uses: fitted(uses),
+    uses: trimmedToLength(uses),
     findings: concatenated(syntaxFindings(declaration), reporter.findings),
   };
 }
@@ -263,7 +263,7 @@ export function partsIn(declared: readonly TopLevelElement[]): DeclarationParts 
     ofEach(guestClusters, (guest) => guest.groups),
   );
   const resources = ofEach(allGroups, (group) => group.resources);
-  const grouped = ofEach(groups, (group) => fitted(group.resources.filter(isVirtualMachine)));
+  const grouped = ofEach(groups, (group) => trimmedToLength(group.resources.filter(isVirtualMachine)));
   const standaloneMachines = byKind.virtual_machine ?? none;
   const virtualMachines = concatenated(grouped, standaloneMachines);
   return {
@@ -281,7 +281,7 @@ export function partsIn(declared: readonly TopLevelElement[]): DeclarationParts 
     groups,
     affinityRules: byKind.affinity_rule ?? none,
     resources,
-    diskResources: fitted(resources.filter(isDiskResource)),
+    diskResources: trimmedToLength(resources.filter(isDiskResource)),
     virtualMachines,
     standaloneMachines,
     workloads: ofEach(virtualMachines, ({ key, workloads }) => workloads.map((one) => workloadOf(one, key))),

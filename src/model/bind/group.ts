@@ -3,7 +3,7 @@
 import { resourceKeywords } from '../../language/schema/group';
 import type { BlockName } from '../../language/schema/schema';
 import type { Block, Word } from '../../language/tree';
-import { fitted } from '../../util/arrays';
+import { trimmedToLength } from '../../util/arrays';
 import type {
   DiskResource,
   Group,
@@ -33,7 +33,7 @@ export function bindGroup(block: Block, guestCluster: string | undefined, bindin
     const resource = item.kind === 'block' && bindResource(item, key, isHost, binding);
     if (resource) resources.push(resource);
   }
-  return { kind, name, key, values, block, declaration, resources: fitted(resources), guestCluster };
+  return { kind, name, key, values, block, declaration, resources: trimmedToLength(resources), guestCluster };
 }
 
 function bindResource(block: Block, group: string, isHost: boolean, binding: Binding): Resource | undefined {
@@ -93,7 +93,7 @@ function bindEach<T>(
     if (item.kind === 'block' && item.keyword.text === keyword && item.label)
       elements.push(bind(item, binding, item.label));
   }
-  return fitted(elements);
+  return trimmedToLength(elements);
 }
 
 function bindVhd(block: Block, binding: Binding, { span }: Word): Vhd {

@@ -3,7 +3,7 @@
 import type { AttributeSchema, RefKind } from '../../language/schema/types';
 import { isBareName, writeName, writeString } from '../../language/tokens';
 import type { Value } from '../../language/tree';
-import { fitted } from '../../util/arrays';
+import { trimmedToLength } from '../../util/arrays';
 import { formatList, nearest } from '../../util/text';
 import type { Dependency, PathValue, Ref, WitnessValue } from '../values';
 import { readNumber } from './read-number';
@@ -144,7 +144,7 @@ function readList<T>(
     if (one !== undefined) result.push(one);
     else if (what === 'texts') wrongType(context, item, 'a list of texts');
   }
-  return fitted(result);
+  return trimmedToLength(result);
 }
 
 function readDependency(value: Value, context: ReadContext): Dependency | undefined {
@@ -158,7 +158,7 @@ function readDependency(value: Value, context: ReadContext): Dependency | undefi
       .map((operand) => readDependency(operand, context))
       .filter((one) => one !== undefined);
     const place = { declaration: context.reporter.declaration, span: value.span };
-    return { kind: value.kind, operands: fitted(operands), parenthesized: value.parenthesized, place };
+    return { kind: value.kind, operands: trimmedToLength(operands), parenthesized: value.parenthesized, place };
   }
   const names = value.kind === 'list' && value.items.every(isWordValue) ? value.items : undefined;
   const meant = names && names.length > 0 ? names.map((name) => writeName(name.text)).join(' and ') : undefined;

@@ -2,7 +2,7 @@
 
 import type { Cluster } from '../cluster';
 import type { Disk, Group, VirtualMachine } from '../elements';
-import { filesOf } from '../owners';
+import { machineFilePaths } from '../owners';
 import { resolveInGroup } from '../paths';
 import { witnessDisk } from '../quorum';
 
@@ -27,7 +27,7 @@ export type ShortMachine = VirtualMachine & { readonly shortForm: NonNullable<Vi
  */
 export function disksNeeded(written: WrittenDesign, machine: VirtualMachine): readonly Disk[] {
   const disks = new Set<Disk>();
-  for (const { path } of filesOf(machine)) {
+  for (const { path } of machineFilePaths(machine)) {
     const found = resolveInGroup(written, path, machine.group);
     if (found.kind === 'volume') disks.add(found.disk);
   }

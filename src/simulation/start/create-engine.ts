@@ -9,7 +9,7 @@ import { lacksProcessors } from '../../model/processors';
 import { createRecorder, type OnEvent, type Recorder } from '../../run/recorder';
 import type { CurrentState } from '../../run/state';
 import { subjectOf, type ResourceState, type Subject } from '../../run/trace';
-import { fitted } from '../../util/arrays';
+import { trimmedToLength } from '../../util/arrays';
 import { initializeReservation, noReservation } from '../placement/reservations';
 import { derivedState, placementOrder, type PlacementOrder } from '../questions/groups';
 import { isUp } from '../questions/nodes';
@@ -151,7 +151,7 @@ function groupRun(part: GroupPart, start: GroupStart, owner: NodeRun | undefined
   };
   group.asList = [group];
   group.resources = part.parts.map((one) => resourceRun(one, group, start.states[one.position] ?? 'offline'));
-  group.machines = fitted(
+  group.machines = trimmedToLength(
     part.machines.map(({ position }) => group.resources[position]).filter((one) => one !== undefined),
   );
   group.state = derivedState(group.resources, owner?.node);
@@ -215,7 +215,7 @@ function machineRun(
     subject,
     bootTime,
     subjectNumber,
-    workloads: fitted(declared.map(({ key }) => workloads.get(key)).filter((one) => one !== undefined)),
+    workloads: trimmedToLength(declared.map(({ key }) => workloads.get(key)).filter((one) => one !== undefined)),
     paused: false,
     pauseEnd: undefined,
     booting: undefined,

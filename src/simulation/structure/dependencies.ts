@@ -5,12 +5,12 @@
  */
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, isDiskResource, isVirtualMachine, type Resource } from '../../model/elements';
-import { filesOf } from '../../model/owners';
+import { machineFilePaths } from '../../model/owners';
 import { hiddenFrom, hostVolumeOf, resolveInGroup, sharedVolumePath } from '../../model/paths';
-import { needsOf, provides } from '../../model/required-providers';
+import { requiredProvidersOf, provides } from '../../model/required-providers';
 import { shareOfPath } from '../../model/shares';
 import type { Dependency } from '../../model/values';
-import { fitted } from '../../util/arrays';
+import { trimmedToLength } from '../../util/arrays';
 import type { ResourcePart } from './groups';
 import type { DiskPart, DiskParts, Structure } from './structure';
 
@@ -68,14 +68,14 @@ export function filePlacesOf(cluster: Cluster, resource: Resource, disks: DiskPa
   }
   if (!isVirtualMachine(resource)) return none;
   const places: FilePlace[] = [];
-  for (const { path } of filesOf(resource)) {
+  for (const { path } of machineFilePaths(resource)) {
     const place = placeOf(cluster, path, resource.group, disks);
     if (place) places.push(place);
   }
   for (const { disk: ref } of resource.passthroughDisks) {
     if (cluster.disks.get(ref.key)) places.push({ kind: 'passthrough', disk: disks.of(ref.key) });
   }
-  return fitted(places);
+  return trimmedToLength(places);
 }
 
 /**
@@ -176,7 +176,9 @@ function hasRequiredProviders(
   need: DependencyExpression | undefined,
   resources: readonly Resource[],
 ): boolean {
-  return needsOf(resource).every((type) => need && !isSatisfied(need, resources, (one) => !provides(one, type)));
+  return requiredProvidersOf(resource).every(
+    (type) => need && !isSatisfied(need, resources, (one) => !provides(one, type)),
+  );
 }
 
 function computeNeeds(resources: readonly Resource[], parents: ReturnType<ParentDisksOf>): Needs {
@@ -218,7 +220,8 @@ export function needsFinder(parentsOf: ParentDisksOf): (resources: readonly Reso
   let last = noNeeds;
   return (resources) => {
     const parents = parentsOf(resources);
-    if (parents || resources.some((resource) => needsOf(resource).length > 0)) return computeNeeds(resources, parents);
+    if (parents || resources.some((resource) => requiredProvidersOf(resource).length > 0))
+      return computeNeeds(resources, parents);
     if (resources.every(({ values }) => values.depends_on === undefined)) return noNeeds;
     const isAlike =
       last.needs.length === resources.length &&

@@ -19,10 +19,10 @@ import { isConnected, networkOfAddress } from '../../model/networks';
 import { nodesLackingProcessors, possibleOwners, shouldRun } from '../../model/owners';
 import { availabilityGroupOf } from '../../model/replicas';
 import { sharedDisksOf } from '../../model/shares';
-import { networksBySwitch, unpluggedFinder } from '../../model/virtual-switches';
+import { networksBySwitch, createMissingSwitchFinder } from '../../model/virtual-switches';
 import type { SubjectNumbers } from '../../run/state';
 import { subjectOf, type Subject } from '../../run/trace';
-import { fitted } from '../../util/arrays';
+import { trimmedToLength } from '../../util/arrays';
 import { priorities, timings } from '../rules';
 import type { TaskRank } from '../state/planning';
 import {
@@ -103,7 +103,7 @@ export class GroupPart {
       unplugged.size === 0
         ? possible
         : ownersAmong(lookups.nodes, { ...possible, unplugged: new Set([...possible.unplugged, ...unplugged]) });
-    this.machines = fitted(this.parts.filter(({ machine }) => machine !== undefined));
+    this.machines = trimmedToLength(this.parts.filter(({ machine }) => machine !== undefined));
     this.priority = priorities[priority];
     this.failoverPeriod = failover_period;
     const isSet = failover_threshold !== undefined && failover_threshold < timings.never;
@@ -111,7 +111,7 @@ export class GroupPart {
     this.preferred = preferredOf(lookups, group);
     this.antiAffinityClasses = lookups.classesOf(group);
     this.affinityRules = lookups.affinityRulesOf(group.key);
-    this.startsAfter = fitted(group.values.starts_after?.map(({ key }) => key) ?? none);
+    this.startsAfter = trimmedToLength(group.values.starts_after?.map(({ key }) => key) ?? none);
     this.owners = owners;
     this.mayOwn = owners.byPosition;
     this.disks = disksOf(this.parts);
@@ -299,7 +299,7 @@ export function ownersFinder(cluster: Cluster, nodes: readonly ClusterNode[]): (
   const all = keysOf(nodes);
   const anyOwner = ownersAmong(nodes, { keys: all, unplugged: noNodeKeys, lackingProcessors: noNodeKeys });
   const known = new Map<string, Owners>();
-  const unpluggedFrom = unpluggedFinder(cluster, nodes);
+  const unpluggedFrom = createMissingSwitchFinder(cluster, nodes);
   return (group) => {
     const isRestricted = group.resources.some(({ values }) => values.possible_owners !== undefined);
     const unplugged = unpluggedFrom(group);
@@ -317,13 +317,13 @@ export function ownersFinder(cluster: Cluster, nodes: readonly ClusterNode[]): (
 function preferredOf({ positions }: DesignLookups, group: Group): readonly number[] {
   const preferred = availabilityGroupOf(group)?.replicas ?? group.values.preferred_owners;
   const positionsOf = preferred?.map(({ key }) => positions.get(key));
-  return fitted(positionsOf?.filter((one) => one !== undefined) ?? none);
+  return trimmedToLength(positionsOf?.filter((one) => one !== undefined) ?? none);
 }
 
 function disksOf(parts: readonly ResourcePart[]): readonly DiskPart[] {
   const disks: DiskPart[] = [];
   for (const { disk } of parts) if (disk) disks.push(disk);
-  return fitted(disks);
+  return trimmedToLength(disks);
 }
 
 /**

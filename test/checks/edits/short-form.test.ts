@@ -9,7 +9,7 @@ import { machinesOf } from '../../../src/model/owners';
 import { runOf } from '../../simulation/support';
 import { findingsOf } from '../support';
 
-const ground = `cluster C { version = "2022"  quorum { witness = Witness } }
+const baseDesign = `cluster C { version = "2022"  quorum { witness = Witness } }
 network N1 { role = cluster_and_client }
 network N2 { role = cluster }
 node A { memory = 256GB }
@@ -35,7 +35,7 @@ group ${name} {
 }
 `;
     });
-    const { findings } = findingsOf(ground + groups.join(''));
+    const { findings } = findingsOf(baseDesign + groups.join(''));
     expect(findings.filter(({ severity }) => severity === 'error' || severity === 'warning')).toEqual([]);
   });
 
@@ -44,13 +44,13 @@ group ${name} {
     ['a volume that is not there', 'vhd "X:\\a.vhdx"', ['storage/unknown-volume']],
     ['a share of nobody', 'vhd "F:\\a.vhdx"', []],
   ])('one mistake causes one finding, placed at the written text: %s', (_, inner, codes) => {
-    const text = `${ground}group G { virtual_machine V { memory = 1GB  ${inner.replace('«', '')} } }\n`;
+    const text = `${baseDesign}group G { virtual_machine V { memory = 1GB  ${inner.replace('«', '')} } }\n`;
     const errors = findingsOf(text).findings.filter(({ severity }) => severity === 'error');
     expect(errors.map(({ code }) => code)).toEqual(codes);
   });
 
   it('two groups on one disk are one finding, and its fix resolves it', () => {
-    const text = `${ground}group G { virtual_machine V { memory = 1GB  vhd "F:\\v.vhdx" } }
+    const text = `${baseDesign}group G { virtual_machine V { memory = 1GB  vhd "F:\\v.vhdx" } }
 group H { virtual_machine W { memory = 1GB  vhd "F:\\w.vhdx"  vhd "G:\\w.vhdx" } }
 `;
     const { document, findings } = findingsOf(text);
@@ -92,7 +92,7 @@ const group = fc
         ? `  virtual_machine ${name} { ${statements.join('  ')} }\n`
         : `  virtual_machine ${name} {\n${statements.map((one) => `    ${one}\n`).join('')}  }\n`;
     });
-    return `${ground}group G {\n${disk}${machines.join('')}${service ? '  generic_service S\n' : ''}}\n`;
+    return `${baseDesign}group G {\n${disk}${machines.join('')}${service ? '  generic_service S\n' : ''}}\n`;
   });
 
 function read(text: string): Design {

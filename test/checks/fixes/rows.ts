@@ -1,3 +1,5 @@
+/** Runs tables of fixes: each row has a design before and after its fix. */
+
 import { describe, expect, it } from 'vitest';
 import { commentsOf, findingOf, findingsOf, fixed } from '../support';
 

@@ -51,25 +51,28 @@ describe('facts about a declaration that is replaced', () => {
     const { bound, ...rest } = checkedOf(readDesign([createDocument('a', design('H:'))]));
     const group = bound.find(({ parts }) => parts.groups.length > 0);
     if (!group) throw new Error('The design has a group.');
-    const book = createFactIndex({ of: (one) => bound.indexOf(one), update: () => undefined }, createReadTracker());
+    const factIndex = createFactIndex(
+      { of: (one) => bound.indexOf(one), update: () => undefined },
+      createReadTracker(),
+    );
     const steps = checksFor(group).facts;
     const write = (before: readonly DeclarationFacts[]): readonly DeclarationFacts[] =>
-      steps.map((facts, step) => book.update(facts, group, before[step] ?? [], { ...rest, bound }));
-    const told = (step: number): readonly string[] => {
+      steps.map((facts, step) => factIndex.update(facts, group, before[step] ?? [], { ...rest, bound }));
+    const changedKeys = (step: number): readonly string[] => {
       const cells: string[] = [];
-      book.reportChanges(step, (table, key) => cells.push(`${table} ${key}`));
+      factIndex.reportChanges(step, (table, key) => cells.push(`${table} ${key}`));
       return cells;
     };
-    const said = write([]);
-    expect(told(0)).toContain('files vm1');
-    expect(told(1)).toContain('vhds g:\\data\\deep\\a.vhdx');
-    told(2);
+    const written = write([]);
+    expect(changedKeys(0)).toContain('files vm1');
+    expect(changedKeys(1)).toContain('vhds g:\\data\\deep\\a.vhdx');
+    changedKeys(2);
     steps.forEach((facts, step) => {
-      book.forget(facts, group, said[step] ?? []);
+      factIndex.forget(facts, group, written[step] ?? []);
     });
-    expect(told(0)).toContain('files vm1');
+    expect(changedKeys(0)).toContain('files vm1');
     write([]);
-    expect(told(1)).toEqual([]);
+    expect(changedKeys(1)).toEqual([]);
   });
 });
 

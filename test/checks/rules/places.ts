@@ -1,3 +1,5 @@
+/** Runs tables of rules: each row has a design with marks at the expected findings. */
+
 import { describe, expect, it } from 'vitest';
 import { disks, fabric, findingsOf, goodGroup, offsetsOf, unmark } from '../support';
 

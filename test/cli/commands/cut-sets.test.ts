@@ -4,7 +4,7 @@ import { put, run, soundDesign, temporaryFolder } from '../run';
 const folder = temporaryFolder();
 const watched = soundDesign.replace('vhd "F:', 'workload Shop { monitored = true }\n    vhd "F:');
 const sound = put(folder, 'sound.hacluster', watched);
-const unclear = put(folder, 'unclear.hacluster', soundDesign.replace('owner = HostA', 'owner = HostC'));
+const invalidDesign = put(folder, 'unclear.hacluster', soundDesign.replace('owner = HostA', 'owner = HostC'));
 const machine = { kind: 'virtual_machine', name: 'VM1' };
 /** Two hosts and a witness have three votes, of which two are needed. */
 const pairs = [
@@ -68,7 +68,7 @@ describe('hacluster cutsets', () => {
   it.each([
     ['an unknown element', [sound, '--of', 'VM9'], 2, /has no element 'VM9'\. Specify a virtual machine/],
     ['no subject', [sound], 2, /--of/],
-    ['a design that is not clear', [unclear, '--of', 'VM1'], 1, /^$/],
+    ['a design that is not clear', [invalidDesign, '--of', 'VM1'], 1, /^$/],
   ])('refuses %s', async (_, args, status, stderr) => {
     const outcome = await run(['cutsets', ...args]);
     expect(outcome.status).toBe(status);

@@ -49,9 +49,9 @@ describe('hacluster maintenance', () => {
       design.replace('owner', 'priority = high  owner'),
       'Nodes with the fewest roles of high priority come first.',
     ],
-  ])('explains %s', async (_, text, said) => {
+  ])('explains %s', async (_, text, expected) => {
     const { stdout } = await run(['maintenance', put(folder, 'explained.hacluster', text)]);
-    expect(stdout).toContain(said);
+    expect(stdout).toContain(expected);
   });
 
   it('says what a second failure would do, and why', async () => {

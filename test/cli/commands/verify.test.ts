@@ -6,7 +6,7 @@ import { put, run, soundDesign, temporaryFolder } from '../run';
 const folder = temporaryFolder();
 const sound = put(folder, 'sound.hacluster', soundDesign);
 const tight = put(folder, 'tight.hacluster', soundDesign.replaceAll('memory        = 2GB', 'memory        = 4GB'));
-const unclear = put(folder, 'unclear.hacluster', soundDesign.replace('owner = HostA', 'owner = HostC'));
+const invalidDesign = put(folder, 'unclear.hacluster', soundDesign.replace('owner = HostA', 'owner = HostC'));
 
 describe('hacluster verify', () => {
   it.each<readonly [string, readonly string[], number, object]>([
@@ -170,7 +170,7 @@ virtual_machine Local { host = B  memory = 1GB }`;
   });
 
   it.each<readonly [readonly string[], number, RegExp, RegExp]>([
-    [[unclear], 1, /Not simulated: fix these errors first\./, /^$/],
+    [[invalidDesign], 1, /Not simulated: fix these errors first\./, /^$/],
     [
       [sound, '--kinds', 'node,moon'],
       2,
@@ -189,8 +189,8 @@ virtual_machine Local { host = B  memory = 1GB }`;
   it('reports its progress', async () => {
     const parsed = parseArguments(['verify', sound, '--kinds', 'disk']);
     if (!('call' in parsed)) throw new Error('The call was not understood.');
-    const told: string[] = [];
-    await runCall(parsed.call, new Uint8Array(), (progress) => told.push(progress));
-    expect(told).toEqual([0, 1, 2, 3].map((done) => `${done} of 3 combinations checked`));
+    const progressMessages: string[] = [];
+    await runCall(parsed.call, new Uint8Array(), (progress) => progressMessages.push(progress));
+    expect(progressMessages).toEqual([0, 1, 2, 3].map((done) => `${done} of 3 combinations checked`));
   });
 });

@@ -199,13 +199,13 @@ describe('a file in Windows-1252', () => {
 });
 
 describe('a file that is not text', () => {
-  const picture = path.resolve('media/readme/failover.png');
+  const image = path.resolve('media/readme/failover.png');
 
   it('results in one finding, also in a design that includes it', async () => {
-    const design = put(folder, 'with-picture.hacluster', `${soundDesign}include "${picture}"\n`);
+    const design = put(folder, 'with-picture.hacluster', `${soundDesign}include "${image}"\n`);
     // A new virtual hard disk contains almost only zeros.
     const disk = put(folder, 'empty.vhd', Buffer.concat([Buffer.from('conectix'), Buffer.alloc(100_000)]));
-    for (const file of [picture, design, disk]) {
+    for (const file of [image, design, disk]) {
       const { stdout } = await run(['check', file, '--format', 'json']);
       expect(JSON.parse(stdout)).toMatchObject({ counts: { error: 1, warning: 0, info: 0, hint: 0 } });
     }
@@ -214,15 +214,15 @@ describe('a file that is not text', () => {
   it.each([['format'], ['format', '--write'], ['format', '--check'], ['fix']])(
     'is refused by %s %s',
     async (...args) => {
-      const { status, stdout } = await run([...args, picture]);
+      const { status, stdout } = await run([...args, image]);
       expect(stdout).toMatch(/^[^\n]*:1:1: error: This is not a text file[^\n]*\n[^\n]*\n$/);
       expect(status).toBe(1);
     },
   );
 
   it('is reported as the cause by other commands', async () => {
-    expect((await run(['verify', picture])).stdout).toMatch(/^[^\n]*This is not a text file[^\n]*\n[^\n]*\n$/);
-    expect((await run(['simulate', picture, '--at', '0s fail node A'])).stderr).toMatch(/is not a text file/);
+    expect((await run(['verify', image])).stdout).toMatch(/^[^\n]*This is not a text file[^\n]*\n[^\n]*\n$/);
+    expect((await run(['simulate', image, '--at', '0s fail node A'])).stderr).toMatch(/is not a text file/);
   });
 });
 

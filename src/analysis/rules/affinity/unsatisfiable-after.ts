@@ -41,6 +41,6 @@ function createOversizedClassTest(cluster: Cluster): (name: string) => boolean {
   }
   return (name) => {
     const keys = members.get(name) ?? [];
-    return keys.length > placeableGroups(cluster, keys).room;
+    return keys.length > placeableGroups(cluster, keys).placeableCount;
   };
 }

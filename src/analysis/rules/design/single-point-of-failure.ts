@@ -2,7 +2,7 @@
 import { analysisFinding } from '../../../checks/codes';
 import { indentationOf, insertion, lineBreakOf, lineStartAt } from '../../../checks/edits/text';
 import { formatSomeNames } from '../../../checks/phrases';
-import { headerOf } from '../../../checks/queries/syntax';
+import { blockHeaderOf } from '../../../checks/queries/syntax';
 import type { Finding, Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
@@ -45,7 +45,7 @@ function storageFinding(cluster: Cluster, point: SingleFault): readonly Finding[
   const direct = cluster.profile.maximumPoolServers === undefined ? '' : ', or use Storage Spaces Direct';
   const remedy = waitsForFailover(point.lost) ? automaticReplicas : `Mirror its data to a second storage${direct}.`;
   const message = `${describePoint(point)}. ${remedy}`;
-  return [singlePointFinding(message, headerOf(storage))];
+  return [singlePointFinding(message, blockHeaderOf(storage))];
 }
 
 function deviceFinding(cluster: Cluster, point: SingleFault): readonly Finding[] {
@@ -57,7 +57,7 @@ function deviceFinding(cluster: Cluster, point: SingleFault): readonly Finding[]
       ? 'Connect its networks to a second switch.'
       : 'Provide what it serves on a second server.';
   const message = `${describePoint(point)}, because ${reasons[why]}. ${remedy}`;
-  return [analysisFinding('design/single-point-of-failure', { message, place: headerOf(device) })];
+  return [analysisFinding('design/single-point-of-failure', { message, place: blockHeaderOf(device) })];
 }
 
 /** Sites and racks that fail for the same reason are one finding, at the worst of them. */
@@ -73,7 +73,7 @@ function locationFinding(cluster: Cluster, why: DownReason, points: readonly Sin
         : `Provide what they need outside ${element.name}.`;
   const more = others.length === 0 ? '' : ` The same applies to ${formatList(others.map(({ fault }) => fault.name))}.`;
   const message = `${describePoint(worst)}, because ${reasons[why]}. ${remedy}${more}`;
-  return [singlePointFinding(message, headerOf(element))];
+  return [singlePointFinding(message, blockHeaderOf(element))];
 }
 
 /** Sites and racks are left out if the cluster does not even tolerate the failure of a node: that is reported, or intended. */

@@ -4,7 +4,7 @@
  */
 import { analysisFinding } from '../../../checks/codes';
 import { setAttribute } from '../../../checks/edits/text';
-import { headerOf, hasSyntaxErrors, writtenValueOf } from '../../../checks/queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors, writtenValueOf } from '../../../checks/queries/syntax';
 import type { Finding, Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
@@ -28,7 +28,7 @@ export function sitesMissing(cluster: Cluster): readonly Finding[] {
   const ofStorages = storages.map((storage) =>
     analysisFinding('storage/site-missing', {
       message: `Storage ${storage.name} has no site, so it counts as mirrored between the sites and survives the failure of any of them. If it is in one site, set site.`,
-      place: headerOf(storage),
+      place: blockHeaderOf(storage),
       fixes: siteFixes(cluster, storage, 'site'),
     }),
   );

@@ -10,7 +10,7 @@ import type { Checked } from '../../facts/types';
 import { affinityPhrases, type AffinityKind } from '../../queries/affinity';
 import { groupsIn } from '../../queries/elements';
 import { groupMbAtStart, nodesWithFreeMemory, startOn } from '../../queries/load';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds groups whose owners break an affinity rule or an anti-affinity class from the start. */
@@ -83,7 +83,7 @@ function violations(design: Checked, group: Group, { name, kind, groups }: Const
   return [
     {
       message: `${other.group.name} and ${group.name} start on ${nodes}, but ${name} wants them ${affinityPhrases[kind]}. The cluster does not move running groups for this: ${advice}.`,
-      place: group.values.owner?.place ?? headerOf(group),
+      place: group.values.owner?.place ?? blockHeaderOf(group),
       fixes: edit ? [{ title: `Start ${group.name} on ${better.node.name}`, preferred: false, edits: [edit] }] : [],
     },
   ];

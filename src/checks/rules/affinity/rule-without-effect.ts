@@ -5,7 +5,7 @@ import { countOf, formatList } from '../../../util/text';
 import type { Checked } from '../../facts/types';
 import { affinityPhrases, type AffinityKind } from '../../queries/affinity';
 import { elementsIn } from '../../queries/elements';
-import { headerOf, writtenValueOf } from '../../queries/syntax';
+import { blockHeaderOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** For each kind of rule, the kinds with the opposite effect. */
@@ -72,7 +72,7 @@ function contradiction(
       {
         message: `${rule.name} wants ${formatList([...both.values()])} ${affinityPhrases[kind]}, but ${other.name} wants them ${affinityPhrases[other.values.kind]}. Remove one of the rules.`,
         place: writtenValueOf(rule, 'kind'),
-        related: [{ place: headerOf(other), message: `${other.name} is here.` }],
+        related: [{ place: blockHeaderOf(other), message: `${other.name} is here.` }],
       },
     ];
   });

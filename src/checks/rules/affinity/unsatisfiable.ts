@@ -10,7 +10,7 @@ import { classesOf } from '../../edits/anti-affinity';
 import { attributeIn } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { groupsIn } from '../../queries/elements';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds enforced anti-affinity classes with more groups than nodes. */
@@ -33,7 +33,7 @@ function oneTooMany(design: Checked, group: Group, name: string): readonly Found
   const members = design.facts.runningInClass(name.toLowerCase());
   const position = members.indexOf(group.key);
   if (members.length < 2 || position > cluster.nodes.all.length) return [];
-  const { isNever, room: placeableCount } = placeableGroups(cluster, members);
+  const { isNever, placeableCount } = placeableGroups(cluster, members);
   if (position !== placeableCount) return [];
   const who = `${members.length} groups are in the enforced anti-affinity class ${name}`;
   const rest = countOf(members.length - placeableCount, 'group');
@@ -53,11 +53,11 @@ function oneTooMany(design: Checked, group: Group, name: string): readonly Found
 export function placeableGroups(
   cluster: Cluster,
   keys: readonly string[],
-): { readonly isNever: boolean; readonly room: number } {
+): { readonly isNever: boolean; readonly placeableCount: number } {
   const groups = keys.map((key) => cluster.groups.get(key)).filter((group) => group !== undefined);
   const nodes = new Set(groups.flatMap((group) => possibleOwners(cluster, group))).size;
   const isNever = keys.length > nodes;
-  return { isNever, room: isNever ? nodes : Math.max(nodes - cluster.tolerates, 0) };
+  return { isNever, placeableCount: isNever ? nodes : Math.max(nodes - cluster.tolerates, 0) };
 }
 
 /** Returns the place of the class name in the group, or the header of the group if it inherits the list from `defaults`. */
@@ -65,5 +65,5 @@ export function classNamePlace(group: Group, name: string): Place {
   const value = attributeIn(group.block, 'anti_affinity_class_names')?.value;
   const items = value?.kind === 'list' ? value.items : [];
   const item = items.find((one) => one.kind === 'string' && one.text === name);
-  return item ? { declaration: group.declaration, span: item.span } : headerOf(group);
+  return item ? { declaration: group.declaration, span: item.span } : blockHeaderOf(group);
 }

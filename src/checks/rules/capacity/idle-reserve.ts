@@ -3,7 +3,7 @@ import { anyKey } from '../../facts/fact';
 import { hostsAnything, isUpAtStart, loadMb } from '../../queries/load';
 import { formatSomeNames } from '../../phrases';
 import type { DesignRule } from '../../rule';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 
 export const idleReserve: DesignRule = {
   code: 'capacity/idle-reserve',
@@ -19,7 +19,7 @@ export const idleReserve: DesignRule = {
     const carry = busy.length === 1 ? 'carries' : 'carry';
     return idle.map((node) => ({
       message: `No group starts on ${node.name}. The reserve simplifies planning, but ${formatSomeNames(busy)} ${carry} its share of the load every day.`,
-      place: headerOf(node),
+      place: blockHeaderOf(node),
     }));
   },
 };

@@ -11,7 +11,7 @@ import { isUpAtStart, nodeOf } from '../../queries/load';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
-export const processors: DeclarationRule = {
+export const tooManyVirtualProcessors: DeclarationRule = {
   code: 'capacity/processors',
   severity: 'info',
   about: ['cluster', 'node'],

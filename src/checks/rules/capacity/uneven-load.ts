@@ -8,7 +8,7 @@ import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
 import { ruleThresholds } from '../../phrases';
 import { groupMbAtStart, hostsAnything, isUpAtStart, loadMb, startOn } from '../../queries/load';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
 
 /** Finds nodes with a much higher load than another node that could take some of it. */
@@ -58,7 +58,7 @@ function relieved(design: Checked, hosts: readonly Host[], from: Host): readonly
   return [
     {
       message: `The virtual machines that start on ${name} use ${shareText(from)} of its memory, those on ${other} ${shareText(by)}. Start ${group.name} on ${other} to balance the load.`,
-      place: headerOf(from.node),
+      place: blockHeaderOf(from.node),
       fixes: startElsewhere(relief),
     },
   ];

@@ -4,7 +4,7 @@ import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import { hasImpliedDependencies, isDiskResource, isVirtualMachine, type Resource } from '../../../model/elements';
 import { resolvePath } from '../../../model/paths';
-import { needsOf, provides } from '../../../model/required-providers';
+import { requiredProvidersOf, provides } from '../../../model/required-providers';
 import type { Dependency, Ref } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
 import { removeTerm } from '../../edits/dependency';
@@ -84,7 +84,7 @@ function isDemanded(design: Checked, resource: Resource, ref: Ref): boolean {
   const { cluster } = design;
   const provider = cluster.resources.get(ref.key);
   if (!provider || isDiskResource(resource)) return true;
-  if (needsOf(resource).some((need) => provides(provider, need))) return true;
+  if (requiredProvidersOf(resource).some((need) => provides(provider, need))) return true;
   if (resource.kind === 'file_share') return isDiskOf(cluster, resource.values.path?.text, ref);
   if (isVirtualMachine(resource)) {
     if (resource.values.configuration?.key === ref.key) return true;

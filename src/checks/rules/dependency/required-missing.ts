@@ -2,14 +2,14 @@
 
 import type { Fix } from '../../../language/declaration';
 import type { Resource } from '../../../model/elements';
-import { needsOf, providerNames, provides, type Provider } from '../../../model/required-providers';
+import { requiredProvidersOf, providerNames, provides, type Provider } from '../../../model/required-providers';
 import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import { requireAll } from '../../edits/dependency';
 import type { Checked } from '../../facts/types';
 import { isAlwaysOneOf, termsOf, waitsFor } from '../../queries/dependencies';
 import { allGroupsIn } from '../../queries/elements';
-import { headerOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds resources that do not depend on a provider which their type requires. */
@@ -24,7 +24,7 @@ export const requiredDependencyMissing: DeclarationRule = {
 };
 
 function unprovided(design: Checked, resources: readonly Resource[], resource: Resource): readonly Found[] {
-  const needs = needsOf(resource);
+  const needs = requiredProvidersOf(resource);
   if (needs.length === 0) return [];
   const { cluster } = design;
   const expression = resource.values.depends_on;
@@ -42,7 +42,7 @@ function unprovided(design: Checked, resources: readonly Resource[], resource: R
   return [
     {
       message: `${resource.name} does not depend on ${formatList(missing.map((need) => providerNames[need]))}, which ${typeOf(resource)} requires: it cannot come online on any node.`,
-      place: headerOf(resource),
+      place: blockHeaderOf(resource),
       fixes: addProviders(design, resources, resource, missing),
     },
   ];

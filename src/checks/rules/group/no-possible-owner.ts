@@ -13,7 +13,7 @@ import {
   relatedLists,
   formatListResources,
 } from '../../queries/owners';
-import { headerOf, writtenValueOf } from '../../queries/syntax';
+import { blockHeaderOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds groups that no node can own: their resources have no common possible owner, or none is connected to the network of an IP address. */
@@ -34,7 +34,7 @@ function unconnected(cluster: Cluster, group: Group): readonly Found[] {
   return [
     {
       message: `No possible owner of group ${group.name} is connected to the network of ${names}: the group cannot come online on any node. Connect the nodes to it, or correct the address.`,
-      place: headerOf(first),
+      place: blockHeaderOf(first),
     },
   ];
 }
@@ -50,7 +50,7 @@ function withoutOwner(cluster: Cluster, group: Group): readonly Found[] {
   return [
     {
       message: `No ${what} can own every resource in group ${group.name}: ${formatList(lists.map(describeList))}. The group cannot come online on any ${what}.`,
-      place: only ? writtenValueOf(only, 'possible_owners') : headerOf(group),
+      place: only ? writtenValueOf(only, 'possible_owners') : blockHeaderOf(group),
       related: relatedLists(lists, (list) => `${describeList(list)}.`),
     },
   ];

@@ -8,7 +8,7 @@ import { formatList } from '../../../util/text';
 import { allGroupsIn } from '../../queries/elements';
 import { ownerCandidatesOf, connectedOwners, possibleCandidates, relatedLists } from '../../queries/owners';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, writtenValueOf } from '../../queries/syntax';
+import { blockHeaderOf, writtenValueOf } from '../../queries/syntax';
 
 /** Finds groups that only one node can own, by their possible owners or the networks of their IP addresses. A cluster with a single node is reported by another rule. */
 export const singlePossibleOwner: DeclarationRule = {
@@ -29,7 +29,7 @@ function tiedByNetwork(cluster: Cluster, group: Group): readonly Found[] {
   return [
     {
       message: `Only ${only.name} is connected to the network of ${names}: if ${only.name} fails, group ${group.name} stays offline until it is back. Connect another node to it, or add an address in a network of the others.`,
-      place: first ? headerOf(first) : headerOf(group),
+      place: first ? blockHeaderOf(first) : blockHeaderOf(group),
     },
   ];
 }
@@ -48,7 +48,7 @@ function tied(cluster: Cluster, group: Group): readonly Found[] {
   return [
     {
       message: `Only ${only.name} can own group ${group.name}: if ${only.name} fails, ${resources} ${group.resources.length > 1 ? 'stay' : 'stays'} offline until it is back.`,
-      place: resource ? writtenValueOf(resource, 'possible_owners') : headerOf(group),
+      place: resource ? writtenValueOf(resource, 'possible_owners') : blockHeaderOf(group),
       related: relatedLists(lists.filter((list) => list !== alone)),
     },
   ];

@@ -12,7 +12,7 @@ import {
   type LabeledElement,
   type Namespace,
 } from '../../queries/names';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Names of the namespaces in messages. */
@@ -97,8 +97,8 @@ function secondClusters(bound: BoundDeclaration, { cluster }: Design): readonly 
     return [
       {
         message: `A design has only one cluster. ${first.name || 'The first one'} is used, and this block is ignored.`,
-        place: headerOf(element),
-        related: [{ place: headerOf(first), message: 'The first cluster is here.' }],
+        place: blockHeaderOf(element),
+        related: [{ place: blockHeaderOf(first), message: 'The first cluster is here.' }],
       },
     ];
   });

@@ -10,7 +10,7 @@ import { attributeIn } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { isWitness } from '../../queries/disks';
 import { disksIn, elementsIn, groupsIn } from '../../queries/elements';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds elements that nothing in the design uses. They are unnecessary, or something should use them. */
@@ -39,13 +39,13 @@ function unusedDisks(bound: BoundDeclaration, { cluster, facts }: Checked): read
     facts.storedOnDisk(disk.key).length > 0 || isWitness(cluster, disk) || facts.diskUses(disk.key).length > 0;
   return disksIn(bound)
     .filter((disk) => !isUsed(disk))
-    .map((disk) => faded(`Nothing uses disk ${disk.name}: no resource, no file and no witness.`, headerOf(disk)));
+    .map((disk) => faded(`Nothing uses disk ${disk.name}: no resource, no file and no witness.`, blockHeaderOf(disk)));
 }
 
 function unusedStorages(bound: BoundDeclaration, { facts }: Checked): readonly Found[] {
   return elementsIn(bound, 'storage')
     .filter(({ key }) => facts.storageUses(key).length === 0)
-    .map((storage) => faded(`Nothing uses storage ${storage.name}: it has no disks.`, headerOf(storage)));
+    .map((storage) => faded(`Nothing uses storage ${storage.name}: it has no disks.`, blockHeaderOf(storage)));
 }
 
 /** A node without a list of networks is connected to all of them, so all networks are used. */
@@ -55,7 +55,7 @@ function unusedNetworks(bound: BoundDeclaration, { cluster, facts }: Checked): r
   if (!cluster.nodes.all.every((node) => node.values.networks !== undefined)) return [];
   return networks
     .filter(({ key }) => facts.networkUses(key).length === 0)
-    .map((one) => faded(`No node is connected to network ${one.name}.`, headerOf(one)));
+    .map((one) => faded(`No node is connected to network ${one.name}.`, blockHeaderOf(one)));
 }
 
 function unusedSwitches(bound: BoundDeclaration, { cluster }: Checked): readonly Found[] {
@@ -69,7 +69,7 @@ function unusedSwitches(bound: BoundDeclaration, { cluster }: Checked): readonly
   if (used.some(({ key }) => !cluster.switches.get(key))) return [];
   return switches
     .filter((one) => !used.some(({ key }) => key === one.key))
-    .map((one) => faded(`No adapter, server or uplink is connected to switch ${one.name}.`, headerOf(one)));
+    .map((one) => faded(`No adapter, server or uplink is connected to switch ${one.name}.`, blockHeaderOf(one)));
 }
 
 /** Finds anti-affinity classes with a single group: they have no effect. */

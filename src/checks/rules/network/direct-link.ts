@@ -9,7 +9,7 @@ import { hasKnownNetworks } from '../../../model/single-paths';
 import { formatList, shortListOf } from '../../../util/text';
 import { setAttribute } from '../../edits/text';
 import { mayMissSome } from '../../queries/unparsed';
-import { headerOf, isUnreadable } from '../../queries/syntax';
+import { blockHeaderOf, isUnreadable } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
 
 /** Finds adapters without a switch whose cable does not have exactly two ends. Each network is reported once. */
@@ -38,7 +38,7 @@ function openCable(cluster: Cluster, adapter: Adapter): Found {
   const networks = formatList((adapter.values.networks ?? []).map(({ name }) => name)) || 'its network';
   return {
     message: `${adapter.name} has no switch, so it is a direct cable, but ${describeEnds(cluster, adapter, networks)}.`,
-    place: headerOf(adapter),
+    place: blockHeaderOf(adapter),
     fixes: switchesFor(cluster, adapter),
   };
 }

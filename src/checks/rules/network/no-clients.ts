@@ -3,7 +3,7 @@
 import { nodesWithoutClients } from '../../../model/cabling';
 import { isCablingValid } from '../../../model/single-paths';
 import { usesClientNetworks } from '../../../model/virtual-switches';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 import { mayMissSome } from '../../queries/unparsed';
 import type { DesignRule } from '../../rule';
 
@@ -19,7 +19,7 @@ export const noClients: DesignRule = {
     if (!cluster.groups.all.some((group) => usesClientNetworks(cluster, group))) return [];
     return nodes.map((node) => ({
       message: `Clients cannot reach ${node.name}: no adapter connects it to a switch on a client network. Roles on it are unreachable, and none fails over to it. Add such an adapter.`,
-      place: headerOf(node),
+      place: blockHeaderOf(node),
     }));
   },
 };

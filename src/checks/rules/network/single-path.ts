@@ -7,7 +7,7 @@ import { heartbeatPathsOf, isCablingValid, pairsSeparatedBy, wrongCable } from '
 import { networkLinksOf } from '../../queries/nodes';
 import type { DesignRule, Found } from '../../rule';
 import { mayMissSome } from '../../queries/unparsed';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 import { byAdapterBlock, formatNodes, wrongCableFindings } from '../../single-path-findings';
 
 /** Finds networks, adapters and switches whose failure separates nodes, because nothing else carries their heartbeats. */
@@ -34,7 +34,7 @@ function singleNetworks(cluster: Cluster): readonly Found[] {
   }
   return [...cut].map(([network, nodes]) => ({
     message: `${network.name} is the only network for heartbeats between ${formatNodes([...nodes])}: if it fails, ${partitioned}. Add a second cluster network.`,
-    place: headerOf(network),
+    place: blockHeaderOf(network),
   }));
 }
 
@@ -52,7 +52,7 @@ function singleParts(cluster: Cluster): readonly Found[] {
       const peers = isOnly || group.length > 1 ? '' : ` to ${formatNodes(others)}`;
       return {
         message: `${adapter.name} is the only adapter for heartbeats from ${nodes}${peers}: if it or its cable fails, ${partitioned}. Add a second adapter.`,
-        place: headerOf(adapter),
+        place: blockHeaderOf(adapter),
       };
     }),
     ...cluster.switches.all.flatMap((one) => {
@@ -60,7 +60,7 @@ function singleParts(cluster: Cluster): readonly Found[] {
       if (nodes.length === 0) return [];
       return {
         message: `All heartbeats between ${formatNodes(nodes)} pass switch ${one.name}: if it fails or restarts, ${partitioned}. Add a second switch, or a direct cable.`,
-        place: headerOf(one),
+        place: blockHeaderOf(one),
       };
     }),
   ];

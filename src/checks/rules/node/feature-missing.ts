@@ -3,7 +3,7 @@
 import { elementsIn } from '../../queries/elements';
 import { addInstalled, lacksInstalled } from '../../queries/nodes';
 import type { DeclarationRule } from '../../rule';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 
 const feature = 'failover_clustering';
 
@@ -17,7 +17,7 @@ export const featureMissing: DeclarationRule = {
       .filter((node) => lacksInstalled(node, 'features', feature))
       .map((node) => ({
         message: `Node ${node.name} does not have the Failover Clustering feature: it cannot join the cluster, and nothing can fail over to it.`,
-        place: headerOf(node),
+        place: blockHeaderOf(node),
         fixes: [
           {
             title: `Add ${feature} to the features of ${node.name}`,

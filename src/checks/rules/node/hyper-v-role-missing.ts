@@ -4,7 +4,7 @@ import { elementsIn } from '../../queries/elements';
 import { anyKey } from '../../facts/fact';
 import { addInstalled, lacksInstalled } from '../../queries/nodes';
 import type { DeclarationRule } from '../../rule';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 
 const role = 'hyper_v';
 
@@ -21,7 +21,7 @@ export const hyperVRoleMissing: DeclarationRule = {
         if (machine === undefined) return [];
         return {
           message: `Node ${node.name} does not have the Hyper-V role: if ${machine} fails over to it, it cannot start.`,
-          place: headerOf(node),
+          place: blockHeaderOf(node),
           fixes: [
             {
               title: `Add ${role} to the features of ${node.name}`,

@@ -3,7 +3,7 @@
 import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
 import { mayMissSome } from '../../queries/unparsed';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 
 /** Finds clusters with a single node. They protect against no failure. */
 export const singleNode: DeclarationRule = {
@@ -15,7 +15,7 @@ export const singleNode: DeclarationRule = {
       if (design.cluster.nodes.all.length !== 1 || mayMissSome(design, 'node')) return [];
       return {
         message: `${node.name} is the only node: if it fails, every virtual machine is down until it is repaired. Add a second node.`,
-        place: headerOf(node),
+        place: blockHeaderOf(node),
       };
     }),
 };

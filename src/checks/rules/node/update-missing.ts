@@ -3,7 +3,7 @@
 import type { Version } from '../../../language/schema/version';
 import { elementsIn } from '../../queries/elements';
 import { addInstalled, lacksInstalled } from '../../queries/nodes';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 import type { DeclarationRule } from '../../rule';
 
 /** Finds Windows Server 2008 nodes with the beta version of Hyper-V. Only nodes with a list of updates are checked. */
@@ -18,7 +18,7 @@ export const updateMissing: DeclarationRule = {
       )
       .map((node) => ({
         message: `Node ${node.name} does not have ${releaseUpdate.name}, the update with the released version of Hyper-V: virtual machines of other nodes may not start on it.`,
-        place: headerOf(node),
+        place: blockHeaderOf(node),
         fixes: [
           {
             title: `Add ${releaseUpdate.name} to the updates of ${node.name}`,

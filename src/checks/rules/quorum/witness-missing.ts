@@ -3,7 +3,7 @@
 import { witnessKinds } from '../../../model/quorum';
 import { quorumsIn } from '../../queries/quorum';
 import type { DeclarationRule } from '../../rule';
-import { headerOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 import { useFreeDisk, useShare } from './witness-fixes';
 
 const kinds = { disk: 'a disk', share: 'a file share', account: 'a cloud account' } as const;
@@ -25,7 +25,7 @@ export const witnessMissing: DeclarationRule = {
           : 'without it the cluster survives fewer node failures';
       return {
         message: `${model} requires ${kinds[kind]} as the witness of ${element.name}, but none is set: ${effect}.`,
-        place: headerOf(quorum),
+        place: blockHeaderOf(quorum),
         fixes: [
           ...(kind === 'disk' ? useFreeDisk(design, scope, false) : []),
           ...(model === 'disk_only' ? [] : [useShare(scope)]),

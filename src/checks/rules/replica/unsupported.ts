@@ -13,7 +13,7 @@ import {
 } from '../../../model/elements';
 import { attributeIn, removeStatement, setAttribute } from '../../edits/text';
 import { allGroupsIn, disksIn } from '../../queries/elements';
-import { hasSyntaxErrors, headerOf, labelOf, writtenValueOf } from '../../queries/syntax';
+import { hasSyntaxErrors, blockHeaderOf, labelOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds replicas, and settings of availability groups, that Windows or SQL Server does not support. */
@@ -73,11 +73,11 @@ function inGroup(group: Group): readonly Found[] {
   const synchronous = first.replicas.filter(({ isSynchronous }) => isSynchronous);
   const [beyondAll, beyondSynchronous] = [first.replicas[maxReplicas], synchronous[maxSynchronous]];
   const tooMany = (replica: Replica | undefined, what: string): readonly Found[] =>
-    replica ? [{ message: `An availability group can have at most ${what}.`, place: headerOf(replica) }] : [];
+    replica ? [{ message: `An availability group can have at most ${what}.`, place: blockHeaderOf(replica) }] : [];
   return [
     ...others.map((other) => ({
       message: `Group ${group.name} already has availability group ${first.name}. Each one needs a group of its own.`,
-      place: headerOf(other),
+      place: blockHeaderOf(other),
     })),
     ...withoutReplicas(first),
     ...first.replicas.flatMap((replica) => automaticAsynchronous(replica, 'SQL Server')),
@@ -94,7 +94,7 @@ function withoutReplicas(availabilityGroup: AvailabilityGroup): readonly Found[]
   if (replicas.length > 0 || hasSyntaxErrors(declaration) || block.items.some(({ kind }) => kind === 'block'))
     return [];
   const message = `Availability group ${name} has no replicas. Add a line such as "replica NODE" for each node with a copy, the primary included.`;
-  return [{ message, place: headerOf(availabilityGroup) }];
+  return [{ message, place: blockHeaderOf(availabilityGroup) }];
 }
 
 function writtenOwners(

@@ -2,7 +2,7 @@
 
 import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
-import { headerOf, hasSyntaxErrors } from '../../queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors } from '../../queries/syntax';
 
 /** Finds scenarios without expectations. They always pass. */
 export const noExpectation: DeclarationRule = {
@@ -16,6 +16,6 @@ export const noExpectation: DeclarationRule = {
       .filter(({ statements }) => statements.every(({ kind }) => kind !== 'expect'))
       .map((scenario) => ({
         message: `Scenario ${scenario.name} has no expected result, so it always passes. Add an 'expect' line.`,
-        place: headerOf(scenario),
+        place: blockHeaderOf(scenario),
       })),
 };

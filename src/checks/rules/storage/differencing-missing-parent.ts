@@ -6,7 +6,7 @@ import { namesFile } from '../../queries/files';
 import { attributeIn } from '../../edits/text';
 import { machinesIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 
 /**
  * Finds differencing disks whose chain has no valid end: a parent is missing, or its path is empty or a folder. Disks
@@ -37,5 +37,5 @@ function withoutParent(machine: VirtualMachine, vhd: Vhd): readonly Found[] {
     ];
   }
   if (kind !== 'differencing' || attributeIn(vhd.block, 'kind') || isUnreadable(vhd, 'parent')) return [];
-  return [{ message: `${start} without a parent: ${end}.`, place: headerOf(vhd) }];
+  return [{ message: `${start} without a parent: ${end}.`, place: blockHeaderOf(vhd) }];
 }

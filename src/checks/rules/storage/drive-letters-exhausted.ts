@@ -5,7 +5,7 @@ import { countOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
 import { freeLetterCount, nodesOfDisk } from '../../queries/disks';
-import { headerOf, labelOf } from '../../queries/syntax';
+import { blockHeaderOf, labelOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
 
 /** Finds nodes with fewer free drive letters than volumes. Only the node with the largest shortage is reported. */
@@ -50,7 +50,7 @@ function exhausted(node: ClusterNode, own: readonly Volume[], free: number): rea
       place: labelOf(first),
       related: [
         {
-          place: headerOf(node),
+          place: blockHeaderOf(node),
           message: `${node.name} needs some letters itself: for its local drives, the DVD drive, and A and B.`,
         },
       ],

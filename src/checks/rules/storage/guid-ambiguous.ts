@@ -7,7 +7,7 @@ import { nameOfVolume } from '../../queries/disks';
 import { disksIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
 import type { Place } from '../../../language/declaration';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 
 /**
  * Finds volumes for which some nodes have additional GUIDs. A path that was created on such a node can contain a GUID
@@ -58,5 +58,5 @@ function placeOf(volume: Volume, node: string): Place {
     if (item.kind !== 'attribute' || item.name.text !== 'guid_on') continue;
     if (item.key?.text.toLowerCase() === node && item.value) return { declaration, span: item.value.span };
   }
-  return headerOf(volume);
+  return blockHeaderOf(volume);
 }

@@ -7,7 +7,7 @@ import { requireAll } from '../../edits/dependency';
 import { waitsFor } from '../../queries/dependencies';
 import { diskHomeOf, mountHostOf } from '../../queries/disks';
 import { ofResources } from '../../queries/elements';
-import { headerOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /**
@@ -32,7 +32,7 @@ function independent(cluster: Cluster, group: Group, resource: DiskResource): re
     const title = `Make ${resource.name} depend on ${provider.name}`;
     return {
       message: `${resource.name} is mounted in a folder on disk ${host.name}, but does not depend on it. The cluster brings them online in the right order anyway; with the dependency, the design shows this order.`,
-      place: headerOf(resource),
+      place: blockHeaderOf(resource),
       fixes: waitsFor(cluster, provider, resource.key) ? [] : [{ title, preferred: true, edits }],
     };
   });

@@ -8,7 +8,7 @@ import type { Checked } from '../../facts/types';
 import { formatSomeNames } from '../../phrases';
 import { ownResources } from '../../queries/configurations';
 import { groupsIn } from '../../queries/elements';
-import { headerOf, hasSyntaxErrors, labelOf } from '../../queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors, labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds groups with several virtual machines. They only move and fail over together, which users may not expect. */
@@ -25,7 +25,7 @@ function together(design: Checked, group: Group): readonly Found[] {
   return [
     {
       message: `${formatSomeNames(machines)} share group ${group.name}: if one of them is moved or fails over, all of them move.`,
-      place: headerOf(group),
+      place: blockHeaderOf(group),
       related: machines.map((machine) => ({
         place: labelOf(machine),
         message: `${machine.name} moves with the group.`,

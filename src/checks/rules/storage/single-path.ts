@@ -5,7 +5,7 @@ import type { Storage } from '../../../model/elements';
 import { pathNetworksOf } from '../../../model/networks';
 import { commonSwitch, isCablingValid, storagePathsOf, wrongCable } from '../../../model/single-paths';
 import { elementsIn } from '../../queries/elements';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 import { byAdapterBlock, formatNodes, wrongCableFindings } from '../../single-path-findings';
 
@@ -37,14 +37,14 @@ function singlePaths(cluster: Cluster, storage: Storage): readonly Found[] {
     ...wrongCableFindings(cluster, cables, lose),
     ...byAdapterBlock(singles).map((group) => ({
       message: `${group[0].adapter.name} is the only path from ${formatNodes(group.map(({ node }) => node))} to storage ${storage.name}: if it or its cable fails, the node loses the storage. Add a second adapter on another switch.`,
-      place: headerOf(group[0].adapter),
+      place: blockHeaderOf(group[0].adapter),
     })),
     ...cluster.switches.all.flatMap((one) => {
       const nodes = others.filter((paths) => commonSwitch(cluster, paths) === one).map(({ node }) => node);
       if (nodes.length === 0) return [];
       return {
         message: `Switch ${one.name} carries all storage paths: if it fails or restarts, ${lose(formatNodes(nodes), nodes.length > 1)}. Add a second switch.`,
-        place: headerOf(one),
+        place: blockHeaderOf(one),
       };
     }),
   ];

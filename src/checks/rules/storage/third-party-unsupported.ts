@@ -4,7 +4,7 @@ import type { Version } from '../../../language/schema/version';
 import { isDiskResource, type DiskResource } from '../../../model/elements';
 import { groupsIn } from '../../queries/elements';
 import { releaseName } from '../../queries/releases';
-import { headerOf, isUnreadable, writtenValueOf } from '../../queries/syntax';
+import { blockHeaderOf, isUnreadable, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds third-party disk resources that are not declared to support the release of the cluster. */
@@ -24,7 +24,7 @@ function unsupported(version: Version, resource: DiskResource): readonly Found[]
   if (supports?.some((one) => plain(one) === plain(version)) === true) return [];
   const release = releaseName(version);
   const message = `The third-party disk resource ${resource.name} is not declared to support ${release}: after a failure its disk may not come online on another node. Ask the vendor.`;
-  return [{ message, place: supports ? writtenValueOf(resource, 'supports') : headerOf(resource) }];
+  return [{ message, place: supports ? writtenValueOf(resource, 'supports') : blockHeaderOf(resource) }];
 }
 
 /** Simplifies the name of a release for comparison: `Windows Server 2008 R2` equals `2008R2`. */

@@ -14,7 +14,7 @@ import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
 import { elementsIn, machinesIn } from '../../queries/elements';
 import { guestRelease, releaseName } from '../../queries/releases';
-import { headerOf, writtenValueOf } from '../../queries/syntax';
+import { blockHeaderOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds elements that exceed a limit of the release. */
@@ -42,7 +42,7 @@ function tooManyNodes(bound: BoundDeclaration, { cluster }: Checked): readonly F
     if (first?.block !== node.block || first.id !== maximumNodes + 1) return [];
     return {
       message: `A ${releaseName(version)} cluster supports at most ${maximumNodes} nodes: ${node.name} exceeds the limit and cannot join.`,
-      place: headerOf(node),
+      place: blockHeaderOf(node),
     };
   });
 }
@@ -68,7 +68,7 @@ function tooManyMachines(bound: BoundDeclaration, { cluster, facts }: Checked): 
   return [
     {
       message: `A ${releaseName(version)} cluster supports at most ${maximumMachines} running virtual machines; this design has ${running}.`,
-      place: headerOf(own),
+      place: blockHeaderOf(own),
     },
   ];
 }
@@ -81,7 +81,7 @@ function crowdedNodes(bound: BoundDeclaration, { cluster, facts }: Checked): rea
     if (count <= maximumMachinesOnNode) return [];
     return {
       message: `A ${releaseName(version)} host supports at most ${maximumMachinesOnNode} running virtual machines; ${count} start on ${node.name}.`,
-      place: headerOf(node),
+      place: blockHeaderOf(node),
     };
   });
 }
@@ -153,7 +153,7 @@ function oversized(machine: VirtualMachine, { cluster: { profile } }: Checked): 
     report(`${max.processors} virtual processors`, String(values.processors), place);
   }
   const disks = vhds.length + passthroughDisks.length;
-  if (disks > max.disks) report(`${max.disks} disks`, String(disks), headerOf(machine));
+  if (disks > max.disks) report(`${max.disks} disks`, String(disks), blockHeaderOf(machine));
   return found;
 }
 

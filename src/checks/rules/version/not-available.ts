@@ -22,7 +22,7 @@ import {
   type UnsupportedAttribute,
   type UnsupportedKeywords,
 } from '../../queries/releases';
-import { headerOf } from '../../queries/syntax';
+import { blockHeaderOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** First release that supports virtual machines with files on a file share. */
@@ -49,7 +49,7 @@ function diskReplicas({ parts }: BoundDeclaration, cluster: Cluster): readonly F
       { what: 'Storage Replica', since, effect: `disk ${name} cannot have a replica` },
       version,
     );
-    return [{ message, place: headerOf(replica), fixes: raiseRelease(cluster.settings, since) }];
+    return [{ message, place: blockHeaderOf(replica), fixes: raiseRelease(cluster.settings, since) }];
   });
 }
 

@@ -20,7 +20,7 @@ import { waitsFor } from '../../queries/dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn } from '../../queries/disks';
 import { ofResources } from '../../queries/elements';
 import { filesOfResource, managedPath } from '../../queries/files';
-import { headerOf, hasSyntaxErrors, isUnreadable, writtenValueOf } from '../../queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors, isUnreadable, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds clustered virtual machines without a configuration resource. Other nodes cannot start them. */
@@ -46,7 +46,7 @@ function unregistered(design: Checked, group: Group, machine: VirtualMachine): r
   return [
     {
       message: `${what}: it is only registered on the node on which it was created, and ${describeFailedStart(cluster, group, machine.name)}.`,
-      place: ref ? writtenValueOf(machine, 'configuration') : headerOf(machine),
+      place: ref ? writtenValueOf(machine, 'configuration') : blockHeaderOf(machine),
       fixes: fix ? [fix] : [],
     },
   ];

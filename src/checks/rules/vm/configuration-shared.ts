@@ -16,7 +16,7 @@ import { describeFailedStart } from '../../phrases';
 import { orphanConfigurations } from '../../queries/configurations';
 import { groupsOnDisk } from '../../queries/disks';
 import { groupsIn } from '../../queries/elements';
-import { headerOf, hasSyntaxErrors, isUnreadable, labelOf, writtenValueOf } from '../../queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors, isUnreadable, labelOf, writtenValueOf } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -87,6 +87,6 @@ function unused({ declaration, findings }: BoundDeclaration, design: Checked, gr
     .filter(({ key }) => !mayBeUnread(design, key, declaration))
     .map((configuration) => ({
       message: `No virtual machine uses ${configuration.name}. If its file is missing, group ${group.name} fails because of it. Remove it.`,
-      place: headerOf(configuration),
+      place: blockHeaderOf(configuration),
     }));
 }

@@ -8,7 +8,7 @@ import { planHighAvailability, type HighAvailabilityChange } from '../../high-av
 import { ruleThresholds, formatSomeNames } from '../../phrases';
 import { diskHomeOf } from '../../queries/disks';
 import { standaloneMachinesIn } from '../../queries/elements';
-import { headerOf, hasSyntaxErrors, labelOf } from '../../queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors, labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual machines outside groups. No cluster monitors them. */
@@ -23,7 +23,7 @@ function unprotected(design: Checked, machine: VirtualMachine): Found {
   const host = design.cluster.nodes.get(machine.values.host?.key)?.name;
   const found = {
     message: `${machine.name} is not highly available: if ${host ?? 'its host'} fails, it stays down until ${host ?? 'the host'} is back.`,
-    place: headerOf(machine),
+    place: blockHeaderOf(machine),
   };
   if (hasSyntaxErrors(machine.declaration)) return found;
   const spokesman = machineWithFix(design, machine);

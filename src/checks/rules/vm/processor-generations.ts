@@ -7,7 +7,7 @@ import { processorDifference } from '../../../model/processors';
 import { setAttribute } from '../../edits/text';
 import { anyKey } from '../../facts/fact';
 import { ofResources } from '../../queries/elements';
-import { headerOf, writtenValueOf } from '../../queries/syntax';
+import { blockHeaderOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual machines that cannot move live to a possible owner with processors of another generation. */
@@ -28,7 +28,7 @@ function boundTo(cluster: Cluster, group: Group, machine: VirtualMachine): reado
   return [
     {
       message: `${machine.name} cannot move live between ${one.name} (${one.values.processor_generation ?? ''}) and ${other.name} (${other.values.processor_generation ?? ''}), and its saved state cannot be restored there: their processors are of different generations. Set processor_compatibility.`,
-      place: headerOf(machine),
+      place: blockHeaderOf(machine),
       related: [one, other].map((node) => ({
         place: writtenValueOf(node, 'processor_generation'),
         message: `The processors of ${node.name} are declared here.`,

@@ -4,7 +4,7 @@ import type { Fix } from '../../../language/declaration';
 import { isVirtualMachine, type VirtualMachine, type Workload } from '../../../model/elements';
 import { attributeIn, attributeText, insertStatements } from '../../edits/text';
 import { groupsIn } from '../../queries/elements';
-import { headerOf, hasSyntaxErrors, writtenValueOf } from '../../queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds workloads that nothing monitors. Guest clusters and NLB clusters monitor their own. */
@@ -28,7 +28,7 @@ function unwatched(machine: VirtualMachine, workload: Workload): readonly Found[
   return [
     {
       message: `Nothing monitors ${workload.name}: if it fails while ${machine.name} keeps running, the cluster does not react and no one is notified. Monitor it, or run it in a guest cluster or NLB cluster.`,
-      place: written ? writtenValueOf(workload, 'monitored') : headerOf(workload),
+      place: written ? writtenValueOf(workload, 'monitored') : blockHeaderOf(workload),
       fixes: [monitor(workload)],
     },
   ];
