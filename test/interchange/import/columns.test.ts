@@ -231,6 +231,27 @@ describe('a typed table', () => {
   });
 });
 
+describe('a sheet of disks that does not match the list', () => {
+  const vDisk: Rows = [
+    ['VM', 'Disk', 'Capacity MiB'],
+    ['APP', 'Hard disk 1', 102_400],
+    ['GONE', 'Hard disk 1', 102_400],
+  ];
+  it.each([
+    ['Total disk capacity MiB', 'The single disks of SQL are not in the input'],
+    ['Provisioned MiB', 'They do not count for the capacity.'],
+  ])('is reported, with the column %s', (column, said) => {
+    const vInfo: Rows = [
+      ['VM', 'Powerstate', 'CPUs', 'Memory', column],
+      ['APP', 'poweredOn', 1, 1024, 102_400],
+      ['SQL', 'poweredOn', 1, 1024, 204_800],
+    ];
+    const report = reportOf(importSheets({ vInfo, vDisk }));
+    expect(report).toContain(said);
+    expect(report).toContain('Disks that match no virtual machine in the list: those of GONE.');
+  });
+});
+
 describe('the storage of an inventory', () => {
   const head = ['VM', 'Powerstate', 'CPUs', 'Memory'];
   const row = ['SQL', 'poweredOn', 1, 1024];

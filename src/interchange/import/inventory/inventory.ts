@@ -155,12 +155,14 @@ export function readInventory(sheets: readonly InventorySheet[], report: ImportR
   }));
   const lists = exports.flatMap(({ machines }) => machines.tables);
   refuseRepeatedExports(lists);
+  const diskRows = exports.flatMap(({ disks }) => disks);
   const reader = new MachineReader(rowsOf(lists), {
     copies: exports.flatMap(({ machines }) => machines.copies),
     processors: exports.flatMap(({ processors }) => processors),
     memory: exports.flatMap(({ memory }) => memory),
-    disks: exports.flatMap(({ disks }) => disks),
+    disks: diskRows,
   });
+  reader.reportOtherDisks(rowsOf(lists), diskRows, report);
   const clusters = exports.flatMap((one) => one.clusters);
   // Nutanix Collector names the cluster of a host by its id.
   const clusterNames = new Map(

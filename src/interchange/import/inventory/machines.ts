@@ -232,6 +232,20 @@ export class MachineReader {
     });
   }
 
+  /** Reports the rows of disks that belong to none of these virtual machines. */
+  reportOtherDisks(machines: readonly MachineRow[], disks: DetailRows['disks'], report: ImportReport): void {
+    const found = new Set(machines.flatMap((machine) => this.#find.disks(machine)));
+    for (const disk of disks) {
+      const name = disk.text('name');
+      if (name !== undefined && !found.has(disk))
+        report.collect(
+          'left_out',
+          name,
+          (names) => `Disks that match no virtual machine in the list: those of ${names}.`,
+        );
+    }
+  }
+
   /** Rows are found by id, because names can repeat. Merged exports can repeat ids, too: then the name decides. */
   #finder<T extends MachineRow>(rows: readonly T[]): (machine: MachineRow) => readonly T[] {
     if (rows.length === 0) return () => [];
@@ -290,7 +304,7 @@ export class MachineReader {
     const [listed, disksNote] = hasDisks
       ? [this.#find.disks(row).map((disk) => this.#diskOf(disk))]
       : disksInColumns(number);
-    const hasOneDisk = !hasDisks && listed.length === 0 && total !== undefined;
+    const hasOneDisk = listed.length === 0 && total !== undefined;
     const disks = hasOneDisk ? [plainDisk(total)] : listed;
     // In VMware, the storage in use includes a swap file as large as the memory.
     const usedByDisks = (number('storageInUse') ?? 0) - (memory ?? 0);

@@ -218,7 +218,12 @@ export class InventoryStorage {
       );
     else
       for (const { name } of without)
-        this.report.collect('missing', name, (names) => `The input has no disks for ${names}.${provisioned}`);
+        this.report.collect(
+          'missing',
+          name,
+          (names) =>
+            `The input has no disks for ${names}.${provisioned}${provisioned && ' They do not count for the capacity.'}`,
+        );
     const madeUp = disks.filter((disk) => !disk.isRaw && !hasRealPath(disk));
     if (madeUp.length > 0)
       this.report.add(
