@@ -5,10 +5,10 @@ import type { Block } from '../../language/tree';
 import type { Element } from '../elements';
 import type { ValuesOf } from '../values';
 import { windowsPath } from './read-value';
-import { readValues, type ReadContext } from './read-values';
+import { readValues, type BlockReadContext } from './read-values';
 
 /** The defaults for a declaration, and the lists to which its references and findings are added. */
-export type Binding = ReadContext;
+export type Binding = BlockReadContext;
 
 /** Blocks whose label is a path. */
 const byPath: ReadonlySet<string> = new Set(

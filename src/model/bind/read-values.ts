@@ -16,7 +16,7 @@ export interface Defaults {
 }
 
 /** The context in which a block is read. Findings and references are added to it. */
-export interface ReadContext {
+export interface BlockReadContext {
   readonly defaults: Defaults;
   readonly reporter: Reporter;
   readonly uses: ReferenceUse[];
@@ -27,7 +27,7 @@ export interface ReadContext {
 /** Reads the attributes of a block, reports errors and adds the defaults. */
 export function readValues(
   block: Block,
-  { defaults, reporter, uses, partial }: ReadContext,
+  { defaults, reporter, uses, partial }: BlockReadContext,
 ): Readonly<Record<string, unknown>> {
   const schema = blockSchema(block.keyword.text);
   if (!schema) return {};

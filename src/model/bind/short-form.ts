@@ -5,7 +5,7 @@ import type { Block } from '../../language/tree';
 import { nearest } from '../../util/text';
 import type { ShortForm } from '../elements';
 import type { ValuesOf } from '../values';
-import { readValues, type Defaults, type ReadContext } from './read-values';
+import { readValues, type Defaults, type BlockReadContext } from './read-values';
 import { silentReporter } from './report';
 
 /** A clustered virtual machine with one of these attributes does not use the short form. */
@@ -23,7 +23,7 @@ const known = new WeakMap<Defaults, ShortForm>();
 export function shortFormOf(
   block: Block,
   values: ValuesOf<'virtual_machine'>,
-  reading: ReadContext,
+  reading: BlockReadContext,
 ): ShortForm | undefined {
   if (values.configuration ?? values.depends_on) return undefined;
   if (block.items.some((item) => item.kind === 'attribute' && isExplicit(item.name.text))) return undefined;
@@ -43,7 +43,7 @@ function isExplicit(name: string): boolean {
 function defaultsOf<B extends 'virtual_machine_configuration' | 'physical_disk'>(
   kind: B,
   block: Block,
-  { defaults, reporter }: ReadContext,
+  { defaults, reporter }: BlockReadContext,
 ): ValuesOf<B> {
   const blank: Block = { ...block, keyword: { ...block.keyword, text: kind }, items: [] };
   const silent = silentReporter(reporter.declaration);
