@@ -3,6 +3,7 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { formatDuration, formatTime } from '../model/duration';
 import type { TimedAction } from '../run/input';
+import { outageReasons } from '../run/outages';
 import type { Outage, Run, TraceEvent } from '../run/trace';
 import { assumptionsIn } from '../simulation/rules';
 import { capitalised, formatState } from '../util/text';
@@ -84,7 +85,7 @@ export function eventLines(events: readonly TraceEvent[]): readonly ConsoleLine[
 }
 
 function outageLine({ subject, from_ms, to_ms, reason }: Outage): ConsoleLine {
-  const is = reason ? 'cut off from clients' : 'down';
+  const is = reason ? outageReasons[reason] : 'down';
   const who = `${capitalised(formatState(subject.kind))} ${subject.name}`;
   if (to_ms === null)
     return { text: `${who} is ${is} from ${formatTime(from_ms)} until the end of the run.`, category: 'stderr' };

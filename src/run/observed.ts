@@ -10,7 +10,7 @@ import { findGroup, guestOf } from '../model/guest-clusters';
 import { shouldRun } from '../model/owners';
 import type { ClusterState } from './state';
 import { roleState } from './subjects';
-import type { StateProperty, Subject, SubjectKind } from './trace';
+import type { StateProperty, StateValue, Subject, SubjectKind } from './trace';
 
 function read(state: ClusterState, kind: SubjectKind, name: string, property: StateProperty): string | undefined {
   const value = state.get(kind, name, property);
@@ -54,11 +54,17 @@ function machineState(cluster: Cluster, state: ClusterState, machine: VirtualMac
   return whole === 'pending' || whole === 'offline' || whole === 'failed' ? whole : 'down';
 }
 
+/** A scale-out file server without its disk is down, like a virtual machine without one; its clients do reach it. */
+function stateForClients(state: ClusterState, { name }: Group, recorded: StateValue): StateValue {
+  const seen = roleState(recorded, state.get('group', name, 'reachable'));
+  return seen === 'cut_off' && state.get('group', name, 'reason') === 'disk' ? 'down' : seen;
+}
+
 /** A role is online only while all of its virtual machines are available. */
 function groupState(cluster: Cluster, state: ClusterState, group: Group): string {
   const own = read(state, 'group', group.name, 'state') ?? 'offline';
   if (own === 'offline' && !shouldRun(group)) return own;
-  const forClients = roleState(own, state.get('group', group.name, 'reachable'));
+  const forClients = stateForClients(state, group, own);
   if (forClients !== own) return String(forClients);
   const problem = read(state, 'group', group.name, 'status') ?? ownerProblem(cluster, state, group);
   if (problem !== undefined) return problem;
@@ -76,7 +82,7 @@ function resourceState(cluster: Cluster, state: ClusterState, name: string): str
   const own = read(state, 'resource', name, 'state');
   const group = findGroup(cluster, resource?.group);
   if (!group || own === 'failed' || (own === 'offline' && !shouldRun(group))) return own;
-  const forClients = roleState(own ?? null, state.get('group', group.name, 'reachable'));
+  const forClients = stateForClients(state, group, own ?? null);
   return forClients !== (own ?? null) ? String(forClients) : (ownerProblem(cluster, state, group) ?? own);
 }
 

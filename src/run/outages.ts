@@ -148,10 +148,33 @@ export function outagesOf({ cluster, log, initial, stalls }: RunRecord): readonl
       } else begin(watched, Math.max(backdate(watched.subject, time_ms), latest?.to_ms ?? 0), after === 'cut_off');
     },
   );
+  const withoutDisk = periodsWithoutDisk(log, all);
   return all
     .filter(({ from_ms, to_ms }) => to_ms !== from_ms)
     .sort((one, other) => one.from_ms - other.from_ms || one.order - other.order)
-    .map(({ subject, from_ms, to_ms, isCutOff }) =>
-      isCutOff ? { subject, from_ms, to_ms, reason: 'cut_off' } : { subject, from_ms, to_ms },
-    );
+    .map((period): Outage => {
+      const { subject, from_ms, to_ms, isCutOff } = period;
+      if (!isCutOff) return { subject, from_ms, to_ms };
+      return { subject, from_ms, to_ms, reason: withoutDisk.has(period) ? 'disk' : 'cut_off' };
+    });
 }
+
+/** Returns the outages in which a role stayed online without the disk of its shares. */
+function periodsWithoutDisk(log: EventLog, all: readonly Period[]): ReadonlySet<Period> {
+  const ofRoles = all.filter(({ subject, isCutOff }) => isCutOff && subject.kind === 'group');
+  const found = new Set<Period>();
+  if (ofRoles.length === 0) return found;
+  log.eachChangeOf(
+    [propertyIndex.reason, propertyIndex.reason],
+    (time_ms, subjectNumber, _property, _before, after) => {
+      const role = after === 'disk' ? log.subjectAt(subjectNumber) : undefined;
+      if (role?.kind !== 'group') return;
+      const period = ofRoles.findLast(({ subject, from_ms }) => subject.name === role.name && from_ms <= time_ms);
+      if (period && time_ms <= (period.to_ms ?? Infinity)) found.add(period);
+    },
+  );
+  return found;
+}
+
+/** Each reason of an outage in words, to follow "is" or a name. */
+export const outageReasons = { cut_off: 'cut off from clients', disk: 'without its storage' } as const;

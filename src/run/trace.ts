@@ -146,8 +146,8 @@ export interface Outage {
   readonly subject: Subject;
   readonly from_ms: number;
   readonly to_ms: number | null;
-  /** It was running all the time, but clients could not reach it. */
-  readonly reason?: 'cut_off' | undefined;
+  /** It was running all the time, but clients could not reach it; `disk`: a scale-out file server lacked its storage. */
+  readonly reason?: 'cut_off' | 'disk' | undefined;
 }
 
 /** Returns the event with an id. Ids count from 1 in the order of the run. */

@@ -87,6 +87,15 @@ describe('pool quorum', () => {
     expect(first?.text).toBe('Pool Pool has no quorum: 2 of 4 nodes are available, 3 are needed');
   });
 
+  it.each([
+    [2, '1 is needed'],
+    [3, '2 are needed'],
+  ])('says of a pool of %i nodes that %s', (nodes, expected) => {
+    const actions = [1, 2].map((node) => `0s disconnect node ${nodeName(node)} from storage Pool`);
+    const { events } = runOf(clusterOf(designOf({ nodes, witness: true })), actions);
+    expect(events.find(({ text }) => text.includes('has lost quorum'))?.text).toContain(expected);
+  });
+
   it('keeps a repaired storage failed while its pool has no quorum', () => {
     const lines = ['0s fail node HV-02', '1h fail storage Pool', '1h fail node HV-03', '2h repair storage Pool'];
     const cluster = clusterOf(designOf({ nodes: 3, witness: true }));

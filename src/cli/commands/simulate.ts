@@ -5,6 +5,7 @@ import { runToJson } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { RunInput } from '../../run/input';
+import { outageReasons } from '../../run/outages';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
 import { assumptionsIn } from '../../simulation/rules';
 import { simulate as run } from '../../simulation/simulate';
@@ -58,7 +59,7 @@ function eventLines(events: readonly TraceEvent[]): readonly string[] {
 }
 
 function outageLine({ subject, from_ms, to_ms, reason }: Outage): string {
-  const name = `${subject.kind.replaceAll('_', ' ')} ${subject.name}${reason ? ', cut off from clients' : ''}`;
+  const name = `${subject.kind.replaceAll('_', ' ')} ${subject.name}${reason ? `, ${outageReasons[reason]}` : ''}`;
   if (to_ms === null) return `  ${name}: from ${formatDuration(from_ms)} to the end`;
   return `  ${name}: ${formatDuration(to_ms - from_ms)}, from ${formatDuration(from_ms)} to ${formatDuration(to_ms)}`;
 }

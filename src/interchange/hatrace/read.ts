@@ -79,10 +79,11 @@ function word<W extends string>(table: Readonly<Record<W, true>>): Reader<W> {
 }
 
 /** Accepts only this value. */
-function exactly<T extends string | number | boolean>(wanted: T): Reader<T> {
+function exactly<const T extends string | number | boolean>(...allowed: readonly T[]): Reader<T> {
   return (value, path) => {
-    if (value === wanted) return wanted;
-    throw new InvalidValueError(path, `must be ${JSON.stringify(wanted)}`);
+    const found = allowed.find((one) => one === value);
+    if (found !== undefined) return found;
+    throw new InvalidValueError(path, `must be ${allowed.map((one) => JSON.stringify(one)).join(' or ')}`);
   };
 }
 
@@ -264,7 +265,9 @@ const trace = object<SavedTrace>({
   until_ms: orNull(time),
   actions: list(object<SavedAction>({ time_ms: time, text, apart: optional(exactly(true)) })),
   events,
-  outages: list(object<Outage>({ subject, from_ms: time, to_ms: orNull(time), reason: optional(exactly('cut_off')) })),
+  outages: list(
+    object<Outage>({ subject, from_ms: time, to_ms: orNull(time), reason: optional(exactly('cut_off', 'disk')) }),
+  ),
   expectations: list(object<SavedVerdict>({ text, passed: flag, detail: text, settled_ms: time })),
   end_ms: time,
   waiting: list(text),

@@ -5,6 +5,7 @@ import { formatDuration } from '../../model/duration';
 import type { VirtualMachine } from '../../model/elements';
 import { bytesPerMb, formatMemory } from '../../model/memory';
 import type { ResultOutage } from '../../protocol/result';
+import { outageReasons } from '../../run/outages';
 import type { Outage, Run } from '../../run/trace';
 
 /** Maximum number of rows to list. The rest is only counted. */
@@ -36,7 +37,7 @@ function ownerAt({ owners }: GroupTimeline, time_ms: number): string | undefined
 /** Describes what happened to a virtual machine or group during its outage: where it moved, and what it waited for. */
 function whyOf(story: GroupTimeline | undefined, outages: readonly Outage[]): string {
   const last = outages.at(-1);
-  if (last?.reason) return 'cut off from clients';
+  if (last?.reason) return outageReasons[last.reason];
   if (!last || !story) return last?.to_ms === null ? 'is still down' : 'recovered';
   const hasWaited = outagePartsOf(last, story.waits).some(({ waiting }) => waiting);
   if (last.to_ms === null) return hasWaited ? 'no node has enough memory' : 'is still down';

@@ -30,7 +30,7 @@ function poolTally(engine: Engine, pool: Pool): PoolTally {
 }
 
 function describeTally({ servers }: Pool, { present, needed }: PoolTally): string {
-  return `${present} of ${servers.length} nodes are available, ${needed} are needed`;
+  return `${present} of ${servers.length} nodes are available, ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
 }
 
 /** What a pool cannot provide at the start of a run, and the event at 0 ms that reports it. */

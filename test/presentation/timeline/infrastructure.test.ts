@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { outageTable } from '../../../src/presentation/result/outages';
 import { timelineRows } from '../../../src/presentation/timeline/rows';
 import { describePhases } from '../../../src/presentation/timeline/story';
 import { runToEnd } from '../../../src/util/slices';
@@ -13,7 +14,11 @@ const secondaryIsBehind = ['0s fail node DB2', '1h repair node DB2', '65m fail n
 describe('the time line of runs with switches, paths, replicas and domain controllers', () => {
   it.each([
     [switchless, ['0s restart switch Office'], 'POS is cut off from clients.'],
-    [twoPaths, ['0s restart switch SAN1', '0s restart switch SAN2'], 'SAN1 and SAN2 restart: APP waits for storage.'],
+    [
+      twoPaths,
+      ['0s restart switch SAN1', '0s restart switch SAN2'],
+      'SAN1 and SAN2 restart: APP and Files wait for storage.',
+    ],
     [stretched, ['0s fail site North'], 'The replica of CSV1 on SouthSAN is now the primary.'],
     [stretched, ['0s fail site North'], 'without an administrator: the replica on SouthSAN is asynchronous.'],
     [stretched, ['0s fail site North', '30m force failover of CSV2 to SouthSAN'], 'CSV2 is forced to fail over'],
@@ -27,10 +32,22 @@ describe('the time line of runs with switches, paths, replicas and domain contro
 
   it.each([
     [switchless, ['0s restart switch Office'], 'Office', ['up', 'down', 'up']],
+    [twoPaths, ['1m fail disk CSV1', '5m repair disk CSV1'], 'Files', ['online', 'down', 'online']],
     [sql, ['0s fail node DB2', '1h repair node DB2'], 'AG on DB2', ['secondary', 'outdated', 'secondary']],
-  ])('case %# has a row for the device or replica', (design, actions, name, states) => {
+  ])('case %# has a row for the device, role or replica', (design, actions, name, states) => {
     const cluster = clusterOf(design);
     const rows = runToEnd(timelineRows(cluster, runOf(cluster, actions)));
     expect(rows.find((row) => row.name === name)?.bars.map(({ state }) => state)).toEqual(states);
+  });
+});
+
+describe('the outage of a scale-out file server', () => {
+  it.each([
+    ['1m fail disk CSV1', 'without its storage'],
+    ['1m fail switch LAN1', 'cut off from clients'],
+  ])('after "%s" is labeled "%s"', (action, expected) => {
+    const cluster = clusterOf(twoPaths);
+    const { rows } = outageTable(cluster, runOf(cluster, [action]));
+    expect(rows.find(({ name }) => name === 'Files')?.why).toBe(expected);
   });
 });
