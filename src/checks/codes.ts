@@ -30,6 +30,7 @@ const analysisCodes = [
   { code: 'design/not-tolerant', severity: 'warning' },
   { code: 'design/not-verified', severity: 'info' },
   { code: 'design/single-point-of-failure', severity: 'info' },
+  { code: 'design/site-missing', severity: 'info' },
   { code: 'quorum/not-tolerant', severity: 'warning' },
   { code: 'quorum/witness-site-missing', severity: 'info' },
   { code: 'storage/site-missing', severity: 'info' },

@@ -230,13 +230,24 @@ group VM2 { owner = A  virtual_machine VM2 { memory = 4GB  vhd "C:\ClusterStorag
       `${small('', 'site = East')}\n${sites}`,
       ['storage/site-missing info', 'quorum/witness-site-missing info'],
     ],
+    [
+      'a switch and a server without a site, but not those with one',
+      `${small('', 'site = East')}\n${sites}\nswitch Core\nserver DC1\nserver DC2 { site = West }`,
+      [
+        'storage/site-missing info',
+        'design/site-missing info',
+        'design/site-missing info',
+        'quorum/witness-site-missing info',
+      ],
+    ],
   ])('report %s', (_, text, found) => {
     expect(codes(text)).toEqual(found);
   });
 
   it('offer each site as a fix for a missing one', () => {
-    const { document, late } = lateOf(`${small('', 'site = East')}\n${sites}`);
+    const { document, late } = lateOf(`${small('', 'site = East')}\n${sites}\nswitch Core`);
     expect(late.map(({ fixes }) => fixes.map(({ title }) => title))).toEqual([
+      ['Set site to East', 'Set site to West'],
       ['Set site to East', 'Set site to West'],
       ['Set witness_site to East', 'Set witness_site to West'],
     ]);

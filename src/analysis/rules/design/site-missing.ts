@@ -1,5 +1,5 @@
 /**
- * Finds storages and file share witnesses without a site in a cluster with several sites. Every verdict about sites
+ * Finds storages, switches, servers and file share witnesses without a site in a cluster with several sites. Every verdict about sites
  * then rests on an assumption.
  */
 import { analysisFinding } from '../../../checks/codes';
@@ -8,11 +8,16 @@ import { blockHeaderOf, hasSyntaxErrors, writtenValueOf } from '../../../checks/
 import type { Finding, Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
-import type { ClusterSettings, Storage } from '../../../model/elements';
+import type { ClusterSettings, Server, Storage, Switch } from '../../../model/elements';
+import { capitalised } from '../../../util/text';
 import { missingSites } from '../../failures/untested';
 
 /** Only the user knows where an element is, so none of the fixes is preferred. */
-function siteFixes({ sites }: Cluster, element: Storage | ClusterSettings, attribute: string): readonly Fix[] {
+function siteFixes(
+  { sites }: Cluster,
+  element: Storage | Switch | Server | ClusterSettings,
+  attribute: string,
+): readonly Fix[] {
   if (hasSyntaxErrors(element.declaration)) return [];
   return sites.all.map(({ name }) => ({
     title: `Set ${attribute} to ${name}`,
@@ -24,7 +29,7 @@ function siteFixes({ sites }: Cluster, element: Storage | ClusterSettings, attri
 /** Reports each element whose missing site the simulation fills in with an assumption. */
 export function sitesMissing(cluster: Cluster): readonly Finding[] {
   const { settings, quorum } = cluster;
-  const { storages, witness } = missingSites(cluster);
+  const { storages, witness, devices } = missingSites(cluster);
   const ofStorages = storages.map((storage) =>
     analysisFinding('storage/site-missing', {
       message: `Storage ${storage.name} has no site, so it counts as mirrored between the sites and survives the failure of any of them. If it is in one site, set site.`,
@@ -32,11 +37,18 @@ export function sitesMissing(cluster: Cluster): readonly Finding[] {
       fixes: siteFixes(cluster, storage, 'site'),
     }),
   );
-  if (witness === undefined || !settings || !quorum) return ofStorages;
+  const ofDevices = devices.map((device) =>
+    analysisFinding('design/site-missing', {
+      message: `${capitalised(device.kind)} ${device.name} has no site, so it counts as in a third place and survives the failure of any site. If it is in one of them, set site.`,
+      place: blockHeaderOf(device),
+      fixes: siteFixes(cluster, device, 'site'),
+    }),
+  );
+  if (witness === undefined || !settings || !quorum) return [...ofStorages, ...ofDevices];
   const ofWitness = analysisFinding('quorum/witness-site-missing', {
     message: `The file share witness ${witness} has no site, so it counts as in a third place and survives the failure of any site. If its server is in one of them, set witness_site.`,
     place: writtenValueOf(quorum, 'witness'),
     fixes: siteFixes(cluster, settings, 'witness_site'),
   });
-  return [...ofStorages, ofWitness];
+  return [...ofStorages, ...ofDevices, ofWitness];
 }
