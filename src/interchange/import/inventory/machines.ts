@@ -180,11 +180,7 @@ function reportUnnamed(rows: readonly InventoryRow<'machines'>[], report: Import
       (['memory', 'storage', 'provisioned', ...diskFields] as const).some((field) => row.number(field)),
   );
   for (const [what, some] of groupBy(sized, (row) => (row.number('memory') ? 'memory' : 'storage')))
-    report.add(
-      'left_out',
-      'rows',
-      `Left out: ${formatCount(some.length, 'row')} with ${what ?? ''}, but without a name.`,
-    );
+    report.add('left_out', 'rows', `Left out: ${formatCount(some.length, 'row')} with ${what}, but without a name.`);
 }
 
 /** Finds the rows of a virtual machine in the other sheets, and joins them. */
