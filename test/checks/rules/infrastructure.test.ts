@@ -246,6 +246,18 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     fixes: 'Remove the replica block',
   },
   {
+    code: 'language/not-inherited',
+    what: 'a second block of a kind in defaults',
+    text: `${replicatedDesign}defaults { rack { }  «rack» { } }\n`,
+    fixes: 'Remove the rack block',
+  },
+  {
+    code: 'language/not-inherited',
+    what: 'a node block in further defaults',
+    text: `${cabledDesign()}defaults { «node» { processors = 32 } }\n`,
+    fixes: 'Remove the node block',
+  },
+  {
     code: 'domain/inside-cluster',
     what: 'the only one',
     text: cabled(onlyDomainControllerInside),
