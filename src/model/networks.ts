@@ -87,7 +87,22 @@ export function networkOfAddress({ networks }: Cluster, resource: Resource): Net
 }
 
 /** Checks whether two subnets are valid and the same, however they are written. */
-export function isSameSubnet(one: string, other: string): boolean {
+function isSameSubnet(one: string, other: string): boolean {
   const [start = '', length] = one.trim().split('/');
   return Number(length) === Number(other.split('/')[1]) && isInSubnet(start, other) === true;
+}
+
+/**
+ * Checks whether the cluster makes one network of two, because they have the same subnet. Several iSCSI networks can share
+ * a subnet: the cluster does not use them.
+ */
+export function areOneNetwork(one: Network, other: Network): boolean {
+  const isUsed = carriesHeartbeats(one) || carriesHeartbeats(other);
+  return isUsed && isSameSubnet(one.values.subnet ?? '', other.values.subnet ?? '');
+}
+
+/** Returns the networks that fail and return with a network, itself included. */
+export function networksFailingWith({ networks }: Cluster, network: Network): readonly Network[] {
+  const first = networks.all.find((other) => carriesHeartbeats(other) && areOneNetwork(other, network));
+  return first ? networks.all.filter((other) => areOneNetwork(first, other)) : [network];
 }

@@ -15,7 +15,7 @@ import {
   type Storage,
 } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
-import { isConnected } from '../../model/networks';
+import { isConnected, networksFailingWith } from '../../model/networks';
 import { disksOfMachine, reaches } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { quorumSetup, serverOfShare } from '../../model/quorum';
@@ -56,7 +56,7 @@ export interface DesignTraits {
   readonly guestsOf: ReadonlyMap<string, readonly string[]>;
   /** Keys of the nodes with running virtual machines outside the cluster. */
   readonly withUnclustered: ReadonlySet<string>;
-  /** Whether every node is on every network, and networks matter only for heartbeats and the witness. */
+  /** Whether every node is on every network, each fails alone, and networks matter only for heartbeats and the witness. */
   readonly hasUniformNetworks: boolean;
   /** Checks whether nothing needs some switches, adapters and servers while the others work. */
   readonly areSpare: (devices: readonly DeviceElement[]) => boolean;
@@ -158,6 +158,7 @@ export function designTraits(cluster: Cluster, initial: ClusterState): DesignTra
   const { hasAdapters, storagesWithPaths, domainControllers } = structureOf(cluster).infrastructure;
   const hasUniformNetworks =
     !hasAdapters &&
+    networks.all.every((network) => networksFailingWith(cluster, network).length === 1) &&
     storagesWithPaths.length + domainControllers.length === 0 &&
     nodes.all.every((node) => networks.all.every((network) => isConnected(node, network))) &&
     virtualMachines.all.every(({ values }) => values.virtual_switches === undefined);

@@ -4,7 +4,7 @@
  */
 import type { Network } from '../../model/elements';
 import { heartbeatNetworks } from '../../model/heartbeats';
-import { carriesHeartbeats, isConnected } from '../../model/networks';
+import { carriesHeartbeats, isConnected, networksFailingWith } from '../../model/networks';
 import { quorumSetup, siteOfWitness } from '../../model/quorum';
 import { siteOf } from '../../model/sites';
 import { subjectOf } from '../../run/trace';
@@ -81,7 +81,7 @@ export function recordNetworks(engine: Engine, cause: number): number {
   return last;
 }
 
-/** Lets the network fail, or repairs it. Nodes that share no other cluster network can no longer communicate. */
+/** Lets the network fail, or repairs it, with others of its subnet. Nodes that share no other cluster network can no longer communicate. */
 export function setNetworkFault(engine: Engine, key: string, failed: boolean, cause: number): void {
   const { networks } = engine.faults;
   const network = engine.cluster.networks.get(key);
@@ -90,10 +90,15 @@ export function setNetworkFault(engine: Engine, key: string, failed: boolean, ca
     recordRefusal(engine, { kind: 'network', subject, cause, text: describeUnchanged(subject.name, failed) });
     return;
   }
-  if (failed) networks.add(key);
-  else networks.delete(key);
-  engine.consequences.networkChanged(engine, cause, carriesHeartbeats(network));
-  if (!failed) for (const node of engine.nodeList) engine.consequences.networkAvailable(engine, node, network, cause);
+  const all = networksFailingWith(engine.cluster, network);
+  for (const one of all) {
+    if (failed) networks.add(one.key);
+    else networks.delete(one.key);
+  }
+  engine.consequences.networkChanged(engine, cause, all.some(carriesHeartbeats));
+  if (failed) return;
+  for (const one of all)
+    for (const node of engine.nodeList) engine.consequences.networkAvailable(engine, node, one, cause);
 }
 
 /** Disconnects the node from a network, or connects it again. */

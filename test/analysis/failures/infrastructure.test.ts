@@ -91,6 +91,38 @@ ${service}`;
   });
 });
 
+describe('two networks', () => {
+  const design = (subnet: string, role = 'cluster'): string => `cluster C { version = "2022" }
+network LAN { role = client }
+network One { role = cluster  subnet = "10.0.0.0/24" }
+network Two { role = ${role}  subnet = "${subnet}" }
+node A { memory = 64GB }
+node B { memory = 64GB }
+node C { memory = 64GB }
+group VM { owner = A  virtual_machine VM { memory = 4GB } }`;
+
+  it.each([
+    ['10.0.1.0/24', 'cluster', []],
+    ['10.0.0.0/24', 'cluster', ['One', 'Two']],
+    ['10.0.1.0/24', 'none', ['One']],
+    ['10.0.0.0/24', 'none', ['One', 'Two']],
+  ])('of which the second has subnet %s and role %s do not survive the loss of %j', (subnet, role, expected) => {
+    const { counterexamples } = verified(design(subnet, role), ['network']);
+    expect(counterexamples.map(({ faults }) => names(faults))).toEqual(expected);
+  });
+
+  it('with the same subnet fail and return together', () => {
+    const { events } = runOf(clusterOf(design('10.0.0.0/24')), ['0s fail network Two', '1m repair network Two']);
+    const changes = events.filter(({ subject, to }) => subject.kind === 'network' && to !== undefined);
+    expect(changes.map(({ subject, to }) => `${subject.name} ${to}`)).toEqual([
+      'One down',
+      'Two down',
+      'One up',
+      'Two up',
+    ]);
+  });
+});
+
 describe('what the design leaves open', () => {
   it.each([
     ['NAS', ['NAS']],

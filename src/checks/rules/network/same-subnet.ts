@@ -1,7 +1,6 @@
 /** The rule `network/same-subnet`, explained in docs/rules/network/same-subnet.md. */
 
-import type { Network } from '../../../model/elements';
-import { carriesHeartbeats, isSameSubnet } from '../../../model/networks';
+import { areOneNetwork } from '../../../model/networks';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DesignRule } from '../../rule';
 
@@ -11,7 +10,7 @@ export const sameSubnet: DesignRule = {
   severity: 'warning',
   checkAll: ({ cluster: { networks } }) =>
     networks.all.flatMap((network, index) => {
-      const first = networks.all.slice(0, index).find((other) => areOnePath(other, network));
+      const first = networks.all.slice(0, index).find((other) => areOneNetwork(other, network));
       if (!first) return [];
       return [
         {
@@ -24,9 +23,3 @@ export const sameSubnet: DesignRule = {
       ];
     }),
 };
-
-/** Several iSCSI adapters can share a subnet: the cluster does not use them. */
-function areOnePath(one: Network, other: Network): boolean {
-  const isUsed = carriesHeartbeats(one) || carriesHeartbeats(other);
-  return isUsed && isSameSubnet(one.values.subnet ?? '', other.values.subnet ?? '');
-}
