@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pick } from '../test/browser/driver/commands.mjs';
-import { drawn, goToPhase } from '../test/browser/driver/picture.mjs';
+import { drawn, goToPhase } from '../test/browser/driver/diagram.mjs';
 import { closeWorkbench, openWindow } from '../test/browser/driver/workbench.mjs';
 import { buildProject, installWorkbench } from './lib/prepare.mjs';
 import { inProject } from './lib/project.mjs';

@@ -39,7 +39,7 @@ export interface ComparedRun {
   readonly pausedAt: number;
 }
 
-/** A figure about the whole run. */
+/** A key number of a whole run, for both runs. */
 export interface ComparedMetric {
   readonly label: string;
   readonly own: string;
@@ -75,7 +75,7 @@ export interface RunDifference {
   readonly unlisted: number;
   /** Number of nodes and groups with the same state in both runs. */
   readonly same: number;
-  /** Figures about both runs as a whole. */
+  /** The key numbers of both runs as a whole. */
   readonly metrics: readonly ComparedMetric[];
   /** The differing outages of both runs. `unlistedOutages` counts those that are left out. */
   readonly outages: readonly ComparedOutage[];

@@ -33,7 +33,7 @@ export interface PlanReason {
   readonly text: string;
 }
 
-/** A figure and its explanation. */
+/** A value and its explanation. */
 export interface Explained {
   readonly text: string;
   readonly why: string;

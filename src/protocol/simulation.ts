@@ -157,7 +157,7 @@ export interface LineStatesParams {
   readonly ranges: readonly { readonly start: number; readonly end: number }[];
 }
 
-/** Determines the colour of a state. The text always contains the same information. */
+/** Determines the color of a state. The text always contains the same information. */
 export type StateTone = 'well' | 'changing' | 'out';
 
 /** The state of the element whose declaration begins in this line. */

@@ -1,13 +1,13 @@
-import { RequestType } from 'vscode-jsonrpc';
-import type { Assumption } from '../simulation/rules';
-import type { RunParams, CandidateRow, ExpectationRow } from './common';
-import type { ResultView, RemedyRow } from './result';
-
 /**
  * A simulation run as a panel shows it. The data of the time line is sent once for each run; events and their details
  * are sent on request. A `step` is the number of events that have happened. Event ids count from 1, so the event that
  * leads to a step has the same number. Times are simulated, in ms.
  */
+
+import { RequestType } from 'vscode-jsonrpc';
+import type { Assumption } from '../simulation/rules';
+import type { RunParams, CandidateRow, ExpectationRow } from './common';
+import type { ResultView, RemedyRow } from './result';
 
 /** A state of a row, from a step until the next bar begins. A bar can have no duration. */
 export interface TimelineBar {

@@ -12,7 +12,7 @@ export type FailingKind =
 
 /** The failures to simulate. */
 export interface ToleranceChoice {
-  /** Most failures at the same time: 1 to 3. */
+  /** Maximum number of failures at the same time: 1 to 3. */
   readonly failures: number;
   /** Names of {@link FailingKind}. Undefined: all kinds of which the design has no more than some hundred elements. */
   readonly kinds: readonly string[] | undefined;
@@ -48,7 +48,7 @@ export interface ToleranceRow {
   readonly section: string;
   readonly name: string;
   readonly detail: string;
-  /** Services that it keeps down; of several failures the most. Null: its effect was not tested. */
+  /** Number of services that stay down; for several failures the highest. Null: its effect was not tested. */
   readonly down: number | null;
   /** Only of the services that it affects. */
   readonly cells: readonly ToleranceCell[];
@@ -99,7 +99,7 @@ export interface ToleranceTable {
   readonly notes: readonly string[];
 }
 
-/** Begins to simulate the failures of a design as it is now. What was begun for it before is canceled. */
+/** Starts to simulate the failures of the current design. Cancels earlier work on the same design. */
 export interface VerifyToleranceParams extends ToleranceChoice {
   readonly uri: string;
 }
@@ -136,7 +136,7 @@ export interface ToleranceDetails {
   readonly service: string;
   readonly sets: readonly string[];
 }
-/** null: the table is gone, or has other rows by now. */
+/** null: the table no longer exists, or its rows have changed. */
 export type ToleranceDetailsResult = ToleranceDetails | null;
 
 /** A cell of the table by the ids of its row and column. */

@@ -2,7 +2,7 @@
 import { listed, pick, runCommand } from './driver/commands.mjs';
 import { debug, sessionEnded, showRun, currentPosition, stepTo } from './driver/debugging.mjs';
 import { openFile } from './driver/editor.mjs';
-import { largeDesign } from './driver/made-designs.mjs';
+import { largeDesign } from './driver/generated-designs.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';

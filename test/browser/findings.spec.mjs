@@ -27,13 +27,13 @@ describe('a finding', () => {
   it('appears in the Problems view', async () => {
     const { page } = window();
     // That HostB has nothing to do is a remark on the design as it is.
-    const said = await until(
+    const texts = await until(
       'the problem and the remark',
       () => problems(page),
       (all) => all.length === 2,
     );
-    assert.match(said[0], /No node is named Host\. Did you mean HostB\?/);
-    assert.match(said[1], /No group starts on HostB/);
+    assert.match(texts[0], /No node is named Host\. Did you mean HostB\?/);
+    assert.match(texts[1], /No group starts on HostB/);
     await screenshot(page, 'problems');
     await page.keyboard.press('Control+J');
   });

@@ -1,6 +1,6 @@
 // The Network view in the workbench: a wrong cable is seen, simulated and fixed, and a design without switches gets two.
 import { focusEditor, openFile } from './driver/editor.mjs';
-import { drawn, endSimulation, goToPhase, shape, showPicture } from './driver/picture.mjs';
+import { drawn, endSimulation, goToPhase, shape, showDiagram } from './driver/diagram.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { setTheme, themes } from './driver/theme.mjs';
 import { useWindow } from './driver/workbench.mjs';
@@ -13,7 +13,7 @@ describe('the Network view', () => {
   it('shows a wrong cable in every theme', async () => {
     const { page } = window();
     await openFile(page, 'two-switches.hacluster');
-    frame = await showPicture(page, 'network');
+    frame = await showDiagram(page, 'network');
     await frame.getByText('H3 depends on LAN1 alone').waitFor();
     await button('Connect NIC2 to LAN2').waitFor();
     for (const theme of Object.keys(themes).reverse()) {

@@ -5,7 +5,7 @@ import { watchPolicy } from './driver/console.mjs';
 import { designFile } from './driver/design.mjs';
 import { cursorAt, focusEditor, goTo, line, openFile, typeOver } from './driver/editor.mjs';
 import { faultOf, saveAs } from './driver/export.mjs';
-import { drawn, places, shape, showPicture } from './driver/picture.mjs';
+import { drawn, places, shape, showDiagram } from './driver/diagram.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { setTheme, themes } from './driver/theme.mjs';
 import { useWindow } from './driver/workbench.mjs';
@@ -21,7 +21,7 @@ describe('the diagram panel', () => {
     const { page } = window();
     policy = watchPolicy(page);
     await openFile(page, name);
-    frame = await showPicture(page, 'overview');
+    frame = await showDiagram(page, 'overview');
     await frame.locator('.single-faults li', { hasText: 'HostA' }).waitFor();
     assert.ok(await page.evaluate(() => document.activeElement?.closest('.editor-instance') !== null));
   });

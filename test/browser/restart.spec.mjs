@@ -8,7 +8,7 @@ import { watchPolicy } from './driver/console.mjs';
 import { designFile } from './driver/design.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
-import { drawn, endSimulation, headline, shape, showPicture } from './driver/picture.mjs';
+import { drawn, endSimulation, headline, shape, showDiagram } from './driver/diagram.mjs';
 import { reloadKeeping } from './driver/reload.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
@@ -51,7 +51,7 @@ describe('a restart', () => {
     await endSimulation(panel(page));
 
     await focusEditor(page, small);
-    await showPicture(page, 'dependencies');
+    await showDiagram(page, 'dependencies');
 
     await focusEditor(page, small);
     await runCommand(page, 'HA Cluster: Compare with…');

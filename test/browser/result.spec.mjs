@@ -4,7 +4,7 @@ import path from 'node:path';
 import { pick, runCommand } from './driver/commands.mjs';
 import { designFile } from './driver/design.mjs';
 import { openFile } from './driver/editor.mjs';
-import { drawn, goToPhase } from './driver/picture.mjs';
+import { drawn, goToPhase } from './driver/diagram.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
@@ -31,11 +31,11 @@ describe('the result of a run', () => {
 
   it('shows the change that would have prevented the outage, beside the text', async () => {
     const { page } = window();
-    const saving = frame.locator('.remedies li').first();
-    await saving.waitFor();
+    const remedy = frame.locator('.remedies li').first();
+    await remedy.waitFor();
     await screenshot(page, 'result');
-    const title = await saving.locator('b').innerText();
-    await saving.getByRole('button', { name: 'Show Change' }).click();
+    const title = await remedy.locator('b').innerText();
+    await remedy.getByRole('button', { name: 'Show Change' }).click();
     await page.locator('.tab.active', { hasText: title }).waitFor();
     await page.locator('.monaco-diff-editor .view-line', { hasText: 'RESERVE' }).first().waitFor();
     await screenshot(page, 'result change');

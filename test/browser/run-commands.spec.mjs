@@ -2,7 +2,7 @@
 import { answer, listed, pick, pickFromMenu, runCommand } from './driver/commands.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
-import { drawn, endSimulation, fromMenu, headline } from './driver/picture.mjs';
+import { drawn, endSimulation, fromMenu, headline } from './driver/diagram.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { useWindow } from './driver/workbench.mjs';
 

@@ -20,9 +20,9 @@ const unwanted = names.filter((name) => name.startsWith(except)).map((name) => n
 
 /** Removes the screenshots of the failures of an earlier run. */
 function removeOldFailures() {
-  const pictures = inProject('out/screenshots');
-  const names = existsSync(pictures) ? readdirSync(pictures) : [];
-  for (const name of names) if (name.startsWith('failed-')) rmSync(path.join(pictures, name));
+  const screenshots = inProject('out/screenshots');
+  const names = existsSync(screenshots) ? readdirSync(screenshots) : [];
+  for (const name of names) if (name.startsWith('failed-')) rmSync(path.join(screenshots, name));
 }
 
 await runMain(async () => {

@@ -4,7 +4,7 @@ import { listed, notification, pick } from './driver/commands.mjs';
 import { line, squiggles } from './driver/editor.mjs';
 import { answerNewDesign } from './driver/new-design.mjs';
 import { panel } from './driver/panel.mjs';
-import { drawn, endSimulation, headline, shape } from './driver/picture.mjs';
+import { drawn, endSimulation, headline, shape } from './driver/diagram.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { clickMenuItem, fromContextMenu, treeRow } from './driver/side-bar.mjs';
 import { until } from './driver/until.mjs';

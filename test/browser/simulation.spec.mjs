@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { debug, isDebugging, sessionEnded, showRun, currentPosition, stepTo } from './driver/debugging.mjs';
 import { openFile, typeOver } from './driver/editor.mjs';
-import { drawn, endSimulation, fromMenu, goToPhase, headline, places, shape, showPicture } from './driver/picture.mjs';
+import { drawn, endSimulation, fromMenu, goToPhase, headline, places, shape, showDiagram } from './driver/diagram.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { setTheme, themes } from './driver/theme.mjs';
 import { until } from './driver/until.mjs';
@@ -21,7 +21,7 @@ describe('a failover', () => {
   it('starts from a row of “If it fails”, with what stops', async () => {
     const { page } = window();
     await openFile(page, name);
-    frame = await showPicture(page, 'overview');
+    frame = await showDiagram(page, 'overview');
     await frame.locator('.single-faults button', { hasText: 'HostA' }).click();
     await headline(frame, 'VM1 and VM2 stop.');
     await shape(frame, 'node:HostA', 'down').waitFor();

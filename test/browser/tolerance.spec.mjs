@@ -5,7 +5,7 @@ import { debug, sessionEnded, showRun, currentPosition } from './driver/debuggin
 import { designFile } from './driver/design.mjs';
 import { focusEditor, openFile, problems } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
-import { drawn } from './driver/picture.mjs';
+import { drawn } from './driver/diagram.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';

@@ -3,7 +3,7 @@ import { listed, pick, runCommand } from './driver/commands.mjs';
 import { debug, showRun } from './driver/debugging.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
-import { headline } from './driver/picture.mjs';
+import { headline } from './driver/diagram.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { useWindow } from './driver/workbench.mjs';
 

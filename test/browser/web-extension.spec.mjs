@@ -11,7 +11,7 @@ import { listed, pick, runCommand } from './driver/commands.mjs';
 import { debug, sessionEnded, showRun, currentPosition, stepTo } from './driver/debugging.mjs';
 import { designFile } from './driver/design.mjs';
 import { focusEditor, goTo, openFile, squiggles } from './driver/editor.mjs';
-import { shape, showPicture } from './driver/picture.mjs';
+import { shape, showDiagram } from './driver/diagram.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { serveFolder } from './driver/static-server.mjs';
 
@@ -96,7 +96,7 @@ describe('the extension in the browser', () => {
   });
 
   it('draws the Overview', async () => {
-    const frame = await showPicture(page, 'overview');
+    const frame = await showDiagram(page, 'overview');
     await shape(frame, 'resource:VM2').waitFor();
   });
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { lightTheme, colorRoles, type ColorRole } from '../../src/diagram/paint/theme';
 import { themes } from '../webview/harness/themes.mjs';
 import { colourOf, contrast, type Colour } from './contrast';
-import { panelColours } from './panel-colours';
+import { panelColors } from './panel-colors';
 
 /** Colour roles of text, and of marks that are recognized by their shape. */
 const texts: readonly ColorRole[] = ['text', 'muted', 'error'];
@@ -28,10 +28,10 @@ const file = Object.fromEntries(colorRoles.map((role) => [role, colourOf(lightTh
   ColorRole,
   Colour
 >;
-const palettes = [['a file', file] as const, ...Object.keys(themes).map((name) => [name, panelColours(name)] as const)];
+const palettes = [['a file', file] as const, ...Object.keys(themes).map((name) => [name, panelColors(name)] as const)];
 
 /** The number of findings is written in the colour of a card, on the colour of the severity. */
-const badges: readonly (readonly [text: ColorRole, ground: ColorRole])[] = [
+const badges: readonly (readonly [text: ColorRole, background: ColorRole])[] = [
   ['card', 'error'],
   ['card', 'warning'],
 ];
@@ -41,9 +41,9 @@ const least = { text: 4.5, mark: 3 } as const;
 
 describe.each(palettes)('colors of %s', (_, colours) => {
   const tooWeak = (pairs: readonly (readonly [ColorRole, ColorRole])[], bound: number): readonly string[] =>
-    pairs.flatMap(([role, ground]) => {
-      const ratio = contrast(colours[role], colours[ground]);
-      return ratio < bound ? [`${role} on ${ground}: ${ratio.toFixed(2)}`] : [];
+    pairs.flatMap(([role, background]) => {
+      const ratio = contrast(colours[role], colours[background]);
+      return ratio < bound ? [`${role} on ${background}: ${ratio.toFixed(2)}`] : [];
     });
   const all = (ones: readonly ColorRole[], others: readonly ColorRole[]) =>
     ones.flatMap((one) => others.map((other) => [one, other] as const));

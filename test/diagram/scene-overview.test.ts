@@ -67,8 +67,8 @@ describe('the Overview as a graph', () => {
   const scene = sceneOf(text, 'overview');
 
   it('is JSON with each machine in its node', () => {
-    const { view, nodes: things, edges } = sceneToJson(scene, 'overview', () => undefined);
-    expect([view, things.map(({ id, parent }) => `${id} < ${parent ?? ''}`)]).toEqual([
+    const { view, nodes: elements, edges } = sceneToJson(scene, 'overview', () => undefined);
+    expect([view, elements.map(({ id, parent }) => `${id} < ${parent ?? ''}`)]).toEqual([
       'overview',
       ['node:A < ', 'node:B < ', 'resource:V < node:B', 'guest_cluster:C < '],
     ]);

@@ -164,20 +164,20 @@ describe('paths to disks', () => {
 });
 
 describe('the scene at a step of a simulation', () => {
-  const moment = (...values: readonly (readonly [SubjectKind, string, StateProperty, StateValue])[]) => {
+  const stateWith = (...values: readonly (readonly [SubjectKind, string, StateProperty, StateValue])[]) => {
     const state = emptyState();
     for (const [kind, name, property, value] of values) state.set({ kind, name }, property, value);
     return state;
   };
 
   it('moves disks, files and machines with their group', () => {
-    const state = moment(['group', 'VM2', 'owner', 'HostB'], ['group', 'VM1', 'owner', 'HostB']);
+    const state = stateWith(['group', 'VM2', 'owner', 'HostB'], ['group', 'VM1', 'owner', 'HostB']);
     const moved = outline(twoNodes, 'storage', state).filter((line) => /(LUN2|VM2) < node/.test(line));
     expect(moved).toEqual(['disk:LUN2 < node:HostB', 'resource:VM2 < node:HostB']);
   });
 
   it('puts elements without an owner into one container', () => {
-    const lines = outline(twoNodes, 'storage', moment(['group', 'VM1', 'owner', 'HostB']));
+    const lines = outline(twoNodes, 'storage', stateWith(['group', 'VM1', 'owner', 'HostB']));
     expect(lines).toContain('disk:LUN2 < gathering:no owner');
     expect(lines).toContain('resource:VM2 < gathering:no owner');
   });
@@ -186,13 +186,13 @@ describe('the scene at a step of a simulation', () => {
     const lines = outline(
       twoNodes,
       'storage',
-      moment(['node', 'HostA', 'state', 'down'], ['node', 'HostB', 'state', 'up']),
+      stateWith(['node', 'HostA', 'state', 'down'], ['node', 'HostB', 'state', 'up']),
     );
     expect(lines).toContain('disk:Witness < node:HostB');
   });
 
   it('shows the states at that step', () => {
-    const state = moment(['resource', 'VM2', 'state', 'online_pending'], ['group', 'VM2', 'state', 'pending']);
+    const state = stateWith(['resource', 'VM2', 'state', 'online_pending'], ['group', 'VM2', 'state', 'pending']);
     const states = sceneOf(twoNodes, 'dependencies', state).nodes.map(({ id, state: shown }) => `${id} ${shown ?? ''}`);
     expect(states).toContain('resource:VM2 online_pending');
     expect(states).toContain('group:VM2 pending');

@@ -87,11 +87,11 @@ describe('debugging a simulation', () => {
 
   it('goes to any event and back', async () => {
     const run = await simulate(design, failHostA);
-    const first = await run.standing();
+    const first = await run.snapshot();
     await run.after('the jump', () => run.session.customRequest('goToStep', { step: 10 }));
-    assert.notDeepEqual(await run.standing(), first);
+    assert.notDeepEqual(await run.snapshot(), first);
     await run.after('the jump', () => run.session.customRequest('goToStep', { step: 2 }));
-    assert.deepEqual(await run.standing(), first);
+    assert.deepEqual(await run.snapshot(), first);
   });
 
   it('branches into two independent sessions', async () => {
@@ -127,14 +127,14 @@ describe('debugging a simulation', () => {
       edit.insert(new vscode.Position(0, 0), '# another line\n');
     });
     const words = 'The design has changed since this run started.';
-    const said = (): number => run.console().filter((line) => line.startsWith(words)).length;
-    await until('the session to say so', () => said() > 0);
+    const countNotices = (): number => run.console().filter((line) => line.startsWith(words)).length;
+    await until('the session to say so', () => countNotices() > 0);
     await editor.edit((edit) => {
       edit.insert(new vscode.Position(0, 0), '# and another\n');
     });
     const { line } = await run.move('stepBack').then(() => run.move('next'));
     assert.equal(line, lineOf(twoNodes, 'node "HostA"') + 2);
-    assert.equal(said(), 1);
+    assert.equal(countNotices(), 1);
   });
 
   it('is refused for a design with errors', async () => {

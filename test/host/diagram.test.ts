@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
-import { pictureTabs } from './support/pictures';
+import { diagramTabs } from './support/tabs';
 import { until } from './support/until';
 
 const show = {
@@ -12,26 +12,26 @@ const show = {
 } as const;
 
 describe('the diagram panel', () => {
-  beforeEach(() => showFile('pictures.hacluster', twoNodes));
+  beforeEach(() => showFile('diagrams.hacluster', twoNodes));
   afterEach(closeAll);
 
   it('opens beside the editor, which keeps the focus', async () => {
     await vscode.commands.executeCommand(show.storage);
-    const [tab] = await until('the panel', () => (pictureTabs().length > 0 ? pictureTabs() : undefined));
+    const [tab] = await until('the panel', () => (diagramTabs().length > 0 ? diagramTabs() : undefined));
     assert.equal(tab?.group.viewColumn, vscode.ViewColumn.Two);
-    assert.match(tab.label, /^Diagram: pictures$/);
+    assert.match(tab.label, /^Diagram: diagrams$/);
     assert.equal(vscode.window.tabGroups.activeTabGroup.viewColumn, vscode.ViewColumn.One);
     assert.equal(vscode.window.activeTextEditor?.viewColumn, vscode.ViewColumn.One);
   });
 
   const labels = (): string =>
-    pictureTabs()
+    diagramTabs()
       .map(({ label }) => label)
       .join(', ');
 
   it('is used for all views', async () => {
     for (const command of Object.values(show)) await vscode.commands.executeCommand(command);
-    await until('one panel', () => labels() === 'Diagram: pictures', labels);
+    await until('one panel', () => labels() === 'Diagram: diagrams', labels);
   });
 
   it('follows the active design, and keeps it while another kind of file is active', async () => {

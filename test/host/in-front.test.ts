@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
-import { tabsOf } from './support/pictures';
+import { tabsOf } from './support/tabs';
 import { activeSession, endSimulations, simulate } from './support/simulation';
 import { until } from './support/until';
 
@@ -81,7 +81,7 @@ describe('commands without a design', () => {
 
   it('act on the design of the panel in front', async () => {
     await vscode.commands.executeCommand('hacluster.showStorage', first);
-    await until('the picture', () => titles().length > 0);
+    await until('the diagram', () => titles().length > 0);
     await vscode.commands.executeCommand('workbench.action.focusSecondEditorGroup');
     await until('the panel in front', () => vscode.window.activeTextEditor === undefined);
     await vscode.commands.executeCommand('hacluster.simulateFailover', undefined, failure);

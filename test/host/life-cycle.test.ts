@@ -3,14 +3,14 @@ import type { DebugProtocol } from '@vscode/debugprotocol';
 import * as vscode from 'vscode';
 import { twoNodes, lineOf } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
-import { pictureTabs } from './support/pictures';
+import { diagramTabs } from './support/tabs';
 import { activeSession, endSimulations, simulate } from './support/simulation';
 import { until } from './support/until';
 
 const failHostA = { faults: ['0s fail node HostA'] };
 
 async function panelOpen(): Promise<void> {
-  await until('the panel', () => pictureTabs().length > 0);
+  await until('the panel', () => diagramTabs().length > 0);
 }
 
 describe('the life cycle of simulations', () => {
@@ -26,19 +26,19 @@ describe('the life cycle of simulations', () => {
 
   it('a stopped simulation is removed, and the next one begins at the start', async () => {
     const run = await simulate(design, failHostA);
-    const first = await run.standing();
+    const first = await run.snapshot();
     await run.move('next');
     await run.finish('stop');
     await until('no session', () => activeSession() === undefined);
     await assert.rejects(async () => run.session.customRequest('next', { threadId: 1 }));
-    assert.deepEqual(await (await simulate(design, failHostA)).standing(), first);
+    assert.deepEqual(await (await simulate(design, failHostA)).snapshot(), first);
   });
 
   it('a simulation continues when its panel is closed, and a new panel shows it', async () => {
     const run = await simulate(design, failHostA);
     await panelOpen();
-    await vscode.window.tabGroups.close(pictureTabs());
-    await until('no panel', () => pictureTabs().length === 0);
+    await vscode.window.tabGroups.close(diagramTabs());
+    await until('no panel', () => diagramTabs().length === 0);
     const { event } = await run.move('next');
     await vscode.commands.executeCommand('hacluster.showStorage', design);
     await panelOpen();

@@ -4,7 +4,7 @@ import { branchPanelType } from '../../src/protocol/branch';
 import { planningPanelType } from '../../src/protocol/pages';
 import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
-import { tabsOf } from './support/pictures';
+import { tabsOf } from './support/tabs';
 import { activeSession, endSimulations, simulate } from './support/simulation';
 import { until } from './support/until';
 

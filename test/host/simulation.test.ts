@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { twoNodes, lineOf } from '../server/two-nodes-2008';
 import { closeAll, showFile, showUntitled } from './support/designs';
-import { pictureTabs } from './support/pictures';
+import { diagramTabs } from './support/tabs';
 import { activeSession, endSimulations, simulate, type Place, type Simulation } from './support/simulation';
 import { until } from './support/until';
 
@@ -28,24 +28,24 @@ describe('simulations', () => {
 
   it('step forwards and back to the same state, continue, and stop', async () => {
     const run = await simulate(design, failHostA);
-    const first = await run.standing();
+    const first = await run.snapshot();
     assert.match(first.event, /HostA loses power/);
     assert.equal(first.line, lineOf(twoNodes, 'node "HostA"'));
 
     await stepUntil(run, ({ line }) => line === lineOf(twoNodes, 'disk "LUN2"'));
-    const moved = await run.standing();
+    const moved = await run.snapshot();
     await run.move('next');
-    assert.notDeepEqual(await run.standing(), moved);
+    assert.notDeepEqual(await run.snapshot(), moved);
     await run.move('stepBack');
-    assert.deepEqual(await run.standing(), moved);
+    assert.deepEqual(await run.snapshot(), moved);
     await run.move('reverseContinue');
     await run.move('next');
-    assert.deepEqual(await run.standing(), first);
+    assert.deepEqual(await run.snapshot(), first);
 
     await run.move('continue');
     assert.equal(await run.evaluate('LUN2.owner'), 'HostB');
     assert.equal(await run.evaluate('VM2.owner'), 'HostB');
-    assert.notDeepEqual(await run.standing(), first);
+    assert.notDeepEqual(await run.snapshot(), first);
     await run.finish('continue');
   });
 
@@ -89,7 +89,7 @@ describe('simulations', () => {
 
   it('open the panel when it is closed', async () => {
     await simulate(design, failHostA);
-    await until('the picture', () => pictureTabs().some(({ label }) => label.startsWith('Diagram')));
+    await until('the diagram', () => diagramTabs().some(({ label }) => label.startsWith('Diagram')));
   });
 
   it('run a design that has no file', async () => {

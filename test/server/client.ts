@@ -60,7 +60,7 @@ export const vscodeCapabilities: ClientCapabilities = {
 /** A client of the real server, connected through pipes in memory. */
 export interface TestClient {
   readonly pushed: PublishDiagnosticsParams[];
-  readonly moments: StepParams[];
+  readonly stepNotifications: StepParams[];
   readonly debugMessages: DebugMessageParams[];
   readonly logged: string[];
   readonly initialized: InitializeResult;
@@ -117,11 +117,11 @@ export async function startClient(
   serve(server, { layout, createRunner, files: (ofClient) => files ?? ofClient });
   const connection = createProtocolConnection(new StreamMessageReader(toClient), new StreamMessageWriter(toServer));
   const pushed: PublishDiagnosticsParams[] = [];
-  const moments: StepParams[] = [];
+  const stepNotifications: StepParams[] = [];
   const debugMessages: DebugMessageParams[] = [];
   const logged: string[] = [];
   connection.onNotification(PublishDiagnosticsNotification.type, (params) => void pushed.push(params));
-  connection.onNotification(stepNotification, (params: StepParams) => void moments.push(params));
+  connection.onNotification(stepNotification, (params: StepParams) => void stepNotifications.push(params));
   connection.onNotification(debugMessageNotification, (params: DebugMessageParams) => void debugMessages.push(params));
   connection.onNotification(LogMessageNotification.type, ({ message }) => void logged.push(message));
   connection.onRequest(DiagnosticRefreshRequest.type, () => undefined);
@@ -144,7 +144,7 @@ export async function startClient(
     });
   return {
     pushed,
-    moments,
+    stepNotifications,
     debugMessages,
     logged,
     initialized,

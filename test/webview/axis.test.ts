@@ -20,12 +20,12 @@ const timed = fc
       return { times, end_ms, folds: omittedIntervals(times, end_ms) };
     }),
   );
-const room = fc.integer({ min: 100, max: 2000 });
+const availableWidth = fc.integer({ min: 100, max: 2000 });
 
 describe('the axis of a time line', () => {
   it('has every event in order, and finds it at its position', () => {
     fc.assert(
-      fc.property(timed, room, (of, width) => {
+      fc.property(timed, availableWidth, (of, width) => {
         const axis = axisOf(of, width);
         let last = 0;
         for (const time of of.times) {
@@ -41,7 +41,7 @@ describe('the axis of a time line', () => {
 
   it('fills the available width or more, and its parts follow each other', () => {
     fc.assert(
-      fc.property(timed, room, (of, width) => {
+      fc.property(timed, availableWidth, (of, width) => {
         const axis = axisOf(of, width);
         expect(axis.width).toBeGreaterThanOrEqual(width - 1e-6);
         axis.parts.forEach(({ left, right }, index) => {
@@ -54,7 +54,7 @@ describe('the axis of a time line', () => {
 
   it('is not wider than the space available without scrolling', () => {
     fc.assert(
-      fc.property(timed, room, (of, width) => {
+      fc.property(timed, availableWidth, (of, width) => {
         const axis = shrinkAxis(axisOf(of, width), width);
         expect(axis.width).toBeLessThanOrEqual(width + 1e-6);
         expect(axis.xOf(of.end_ms)).toBeLessThanOrEqual(axis.width);
@@ -65,7 +65,7 @@ describe('the axis of a time line', () => {
 
   it('has ticks whose labels do not overlap', () => {
     fc.assert(
-      fc.property(timed, room, (of, width) => {
+      fc.property(timed, availableWidth, (of, width) => {
         let end = -Infinity;
         for (const { x, word, opens } of ticksOf(axisOf(of, width))) {
           const wide = textWidth(word, { size: 11 });
@@ -85,13 +85,13 @@ describe('the axis of a time line', () => {
     expect(rest?.from_ms).toBe(10_000);
   });
 
-  const words: readonly (readonly [said: string, expected: string])[] = [
+  const words: readonly (readonly [label: string, expected: string])[] = [
     [formatTick(0), '0 s'],
     [formatTick(90_000), '1 min 30 s'],
     [formatTick(3_660_000), '1 h 1 min'],
   ];
-  it.each(words)('has the label %s', (said, expected) => {
-    expect(said).toBe(expected);
+  it.each(words)('has the label %s', (label, expected) => {
+    expect(label).toBe(expected);
   });
 });
 

@@ -11,9 +11,9 @@ import { headOf, machineGroup } from '../simulation/support';
 import { clusterOf } from '../support/design';
 import { hasBrowser, launch, type Browser, type Page } from './harness/browser.mjs';
 import { serve } from './harness/serve.mjs';
-import { obstacles } from './obstacles';
+import { accessibilityProblems } from './accessibility';
 
-const pictures = fileURLToPath(new URL('../../out/panel/', import.meta.url));
+const screenshots = fileURLToPath(new URL('../../out/panel/', import.meta.url));
 const names = { own: 'Fail node HV-01', other: 'Fail node HV-01, a branch' };
 
 const cluster = clusterOf(
@@ -64,7 +64,7 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
 
   beforeAll(async () => {
     [browser, served] = await Promise.all([launch(), serve('webview/branch/main.ts')]);
-    mkdirSync(pictures, { recursive: true });
+    mkdirSync(screenshots, { recursive: true });
   }, 60_000);
   afterAll(async () => {
     await browser.close();
@@ -94,15 +94,15 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
     for (const words of ['Complete runs', 'Different outages', 'VMs with an outage', 'HV-02 node']) {
       await page.getByText(words).first().waitFor();
     }
-    await page.screenshot({ path: `${pictures}branch-${theme}.png` });
-    await expect.poll(() => obstacles(page)).toEqual([]);
+    await page.screenshot({ path: `${screenshots}branch-${theme}.png` });
+    await expect.poll(() => accessibilityProblems(page)).toEqual([]);
     expect(await page.evaluate(() => window.violations)).toEqual([]);
     await page.close();
   });
 
   it.each([440, 560, 1000])('cuts no words at a width of %i px', async (width) => {
     const page = await open(compared(own, branch, 'other'), 'dark', width);
-    await page.screenshot({ path: `${pictures}branch-${width}.png` });
+    await page.screenshot({ path: `${screenshots}branch-${width}.png` });
     const cut = await page
       .locator('.pair :is(th, td, h2, p)')
       .evaluateAll((cells) =>
@@ -131,7 +131,7 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
     await send(page, { type: 'ended', name: names.other });
     await page.getByText(`“${names.other}” has ended. The last comparison is shown.`).waitFor();
     await expect.poll(() => page.getByRole('button', { name: /Inject/ }).count()).toBe(0);
-    await expect.poll(() => obstacles(page)).toEqual([]);
+    await expect.poll(() => accessibilityProblems(page)).toEqual([]);
     await page.close();
   });
 });

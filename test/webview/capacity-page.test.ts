@@ -5,8 +5,8 @@ import { CapacityPlanner } from '../../src/server/features/capacity';
 import { runToEnd } from '../../src/util/slices';
 import { designOf } from '../support/design';
 import { hasBrowser, type Page } from './harness/browser.mjs';
-import { allThemes, obstacles } from './obstacles';
-import { overflowOf, pictures, usePlanningPage } from './planning-tab';
+import { allThemes, accessibilityProblems } from './accessibility';
+import { overflowOf, screenshots, usePlanningPage } from './planning-tab';
 
 const design = designOf(readFileSync(new URL('../../examples/three-node-lab.hacluster', import.meta.url), 'utf8'));
 
@@ -35,7 +35,7 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
 
   it.each([540, 800, 2200])('fits into a window of %i px', async (width) => {
     const page = await open('light', width);
-    await page.screenshot({ path: `${pictures}capacity-${width}.png` });
+    await page.screenshot({ path: `${screenshots}capacity-${width}.png` });
     expect(await overflowOf(page)).toBe(0);
   });
 
@@ -46,8 +46,8 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
       .getByText(/After the loss of LAB-02, BUILD-01 would need/)
       .first()
       .waitFor();
-    await page.screenshot({ path: `${pictures}capacity-${theme}.png` });
-    await expect.poll(() => obstacles(page)).toEqual([]);
+    await page.screenshot({ path: `${screenshots}capacity-${theme}.png` });
+    await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 
   it('sends each value that is changed', async () => {

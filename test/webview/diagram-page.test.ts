@@ -3,7 +3,7 @@ import { faultOf } from '../../webview/diagram/faults';
 import { shapeAfterKey } from '../../webview/diagram/navigation';
 import { wrongCable } from '../diagram/cabled-designs';
 import { hasBrowser, type Page } from './harness/browser.mjs';
-import { allThemes, obstacles } from './obstacles';
+import { allThemes, accessibilityProblems } from './accessibility';
 import { exampleText, lastOf, send, unreadable, usePanels } from './panel-page';
 
 const lab = exampleText('three-node-lab');
@@ -61,7 +61,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     for (const view of ['Overview', 'Dependencies', 'Storage']) {
       await button(page, view).click();
       await page.locator(`.drawing[aria-label*="${view}" i]`).waitFor();
-      expect(await obstacles(page)).toEqual([]);
+      expect(await accessibilityProblems(page)).toEqual([]);
     }
   });
 
@@ -69,7 +69,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     const page = await open(wrongCable, { view: 'network', theme, size: [460, 600] });
     await button(page, 'Fail LAN1').first().click();
     expect(await lastOf(page, 'simulate')).toEqual({ type: 'simulate', action: 'fail switch "LAN1"' });
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityProblems(page)).toEqual([]);
     expect(await unreadable(page)).toEqual([]);
   });
 

@@ -5,8 +5,8 @@ import { MaintenancePlanner } from '../../src/server/features/maintenance';
 import { runToEnd } from '../../src/util/slices';
 import { designOf } from '../support/design';
 import { hasBrowser, type Page } from './harness/browser.mjs';
-import { allThemes, obstacles } from './obstacles';
-import { overflowOf, pictures, usePlanningPage } from './planning-tab';
+import { allThemes, accessibilityProblems } from './accessibility';
+import { overflowOf, screenshots, usePlanningPage } from './planning-tab';
 
 const design = designOf(readFileSync(new URL('../../examples/three-node-lab.hacluster', import.meta.url), 'utf8'));
 
@@ -33,7 +33,7 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
 
   it.each([540, 800, 2200])('fits into a window of %i px', async (width) => {
     const page = await open('light', width);
-    await page.screenshot({ path: `${pictures}maintenance-${width}.png` });
+    await page.screenshot({ path: `${screenshots}maintenance-${width}.png` });
     expect(await overflowOf(page)).toBe(0);
   });
 
@@ -65,8 +65,8 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
   it.each(allThemes)('shows the maintenance of all nodes in the %s theme', async (theme) => {
     const page = await open(theme);
     await page.getByText(/All 3 nodes are updated by 23:/).waitFor();
-    await page.screenshot({ path: `${pictures}maintenance-${theme}.png` });
-    await expect.poll(() => obstacles(page)).toEqual([]);
+    await page.screenshot({ path: `${screenshots}maintenance-${theme}.png` });
+    await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 
   it('changes the order of the nodes, and leaves one out', async () => {

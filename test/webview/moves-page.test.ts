@@ -6,8 +6,8 @@ import { cellAfter, type CellAt } from '../../webview/shared/Grid';
 import { headOf, machineGroup } from '../simulation/support';
 import { clusterOf } from '../support/design';
 import { hasBrowser, type Page } from './harness/browser.mjs';
-import { obstacles } from './obstacles';
-import { overflowOf, pictures, usePlanningPage } from './planning-tab';
+import { accessibilityProblems } from './accessibility';
+import { overflowOf, screenshots, usePlanningPage } from './planning-tab';
 
 const sizes = ['4GB', '8GB', '14GB', '2GB', '12GB'];
 const nodes = 6;
@@ -66,15 +66,20 @@ describe('the note on moves that were not verified', () => {
     ],
   ] as const)('is %s', (_, cell, idle, words) => {
     const rows = [`${moveResultLetter('here')}${moveResultLetter(cell)}`];
-    const said = coverageOf({ ...initialMovesState, progress, rows, table: { ...table, nodes: ['A', 'B'], idle } });
-    expect(said).toEqual(['1 move was simulated.', ...(words === undefined ? [] : [words])]);
+    const sentences = coverageOf({
+      ...initialMovesState,
+      progress,
+      rows,
+      table: { ...table, nodes: ['A', 'B'], idle },
+    });
+    expect(sentences).toEqual(['1 move was simulated.', ...(words === undefined ? [] : [words])]);
   });
 });
 
 describe('the next failure', () => {
   const [fails, starts] = [moveResultLetter('memory'), moveResultLetter('starts')];
   const shown = { ...initialMovesState, table: { ...table, nodes: ['A', 'B'] } };
-  const held = { ctrl: false, shift: false };
+  const modifiers = { ctrl: false, shift: false };
   it.each([
     ['the first cell, where none is selected', [`${fails}${starts}`, `${starts}${fails}`], undefined, [0, 0]],
     ['one further on', [`${starts}${starts}`, `${starts}${fails}`], undefined, [1, 1]],
@@ -85,7 +90,7 @@ describe('the next failure', () => {
     const cell = (at: readonly [number, number] | undefined) => at && { row: at[0], column: at[1] };
     const isFailure = (at: CellAt): boolean => verdictAt({ ...shown, rows }, at)?.tone === 'fails';
     const cells = { rows: [0, 1], columns: 2, selected: cell(from), isFailure };
-    expect(cellAfter(cells, 'f', held)).toEqual(cell(to));
+    expect(cellAfter(cells, 'f', modifiers)).toEqual(cell(to));
   });
 });
 
@@ -121,14 +126,14 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     }
     await select(page, 2, 3);
     await page.getByRole('button', { name: 'Step Through' }).waitFor();
-    await page.screenshot({ path: `${pictures}moves-${theme}.png` });
-    await expect.poll(() => obstacles(page)).toEqual([]);
+    await page.screenshot({ path: `${screenshots}moves-${theme}.png` });
+    await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 
   it('fits half a small window', async () => {
     const page = await open('dark', 540);
     await select(page, 2, 1);
-    await page.screenshot({ path: `${pictures}moves-narrow.png` });
+    await page.screenshot({ path: `${screenshots}moves-narrow.png` });
     expect(await overflowOf(page)).toBe(0);
   });
 
@@ -199,7 +204,7 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     await send(page, { type: 'refused', problems: [{ message: 'No node is named Nobody.', place }] });
     await page.getByRole('button', { name: 'line 7' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'place', ...place });
-    await expect.poll(() => obstacles(page)).toEqual([]);
+    await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 
   it('draws only the visible cells of 8,000 roles on 64 nodes, with their heads', async () => {
@@ -215,6 +220,6 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     await expect.poll(() => page.locator('td[role], td[id]').count()).toBeLessThan(800);
     await page.locator('thead th:has-text("HV-64")').waitFor();
     await page.locator('tbody th:has-text("VM-8000")').waitFor();
-    await page.screenshot({ path: `${pictures}moves-large.png` });
+    await page.screenshot({ path: `${screenshots}moves-large.png` });
   });
 });

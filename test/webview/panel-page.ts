@@ -73,7 +73,7 @@ function answering(
         ask('initialize', { adapterID: 'hacluster' });
         ask('launch', { program: uri, faults, stopAt: 'phase' });
         ask('configurationDone');
-        await expect.poll(() => client.moments.length).toBeGreaterThan(0);
+        await expect.poll(() => client.stepNotifications.length).toBeGreaterThan(0);
       }
       yield { type: 'design', uri, view };
     } else if (message.type === 'options') {

@@ -13,7 +13,7 @@ import { launch, type Browser, type Page } from './harness/browser.mjs';
 import { serve } from './harness/serve.mjs';
 
 /** The folder for screenshots. */
-export const pictures = fileURLToPath(new URL('../../out/panel/', import.meta.url));
+export const screenshots = fileURLToPath(new URL('../../out/panel/', import.meta.url));
 
 /** Sends a message to the tab itself. */
 export function sendToTab(page: Page, message: ToPlanningTab): Promise<void> {
@@ -44,7 +44,7 @@ export function usePlanningPage<To extends PageMessage, From>(view: PlanningView
   const opened: Page[] = [];
   beforeAll(async () => {
     [browser, served] = await Promise.all([launch(), serve('webview/planning/main.ts')]);
-    mkdirSync(pictures, { recursive: true });
+    mkdirSync(screenshots, { recursive: true });
   });
   afterEach(async () => {
     for (const page of opened.splice(0)) {

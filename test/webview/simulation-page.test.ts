@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
 import { hasBrowser, type Page } from './harness/browser.mjs';
-import { allThemes, obstacles } from './obstacles';
+import { allThemes, accessibilityProblems } from './accessibility';
 import { exampleText, lastOf, unreadable, usePanels } from './panel-page';
 
 const lab = exampleText('three-node-lab');
@@ -117,12 +117,12 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
   it.each(allThemes)('is accessible in the %s theme', async (theme) => {
     const page = await open(lab, { theme, faults: failover });
     await page.locator('.events li').first().waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityProblems(page)).toEqual([]);
     await button(page, /^Fails over/).click();
     await page.locator('.candidates').waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityProblems(page)).toEqual([]);
     await next(page);
     await page.locator('.remedies li').first().waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityProblems(page)).toEqual([]);
   });
 });

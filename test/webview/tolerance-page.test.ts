@@ -10,8 +10,8 @@ import type { FromTolerancePage, ToTolerancePage, ToleranceTable } from '../../s
 import { headOf, machineGroup, nodeName } from '../simulation/support';
 import { clusterOf } from '../support/design';
 import { hasBrowser, type Page } from './harness/browser.mjs';
-import { allThemes, obstacles } from './obstacles';
-import { overflowOf, pictures, sendToTab, sentByTab, usePlanningPage } from './planning-tab';
+import { allThemes, accessibilityProblems } from './accessibility';
+import { overflowOf, screenshots, sendToTab, sentByTab, usePlanningPage } from './planning-tab';
 
 const kinds: readonly FaultKind[] = ['node', 'storage', 'disk', 'witness'];
 
@@ -93,8 +93,8 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
   it.each(allThemes)('is accessible in the %s theme', async (theme) => {
     const page = await open(table, theme);
     await select(page);
-    await page.screenshot({ path: `${pictures}tolerance-${theme}.png` });
-    await expect.poll(() => obstacles(page)).toEqual([]);
+    await page.screenshot({ path: `${screenshots}tolerance-${theme}.png` });
+    await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 
   it.each<readonly [string, number, ToleranceTable]>([
@@ -105,7 +105,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     ['large', 2200, large],
   ])('fits a %s design into a window of %i px', async (name, width, shown) => {
     const page = await open(shown, 'light', width);
-    await page.screenshot({ path: `${pictures}tolerance-${name}-${String(width)}.png` });
+    await page.screenshot({ path: `${screenshots}tolerance-${name}-${String(width)}.png` });
     expect(await overflowOf(page)).toBe(0);
   });
 
@@ -151,8 +151,8 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     await sendToTab(page, { type: 'view', view });
     await page.getByText(verdict.title).waitFor();
     expect(await page.locator('.facts summary').count()).toBe(facts.length);
-    await page.screenshot({ path: `${pictures}${view}-${theme}.png` });
-    await expect.poll(() => obstacles(page)).toEqual([]);
+    await page.screenshot({ path: `${screenshots}${view}-${theme}.png` });
+    await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 
   it('steps through a single point of failure', async () => {

@@ -4,7 +4,7 @@ import type { ComparedRun, RunDifference, FromBranchPage, ToBranchPage } from '.
 import { formatDuration } from '../../src/diagram/labels';
 import { formatNumber } from '../../src/util/text';
 import { usePageState, type PageHost } from '../shared/host';
-import { StateGlyph } from '../shared/StateGlyph';
+import { StateGlyph } from '../shared/drawing';
 import { LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { VerdictLine, type PageVerdict } from '../shared/parts';

@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import type { ShapeKind, ViewName } from '../../src/diagram/diagram';
 import type { ShapeFinding } from '../../src/protocol/diagram';
 import type { FindingRow, FindingsView, SingleFaultRow } from '../../src/protocol/overview';
-import { KindIcon } from '../shared/KindIcon';
+import { KindIcon } from '../shared/drawing';
 import { Button, LinkButton } from '../shared/controls';
 import { Icon, type IconName } from '../shared/icons';
 import { faultOf } from './faults';

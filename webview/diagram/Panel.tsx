@@ -2,9 +2,10 @@
 
 import type { VNode } from 'preact';
 import { useEffect, useErrorBoundary, useLayoutEffect, useReducer, useState } from 'preact/hooks';
+import { pngScale } from '../../src/diagram/formats/pixels';
 import type { DiagramOptions } from '../../src/protocol/diagram';
-import { menuContext } from '../../src/protocol/element-menu';
 import type { ToPanel } from '../../src/protocol/diagram-panel';
+import { menuContext } from '../../src/protocol/element-menu';
 import { Button, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { RunControls } from '../simulation/RunControls';
@@ -14,7 +15,6 @@ import { FindingList, SingleFaultList } from './Lists';
 import { SelectionDetails } from './Selection';
 import { DesignControls, SearchField, ViewTabs } from './Toolbar';
 import type { PanelHost, SendFromPanel } from './host';
-import { svgToPng } from './png';
 import { initialState, reducePanel, type PanelAction, type PanelState } from './state';
 
 function useWindowSize(): { readonly width: number; readonly height: number } {
@@ -224,4 +224,21 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
       )}
     </div>
   );
+}
+
+/** Converts an exported SVG file to PNG, because only the page has a canvas. Rejects if the browser cannot draw it. */
+async function svgToPng(svg: string): Promise<Uint8Array> {
+  const image = new Image();
+  image.src = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
+  try {
+    await image.decode();
+    const { naturalWidth: width, naturalHeight: height } = image;
+    const scale = pngScale({ width, height });
+    const canvas = new OffscreenCanvas(Math.round(width * scale), Math.round(height * scale));
+    canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
+    const blob = await canvas.convertToBlob({ type: 'image/png' });
+    return new Uint8Array(await blob.arrayBuffer());
+  } finally {
+    URL.revokeObjectURL(image.src);
+  }
 }

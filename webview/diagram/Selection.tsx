@@ -2,7 +2,7 @@
 
 import type { VNode } from 'preact';
 import type { Diagram } from '../../src/protocol/diagram';
-import { KindIcon } from '../shared/KindIcon';
+import { KindIcon } from '../shared/drawing';
 import { Button, IconButton, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { faultOf } from './faults';

@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ComparisonView, ComparedOutcome, SettingGroup, SettingVerdict } from '../../src/protocol/interchange';
 import { formatNumber } from '../../src/util/text';
-import { StateGlyph } from '../shared/StateGlyph';
+import { StateGlyph } from '../shared/drawing';
 import { Button, FilterField, LinkButton, ToolButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { Notice, VerdictLine } from '../shared/parts';
@@ -63,7 +63,7 @@ function Failures({ comparison, send }: PartProps): VNode | null {
   );
 }
 
-/** Signs of the verdicts, so that colour is not the only difference. */
+/** Signs of the verdicts, so that color is not the only difference. */
 const signs: Readonly<Record<SettingVerdict, string>> = { different: '≠', only_a: '−', only_b: '+', unknown: '?' };
 
 function wordsOf({ isImport }: ComparisonView): Readonly<Record<SettingVerdict, string>> {
@@ -217,7 +217,7 @@ function Settings({ comparison, send }: PartProps): VNode {
   );
 }
 
-/** What differs between a design and a cluster, and which failures end differently because of it. */
+/** Shows the differences between a design and a cluster, and the failures that end differently because of them. */
 export function ComparePage(props: PageProps): VNode {
   const { content, isWorking, isOutdated, refused } = useContent(props, 'comparison');
   const send: SendFromPage = (message) => props.host.send(message);

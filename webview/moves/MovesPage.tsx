@@ -8,7 +8,7 @@ import { Grid, type CellAt, type GridCell, type GridProps } from '../shared/Grid
 import { usePageState, type PageHost } from '../shared/host';
 import { Icon } from '../shared/icons';
 import { DeclarationLinks, NotVerified, Outdated, VerdictLine, WorkStatus } from '../shared/parts';
-import { StateGlyph } from '../shared/StateGlyph';
+import { StateGlyph } from '../shared/drawing';
 import {
   coverageOf,
   movesVerdict,

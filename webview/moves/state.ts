@@ -90,14 +90,14 @@ export function verdictAt({ table, rows }: Pick<MovesState, 'table' | 'rows'>, a
   return place === undefined ? undefined : table?.verdicts[place];
 }
 
-/** Whether a row of letters holds a move that leads to nothing. */
+/** Whether a row of letters contains a move that fails. */
 function hasFailure({ verdicts }: MoveTable): (letters: string) => boolean {
   const letters = verdicts.flatMap(({ tone }, index) => (tone === 'fails' ? [verdictLetter(index)] : []));
   const failing = new RegExp(`[${letters.join('')}]`);
   return (row) => failing.test(row);
 }
 
-/** Positions of the rows that the filter leaves, in their order. */
+/** Returns the indexes of the rows that match the filter, in their order. */
 export function rowsShown({ table, rows, onlyFailed, words }: MovesState): readonly number[] {
   if (!table) return [];
   const isFailing = hasFailure(table);

@@ -8,7 +8,7 @@ interface FieldProps {
   /** Largest number; undefined for a text. */
   readonly max?: number;
   readonly unit?: string;
-  /** What applies if it is empty. */
+  /** The default, which applies if the field is empty. */
   readonly usual?: string;
   readonly onInput: (value: string) => void;
 }

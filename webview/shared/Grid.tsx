@@ -226,7 +226,7 @@ export interface CellAt {
   readonly column: number;
 }
 
-/** Keys that are held down with another. */
+/** The modifier keys that are pressed. */
 export interface ModifierKeys {
   readonly ctrl: boolean;
   readonly shift: boolean;

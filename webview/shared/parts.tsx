@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import type { Refusal } from '../../src/protocol/jobs';
 import { IconButton, LinkButton } from './controls';
 import { Icon } from './icons';
-import { StateGlyph } from './StateGlyph';
+import { StateGlyph } from './drawing';
 import './parts.css';
 
 /** The answer of a page. `state` is that of a glyph; `pending` stands for a warning. */

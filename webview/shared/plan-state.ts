@@ -12,7 +12,7 @@ export type PlanAnswers = { readonly [P in PlanPart]?: Extract<PlanResult, { rea
 /** The answers of a page, and the state of their calculation. */
 export interface PlanState {
   readonly answers: PlanAnswers;
-  /** Newer answers are on their way. */
+  /** Newer answers are being calculated. */
   readonly isWorking: boolean;
   /** The progress of a long calculation. */
   readonly progress: { readonly done: number; readonly total: number } | undefined;
@@ -37,7 +37,7 @@ function reducePlan(shown: PlanState, message: ToPlanPage | Extract<FromPlanPage
     case 'change':
       return { ...shown, values: message.values };
     case 'working':
-      // Values on the page are newer than those that come back.
+      // The values on the page are newer than those that the extension sends back.
       return {
         ...shown,
         isWorking: true,

@@ -1,4 +1,4 @@
-/** The frame, fields and explained figures of the capacity and maintenance pages. */
+/** The frame, fields and explained values of the capacity and maintenance pages. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Explained, PlanReason } from '../../src/protocol/pages';
@@ -63,7 +63,7 @@ export function WhyNot({ why }: { readonly why: PlanReason }): VNode {
   );
 }
 
-/** A figure that shows its explanation when it is selected. */
+/** A value that shows its explanation when it is selected. */
 export function ExplainedValue({ text, why }: Explained): VNode {
   return (
     <details class="asked">
@@ -74,14 +74,14 @@ export function ExplainedValue({ text, why }: Explained): VNode {
 }
 
 interface RowProps {
-  /** Cells before the figure. */
+  /** Cells before the explained value. */
   readonly children: ComponentChildren;
   readonly explained: Explained | null;
   readonly columns: number;
   readonly class?: string | undefined;
 }
 
-/** A row of a table that ends with a figure, and shows its explanation when the figure is selected. */
+/** A row of a table that ends with a value, and shows its explanation when the value is selected. */
 export function ExplainedRow({ children, explained, columns, ...look }: RowProps): VNode {
   const [isOpen, setOpen] = useState(false);
   return (

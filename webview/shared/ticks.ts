@@ -26,7 +26,7 @@ const least = { tick: 64, gap: 10, side: 5 } as const;
 export interface Tick {
   readonly x: number;
   readonly word: string;
-  /** Whether it is at the start of a section. Its text is then beside it, not centred above it. */
+  /** Whether it is at the start of a section. Its text is then beside it, not centered above it. */
   readonly opens: boolean;
 }
 

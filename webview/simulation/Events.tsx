@@ -9,7 +9,7 @@ import type { RunState } from '../diagram/state';
 import { FilterField, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { Assumptions, CandidateList, Disclosure, Expectations } from './parts';
-import { StateGlyph } from '../shared/StateGlyph';
+import { StateGlyph } from '../shared/drawing';
 
 /** Events that are listed at once. */
 const pageSize = 100;

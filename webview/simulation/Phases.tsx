@@ -1,7 +1,11 @@
-/** The phases of a run: a stepper below the diagram or, in a wide panel, a list beside it. */
+/** The phases of a run: a stepper below the diagram or a list beside it, and the explanation of the current phase. */
 
 import type { ComponentChildren, VNode } from 'preact';
 import type { PhaseView, RunView } from '../../src/protocol/timeline';
+import type { SendFromPanel } from '../diagram/host';
+import type { RunState } from '../diagram/state';
+import { EventList } from './Events';
+import { CandidateList, Disclosure } from './parts';
 
 interface PhasesProps {
   readonly view: RunView;
@@ -67,5 +71,44 @@ export function PhaseList(props: PhasesProps & { readonly children: ComponentChi
         );
       })}
     </ol>
+  );
+}
+
+interface ExplanationProps {
+  readonly run: RunState;
+  readonly phase: PhaseView;
+  readonly send: SendFromPanel;
+}
+
+/**
+ * Explains a phase: its decisions with the nodes that were considered, and its events. At the stop of a phase, its first
+ * decision is open. Otherwise, and if it has none, its events are.
+ */
+export function PhaseExplanation({ run, phase, send }: ExplanationProps): VNode {
+  const { decisions, first, last, stop } = phase;
+  const opensDecision = decisions.length > 0 && run.currentStep.step === stop;
+  const count = last - first + 1;
+  return (
+    <div class="explanation">
+      {decisions.map(({ event, question, candidates }, index) => (
+        <Disclosure key={event} title={question} isOpen={index === 0 && opensDecision}>
+          <CandidateList candidates={candidates} />
+        </Disclosure>
+      ))}
+      <Disclosure
+        title="What happens in this phase"
+        note={`${count} ${count === 1 ? 'event' : 'events'}`}
+        isOpen={!opensDecision}
+      >
+        <EventList
+          run={run}
+          words=""
+          first={first - 1}
+          count={count}
+          follows={run.currentStep.step !== stop}
+          send={send}
+        />
+      </Disclosure>
+    </div>
   );
 }

@@ -7,12 +7,11 @@ import type { PhaseView } from '../../src/protocol/timeline';
 import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
 import { LinkButton } from '../shared/controls';
+import { StateGlyph } from '../shared/drawing';
 import { Icon } from '../shared/icons';
 import { AllEvents } from './Events';
-import { PhaseExplanation } from './Explanation';
-import { PhaseList, Stepper } from './Phases';
+import { PhaseExplanation, PhaseList, Stepper } from './Phases';
 import { Result } from './Result';
-import { StateGlyph } from '../shared/StateGlyph';
 import { Timeline } from './Timeline';
 
 /** How a simulation uses the size of the panel. */

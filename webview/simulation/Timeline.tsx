@@ -7,7 +7,7 @@ import { formatDuration } from '../../src/diagram/labels';
 import { stateLook } from '../../src/diagram/paint/states';
 import { textWidth } from '../../src/diagram/paint/text';
 import type { RunView, TimelineRow } from '../../src/protocol/timeline';
-import { KindIcon } from '../shared/KindIcon';
+import { KindIcon } from '../shared/drawing';
 import { axisOf, shrinkAxis, type Axis } from '../shared/axis';
 import { useViewport } from '../shared/measure';
 import { ticksOf } from '../shared/ticks';

@@ -7,7 +7,7 @@ import type { EventDetails } from '../../src/protocol/timeline';
 import type { SendFromPanel } from '../diagram/host';
 import { LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { StateGlyph } from '../shared/StateGlyph';
+import { StateGlyph } from '../shared/drawing';
 
 interface DisclosureProps {
   readonly title: string;

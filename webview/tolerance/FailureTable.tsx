@@ -6,7 +6,7 @@ import { FilterField, LinkButton } from '../shared/controls';
 import { Grid, type CellAt, type GridCell } from '../shared/Grid';
 import { Icon } from '../shared/icons';
 import { VerdictLine } from '../shared/parts';
-import { StateGlyph } from '../shared/StateGlyph';
+import { StateGlyph } from '../shared/drawing';
 import { FailingKinds, FailureCount, type TableProps } from './Options';
 import { ToleranceSide } from './Side';
 import { cellAt, isFailure, linesOf, type ToleranceAction, type ToleranceState } from './state';

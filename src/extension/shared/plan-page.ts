@@ -25,7 +25,7 @@ import { saveBeside } from './save';
 /** How long to wait after an edit of the design, ms. */
 const editDelay_ms = 400;
 
-/** What differs between the pages. */
+/** The options that differ between the two pages. */
 export interface PlanPageOptions {
   /** The answers that the page requests from the server, in this order. */
   readonly parts: readonly PlanPart[];

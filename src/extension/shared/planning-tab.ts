@@ -20,7 +20,7 @@ import type { Feature, Services } from './services';
 
 type SavedState = Readonly<Record<string, unknown>>;
 
-/** What a planning page gets from its tab. */
+/** The context that a planning page gets from its tab. */
 export interface PlanningContext<To extends PageMessage> {
   readonly uri: vscode.Uri;
   readonly channel: Pick<PageChannel<To>, 'post' | 'keep' | 'replay' | 'handle' | 'add' | 'isClosed'>;

@@ -1,4 +1,4 @@
-/** What the extension gives to each of its features. */
+/** The services that the extension gives to each of its features. */
 
 import type * as vscode from 'vscode';
 import type { Designs } from './designs';

@@ -1,4 +1,4 @@
-/** What the planners of capacity and maintenance share: a cache for their analyses, and the context of their buttons. */
+/** The cache for analyses and the context of buttons, which the planners of capacity and maintenance share. */
 import type { Progress } from '../../analysis/progress';
 import type { Document } from '../../language/document';
 import type { PlanActionResult, PlanValues } from '../../protocol/planning';

@@ -27,7 +27,7 @@ interface TableState {
   results: ToleranceResults;
   /** The rows and columns that the page shows. */
   grouping: TableGrouping | undefined;
-  /** Until the table is sent again. */
+  /** The timer for sending the table again. */
   timer: ReturnType<typeof setTimeout> | undefined;
   /** How long the last table took, ms. */
   took_ms: number;

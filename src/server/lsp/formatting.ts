@@ -20,10 +20,10 @@ export function formattingOf(document: Document, range?: Range): TextEdit[] {
 export const layoutTriggers = { first: '}', more: ['\n'] };
 
 /**
- * Number of declarations before and after the edited one that are formatted too. Columns are aligned across neighbours,
+ * Number of declarations before and after the edited one that are formatted too. Columns are aligned across neighbors,
  * but formatting a whole file would be slow.
  */
-const neighbours = 50;
+const neighbors = 50;
 
 /** A part of a document as a separate document, and its first line. */
 interface Stretch {
@@ -34,8 +34,8 @@ interface Stretch {
 function stretchAround(document: Document, position: Position): Stretch {
   const { declaration } = document.spotAt(position);
   const index = document.declarations.indexOf(declaration);
-  const first = Math.max(0, index - neighbours);
-  const some = document.declarations.slice(first, index + neighbours + 1);
+  const first = Math.max(0, index - neighbors);
+  const some = document.declarations.slice(first, index + neighbors + 1);
   const firstLine = (some[0] && document.lineOf(some[0])) ?? 0;
   return { document: createDocument(document.file, some.map(({ text }) => text).join('')), firstLine };
 }

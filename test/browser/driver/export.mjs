@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pick } from './commands.mjs';
-import { fromMenu } from './picture.mjs';
+import { fromMenu } from './diagram.mjs';
 import { until } from './until.mjs';
 
 /** By the name of a format in the menu: its file extension, and the pattern of a complete file. */

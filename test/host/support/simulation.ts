@@ -16,7 +16,7 @@ export interface Place {
 }
 
 /** The position with everything the Variables view shows about the cluster. This takes one request for each element. */
-export interface Standing extends Place {
+export interface Snapshot extends Place {
   readonly cluster: Readonly<Record<string, readonly string[]>>;
 }
 
@@ -26,7 +26,7 @@ export interface Simulation {
   /** The current position. */
   place(): Promise<Place>;
   /** The current position and all variables. */
-  standing(): Promise<Standing>;
+  snapshot(): Promise<Snapshot>;
   /** Runs `act` and waits until the session has paused again. */
   after(what: string, act: () => Thenable<unknown>): Promise<Place>;
   /** Presses a button and waits until the session has paused again. */
@@ -67,7 +67,7 @@ function simulationOf(session: vscode.DebugSession, messages: readonly Message[]
   const placeOf = ({ name, line }: DebugProtocol.StackFrame): Place => ({ event: name, line: line - 1 });
   const place = async (): Promise<Place> => placeOf(await topFrame());
 
-  const standing = async (): Promise<Standing> => {
+  const snapshot = async (): Promise<Snapshot> => {
     const top = await topFrame();
     const { scopes } = await ask<DebugProtocol.ScopesResponse>('scopes', { frameId: top.id });
     const inside = await variablesOf(scopes.find(({ name }) => name === 'Cluster')?.variablesReference ?? 0);
@@ -92,7 +92,7 @@ function simulationOf(session: vscode.DebugSession, messages: readonly Message[]
   return {
     session,
     place,
-    standing,
+    snapshot,
     after,
     move: (command) => after(command, () => session.customRequest(command, thread)),
     finish: async (command) => {

@@ -27,11 +27,11 @@ async function simulate(toEnd: boolean): Promise<void> {
   ask('initialize', { adapterID: 'hacluster', pathFormat: 'path' });
   ask('launch', { program: uri, faults: ['0s fail node HostA'] });
   ask('configurationDone');
-  await expect.poll(() => client.moments.length).toBeGreaterThan(0);
+  await expect.poll(() => client.stepNotifications.length).toBeGreaterThan(0);
   if (!toEnd) return;
-  const before = client.moments.length;
+  const before = client.stepNotifications.length;
   ask('continue', { threadId: 1 });
-  await expect.poll(() => client.moments.length).toBeGreaterThan(before);
+  await expect.poll(() => client.stepNotifications.length).toBeGreaterThan(before);
 }
 
 async function statesIn(ranges = everything): Promise<readonly LineState[] | null> {

@@ -7,7 +7,7 @@ import {
   type ImportReviewResult,
 } from '../../../src/protocol/interchange';
 import { compareDesign } from '../../../src/server/features/interchange/compare';
-import { decodeText, reviewImport } from '../../../src/server/features/interchange/import';
+import { decodeImportedText, reviewImport } from '../../../src/server/features/interchange/import';
 import { collected, group, machineResources } from '../../interchange/import/collected';
 import { designOf } from '../../support/design';
 
@@ -94,7 +94,7 @@ describe('the review of an import', () => {
     ['UTF-16 without a mark', Buffer.from('Büro', 'utf16le')],
     ['Windows-1252', Buffer.from('Büro', 'latin1')],
   ])('reads text in %s', (_, bytes) => {
-    expect(decodeText(bytes)).toBe('Büro');
+    expect(decodeImportedText(bytes)).toBe('Büro');
   });
 });
 

@@ -62,7 +62,7 @@ function namesIn(listed: ScenariosResult): unknown {
   return Object.fromEntries(listed.map((file) => [file.uri, file.scenarios.map(({ name }) => name)]));
 }
 
-function judged(result: RunScenarioResult): TestedScenario {
+function tested(result: RunScenarioResult): TestedScenario {
   if (result.kind !== 'judged') throw new Error(`It was not judged: ${JSON.stringify(result)}`);
   return result;
 }
@@ -125,36 +125,36 @@ describe('the list of scenarios', () => {
   });
 
   it('is reported as changed once for edits in quick succession', async () => {
-    const told: unknown[] = [];
+    const reported: unknown[] = [];
     const one = await started({
       prepare: (connection) => {
-        connection.onNotification(scenariosChangedNotification, (params) => void told.push(params));
+        connection.onNotification(scenariosChangedNotification, (params) => void reported.push(params));
       },
     });
     one.open(uri, design);
-    await vi.waitUntil(() => told.length === 1, { timeout: 10_000 });
+    await vi.waitUntil(() => reported.length === 1, { timeout: 10_000 });
     const top = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
     one.change(uri, 2, [{ range: top, text: '# one\n' }]);
     one.change(uri, 3, [{ range: top, text: '# two\n' }]);
-    await vi.waitUntil(() => told.length > 1, { timeout: 10_000 });
-    expect(told).toEqual([{ uris: [uri] }, { uris: [uri] }]);
+    await vi.waitUntil(() => reported.length > 1, { timeout: 10_000 });
+    expect(reported).toEqual([{ uris: [uri] }, { uris: [uri] }]);
   });
 
   it('reports a closed file that changes on the disk', async () => {
-    const told: unknown[] = [];
+    const reported: unknown[] = [];
     const files = diskOf({ [closed]: 'scenario "Closed" { }' });
     const one = await started({
       files,
       folder,
       prepare: (connection) => {
-        connection.onNotification(scenariosChangedNotification, (params) => void told.push(params));
+        connection.onNotification(scenariosChangedNotification, (params) => void reported.push(params));
       },
     });
     expect(namesIn(await one.request(scenariosRequest, {}))).toEqual({ [closed]: ['Closed'] });
     files.files.set(closed, 'scenario "Other" { }');
     await one.connection.sendNotification('workspace/didChangeWatchedFiles', { changes: [{ uri: closed, type: 2 }] });
-    await vi.waitUntil(() => told.length > 0, { timeout: 10_000 });
-    expect(told).toEqual([{ uris: [closed] }]);
+    await vi.waitUntil(() => reported.length > 0, { timeout: 10_000 });
+    expect(reported).toEqual([{ uris: [closed] }]);
     expect(namesIn(await one.request(scenariosRequest, { uris: [closed] }))).toEqual({ [closed]: ['Other'] });
   });
 });
@@ -163,17 +163,17 @@ describe('a scenario that is run', () => {
   it('has the same result as on the command line, with the place of each expectation', async () => {
     const one = await started();
     one.open(uri, design);
-    const told = await runCommand(['test', '-', '--format', 'json'], design);
-    const report = JSON.parse(told.stdout) as {
+    const reported = await runCommand(['test', '-', '--format', 'json'], design);
+    const report = JSON.parse(reported.stdout) as {
       readonly files: readonly [{ readonly scenarios: readonly { readonly name: string; readonly passed: boolean }[] }];
     };
     expect(report.files[0].scenarios.length).toBeGreaterThan(1);
     for (const { name, ...expected } of report.files[0].scenarios) {
-      const { kind, passed, duration_ms, expectations } = judged(
+      const { kind, passed, duration_ms, expectations } = tested(
         await one.request(runScenarioRequest, { uri, name: name.toUpperCase() }),
       );
-      const plain = expectations.map(({ text, range, passed: held, detail }) => {
-        return { text, file: '<stdin>', range, passed: held, detail };
+      const plain = expectations.map(({ text, range, passed: hasPassed, detail }) => {
+        return { text, file: '<stdin>', range, passed: hasPassed, detail };
       });
       expect({ kind, passed, expectations: plain, duration_ms }).toEqual({ kind: 'judged', ...expected });
     }
@@ -182,9 +182,9 @@ describe('a scenario that is run', () => {
   it('reports the causes of a failure with their places, down to the action', async () => {
     const one = await started();
     one.open(uri, design);
-    const { expectations } = judged(await one.request(runScenarioRequest, { uri, name: 'Falls short' }));
-    const [held, failed] = expectations;
-    expect(held).toMatchObject({ passed: true, causes: [] });
+    const { expectations } = tested(await one.request(runScenarioRequest, { uri, name: 'Falls short' }));
+    const [first, failed] = expectations;
+    expect(first).toMatchObject({ passed: true, causes: [] });
     expect(failed).toMatchObject({ uri, passed: false, range: { start: { line: lineOf(design, 'expect W') } } });
     expect(failed?.causes.length).toBeGreaterThan(1);
     expect(failed?.causes[0]).toMatchObject({ uri, range: { start: { line: lineOf(design, 'group "W"') } } });
@@ -234,7 +234,7 @@ describe('a scenario that is run', () => {
     const one = await started({ files, folder });
     one.open(uri, `${body}\ninclude "part.hacluster"\n`);
     one.open(part, scenarios);
-    const { expectations } = judged(await one.request(runScenarioRequest, { uri: part, name: 'Falls short' }));
+    const { expectations } = tested(await one.request(runScenarioRequest, { uri: part, name: 'Falls short' }));
     expect(expectations.map((expectation) => [expectation.uri, expectation.passed])).toEqual([
       [part, true],
       [part, false],
@@ -283,8 +283,8 @@ describe('a scenario that is run', () => {
     const one = await started();
     one.open(uri, design);
     const source = new CancellationTokenSource();
-    const asked = one.connection.sendRequest(runScenarioRequest, { uri, name: 'Holds' }, source.token);
+    const pending = one.connection.sendRequest(runScenarioRequest, { uri, name: 'Holds' }, source.token);
     source.cancel();
-    expect(await asked.catch(() => ({ kind: 'cancelled' }))).toEqual({ kind: 'cancelled' });
+    expect(await pending.catch(() => ({ kind: 'cancelled' }))).toEqual({ kind: 'cancelled' });
   });
 });

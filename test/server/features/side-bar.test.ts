@@ -65,7 +65,7 @@ async function simulate(...faults: readonly string[]): Promise<void> {
     ['configurationDone', {}],
   ] as const;
   requests.forEach(([command, given], seq) => client.debug('one', { seq, type: 'request', command, arguments: given }));
-  await expect.poll(() => client.moments.length).toBeGreaterThan(0);
+  await expect.poll(() => client.stepNotifications.length).toBeGreaterThan(0);
 }
 
 describe('the verdicts', () => {

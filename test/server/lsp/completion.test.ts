@@ -36,12 +36,12 @@ describe('proposals that the release of the design does not support', () => {
   ])('%s come last, with a note', (_, source, label, note) => {
     const items = itemsAt(`cluster C { version = "2008" }\n${source}`);
     const sorted = [...items].sort((a, b) => ((a.sortText ?? '') < (b.sortText ?? '') ? -1 : 1));
-    const isLate = ({ detail }: CompletionItem): boolean => detail?.startsWith('not in 2008') === true;
+    const isUnsupported = ({ detail }: CompletionItem): boolean => detail?.startsWith('not in 2008') === true;
     expect(items.find((item) => item.label === label)?.detail).toContain(note);
-    const first = sorted.findIndex(isLate);
+    const first = sorted.findIndex(isUnsupported);
     expect(first).toBeGreaterThan(0);
-    expect(sorted.slice(first).every(isLate)).toBe(true);
-    expect(itemsAt(source).filter(isLate)).toEqual([]);
+    expect(sorted.slice(first).every(isUnsupported)).toBe(true);
+    expect(itemsAt(source).filter(isUnsupported)).toEqual([]);
   });
 });
 

@@ -48,8 +48,8 @@ describe('the free memory of the nodes', () => {
     ['what is in no group stays', 'virtual_machine V { memory = 2GB  host = A }', [0, 7], [0, 14 - machine(2)]],
   ])('after the failure of a node, where %s', (_, text, ofA, ofB) => {
     const after = memoryAfterFailures(subjectOf(nodes + text).design.cluster);
-    const figures = [...after.values()].map(({ needed, free }) => [needed / mbPerGb, free / mbPerGb]);
-    expect(figures).toEqual([ofA, ofB]);
+    const amounts = [...after.values()].map(({ needed, free }) => [needed / mbPerGb, free / mbPerGb]);
+    expect(amounts).toEqual([ofA, ofB]);
   });
 
   it.each([

@@ -39,19 +39,19 @@ describe('findings that need simulations', () => {
     });
     client = one;
     one.open(uri, design);
-    const late = async (): Promise<readonly unknown[]> =>
+    const simulationFindings = async (): Promise<readonly unknown[]> =>
       (await codesOf(one)).filter((found) => found === code || found === single);
-    expect(await late()).toEqual([]);
+    expect(await simulationFindings()).toEqual([]);
     await vi.waitUntil(() => refreshed > 0, { timeout: 10_000 });
-    expect(await late()).toEqual([code, single]);
+    expect(await simulationFindings()).toEqual([code, single]);
     one.change(uri, 2, [{ text: design.replaceAll('memory = 20GB', 'memory = 2GB') }]);
-    expect(await late()).toEqual([]);
+    expect(await simulationFindings()).toEqual([]);
     await vi.waitUntil(() => refreshed > 1, { timeout: 10_000 });
-    expect(await late()).toEqual([single]);
+    expect(await simulationFindings()).toEqual([single]);
     one.change(uri, 3, [{ text: design.replace('"SAN" {', '"SAN" { kind = storage_spaces_direct') }]);
-    expect(await late()).toEqual([]);
+    expect(await simulationFindings()).toEqual([]);
     await vi.waitUntil(() => refreshed > 2, { timeout: 10_000 });
-    expect(await late()).toEqual([code]);
+    expect(await simulationFindings()).toEqual([code]);
   });
 
   it('are pushed to a client that does not pull, for the version they were found in', async () => {

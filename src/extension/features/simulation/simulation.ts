@@ -1,3 +1,8 @@
+/**
+ * The commands that start, rerun and explain simulations. A simulation is a debug session: the user selects what
+ * happens, and the messages of the session are passed to the server.
+ */
+
 import * as vscode from 'vscode';
 import { isRecord, isStringList } from '../../../protocol/parse';
 import { languageId } from '../../../protocol/server';
@@ -48,10 +53,7 @@ async function start(uri: vscode.Uri, name: string, what: SimulationAttributes, 
 
 type Command = (uri: vscode.Uri, ...given: readonly unknown[]) => Promise<void>;
 
-/**
- * Registers the simulation commands. Simulations are debug sessions: the user selects what happens, and the messages of
- * the session are passed to the server.
- */
+/** Registers the simulation commands and the debug type. */
 export const registerSimulation: Feature = (services) => {
   const { designs, log, memory, server } = services;
   const disposables = createDisposables();

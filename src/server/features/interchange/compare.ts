@@ -39,7 +39,7 @@ import type {
 import { runToEnd } from '../../../util/slices';
 import { capitalised, countOf } from '../../../util/text';
 import { placed, rangeIn } from '../../lsp/edits';
-import { decodeText, importChosen, inputFiles, refusalOf, type ChosenImport } from './import';
+import { decodeImportedText, importChosen, inputFiles, refusalOf, type ChosenImport } from './import';
 
 type Compared = Pick<CompareParams, 'files' | 'other'>;
 
@@ -49,11 +49,11 @@ function otherSide({ files, other }: Compared, { name }: Cluster): ChosenImport<
   const [first] = inputs;
   if (inputs.length !== 1 || !first?.name.toLowerCase().endsWith('.hacluster'))
     return importChosen(
-      (one) => importedSide(importBlocks(inputs, { decode: decodeText, cluster: one, hosts: undefined })),
+      (one) => importedSide(importBlocks(inputs, { decode: decodeImportedText, cluster: one, hosts: undefined })),
       other,
       name,
     );
-  const { cluster } = readDesign([createDocument(first.name, decodeText(first.bytes))]);
+  const { cluster } = readDesign([createDocument(first.name, decodeImportedText(first.bytes))]);
   if (!cluster.settings) throw new ImportError(`${first.name} has no cluster block, so it is not a complete design.`);
   return { imported: designSide(cluster), clusters: [], chosen: undefined };
 }

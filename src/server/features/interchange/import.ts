@@ -106,7 +106,7 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
     const planned = { name: name ?? undefined, version: version !== null && isVersion(version) ? version : undefined };
     const importWith = (hosts: NewHosts | undefined): ChosenImport<ImportedBlocks> =>
       importChosen(
-        (one) => importBlocks(inputs, { decode: decodeText, cluster: one, hosts, exclude, planned }),
+        (one) => importBlocks(inputs, { decode: decodeImportedText, cluster: one, hosts, exclude, planned }),
         choices.cluster,
       );
     const asFound = choices.hosts ? undefined : importWith(undefined);
@@ -161,7 +161,7 @@ function encodingOf(bytes: Uint8Array): string {
 }
 
 /** The text of a file that PowerShell, Excel or another program has written. Bytes that are not UTF-8 are read as Windows-1252. */
-export function decodeText(bytes: Uint8Array): string {
+export function decodeImportedText(bytes: Uint8Array): string {
   try {
     return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
   } catch (error) {

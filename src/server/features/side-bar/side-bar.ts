@@ -109,7 +109,7 @@ export function serveSideBar(context: ServerContext, simulations: Simulations, s
       return { refused: 'The design has a syntax error. Fix it first.' };
     }
     if (!design.cluster.settings) return { refused: 'This file has no cluster block. Start with New Design.' };
-    // The edits belong to the versions of now, also if the user types while they are checked.
+    // The edits belong to the current versions, even if the user types while they are checked.
     const versions = new Map(design.documents.map(({ file }) => [file, workspace.get(file)?.version ?? null]));
     const planned = await inSlices(
       () => planChange(design, element, change, (file) => versions.get(file) ?? null),

@@ -73,11 +73,11 @@ describe('diagrams', () => {
     client = await startClient(vscodeCapabilities, { layout });
     client.open(uri, twoNodes);
     const params = { uri, width, view: 'dependencies' } as const;
-    const asked = Array.from({ length: 10 }, () => client.request(diagramRequest, params));
+    const requests = Array.from({ length: 10 }, () => client.request(diagramRequest, params));
     await client.request(locateRequest, { uri, id: 'node:HostA' });
     openGate();
-    const results = await Promise.all(asked);
-    expect(results.map(({ kind }) => kind)).toEqual(asked.map(() => 'diagram'));
+    const results = await Promise.all(requests);
+    expect(results.map(({ kind }) => kind)).toEqual(requests.map(() => 'diagram'));
     const together = runs;
     await client.request(diagramRequest, params);
     expect(together).toBe(2 * (runs - together));

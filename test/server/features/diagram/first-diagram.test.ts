@@ -28,7 +28,7 @@ it('the first diagram of a large design does not wait for its findings: they com
       resolve();
     };
   });
-  const told: string[] = [];
+  const notified: string[] = [];
   const workspace = {
     ready: () => undefined,
     get: () => ({ uri, version: 1, document: documentOf(text) }),
@@ -47,7 +47,7 @@ it('the first diagram of a large design does not wait for its findings: they com
     { presentationOf: () => undefined },
     inlineLayout(),
     (one) => {
-      told.push(one);
+      notified.push(one);
     },
     {
       error: (message) => {
@@ -57,9 +57,9 @@ it('the first diagram of a large design does not wait for its findings: they com
   );
   const view = 'dependencies';
   const first = await diagrams.draw({ uri, view, width: 540, anyway: true });
-  expect([first.kind, wrongIn(first), told]).toEqual(['diagram', 0, []]);
+  expect([first.kind, wrongIn(first), notified]).toEqual(['diagram', 0, []]);
   end();
-  await expect.poll(() => told).toEqual([uri]);
+  await expect.poll(() => notified).toEqual([uri]);
   expect(wrongIn(await diagrams.draw({ uri, view, width: 540, anyway: true }))).toBeGreaterThan(0);
 });
 

@@ -33,7 +33,7 @@ describe('diagram, editor and time line', () => {
     ask('initialize', { adapterID: 'hacluster', pathFormat: 'path' });
     ask('launch', { program: uri, faults: [`0s ${action}`] });
     ask('configurationDone');
-    await expect.poll(() => client.moments.length).toBe(1);
+    await expect.poll(() => client.stepNotifications.length).toBe(1);
     const view = await client.request(runRequest, { uri, run: 'one' });
     const bars = view?.rows.find(({ name }) => name === role)?.bars ?? [];
     const line = lineOf(text, `group "${role}"`);

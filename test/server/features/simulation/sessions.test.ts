@@ -45,11 +45,11 @@ function sent(session: string): unknown[] {
 describe('a simulation in the server', () => {
   it('answers over the connection and reports where it pauses', async () => {
     begin('one', ['0s fail node HostA']);
-    await expect.poll(() => client.moments).toHaveLength(1);
+    await expect.poll(() => client.stepNotifications).toHaveLength(1);
     expect(sent('one')).toEqual(
       expect.arrayContaining(['initialize', 'initialized', 'launch', 'configurationDone', 'stopped']),
     );
-    expect(client.moments.at(-1)).toMatchObject({
+    expect(client.stepNotifications.at(-1)).toMatchObject({
       uri,
       session: 'one',
       currentStep: { run: 'one', step: 2, time_ms: 0, text: 'HostA loses power' },
@@ -64,7 +64,7 @@ describe('a simulation in the server', () => {
     expect((await shape('node:HostA'))?.state).toBe('down');
     client.endDebug('one');
     expect((await shape('node:HostA'))?.state).toBe('up');
-    await expect.poll(() => client.moments.at(-1)).toEqual({ uri, session: 'one', currentStep: null });
+    await expect.poll(() => client.stepNotifications.at(-1)).toEqual({ uri, session: 'one', currentStep: null });
   });
 
   it('shows the disk with its new owner at the end', async () => {

@@ -33,19 +33,19 @@ function ask(session: string, command: string, given: object = {}): void {
 
 /** Starts a session and waits for its first stop. */
 async function begin(session: string, launch: object): Promise<void> {
-  const before = client.moments.length;
+  const before = client.stepNotifications.length;
   ask(session, 'initialize', { adapterID: 'hacluster', pathFormat: 'path' });
   ask(session, 'launch', { program: uri, ...launch });
   await expect.poll(() => sent(session)).toContain('initialized');
   ask(session, 'configurationDone');
-  await expect.poll(() => client.moments.length).toBeGreaterThan(before);
+  await expect.poll(() => client.stepNotifications.length).toBeGreaterThan(before);
 }
 
 /** Moves a session and waits until it has stopped. */
 async function move(session: string, command: string, given: object = {}): Promise<void> {
-  const before = client.moments.length;
+  const before = client.stepNotifications.length;
   ask(session, command, { threadId: 1, ...given });
-  await expect.poll(() => client.moments.length).toBeGreaterThan(before);
+  await expect.poll(() => client.stepNotifications.length).toBeGreaterThan(before);
 }
 
 /** Returns the answered commands and the events of a session, in order. */
@@ -171,8 +171,8 @@ describe('moves', () => {
 });
 
 describe('the fault picker', () => {
-  const choices = async (asked: object): Promise<readonly string[]> => {
-    const all = await client.request(faultsRequest, { uri, ...asked });
+  const choices = async (context: object): Promise<readonly string[]> => {
+    const all = await client.request(faultsRequest, { uri, ...context });
     const strikes = all.filter(({ group }) => group !== 'scenario');
     return strikes.map(({ label, near }) => (near ? `${label}, near` : label));
   };

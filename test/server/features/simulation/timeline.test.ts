@@ -26,7 +26,7 @@ async function begin(session: string): Promise<void> {
   ask(session, 'initialize', { adapterID: 'hacluster', pathFormat: 'path' });
   ask(session, 'launch', { program: uri, faults: ['0s fail node HostA'] });
   ask(session, 'configurationDone');
-  await expect.poll(() => client.moments.length).toBe(1);
+  await expect.poll(() => client.stepNotifications.length).toBe(1);
 }
 
 describe('a run in the server', () => {
@@ -49,7 +49,7 @@ describe('a run in the server', () => {
     expect(await client.request(runRequest, { uri, run: 'other' })).toBeNull();
     expect(await client.request(runEventsRequest, { uri, run: 'other', words: '', first: 0, count: 1 })).toBeNull();
     client.endDebug('one');
-    await expect.poll(() => client.moments.at(-1)?.currentStep).toBeNull();
+    await expect.poll(() => client.stepNotifications.at(-1)?.currentStep).toBeNull();
     expect(await client.request(runRequest, { uri, run: 'one' })).toBeNull();
     expect(await client.request(runEventRequest, { uri, run: 'one', step: 1 })).toBeNull();
   });
@@ -57,11 +57,11 @@ describe('a run in the server', () => {
   it('gets a new id when its session is restarted', async () => {
     await begin('one');
     ask('one', 'restart');
-    await expect.poll(() => client.moments.at(-1)?.currentStep?.run).toBe('one#2');
+    await expect.poll(() => client.stepNotifications.at(-1)?.currentStep?.run).toBe('one#2');
     expect(await client.request(runRequest, { uri, run: 'one' })).toBeNull();
     expect(await client.request(runRequest, { uri, run: 'one#2' })).toMatchObject({ session: 'one' });
     ask('one', 'restart');
-    await expect.poll(() => client.moments.at(-1)?.currentStep?.run).toBe('one#3');
+    await expect.poll(() => client.stepNotifications.at(-1)?.currentStep?.run).toBe('one#3');
   });
 
   it('says when the text has changed since it began', async () => {

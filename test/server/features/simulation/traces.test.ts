@@ -29,11 +29,13 @@ function ask(one: TestClient, session: string, command: string, given: object = 
 }
 
 async function stopped(one: TestClient, times: number): Promise<void> {
-  await expect.poll(() => one.moments.filter(({ currentStep }) => currentStep).length).toBeGreaterThanOrEqual(times);
+  await expect
+    .poll(() => one.stepNotifications.filter(({ currentStep }) => currentStep).length)
+    .toBeGreaterThanOrEqual(times);
 }
 
 async function begin(one: TestClient, session: string, launch: object): Promise<void> {
-  const before = one.moments.length;
+  const before = one.stepNotifications.length;
   ask(one, session, 'initialize', { adapterID: 'hacluster', pathFormat: 'path' });
   ask(one, session, 'launch', { program: uri, stopOnEntry: true, ...launch });
   ask(one, session, 'configurationDone');
@@ -59,13 +61,15 @@ function opened(result: OpenTraceResult): Extract<OpenTraceResult, { readonly ki
 /** Steps through a session to its end and returns the text of every step. */
 async function story(one: TestClient, session: string): Promise<readonly string[]> {
   const own = (): readonly string[] =>
-    one.moments.flatMap((told) => (told.session === session && told.currentStep ? [told.currentStep.text] : []));
-  const steps = one.moments.at(-1)?.currentStep?.steps ?? 0;
+    one.stepNotifications.flatMap((told) =>
+      told.session === session && told.currentStep ? [told.currentStep.text] : [],
+    );
+  const steps = one.stepNotifications.at(-1)?.currentStep?.steps ?? 0;
   for (let step = 1; step <= steps; step += 1) {
-    const before = one.moments.length;
+    const before = one.stepNotifications.length;
     ask(one, session, 'stepIn', { threadId: 1 });
-    await expect.poll(() => one.moments.length).toBeGreaterThan(before);
-    if (one.moments.at(-1)?.currentStep?.step === steps) break;
+    await expect.poll(() => one.stepNotifications.length).toBeGreaterThan(before);
+    if (one.stepNotifications.at(-1)?.currentStep?.step === steps) break;
   }
   return own();
 }
@@ -78,7 +82,7 @@ describe('a run that is saved', () => {
     const one = await started();
     one.open(uri, twoNodes);
     await begin(one, 'first', launch);
-    const before = one.moments.length;
+    const before = one.stepNotifications.length;
     ask(one, 'first', 'inject', { action: 'fail disk LUN2' });
     await stopped(one, before + 1);
     expect(await one.request(saveTraceRequest, { uri, madeBy: 'Test 1' })).toMatchObject({ name });
@@ -150,7 +154,7 @@ describe('a run that is saved', () => {
     one.open(uri, twoNodes.replace('witness = Witness', 'witness = '));
     await one.request(openTraceRequest, { uri: beside, program: uri });
     await begin(one, 'saved', { trace: beside });
-    expect(one.moments.at(-1)).toMatchObject({ currentStep: { scenario: 'HostA loses power', step: 0 } });
+    expect(one.stepNotifications.at(-1)).toMatchObject({ currentStep: { scenario: 'HostA loses power', step: 0 } });
   });
 
   it('is refused by a session if it has not been opened', async () => {

@@ -35,7 +35,7 @@ function inside(text: string): string {
 }
 
 /** Returns the colours of the diagram in an editor theme, as determined by the style sheet of the panel. */
-export function panelColours(name: string): Readonly<Record<ColorRole, Colour>> {
+export function panelColors(name: string): Readonly<Record<ColorRole, Colour>> {
   const theme = themes[name];
   if (!theme) throw new Error(`There is no theme "${name}".`);
   const own = rules.filter(({ selectors }) =>

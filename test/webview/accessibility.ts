@@ -14,7 +14,7 @@ export const allThemes = ['light', 'dark', 'high-contrast', 'high-contrast-light
  * name of a shape has another order (kind, name, state, owner, findings) than the words on its card, but contains all
  * of them.
  */
-export async function obstacles(page: Page): Promise<unknown> {
+export async function accessibilityProblems(page: Page): Promise<unknown> {
   await page.evaluate(axe);
   return page.evaluate(
     `axe.run(document).then(({ violations }) =>

@@ -17,7 +17,7 @@ const commands = {
  * @param {Page} page
  * @param {keyof typeof commands} view
  */
-export async function showPicture(page, view) {
+export async function showDiagram(page, view) {
   await runCommand(page, commands[view]);
   return drawn(page, view);
 }

@@ -11,6 +11,6 @@ export function tabsOf(type: string): readonly vscode.Tab[] {
 }
 
 /** Returns the tabs that show diagrams. */
-export function pictureTabs(): readonly vscode.Tab[] {
+export function diagramTabs(): readonly vscode.Tab[] {
   return tabsOf(panelType);
 }
