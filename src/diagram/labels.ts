@@ -26,7 +26,7 @@ function measure(bytes: number): Measured {
 }
 
 /** Formats a size: `4 GB`, `1.5 TB`. Units are powers of 1024, as in PowerShell. `bytes` is not negative. */
-export function size(bytes: number): string {
+export function formatBytes(bytes: number): string {
   const { amount, unit } = measure(bytes);
   return `${amount} ${unit}`;
 }

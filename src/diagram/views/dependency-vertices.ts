@@ -5,7 +5,7 @@ import { isDiskResource, isVirtualMachine, type Group, type Resource, type Virtu
 import type { Dependency } from '../../model/values';
 import { someOf } from '../../util/text';
 import { uniqueById, ids, machineId, resourceId } from '../ids';
-import { formatNameRange, kindNames, joinDetails, resourceKinds, size, resourceTypeName } from '../labels';
+import { formatNameRange, kindNames, joinDetails, resourceKinds, formatBytes, resourceTypeName } from '../labels';
 import type { Card } from '../layout/card';
 import { impliedNeedsOf, neededByGroup, unitId, type DependencyUnit, type UnitElement } from './dependency-graph';
 import { elementCard, networkCard, networkRoles, ownedDisk, serviceCard, storageCard } from './elements';
@@ -34,7 +34,7 @@ export function needOfUnit(element: UnitElement): VertexNeed {
 
 function resourceDetail(resource: Resource, cluster: Cluster): string {
   if (isVirtualMachine(resource))
-    return joinDetails('VM', resource.values.memory === undefined ? undefined : size(resource.values.memory));
+    return joinDetails('VM', resource.values.memory === undefined ? undefined : formatBytes(resource.values.memory));
   if (resource.kind === 'ip_address') return resource.values.address ?? resourceTypeName(resource);
   if (resource.kind === 'availability_group') return `Replicas on ${someOf(resource.replicas.map(({ name }) => name))}`;
   if (resource.kind === 'file_server' && resource.values.scale_out) return 'Scale-Out File Server';
@@ -45,7 +45,7 @@ function resourceDetail(resource: Resource, cluster: Cluster): string {
   const letters = disk?.volumes.flatMap(({ path }) => (path?.text.length === 2 ? [path.text] : [])) ?? [];
   return joinDetails(
     ['Disk', ...letters].join(' '),
-    disk?.values.size === undefined ? undefined : size(disk.values.size),
+    disk?.values.size === undefined ? undefined : formatBytes(disk.values.size),
   );
 }
 
@@ -162,7 +162,7 @@ function cardOf(element: Exclude<UnitElement, Group | VirtualMachine>, input: Vi
     case 'disk': {
       const { id, kind, name, state } = ownedDisk(element, input);
       const bytes = element.values.size;
-      return { ...elementCard(id, kind, name, state), detail: bytes === undefined ? undefined : size(bytes) };
+      return { ...elementCard(id, kind, name, state), detail: bytes === undefined ? undefined : formatBytes(bytes) };
     }
     case 'storage':
       return storageCard(element, input);

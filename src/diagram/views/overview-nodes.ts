@@ -7,7 +7,7 @@ import { groupBy } from '../../util/arrays';
 import { formatCount, formatNumber } from '../../util/text';
 import { mergeAlike, type MergedEntry } from '../filter/merge';
 import { ids } from '../ids';
-import { formatDuration, formatNameRange, size } from '../labels';
+import { formatDuration, formatNameRange, formatBytes } from '../labels';
 import {
   cardBlock,
   columnsFor,
@@ -226,7 +226,7 @@ export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, fold
     const secondaries = secondariesOf(entry, input);
     const [{ name, node }] = members;
     const state = worstState(members.map((host) => host.state));
-    const memory = hasMachines || node.values.memory === undefined ? undefined : size(node.values.memory);
+    const memory = hasMachines || node.values.memory === undefined ? undefined : formatBytes(node.values.memory);
     const card: Card = toggle
       ? {
           id,

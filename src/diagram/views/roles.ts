@@ -16,7 +16,7 @@ import { formatCount, formatList, formatNumber } from '../../util/text';
 import type { ShapeKind } from '../diagram';
 import type { MergedEntry } from '../filter/merge';
 import { ids, machineId, roleId, soleMachineOf } from '../ids';
-import { joinDetails, size } from '../labels';
+import { joinDetails, formatBytes } from '../labels';
 import type { Card } from '../layout/card';
 import { stateLook, worstState } from '../paint/states';
 import type { ColorRole as Color } from '../paint/theme';
@@ -226,8 +226,8 @@ function describe({ group, machines, kind }: RoleInfo, cluster: Cluster): string
   if (kind === 'availability_group') return 'primary replica';
   if (group && isScaleOut(group)) return 'scale-out';
   if (kind === 'virtual_machine')
-    return joinDetails(size(bytes), group ? machines[0]?.workloads[0]?.name : 'not clustered');
-  if (machines.length > 0) return joinDetails(formatCount(machines.length, 'VM'), size(bytes));
+    return joinDetails(formatBytes(bytes), group ? machines[0]?.workloads[0]?.name : 'not clustered');
+  if (machines.length > 0) return joinDetails(formatCount(machines.length, 'VM'), formatBytes(bytes));
   const resources = group?.resources ?? [];
   const [address] = resources.flatMap((one) => (one.kind === 'ip_address' ? (one.values.address ?? []) : []));
   const disks = resources.filter(isDiskResource).map(({ disk }) => cluster.disks.get(disk.key)?.volumes[0]?.path?.text);

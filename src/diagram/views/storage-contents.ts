@@ -16,7 +16,7 @@ import {
 } from '../files';
 import { mergeAlike } from '../filter/merge';
 import { uniqueById, ids, volumeId } from '../ids';
-import { joinDetails, size } from '../labels';
+import { joinDetails, formatBytes } from '../labels';
 import { cardBlock, row, space, stack, type LayoutBlock } from '../layout/blocks';
 import type { Card } from '../layout/card';
 import { stroke } from '../paint/marks';
@@ -68,7 +68,7 @@ function fileContents(machines: readonly VirtualMachine[], key: string, cluster:
         : depth === 0 && parent !== undefined
           ? `differencing, parent ${parent}`
           : role;
-    const detail = joinDetails(what, bytes === undefined ? undefined : size(bytes));
+    const detail = joinDetails(what, bytes === undefined ? undefined : formatBytes(bytes));
     return { ...plainContent(ids.file(path), kind, path, detail), depth, isFile: true, bytes: bytes ?? 0 };
   });
 }

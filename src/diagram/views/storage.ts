@@ -1,27 +1,20 @@
 /** The Storage view: one matrix, in which nodes are columns and disks are rows inside their storage. */
 
-import type { ClusterNode, Storage } from '../../model/elements';
+import type { Storage } from '../../model/elements';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatList } from '../../util/text';
 import { locationKey, type PathRoot } from '../files';
 import { mergeAlike, type MergedEntry } from '../filter/merge';
-import { ids } from '../ids';
-import { formatNameRange, joinDetails, size, formatUsage } from '../labels';
-import { cardBlock, cardGrid, frame, row as sideBySide, space, stack, type LayoutBlock } from '../layout/blocks';
-import { detailStyle, naturalWidth, setText, wordWidth, type Card } from '../layout/card';
+import { formatNameRange, joinDetails, formatBytes, formatUsage } from '../labels';
+import { cardBlock, cardGrid, frame, stack, type LayoutBlock } from '../layout/blocks';
+import { naturalWidth, setText, type Card } from '../layout/card';
 import { legend, type LegendItem } from '../layout/legend';
-import { icon } from '../paint/icons';
-import { filledBox, label, pathRing, stroke } from '../paint/marks';
-import { stateGlyph, stateLook } from '../paint/states';
-import { textWidth } from '../paint/text';
-import { panelInk as ink } from '../paint/theme';
-import { element } from '../paint/tree';
+import { filledBox, pathRing, stroke } from '../paint/marks';
 import {
   countDisks,
   diskNoun,
   ownedDisksOf,
   elementCard,
-  hasWorkingPath,
   hasPathToCopy,
   storageCard,
   type OwnedDisk,
@@ -30,22 +23,14 @@ import type { View, ViewInput } from './input';
 import { diskReplicaCards } from './replicas';
 import { roleCard, roleKey, roleNoun, roleOf, rolesOf, stateDetail, type Role } from './roles';
 import { describePaths, listedCells, matrixCells, type StorageColumns, type StorageRow } from './storage-cells';
+import { columnHeads, matrixInset, storageColumnsOf } from './storage-columns';
 import { contentList, contentsOf, countContents, locationsOf, mountPointsOf } from './storage-contents';
 
 /** All sizes are in px. */
-const inset = 4;
 const rowGap = 5;
-/** Columns hold names if the names of the roles fit. From `maxNamedColumn` on they do in any case, and long names wrap. */
-const minNamedColumn = 125;
-const maxNamedColumn = 200;
-/** More roles are merged in most cells, so their names do not count. */
-const maxSampled = 64;
 /** Up to this many roles are named below cells that hold only counts. */
 const maxAlwaysListed = 4;
-const minColumn = 25;
-const minWideHead = 130;
-/** With more nodes there are no columns, and more disks are merged. */
-const maxColumns = 16;
+/** More disks are merged. */
 const maxRows = 16;
 
 /** Everything that the rows of one diagram share. */
@@ -55,92 +40,6 @@ interface Matrix {
   /** The roles that use each location, by its key. */
   readonly users: ReadonlyMap<string, readonly Role[]>;
   readonly mountPoints: ReturnType<typeof mountPointsOf>;
-}
-
-function columnsOf({ cluster, width, source }: ViewInput, roles: readonly Role[]): StorageColumns | undefined {
-  const count = cluster.nodes.all.length;
-  const each = (width - 2 * inset) / count;
-  if (count === 0 || (count > maxColumns && each < minNamedColumn) || each < minColumn) return undefined;
-  const edges = Array.from({ length: count + 1 }, (_, index) => Math.round(index * each));
-  const sample = roles.length > maxSampled ? [] : roles;
-  const needed = Math.max(minNamedColumn, ...sample.map(({ info }) => wordWidth(info) + (source.run ? 20 : 12)));
-  return { edges, hasNames: each >= Math.min(needed, maxNamedColumn) };
-}
-
-/** A node above a narrow column: its name is below its state, and is upright if it is too long. */
-function narrowHead(card: Card, width: number, uprightHeight: number): LayoutBlock {
-  const look = stateLook(card.state);
-  const hasIcon = width >= 38;
-  const height = uprightHeight > 0 ? uprightHeight + 32 : 44;
-  const style = { color: 'text', bold: true } as const;
-  const name =
-    uprightHeight > 0
-      ? element('g', { transform: `translate(${width / 2 + 4} ${height - 6}) rotate(-90)` }, [
-          label(card.name, 0, 0, style),
-        ])
-      : label(card.name, width / 2, 36, { ...style, anchor: 'middle' });
-  const marks = [
-    ...(hasIcon ? [icon('node', width / 2 - 17, 5, 'text', ink)] : []),
-    ...(look ? [stateGlyph(look, width / 2 + (hasIcon ? 2 : -7), 6, ink)] : []),
-    name,
-  ];
-  return {
-    width,
-    height,
-    place: (canvas, x, y) => canvas.cards.push({ ...card, x, y, width, height, text: undefined, marks }),
-  };
-}
-
-/** The nodes above their columns, with lines to the storage below. */
-function columnHeads({ edges, hasNames }: StorageColumns, disks: readonly OwnedDisk[], input: ViewInput): LayoutBlock {
-  const { cluster, stateView } = input;
-  const owned = groupBy(disks, ({ owner }) => owner);
-  const gap = hasNames ? 8 : 2;
-  const cardOf = (node: ClusterNode): Card => {
-    const state = stateView.nodeState(node);
-    const own = owned.get(node.name) ?? [];
-    const detail =
-      own.length === 0
-        ? 'owns no disk'
-        : `owns ${own.length === 1 ? formatNameRange(own) : formatCount(own.length, 'disk')}`;
-    return {
-      ...elementCard(ids.node(node.name), 'node', node.name, state),
-      detail,
-      detailPlace: 'below',
-      style: 'frame',
-      ...stateDetail(state),
-    };
-  };
-  const cards = cluster.nodes.all.map(cardOf);
-  const narrowest = (edges[1] ?? 0) - gap - 1;
-  const longest = Math.ceil(Math.max(...cards.map(({ name }) => textWidth(name, { ...detailStyle, bold: true }))));
-  const isWide = hasNames && (narrowest >= minWideHead || longest > narrowest - 4);
-  const heads = cards.map((card, index) => {
-    const width = (edges[index + 1] ?? 0) - (edges[index] ?? 0) - gap;
-    return isWide ? frame(card, width, space(0, 0)) : narrowHead(card, width, longest > narrowest - 2 ? longest : 0);
-  });
-  const all = sideBySide(heads, gap);
-  // With several storages, a line to the first would say nothing about the others.
-  const [storage, second] = cluster.storages.all;
-  return {
-    width: input.width,
-    height: all.height + 14,
-    place: (canvas, left, y) => {
-      all.place(canvas, left + inset + gap / 2, y);
-      if (!storage || second) return;
-      for (const [index, node] of cluster.nodes.all.entries()) {
-        const x = left + inset + Math.round(((edges[index] ?? 0) + (edges[index + 1] ?? 0)) / 2);
-        const style = hasWorkingPath(node, storage, input) && stateView.nodeState(node) !== 'down' ? 'link' : 'broken';
-        canvas.lines.push({
-          points: [
-            { x, y: y + all.height - 1 },
-            { x, y: y + all.height + 14 },
-          ],
-          style,
-        });
-      }
-    },
-  };
 }
 
 function describeDisk({ disk, kind, owner }: OwnedDisk, usedBytes: number, { input, columns }: Matrix): string {
@@ -153,7 +52,7 @@ function describeDisk({ disk, kind, owner }: OwnedDisk, usedBytes: number, { inp
       : columns?.hasNames === false && owner !== undefined
         ? `owner ${owner}`
         : paths,
-    bytes === undefined ? undefined : usedBytes > 0 ? formatUsage(usedBytes, bytes) : size(bytes),
+    bytes === undefined ? undefined : usedBytes > 0 ? formatUsage(usedBytes, bytes) : formatBytes(bytes),
     kind === 'witness' ? 'has a vote' : undefined,
     clustered ? undefined : 'not clustered',
   );
@@ -210,7 +109,7 @@ function rowBlock(
   const text = setText(card, width, linkWidth);
   const isHead = title.toggle?.unfolded === true || (row.storage === undefined && row.users.length === 0);
   const cells = isHead ? undefined : columns ? matrixCells(row, columns, input) : listedCells(row, width, input);
-  const inner = width - 2 * inset;
+  const inner = width - 2 * matrixInset;
   const roles = isHead ? undefined : roleList(row, canUnfold && isUnfolded, inner, matrix);
   const below = stack([roles, canUnfold && isUnfolded ? contentList(contents, id, inner, input) : undefined], rowGap);
   const cellsBottom = text.height + (cells?.height ?? 0);
@@ -225,7 +124,7 @@ function rowBlock(
       cells?.place(canvas, x, y + text.height);
       if (below.height === 0) return;
       canvas.marks.push(stroke(`M${x + 1} ${y + cellsBottom - 0.5}h${width - 2}`, 'line'));
-      below.place(canvas, x + inset, y + cellsBottom + rowGap);
+      below.place(canvas, x + matrixInset, y + cellsBottom + rowGap);
     },
   };
 }
@@ -295,7 +194,7 @@ function storageFrame(storage: Storage | undefined, disks: readonly OwnedDisk[],
     maxCards: 8,
     keep: isUsedBySelection,
   });
-  const rows = entries.map((entry) => diskRow(entry, storage, input.width - 2 * inset, matrix));
+  const rows = entries.map((entry) => diskRow(entry, storage, input.width - 2 * matrixInset, matrix));
   const replicas = storage ? diskReplicaCards(storage, input) : [];
   const card: Card = {
     ...base,
@@ -305,14 +204,16 @@ function storageFrame(storage: Storage | undefined, disks: readonly OwnedDisk[],
     ),
     style: 'frame',
   };
-  return frame(card, input.width, stack([...rows, cardGrid(replicas, input.width - 2 * inset)], rowGap), { inset });
+  return frame(card, input.width, stack([...rows, cardGrid(replicas, input.width - 2 * matrixInset)], rowGap), {
+    inset: matrixInset,
+  });
 }
 
 /** Files on local drives, on shares of other servers and on volumes that are not declared. */
 function rootsFrame(roots: readonly PathRoot[], matrix: Matrix): LayoutBlock | undefined {
   const { input } = matrix;
   if (roots.length === 0) return undefined;
-  const width = input.width - 2 * inset;
+  const width = input.width - 2 * matrixInset;
   const items = roots.map((root) => ({ ...root, id: `root:${root.name}`, key: locationKey(root) }));
   const rows = mergeAlike(items, input, { scope: 'roots', over: maxRows, keyOf: ({ detail }) => detail }).map(
     ({ id, members, toggle }) => {
@@ -333,7 +234,7 @@ function rootsFrame(roots: readonly PathRoot[], matrix: Matrix): LayoutBlock | u
     { id: 'roots', kind: 'lane', name: 'Not on a declared disk', style: 'outline' },
     input.width,
     stack(rows, rowGap),
-    { inset },
+    { inset: matrixInset },
   );
 }
 
@@ -400,7 +301,7 @@ export function storageView(input: ViewInput): View {
   const disks = ownedDisksOf(input);
   const witnessLast = disks.toSorted((one, other) => Number(one.kind === 'witness') - Number(other.kind === 'witness'));
   const byStorage = groupBy(witnessLast, ({ storage }) => storage);
-  const matrix: Matrix = { input, columns: columnsOf(input, roles), users, mountPoints: mountPointsOf(cluster) };
+  const matrix: Matrix = { input, columns: storageColumnsOf(input, roles), users, mountPoints: mountPointsOf(cluster) };
   const storages = [...cluster.storages.all, ...(byStorage.has(undefined) ? [undefined] : [])];
   const frames = storages.map((storage) => storageFrame(storage, byStorage.get(storage) ?? [], matrix));
   const hasMoves = disks.some(({ from }) => from !== undefined) || roles.some(({ from }) => from !== undefined);

@@ -2,7 +2,7 @@
 import type { Sizing } from '../../analysis/capacity/sizing';
 import { stoppedMachines } from '../../analysis/failures/services';
 import type { ReportedFailures } from '../../analysis/tolerance/report';
-import { size } from '../../diagram/labels';
+import { formatBytes } from '../../diagram/labels';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
@@ -116,7 +116,7 @@ function replicaRows({ disks, groups }: Cluster): readonly (readonly string[])[]
 
 function inventorySection(cluster: Cluster, { hosts }: ReportedFailures): ReportSection {
   const { nodes, networks, disks, groups, virtualMachines } = cluster;
-  const formatSize = (bytes: number | undefined): string => (bytes === undefined ? '' : size(bytes));
+  const formatSize = (bytes: number | undefined): string => (bytes === undefined ? '' : formatBytes(bytes));
   const names = (elements: readonly { readonly name: string }[]): string => elements.map(({ name }) => name).join(', ');
   const tables = [
     {

@@ -3,7 +3,7 @@
 import { stateViewOf } from '../../diagram/state-view';
 import { memoryOf, rolesOf } from '../../diagram/views/roles';
 import { viewInputOf, type DiagramSource } from '../../diagram/views/input';
-import { size } from '../../diagram/labels';
+import { formatBytes } from '../../diagram/labels';
 import { sizeUnits } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group, VirtualMachine } from '../../model/elements';
@@ -38,7 +38,7 @@ function sizeChoices(
   const sizes = new Set([mostUsed?.[0] ?? fallback * GB, ...usual.map((gb) => gb * GB)]);
   return [...sizes].map((value) => {
     const names = bySize.get(value)?.map(({ name }) => name);
-    return { label: size(value), description: names ? `like ${someOf(names, 2)}` : '', value };
+    return { label: formatBytes(value), description: names ? `like ${someOf(names, 2)}` : '', value };
   });
 }
 

@@ -1,7 +1,7 @@
 /** The hover over names, paths, keywords, attributes and actions. */
 import { MarkupKind, type Hover } from 'vscode-languageserver';
 import type { DeclaredName } from '../../checks/queries/names';
-import { size } from '../../diagram/labels';
+import { formatBytes } from '../../diagram/labels';
 import { stateViewOf } from '../../diagram/state-view';
 import {
   defaultIn,
@@ -89,7 +89,7 @@ function ofKeyword({ blocks, offset }: SyntaxPosition): HoverText | undefined {
 function numberInWords({ value, unit }: NumberValue): string | undefined {
   if (unit === undefined) return undefined;
   const bytes = bytesOf(unit);
-  if (bytes !== undefined) return `${size(value * bytes)}, ${(value * bytes).toLocaleString('en-US')} bytes`;
+  if (bytes !== undefined) return `${formatBytes(value * bytes)}, ${(value * bytes).toLocaleString('en-US')} bytes`;
   const milliseconds = millisecondsOf(unit);
   if (milliseconds === undefined) return undefined;
   return `${formatDuration(value * milliseconds)}, ${(value * milliseconds).toLocaleString('en-US')} ms`;
@@ -191,7 +191,7 @@ export function describeKind(kind: string): string {
 }
 
 function withSize(bytes: number | undefined, what: string): string | undefined {
-  return bytes === undefined ? undefined : `${size(bytes)} ${what}`;
+  return bytes === undefined ? undefined : `${formatBytes(bytes)} ${what}`;
 }
 
 const ofDisk: ElementFacts = (cluster, key) => {

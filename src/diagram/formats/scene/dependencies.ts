@@ -5,14 +5,14 @@ import type { Group, Resource, VirtualMachine } from '../../../model/elements';
 import type { Dependency } from '../../../model/values';
 import { ids, resourceId } from '../../ids';
 import { missingDependencies } from '../../views/missing-dependencies';
-import { joinDetails, resourceKinds, formatDuration, size, resourceTypeName } from '../../labels';
+import { joinDetails, resourceKinds, formatDuration, formatBytes, resourceTypeName } from '../../labels';
 import { unownedContainers, type SceneGraph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 
 /** Returns the most important property of a resource, shown after its type. */
 function particular(cluster: Cluster, resource: Resource): string | undefined {
   switch (resource.kind) {
     case 'virtual_machine':
-      return resource.values.memory === undefined ? undefined : size(resource.values.memory);
+      return resource.values.memory === undefined ? undefined : formatBytes(resource.values.memory);
     case 'physical_disk':
     case 'storage_class':
       return cluster.disks

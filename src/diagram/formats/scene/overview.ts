@@ -8,7 +8,7 @@ import { siteOf } from '../../../model/sites';
 import { countOf, formatList } from '../../../util/text';
 import { ids, machineId, machineClusterId, machineClustersOf, type MachineCluster } from '../../ids';
 import type { StateView } from '../../state-view';
-import { joinDetails, size } from '../../labels';
+import { joinDetails, formatBytes } from '../../labels';
 import { unownedContainers, type SceneGraph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 
 /** Where a virtual machine is drawn. `words`: why it is down, or what it waits for. */
@@ -64,7 +64,7 @@ function placeOf(machine: VirtualMachine, input: SceneInput): Place {
 function machineNode(machine: VirtualMachine, input: SceneInput): SceneNode {
   const { home, state, words } = placeOf(machine, input);
   const { memory } = machine.values;
-  const detail = joinDetails(memory === undefined ? undefined : size(memory), words);
+  const detail = joinDetails(memory === undefined ? undefined : formatBytes(memory), words);
   return { id: machineId(machine), kind: 'virtual_machine', label: machine.name, detail, parent: home, state };
 }
 
@@ -122,12 +122,12 @@ function zonesOf(node: ClusterNode, nodesIn: ReadonlyMap<string, number>, input:
 function hostNode(node: ClusterNode, parent: string | undefined, { stateView }: SceneInput): SceneNode {
   const id = ids.node(node.name);
   const { memory } = node.values;
-  const forMachines = size(Math.max(0, nodeMb(node)) * bytesPerMb);
+  const forMachines = formatBytes(Math.max(0, nodeMb(node)) * bytesPerMb);
   return {
     id,
     kind: 'node',
     label: node.name,
-    detail: memory === undefined ? 'memory is not declared' : `${size(memory)}, ${forMachines} for VMs`,
+    detail: memory === undefined ? 'memory is not declared' : `${formatBytes(memory)}, ${forMachines} for VMs`,
     parent,
     state: stateView.nodeState(node),
   };

@@ -6,7 +6,7 @@ import { bytesPerMb, mbPerGb, nodeMb } from '../../../model/memory';
 import { groupOfDisk, possibleOwners, reaches } from '../../../model/owners';
 import { hostVolumeOf } from '../../../model/paths';
 import { ids, machineId, volumeId } from '../../ids';
-import { joinDetails, size, formatUsage } from '../../labels';
+import { joinDetails, formatBytes, formatUsage } from '../../labels';
 import { unownedContainers, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 
 /** Total declared size of the files on each volume in bytes, by the id of the volume. */
@@ -117,7 +117,7 @@ function volumeNodes(disk: Disk, home: string, use: VolumeUse, input: SceneInput
     const nested = host !== undefined && host !== disk && diskContainerId(host, input) === home;
     const used = use.get(id) ?? 0;
     const whole = disk.values.size;
-    const sizeText = whole === undefined ? '' : used > 0 ? formatUsage(used, whole) : size(whole);
+    const sizeText = whole === undefined ? '' : used > 0 ? formatUsage(used, whole) : formatBytes(whole);
     return {
       id,
       kind: disk.values.shared_volume ? 'shared_volume' : host ? 'mount_point' : 'volume',
@@ -218,7 +218,7 @@ export function diskNodes(
   const home = diskContainerId(disk, input);
   const inside = stateView.guestClusterOf(disk) !== undefined;
   const lun = disk.values.lun === undefined ? undefined : `LUN ${disk.values.lun}`;
-  const sizeText = disk.values.size === undefined ? undefined : size(disk.values.size);
+  const sizeText = disk.values.size === undefined ? undefined : formatBytes(disk.values.size);
   const node: SceneNode = {
     id,
     kind: 'disk',

@@ -5,7 +5,7 @@ import type { VirtualMachine } from '../../../model/elements';
 import { resolvePath, sharedVolumePath } from '../../../model/paths';
 import { machineFilesOf, inTreeOrder, rootOf, type StoredFile, type OffDiskPath } from '../../files';
 import { ids, machineId, volumeId } from '../../ids';
-import { joinDetails, size } from '../../labels';
+import { joinDetails, formatBytes } from '../../labels';
 import { unownedContainers, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 import { diskContainerId } from './storage-disks';
 
@@ -29,7 +29,7 @@ export interface FileMap {
 }
 
 function detailOf(file: StoredFile): string {
-  return joinDetails(file.role, file.size === undefined ? undefined : size(file.size));
+  return joinDetails(file.role, file.size === undefined ? undefined : formatBytes(file.size));
 }
 
 function looseVolume(cluster: Cluster, host: string | undefined, found: OffDiskPath): SceneNode {

@@ -4,7 +4,7 @@ import type { VirtualMachine } from '../../../model/elements';
 import { machineMb } from '../../../model/memory';
 import { countOf } from '../../../util/text';
 import { ids, machineId } from '../../ids';
-import { joinDetails, size } from '../../labels';
+import { joinDetails, formatBytes } from '../../labels';
 import { unownedContainers, type SceneGraph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 import { containersUsed, diskNodes, clusterNodeInScene } from './storage-disks';
 import { mapFiles } from './storage-files';
@@ -47,7 +47,7 @@ function machineNode(machine: VirtualMachine, home: string, input: SceneInput): 
   const host = stateView.runsOn(machine);
   const isAway = home === unownedContainers.sharedVolumes || home === unownedContainers.noFiles;
   const elsewhere = isAway && host !== undefined;
-  const memory = machine.values.memory === undefined ? undefined : size(machine.values.memory);
+  const memory = machine.values.memory === undefined ? undefined : formatBytes(machine.values.memory);
   return {
     id,
     kind: 'virtual_machine',
