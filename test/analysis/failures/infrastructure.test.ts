@@ -84,10 +84,16 @@ ${service}`;
     expect(reports.map(({ cause }) => cause)).toEqual(expected.map(() => null));
   });
 
-  it('no longer keeps clients from a virtual machine that has moved away', () => {
+  it.each([
+    [['1m move group VM to A'], [true]],
+    [
+      ['1m move group VM to A', '1h fail node A'],
+      [true, false],
+    ],
+    [['1m offline group VM', '5m online group VM'], [false]],
+  ])('after %j, the outages of its virtual machine end: %j', (actions, expected) => {
     const cluster = clusterOf(design('group VM { owner = B  virtual_machine VM { memory = 4GB } }'));
-    const { outages } = runOf(cluster, ['1m move group VM to A']);
-    expect(outages.map(({ from_ms, to_ms }) => [from_ms, to_ms !== null])).toEqual([[0, true]]);
+    expect(runOf(cluster, actions).outages.map(({ to_ms }) => to_ms !== null)).toEqual(expected);
   });
 });
 
