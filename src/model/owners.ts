@@ -199,6 +199,12 @@ export function startingNode(cluster: Cluster, group: Group): ClusterNode | unde
   return list.find((node) => node?.values.state === 'up' && able.has(node.key));
 }
 
+/** Checks whether the cluster selects the first node of a group by load, so that only a simulation knows it. */
+export function isPlacedByLoad(cluster: Cluster, { values, guestCluster }: Group): boolean {
+  if (values.owner || (values.preferred_owners?.length ?? 0) > 0 || guestCluster !== undefined) return false;
+  return cluster.nodes.all.length > 1 && !selectsByNodeNumber[cluster.profile.placement](false);
+}
+
 /** Returns the possible owners of a group that have enough processors and a path to its disks, in node order. */
 export function nodesThatCanTake(cluster: Cluster, group: Group): readonly ClusterNode[] {
   const possible = possibleOwners(cluster, group);

@@ -108,8 +108,11 @@ export function elementMenu({ element, kind, state, findings }: MenuSubject, isS
   const prefix = element.slice(0, element.indexOf(':'));
   const menu = prefix === 'resource' && kind === 'virtual_machine' ? clusteredMachine : menus[prefix];
   if (!menu) return 'goToText';
-  const edits = findings?.severity === 'error' ? ['fix', ...menu.edits] : menu.edits;
-  return [...actionsIn(state, menu.actions), ...(isSimulating ? [] : edits), ...menu.views, 'goToText'].join(' ');
+  const needsFix = !isSimulating && findings?.severity === 'error';
+  const edits = needsFix ? ['fix', ...menu.edits] : menu.edits;
+  // A simulated repair does not help an element that is down because of an error in the design.
+  const actions = actionsIn(state, menu.actions).filter((action) => !needsFix || action !== 'repair');
+  return [...actions, ...(isSimulating ? [] : edits), ...menu.views, 'goToText'].join(' ');
 }
 
 /**

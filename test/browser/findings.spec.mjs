@@ -33,7 +33,7 @@ describe('a finding', () => {
       (all) => all.length === 2,
     );
     assert.match(texts[0], /No node is named Host\. Did you mean HostB\?/);
-    assert.match(texts[1], /No group starts on HostB/);
+    assert.match(texts[1], /No role starts on HostB/);
     await screenshot(page, 'problems');
     await page.keyboard.press('Control+J');
   });

@@ -211,7 +211,7 @@ describe('the first failover of a new user', function () {
     await typeAtEnd();
     const slips = 'node Möller { memory = 96GB }\nnode HV-04: { memory = 96GB }';
     await page.keyboard.type(slips);
-    const idle = /No group starts on (?:Möller|HV-04)/;
+    const idle = /No role starts on (?:Möller|HV-04)/;
     await found([/'Möller' needs quotation marks/, /Expected 'node HV-04 \{'/, idle, idle]);
     await typeAtEnd();
     await page.keyboard.press('Shift+ArrowUp');

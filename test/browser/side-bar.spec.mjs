@@ -71,7 +71,7 @@ describe('the side bar, with the mouse alone', () => {
   it('refuses to delete the storage, and says who needs it', async () => {
     const { page } = window();
     await fromContextMenu(page, treeRow(page, 'SAN'), 'Delete');
-    const message = notification(page, 'SAN is needed by');
+    const message = notification(page, 'SAN cannot be deleted: it is needed by');
     await message.hover();
     await message.getByRole('button', { name: 'Clear Notification' }).click();
   });

@@ -27,6 +27,16 @@ describe('the context menu of an element', () => {
     expect(elementMenu({ element, kind, state }, isSimulating)).toBe(items);
   });
 
+  it('offers a fix instead of a repair for a role that an error keeps offline', () => {
+    const role = {
+      element: 'group:G',
+      kind: 'group',
+      state: 'offline',
+      findings: { severity: 'error', count: 1 },
+    } as const;
+    expect(elementMenu(role, false)).toMatch(/^moveTo fix /);
+  });
+
   it('is the same for rows and shapes in the manifest', () => {
     const { contributes } = JSON.parse(readFileSync('package.json', 'utf8')) as {
       contributes: { menus: Record<string, readonly Entry[]> };

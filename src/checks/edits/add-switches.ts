@@ -42,7 +42,10 @@ function editsOfFile(
   ];
 }
 
-/** Both adapters carry every network that the cluster uses on all nodes, so they are a team. */
+/**
+ * Both adapters carry every network that the cluster uses on all nodes, so they are a team. A design without networks,
+ * such as an imported inventory, gets one.
+ */
 export function addSwitches(design: Design): DesignEdit {
   const { cluster, documents } = design;
   const { nodes, networks } = cluster;
@@ -52,14 +55,20 @@ export function addSwitches(design: Design): DesignEdit {
     (network) => network.values.role !== 'none' && nodes.all.every((node) => isConnected(node, network)),
   );
   const [first] = nodes.all;
-  if (!first || shared.length === 0)
-    return { refused: 'Add a node first, and a network that all nodes are connected to.' };
+  if (!first) return { refused: 'Add a node first.' };
+  const added = networks.all.length === 0 ? ['LAN'] : [];
+  const carried = [...shared.map(({ name }) => name), ...added];
+  if (carried.length === 0) return { refused: 'First add a network that all nodes are connected to.' };
   const names = ['Switch1', 'Switch2'];
-  const list = shared.map(({ name }) => writeName(name)).join(', ');
+  const list = carried.map((name) => writeName(name)).join(', ');
   const adapters = names.map((name, index) => `adapter NIC${index + 1} { switch = ${name}  networks = [${list}] }`);
-  const switches = names.map((name) => `switch ${name}`);
+  const switches = [
+    ...added.map((name) => `network ${name} { role = cluster_and_client }`),
+    ...names.map((name) => `switch ${name}`),
+  ];
   const edits = documents.flatMap((document) =>
     editsOfFile(document, adapters, document.file === first.declaration.file ? switches : []),
   );
-  return { summary: `Added switches ${formatList(names)}, and an adapter on each of them to every node.`, edits };
+  const parts = [...added.map((name) => `network ${name}`), `switches ${formatList(names)}`];
+  return { summary: `Added ${parts.join(', ')}, and an adapter on each of them to every node.`, edits };
 }

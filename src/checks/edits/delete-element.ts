@@ -147,7 +147,8 @@ export function deleteElement(design: Design, element: DeletableElement): Design
     if (edit) edits.push(edit);
     else users.push(labelOf(top));
   }
-  if (users.length > 0) return { refused: `${element.name} is needed by ${someOf([...new Set(users)])}.` };
+  if (users.length > 0)
+    return { refused: `${element.name} cannot be deleted: it is needed by ${someOf([...new Set(users)])}.` };
   const also = [...scenarios.keys()].map((block) => `the scenario “${labelOf(block)}”`);
   return { summary: `Deleted ${formatList([element.name, ...also])}.`, edits };
 }

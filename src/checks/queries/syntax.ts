@@ -52,6 +52,14 @@ export function isUnreadable(
   );
 }
 
+/** Checks whether the block has an unknown attribute that is probably a misspelling of `name`. */
+export function hasMisspelled({ block }: Written, name: string): boolean {
+  const words = Object.keys(blockSchema(block.keyword.text)?.attributes ?? {});
+  return block.items.some(
+    (item) => item.kind === 'attribute' && !words.includes(item.name.text) && nearest(item.name.text, words) === name,
+  );
+}
+
 /** Finds the attribute at an offset, with its block. Undefined outside attributes. */
 export function attributeAt(
   blocks: readonly Block[],

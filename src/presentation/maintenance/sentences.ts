@@ -14,6 +14,7 @@ import { availabilityGroupOf } from '../../model/replicas';
 import { formatCount, formatList, someOf } from '../../util/text';
 import { timings } from '../../simulation/rules';
 import type { MachineWord } from '../capacity/sentences';
+import { serviceNoun } from '../verdict';
 
 export const megabitsPerGigabit = 1000;
 
@@ -137,10 +138,10 @@ export function formatInterruption({ ms, staysDown }: PlannedOutage): string {
   return staysDown ? 'stays down' : formatSeconds(ms);
 }
 
-function countServices(machines: number, others: number, machine: MachineWord): string {
+function countServices(machines: number, others: number, machine: MachineWord, other: string): string {
   return formatList([
     ...(machines > 0 ? [formatCount(machines, machine)] : []),
-    ...(others > 0 ? [formatCount(others, machines > 0 ? 'other service' : 'service')] : []),
+    ...(others > 0 ? [formatCount(others, machines > 0 ? `other ${other}` : other)] : []),
   ]);
 }
 
@@ -148,10 +149,10 @@ function countServices(machines: number, others: number, machine: MachineWord): 
 export function describeInterruptions({ interrupted }: Maintenance, machine: MachineWord): string {
   const sums = new Map<Service, number>();
   for (const { service, ms } of interrupted) sums.set(service, (sums.get(service) ?? 0) + ms);
-  if (sums.size === 0) return 'No service is interrupted.';
-  const machines = [...sums.keys()].filter((service) => service.machine).length;
+  if (sums.size === 0) return 'No role is interrupted.';
+  const others = [...sums.keys()].filter((service) => !service.machine);
   const longest = [...sums.values()].reduce((one, other) => Math.max(one, other));
-  return `${countServices(machines, sums.size - machines, machine)} ${sums.size === 1 ? 'is' : 'are'} interrupted, for ${formatSeconds(longest)} at most.`;
+  return `${countServices(sums.size - others.length, others.length, machine, serviceNoun(others))} ${sums.size === 1 ? 'is' : 'are'} interrupted, for ${formatSeconds(longest)} at most.`;
 }
 
 /** Maximum number of other critical nodes to name. */
@@ -162,7 +163,7 @@ export function describeRisk({ host, others, machines, groups, why }: SecondFail
   const stay = machines + groups === 1 ? 'stays' : 'stay';
   const more =
     others.length > 0 ? `; ${others.length > maxNamed ? 'other nodes' : formatList(others)} must not fail either` : '';
-  return `if ${host} fails meanwhile, ${countServices(machines, groups, machine)} ${stay} down: ${reasons[why]}${more}`;
+  return `if ${host} fails meanwhile, ${countServices(machines, groups, machine, 'role')} ${stay} down: ${reasons[why]}${more}`;
 }
 
 /** Returns the speed of the fastest network for live migrations, Mbit/s. */

@@ -8,7 +8,7 @@ import { changedBetween } from '../../util/arrays';
 import type { Cluster } from '../../model/cluster';
 import type { Group, VirtualMachine } from '../../model/elements';
 import { machineMb, nodeMb, formatMemory } from '../../model/memory';
-import { machinesOf, shouldRun } from '../../model/owners';
+import { isPlacedByLoad, machinesOf, shouldRun } from '../../model/owners';
 
 /**
  * The memory of the nodes in one version of a design, in MB, with the groups and virtual machines that were counted.
@@ -82,6 +82,11 @@ function book(cluster: Cluster): MemoryUse {
   return booked;
 }
 
+/** Checks whether the design says on which node each virtual machine starts. Otherwise free memory is only an estimate. */
+export function hasKnownPlacement(cluster: Cluster): boolean {
+  return !cluster.groups.all.some((group) => isPlacedByLoad(cluster, group) && machinesOf(group).length > 0);
+}
+
 /** The effect of a node failure on memory, in MB. */
 export interface MemoryAfterFailure {
   /** Memory that the virtual machines in its groups need on other nodes. */
@@ -92,12 +97,13 @@ export interface MemoryAfterFailure {
 
 /**
  * Returns the effect of the failure of each node, by node key. It only shows whether the total free memory is
- * sufficient; a simulation shows whether each group finds a node. Empty if there is only one node, or if the memory of
- * a node is not declared.
+ * sufficient; a simulation shows whether each group finds a node. Empty if there is only one node, if the memory of
+ * a node is not declared, or if only a simulation knows where the virtual machines start.
  */
 export function memoryAfterFailures(cluster: Cluster): ReadonlyMap<string, MemoryAfterFailure> {
   const nodes = cluster.nodes.all.filter(({ values }) => values.state === 'up');
   if (nodes.length < 2 || nodes.some(({ values }) => values.memory === undefined)) return new Map();
+  if (!hasKnownPlacement(cluster)) return new Map();
   const { free, moving } = book(cluster);
   const total = nodes.reduce((sum, { key }) => sum + (free.get(key) ?? 0), 0);
   return new Map(

@@ -19,10 +19,10 @@ import { spanTouches, type Position, type Span } from '../../language/span';
 import type { AtStatement, NumberValue, Value } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
-import { groupOfDisk, machinesOf } from '../../model/owners';
+import { isPlacedByLoad, groupOfDisk, machinesOf } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
 import { countOf, formatList } from '../../util/text';
-import { describeFreeMemory, freeMemoryOfNodes } from './free-memory';
+import { describeFreeMemory, freeMemoryOfNodes, hasKnownPlacement } from './free-memory';
 import { adapterFacts, describeReplica, infrastructureFacts, type ElementFacts } from './infrastructure-facts';
 import { nameAt, pathAt, attributeSchemaOf, syntaxAt, type NamedSubject, type SyntaxPosition } from './lookup';
 
@@ -226,7 +226,7 @@ const facts: Readonly<Record<string, ElementFacts>> = {
   ...infrastructureFacts,
   node: (cluster, key) => {
     const node = cluster.nodes.get(key);
-    const free = freeMemoryOfNodes(cluster).get(key);
+    const free = hasKnownPlacement(cluster) ? freeMemoryOfNodes(cluster).get(key) : undefined;
     return [
       withSize(node?.values.memory, 'memory'),
       node?.values.memory === undefined || free === undefined ? undefined : describeFreeMemory(free),
@@ -256,7 +256,7 @@ const facts: Readonly<Record<string, ElementFacts>> = {
   virtual_machine: ofMachine,
   group: (cluster, key) => {
     const group = cluster.groups.get(key);
-    const owner = group && stateViewOf(cluster, undefined).ownerOf(group);
+    const owner = group && !isPlacedByLoad(cluster, group) ? stateViewOf(cluster, undefined).ownerOf(group) : undefined;
     return [
       owner === undefined ? undefined : `owned by ${owner}`,
       group && countOf(machinesOf(group).length, 'virtual machine'),

@@ -5,8 +5,8 @@ import type { Declaration } from '../../language/declaration';
 import { endOfLine, type Range, type Span } from '../../language/span';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
-import { formatMemory } from '../../model/memory';
-import { possibleOwners } from '../../model/owners';
+import { formatMemory, mbPerGb } from '../../model/memory';
+import { isPlacedByLoad, possibleOwners } from '../../model/owners';
 import { countVotes, quorumSetup, type Votes } from '../../model/quorum';
 import { countOf, formatList } from '../../util/text';
 import { memoryAfterFailures, describeFreeMemory, type MemoryAfterFailure } from './free-memory';
@@ -21,7 +21,7 @@ function groupHints(cluster: Cluster, group: Group, owner: string | undefined): 
   const possible = possibleOwners(cluster, group);
   const narrowed = possible.length < cluster.nodes.all.length;
   return [
-    ...(group.values.owner || owner === undefined
+    ...(group.values.owner || owner === undefined || isPlacedByLoad(cluster, group)
       ? []
       : [
           {
@@ -65,10 +65,13 @@ function nodeHints(node: ClusterNode, votes: Votes): readonly Hint[] {
 function failureHints(after: MemoryAfterFailure | undefined): readonly Hint[] {
   if (!after || after.needed === 0) return [];
   const { needed, free } = after;
+  const left = free - needed;
+  // The editor wraps lines at a decimal point, which would make "49.9 GB" read as "9 GB".
+  const rounded = Math.abs(left) < mbPerGb ? left : Math.floor(left / mbPerGb) * mbPerGb;
   return [
     {
-      label: `if it fails: ${describeFreeMemory(free - needed)}`,
-      tooltip: `The virtual machines of its groups need ${formatMemory(needed)}; the other nodes that are up have ${formatMemory(free)} of free memory in total.`,
+      label: `if it fails: ${describeFreeMemory(rounded)}`,
+      tooltip: `The virtual machines of its roles need ${formatMemory(needed)}; the other nodes that are up have ${formatMemory(free)} of free memory in total.`,
     },
   ];
 }

@@ -16,6 +16,7 @@ describe('adding switches', () => {
     ['no defaults', head + nodes],
     ['defaults for nodes on one line', `${head}defaults { node { memory = 64GB } }\n${nodes}`],
     ['defaults for other blocks', `${head}defaults {\n  group { priority = high }\n}\n${nodes}`],
+    ['no network', `cluster C { version = "2022" }\n${nodes}`],
     ['a node as its first block', nodes + head],
     ...examples.map((name) => [name, exampleText(name)]).filter(([, text = '']) => !/^switch /m.test(text)),
   ])('gives every node of a design with %s two adapters, and causes no finding', (_, text) => {
@@ -32,7 +33,10 @@ describe('adding switches', () => {
   it.each([
     [`${head}switch S\n${nodes}`, 'already has switches'],
     [head, 'Add a node first'],
-    [nodes, 'a network that all nodes are connected to'],
+    [
+      `${head}network Other\nnode A { networks = [LAN] }\nnode B { networks = [Other] }`,
+      'a network that all nodes are connected to',
+    ],
   ])('is refused for %j', (text, reason) => {
     expect(addSwitches(designOf(text))).toEqual({ refused: expect.stringContaining(reason) as string });
   });

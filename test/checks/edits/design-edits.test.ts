@@ -123,14 +123,19 @@ describe('edits of a design', () => {
   });
 
   it.each<[title: string, text: string, editing: Editing, refusal: RegExp]>([
-    ['a storage with disks', nodes + csv, deleting('storages', 's'), /^S is needed by CSV1\.$/],
+    ['a storage with disks', nodes + csv, deleting('storages', 's'), /^S cannot be deleted: it is needed by CSV1\.$/],
     [
       'a disk with files',
       `${nodes}${csv}group V { virtual_machine V { memory = 1GB  vhd "C:\\ClusterStorage\\Volume1\\v.vhdx" } }`,
       deleting('disks', 'csv1'),
-      /^CSV1 is needed by V\.$/,
+      /^CSV1 cannot be deleted: it is needed by V\.$/,
     ],
-    ['the only node of a storage', `${nodes}storage S { nodes = [A] }`, deleting('nodes', 'a'), /^A is needed by S\.$/],
+    [
+      'the only node of a storage',
+      `${nodes}storage S { nodes = [A] }`,
+      deleting('nodes', 'a'),
+      /^A cannot be deleted: it is needed by S\.$/,
+    ],
     [
       'a move to a node that is too small',
       nodes + vm('V', 'owner = A', 20),

@@ -85,7 +85,7 @@ const reserve: readonly Row[] = [
     code: 'capacity/idle-reserve',
     what: 'a node without groups',
     text: sharedVolume().replace('node HostB', '«node HostB»') + group('MAIL', { owner: 'HostA' }),
-    says: ['No group starts on HostB. The reserve simplifies planning, but HostA carries its share'],
+    says: ['No role starts on HostB. The reserve simplifies planning, but HostA carries its share'],
   },
   {
     code: 'capacity/idle-reserve',

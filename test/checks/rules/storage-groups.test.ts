@@ -74,6 +74,12 @@ disk C { storage = SAN1  volume "G:\\M" }
   },
   {
     code: 'storage/mount-point-unclustered',
+    what: 'not after a misspelled shared_volume, which has its own error',
+    besides: 'language/unknown-attribute',
+    text: `${fabric}disk CSV { storage = SAN1  shared_volum = true  volume "C:\\ClusterStorage\\Volume1" }\n`,
+  },
+  {
+    code: 'storage/mount-point-unclustered',
     what: 'not if neither is clustered',
     text: `${fabric}disk U { storage = SAN1  clustered = false  volume "U:"  volume "C:\\U" }\ndisk W { storage = SAN1  clustered = false  volume "U:\\W" }\n`,
   },

@@ -98,7 +98,7 @@ describe('hacluster maintenance', () => {
     const old = put(folder, 'r2.hacluster', design.replace('"2022"', witness));
     const { stdout } = await run(['maintenance', old]);
     expect(stdout).toContain('    to B: VM\n');
-    expect(stdout).toMatch(/^Both nodes are updated after .*\. No service is interrupted\.\n/);
+    expect(stdout).toMatch(/^Both nodes are updated after .*\. No role is interrupted\.\n/);
     expect(stdout).not.toContain('Afterwards');
     const checklist = (await run(['maintenance', old, '--format', 'powershell'])).stdout;
     const move = "Move-ClusterVirtualMachineRole -Name 'VM' -Node";
@@ -143,7 +143,7 @@ group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depen
 `;
     const { stdout, status } = await run(['maintenance', put(folder, 'files.hacluster', design + files)]);
     expect(stdout).toMatch(/^Interrupted: FS \(\d+ s\)\.\n {2}Roles without virtual machines cannot move live/m);
-    expect(stdout).toContain('if B fails meanwhile, 1 virtual machine and 1 other service stay down: ');
+    expect(stdout).toContain('if B fails meanwhile, 1 virtual machine and 1 other role stay down: ');
     expect(status).toBe(0);
   });
 

@@ -15,7 +15,7 @@ describe('the answers of Plan Maintenance', () => {
       designWith([4]),
       {},
       'All 3 nodes are updated by 23:00',
-      /^No service is interrupted\. A second/,
+      /^No role is interrupted\. A second/,
     ],
     ['after midnight', designWith([4]), { start: '23:30' }, 'All 3 nodes are updated by 0:30 (+1 day)', /./],
     ['one host', designWith([4]), { order: ['HV-03'] }, 'The node is updated by 22:20', /./],
@@ -31,7 +31,7 @@ describe('the answers of Plan Maintenance', () => {
       designWith([4], '', 'group "FS" { owner = HV-02  file_server "Files" { } }'),
       {},
       'All 3 nodes are updated by 23:00',
-      /^1 service is interrupted, for /,
+      /^1 role is interrupted, for /,
     ],
     [
       'no other host',

@@ -54,6 +54,7 @@ describe('the free memory of the nodes', () => {
 
   it.each([
     ['where one node has no figure', 'node A { memory = 1GB }\nnode B { }'],
+    ['where the cluster places a virtual machine by load', `${nodes}group G { virtual_machine V { memory = 2GB } }`],
     ['where there is one node', 'node A { memory = 1GB }'],
     ['where the other is down', 'node A { memory = 1GB }\nnode B { memory = 1GB  state = down }'],
   ])('is not calculated after a failure %s', (_, text) => {

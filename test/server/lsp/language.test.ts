@@ -180,8 +180,8 @@ describe('over the connection', () => {
     });
     const hints = await client.connection.sendRequest(InlayHintRequest.type, { textDocument, range: everything });
     expect(hints?.map(({ label }) => label)).toEqual([
-      ...['1 of 3 votes', '· if it fails: 21.9 GB free'],
-      ...['1 of 3 votes', '· if it fails: 21.9 GB free'],
+      ...['1 of 3 votes', '· if it fails: 21 GB free'],
+      ...['1 of 3 votes', '· if it fails: 21 GB free'],
     ]);
   });
 

@@ -115,6 +115,7 @@ describe('inlay hints', () => {
   it.each([
     ['the owner that is left out', `${nodes}group G { }`, ['group G owned by A']],
     ['the first preferred owner', `${nodes}group G { preferred_owners = [B, A] }`, ['group G owned by B']],
+    ['no owner that the cluster selects by load', `${nodes.replace('2008', '2025')}group G { }`, []],
     ['no owner that is given', `${nodes}group G { owner = B }`, []],
     [
       'possible owners that are fewer',

@@ -23,7 +23,9 @@ function waitsForFailover(lost: SingleFault['lost']): boolean {
 /** Returns `Site East is a single point of failure: if it fails, A and B stay offline until it is repaired`. */
 function describePoint({ fault, lost }: SingleFault): string {
   const names = formatSomeNames(lost.map(({ service }) => service));
-  return `${capitalised(fault.kind)} ${fault.name} is a single point of failure: if it fails, ${names} ${lost.length === 1 ? 'stays' : 'stay'} offline until it is repaired${waitsForFailover(lost) ? ' or an administrator forces a failover' : ''}`;
+  // An import names its storage "Storage".
+  const subject = fault.key === fault.kind ? fault.name : `${capitalised(fault.kind)} ${fault.name}`;
+  return `${subject} is a single point of failure: if it fails, ${names} ${lost.length === 1 ? 'stays' : 'stay'} offline until it is repaired${waitsForFailover(lost) ? ' or an administrator forces a failover' : ''}`;
 }
 
 const code = 'design/single-point-of-failure';
@@ -57,7 +59,7 @@ function deviceFinding(cluster: Cluster, point: SingleFault): readonly Finding[]
       ? 'Connect its networks to a second switch.'
       : 'Provide what it serves on a second server.';
   const message = `${describePoint(point)}, because ${reasons[why]}. ${remedy}`;
-  return [analysisFinding('design/single-point-of-failure', { message, place: blockHeaderOf(device) })];
+  return [singlePointFinding(message, blockHeaderOf(device))];
 }
 
 /** Sites and racks that fail for the same reason are one finding, at the worst of them. */

@@ -18,7 +18,7 @@ export const idleReserve: DesignRule = {
     if (isSingle && busy.every((node) => loadMb(design, node) === 0)) return [];
     const carry = busy.length === 1 ? 'carries' : 'carry';
     return idle.map((node) => ({
-      message: `No group starts on ${node.name}. The reserve simplifies planning, but ${formatSomeNames(busy)} ${carry} its share of the load every day.`,
+      message: `No role starts on ${node.name}. The reserve simplifies planning, but ${formatSomeNames(busy)} ${carry} its share of the load every day.`,
       place: blockHeaderOf(node),
     }));
   },

@@ -7,7 +7,7 @@ import { ofVolumePaths } from '../../queries/elements';
 import { isMountHalfClustered, mountHostOf } from '../../queries/disks';
 import type { DeclarationRule, Found } from '../../rule';
 import { describeLocalDrive } from '../../queries/files';
-import { labelOf } from '../../queries/syntax';
+import { hasMisspelled, labelOf } from '../../queries/syntax';
 
 /**
  * Finds mount points that connect a clustered volume with one that is not clustered. Only one of them moves to another
@@ -24,6 +24,7 @@ export const mountPointUnclustered: DeclarationRule = {
 function half(cluster: Cluster, disk: Disk, volume: Volume): readonly Found[] {
   const host = mountHostOf(cluster, volume);
   if (!host || host.kind === 'unknown' || !isMountHalfClustered(cluster, volume)) return [];
+  if (hasMisspelled(disk, 'shared_volume')) return [];
   const onDisk = host.kind === 'disk' ? host.disk : undefined;
   const stays = disk.values.clustered
     ? host.kind === 'disk'

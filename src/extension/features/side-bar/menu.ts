@@ -63,7 +63,11 @@ class ElementCommands {
   async change(change: DesignChange): Promise<void> {
     const { server, selection } = this.services;
     await vscode.workspace.openTextDocument(this.#uri);
-    const { files, summary, element } = accepted(await server.request(designChangeRequest, { ...this.target, change }));
+    const { files, summary, element } = accepted(
+      await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title: 'Checking the change' }, () =>
+        server.request(designChangeRequest, { ...this.target, change }),
+      ),
+    );
     for (const { uri } of files) await vscode.workspace.openTextDocument(vscode.Uri.parse(uri));
     if (!(await applyFiles(files))) throw new UserError('The design has changed in the meantime. Try again.');
     vscode.window.setStatusBarMessage(summary.replaceAll('$(', '\\$('), summaryTime_ms);

@@ -90,7 +90,9 @@ export function shapeDetailsOf(
   id: string,
 ): ShapeDetailsResult {
   const status = statusOf(id, viewInputOf(source, { view, width: 0 }));
-  const findings = findingsOn(id, view, analysis);
+  // The card has space for about one finding, so an error that has a fix comes first.
+  const rank = ({ severity, fix }: ShapeFinding): number => (severity === 'error' && fix !== null ? 0 : 1);
+  const findings = findingsOn(id, view, analysis).toSorted((one, other) => rank(one) - rank(other));
   if (!status && findings.length === 0) return null;
   const fact = (label: string, value: string | undefined) => (value === undefined ? [] : [{ label, value }]);
   return {
