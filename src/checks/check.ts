@@ -21,7 +21,7 @@ import {
 import { shownFindings, suppressionsAt, suppressionsIn, type DeclarationSuppressions } from './suppressions';
 
 /** A check in slices of a few milliseconds. */
-export type Slices = Generator<undefined, readonly Finding[], undefined>;
+export type CheckSlices = Generator<undefined, readonly Finding[], undefined>;
 
 /**
  * Checks a design once. To check successive versions of a design, use the faster checker in `incremental/checker.ts`,
@@ -32,7 +32,7 @@ export function checkDesign(design: Design): readonly Finding[] {
 }
 
 /** Like `checkDesign`, but yields every few milliseconds. */
-export function* checkInSlices(design: Design): Slices {
+export function* checkInSlices(design: Design): CheckSlices {
   if (isPartialDesign(design)) return yield* checkPartialDesign(design);
   const checked = yield* checkedInSlices(design);
   const inDeclarations: FindingsOfRules[] = [];
@@ -66,7 +66,7 @@ export function blockingFindings(design: Design): readonly Finding[] {
 const rulesOfParts = declarationRules.filter((rule) => rule.inParts === true);
 
 /** Checks a file that is only a part of a design, in slices. This is fast enough without reusing earlier results. */
-export function* checkPartialDesign(design: Design): Slices {
+export function* checkPartialDesign(design: Design): CheckSlices {
   const checked = checkedOf(design);
   const found: FindingsOfRules[] = [];
   for (const [index, bound] of design.bound.entries()) {

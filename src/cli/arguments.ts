@@ -367,7 +367,7 @@ function addSchema(program: Command, onCall: OnCall): void {
     });
 }
 
-/** Declares all commands. `take` receives the call of the one that the arguments select. */
+/** Declares all commands. `onCall` receives the call of the one that the arguments select. */
 export function addCommands(program: Command, onCall: OnCall): void {
   for (const add of [
     addCheck,

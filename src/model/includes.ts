@@ -11,10 +11,10 @@ export interface Include {
 }
 
 /** The result of loading a file: its content, the reason why it is missing, or a note that it is still being read. */
-export type Loaded = { readonly document: Document } | { readonly missing: string } | { readonly reading: true };
+export type IncludeResult = { readonly document: Document } | { readonly missing: string } | { readonly reading: true };
 
 /** All files of a design without duplicates. The first document comes first. */
-export interface Gathered {
+export interface DesignFiles {
   readonly documents: readonly Document[];
   readonly findings: readonly Finding[];
 }
@@ -66,7 +66,10 @@ function finding(code: string, message: string, place: Place): Finding {
  * document `from`; equal files must have the same `file`. Missing files and duplicates are reported at their `include`.
  * Files that are still being read are left out.
  */
-export function gather(first: Document, load: (path: string, from: Document) => Loaded): Gathered {
+export function collectDesignFiles(
+  first: Document,
+  load: (path: string, from: Document) => IncludeResult,
+): DesignFiles {
   const documents: Document[] = [first];
   const findings: Finding[] = [];
   const files = new Set([first.file]);

@@ -3,8 +3,7 @@
 import type { DeclaredElements } from './bind/declaration';
 import { nodesWithoutClients } from './cabling';
 import type { Cluster } from './cluster';
-import { isOtherRole } from './elements';
-import type { ClusterNode, Group, Network, VirtualMachine } from './elements';
+import { isOtherRole, type ClusterNode, type Group, type Network, type VirtualMachine } from './elements';
 import { carriesClients, isConnected } from './networks';
 import { machinesOf } from './owners';
 

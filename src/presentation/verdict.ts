@@ -1,6 +1,11 @@
 /** Phrases that every verdict shares: how services are named and counted, and what a verdict leaves out or assumes. */
 import type { Fault } from '../analysis/failures/faults';
-import { runningMachines, stoppedMachines, type Service, type ServiceKind } from '../analysis/failures/services';
+import {
+  initiallyRunningMachines,
+  stoppedMachines,
+  type Service,
+  type ServiceKind,
+} from '../analysis/failures/services';
 import { missingSites, type UntestedFaults } from '../analysis/failures/untested';
 import { writeDuration } from '../language/schema/units';
 import type { Cluster } from '../model/cluster';
@@ -114,7 +119,7 @@ export function describeMissingSites(cluster: Cluster): readonly string[] {
 export function describeDynamicMemory(cluster: Cluster): readonly string[] {
   const extraOf = ({ values: { memory = 0, maximum_memory = 0, memory_demand } }: VirtualMachine): number =>
     memory_demand === undefined ? maximum_memory - memory : 0;
-  const growing = runningMachines(cluster).filter((machine) => extraOf(machine) > 0);
+  const growing = initiallyRunningMachines(cluster).filter((machine) => extraOf(machine) > 0);
   if (growing.length === 0) return [];
   const extraMb = growing.reduce((sum, machine) => sum + extraOf(machine), 0) / bytesPerMb;
   const [has, counts, its] = growing.length === 1 ? ['has', 'counts', 'its'] : ['have', 'count', 'their'];

@@ -15,7 +15,7 @@ export type ReadFileResult = { readonly text: string } | { readonly missing: str
 export interface FindFilesParams {
   readonly folders: readonly string[];
   /** Maximum number of files. */
-  readonly most: number;
+  readonly maxFiles: number;
 }
 export type FindFilesResult = readonly string[];
 

@@ -40,7 +40,7 @@ export interface ImportReviewParams {
 }
 
 /** A sentence, and the state whose glyph is shown beside it. */
-export interface Verdict {
+export interface PageVerdictView {
   readonly state: 'online' | 'failed' | 'pending';
   readonly title: string;
   readonly detail: string;
@@ -58,7 +58,7 @@ export interface ImportReview {
   readonly name: string;
   readonly version: string;
   readonly versions: readonly string[];
-  readonly verdict: Verdict;
+  readonly verdict: PageVerdictView;
   /** The totals, such as `300`, `virtual machines`, `285 running`. */
   readonly totals: readonly { readonly amount: string; readonly what: string; readonly detail: string }[];
   readonly remarks: readonly {
@@ -128,7 +128,7 @@ export interface ComparisonView {
   /** The cluster that the design is compared with, and those to choose from if the files have several. */
   readonly other: string;
   readonly others: readonly string[];
-  readonly verdict: Verdict;
+  readonly verdict: PageVerdictView;
   readonly failures: readonly {
     readonly node: string;
     /** The failure as an action of a simulation. */

@@ -1,6 +1,6 @@
 /** The messages and rows that all pages share. Pages import this file at run time, so it declares no requests. */
 
-import type { Verdict } from './interchange';
+import type { PageVerdictView } from './interchange';
 
 /** Any message between a page and the extension. */
 export interface PageMessage {
@@ -22,7 +22,7 @@ export interface PlaceMessage {
 
 /** A verdict, and the reason why it is not better. */
 export interface PlanAnswer {
-  readonly verdict: Verdict;
+  readonly verdict: PageVerdictView;
   /** `Why not 5?` and the reason; null where nothing limits it. */
   readonly why: PlanReason | null;
 }

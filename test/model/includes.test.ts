@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createDocument } from '../../src/language/document';
-import { followEdit, gather, hasCluster, includesOf } from '../../src/model/includes';
+import { followEdit, collectDesignFiles, hasCluster, includesOf } from '../../src/model/includes';
 
 const pieces = ['node A { }\n', 'include "b"\n', 'cluster C { }\n', 'group G {\n', '}\n', '"', 'include', ' { ', '# '];
 
@@ -32,7 +32,7 @@ describe("the list of a design's files", () => {
   it('leaves out files that are still being read, without a finding', () => {
     const first = createDocument('a', 'cluster C { }\ninclude "b"\ninclude "c"\n');
     const c = createDocument('c', 'node N { }\n');
-    const gathered = gather(first, (path) => (path === 'c' ? { document: c } : { reading: true }));
+    const gathered = collectDesignFiles(first, (path) => (path === 'c' ? { document: c } : { reading: true }));
     expect(gathered).toEqual({ documents: [first, c], findings: [] });
   });
 });

@@ -1,11 +1,16 @@
 /** Everything that `hacluster capacity` answers about a design. */
-import type { Design, DesignReader } from '../../model/design';
-import type { ClusterNode } from '../../model/elements';
+import { setAttribute } from '../../checks/edits/text';
+import { editedDocument } from '../../checks/fix';
+import type { Document } from '../../language/document';
+import { readDesign, type Design, type DesignReader } from '../../model/design';
+import type { ClusterNode, VirtualMachine } from '../../model/elements';
+import { shouldRun } from '../../model/owners';
+import { stoppedMachines } from '../failures/services';
 import type { Progress } from '../progress';
 import { smallestHostMb, type HostsNeeded } from './hosts-needed';
-import { findCapacity, capacityRequest, withNodeMemory, type Capacity, type CapacityRequest } from './more-machines';
+import { createLimitFinder, type CapacityLimit } from './limit';
+import { capacityRequest, findCapacity, withNodeMemory, type Capacity, type CapacityRequest } from './more-machines';
 import { sizeCluster, sizingRequest, withRecommendedReserve, type Sizing, type SizingChoices } from './sizing';
-import { startAll, type AllStarted } from './stopped-machines';
 
 /** The user's choices; the defaults of the others come from the design. Memory in bytes. */
 export interface CapacityQuestions extends SizingChoices {
@@ -23,7 +28,7 @@ export interface SizingAnswers {
   /** The nodes that are needed with the recommended `memory_reserve`, if these are more. */
   readonly recommended: HostsNeeded | undefined;
   /** Undefined if no virtual machine is stopped, or the design does not survive as it is. */
-  readonly started: AllStarted | undefined;
+  readonly started: AllStartedResult | undefined;
 }
 
 /** How many more virtual machines fit. In a large design, this takes several times as long as the sizing. */
@@ -38,7 +43,7 @@ export interface MoreAnswers {
 export function* answerSizing(design: Design, choices: SizingChoices): Generator<Progress, SizingAnswers, undefined> {
   const { cluster } = design;
   const sizing = yield* sizeCluster(cluster, sizingRequest(cluster, choices));
-  const started = sizing.limit ? undefined : yield* startAll(design, sizing.needed.failures);
+  const started = sizing.limit ? undefined : yield* verifyAllStarted(design, sizing.needed.failures);
   const recommended = yield* withRecommendedReserve(cluster, sizing.needed, choices);
   return { sizing, started, recommended, smallestMb: yield* smallestHostMb(cluster, sizing.needed) };
 }
@@ -58,4 +63,31 @@ export function* answerMore(
     capacity: yield* findCapacity(withNodeMemory(documents, replace.node, replace.memory), request, reader),
   };
   return { request, now, replaced };
+}
+
+export interface AllStartedResult {
+  /** Number of virtual machines that are off or saved now. */
+  readonly count: number;
+  /** Undefined if the design still survives. */
+  readonly limit: CapacityLimit | undefined;
+}
+
+function withStarted({ documents, cluster }: Design, stopped: readonly VirtualMachine[]): readonly Document[] {
+  const groups = new Set(stopped.flatMap(({ group }) => cluster.groups.get(group) ?? []));
+  const edits = [
+    ...stopped.filter(({ values }) => values.state !== 'running').map((one) => setAttribute(one, 'state', 'running')),
+    ...[...groups].filter((group) => !shouldRun(group)).map((group) => setAttribute(group, 'state', 'online')),
+  ];
+  return documents.map((document) => editedDocument(document, edits));
+}
+
+/** Verifies the design with all virtual machines running. Undefined if all run already. */
+export function* verifyAllStarted(
+  design: Design,
+  failures: number,
+): Generator<Progress, AllStartedResult | undefined, undefined> {
+  const stopped = stoppedMachines(design.cluster);
+  if (stopped.length === 0) return undefined;
+  const { cluster } = readDesign(withStarted(design, stopped));
+  return { count: stopped.length, limit: yield* createLimitFinder(failures)(cluster) };
 }

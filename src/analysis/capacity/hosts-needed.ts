@@ -7,7 +7,7 @@ import { bytesPerMb, machineMb, mbPerGb, nodeMb } from '../../model/memory';
 import { isPool, poolsOf, whyResiliencyUnsupported } from '../../model/pools';
 import { servicesOf } from '../failures/services';
 import { pack } from '../placement/packing';
-import { enforcedClasses, groupMb } from '../placement/snapshot';
+import { enforcedClasses, groupMemoryMb } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { equalNodes, type EqualNodes, type NodeSize } from './equal-nodes';
 import { createLimitFinder, type CapacityLimit } from './limit';
@@ -65,7 +65,7 @@ function couldBePacked(cluster: Cluster, count: number, usableMb: number): boole
   if (!isFree || virtualMachines.all.some(({ group }) => group === '')) return false;
   const classesOf = enforcedClasses(cluster);
   const places = Array.from({ length: count }, (_, index) => index);
-  const items = groups.all.map((group) => ({ needsMb: groupMb(group), classes: classesOf(group), places }));
+  const items = groups.all.map((group) => ({ needsMb: groupMemoryMb(group), classes: classesOf(group), places }));
   const nodes = places.map(() => ({ freeMb: usableMb, classes: new Set<string>() }));
   return pack(items, nodes).fits === true;
 }

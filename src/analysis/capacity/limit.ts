@@ -10,7 +10,7 @@ import type { Fault } from '../failures/faults';
 import type { DownReason } from '../failures/reasons';
 import type { Service } from '../failures/services';
 import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
-import { freeMemoryIn, groupMb, type FreeMemory } from '../placement/snapshot';
+import { freeMemoryIn, groupMemoryMb, type FreeMemory } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { findCounterexample } from '../tolerance/verify';
 
@@ -41,7 +41,7 @@ export interface CapacityLimit {
 function tooFull(cluster: Cluster, group: Group, free: readonly FreeMemory[]): readonly FreeMemory[] {
   const able = new Set(nodesThatCanTake(cluster, group));
   const unplugged = createMissingSwitchFinder(cluster, cluster.nodes.all)(group);
-  return free.filter(({ node, mb }) => mb < groupMb(group) && able.has(node) && !unplugged.has(node.key));
+  return free.filter(({ node, mb }) => mb < groupMemoryMb(group) && able.has(node) && !unplugged.has(node.key));
 }
 
 function limitOf(cluster: Cluster, { faults, run, down, whyDown }: FailureOutcome): CapacityLimit | undefined {
@@ -57,7 +57,7 @@ function limitOf(cluster: Cluster, { faults, run, down, whyDown }: FailureOutcom
     service: { kind, name },
     others: down.length - 1,
     why,
-    needsMb: group ? groupMb(group) : machine ? machineMb(machine) : 0,
+    needsMb: group ? groupMemoryMb(group) : machine ? machineMb(machine) : 0,
     largestFreeMb: Math.max(0, ...full.map(({ mb }) => mb)),
     nodes: full.length < free.length ? full.map(({ node }) => node) : undefined,
   };

@@ -9,7 +9,7 @@ import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { bytesPerMb, machineOverheadMb, mbPerGb } from '../../model/memory';
 import { setsOf } from '../failures/combinations';
 import { faultsOf, type Fault } from '../failures/faults';
-import { runningMachines } from '../failures/services';
+import { initiallyRunningMachines } from '../failures/services';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { ownerIn, placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
@@ -59,7 +59,7 @@ const defaultMemory = 8 * mbPerGb * bytesPerMb;
 /** Returns the memory that most running virtual machines have, bytes; of equally common sizes the largest. If none runs, all count. */
 export function usualMemory(cluster: Cluster): number {
   const counts = new Map<number, number>();
-  const running = runningMachines(cluster);
+  const running = initiallyRunningMachines(cluster);
   for (const { values } of running.length > 0 ? running : cluster.virtualMachines.all) {
     if (values.memory) counts.set(values.memory, (counts.get(values.memory) ?? 0) + 1);
   }
@@ -71,7 +71,7 @@ export function usualMemory(cluster: Cluster): number {
 /** Returns the virtual processors of a typical virtual machine with about this memory: the median of those that come closest. */
 function usualProcessors(cluster: Cluster, memory: number): number {
   const distanceOf = ({ values }: VirtualMachine): number => Math.abs((values.memory ?? 0) - memory);
-  const running = runningMachines(cluster);
+  const running = initiallyRunningMachines(cluster);
   const minDistance = running.reduce((distance, machine) => Math.min(distance, distanceOf(machine)), Infinity);
   const counts = running
     .filter((machine) => distanceOf(machine) === minDistance)

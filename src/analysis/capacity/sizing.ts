@@ -3,7 +3,7 @@ import { sizeUnits } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, machineMb, recommendedReserve, serverMemoryGb } from '../../model/memory';
 import { processorRatio } from '../../model/processors';
-import { runningMachines } from '../failures/services';
+import { initiallyRunningMachines } from '../failures/services';
 import type { Progress } from '../progress';
 import { nodeSizeOf, type NodeSize } from './equal-nodes';
 import { hostsNeeded, type HostsNeeded, type SizingRequest } from './hosts-needed';
@@ -85,7 +85,7 @@ function maxProposed(gb: number): number {
  * nodes.
  */
 function usualMemory(cluster: Cluster, failures: number): number {
-  const sizesMb = runningMachines(cluster).map(machineMb);
+  const sizesMb = initiallyRunningMachines(cluster).map(machineMb);
   const totalMb = sizesMb.reduce((sum, mb) => sum + mb, 0);
   const largestMb = sizesMb.reduce((max, mb) => Math.max(max, mb), 0);
   const suitable = serverMemoryGb.find((gb) => {

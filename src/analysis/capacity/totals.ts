@@ -4,7 +4,7 @@ import { collectionOf } from '../../model/collection';
 import { isVirtualMachine, type Resource, type VirtualMachine } from '../../model/elements';
 import { bytesPerMb, machineMb } from '../../model/memory';
 import { resolvePath } from '../../model/paths';
-import { runningMachines } from '../failures/services';
+import { initiallyRunningMachines } from '../failures/services';
 
 /** Disk space in bytes. */
 export interface StorageTotals {
@@ -72,12 +72,12 @@ function storageTotals(cluster: Cluster, growth: number): StorageTotals {
 
 /** Returns the virtual processors of the running virtual machines. */
 export function virtualProcessors(cluster: Cluster): number {
-  return runningMachines(cluster).reduce((sum, { values }) => sum + values.processors, 0);
+  return initiallyRunningMachines(cluster).reduce((sum, { values }) => sum + values.processors, 0);
 }
 
 /** Adds up what a design needs after a `growth` in per cent. */
 export function demandTotalsOf(cluster: Cluster, growth = 0): DemandTotals {
-  const running = runningMachines(cluster);
+  const running = initiallyRunningMachines(cluster);
   return {
     machines: cluster.virtualMachines.all.length,
     running: running.length,

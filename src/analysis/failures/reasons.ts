@@ -20,7 +20,7 @@ export type OfflineReason =
 export type DownReason = OfflineReason | 'not_clustered' | 'guest_quorum' | 'too_few_hosts';
 
 /** Each reason in a few words, to follow the name of a service. Findings, commands, pages and reports all use these. */
-export const reasons: Readonly<Record<DownReason, string>> = {
+export const downReasonTexts: Readonly<Record<DownReason, string>> = {
   memory: 'no node has enough free memory',
   affinity: 'every node that could host it has a role of the same anti-affinity class',
   no_path: 'no remaining node has a path to the disk',

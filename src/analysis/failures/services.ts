@@ -29,7 +29,7 @@ export function whyUnprotected(cluster: Cluster, group: Group): Unprotected | un
 }
 
 /** Returns the virtual machines that run while nothing has failed, in the order of the file. */
-export function runningMachines({ groups, virtualMachines }: Cluster): readonly VirtualMachine[] {
+export function initiallyRunningMachines({ groups, virtualMachines }: Cluster): readonly VirtualMachine[] {
   const clustered = new Set(groups.all.flatMap((group) => startingMachines(group)));
   return virtualMachines.all.filter((machine) => {
     const { group, values } = machine;
@@ -39,7 +39,7 @@ export function runningMachines({ groups, virtualMachines }: Cluster): readonly 
 
 /** Returns the virtual machines that are off or saved, and so take no memory. */
 export function stoppedMachines(cluster: Cluster): readonly VirtualMachine[] {
-  const running = new Set(runningMachines(cluster));
+  const running = new Set(initiallyRunningMachines(cluster));
   return cluster.virtualMachines.all.filter((machine) => !running.has(machine));
 }
 
@@ -58,7 +58,7 @@ function createIndex(cluster: Cluster): ServiceIndex {
     all.push(service);
     byName.set(kind, (byName.get(kind) ?? new Map<string, Service>()).set(name, service));
   };
-  for (const machine of runningMachines(cluster))
+  for (const machine of initiallyRunningMachines(cluster))
     add('virtual_machine', machine.name, cluster.groups.get(machine.group), machine);
   for (const group of cluster.groups.all) if (isOtherRole(group) && shouldRun(group)) add('group', group.name, group);
   for (const { name } of cluster.guestClusters.all) add('guest_cluster', name);

@@ -12,7 +12,7 @@ import { actionPhrase } from '../failures/faults';
 import { groupHistories, whyAfterFailure, whyOffline, type OfflineReason } from '../failures/reasons';
 import { stateAtStart } from '../failures/simulator';
 import { disksWithForeignFiles, ungroupedDisksInUse } from '../placement/disks';
-import { groupMb, isMachineRunning, ownerIn, placementSnapshot } from '../placement/snapshot';
+import { groupMemoryMb, isMachineRunning, ownerIn, placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { nodeShape, groupShapes } from './shapes';
 
@@ -157,7 +157,7 @@ function createSigner(cluster: Cluster, state: ClusterState): (move: Move) => st
   );
   const classesOf = antiAffinityClassesOf(cluster);
   return ({ group, from, to }) => {
-    const hasMemory = (free.get(to.key) ?? 0) >= groupMb(group);
+    const hasMemory = (free.get(to.key) ?? 0) >= groupMemoryMb(group);
     const isOnline = state.get('group', group.name, 'state') === 'online';
     const isApart = !isOnline || classesOf(group).length > 0;
     const apart = isApart ? `${group.key} ${to.key}` : '';

@@ -27,7 +27,7 @@ export interface PlacementSnapshot {
 }
 
 /** Returns the memory that a group needs where it runs, MB. */
-export function groupMb(group: Group): number {
+export function groupMemoryMb(group: Group): number {
   return startingMachines(group).reduce((sum, machine) => sum + machineMb(machine), 0);
 }
 
@@ -51,7 +51,11 @@ export function placementSnapshot(cluster: Cluster, state: ClusterState): Placem
   const outsideMb = unclusteredMb(cluster);
   const nodes = cluster.nodes.all.map((node) => {
     const groups = owned.get(node.key) ?? [];
-    return { node, groups, freeMb: groups.reduce((mb, group) => mb - groupMb(group), nodeMb(node) - outsideMb(node)) };
+    return {
+      node,
+      groups,
+      freeMb: groups.reduce((mb, group) => mb - groupMemoryMb(group), nodeMb(node) - outsideMb(node)),
+    };
   });
   return { cluster, nodes, reachOf: createReach(cluster, (group) => ownerIn(state, group)) };
 }
@@ -139,12 +143,12 @@ export function placementProblem(
     .filter((group) => whyUnprotected(cluster, group) === undefined);
   const unplaced = [...new Set([...moving, ...waiting])].map((group) => ({
     group,
-    needsMb: groupMb(group),
+    needsMb: groupMemoryMb(group),
     places: placesOf(reachOf(group)[files ? 'withFiles' : 'nodes']),
     classes: classesOf(group),
   }));
   const places = left.map(({ groups, freeMb }) => ({
-    freeMb: groups.reduce((mb, group) => (waiting.has(group) ? mb + groupMb(group) : mb), freeMb),
+    freeMb: groups.reduce((mb, group) => (waiting.has(group) ? mb + groupMemoryMb(group) : mb), freeMb),
     classes: new Set(classesOf === noClasses ? [] : groups.filter((group) => !waiting.has(group)).flatMap(classesOf)),
   }));
   return { unplaced, places };

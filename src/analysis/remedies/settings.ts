@@ -10,7 +10,7 @@ import type { ClusterNode, Group } from '../../model/elements';
 import { machinesOf, possibleOwners } from '../../model/owners';
 import type { Run } from '../../run/trace';
 import { countOf, formatList } from '../../util/text';
-import { groupMb } from '../placement/snapshot';
+import { groupMemoryMb } from '../placement/snapshot';
 import { shortagesOf } from './capacity';
 import type { AffectedGroup, Remedy, RemedyContext, RemedyKind, OutageRemedy } from './remedy';
 
@@ -29,13 +29,13 @@ function groupsToMoveAway(
   lacksMb: number,
 ): readonly { readonly other: Group; readonly to: ClusterNode }[] {
   const here = snapshot.nodes.find(({ node }) => node.name === name);
-  const others = (here?.groups ?? []).filter((one) => one !== group && groupMb(one) >= lacksMb);
+  const others = (here?.groups ?? []).filter((one) => one !== group && groupMemoryMb(one) >= lacksMb);
   return others
-    .toSorted((one, two) => groupMb(one) - groupMb(two))
+    .toSorted((one, two) => groupMemoryMb(one) - groupMemoryMb(two))
     .flatMap((other) => {
       const may = new Set(possibleOwners(cluster, other).map(({ key }) => key));
       const target = snapshot.nodes.find(
-        ({ node, freeMb }) => node !== here?.node && may.has(node.key) && freeMb >= groupMb(other),
+        ({ node, freeMb }) => node !== here?.node && may.has(node.key) && freeMb >= groupMemoryMb(other),
       );
       return target ? [{ other, to: target.node }] : [];
     })

@@ -14,7 +14,7 @@ import { snapshotBefore, waitingGroups } from '../tolerance/shortage';
 import { counterexampleAtRest, type Counterexample } from '../tolerance/verify';
 
 /** After these faults the groups do not fit, however they are placed. */
-export interface Shortfall {
+export interface MemoryShortfall {
   readonly counterexample: Counterexample;
   /** Groups that find no node. */
   readonly left: readonly Group[];
@@ -35,8 +35,8 @@ export interface AntiAffinityConflict {
 }
 
 /** The node failures that a cluster does not survive although `tolerates` says that it should. */
-export interface Tolerance {
-  readonly shortfalls: Shortfall[];
+export interface ToleranceFailures {
+  readonly shortfalls: MemoryShortfall[];
   readonly conflicts: AntiAffinityConflict[];
   /** Failures after which the groups would fit, but the placement policy does not find a placement. */
   readonly misses: Counterexample[];
@@ -52,7 +52,7 @@ function shortfallOf(
   counterexample: Counterexample,
   { unplaced, places }: PlacementProblem,
   left: readonly Group[],
-): Shortfall {
+): MemoryShortfall {
   const able = new Set(unplaced.flatMap((item) => item.places));
   const free = places.filter((_, position) => able.has(position)).map(({ freeMb }) => Math.max(freeMb, 0));
   // Groups of high priority preempt others, so only the run shows which groups are left without a node.
@@ -68,7 +68,7 @@ function shortfallOf(
   };
 }
 
-function classify(simulator: FailureSimulator, counterexample: Counterexample, found: Tolerance): void {
+function classify(simulator: FailureSimulator, counterexample: Counterexample, found: ToleranceFailures): void {
   const { cluster } = simulator;
   const { faults, lost } = counterexample;
   const snapshot = snapshotBefore(simulator, counterexample);
@@ -99,7 +99,7 @@ function classify(simulator: FailureSimulator, counterexample: Counterexample, f
 }
 
 /** Checks the claim of `tolerates`. */
-export function* checkTolerance(simulator: FailureSimulator): Generator<Progress, Tolerance, undefined> {
+export function* checkTolerance(simulator: FailureSimulator): Generator<Progress, ToleranceFailures, undefined> {
   const { cluster, services } = simulator;
   const atRest = counterexampleAtRest(simulator);
   // capacity/node-overcommitted comes first: its fix changes the placement.
@@ -110,7 +110,14 @@ export function* checkTolerance(simulator: FailureSimulator): Generator<Progress
     atRest || services.length === 0 || cluster.tolerates < 1 || isOvercommitted
       ? { counterexamples: atRest ? [atRest] : [], isComplete: true }
       : yield* checkNodeFailures(simulator, cluster.tolerates);
-  const found: Tolerance = { shortfalls: [], conflicts: [], misses: [], others: [], isComplete, isOvercommitted };
+  const found: ToleranceFailures = {
+    shortfalls: [],
+    conflicts: [],
+    misses: [],
+    others: [],
+    isComplete,
+    isOvercommitted,
+  };
   for (const [done, counterexample] of counterexamples.entries()) {
     yield { done, total: counterexamples.length };
     classify(simulator, counterexample, found);
@@ -119,7 +126,7 @@ export function* checkTolerance(simulator: FailureSimulator): Generator<Progress
 }
 
 /** Checks whether the cluster survived all node failures that were simulated. */
-export function isTolerant({ shortfalls, conflicts, misses, others }: Tolerance): boolean {
+export function isTolerant({ shortfalls, conflicts, misses, others }: ToleranceFailures): boolean {
   return shortfalls.length + conflicts.length + misses.length + others.length === 0;
 }
 

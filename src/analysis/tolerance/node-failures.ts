@@ -1,7 +1,7 @@
 /** Checks simultaneous node failures with a limit on the work, for findings and reports that must not take minutes. */
 import { faultsOf, type Fault } from '../failures/faults';
 import type { FailureSimulator } from '../failures/simulator';
-import { groupMb } from '../placement/snapshot';
+import { groupMemoryMb } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { snapshotBefore } from './shortage';
 import { checkSets, counterexampleOf, type Counterexample } from './verify';
@@ -20,7 +20,9 @@ const limits = { sets: 50_000, runs: 1000, movedGroups: 20_000 } as const;
 /** Returns the faults of the nodes, those with the most memory in use first: their failure is the least likely to be survived. */
 function heaviestFirst(simulator: FailureSimulator): readonly Fault[] {
   const { nodes } = snapshotBefore(simulator, { isAfterSettling: false });
-  const loads = new Map(nodes.map(({ node, groups }) => [node.key, groups.reduce((mb, one) => mb + groupMb(one), 0)]));
+  const loads = new Map(
+    nodes.map(({ node, groups }) => [node.key, groups.reduce((mb, one) => mb + groupMemoryMb(one), 0)]),
+  );
   const load = ({ key }: Fault): number => loads.get(key) ?? 0;
   return faultsOf(simulator.cluster, ['node']).toSorted((one, other) => load(other) - load(one));
 }

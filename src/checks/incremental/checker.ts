@@ -5,7 +5,7 @@ import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { Design } from '../../model/design';
 import { changedBetween, withoutKept } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
-import { checkInSlices as checkOnce, checkPartialDesign, type Slices } from '../check';
+import { checkInSlices as checkOnce, checkPartialDesign, type CheckSlices } from '../check';
 import { noFacts } from '../facts/fact';
 import { factTables } from '../facts/facts';
 import type { Checked } from '../facts/types';
@@ -33,7 +33,7 @@ export interface Checker {
    * Like `check`, but in slices, so that the caller can do other work in between. Finish one version before you start
    * the next.
    */
-  checkInSlices(design: Design): Slices;
+  checkInSlices(design: Design): CheckSlices;
   /** Does some work in advance for the check of the next version. Returns whether there is more to do. */
   prepare(): boolean;
 }
@@ -51,7 +51,7 @@ const readsInSlice = 4000;
  */
 export function createChecker(): Checker {
   let cache: CheckCache | undefined;
-  let recording: { readonly cache: CheckCache; readonly slices: Slices } | undefined;
+  let recording: { readonly cache: CheckCache; readonly slices: CheckSlices } | undefined;
   let failure: Error | undefined;
 
   /** Runs one slice of the recording. Returns whether there is more to do. */
@@ -63,7 +63,7 @@ export function createChecker(): Checker {
     else recording = current;
     return recording !== undefined;
   };
-  const checkInSlices = function* (design: Design): Slices {
+  const checkInSlices = function* (design: Design): CheckSlices {
     const error = failure;
     failure = undefined;
     if (error) throw error;
@@ -99,7 +99,7 @@ export function createChecker(): Checker {
 
 /** The results that are kept between versions. */
 interface CheckCache {
-  check(design: Design): Slices;
+  check(design: Design): CheckSlices;
   /** Checks whether most declarations were not in the version that was checked last. */
   isMostlyNew(design: Design): boolean;
   indexReads(maxReads: number): boolean;

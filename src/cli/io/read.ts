@@ -19,7 +19,7 @@ import type { Finding } from '../../language/declaration';
 import { createDocument, type Document } from '../../language/document';
 import { isBinary, legacyEncoding } from '../../language/file-problems';
 import { createDesignReader, type Design, type DesignReader } from '../../model/design';
-import { gather, type Gathered } from '../../model/includes';
+import { collectDesignFiles, type DesignFiles } from '../../model/includes';
 import { fileLimits, importLimits } from '../../util/limits';
 import { UsageError, type NewContent } from '../call';
 import { addNote } from './notes';
@@ -292,7 +292,7 @@ export interface LoadedDesign {
 }
 
 /** The files of a design: the one named and those it includes, as read. */
-export interface GatheredSources extends Gathered {
+export interface GatheredSources extends DesignFiles {
   /** In the order of the documents. */
   readonly sources: readonly SourceFile[];
 }
@@ -308,7 +308,7 @@ export function gatherSources(source: SourceFile): GatheredSources {
     read.set(one.name, known);
     return known.document;
   };
-  const gathered = gather(keep(source), (path, from) => {
+  const gathered = collectDesignFiles(keep(source), (path, from) => {
     const name = includedFile(path, from.file);
     const known = read.get(name);
     if (known) return known;

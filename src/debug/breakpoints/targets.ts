@@ -56,7 +56,7 @@ export function describeDataBreakpoint({ subject: { name }, property }: DataTarg
 }
 
 /** A problem at a step. */
-export interface Problem {
+export interface RunProblem {
   readonly step: number;
   readonly text: string;
   /** The subject of the problem, used in conditions. */
@@ -67,11 +67,11 @@ interface Filter {
   readonly id: string;
   readonly label: string;
   readonly description: string;
-  readonly find: (recording: Recording) => readonly Problem[];
+  readonly find: (recording: Recording) => readonly RunProblem[];
 }
 
 /** Returns the changes of a subject to a state, each with the text of its event. */
-function into({ history, run }: Recording, subject: Subject, state: string): readonly Problem[] {
+function into({ history, run }: Recording, subject: Subject, state: string): readonly RunProblem[] {
   return history
     .changesOf(subject, 'state')
     .filter((step) => history.at(step).get(subject.kind, subject.name, 'state', subject.cluster) === state)

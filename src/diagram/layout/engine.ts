@@ -9,21 +9,21 @@ export interface LayoutGraph {
 }
 
 /** Layers count downwards. Neighbors in a layer are at least one `column` apart. */
-export interface Position {
+export interface LayerPosition {
   readonly layer: number;
   readonly column: number;
 }
 
 /** The same graph always has the same result. */
 export interface LayoutEngine {
-  layout(graph: LayoutGraph): Promise<readonly Position[]>;
+  layout(graph: LayoutGraph): Promise<readonly LayerPosition[]>;
 }
 
 const maxCached = 500;
 
 /** Caches the results of an engine. A graph has no names or sizes, so typing rarely needs a new layout. */
-export function cached(engine: LayoutEngine): LayoutEngine {
-  const results = new Map<string, Promise<readonly Position[]>>();
+export function cachedLayout(engine: LayoutEngine): LayoutEngine {
+  const results = new Map<string, Promise<readonly LayerPosition[]>>();
   return {
     layout: (graph) => {
       const key = JSON.stringify(graph);
@@ -66,7 +66,7 @@ function toElk({ count, arrows }: LayoutGraph): ElkNode {
   };
 }
 
-function fromElk({ children = [] }: ElkNode): readonly Position[] {
+function fromElk({ children = [] }: ElkNode): readonly LayerPosition[] {
   const tops = [...new Set(children.map(({ y = 0 }) => Math.round(y)))].sort((one, other) => one - other);
   return children.map(({ x = 0, y = 0 }) => ({
     layer: tops.indexOf(Math.round(y)),
@@ -91,5 +91,5 @@ export function elkEngine(): LayoutEngine {
 
 /** Computes layouts in this thread. */
 export function inlineLayout(): LayoutEngine {
-  return cached(elkEngine());
+  return cachedLayout(elkEngine());
 }

@@ -5,7 +5,7 @@
 
 import { groupBy } from '../../util/arrays';
 import { wrapRows, type LayoutBlock, type Canvas } from './blocks';
-import type { LayoutEngine, LayoutGraph, Position } from './engine';
+import type { LayoutEngine, LayoutGraph, LayerPosition } from './engine';
 import { routeArrows, type Arrow, type ArrowStart } from './routes';
 
 export interface GraphBlock extends LayoutBlock {
@@ -37,7 +37,7 @@ const reserves = [0, 16, 40, 72];
 /** The engine takes seconds for larger graphs. These are layered by their longest paths, in the order of the file. */
 const maxEngineNodes = 80;
 
-function byLongestPath({ count, arrows }: LayoutGraph): readonly Position[] {
+function byLongestPath({ count, arrows }: LayoutGraph): readonly LayerPosition[] {
   const positions = Array.from({ length: count }, (_, column) => ({ layer: 0, column, waiting: 0 }));
   const sources = groupBy(arrows, ([, to]) => to);
   for (const [from] of arrows) if (positions[from]) positions[from].waiting += 1;

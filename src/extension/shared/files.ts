@@ -41,7 +41,7 @@ async function readFile({ uri }: ReadFileParams): Promise<ReadFileResult> {
   }
 }
 
-async function findFiles({ folders, most }: FindFilesParams): Promise<FindFilesResult> {
+async function findFiles({ folders, maxFiles: most }: FindFilesParams): Promise<FindFilesResult> {
   const found: string[] = [];
   for (const folder of folders) {
     const pattern = new vscode.RelativePattern(vscode.Uri.parse(folder), designPattern);

@@ -3,12 +3,12 @@ import type { MemoryUse } from '../../analysis/capacity/extra-machines';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
 import type { Sizing } from '../../analysis/capacity/sizing';
-import type { AllStarted } from '../../analysis/capacity/stopped-machines';
+import type { AllStartedResult } from '../../analysis/capacity/answers';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, formatMemory, mbPerGb, nodeMb } from '../../model/memory';
 import type { CapacityHosts, CapacityMore, CapacityReplaced, HostBar } from '../../protocol/capacity';
-import type { Verdict } from '../../protocol/interchange';
+import type { PageVerdictView } from '../../protocol/interchange';
 import type { PlanReason } from '../../protocol/pages';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import { describeUncountedMemory } from '../verdict';
@@ -39,7 +39,7 @@ function whyNotMore(found: Capacity, request: CapacityRequest): PlanReason {
   };
 }
 
-function moreVerdict(cluster: Cluster, found: Capacity, request: CapacityRequest): Verdict {
+function moreVerdict(cluster: Cluster, found: Capacity, request: CapacityRequest): PageVerdictView {
   const { survives, more, limit } = found;
   if (!survives && limit) return { state: 'failed', title: 'No more VMs', detail: `${describeFailure(limit)}.` };
   const size = formatMachineSize(request);
@@ -86,7 +86,7 @@ function barOf({ node, usedMb, extraMb, freeMb }: MemoryUse, today: readonly Mem
 export interface MoreAnswer {
   readonly request: CapacityRequest;
   readonly found: Capacity;
-  readonly started: AllStarted | undefined;
+  readonly started: AllStartedResult | undefined;
   /** The memory of the nodes as the design is, and with the extra virtual machines after the loss that limits them. */
   readonly today: readonly MemoryUse[];
   readonly afterLoss: readonly MemoryUse[];
@@ -128,7 +128,7 @@ export interface ReplacedAnswer {
   readonly added: { readonly memory: number; readonly found: Capacity };
 }
 
-function replacedVerdict({ request, now, replaced: { node, found } }: ReplacedAnswer): Verdict {
+function replacedVerdict({ request, now, replaced: { node, found } }: ReplacedAnswer): PageVerdictView {
   const gained = found.more - now.more;
   const title = `${formatCount(found.more, 'more VM')}${gained === 0 ? ', as today' : ` instead of ${formatNumber(now.more)}`}`;
   if (!found.survives && found.limit)

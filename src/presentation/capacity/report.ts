@@ -1,7 +1,7 @@
 /** Capacity in the report of a design: what is needed, and the memory of each node today and after the loss of one node. */
 import type { Sizing } from '../../analysis/capacity/sizing';
 import { servicesOf } from '../../analysis/failures/services';
-import { reasons } from '../../analysis/failures/reasons';
+import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { FreeMemory } from '../../analysis/placement/snapshot';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
 import type { Cluster } from '../../model/cluster';
@@ -158,7 +158,7 @@ export function reserveFigure({ nodes: losses }: ReportedFailures): ReportFigure
     return {
       value: formatServiceCount(services, 'VM'),
       label: 'down with one node lost',
-      why: `Worst case: without ${worst.fault.name}, ${formatServiceNames(services, 2)} ${services.length === 1 ? 'stays' : 'stay'} down: ${reasons[first.why]}.`,
+      why: `Worst case: without ${worst.fault.name}, ${formatServiceNames(services, 2)} ${services.length === 1 ? 'stays' : 'stay'} down: ${downReasonTexts[first.why]}.`,
       section: sectionTitles.tests,
     };
   }

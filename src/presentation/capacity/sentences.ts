@@ -11,8 +11,8 @@ import {
 } from '../../analysis/capacity/more-machines';
 import type { ProcessorSupply, ResourceShortage } from '../../analysis/capacity/resources';
 import type { Sizing } from '../../analysis/capacity/sizing';
-import type { AllStarted } from '../../analysis/capacity/stopped-machines';
-import { reasons } from '../../analysis/failures/reasons';
+import type { AllStartedResult } from '../../analysis/capacity/answers';
+import { downReasonTexts } from '../../analysis/failures/reasons';
 import { exemptServices, servicesOf } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, formatMemory, machineOverheadMb } from '../../model/memory';
@@ -65,7 +65,7 @@ export function describeLimit(limit: CapacityLimit): string {
   const name = service.kind === 'virtual_machine' ? service.name : `${serviceNouns[service.kind]} ${service.name}`;
   const more = others > 0 && `${formatCount(others, 'other service')} would stay down too.`;
   if (why !== 'memory' || nodes?.length === 0 || largestFreeMb >= needsMb)
-    return paragraph(`${when}, ${name} would not run: ${reasons[why]}.`, more);
+    return paragraph(`${when}, ${name} would not run: ${downReasonTexts[why]}.`, more);
   const needs = `${name} would need ${formatMemory(needsMb - machineOverheadMb)}, and ${formatMemory(machineOverheadMb)} for Hyper-V`;
   const free = formatMemory(largestFreeMb);
   const available =
@@ -103,7 +103,7 @@ export function describePlacement(found: Capacity): string | undefined {
 }
 
 /** Says whether the design would still survive with its stopped virtual machines running. */
-export function describeAllStarted({ count, limit }: AllStarted, machine: MachineWord): string {
+export function describeAllStarted({ count, limit }: AllStartedResult, machine: MachineWord): string {
   const those =
     count === 1 ? `${machine} that is stopped now was` : `${formatCount(count, machine)} that are stopped now were`;
   return limit

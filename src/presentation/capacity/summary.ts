@@ -5,11 +5,12 @@ import { poolSpaces } from '../../analysis/capacity/resources';
 import { sizeCluster, type Sizing } from '../../analysis/capacity/sizing';
 import { servicesOf } from '../../analysis/failures/services';
 import type { Progress } from '../../analysis/progress';
+import { withoutMemory } from '../../analysis/tolerance/compare';
 import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { formatSpace } from '../../model/pool-space';
-import type { Verdict } from '../../protocol/interchange';
-import { capitalised, formatCount, formatList } from '../../util/text';
+import type { PageVerdictView } from '../../protocol/interchange';
+import { capitalised, countOf, formatCount, formatList, someOf } from '../../util/text';
 import {
   describeFailure,
   describeLimit,
@@ -96,7 +97,7 @@ export function describeToday(cluster: Cluster, { needed, limit, shortages }: Si
 }
 
 /** Returns what is needed as the title, and how the design compares as the detail. It is `pending` if only the growth needs more nodes. */
-export function sizingVerdict(cluster: Cluster, sizing: Sizing): Verdict {
+export function sizingVerdict(cluster: Cluster, sizing: Sizing): PageVerdictView {
   const { needed } = sizing;
   if (servicesOf(cluster).length === 0 && isEnoughToday(sizing))
     return { state: 'pending', title: 'Nothing to size yet', detail: describeSurvival(cluster, needed.failures) };
@@ -125,10 +126,24 @@ function shortTitle(cluster: Cluster, sizing: Sizing): string {
 }
 
 /** Returns the verdict on the capacity of a design with a title of a few words, for the side bar. */
-export function* capacitySummary(cluster: Cluster): Generator<Progress, Verdict, undefined> {
+export function* capacitySummary(cluster: Cluster): Generator<Progress, PageVerdictView, undefined> {
   if (cluster.nodes.all.length === 0) return { state: 'pending', title: 'No nodes yet', detail: 'Add a node.' };
   const sizing = yield* sizeCluster(cluster);
   const verdict = sizingVerdict(cluster, sizing);
   if (servicesOf(cluster).length === 0 && isEnoughToday(sizing)) return verdict;
   return { ...verdict, title: shortTitle(cluster, sizing), detail: `${verdict.title}. ${verdict.detail}` };
+}
+
+/** Returns the verdict of `capacity`, or says what is missing for it. */
+export function* reviewVerdict(cluster: Cluster): Generator<Progress, PageVerdictView, undefined> {
+  const incomplete = withoutMemory(cluster);
+  if (cluster.nodes.all.length === 0)
+    return { state: 'pending', title: 'Choose the nodes', detail: 'Enter the number of nodes and their memory.' };
+  if (incomplete.length > 0)
+    return {
+      state: 'pending',
+      title: `The memory of ${incomplete.length > 2 ? countOf(incomplete.length, 'element') : formatList(incomplete)} is missing`,
+      detail: `Add it to the design to see what fits: ${someOf(incomplete)}.`,
+    };
+  return sizingVerdict(cluster, yield* sizeCluster(cluster));
 }

@@ -3,7 +3,7 @@ import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
 import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import { machineNames } from '../../analysis/maintenance/update-host';
 import type { Cluster } from '../../model/cluster';
-import type { Verdict } from '../../protocol/interchange';
+import type { PageVerdictView } from '../../protocol/interchange';
 import type { MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/maintenance';
 import { countOf, formatList } from '../../util/text';
 import { paragraph } from '../capacity/sentences';
@@ -153,7 +153,7 @@ function ticksOf(start: string, end_ms: number): MaintenanceView['ticks'] {
   }));
 }
 
-function maintenanceVerdict(plan: Maintenance, start: string): Verdict {
+function maintenanceVerdict(plan: Maintenance, start: string): PageVerdictView {
   const { steps, interrupted, isPossible } = plan;
   if (!isPossible)
     return {

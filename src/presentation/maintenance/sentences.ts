@@ -1,5 +1,5 @@
 /** The sentences about a maintenance plan that the command line, the page and the script share. */
-import { reasons } from '../../analysis/failures/reasons';
+import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { Service } from '../../analysis/failures/services';
 import type { PlannedOutage, InterruptionReason } from '../../analysis/maintenance/interruptions';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
@@ -106,7 +106,7 @@ export function isSavedForPriority({ profile }: Cluster, { why, service }: Plann
 
 function explanationOf(cluster: Cluster, interruption: PlannedOutage): string {
   const { why, staysDown, service } = interruption;
-  if (staysDown) return `The outage does not end: ${reasons[staysDown]}.`;
+  if (staysDown) return `The outage does not end: ${downReasonTexts[staysDown]}.`;
   if (why === 'stuck' && !service.group)
     return 'A virtual machine that is not clustered is saved when its node shuts down, and restored when the node is back.';
   if (why === 'saved' && !cluster.profile.drains)
@@ -163,7 +163,7 @@ export function describeRisk({ host, others, machines, groups, why }: SecondFail
   const stay = machines + groups === 1 ? 'stays' : 'stay';
   const more =
     others.length > 0 ? `; ${others.length > maxNamed ? 'other nodes' : formatList(others)} must not fail either` : '';
-  return `if ${host} fails meanwhile, ${countServices(machines, groups, machine, 'role')} ${stay} down: ${reasons[why]}${more}`;
+  return `if ${host} fails meanwhile, ${countServices(machines, groups, machine, 'role')} ${stay} down: ${downReasonTexts[why]}${more}`;
 }
 
 /** Returns the speed of the fastest network for live migrations, Mbit/s. */

@@ -46,8 +46,8 @@ export function* simulateForReport(
   const simulated = yield* simulationFindings(design, found);
   const isKnown = ({ code, message }: Finding): boolean =>
     hidden.has(code) || found.some((one) => one.code === code && one.message === message);
-  const late = simulated.filter((finding) => !isKnown(finding));
-  return { cluster, failures, sizing, files: diagnosticsOf(documents, withLaterFindings(found, late)) };
+  const further = simulated.filter((finding) => !isKnown(finding));
+  return { cluster, failures, sizing, files: diagnosticsOf(documents, withLaterFindings(found, further)) };
 }
 
 /** Width of the diagrams on the page, in px. */

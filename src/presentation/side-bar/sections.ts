@@ -1,30 +1,29 @@
 /** The sections of the side bar below the verdicts. Owners and states are those that the diagrams show. */
 
-import { ids, resourceId, machineClustersOf } from '../../diagram/ids';
-import { stateLook } from '../../diagram/paint/states';
-import type { GlyphName } from '../../diagram/paint/states';
-import { groupBy } from '../../util/arrays';
-import { ownedDisksOf, networkRoles, serviceCard, storageCard } from '../../diagram/views/elements';
-import type { OwnedDisk } from '../../diagram/views/elements';
-import { viewInputOf } from '../../diagram/views/input';
-import type { DiagramSource, ViewInput } from '../../diagram/views/input';
-import { memoryOf, resourceState, roleOf, rolesOf } from '../../diagram/views/roles';
-import type { Role } from '../../diagram/views/roles';
+import { ids, machineClustersOf, resourceId } from '../../diagram/ids';
 import { joinDetails, resourceKinds, resourceTypeName } from '../../diagram/labels';
-import type { Adapter, ClusterNode, Replica, Resource } from '../../model/elements';
-import { isAvailabilityGroup, isVirtualMachine } from '../../model/elements';
+import { stateLook, type GlyphName } from '../../diagram/paint/states';
+import { networkRoles, ownedDisksOf, serviceCard, storageCard, type OwnedDisk } from '../../diagram/views/elements';
+import { viewInputOf, type DiagramSource, type ViewInput } from '../../diagram/views/input';
+import { memoryOf, resourceState, roleOf, rolesOf, type Role } from '../../diagram/views/roles';
+import {
+  isAvailabilityGroup,
+  isVirtualMachine,
+  type Adapter,
+  type ClusterNode,
+  type Replica,
+  type Resource,
+} from '../../model/elements';
 import { mbPerGb, nodeMb } from '../../model/memory';
 import { quorumSetup } from '../../model/quorum';
 import { siteOf } from '../../model/sites';
-import { formatCount, formatNumber } from '../../util/text';
-import { elementMenu } from '../../protocol/element-menu';
-import type { MenuItem } from '../../protocol/element-menu';
+import { elementMenu, type MenuItem } from '../../protocol/element-menu';
 import type { RowTone, SideBarRow } from '../../protocol/side-bar';
 import { adapterSubject, replicaSubject } from '../../run/subjects';
-import { lazyEntry } from './tree';
-import type { TreeEntry } from './tree';
-import { scenarioVerdict } from './verdicts';
-import type { ScenarioOutcome } from './verdicts';
+import { groupBy } from '../../util/arrays';
+import { formatCount, formatNumber } from '../../util/text';
+import { lazyEntry, type TreeEntry } from './tree';
+import { scenarioVerdict, type ScenarioOutcome } from './verdicts';
 
 /** VS Code icons by the kind of an element. */
 const icons: Readonly<Record<string, string>> = {

@@ -6,7 +6,7 @@ import { singlePointsAmong, type SingleFault, type SingleFaults } from '../../an
 import { ids } from '../../diagram/ids';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
-import type { Verdict } from '../../protocol/interchange';
+import type { PageVerdictView } from '../../protocol/interchange';
 import type { SideBarRow, VerdictRow } from '../../protocol/side-bar';
 import { formatCount, formatList, someOf } from '../../util/text';
 import { nodeVerdict } from '../tolerance/single-faults';
@@ -126,7 +126,7 @@ export function withRequiredFailures(
 }
 
 /** Shows the short answer of the capacity page. */
-export function capacityVerdict({ state, title, detail }: Verdict): VerdictRow {
+export function capacityVerdict({ state, title, detail }: PageVerdictView): VerdictRow {
   const row = { ...verdictRow('capacity', state === 'failed' ? 'bad' : 'info', title), detail };
   return state === 'online' ? { ...row, icon: 'dashboard', tone: 'normal' } : row;
 }

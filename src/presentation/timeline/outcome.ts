@@ -1,6 +1,6 @@
 /** Describes how a run ends, or the state before the next action: what is down, and why. */
 
-import { needsAnyDisk, reasons } from '../../analysis/failures/reasons';
+import { needsAnyDisk, downReasonTexts } from '../../analysis/failures/reasons';
 import { faultsOf } from '../../analysis/failures/faults';
 import type { Service } from '../../analysis/failures/services';
 import { FailureSimulator } from '../../analysis/failures/simulator';
@@ -94,7 +94,7 @@ function whyNoReplica(cluster: Cluster, { events }: Run, service: Service): stri
         needsAnyDisk(cluster, service, new Set([subject.name.toLowerCase()])),
   );
   const detail = event?.text.slice(event.text.lastIndexOf(': ') + 2);
-  return detail && `${reasons.no_replica}: ${detail}`;
+  return detail && `${downReasonTexts.no_replica}: ${detail}`;
 }
 
 /** Says why the services of a run stay down, in the words of every other verdict; undefined if only applications do. */
@@ -103,7 +103,7 @@ function describeWhyDown(cluster: Cluster, run: Run): string | undefined {
   const [first] = [...down, ...unprotected];
   if (!first) return undefined;
   const cause = whyDown(first);
-  const why = (cause === 'no_replica' ? whyNoReplica(cluster, run, first) : undefined) ?? reasons[cause];
+  const why = (cause === 'no_replica' ? whyNoReplica(cluster, run, first) : undefined) ?? downReasonTexts[cause];
   const reason = down.length + unprotected.length > 1 ? `${first.name}: ${why}.` : `${capitalised(why)}.`;
   return unprotected.length > 0 ? `${reason} Not protected: ${formatServiceNames(unprotected)}.` : reason;
 }

@@ -1,6 +1,6 @@
 /** The explanation of one cell of the table of failure tolerance. Its faults are simulated again for that. */
 import type { Fault } from '../../analysis/failures/faults';
-import { reasons } from '../../analysis/failures/reasons';
+import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { Service } from '../../analysis/failures/services';
 import { FailureSimulator, type FailureOutcome } from '../../analysis/failures/simulator';
 import { includesAll } from '../../analysis/failures/untested';
@@ -54,7 +54,7 @@ function describeOutcome(
   }
   const why = whyDown(service);
   return [
-    `Reason: ${reasons[why]}.`,
+    `Reason: ${downReasonTexts[why]}.`,
     ...(why === 'memory' ? describeMemory(run, service) : []),
     ...(why === 'memory' && hasPlacement(simulator, { faults, isAfterSettling }) === true
       ? ['The remaining nodes have enough memory for all, but the placement policy of the cluster does not find it.']

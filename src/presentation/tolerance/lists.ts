@@ -1,7 +1,7 @@
 /** The views *Single Points* and *Availability*: each has a verdict and a list, from the results of failure tolerance. */
 import { availabilityAssumptions } from '../../analysis/availability/availability';
 import type { Fault } from '../../analysis/failures/faults';
-import { reasons } from '../../analysis/failures/reasons';
+import { downReasonTexts } from '../../analysis/failures/reasons';
 import { servicesDown, type Effect, type FailureEffects } from '../../analysis/tolerance/effects';
 import { singlePointsAmong } from '../../analysis/tolerance/single-faults';
 import { formatDuration } from '../../model/duration';
@@ -54,7 +54,7 @@ function pointFact({ plan }: ToleranceResults, { columns }: TableGrouping, point
     text: `${isAll ? `all ${count}` : names} down`,
     share: null,
     causes: first?.why
-      ? [`After the loss of ${formatFault(fault)}, ${services[0]?.name ?? ''} is down: ${reasons[first.why]}.`]
+      ? [`After the loss of ${formatFault(fault)}, ${services[0]?.name ?? ''} is down: ${downReasonTexts[first.why]}.`]
       : [],
     cell: column ? { row: failure.faults.join('+'), column: `${column[0] ?? ''}` } : null,
   };

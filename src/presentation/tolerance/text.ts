@@ -1,5 +1,5 @@
 /** The result of `hacluster verify` as text: the verdict first, then each counterexample with the command that shows it. */
-import { reasons, type DownReason } from '../../analysis/failures/reasons';
+import { downReasonTexts, type DownReason } from '../../analysis/failures/reasons';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
 import type { MoveTest } from '../../analysis/moves/moves';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
@@ -16,7 +16,7 @@ import {
   formatFault,
 } from '../verdict';
 
-/** Reasons why a group does not start on the node it is moved to, if they differ from `reasons`. */
+/** Reasons why a group does not start on the node it is moved to, if they differ from `downReasonTexts`. */
 const reasonsOfMove: Partial<Record<DownReason, string>> = {
   memory: 'the node has too little free memory',
   affinity: 'a role of the same anti-affinity class runs there',
@@ -65,7 +65,7 @@ function counterexampleLines(
   const faults = one.faults.map(formatFault);
   const loss = `After the loss of ${ordered ? faults.join(', then ') : formatList(faults)}`;
   const heading = faults.length === 0 ? 'Without any fault' : one.isAfterSettling ? `${loss}, ${afterSettling}` : loss;
-  const lost = one.lost.map(({ service, why }) => `${service.name}: ${reasons[why]}`);
+  const lost = one.lost.map(({ service, why }) => `${service.name}: ${downReasonTexts[why]}`);
   const actions = one.actions.map(formatAction);
   const command = ['hacluster simulate', quoted(file), ...actions.map((action) => `--at ${quoted(action)}`)].join(' ');
   const details = [
@@ -79,7 +79,7 @@ function counterexampleLines(
 
 function moveLines(moves: readonly MoveTest[]): readonly string[] {
   const lines = moves.flatMap(({ group, to, why }) =>
-    why ? [`  ${group.name} on ${to.name}: ${reasonsOfMove[why] ?? reasons[why]}`] : [],
+    why ? [`  ${group.name} on ${to.name}: ${reasonsOfMove[why] ?? downReasonTexts[why]}`] : [],
   );
   const sum = `${formatCount(moves.length, 'move')} tested, ${formatNumber(lines.length)} failed.`;
   return ['', ...lines.slice(0, maxShown), ...describeRest(lines, 'move'), sum];

@@ -19,7 +19,7 @@ import {
   type CapacityRequest,
 } from '../../analysis/capacity/more-machines';
 import { sizeCluster, sizingRequest, withRecommendedReserve, type Sizing } from '../../analysis/capacity/sizing';
-import { startAll, type AllStarted } from '../../analysis/capacity/stopped-machines';
+import { verifyAllStarted, type AllStartedResult } from '../../analysis/capacity/answers';
 import { addOwnerNode } from '../../analysis/remedies/capacity';
 import { setAttribute } from '../../checks/edits/text';
 import { editedDocument } from '../../checks/fix';
@@ -38,7 +38,7 @@ import type {
   CapacityAction,
   CapacityValues,
 } from '../../protocol/capacity';
-import { placed } from '../lsp/edits';
+import { placedEdits } from '../lsp/edits';
 import { appendDeclarations, createCache, planOutdated, type PlanActions, type PlanWork } from './planner';
 
 const bytesPerGb = mbPerGb * bytesPerMb;
@@ -68,7 +68,7 @@ export class CapacityPlanner {
   /** Variants of a design differ in a few declarations, and one reader converts only those again. */
   readonly #reader = createDesignReader();
   readonly #capacities = createCache<Capacity>();
-  readonly #starts = createCache<AllStarted | undefined>();
+  readonly #starts = createCache<AllStartedResult | undefined>();
   readonly #sizings = createCache<Sizing>();
   readonly #hosts = createCache<HostsNeeded>();
   readonly #recommended = createCache<HostsNeeded | undefined>();
@@ -100,7 +100,9 @@ export class CapacityPlanner {
     const request = this.request(values);
     const { failures } = request;
     const found = yield* this.capacity(values);
-    const started = found.survives ? yield* this.#starts(failures, () => startAll(design, failures)) : undefined;
+    const started = found.survives
+      ? yield* this.#starts(failures, () => verifyAllStarted(design, failures))
+      : undefined;
     const after = found.limit?.after ?? [];
     const extended = found.more === 0 ? cluster : createExtender(design, request, this.#reader)(ownersOf(found));
     return moreMachinesView(cluster, {
@@ -174,7 +176,7 @@ export const capacityActions: PlanActions<CapacityAction, CapacityPlanner> = {
   changeHost({ design: { cluster, documents } }, { values, edit }) {
     const replacement = replacementOf(cluster, values);
     const edits =
-      replacement && placed([setAttribute(replacement.node, 'memory', writeSize(replacement.memory))], documents);
+      replacement && placedEdits([setAttribute(replacement.node, 'memory', writeSize(replacement.memory))], documents);
     return edits ? edit(edits) : planOutdated;
   },
 };

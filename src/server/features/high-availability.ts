@@ -18,7 +18,7 @@ import {
   type LooseMachine,
   type LooseMachinesParams,
 } from '../../protocol/high-availability';
-import { placed, plannedFiles, rangeIn } from '../lsp/edits';
+import { placedEdits, plannedFiles, rangeIn } from '../lsp/edits';
 import type { ServerContext } from '../requests';
 import type { Analysis, OpenDesign, Workspace } from '../workspace/workspace';
 
@@ -59,7 +59,7 @@ export function wizardActions(open: OpenDesign, analysis: Analysis, range: Range
 
 function planOf(workspace: Workspace, { design }: Analysis, machine: VirtualMachine): HighAvailabilityPlanView {
   const plan = planHighAvailability(checkedOf(design), machine);
-  const edits = placed(plan.edits, design.documents) ?? [];
+  const edits = placedEdits(plan.edits, design.documents) ?? [];
   return {
     machine: machine.name,
     checks: plan.checks.flatMap(({ severity, message, place }) => {

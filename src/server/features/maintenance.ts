@@ -10,7 +10,7 @@ import { maintenanceView } from '../../presentation/maintenance/plan';
 import { megabitsPerGigabit, describeObstacles, isSavedForPriority } from '../../presentation/maintenance/sentences';
 import { formatAction } from '../../presentation/verdict';
 import type { MaintenanceView, MaintenanceAction, MaintenanceValues } from '../../protocol/maintenance';
-import { placed } from '../lsp/edits';
+import { placedEdits } from '../lsp/edits';
 import { appendDeclarations, createCache, planOutdated, type PlanActions, type PlanWork } from './planner';
 
 /** The values that apply until the user chooses others. */
@@ -85,7 +85,7 @@ export const maintenanceActions: PlanActions<MaintenanceAction, MaintenancePlann
     const low = [...groups].filter((group) => group.values.priority === 'low');
     const edits =
       low.length > 0 &&
-      placed(
+      placedEdits(
         low.map((group) => setAttribute(group, 'priority', 'medium')),
         documents,
       );

@@ -1,10 +1,10 @@
 /** Runs elkjs on its own thread, so that a large layout does not delay other requests. */
 
 import { Worker } from 'node:worker_threads';
-import { cached, type LayoutEngine, type LayoutGraph, type Position } from '../../diagram/layout/engine';
+import { cachedLayout, type LayoutEngine, type LayoutGraph, type LayerPosition } from '../../diagram/layout/engine';
 
 interface Waiting {
-  readonly resolve: (positions: readonly Position[]) => void;
+  readonly resolve: (positions: readonly LayerPosition[]) => void;
   readonly reject: (error: Error) => void;
 }
 
@@ -48,7 +48,7 @@ export function threadLayout(script: string): LayoutEngine {
         worker.postMessage(request);
       }),
   };
-  return cached(engine);
+  return cachedLayout(engine);
 }
 
 /** Message to the layout worker. Its answer has the same `id`. */
@@ -57,4 +57,5 @@ export interface LayoutRequest {
   readonly graph: LayoutGraph;
 }
 export type LayoutResponse =
-  { readonly id: number; readonly positions: readonly Position[] } | { readonly id: number; readonly problem: string };
+  | { readonly id: number; readonly positions: readonly LayerPosition[] }
+  | { readonly id: number; readonly problem: string };

@@ -28,7 +28,7 @@ import { unique } from '../../util/arrays';
 import { wizardActions } from '../features/high-availability';
 import type { Analysis, OpenDesign, Workspace } from '../workspace/workspace';
 import { diagnosticOf, diagnosticSupport, type DiagnosticSupport } from './diagnostics';
-import { editsTo, placed, workspaceEditOf, type PlacedEdit, type VersionOf } from './edits';
+import { editsTo, placedEdits, workspaceEditOf, type PlacedEdit, type VersionOf } from './edits';
 
 /** Kind of the action that applies all preferred fixes. Users can add it to `editor.codeActionsOnSave`. */
 const fixAllKind = `${CodeActionKind.SourceFixAll}.hacluster`;
@@ -243,7 +243,7 @@ function actionsFor(
   return finding.fixes
     .filter(({ snippet }) => snippet !== true || (support.snippets && support.versions))
     .flatMap((fix): CodeAction[] => {
-      const edits = placed(fix.edits, analysis.design.documents);
+      const edits = placedEdits(fix.edits, analysis.design.documents);
       if (!edits) return [];
       return [
         {
@@ -305,7 +305,7 @@ function formActions(
   const here = all.filter(({ block }) => spanTouches(block.span, offset));
   const machines = here.length > 0 ? here.slice(0, 1) : all;
   const action = (title: string, edits: readonly Edit[] | undefined): CodeAction[] => {
-    const own = edits && placed(edits, documents);
+    const own = edits && placedEdits(edits, documents);
     if (!own) return [];
     return [{ title, kind: CodeActionKind.RefactorRewrite, edit: workspaceEditOf(own, versions, versionOf) }];
   };

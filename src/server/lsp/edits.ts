@@ -137,7 +137,7 @@ export function rangeIn(documents: readonly Document[], place: Place): { uri: st
 }
 
 /** Returns the current ranges of edits; undefined if the text of one of them was removed. */
-export function placed(edits: readonly Edit[], documents: readonly Document[]): readonly PlacedEdit[] | undefined {
+export function placedEdits(edits: readonly Edit[], documents: readonly Document[]): readonly PlacedEdit[] | undefined {
   const found = edits.flatMap(({ place, newText }) => {
     const at = rangeIn(documents, place);
     return at ? [{ ...at, newText }] : [];

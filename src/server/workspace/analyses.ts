@@ -1,11 +1,11 @@
 /** Reads and checks each version of a design once, reusing what an edit has not changed. */
 
-import type { Slices } from '../../checks/check';
+import type { CheckSlices } from '../../checks/check';
 import { createChecker, type Checker } from '../../checks/incremental/checker';
 import type { Finding } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import { createDesignReader, type Design, type DesignReader } from '../../model/design';
-import type { Gathered } from '../../model/includes';
+import type { DesignFiles } from '../../model/includes';
 import { keyOf } from './includes';
 
 /** A design and its findings. */
@@ -23,21 +23,21 @@ export interface Analysis {
 interface AnalysisCache {
   readonly reader: DesignReader;
   readonly checker: Checker;
-  last: { readonly gathered: Gathered; readonly analysis: Analysis; readonly check: Check } | undefined;
+  last: { readonly gathered: DesignFiles; readonly analysis: Analysis; readonly check: Check } | undefined;
 }
 
 /** Analyses designs, once for each version of their files. */
 export interface Analyses {
-  of(gathered: Gathered): Analysis;
+  of(gathered: DesignFiles): Analysis;
   /** Resolves when the findings of a design are available, like `Check.finished`. */
-  checked(gathered: Gathered): Promise<void> | undefined;
+  checked(gathered: DesignFiles): Promise<void> | undefined;
   /** Returns the files of every design at its last analysis. */
   lastFiles(): readonly (readonly Document[])[];
   /** Deletes the data of designs whose first file is not in this set. */
   keepOnly(firstFiles: ReadonlySet<string>): void;
 }
 
-function isSame(one: Gathered, other: Gathered): boolean {
+function isSame(one: DesignFiles, other: DesignFiles): boolean {
   return (
     one.documents.length === other.documents.length &&
     one.documents.every((document, index) => document === other.documents[index]) &&
@@ -75,7 +75,7 @@ export function createAnalyses(): Analyses {
     return memory;
   };
 
-  const lastOf = (gathered: Gathered): NonNullable<AnalysisCache['last']> => {
+  const lastOf = (gathered: DesignFiles): NonNullable<AnalysisCache['last']> => {
     const memory = memoryOf(keyOf(gathered.documents[0]?.file ?? ''));
     const { reader, checker, last } = memory;
     if (last && isSame(last.gathered, gathered)) return last;
@@ -123,7 +123,7 @@ type Outcome = { readonly findings: readonly Finding[] } | { readonly error: unk
  * Creates a check from the work in `slices`. It starts after the check of the previous version (`before`) has finished.
  * Afterwards, `prepare` is called in further slices until it returns false.
  */
-export function createCheck(slices: Slices, before: Check | undefined, prepare: () => boolean): Check {
+export function createCheck(slices: CheckSlices, before: Check | undefined, prepare: () => boolean): Check {
   let ahead = before;
   let outcome: Outcome | undefined;
   let waiting: Promise<void> | undefined;

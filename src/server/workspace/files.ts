@@ -51,7 +51,7 @@ export function clientFiles(connection: Connection, isOffered: () => boolean): F
     },
     find: async (folders) => {
       if (!isOffered()) return [];
-      const params: FindFilesParams = { folders, most: searchLimits.files };
+      const params: FindFilesParams = { folders, maxFiles: searchLimits.files };
       try {
         return await connection.sendRequest(findFilesRequest, params);
       } catch (error) {

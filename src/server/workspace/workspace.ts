@@ -4,7 +4,14 @@ import { TextDocuments, type TextDocumentContentChangeEvent } from 'vscode-langu
 import { blocksSimulation } from '../../checks/codes';
 import { createDocument, type Document } from '../../language/document';
 import { isBinary } from '../../language/file-problems';
-import { followEdit, gather, hasCluster, includesOf, type Gathered, type Loaded } from '../../model/includes';
+import {
+  followEdit,
+  collectDesignFiles,
+  hasCluster,
+  includesOf,
+  type DesignFiles,
+  type IncludeResult,
+} from '../../model/includes';
 import { createAnalyses, type Analysis } from './analyses';
 import type { FileReader } from './files';
 import { addressOf, createParts, createSearch, keyOf } from './includes';
@@ -103,11 +110,11 @@ export function createWorkspace(files: FileReader): Workspace {
   );
   const analyses = createAnalyses();
 
-  const load = (path: string, from: Document): Loaded => {
+  const load = (path: string, from: Document): IncludeResult => {
     const uri = addressOf(from.file, path);
     return uri === undefined ? { missing: unsaved } : (openAt(uri) ?? parts.get(uri));
   };
-  const gatherFrom = (first: Document): Gathered => gather(first, load);
+  const gatherFrom = (first: Document): DesignFiles => collectDesignFiles(first, load);
 
   /** Designs that include other files. Open ones come first, in the order in which they were opened. */
   const designsWithParts = (): readonly Document[] => {

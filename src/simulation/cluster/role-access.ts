@@ -14,10 +14,8 @@ import {
 } from '../questions/networks';
 import { isUp } from '../questions/nodes';
 import { diskOf, isAccessible, pathKey } from '../questions/storage';
-import { ruleDetails, timings } from '../rules';
-import type { RuleId } from '../rules';
-import { record } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { ruleDetails, timings, type RuleId } from '../rules';
+import { record, type Engine } from '../state/engine';
 import type { RoleAccess } from '../state/infrastructure';
 import { cancel, schedule } from '../state/planning';
 import type { GroupRun } from '../state/records';

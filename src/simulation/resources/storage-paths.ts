@@ -6,14 +6,12 @@ import { pathTimeoutMs } from '../../model/cabling';
 import { formatDuration } from '../../model/duration';
 import type { Storage } from '../../model/elements';
 import { reaches } from '../../model/owners';
+import { subjectOf, type Subject } from '../../run/trace';
 import { formatList } from '../../util/text';
-import { subjectOf } from '../../run/trace';
-import type { Subject } from '../../run/trace';
 import { hasLink } from '../questions/networks';
 import { canUse, lostLocalDisk, lostSharedDisk, lostUndeclaredNeed, pathKey } from '../questions/storage';
 import { ruleDetails } from '../rules';
-import { record } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { record, type Engine } from '../state/engine';
 import { schedule } from '../state/planning';
 import type { LocalMachine, MachineRun, NodeRun, ResourceRun } from '../state/records';
 

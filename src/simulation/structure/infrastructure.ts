@@ -4,8 +4,17 @@
  */
 import { Connectivity, hasAdapters, nodesWithoutClients } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import { isOtherRole, type Switch } from '../../model/elements';
-import type { ClusterNode, Disk, Network, Replica, Server, Storage, VirtualMachine } from '../../model/elements';
+import {
+  isOtherRole,
+  type ClusterNode,
+  type Disk,
+  type Network,
+  type Replica,
+  type Server,
+  type Storage,
+  type Switch,
+  type VirtualMachine,
+} from '../../model/elements';
 import { carriesClients, isConnected } from '../../model/networks';
 import { resolveInGroup } from '../../model/paths';
 import { isPool } from '../../model/pools';

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Slices } from '../../../src/checks/check';
+import type { CheckSlices } from '../../../src/checks/check';
 import type { Finding } from '../../../src/language/declaration';
 import { createDocument } from '../../../src/language/document';
-import { gather } from '../../../src/model/includes';
+import { collectDesignFiles } from '../../../src/model/includes';
 import { createAnalyses, createCheck } from '../../../src/server/workspace/analyses';
 
 /** A check with `count` slices. Each slice is recorded in `done`. */
-function* slices(name: string, count: number, done: string[], fails = false): Slices {
+function* slices(name: string, count: number, done: string[], fails = false): CheckSlices {
   for (let slice = 0; slice < count; slice += 1) {
     done.push(`${name} ${slice}`);
     yield;
@@ -79,13 +79,13 @@ describe('an analysis', () => {
   it('has its design before its findings, and an edit in between gets its own findings', async () => {
     const analyses = createAnalyses();
     const document = createDocument('a', text);
-    const gathered = gather(document, () => ({ missing: 'there is none.' }));
+    const gathered = collectDesignFiles(document, () => ({ missing: 'there is none.' }));
     const before = analyses.of(gathered);
     const waiting = analyses.checked(gathered);
     expect(before.design.cluster.groups.all).toHaveLength(200);
     const start = document.positionAt(text.indexOf('Nobody7 '));
     const end = { ...start, character: start.character + 'Nobody7'.length };
-    const edited = gather(document.change({ start, end }, 'A'), () => ({ missing: 'there is none.' }));
+    const edited = collectDesignFiles(document.change({ start, end }, 'A'), () => ({ missing: 'there is none.' }));
     const after = analyses.of(edited);
     await analyses.checked(edited);
     await waiting;

@@ -7,13 +7,13 @@ import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { shouldRun } from '../../../model/owners';
-import { formatFailureCondition, type Tolerance } from '../tolerance';
+import { formatFailureCondition, type ToleranceFailures } from '../tolerance';
 
 /**
  * Finds groups that stay offline after node failures, although the cluster has enough nodes for their anti-affinity class: the remaining
  * nodes are paused, are not possible owners, or run another group of the class. Each group is reported once.
  */
-export function unsatisfiableAfter(cluster: Cluster, { conflicts }: Tolerance): readonly Finding[] {
+export function unsatisfiableAfter(cluster: Cluster, { conflicts }: ToleranceFailures): readonly Finding[] {
   if (conflicts.length === 0) return [];
   const isCounted = createOversizedClassTest(cluster);
   const reported = new Set<Group>();

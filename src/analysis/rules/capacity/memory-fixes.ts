@@ -20,7 +20,7 @@ import {
   serverMemoryGb,
 } from '../../../model/memory';
 import { findBoundary } from '../../capacity/search';
-import { runningMachines } from '../../failures/services';
+import { initiallyRunningMachines } from '../../failures/services';
 import { FailureSimulator } from '../../failures/simulator';
 import type { Progress } from '../../progress';
 import { addOwnerNode } from '../../remedies/capacity';
@@ -138,7 +138,7 @@ function isSingledOut(machine: VirtualMachine, all: readonly VirtualMachine[]): 
 export function* withMemoryFixes(design: Design, finding: Finding, lost: readonly VirtualMachine[]): Work<Finding> {
   // A comment at `tolerates` hides the finding, wherever it would move.
   if (shownSimulationFindings(design, [finding]).length === 0) return finding;
-  const running = runningMachines(design.cluster);
+  const running = initiallyRunningMachines(design.cluster);
   const largestLost = largestOf(lost);
   const tester = running.length <= maxMachines ? new ChangeTester(design) : undefined;
   let [tooLarge, reduce]: [VirtualMachine | undefined, readonly Fix[]] = [

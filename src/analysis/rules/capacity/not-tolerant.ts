@@ -17,8 +17,8 @@ import {
   toleratesPlace,
   formatFailureCondition,
   describeOtherCombinations,
-  type Shortfall,
-  type Tolerance,
+  type MemoryShortfall,
+  type ToleranceFailures,
 } from '../tolerance';
 import { withMemoryFixes } from './memory-fixes';
 
@@ -28,7 +28,7 @@ type Work = Generator<Progress, readonly Finding[], undefined>;
 export function* notTolerant(
   design: Design,
   simulator: FailureSimulator,
-  tolerance: Tolerance,
+  tolerance: ToleranceFailures,
   shown: () => readonly Finding[],
 ): Work {
   const { cluster } = design;
@@ -84,7 +84,7 @@ function describeShortfall({
   largestMb,
   hasNode,
   isRestricted,
-}: Shortfall): string {
+}: MemoryShortfall): string {
   const whose =
     faults.length === 1
       ? `the groups of ${faults[0]?.name ?? ''} need`

@@ -6,12 +6,17 @@ import { labelOf } from '../../../checks/queries/syntax';
 import type { Finding } from '../../../language/declaration';
 import type { Design } from '../../../model/design';
 import type { Progress } from '../../progress';
-import { toleratesPlace, formatFailureCondition, describeOtherCombinations, type Tolerance } from '../tolerance';
+import {
+  toleratesPlace,
+  formatFailureCondition,
+  describeOtherCombinations,
+  type ToleranceFailures,
+} from '../tolerance';
 import { withMemoryFixes } from './memory-fixes';
 
 export function* ruleMissesPlacement(
   design: Design,
-  { misses, shortfalls }: Tolerance,
+  { misses, shortfalls }: ToleranceFailures,
 ): Generator<Progress, readonly Finding[], undefined> {
   const { cluster } = design;
   const [first] = misses;

@@ -6,7 +6,7 @@ import { adviceOf } from '../../../checks/rules/quorum/advice';
 import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
-import { reasons, type DownReason } from '../../failures/reasons';
+import { downReasonTexts, type DownReason } from '../../failures/reasons';
 import type { Loss } from '../../failures/simulator';
 import type { Counterexample } from '../../tolerance/verify';
 import {
@@ -14,7 +14,7 @@ import {
   formatFailureCondition,
   isTolerant,
   describeOtherCombinations,
-  type Tolerance,
+  type ToleranceFailures,
 } from '../tolerance';
 
 /** The areas of rules whose warnings can explain a reason, if they name the service. */
@@ -49,14 +49,14 @@ function findingOf(cluster: Cluster, code: 'quorum' | 'design', all: readonly Co
     code === 'quorum'
       ? 'Give more nodes a vote, or add a node or a witness.'
       : 'Run Verify Failure Tolerance to see what happens.';
-  const message = `${formatFailureCondition(first)}, ${formatSomeNames(services)} ${services.length === 1 ? 'stays' : 'stay'} down: ${reasons[why]}.${describeOtherCombinations(others.length, 'not be survived either')} ${advice}`;
+  const message = `${formatFailureCondition(first)}, ${formatSomeNames(services)} ${services.length === 1 ? 'stays' : 'stay'} down: ${downReasonTexts[why]}.${describeOtherCombinations(others.length, 'not be survived either')} ${advice}`;
   return [analysisFinding(`${code}/not-tolerant`, { message, place })];
 }
 
 /** Reports what `hacluster verify` would find while `hacluster check` says nothing. `earlier` returns the findings of the other rules. */
 export function unexplainedFailures(
   design: Design,
-  { others }: Tolerance,
+  { others }: ToleranceFailures,
   earlier: () => readonly Finding[],
 ): readonly Finding[] {
   if (others.length === 0) return [];
@@ -89,7 +89,7 @@ export function unexplainedFailures(
 }
 
 /** Says that combinations of node failures were skipped, unless one that was checked already refutes the claim. */
-export function notVerified(cluster: Cluster, tolerance: Tolerance): readonly Finding[] {
+export function notVerified(cluster: Cluster, tolerance: ToleranceFailures): readonly Finding[] {
   const place = toleratesPlace(cluster);
   if (tolerance.isComplete || !isTolerant(tolerance) || !place) return [];
   const message = `Not every combination of ${cluster.tolerates} node failures was checked, because the design is too large for that here. Run Verify Failure Tolerance or hacluster verify.`;

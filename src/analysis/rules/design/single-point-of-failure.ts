@@ -9,11 +9,11 @@ import type { Design } from '../../../model/design';
 import { capitalised, formatList } from '../../../util/text';
 import type { FaultKind } from '../../failures/fault-kinds';
 import { devicesFailedBy } from '../../failures/faults';
-import { reasons, type DownReason } from '../../failures/reasons';
+import { downReasonTexts, type DownReason } from '../../failures/reasons';
 import type { FailureSimulator } from '../../failures/simulator';
 import type { Progress } from '../../progress';
 import { listSingleFaults, type SingleFault } from '../../tolerance/single-faults';
-import { isTolerant, type Tolerance } from '../tolerance';
+import { isTolerant, type ToleranceFailures } from '../tolerance';
 import { advisesWitness } from './not-tolerant';
 
 function waitsForFailover(lost: SingleFault['lost']): boolean {
@@ -58,7 +58,7 @@ function deviceFinding(cluster: Cluster, point: SingleFault): readonly Finding[]
     device.kind === 'switch'
       ? 'Connect its networks to a second switch.'
       : 'Provide what it serves on a second server.';
-  const message = `${describePoint(point)}, because ${reasons[why]}. ${remedy}`;
+  const message = `${describePoint(point)}, because ${downReasonTexts[why]}. ${remedy}`;
   return [singlePointFinding(message, blockHeaderOf(device))];
 }
 
@@ -74,7 +74,7 @@ function locationFinding(cluster: Cluster, why: DownReason, points: readonly Sin
         ? automaticReplicas
         : `Provide what they need outside ${element.name}.`;
   const more = others.length === 0 ? '' : ` The same applies to ${formatList(others.map(({ fault }) => fault.name))}.`;
-  const message = `${describePoint(worst)}, because ${reasons[why]}. ${remedy}${more}`;
+  const message = `${describePoint(worst)}, because ${downReasonTexts[why]}. ${remedy}${more}`;
   return [singlePointFinding(message, blockHeaderOf(element))];
 }
 
@@ -82,7 +82,7 @@ function locationFinding(cluster: Cluster, why: DownReason, points: readonly Sin
 export function* singlePointsOfFailure(
   design: Design,
   simulator: FailureSimulator,
-  tolerance: Tolerance,
+  tolerance: ToleranceFailures,
 ): Generator<Progress, readonly Finding[], undefined> {
   const { cluster } = design;
   if (cluster.nodes.all.length < 2 || simulator.services.length === 0) return [];

@@ -7,12 +7,10 @@ import type { ClusterSettings, Disk, VirtualMachine } from '../../../model/eleme
 import { disksOfMachine } from '../../../model/owners';
 import { shareHostsOf } from '../../../model/shares';
 import { formatList } from '../../../util/text';
-import { addToList } from '../../edits/text';
-import { attributeIn } from '../../edits/text';
-import { insertion, lineBreakOf } from '../../edits/text';
+import { addToList, attributeIn, insertion, lineBreakOf } from '../../edits/text';
+import { releaseName } from '../../queries/releases';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DesignRule } from '../../rule';
-import { releaseName } from '../../queries/releases';
 
 /** Finds clusters whose domain controllers are all virtual machines of the cluster itself. */
 export const domainInsideCluster: DesignRule = {

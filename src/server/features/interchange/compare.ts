@@ -34,11 +34,11 @@ import type {
   SettingGroup,
   SettingRow,
   SettingVerdict,
-  Verdict,
+  PageVerdictView,
 } from '../../../protocol/interchange';
 import { runToEnd } from '../../../util/slices';
 import { capitalised, countOf } from '../../../util/text';
-import { placed, rangeIn } from '../../lsp/edits';
+import { placedEdits, rangeIn } from '../../lsp/edits';
 import { decodeImportedText, importChosen, inputFiles, refusalOf, type ChosenImport } from './import';
 
 type Compared = Pick<CompareParams, 'files' | 'other'>;
@@ -89,7 +89,7 @@ function groupsOf(
     const isOwn = !part || part.name === name || part.name === '';
     const label = setting === undefined ? `${labelOf(element.kind)} ${part?.name ?? ''}`.trim() : labelOf(setting);
     const at = places.a && rangeIn(documents, places.a);
-    const [edit] = (adoption && placed([adoption], documents)) ?? [];
+    const [edit] = (adoption && placedEdits([adoption], documents)) ?? [];
     if (edit) edits.push(edit);
     group.rows.push({
       verdict,
@@ -144,7 +144,7 @@ function verdictOf(
   names: { readonly a: string; readonly b: string },
   incomplete: readonly string[],
   hasSameNodes: boolean,
-): Verdict {
+): PageVerdictView {
   const settings = countOf(count, 'setting');
   const [worst] = consequences;
   if (incomplete.length > 0)

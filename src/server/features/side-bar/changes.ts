@@ -13,7 +13,7 @@ import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements
 import { findGroup } from '../../../model/guest-clusters';
 import { diskSizeChoices, memoryChoices, nodeChoices } from '../../../presentation/side-bar/choices';
 import type { DesignChange, ElementChoices, PlannedChange, ChangeRefusal } from '../../../protocol/side-bar';
-import { placed, plannedFiles, type PlacedEdit, type VersionOf } from '../../lsp/edits';
+import { placedEdits, plannedFiles, type PlacedEdit, type VersionOf } from '../../lsp/edits';
 import { renameAt } from '../../lsp/rename';
 
 const notDeclared: ChangeRefusal = { refused: 'This element is no longer declared in the design.' };
@@ -138,6 +138,6 @@ export function* planChange(
   if ('refused' in edit) return edit;
   const { summary, subject } = edit;
   const added = subject && `${change.kind === 'addVirtualMachine' ? 'resource' : subject.kind}:${subject.name}`;
-  const files = plannedFiles(placed(edit.edits, design.documents) ?? [], versionOf);
+  const files = plannedFiles(placedEdits(edit.edits, design.documents) ?? [], versionOf);
   return { summary, files, element: added ?? (change.kind === 'delete' || id === '' ? undefined : id) };
 }
