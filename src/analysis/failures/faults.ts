@@ -126,6 +126,11 @@ export function isRedundant(cluster: Cluster, { kind, key }: Fault): boolean {
   return storage !== undefined && (isPool(storage) || isAssumedMirrored(cluster, storage));
 }
 
+/** Checks whether a fault is the loss of a network that has adapters. Its switches and adapters are tested in its place. */
+export function isCabledNetwork({ nodes }: Cluster, { kind, key }: Fault): boolean {
+  return kind === 'network' && nodes.all.some(({ adapterNetworks }) => adapterNetworks.has(key));
+}
+
 /** Returns the switches, adapters and servers that fail with a fault. */
 export function devicesFailedBy(cluster: Cluster, { kind, key, adapter }: Fault): readonly DeviceElement[] {
   if (kind === 'site' || kind === 'rack') return devicesIn(cluster, kind, key);

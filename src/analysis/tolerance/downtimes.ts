@@ -3,7 +3,7 @@ import type { Cluster } from '../../model/cluster';
 import { estimateAvailability, ratedFaults, type ExpectedDowntime } from '../availability/availability';
 import { faultsOf } from '../failures/faults';
 import { FailureSimulator } from '../failures/simulator';
-import { failureEffects, type EffectsRequest, type EffectsStep } from './effects';
+import { failureEffects, planEffects, type EffectsRequest, type EffectsStep } from './effects';
 
 /** The services with the most downtime first, or why there is no estimate. */
 export type Downtimes = 'no mtbf' | 'too many combinations' | readonly ExpectedDowntime[];
@@ -18,12 +18,16 @@ const maxRated = 100;
 export function* toleranceSteps(cluster: Cluster, request: EffectsRequest): Generator<ToleranceStep, void, undefined> {
   const simulator = new FailureSimulator(cluster);
   yield* failureEffects(simulator, request);
-  const rated = ratedFaults(cluster, faultsOf(cluster, request.kinds)).length;
+  // The table may offer adapters in place of all networks. The `mtbf` of such a network still counts.
+  const isOffered = planEffects(cluster, { failures: 1, kinds: ['network'] }).faults.length > 0;
+  const kinds =
+    !isOffered && request.kinds.includes('adapter') ? [...request.kinds, 'network' as const] : request.kinds;
+  const rated = ratedFaults(cluster, faultsOf(cluster, kinds)).length;
   if (rated === 0 || rated > maxRated) {
     yield { downtimes: rated === 0 ? 'no mtbf' : 'too many combinations' };
     return;
   }
-  const work = estimateAvailability(simulator, request.kinds);
+  const work = estimateAvailability(simulator, kinds);
   let step = work.next();
   for (; !step.done; step = work.next()) yield { downtimes: undefined };
   const services = step.value.subjects.filter(({ subject }) => subject.kind !== 'workload');

@@ -2,7 +2,7 @@
 import type { Cluster } from '../../model/cluster';
 import { countOfSets, setsOf, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../failures/fault-kinds';
-import { faultsOf, type Fault } from '../failures/faults';
+import { faultsOf, isCabledNetwork, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
 import type { DownReason } from '../failures/reasons';
 import { servicesOf, type Service } from '../failures/services';
@@ -59,9 +59,12 @@ function countCombinations(count: number, failures: number): number {
   return sizes.reduce((sum, size) => sum + countOfSets(count, size), 0);
 }
 
-/** Lists what will be simulated. If there are too many combinations, the kinds with the most elements only fail alone. */
+/**
+ * Lists what will be simulated, without the networks that adapters carry. If there are too many combinations, the kinds
+ * with the most elements only fail alone.
+ */
 export function planEffects(cluster: Cluster, { failures, kinds }: EffectsRequest): EffectsPlan {
-  const faults = faultsOf(cluster, kinds);
+  const faults = faultsOf(cluster, kinds).filter((fault) => !isCabledNetwork(cluster, fault));
   const together = kinds
     .map((kind) => ({ kind, count: faults.filter((one) => one.kind === kind).length }))
     .sort((one, other) => one.count - other.count);

@@ -2,7 +2,7 @@
 import type { Cluster } from '../../model/cluster';
 import type { TimedAction } from '../../run/input';
 import type { FaultKind } from '../failures/fault-kinds';
-import { elementsFailedBy, faultsOf, isRedundant, type Fault } from '../failures/faults';
+import { elementsFailedBy, faultsOf, isCabledNetwork, isRedundant, type Fault } from '../failures/faults';
 import type { Service } from '../failures/services';
 import {
   lossesOf,
@@ -39,13 +39,6 @@ export interface SingleFaults {
 
 /** A kind with more elements is only simulated on request: it would take minutes. */
 export const maxFaultsOfKind = 500;
-
-/**
- * Checks whether a fault is the loss of a network that has adapters. Its switches and adapters are tested in its place.
- */
-function isCabledNetwork({ nodes }: Cluster, { kind, key }: Fault): boolean {
-  return kind === 'network' && nodes.all.some(({ adapterNetworks }) => adapterNetworks.has(key));
-}
 
 /** Simulates each fault of some kinds alone, except for networks that adapters carry. `onOutcome` can read more from each run. */
 export function* listSingleFaults(

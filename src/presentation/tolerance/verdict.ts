@@ -128,6 +128,14 @@ function describeFailing({ plan, found }: ToleranceResults, failing: readonly Fa
   return all.length === 0 ? [] : [`${capitalised(serviceNoun(plan.services))}s stay down after ${formatList(all)}.`];
 }
 
+/** Single points of failure other than nodes are a warning: the design still survives any one node, as the side bar says. */
+function stateOf({ plan, failures }: ToleranceResults, failing: readonly FailureEffects[]): string {
+  if (failing.length === 0) return 'online';
+  const isNode = ({ kind }: Fault): boolean => kind === 'node';
+  const isOtherElement = (one: FailureEffects): boolean => faultsIn(plan, one).some((fault) => !isNode(fault));
+  return failures === 1 && plan.faults.some(isNode) && failing.every(isOtherElement) ? 'pending' : 'failed';
+}
+
 /** Returns the verdict, with what it is based on and what it leaves out. `points` are the single points of failure. */
 export function toleranceVerdict(results: ToleranceResults, points: readonly Fault[]): ToleranceTable['verdict'] {
   const { cluster, plan, found, failures, done, state } = results;
@@ -152,7 +160,7 @@ export function toleranceVerdict(results: ToleranceResults, points: readonly Fau
   ].join(' ');
   if (state === 'working' && done < plan.total) return { state: 'queued', title: 'Simulating failures…', detail };
   if (state === 'stopped' && done < plan.total) return { state: 'paused', title: 'Stopped before the end', detail };
-  return { state: failing.length === 0 ? 'online' : 'failed', title: describeTitle(results, failing, points), detail };
+  return { state: stateOf(results, failing), title: describeTitle(results, failing, points), detail };
 }
 
 const endings: Readonly<Record<ToleranceTone, readonly [one: string, many: string]>> = {

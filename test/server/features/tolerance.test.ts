@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import {
   toleranceDetailsRequest,
@@ -91,6 +92,7 @@ describe('the table of failures', () => {
       'Tied disk: Tied down',
     ]);
     expect(table.verdict.title).toBe('Does not survive the loss of HV-01');
+    expect(table.verdict.state).toBe('failed');
     expect(table.singlePoints.facts.map(({ name, text }) => `${name}: ${text}`)).toEqual([
       'SAN: all 4 VMs down',
       'HV-01: Big down',
@@ -152,6 +154,22 @@ describe('the table of failures', () => {
     const table = await verified({ failures: 2, kinds: ['node'] });
     expect(table.total).toBe(6);
     expect(table.rows.at(-1)?.section).toBe('Two failures at once');
+  });
+
+  it.each<readonly [string, Partial<VerifyToleranceParams>, string]>([
+    ['the default', {}, 'pending'],
+    ['nodes only', { kinds: ['node'] }, 'online'],
+    ['the storage only', { kinds: ['storage'] }, 'failed'],
+    ['two failures at once', { failures: 2, kinds: ['node', 'storage'] }, 'failed'],
+  ])('warns of the storage if any one node is survived: %s', async (_, choice, state) => {
+    const small = design.replace('24GB', '4GB');
+    expect((await verified(choice, small)).verdict.state).toBe(state);
+  });
+
+  it('fails switches and adapters in place of the networks that they carry', async () => {
+    const { kinds } = await verified({}, readFileSync('examples/two-switches.hacluster', 'utf8'));
+    expect(kinds.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['switch', 'adapter']));
+    expect(kinds.map(({ kind }) => kind)).not.toContain('network');
   });
 
   it('is refused for a design with errors', async () => {
