@@ -72,7 +72,7 @@ function subjectWith(services: readonly Service[], total: number, [one, many]: r
   return `${services.length === total && total > 2 && one === 'stays' ? 'All ' : ''}${formatServiceCount(services, 'VM')} ${many}`;
 }
 
-function describeResult(result: SingleFault, total: number): string {
+function describeEffects(result: SingleFault, total: number): string {
   const { lost, unprotected, untested, interrupted } = result;
   const down = [...lost.map(({ service }) => service), ...unprotected];
   if (down.length > 0)
@@ -81,6 +81,11 @@ function describeResult(result: SingleFault, total: number): string {
   if (interrupted.length === 0) return 'No outage';
   const services = interrupted.map(({ service }) => service);
   return `${subjectWith(services, total, ['is', 'are'])} back after ${formatOutage(longestInterruption(result))}`;
+}
+
+/** An outcome that needs the placement after load balancing says so, because the diagram shows the placement as written. */
+function describeResult(result: SingleFault, total: number): string {
+  return `${result.action.time_ms > 0 ? 'Worst after rebalancing: ' : ''}${describeEffects(result, total)}`;
 }
 
 function rowOf(alike: readonly SingleFault[], total: number): SingleFaultRow {
@@ -100,7 +105,7 @@ function rowOf(alike: readonly SingleFault[], total: number): SingleFaultRow {
     detail: untested
       ? describeWhyUntested(untested)
       : action.time_ms > 0
-        ? `The outcome is worst ${afterSettling}.`
+        ? `The outcome is worst ${afterSettling}: the load balancer can move virtual machines to other nodes than the diagram shows.`
         : '',
     action: formatAction(action),
   };

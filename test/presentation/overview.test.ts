@@ -1,0 +1,24 @@
+import { describe, expect, it } from 'vitest';
+import { simulateSingleFaults } from '../../src/presentation/overview';
+import { runToEnd } from '../../src/util/slices';
+import { headOf, machineGroup } from '../simulation/support';
+import { clusterOf } from '../support/design';
+
+/** Returns the texts of *If it fails* by their labels, for three virtual machines on HV-01 and none on HV-02. */
+function rowsOf(memory: string): Readonly<Record<string, string>> {
+  const machines = ['P', 'Q', 'R'].map((name) => machineGroup({ name, group: 'owner = HV-01', memory }));
+  const cluster = clusterOf([headOf({ nodes: 2, version: '2022' }), ...machines].join('\n'));
+  const { rows } = runToEnd(simulateSingleFaults(cluster)).overview;
+  return Object.fromEntries(rows.map(({ label, text }) => [label, text]));
+}
+
+describe('If it fails', () => {
+  it.each([
+    ['an empty node that stays empty', '2GB', 'HV-02', /^No outage$/],
+    ['an empty node that the load balancer fills', '9GB', 'HV-02', /^Worst after rebalancing: \w is back after/],
+    ['the node that the load balancer relieves', '9GB', 'HV-01', /^3 VMs are back after/],
+    ['the storage', '9GB', 'SAN', /^All 3 VMs stay down$/],
+  ])('says which placement an outcome needs: %s', (_, memory, label, text) => {
+    expect(rowsOf(memory)[label]).toMatch(text);
+  });
+});
