@@ -25,14 +25,14 @@ export const serviceNouns: Readonly<Record<ServiceKind, string>> = {
 
 type Kinded = Pick<Service, 'kind'>;
 
-/** Returns one noun for some services: that of their kind, `role` for virtual machines and other roles, else `service`. */
+/** Returns one noun for some services: that of their kind, or `role` if their kinds differ. */
 export function serviceNoun(services: readonly Kinded[], machineNoun = serviceNouns.virtual_machine): string {
   const [kind, ...others] = new Set(services.map((service) => service.kind));
   if (kind && others.length === 0) return kind === 'virtual_machine' ? machineNoun : serviceNouns[kind];
-  return kind && [kind, ...others].every((one) => one === 'virtual_machine' || one === 'group') ? 'role' : 'service';
+  return 'role';
 }
 
-/** Returns `3 virtual machines`, `2 roles` or `5 services`. */
+/** Returns `3 virtual machines` or `2 roles`. */
 export function formatServiceCount(services: readonly Kinded[], machineNoun?: string): string {
   return formatCount(services.length, serviceNoun(services, machineNoun));
 }

@@ -41,7 +41,7 @@ export function formatSurvives(cluster: Cluster, failures: number): string {
 
 /** Says that a design survives. */
 export function describeSurvival(cluster: Cluster, failures: number): string {
-  if (servicesOf(cluster).length === 0) return 'The design has no services yet, so it has nothing to lose.';
+  if (servicesOf(cluster).length === 0) return 'The design has no roles yet, so it has nothing to lose.';
   return `The design ${formatSurvives(cluster, failures)}.`;
 }
 
@@ -63,7 +63,7 @@ export function describeLimit(limit: CapacityLimit): string {
         ? `If ${lost} ${after.length === 1 ? 'fails' : 'fail'} ${afterSettling}`
         : `After the loss of ${lost}`;
   const name = service.kind === 'virtual_machine' ? service.name : `${serviceNouns[service.kind]} ${service.name}`;
-  const more = others > 0 && `${formatCount(others, 'other service')} would stay down too.`;
+  const more = others > 0 && `${formatCount(others, 'other role')} would stay down too.`;
   if (why !== 'memory' || nodes?.length === 0 || largestFreeMb >= needsMb)
     return paragraph(`${when}, ${name} would not run: ${downReasonTexts[why]}.`, more);
   const needs = `${name} would need ${formatMemory(needsMb - machineOverheadMb)}, and ${formatMemory(machineOverheadMb)} for Hyper-V`;

@@ -61,7 +61,7 @@ function describeOneNode({ nodes }: ReportedFailures): string {
   const slowest = nodes.reduce((one, other) => (longestInterruption(other) > longestInterruption(one) ? other : one));
   const longest = longestInterruption(slowest);
   const others = nodes.some(({ unprotected }) => unprotected.length > 0) ? 'protected ' : '';
-  if (longest === 0) return `${when}, no ${others}service is interrupted.`;
+  if (longest === 0) return `${when}, no ${others}role is interrupted.`;
   const waited = waitIn(slowest);
   const wait = waited > 0 ? `, including ${formatOutage(waited)} in which Windows waits for the node to return` : '';
   const noun = serviceNoun(nodes.flatMap(({ interrupted }) => interrupted.map(({ service }) => service)));
@@ -79,7 +79,7 @@ function describeTwoNodes(cluster: Cluster, { pairs }: ReportedFailures): readon
   }
   if (!pairs) return [];
   if (!pairs.isComplete) return ['Not every pair of nodes was tested, because the design is too large for that here.'];
-  const protectedOnly = exemptServices(cluster).length > 0 ? ' of a protected service' : '';
+  const protectedOnly = exemptServices(cluster).length > 0 ? ' of a protected role' : '';
   return [`Any two nodes can fail at once without a lasting outage${protectedOnly}.`];
 }
 
@@ -179,7 +179,7 @@ export function testsSection(cluster: Cluster, failures: ReportedFailures): Repo
     lead: `Each failure was simulated from the placement today${starts}, until nothing more changed.`,
     tables: [
       {
-        head: ['Failure', 'Services affected', 'Out of service', 'Why'],
+        head: ['Failure', 'Roles affected', 'Out of service', 'Why'],
         numbers: [1, 2],
         rows: [...rows, ...pairRows(failures)],
       },
@@ -230,7 +230,7 @@ export function singlePointsSection(cluster: Cluster, failures: ReportedFailures
     lead:
       points.length > 0
         ? 'Nothing else can take over for these. Each keeps what is named here down, at least until it is repaired.'
-        : `None: no single failure that was tested keeps a ${exempt.length > 0 ? 'protected ' : ''}service down${failures.lostAtRest.length > 0 ? ' that would run without it' : ''}.`,
+        : `None: no single failure that was tested keeps a ${exempt.length > 0 ? 'protected ' : ''}role down${failures.lostAtRest.length > 0 ? ' that would run without it' : ''}.`,
     tables: points.length > 0 ? [{ head: ['Element', 'Kind', 'Down', 'Which', 'Why'], numbers: [2], rows }] : [],
     list:
       exempt.length > 0

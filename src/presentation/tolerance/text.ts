@@ -70,7 +70,7 @@ function counterexampleLines(
   const command = ['hacluster simulate', quoted(file), ...actions.map((action) => `--at ${quoted(action)}`)].join(' ');
   const details = [
     ...lost.slice(0, maxShown),
-    ...describeRest(lost, 'service'),
+    ...describeRest(lost, 'role'),
     ...describePlacement(simulator, one),
     ...(actions.length > 0 ? [`To see it: ${command}`] : []),
   ];

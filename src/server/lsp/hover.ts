@@ -60,7 +60,7 @@ function whereTo(cluster: Cluster, path: string): string {
     case 'volume': {
       const group = groupOfDisk(cluster, found.disk);
       const volume = found.volume.path?.text ?? 'the volume with this GUID';
-      const owner = group ? `, which group ${group.name} owns` : found.disk.values.shared_volume ? ', shared' : '';
+      const owner = group ? `, which role ${group.name} owns` : found.disk.values.shared_volume ? ', shared' : '';
       return `On ${volume} of disk ${found.disk.name}${owner}.`;
     }
     case 'local': {
@@ -205,7 +205,7 @@ const ofDisk: ElementFacts = (cluster, key) => {
     storage && `on ${storage.name}${lun === undefined ? '' : `, LUN ${lun}`}`,
     disk.replica && describeReplica(disk.replica),
     paths.length > 0 ? `holds ${formatList(paths)}` : undefined,
-    group ? `in group ${group.name}` : shared ? 'Cluster Shared Volume' : clustered ? 'in no group' : 'not clustered',
+    group ? `in role ${group.name}` : shared ? 'Cluster Shared Volume' : clustered ? 'in no role' : 'not clustered',
   ];
 };
 
@@ -217,7 +217,7 @@ const ofMachine: ElementFacts = (cluster, key) => {
   return [
     withSize(memory, 'memory'),
     countOf(processors, 'processor'),
-    group ? `in group ${group.name}` : host ? `on ${host.name}, not clustered` : 'not clustered',
+    group ? `in role ${group.name}` : host ? `on ${host.name}, not clustered` : 'not clustered',
   ];
 };
 
@@ -267,7 +267,7 @@ const facts: Readonly<Record<string, ElementFacts>> = {
     const rule = cluster.affinityRules.get(key);
     return [
       rule?.values.kind && describeKind(rule.values.kind),
-      rule?.values.groups && `groups ${formatList(rule.values.groups.map(({ name }) => name))}`,
+      rule?.values.groups && `roles ${formatList(rule.values.groups.map(({ name }) => name))}`,
     ];
   },
   workload: (cluster, key) => {
@@ -291,7 +291,7 @@ const facts: Readonly<Record<string, ElementFacts>> = {
 
 const ofResource: ElementFacts = (cluster, key) => {
   const group = cluster.groups.get(cluster.resources.get(key)?.group);
-  return [group && `in group ${group.name}`];
+  return [group && `in role ${group.name}`];
 };
 
 /** Returns the most important properties of an element as short texts, for example `32 GB memory` or `12 GB free`. */

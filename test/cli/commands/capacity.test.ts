@@ -155,7 +155,7 @@ describe('hacluster capacity', () => {
       'that there is nothing to lose',
       smallDesign(2, []),
       [],
-      /^Nothing to size yet\.\nThe design has no services[^]*^7 more virtual machines of 8 GB fit/m,
+      /^Nothing to size yet\.\nThe design has no roles[^]*^7 more virtual machines of 8 GB fit/m,
     ],
     [
       'that a role needs quorum',

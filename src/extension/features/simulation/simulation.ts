@@ -99,7 +99,7 @@ export const registerSimulation: Feature = (services) => {
   const all: readonly (readonly [CommandId, string, Command])[] = [
     [commands.simulateFailover, 'simulate the failover', simulateFailover],
     [commands.runScenario, 'run the scenario', runScenario],
-    [commands.moveGroup, 'move the group', moveGroup],
+    [commands.moveGroup, 'move the role', moveGroup],
     [commands.performAction, 'simulate the action', performAction],
     [commands.injectFault, 'inject the fault', injectFault],
     [commands.branchHere, 'branch the simulation', branchHere],

@@ -136,7 +136,7 @@ function failuresView(
   });
 }
 
-const sameOutcome = 'After the failure of any one node, the same services are interrupted or stay down.';
+const sameOutcome = 'After the failure of any one node, the same roles are interrupted or stay down.';
 
 function verdictOf(
   consequences: readonly Consequence[],
@@ -164,7 +164,7 @@ function verdictOf(
       state: 'pending',
       title: `${settings} ${count === 1 ? 'differs' : 'differ'}, and so do the nodes`,
       detail:
-        'No failure of a node keeps more services down on one side. Only the nodes that both have can be compared in full.',
+        'No failure of a node keeps more roles down on one side. Only the nodes that both have can be compared in full.',
     };
   if (count === 0) return { state: 'online', title: 'No setting differs', detail: sameOutcome };
   return {

@@ -76,7 +76,7 @@ export function serveSimulation(context: ServerContext, files: FileReader): Simu
 
   const moves = createMoveService(workspace, simulations);
   requests.handle(movesRequest, 'The groups that can be moved', (params) => moves.groups(params));
-  requests.handle(moveTargetsRequest, 'The target nodes of a group', (params) => moves.targets(params));
+  requests.handle(moveTargetsRequest, 'The target nodes of a role', (params) => moves.targets(params));
 
   const runs = createTimelineService(simulations);
   requests.handle(runRequest, 'The run', (params) => runs.run(params));
