@@ -25,7 +25,7 @@ describe('verifying moves', () => {
     designFile(folder, name).change('node "RESERVE" { memory = 64GB', 'node "RESERVE" { memory = 32GB');
     await openFile(page, name);
     await runCommand(page, 'HA Cluster: Verify Moves');
-    await page.locator('.tab', { hasText: `Planning: ${name}` }).waitFor();
+    await page.locator('.tab', { hasText: 'Planning: node-in-reserve' }).waitFor();
     frame = panel(page);
     await cellOf(frame, 'RECORDS-01', 'is here').waitFor();
     await cellOf(frame, 'RECORDS-01', 'no memory').first().waitFor();
@@ -61,7 +61,7 @@ describe('verifying moves', () => {
 
   it('says that the text has changed, and tries the moves of the new one', async () => {
     const { page } = window();
-    await page.locator('.tab', { hasText: `Planning: ${name}` }).click();
+    await page.locator('.tab', { hasText: 'Planning: node-in-reserve' }).click();
     frame = panel(page);
     await cellOf(frame, 'RECORDS-01', 'no memory').first().waitFor();
     await typeOver(window(), name, { after: 'node "RESERVE" { memory = ', old: '32', text: '96' });

@@ -86,18 +86,18 @@ describe('a restart', () => {
   });
 
   it('keeps the number of failures whose tolerance was verified', async () => {
-    const frame = await show(`Planning: ${reserve}`);
+    const frame = await show('Planning: node-in-reserve');
     await frame.getByText('Two failures at once').waitFor({ timeout: restartMs });
   });
 
   it('verifies moves again', async () => {
-    const frame = await show(`Planning: ${reserve}`);
+    const frame = await show('Planning: node-in-reserve');
     await frame.getByRole('button', { name: 'Moves' }).click();
     await noMemory(frame).first().waitFor({ timeout: restartMs });
   });
 
   it('keeps the values of a capacity plan', async () => {
-    const frame = await show(`Planning: ${lab}`);
+    const frame = await show('Planning: three-node-lab');
     await frame.getByRole('heading', { name: '3 more VMs', exact: true }).first().waitFor({ timeout: restartMs });
   });
 

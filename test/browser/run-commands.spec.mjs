@@ -77,7 +77,7 @@ describe('a paused run', () => {
     const { page } = window();
     await openFile(page, other);
     await runCommand(page, 'HA Cluster: Verify Moves');
-    await page.locator('.tab.active', { hasText: `Planning: ${other}` }).waitFor();
+    await page.locator('.tab.active', { hasText: 'Planning: node-in-reserve' }).waitFor();
     const moves = panel(page);
     await moves.locator('tbody tr', { hasText: 'RECORDS-01' }).locator('td', { hasText: 'starts' }).first().click();
     await moves.getByRole('button', { name: 'Step Through' }).click();

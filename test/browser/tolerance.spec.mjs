@@ -53,7 +53,7 @@ describe('verifying the failure tolerance', () => {
     designFile(folder, name).change('node "RESERVE" { memory = 64GB', 'node "RESERVE" { memory = 32GB');
     await openFile(page, name);
     await runCommand(page, 'HA Cluster: Verify Failure Tolerance');
-    await page.locator('.tab', { hasText: `Planning: ${name}` }).waitFor();
+    await page.locator('.tab', { hasText: 'Planning: node-in-reserve' }).waitFor();
     frame = panel(page);
     await cellOf(frame, 'WARD-1', 'waits').first().waitFor();
     await frame.getByRole('heading', { name: 'Does not survive the loss of 3 of 4 nodes' }).waitFor();
@@ -85,7 +85,7 @@ describe('verifying the failure tolerance', () => {
 
   it('saves the failure as a scenario of the design, which does not outdate the table', async () => {
     const { page } = window();
-    await page.locator('.tab', { hasText: `Planning: ${name}` }).click();
+    await page.locator('.tab', { hasText: 'Planning: node-in-reserve' }).click();
     frame = panel(page);
     await cellOf(frame, 'WARD-2', 'waits').first().click();
     await frame.getByRole('heading', { name: /^WARD-2 fails: IMAGING-01 waits/ }).waitFor();

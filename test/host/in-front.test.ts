@@ -13,7 +13,7 @@ const pages = `
   hacluster.showDependencies | Diagram: front-2
   hacluster.showStorage      | Diagram: front-2
   hacluster.showPlacement    | Diagram: front-2
-  hacluster.verifyMoves      | Planning: front-2.hacluster`;
+  hacluster.verifyMoves      | Planning: front-2`;
 
 /** Commands that start a session, and their arguments in addition to the design. */
 const starts: readonly (readonly [command: string, given: readonly unknown[]])[] = [

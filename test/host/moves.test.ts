@@ -20,7 +20,7 @@ describe('verifying moves', () => {
     const [tab] = await until('the table', () =>
       tabsOf(planningPanelType).length > 0 ? tabsOf(planningPanelType) : undefined,
     );
-    assert.equal(tab?.label, 'Planning: moves.hacluster');
+    assert.equal(tab?.label, 'Planning: moves');
     assert.equal(vscode.window.activeTextEditor?.document.uri.toString(), document.uri.toString());
     await vscode.commands.executeCommand('hacluster.verifyMoves', document.uri);
     assert.equal(tabsOf(planningPanelType).length, 1);

@@ -27,6 +27,11 @@ export function fileNameOfUri(uri: vscode.Uri): string {
   return uri.path.slice(uri.path.lastIndexOf('/') + 1);
 }
 
+/** Returns the name of a design: that of its file, without the extension. */
+export function designNameOfUri(uri: vscode.Uri): string {
+  return fileNameOfUri(uri).replace(/\.hacluster$/i, '');
+}
+
 /** Reads a file with the encoding from the user's settings, like an editor. */
 async function readFile({ uri }: ReadFileParams): Promise<ReadFileResult> {
   const file = vscode.Uri.parse(uri);

@@ -14,7 +14,7 @@ import { isRecord } from '../../protocol/parse';
 import { createDisposables } from './async';
 import { commands, registerCommand, type CommandId } from './commands';
 import { sameUri } from './designs';
-import { fileNameOfUri } from './files';
+import { designNameOfUri } from './files';
 import { PageChannel, PagePanel, besideEditor, type PagePanelOptions, type PageParser } from './page-panel';
 import type { Feature, Services } from './services';
 
@@ -116,7 +116,7 @@ class PlanningTab extends PagePanel<ToPlanningTab> {
     options: Pick<PagePanelOptions, 'panel' | 'onActivity'>,
   ) {
     const uri = vscode.Uri.parse(state.uri);
-    super(services, { ...options, bundle: 'planning', title: `Planning: ${fileNameOfUri(uri)}` });
+    super(services, { ...options, bundle: 'planning', title: `Planning: ${designNameOfUri(uri)}` });
     this.uri = uri;
     this.#services = services;
     this.#pages = pages;

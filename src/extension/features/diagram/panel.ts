@@ -8,6 +8,7 @@ import type { Disposable } from '../../shared/async';
 import { commands } from '../../shared/commands';
 import { editorOf, sameUri } from '../../shared/designs';
 import { guard, UserError } from '../../shared/errors';
+import { designNameOfUri } from '../../shared/files';
 import { pageInPanel, fillPanel } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
 import { performPanelAction, type ResultDocuments, type RunControl } from './actions';
@@ -37,8 +38,8 @@ export interface PanelOwner {
   readonly closed: () => void;
 }
 
-function titleOf({ path }: vscode.Uri): string {
-  return `Diagram: ${path.slice(path.lastIndexOf('/') + 1).replace(/\.hacluster$/, '')}`;
+function titleOf(uri: vscode.Uri): string {
+  return `Diagram: ${designNameOfUri(uri)}`;
 }
 
 /** Returns the column to which the panel moves if it would cover its own text; undefined if it stays. */
