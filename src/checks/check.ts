@@ -7,11 +7,11 @@ import { runToEnd } from '../util/slices';
 import { blocksSimulation } from './codes';
 import type { DeclarationRule } from './rule';
 import { checksFor } from './rule-index';
-import { rules } from './rules';
+import { allRules } from './rules';
 import {
   checkDeclaration,
   checkedInSlices,
-  checkedOf,
+  designWithFacts,
   runDesignRules,
   declarationsInSlice,
   isPartialDesign,
@@ -46,7 +46,7 @@ export function* checkInSlices(design: Design): CheckSlices {
   return shownFindings(design, listFindings(design, unread, inDeclarations, inDesign), suppressingIn(design));
 }
 
-const declarationRules: readonly DeclarationRule[] = rules.filter((rule) => 'check' in rule);
+const declarationRules: readonly DeclarationRule[] = allRules.filter((rule) => 'check' in rule);
 
 const rulesOfMeaning = declarationRules.filter(({ code }) => blocksSimulation(code));
 
@@ -54,7 +54,7 @@ const rulesOfMeaning = declarationRules.filter(({ code }) => blocksSimulation(co
 export function blockingFindings(design: Design): readonly Finding[] {
   const isBlocking = ({ code }: Finding): boolean => blocksSimulation(code);
   if (isPartialDesign(design)) return runToEnd(checkPartialDesign(design)).filter(isBlocking);
-  const checked = checkedOf(design);
+  const checked = designWithFacts(design);
   const found = ofEach(design.bound, (bound) => {
     const own = checkDeclaration(rulesOfMeaning, bound, checked);
     return own ? [own] : [];
@@ -63,11 +63,11 @@ export function blockingFindings(design: Design): readonly Finding[] {
   return listFindings(design, unread, found, new Map()).filter(isBlocking);
 }
 
-const rulesOfParts = declarationRules.filter((rule) => rule.inParts === true);
+const rulesOfParts = declarationRules.filter((rule) => rule.runsOnPartialDesign === true);
 
 /** Checks a file that is only a part of a design, in slices. This is fast enough without reusing earlier results. */
 export function* checkPartialDesign(design: Design): CheckSlices {
-  const checked = checkedOf(design);
+  const checked = designWithFacts(design);
   const found: FindingsOfRules[] = [];
   for (const [index, bound] of design.bound.entries()) {
     const own = checkDeclaration(rulesOfParts, bound, checked);

@@ -3,7 +3,7 @@
 import type { Finding, Severity } from '../language/declaration';
 import { nearest } from '../util/text';
 import type { Found } from './rule';
-import { rules } from './rules';
+import { allRules } from './rules';
 
 /** A code under which findings are reported, with its usual severity. */
 interface FindingCode {
@@ -40,8 +40,8 @@ const analysisCodes = [
 const sharedCodes = [{ code: 'affinity/unsatisfiable', severity: 'warning' }] as const satisfies readonly FindingCode[];
 
 /** Every code that can be reported, in alphabetical order. Each has a page in docs/rules. */
-export const knownCodes: readonly FindingCode[] = [...languageCodes, ...rules, ...analysisCodes].sort((one, other) =>
-  one.code < other.code ? -1 : Number(one.code > other.code),
+export const knownCodes: readonly FindingCode[] = [...languageCodes, ...allRules, ...analysisCodes].sort(
+  (one, other) => (one.code < other.code ? -1 : Number(one.code > other.code)),
 );
 
 const severities: ReadonlyMap<string, Severity> = new Map(knownCodes.map(({ code, severity }) => [code, severity]));
@@ -54,7 +54,7 @@ export function rulePageFile(code: string): string {
 }
 
 /** Checks whether findings can have the code. */
-export function isCode(text: string): boolean {
+export function isFindingCode(text: string): boolean {
   return severities.has(text);
 }
 

@@ -6,7 +6,7 @@ import type { Fact } from './facts/fact';
 import { factNames, factTables } from './facts/facts';
 import type { FactTypes } from './facts/types';
 import type { DeclarationRule } from './rule';
-import { rules } from './rules';
+import { allRules } from './rules';
 
 /** A kind of fact, its index in `factNames`, and the step in which it is computed. */
 export interface NamedFact {
@@ -29,7 +29,7 @@ const allFacts: ApplicableChecks['facts'] = factTables.map((table, step) =>
 /** All kinds of facts, in the order of `factNames`. */
 export const namedFacts: readonly NamedFact[] = allFacts.flat();
 
-const declarationRules: readonly DeclarationRule[] = rules.filter((rule) => 'check' in rule);
+const declarationRules: readonly DeclarationRule[] = allRules.filter((rule) => 'check' in rule);
 
 const byWords = new WeakMap<WrittenWords, ApplicableChecks>();
 

@@ -13,7 +13,7 @@ interface Described {
   readonly code: string;
   readonly severity: Severity;
   /** The rule also runs for a file that is only a part of a design, because it needs nothing from other files. */
-  readonly inParts?: true;
+  readonly runsOnPartialDesign?: true;
   /** Reports each place once. Blocks that inherit a value from `defaults` all lead to the same place. */
   readonly oncePerPlace?: true;
 }

@@ -104,7 +104,7 @@ import { limit } from './rules/version/limit';
 import { notAvailable } from './rules/version/not-available';
 
 /** All rules, in the order in which their findings are listed. */
-export const rules: readonly Rule[] = [
+export const allRules: readonly Rule[] = [
   encoding,
   duplicateName,
   unresolvedReference,

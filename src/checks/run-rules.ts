@@ -9,7 +9,7 @@ import type { FactTypes, Checked } from './facts/types';
 import type { CollectedFacts } from './incremental/fact-store';
 import type { DeclarationRule, DesignRule, Found, Rule } from './rule';
 import { checksFor, namedFacts, type ApplicableChecks, type NamedFact } from './rule-index';
-import { rules } from './rules';
+import { allRules } from './rules';
 
 /** Number of declarations in a slice of a check; takes a few milliseconds. */
 export const declarationsInSlice = 100;
@@ -35,7 +35,7 @@ const commonFacts: ReadonlySet<string> = new Set<keyof FactTypes>([
  * Creates a design with facts for a single check, without recording who uses them. Each kind of fact is collected when it is first asked for;
  * a design without findings needs only some of them.
  */
-export function checkedOf(design: Design): Checked {
+export function designWithFacts(design: Design): Checked {
   return runToEnd(checkedInSlices(design, new Set()));
 }
 
@@ -94,7 +94,7 @@ export function isPartialDesign({ cluster }: Design): boolean {
 export type FindingsOfRules = ReadonlyMap<Rule, readonly Finding[]>;
 
 /** Combines what a rule found with the code and severity of the rule. */
-export function findingOf(rule: Rule, found: Found): Finding {
+export function completeFinding(rule: Rule, found: Found): Finding {
   return {
     ...found,
     code: rule.code,
@@ -117,7 +117,7 @@ export function checkDeclaration(
     findings ??= new Map();
     findings.set(
       rule,
-      found.map((one) => findingOf(rule, one)),
+      found.map((one) => completeFinding(rule, one)),
     );
   }
   return findings;
@@ -135,11 +135,11 @@ export function* runDesignRules(design: Checked): Generator<undefined, ReadonlyM
 
 /** Runs one rule that checks the whole design. */
 export function checkRule(rule: DesignRule, design: Checked): readonly Finding[] {
-  return rule.checkAll(design).map((found) => findingOf(rule, found));
+  return rule.checkAll(design).map((found) => completeFinding(rule, found));
 }
 
 /** All rules that check the whole design. */
-export const designRules: readonly DesignRule[] = rules.filter((rule) => 'checkAll' in rule);
+export const designRules: readonly DesignRule[] = allRules.filter((rule) => 'checkAll' in rule);
 
 /**
  * Lists all findings of a design: first those from reading it, then those of the rules, in the order of the rules and
@@ -153,8 +153,8 @@ export function listFindings(
 ): readonly Finding[] {
   const list = [...unread];
   const few = isPartialDesign(design);
-  for (const rule of rules) {
-    if (few && rule.inParts !== true) continue;
+  for (const rule of allRules) {
+    if (few && rule.runsOnPartialDesign !== true) continue;
     const found =
       'check' in rule ? inDeclarations.flatMap((findings) => findings.get(rule) ?? []) : (inDesign.get(rule) ?? []);
     const isFirst = rule.oncePerPlace === true ? oncePerPlace() : undefined;

@@ -7,7 +7,7 @@ import type { Block, ListValue, Value } from '../language/tree';
 import type { Design } from '../model/design';
 import type { RuleSettings } from '../model/elements';
 import { ofEach } from '../util/arrays';
-import { blocksSimulation, isSimulationCode, isCode, languageFinding, nearestCode } from './codes';
+import { blocksSimulation, isSimulationCode, isFindingCode, languageFinding, nearestCode } from './codes';
 import { isBlank, removal, removeFromList, removeStatement, startOfNextLine } from './edits/text';
 import type { Found } from './rule';
 
@@ -99,7 +99,7 @@ export function unusedSuppressions(
         .flatMap((code) => {
           const place = { declaration, span: code.span };
           const fixes = [withoutCode(declaration, suppression, code)];
-          if (!isCode(code.text)) return misspelt(code, place, fixes);
+          if (!isFindingCode(code.text)) return misspelt(code, place, fixes);
           if (blocksSimulation(code.text)) {
             const message = `${code.text} cannot be hidden: the design cannot be simulated before this error is fixed.`;
             return { message, place, fixes, faded: true as const };
@@ -164,11 +164,11 @@ function mentionsIn({ block }: RuleSettings): readonly Mention[] {
  * Returns the setting for each code in `rules`. If a code occurs twice, the first entry is used. Unknown codes, and
  * those that cannot be changed, are ignored.
  */
-export function settingsIn(rules: RuleSettings | undefined): ReadonlyMap<string, SeveritySetting> {
+export function severitySettingsIn(rules: RuleSettings | undefined): ReadonlyMap<string, SeveritySetting> {
   const found = new Map<string, SeveritySetting>();
   if (!rules) return found;
   for (const { code, setting } of mentionsIn(rules)) {
-    if (isCode(code) && !blocksSimulation(code) && !found.has(code)) found.set(code, setting);
+    if (isFindingCode(code) && !blocksSimulation(code) && !found.has(code)) found.set(code, setting);
   }
   return found;
 }
@@ -185,7 +185,7 @@ export function ineffectiveMentions(rules: RuleSettings | undefined): readonly F
     first.set(code, earlier ?? mention);
     const place: Place = { declaration: rules.declaration, span: item.span };
     const removal = removed(rules, mention);
-    if (!isCode(code)) return unknown(code, place, removal, listed);
+    if (!isFindingCode(code)) return unknown(code, place, removal, listed);
     if (blocksSimulation(code) && mention.setting !== 'error') {
       const message = `${code} is always an error and cannot be turned off or lowered: the design cannot be simulated before it is fixed.`;
       return { message, place, fixes: removal };
@@ -238,7 +238,7 @@ export function shownFindings(
     for (const one of hiding) used.add(one);
     return hiding.length === 0;
   });
-  const settings = settingsIn(rules);
+  const settings = severitySettingsIn(rules);
   return [
     ...kept,
     ...ineffectiveMentions(rules).map((found) => languageFinding('language/rule-setting', found)),
@@ -256,7 +256,7 @@ export function shownSimulationFindings(design: Design, findings: readonly Findi
     return own.length === 0 ? [] : (suppressionsAt(design, position, own) ?? []);
   });
   const hides = createSuppressionLookup(design, commented);
-  const settings = settingsIn(design.cluster.rules);
+  const settings = severitySettingsIn(design.cluster.rules);
   return findings
     .filter((finding) => hides(finding).length === 0)
     .flatMap((finding) => withSeverity(finding, settings.get(finding.code)));

@@ -24,7 +24,7 @@ import {
   parseDuration,
   parseHostAndMemory,
   hostCount,
-  kindsOf,
+  parseFaultKinds,
   parseMemory,
   parseList,
   parseNames,
@@ -132,7 +132,7 @@ function kindsOption(): Option {
   return new Option(
     '--kinds <kinds>',
     `kinds of elements that can fail, separated by commas: ${faultKinds.join(', ')}`,
-  ).argParser(kindsOf);
+  ).argParser(parseFaultKinds);
 }
 
 function addVerify(program: Command, onCall: OnCall): void {

@@ -33,7 +33,7 @@ export function parseMemory(text: string): number {
   return bytes;
 }
 
-export function kindsOf(text: string): readonly FaultKind[] {
+export function parseFaultKinds(text: string): readonly FaultKind[] {
   const words = text.split(',').map((word) => word.trim());
   const kinds = words.filter(isFaultKind);
   if (kinds.length < words.length)

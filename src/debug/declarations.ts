@@ -82,7 +82,7 @@ function indexDeclarations(cluster: Cluster): DeclarationIndex {
     return kind === 'witness' ? named('guest_cluster', guest) : undefined;
   };
   const allNamed: DeclarationIndex['allNamed'] = (name, kind) => {
-    const wanted = kind === undefined ? undefined : kindOf(kind);
+    const wanted = kind === undefined ? undefined : subjectKindOf(kind);
     const kinds = kind === undefined ? order : order.filter((one) => one === wanted);
     return name === '' ? [] : kinds.map((one) => named(one, name)).filter((one) => one !== undefined);
   };
@@ -155,7 +155,7 @@ export const kindWords: Readonly<Record<string, SubjectKind>> = {
 };
 
 /** Returns the kind for a keyword. */
-export function kindOf(word: string): SubjectKind | undefined {
+export function subjectKindOf(word: string): SubjectKind | undefined {
   return Object.hasOwn(kindWords, word) ? kindWords[word] : undefined;
 }
 
@@ -183,6 +183,6 @@ export function normalizeAddress(address: string): string {
 }
 
 /** Returns a file in the format of the protocol. Clients accept a URI instead of a path. */
-export function sourceOf(uri: string): DebugProtocol.Source {
+export function debugSourceOf(uri: string): DebugProtocol.Source {
   return { name: decoded(uri.slice(uri.lastIndexOf('/') + 1)), path: uri };
 }

@@ -15,7 +15,7 @@ import { clusterThread, textChangedEvent } from '../protocol/simulation';
 import type { TraceEvent } from '../run/trace';
 import type { RunProgress } from '../simulation/simulate';
 import type { BoundBreakpoint } from './breakpoints/breakpoints';
-import { sourceOf } from './declarations';
+import { debugSourceOf } from './declarations';
 import type { SourceLocation } from './playback';
 import { breakpointFor } from './requests/convert';
 
@@ -57,7 +57,7 @@ export function outputEvent(
 ): DebugProtocol.OutputEvent {
   const event: DebugProtocol.OutputEvent = new OutputEvent(`${text}\n`, category);
   if (at) {
-    event.body.source = sourceOf(at.uri);
+    event.body.source = debugSourceOf(at.uri);
     event.body.line = at.range.start.line + 1;
   }
   return event;

@@ -60,7 +60,7 @@ interface Loaded {
 
 const changedText = 'The design has changed since this run started. Restart to use the current design.';
 
-const otherRun =
+const savedRunDiffers =
   'This is a saved run. With the current design the events before this point are different, so no action can be added. ' +
   'Use “HA Cluster: Rerun Trace with Current Design” and add the action to that run.';
 
@@ -68,13 +68,13 @@ const savedRunEnds = 'The saved run ends here. From here on the simulation uses 
 
 /** Creates a player without a run. */
 export function createPlayer(host: SessionHost, { send, showsProgress, end }: PlayerListener): Player {
-  const { make, cancel: cancel } = createRunMaker(host, send, showsProgress);
+  const { make, cancel } = createRunMaker(host, send, showsProgress);
   const console = createConsole(send);
   let loaded: Loaded | undefined;
   let stopInfo: StopInfo | undefined;
   let isOutdated = false;
 
-  const here = (): Loaded => {
+  const requireLoaded = (): Loaded => {
     if (!loaded) throw new DebugUserError('The simulation has not been started.');
     return loaded;
   };
@@ -88,12 +88,12 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     for (const bound of loaded.breakpoints.bindTo(recording)) send(breakpointEvent(bound));
   };
   const show = (): void => {
-    const { recording, step, steps, event, state } = here().playback;
+    const { recording, step, steps, event, state } = requireLoaded().playback;
     const { design, run, history, locate } = recording;
     host.present({ design, run, history, scenario: run.input.scenario, step, steps, event, state, locate });
   };
-  const stand = (playback: Playback, next: StopInfo): void => {
-    here().playback = playback;
+  const pauseAt = (playback: Playback, next: StopInfo): void => {
+    requireLoaded().playback = playback;
     stopInfo = next;
     show();
     send(stoppedEvent(next));
@@ -103,8 +103,8 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     get current() {
       return loaded?.playback;
     },
-    playing: () => here().playback,
-    breakpoints: () => here().breakpoints,
+    playing: () => requireLoaded().playback,
+    breakpoints: () => requireLoaded().breakpoints,
     get stopInfo() {
       return stopInfo;
     },
@@ -117,7 +117,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       });
     },
     restart: (given, done) => {
-      const own = here().playback.settings;
+      const own = requireLoaded().playback.settings;
       const settings = given === undefined ? own : parseLaunch(given);
       // Restarting a branch starts only this branch, with its own settings.
       launchedBy(host, make, settings.branchOf === undefined ? settings : own, (launched) => {
@@ -129,7 +129,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       });
     },
     begin: () => {
-      const { playback } = here();
+      const { playback } = requireLoaded();
       const { settings, steps, recording } = playback;
       const at = (step: number): Playback => playbackAt(recording, settings, step);
       if (settings.noDebug) {
@@ -137,37 +137,37 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
         end();
       } else if (settings.startAt !== undefined || settings.stopOnEntry || steps === 0) {
         const first = at(settings.startAt ?? 0);
-        stand(first, { ...stopInfoAt(first, undefined), reason: 'entry' });
+        pauseAt(first, { ...stopInfoAt(first, undefined), reason: 'entry' });
       } else {
-        here().playback = at(0);
+        requireLoaded().playback = at(0);
         moveFrom('next', stepsBeforeActions(recording.run.events));
       }
     },
     move: moveFrom,
     goTo: (step, reason) => {
-      const { playback } = here();
+      const { playback } = requireLoaded();
       const next = playbackAt(playback.recording, playback.settings, step);
-      stand(next, { ...stopInfoAt(next, undefined), reason });
+      pauseAt(next, { ...stopInfoAt(next, undefined), reason });
     },
     show,
     inject: (written, done) => {
-      const { recording, settings, step, event } = here().playback;
+      const { recording, settings, step, event } = requireLoaded().playback;
       const { design, run } = recording;
       const { action, slices } = runWith(design.cluster, run, written, event?.time_ms ?? 0);
       make(slices, done, (next) => {
         // A saved run can come from another design or another version of this program. If its events so far differ from
         // those of the new run, what follows would not fit.
-        if (settings.trace !== undefined && sharedSteps(run, next) < step) throw new DebugUserError(otherRun);
+        if (settings.trace !== undefined && sharedSteps(run, next) < step) throw new DebugUserError(savedRunDiffers);
         const own = injectedEvent(next, action);
         const isNow = own?.time_ms === (event?.time_ms ?? 0);
         const consequence = isNow ? firstConsequence(next, own) : step;
         const target = isNow && settings.stopAt === 'phase' ? phaseStop(next, consequence - 1, 1) : consequence;
         load({ recording: recordingOf(design, next), settings }, target);
-        const { playback } = here();
+        const { playback } = requireLoaded();
         console.forgetAfter(step);
         if (settings.trace !== undefined) console.write({ text: savedRunEnds, category: 'important' });
         console.writeFrom(playback, step, []);
-        stand(playback, stopInfoAt(playback, undefined));
+        pauseAt(playback, stopInfoAt(playback, undefined));
         const said = own ? describeConsequences(next, own) : 'The run ends before that.';
         return settings.trace === undefined ? said : `${said}\n${savedRunEnds}`;
       });
@@ -178,7 +178,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       console.write({ text: changedText, category: 'important' });
       send(textChanged(loaded.playback.recording.design.uri));
     },
-    cancel: cancel,
+    cancel,
   };
 
   /**
@@ -186,7 +186,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
    * session. `past`: the movement starts after this number of events, if that is later than the current step.
    */
   function moveFrom(movement: Movement, past = 0): void {
-    const { playback, breakpoints } = here();
+    const { playback, breakpoints } = requireLoaded();
     const { recording, settings, step, steps } = playback;
     const direction = isBackwards(movement) ? -1 : 1;
     if (direction > 0 && step === steps && movement !== 'nextPhase') {
@@ -199,11 +199,13 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     const reached: BreakpointHit | undefined = isHit ? hit : undefined;
     const next = playbackAt(recording, settings, reached?.step ?? target);
     if (direction > 0) console.writeFrom(next, step, breakpoints.logged(step, next.step));
-    stand(next, stopInfoAt(next, reached));
+    pauseAt(next, stopInfoAt(next, reached));
   }
 }
 
-const names: Readonly<Record<BreakpointRequest['kind'], readonly [reason: StopInfo['reason'], description: string]>> = {
+const stopReasons: Readonly<
+  Record<BreakpointRequest['kind'], readonly [reason: StopInfo['reason'], description: string]>
+> = {
   line: ['breakpoint', 'Paused on breakpoint'],
   function: ['function breakpoint', 'Paused on function breakpoint'],
   data: ['data breakpoint', 'Paused on a changed value'],
@@ -222,7 +224,7 @@ export function stopInfoAt(playback: Playback, hit: BreakpointHit | undefined): 
   const first = hit?.bounds[0];
   const text = event?.text;
   if (hit && first) {
-    const [reason, description] = names[first.kind];
+    const [reason, description] = stopReasons[first.kind];
     const breakpoints = hit.bounds.map(({ id }) => id);
     return { reason, description, text: first.describe(step) ?? text, breakpoints };
   }

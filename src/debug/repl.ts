@@ -12,7 +12,7 @@ import { candidatesOf } from '../run/placements';
 import { causesOf, decisionIn, eventOf, type Subject, type TraceEvent } from '../run/trace';
 import { unique } from '../util/arrays';
 import { capitalised, formatState } from '../util/text';
-import { kindOf, kindWords, type DeclarationIndex } from './declarations';
+import { subjectKindOf, kindWords, type DeclarationIndex } from './declarations';
 import { evaluate, expressionProperties, formatValue, type ExpressionValue } from './expression/evaluate';
 import { parseExpression, type Expression } from './expression/parse';
 import { DebugUserError } from './launch';
@@ -111,14 +111,14 @@ function propertiesAfter(declarations: DeclarationIndex, line: string): readonly
   const match = /(?:([a-z_]+)[\s(]+)?(?:"([^"]+)"|([A-Za-z_][A-Za-z0-9_-]*))\)?\.$/.exec(line);
   if (!match) return undefined;
   const [, word, quoted, bare = ''] = match;
-  const kind = word !== undefined && kindOf(word) !== undefined ? word : undefined;
+  const kind = word !== undefined && subjectKindOf(word) !== undefined ? word : undefined;
   const found = declarations.allNamed(quoted ?? bare, kind).map(({ subject }) => subject.kind);
   const kinds = bare === 'cluster' ? (['cluster'] as const) : found;
   return [...new Set(kinds.flatMap(expressionProperties))].map((text) => ({ text, sort: 'property' }));
 }
 
 function namesOfKind(cluster: Cluster, declarations: DeclarationIndex, word: string): readonly ReplCompletion[] {
-  const kind = kindOf(word);
+  const kind = subjectKindOf(word);
   if (kind === undefined) return [];
   // In an expression, the name of an adapter or replica includes its place: "NIC1 on HV-01".
   const ofSlot = kind === 'adapter' || kind === 'replica' ? undefined : slots[kind.toUpperCase()];

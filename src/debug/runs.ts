@@ -110,7 +110,7 @@ function refuseInvalid(blockingErrors: readonly string[]): void {
  * Starts the run that the launch settings describe. Throws a DebugUserError if the design has errors or the settings are
  * incomplete.
  */
-export function runOf({ cluster, blockingErrors }: SimulatedDesign, settings: LaunchSettings): RunSlices {
+export function startRun({ cluster, blockingErrors }: SimulatedDesign, settings: LaunchSettings): RunSlices {
   refuseInvalid(blockingErrors);
   const input = inputFor(cluster, settings);
   refuseProblems(cluster, input);
@@ -207,7 +207,7 @@ export function createRunWork(defer: (work: () => void) => void): RunWork {
       };
       turn();
     },
-    cancel: cancel,
+    cancel,
   };
 }
 
@@ -257,7 +257,7 @@ export function launchedBy(
     done(() => ({ recording, settings }));
     return;
   }
-  make(runOf(design, settings), done, (run) => ({ recording: recordingOf(design, run), settings }));
+  make(startRun(design, settings), done, (run) => ({ recording: recordingOf(design, run), settings }));
 }
 
 /** Receives a function that returns the result, or throws if an error occurred. */

@@ -4,7 +4,7 @@ import { isBareName, writeName } from '../language/tokens';
 import { formatDuration } from '../model/duration';
 import type { Group, GuestCluster } from '../model/elements';
 import { findGroup } from '../model/guest-clusters';
-import { detailsOf } from '../run/placements';
+import { placementDetailsOf } from '../run/placements';
 import { declaredSubjects } from '../run/subjects';
 import type { Candidate, Change, DetailValue, StateProperty, Subject, SubjectKind, TraceEvent } from '../run/trace';
 import { capitalised, formatState } from '../util/text';
@@ -177,7 +177,7 @@ function detailVariable(name: string, value: DetailValue): readonly Variable[] {
 export function eventVariables(observed: ObservedStep, event: TraceEvent): ReturnType<typeof shortVariableList> {
   return shortVariableList(() => [
     ...event.changes.map((change) => changeVariable(observed, change)),
-    ...Object.entries(detailsOf(event) ?? {}).flatMap(([name, value]) => detailVariable(name, value)),
+    ...Object.entries(placementDetailsOf(event) ?? {}).flatMap(([name, value]) => detailVariable(name, value)),
   ]);
 }
 

@@ -55,7 +55,7 @@ export interface PathRoot {
 }
 
 /** Returns the drive, share or volume of a path that is on no declared disk. */
-export function rootOf(found: OffDiskPath): PathRoot {
+export function pathRootOf(found: OffDiskPath): PathRoot {
   switch (found.kind) {
     case 'share':
       return { name: `\\\\${found.server}\\${found.share}`, detail: 'file share' };
@@ -70,10 +70,10 @@ export function rootOf(found: OffDiskPath): PathRoot {
 export type FileLocation = string | PathRoot;
 
 /** Returns where a path of a group leads. */
-export function locationOf(cluster: Cluster, path: string, group: string): FileLocation {
+export function fileLocationOf(cluster: Cluster, path: string, group: string): FileLocation {
   const found = resolveInGroup(cluster, path, group);
   if (found.kind === 'volume') return found.disk.key;
-  return (found.kind === 'share' ? shareOfPath(cluster, path)?.key : undefined) ?? rootOf(found);
+  return (found.kind === 'share' ? shareOfPath(cluster, path)?.key : undefined) ?? pathRootOf(found);
 }
 
 export interface LocatedFile extends StoredFile {
@@ -84,7 +84,7 @@ export interface LocatedFile extends StoredFile {
 export function locatedFilesOf(cluster: Cluster, machine: VirtualMachine): readonly LocatedFile[] {
   return machineFilesOf(cluster, machine).map((file) => ({
     ...file,
-    location: locationOf(cluster, file.path, machine.group),
+    location: fileLocationOf(cluster, file.path, machine.group),
   }));
 }
 

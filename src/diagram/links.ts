@@ -68,7 +68,7 @@ function adapterLinks(cluster: Cluster): readonly CableLink[] {
 }
 
 /** Returns every link once. The link from a storage switch to the outside has no effect, and is left out. */
-export function linksOf(cluster: Cluster): readonly CableLink[] {
+export function cablesOf(cluster: Cluster): readonly CableLink[] {
   const { switches, servers } = cluster;
   const plugged = adaptersBySwitch(cluster);
   const forStorage = storageSwitches(cluster);

@@ -6,7 +6,7 @@ import type { Cluster } from '../model/cluster';
 import type { GuestCluster } from '../model/elements';
 import { membersOf } from '../model/guest-clusters';
 import type { ExpectationVerdict } from '../run/outcome';
-import { detailsOf } from '../run/placements';
+import { placementDetailsOf } from '../run/placements';
 import { endState, type ClusterState } from '../run/state';
 import type { Outage, Run, StateProperty, StateValue, Subject, SubjectKind, TraceEvent } from '../run/trace';
 
@@ -191,7 +191,7 @@ function judged({ text, place, passed, detail, lapsed }: ExpectationVerdict, loc
 /** Converts an event to the JSON printed by `simulate`: without changes, with the candidates of decisions. */
 export function eventToJson(event: TraceEvent): Omit<TraceEvent, 'changes' | 'placement'> {
   const { id, time_ms, kind, subject, from, to, node, cause, text } = event;
-  const details = detailsOf(event);
+  const details = placementDetailsOf(event);
   return {
     id,
     time_ms,

@@ -8,7 +8,7 @@ import { machineOverheadMb } from '../model/memory';
 import { profileFor } from '../model/profile';
 import {
   balancing,
-  quarantineShare,
+  nodesPerQuarantinedNode,
   assumptionRules,
   manualSections,
   timings,
@@ -49,7 +49,7 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
     setting('node', 'boot_time', 'start of a host'),
     {
       what: 'nodes in quarantine at the same time',
-      value: `one in ${quarantineShare}, at least one`,
+      value: `one in ${nodesPerQuarantinedNode}, at least one`,
       source: sources.computeResiliency,
     },
   ],
@@ -124,7 +124,7 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
     {
       what: 'live migration, on a network of 1 Gb/s',
       change: '`speed` in `network`',
-      value: `1 s for each ${timings.liveRate} MB, and ${timings.liveDirty * 100} % for memory that changes`,
+      value: `1 s for each ${timings.liveRate} MB, and ${timings.liveRecopyShare * 100} % for memory that changes`,
     },
     {
       what: 'virtual machines that start at the same time on a node',

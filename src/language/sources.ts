@@ -64,7 +64,7 @@ export const sources = {
     title: 'Configuring How VMs Are Moved when a Node is Drained',
     url: `${blog}/configuring-how-vms-are-moved-when-a-node-is-drained/ba-p/371848`,
   },
-  failoverOfMany: {
+  failoverWithThreeOrMoreNodes: {
     title: 'Failover behavior on clusters of three or more nodes',
     url: 'https://support.microsoft.com/kb/299631',
   },

@@ -16,7 +16,7 @@ export const witnessKinds: Readonly<Record<QuorumModel, 'disk' | 'share' | 'acco
 };
 
 /** Checks whether a text is a file share: `\\server\share`. */
-export function isShare(text: string): boolean {
+export function isSharePath(text: string): boolean {
   return text.startsWith('\\\\');
 }
 
@@ -25,7 +25,7 @@ export function isShare(text: string): boolean {
  * belong to the cluster.
  */
 export function serverOfShare(cluster: Cluster, text: string): VirtualMachine | Resource | undefined {
-  if (!isShare(text)) return undefined;
+  if (!isSharePath(text)) return undefined;
   const server = (text.slice(2).split('\\')[0] ?? '').toLowerCase();
   const names = [server, server.split('.')[0] ?? ''];
   const machine = names.map((name) => cluster.virtualMachines.get(name)).find((one) => one !== undefined);
@@ -34,7 +34,7 @@ export function serverOfShare(cluster: Cluster, text: string): VirtualMachine | 
 }
 
 /** Returns the quorum model: the declared one, or else the one that matches the witness. */
-export function modelOf(cluster: Cluster, quorum: Quorum | undefined): QuorumModel {
+export function quorumModelOf(cluster: Cluster, quorum: Quorum | undefined): QuorumModel {
   const { model, witness } = quorum?.values ?? {};
   return model ?? (witness ? modelForWitness(cluster, witness) : 'node_majority');
 }
@@ -42,7 +42,7 @@ export function modelOf(cluster: Cluster, quorum: Quorum | undefined): QuorumMod
 /** Returns the quorum model for a witness. */
 export function modelForWitness(cluster: Cluster, witness: WitnessValue): QuorumModel {
   if (cluster.disks.get(witness.key) || !witness.quoted) return 'node_and_disk_majority';
-  return isShare(witness.text) ? 'node_and_file_share_majority' : 'node_and_cloud_majority';
+  return isSharePath(witness.text) ? 'node_and_file_share_majority' : 'node_and_cloud_majority';
 }
 
 const diskModels: ReadonlySet<string | undefined> = new Set(['node_and_disk_majority', 'disk_only']);
@@ -50,7 +50,7 @@ const diskModels: ReadonlySet<string | undefined> = new Set(['node_and_disk_majo
 /** Returns the disk that is the witness. If no model is declared, a witness without quotes is a disk. */
 export function witnessDisk(quorum: Quorum): Ref | undefined {
   const { model, witness } = quorum.values;
-  if (!witness || isShare(witness.text)) return undefined;
+  if (!witness || isSharePath(witness.text)) return undefined;
   const isDisk = model === undefined ? !witness.quoted : diskModels.has(model);
   return isDisk ? { name: witness.text, key: witness.key, place: witness.place } : undefined;
 }
@@ -74,7 +74,7 @@ export interface QuorumSetup {
 
 /** Returns the quorum configuration of a cluster. Missing settings are derived from the witness. */
 export function quorumSetup(cluster: Cluster): QuorumSetup {
-  const model = modelOf(cluster, cluster.quorum);
+  const model = quorumModelOf(cluster, cluster.quorum);
   const witness = model === 'node_majority' ? undefined : cluster.quorum?.values.witness;
   const dynamic = cluster.profile.dynamicQuorum && (cluster.settings?.values.dynamic_quorum ?? true);
   const disk = witness && cluster.disks.get(witness.key);

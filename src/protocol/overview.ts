@@ -10,7 +10,7 @@ export interface DesignParams {
 
 export interface FindingRow extends ShapeFinding {
   /** Id of the element whose failure shows what the finding warns of; null if there is none. */
-  readonly fails: string | null;
+  readonly elementToFail: string | null;
   /** Whether the Network view lists it first. */
   readonly isAboutCabling: boolean;
 }
@@ -28,7 +28,7 @@ export interface SingleFaultRow {
   readonly faults: readonly { readonly kind: string; readonly name: string }[];
   readonly outcome: 'keepsRunning' | 'interrupted' | 'staysDown' | 'notTested';
   readonly text: string;
-  /** More about it; often empty. */
+  /** A longer explanation, for the tooltip; often empty. */
   readonly detail: string;
   /** The action that shows the outcome, with its time: `0s fail node HV-01`. Of several faults, the worst. */
   readonly action: string;

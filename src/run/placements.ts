@@ -146,7 +146,7 @@ export function candidatesOf({ placement, details }: Pick<TraceEvent, 'placement
 }
 
 /** Returns the details of an event as they are written, including the candidates of a decision. */
-export function detailsOf(event: TraceEvent): Readonly<Record<string, DetailValue>> | undefined {
+export function placementDetailsOf(event: TraceEvent): Readonly<Record<string, DetailValue>> | undefined {
   const { placement, details } = event;
   if (!placement) return details;
   return { trigger: placement.trigger, candidates: candidatesOf(event), ...details };

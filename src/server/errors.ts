@@ -8,7 +8,7 @@ export interface Log {
 }
 
 /** Formats an error for the log. */
-export function traceOf(error: unknown): string {
+export function stackTraceOf(error: unknown): string {
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }
 
@@ -26,7 +26,7 @@ export interface ErrorBoundary<P> {
 /** Creates the wrapper for a server. */
 export function createBoundary<P>(log: Log, subject: ErrorSubject<P>): ErrorBoundary<P> {
   const report = (what: string, params: P, error: unknown): void => {
-    log.error(`${what} for ${subject(params)}: ${traceOf(error)}`);
+    log.error(`${what} for ${subject(params)}: ${stackTraceOf(error)}`);
   };
   return {
     orElse: (what, fallback, handle) => async (params) => {

@@ -10,8 +10,8 @@ import {
   type ConnectionOptions,
 } from 'vscode-languageserver';
 import { designPattern } from '../protocol/files';
-import { traceOf } from './errors';
-import { addressOf } from './workspace/includes';
+import { stackTraceOf } from './errors';
+import { includedUriOf } from './workspace/includes';
 import type { Workspace } from './workspace/workspace';
 
 /** The error for a refused request. It is passed to `refusedMethod` as its parameters. */
@@ -78,7 +78,7 @@ export interface ClientFolders {
 /** Returns the workspace folders of a client. */
 export function foldersOf({ workspaceFolders, rootUri, rootPath }: ClientFolders): string[] {
   if (workspaceFolders && workspaceFolders.length > 0) return workspaceFolders.map(({ uri }) => uri);
-  const root = rootUri ?? (rootPath ? addressOf('file:///', rootPath) : undefined);
+  const root = rootUri ?? (rootPath ? includedUriOf('file:///', rootPath) : undefined);
   return root === undefined ? [] : [root];
 }
 
@@ -88,7 +88,7 @@ export function foldersOf({ workspaceFolders, rootUri, rootPath }: ClientFolders
  */
 export function watchFiles(connection: Connection, workspace: Workspace, client: () => ClientCapabilities): () => void {
   const report = (error: unknown): void => {
-    connection.console.error(`Watching files: ${traceOf(error)}`);
+    connection.console.error(`Watching files: ${stackTraceOf(error)}`);
   };
   connection.onDidChangeWatchedFiles(({ changes }) => {
     workspace.changedOnDisk(changes.map(({ uri }) => uri)).catch(report);

@@ -11,7 +11,7 @@ import {
 } from 'vscode-languageserver';
 import type { LayoutEngine } from '../diagram/layout/engine';
 import type { ServerOptions } from '../protocol/server';
-import { traceOf, type Log } from './errors';
+import { stackTraceOf, type Log } from './errors';
 import type { JobRunner } from './jobs/runner';
 import type { Workspace } from './workspace/workspace';
 
@@ -71,7 +71,7 @@ export class Requests {
       try {
         return await handler(params, token);
       } catch (error) {
-        this.connection.console.error(`${task} for ${this.describe(params)}: ${traceOf(error)}`);
+        this.connection.console.error(`${task} for ${this.describe(params)}: ${stackTraceOf(error)}`);
         return fail(error);
       }
     });

@@ -19,7 +19,7 @@ export const timings = {
   /** Rate of a live migration for each Gb/s of its network. */
   liveRate: 100,
   /** Share of the memory that changes during a live migration and is copied again. */
-  liveDirty: 0.2,
+  liveRecopyShare: 0.2,
   /** Pause of a virtual machine at the end of a live migration. It is not an outage. */
   livePause: 500,
   /** Interval of the quick health check if a resource uses the value of its type. */
@@ -65,7 +65,7 @@ export function isNever(ms: number): boolean {
 export const balancing = { since: '2016', interval: 1_800_000, thresholds: [0.8, 0.7, 0.6] } as const;
 
 /** At most one node in this many is in quarantine at the same time. */
-export const quarantineShare = 4;
+export const nodesPerQuarantinedNode = 4;
 
 /** First release that distributes the ownership of Cluster Shared Volumes automatically. */
 export const firstWithSpreadVolumes = '2012R2';
@@ -117,7 +117,7 @@ export type ManualSection = (typeof manualSections)[number];
 /**
  * An assumption: what the simulation does where Microsoft's documents are silent, disagree or describe a random choice.
  */
-interface Rule {
+interface AssumptionDefinition {
   readonly section: ManualSection;
   readonly text: string;
   /** The document that leaves the question open. */
@@ -184,7 +184,7 @@ export const assumptionRules = {
   'next-by-number': {
     section: 'Placement',
     text: '2008: without preferred owners Windows may choose any node; the simulation takes the next one by number.',
-    source: sources.failoverOfMany,
+    source: sources.failoverWithThreeOrMoreNodes,
   },
   'fewest-groups-tie': {
     section: 'Placement',
@@ -361,7 +361,7 @@ export const assumptionRules = {
     text: 'Microsoft publishes no figure for the convergence of an NLB cluster.',
     source: sources.nlbHeartbeats,
   },
-} as const satisfies Readonly<Record<string, Rule>>;
+} as const satisfies Readonly<Record<string, AssumptionDefinition>>;
 
 export type RuleId = keyof typeof assumptionRules;
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { limit } from '../../src/checks/rules/version/limit';
 import { generation } from '../../src/checks/rules/vm/generation';
-import { checkedOf } from '../../src/checks/run-rules';
+import { designWithFacts } from '../../src/checks/run-rules';
 import { versions, type Version } from '../../src/language/schema/version';
 import { designOf } from '../support/design';
 
@@ -111,7 +111,7 @@ function designsOf(version: Version): readonly (readonly [string, string, string
 
 /** Returns the messages about limits of the release or of the generation. */
 function messagesOf(version: Version, text: string): readonly string[] {
-  const design = checkedOf(designOf(`cluster C { version = "${version}"  tolerates = 0 }\n${text}`));
+  const design = designWithFacts(designOf(`cluster C { version = "${version}"  tolerates = 0 }\n${text}`));
   const found = design.bound.flatMap((bound) => [...limit.check(bound, design), ...generation.check(bound, design)]);
   return found.map(({ message }) => message);
 }

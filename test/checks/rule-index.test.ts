@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checksFor } from '../../src/checks/rule-index';
 import { factTables } from '../../src/checks/facts/facts';
-import { checkedOf } from '../../src/checks/run-rules';
-import { rules } from '../../src/checks/rules';
+import { designWithFacts } from '../../src/checks/run-rules';
+import { allRules } from '../../src/checks/rules';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
 import { changed, diceOf, mutationOf } from '../support/mutations';
@@ -15,11 +15,11 @@ import { ruleExamples } from '../support/rule-pages';
  * should be nothing.
  */
 function foundElsewhere(text: string): readonly string[] {
-  const design = checkedOf(readDesign([createDocument('a', text)]));
+  const design = designWithFacts(readDesign([createDocument('a', text)]));
   return design.bound.flatMap((bound) => {
     const checks = checksFor(bound);
     const applicableFacts = checks.facts.flat().map(({ name }) => name);
-    const rulesLeftOut = rules.filter((rule) => 'check' in rule && !checks.rules.includes(rule));
+    const rulesLeftOut = allRules.filter((rule) => 'check' in rule && !checks.rules.includes(rule));
     const factsLeftOut = factTables
       .flatMap((table) => Object.entries(table))
       .filter(([name]) => !applicableFacts.includes(name));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { declarationIndexOf, normalizeAddress, sourceOf } from '../../src/debug/declarations';
+import { declarationIndexOf, normalizeAddress, debugSourceOf } from '../../src/debug/declarations';
 import { readDesign } from '../../src/model/design';
 import { twoNodes } from '../server/two-nodes-2008';
 import { documentOf } from '../support/design';
@@ -28,7 +28,7 @@ describe('addresses', () => {
     ['untitled:Untitled-1', 'untitled:Untitled-1'],
     ['file:///designs/100%.hacluster', '100%.hacluster'],
   ])('%s is called %s', (uri, name) => {
-    expect(sourceOf(uri)).toEqual({ name, path: uri });
+    expect(debugSourceOf(uri)).toEqual({ name, path: uri });
   });
 });
 

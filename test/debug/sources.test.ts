@@ -2,7 +2,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { normalizeAddress } from '../../src/debug/declarations';
-import { addressOf, keyOf } from '../../src/server/workspace/includes';
+import { includedUriOf, fileKeyOf } from '../../src/server/workspace/includes';
 
 const main = 'C:\\Designs\\Köln 1\\main.hacluster';
 const shared = '\\\\server\\designs\\main.hacluster';
@@ -28,9 +28,9 @@ describe('Windows paths', () => {
   ])('in %s the file %s is resolved as Windows does', (from, named) => {
     const there = path.win32.resolve(path.win32.dirname(from), named);
     const separators = [named, named.replaceAll('\\', '/')];
-    expect(separators.map((file) => keyOf(addressOf(uriOf(from), file) ?? ''))).toEqual([
-      keyOf(uriOf(there)),
-      keyOf(uriOf(there)),
+    expect(separators.map((file) => fileKeyOf(includedUriOf(uriOf(from), file) ?? ''))).toEqual([
+      fileKeyOf(uriOf(there)),
+      fileKeyOf(uriOf(there)),
     ]);
   });
 });

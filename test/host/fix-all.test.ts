@@ -62,12 +62,11 @@ describe('the settings for findings', () => {
 describe('the code of a finding', () => {
   afterEach(closeAll);
 
-  it('leads to its page, which comes with the extension', async () => {
+  it('links to the command that opens its page', async () => {
     const { document } = await showFile('page.hacluster', withoutDisk);
     const found = await finding(document.uri, code);
     assert.ok(typeof found.code === 'object', 'The code has no link.');
-    const page = await vscode.workspace.openTextDocument(found.code.target);
-    assert.equal(page.languageId, 'markdown');
-    assert.ok(page.getText().includes(`# ${code}\n`));
+    const { scheme, path, query } = found.code.target;
+    assert.deepEqual([scheme, path, JSON.parse(query)], ['command', 'hacluster.openManual', [`rules/${code}.md`]]);
   });
 });

@@ -68,7 +68,8 @@ const properties: Readonly<Record<string, (cluster: Cluster, run: Run, lines: re
       if (subject.kind !== 'replica' || to !== 'primary') continue;
       const name = subject.name.split(' on ')[0] ?? '';
       const isForced = run.events.some((one) => one.id < id && one.text.startsWith(`force failover of ${name}`));
-      const isAsynchronous = name === 'CSV1' ? !cluster.disks.get('csv1')?.replica?.isSynchronous : subject.name.endsWith('H3');
+      const isAsynchronous =
+        name === 'CSV1' ? !cluster.disks.get('csv1')?.replica?.isSynchronous : subject.name.endsWith('H3');
       expect([subject.name, isForced || (from === 'secondary' && !isAsynchronous)]).toEqual([subject.name, true]);
     }
   },

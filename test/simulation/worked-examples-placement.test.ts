@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { finalStateToJson } from '../../src/interchange/run-json';
-import { candidatesOf, detailsOf } from '../../src/run/placements';
+import { candidatesOf, placementDetailsOf } from '../../src/run/placements';
 import type { Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
@@ -310,9 +310,9 @@ describe('worked examples of placement, storage and times', () => {
   });
 });
 
-function lastPlacement(run: Run): ReturnType<typeof detailsOf> {
+function lastPlacement(run: Run): ReturnType<typeof placementDetailsOf> {
   const event = run.events.findLast(({ kind }) => kind === 'placement');
-  return event && detailsOf(event);
+  return event && placementDetailsOf(event);
 }
 
 describe('the details of a placement decision', () => {

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { historyOf } from '../../src/run/history';
 import type { FromBranchPage, ToBranchPage } from '../../src/protocol/branch';
 import { inputOfScenario } from '../../src/run/input';
-import { differenceOf } from '../../src/server/features/branch';
+import { compareRuns } from '../../src/server/features/branch';
 import type { RunningSimulation, Simulations } from '../../src/server/features/simulation/sessions';
 import { simulate } from '../../src/simulation/simulate';
 import { headOf, machineGroup } from '../simulation/support';
@@ -49,7 +49,7 @@ function sessionAt(session: string, name: string, wanted?: number): RunningSimul
 /** Returns the message with the comparison of two sessions. */
 function compared(own: RunningSimulation, other: RunningSimulation, lead: 'own' | 'other'): ToBranchPage {
   const simulations = { presentationIn: (id: string) => (id === 'own' ? own : other) } as Simulations;
-  const difference = differenceOf(simulations, { session: 'own', other: 'other', lead });
+  const difference = compareRuns(simulations, { session: 'own', other: 'other', lead });
   if (!difference) throw new Error('Nothing to compare.');
   return { type: 'difference', names, difference };
 }

@@ -136,7 +136,7 @@ export function FindingList({ findings, view, send }: FindingsProps): VNode | nu
         {listed
           .toSorted((one, other) => rank(one) - rank(other))
           .map((finding, index) => (
-            <FindingItem key={index} finding={finding} fails={finding.fails} send={send} />
+            <FindingItem key={index} finding={finding} fails={finding.elementToFail} send={send} />
           ))}
       </ul>
       {count > listed.length && <p class="quiet">{`The Problems view lists ${count - listed.length} more.`}</p>}

@@ -3,7 +3,7 @@ import { Connectivity, hasAdapters } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Network, Server, Storage, Switch } from '../../model/elements';
 import { carriesClients, carriesHeartbeats } from '../../model/networks';
-import { isShare, quorumSetup, serverOfShare } from '../../model/quorum';
+import { isSharePath, quorumSetup, serverOfShare } from '../../model/quorum';
 import { serverNamed, shareHostsOf } from '../../model/shares';
 import { siteOf } from '../../model/sites';
 import { networksBySwitch } from '../../model/virtual-switches';
@@ -140,7 +140,7 @@ export interface MissingSites {
 export function missingSites(cluster: Cluster): MissingSites {
   const { witness, disk } = quorumSetup(cluster);
   const hasSites = new Set(cluster.nodes.all.flatMap((node) => siteOf(cluster, node) ?? [])).size > 1;
-  const isShareWitness = witness !== undefined && disk === undefined && isShare(witness);
+  const isShareWitness = witness !== undefined && disk === undefined && isSharePath(witness);
   const server = witnessServerOf(cluster);
   const isPlaced = (cluster.settings?.values.witness_site ?? (server && siteOf(cluster, server))) !== undefined;
   const isUnplaced = hasSites && isShareWitness && !isPlaced;

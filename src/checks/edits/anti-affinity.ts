@@ -7,13 +7,13 @@ import { formatList } from '../../util/text';
 import { addToList, attributeIn, attributeText, insertStatements } from './text';
 
 /** Returns the anti-affinity classes of a group. */
-export function classesOf(group: Group): readonly string[] {
+export function antiAffinityClassesOf(group: Group): readonly string[] {
   return group.values.anti_affinity_class_names ?? [];
 }
 
 /** Returns the anti-affinity classes of a group in lower case, without duplicates. */
 export function classKeysOf(group: Group): readonly string[] {
-  const classes = classesOf(group);
+  const classes = antiAffinityClassesOf(group);
   return classes.length === 0 ? classes : [...new Set(classes.map((name) => name.toLowerCase()))];
 }
 
@@ -25,13 +25,13 @@ export function putInOneClass(groups: readonly Group[], fresh: string, preferred
 }
 
 function sharedClass(groups: readonly Group[]): string | undefined {
-  const all = groups.flatMap((group) => classesOf(group));
+  const all = groups.flatMap((group) => antiAffinityClassesOf(group));
   return all.find((name, index) => all.findIndex((one) => one.toLowerCase() === name.toLowerCase()) < index);
 }
 
 /** Adds a class to a group. A group that inherits its classes from `defaults` gets a list of its own. */
 function addClass(group: Group, name: string): readonly Edit[] {
-  const classes = classesOf(group);
+  const classes = antiAffinityClassesOf(group);
   if (classes.some((one) => one.toLowerCase() === name.toLowerCase())) return [];
   const written = attributeIn(group.block, 'anti_affinity_class_names')?.value;
   if (written?.kind === 'list') return [addToList(group.declaration, written, [writeString(name)])];

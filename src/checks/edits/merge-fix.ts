@@ -13,7 +13,7 @@ import { dependencyRequires, waitsFor } from '../queries/dependencies';
 import { diskHomeOf, isBuiltIn } from '../queries/disks';
 import { filesOfResource } from '../queries/files';
 import { resolveReference, nameIndexOf } from '../queries/names';
-import { hasSyntaxErrors, isUnreadable, labelOf } from '../queries/syntax';
+import { hasSyntaxErrors, isUnreadable, blockLabelOf } from '../queries/syntax';
 import { requireAll } from './dependency';
 import { mergeGroups } from './groups';
 import { addDiskResources } from './resources';
@@ -106,7 +106,7 @@ function hostDisks(cluster: Cluster, { disk: ref }: DiskResource): readonly Disk
 function renameInScenarios(design: Checked, target: Group, sources: readonly Group[]): readonly Edit[] {
   const names = nameIndexOf(design);
   return sources.flatMap((source) => {
-    const label = labelOf(source);
+    const label = blockLabelOf(source);
     return design.facts
       .groupsNamed(source.key)
       .filter((reference) => resolveReference(names, reference)?.place.span === label.span)

@@ -16,7 +16,7 @@ import { inOrder } from '../../model/implied/group';
 import { disksNeeded, type WrittenDesign } from '../../model/implied/needs';
 import { planGroup, type PlannedMachine } from '../../model/implied/plan';
 import type { Dependency } from '../../model/values';
-import { termsOf } from '../queries/dependencies';
+import { dependencyTermsOf } from '../queries/dependencies';
 import { writeTerm } from './dependency';
 import { endWithComments, removeBlock } from './groups';
 import { addDiskResources, configurationBlock } from './resources';
@@ -182,7 +182,7 @@ function needsAll(expression: Dependency | undefined, names: readonly string[]):
   const isPlain =
     expression?.kind !== 'or' &&
     (expression?.kind !== 'and' || expression.operands.every(({ kind }) => kind === 'resource'));
-  const keys = termsOf(expression).map(({ key }) => key);
+  const keys = dependencyTermsOf(expression).map(({ key }) => key);
   const wanted = new Set(names.map((name) => name.toLowerCase()));
   return isPlain && keys.length === wanted.size && keys.every((key) => wanted.has(key));
 }
@@ -214,7 +214,7 @@ export function expandShortForm(
         configurationBlock(
           configuration.name,
           configuration.values.path?.text ?? '',
-          termsOf(configuration.values.depends_on)[0]?.name,
+          dependencyTermsOf(configuration.values.depends_on)[0]?.name,
         ),
       ];
       return [
@@ -228,7 +228,7 @@ export function expandShortForm(
 function writeLinks(machine: VirtualMachine): Edit {
   const { configuration, depends_on: dependency } = machine.values;
   const above = machine.block.items.findLast((item) => item.kind === 'attribute');
-  const terms = termsOf(dependency).map(({ name }) => writeTerm(name));
+  const terms = dependencyTermsOf(dependency).map(({ name }) => writeTerm(name));
   const statements = [
     attributeText(machine, 'configuration', writeTerm(configuration?.name ?? ''), above),
     attributeText(machine, 'depends_on', terms.join(' and '), above),

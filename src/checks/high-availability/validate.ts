@@ -10,12 +10,12 @@ import { hasSwitch } from '../../model/virtual-switches';
 import { formatList } from '../../util/text';
 import type { Checked } from '../facts/types';
 import { formatSomeNames } from '../phrases';
-import { termsOf } from '../queries/dependencies';
+import { dependencyTermsOf } from '../queries/dependencies';
 import { diskHomeOf, diskResourceKeyword } from '../queries/disks';
 import { isOwnAncestor, describeLocalDrive, managedPath } from '../queries/files';
 import { nameIndexOf } from '../queries/names';
 import { lacksInstalled } from '../queries/nodes';
-import { hasSyntaxErrors, isUnreadable, labelOf, writtenValueOf } from '../queries/syntax';
+import { hasSyntaxErrors, isUnreadable, blockLabelOf, writtenValueOf } from '../queries/syntax';
 import {
   disksOfContents,
   standaloneFilesOf,
@@ -39,7 +39,7 @@ export function validatePlan(design: Checked, machine: VirtualMachine, draft: Pl
   const checks: PlanCheck[] = [];
   const noteAt =
     (one: VirtualMachine): AddCheck =>
-    (severity, message, place = labelOf(one)) => {
+    (severity, message, place = blockLabelOf(one)) => {
       checks.push({ severity, message, place });
     };
   checkGroups(machine, draft, noteAt(machine));
@@ -86,7 +86,7 @@ function checkMachine(design: Checked, parts: MachineParts, draft: PlanDraft, ad
       `${name} has no virtual hard disk, so the folder of its configuration is unknown. Set configuration_path.`,
     );
   }
-  for (const ref of termsOf(machine.values.depends_on)) {
+  for (const ref of dependencyTermsOf(machine.values.depends_on)) {
     const provider = cluster.resources.get(ref.key);
     if (provider && !draft.groups.some((group) => group.key === provider.group)) {
       addCheck('error', `${name} depends on ${ref.name}, which will not be in its group.`, ref.place);
@@ -153,7 +153,7 @@ function checkMachineOnNodes(
       addCheck(
         'error',
         `${formatSomeNames(cutOff)} ${cutOff.length > 1 ? 'have' : 'has'} no path to disk ${disk.name}.`,
-        labelOf(disk),
+        blockLabelOf(disk),
       );
     }
   }
@@ -162,7 +162,7 @@ function checkMachineOnNodes(
     addCheck(
       'warning',
       `${formatSomeNames(small)} ${small.length > 1 ? 'do' : 'does'} not have enough memory for ${machine.name}.`,
-      labelOf(machine),
+      blockLabelOf(machine),
     );
   }
   for (const name of machine.values.virtual_switches ?? []) {
@@ -171,7 +171,7 @@ function checkMachineOnNodes(
       addCheck(
         'warning',
         `${formatSomeNames(unplugged)} ${unplugged.length > 1 ? 'have' : 'has'} no virtual switch ${name}, which ${machine.name} uses.`,
-        labelOf(machine),
+        blockLabelOf(machine),
       );
     }
   }
@@ -199,7 +199,7 @@ function checkStorage(design: Checked, machine: VirtualMachine, addCheck: AddChe
       (isOwnable
         ? whyDiskCannotJoin(design, disk)
         : (whyDiskCannotJoin(design, disk) ?? 'is not a disk that one group can own'));
-    if (fault !== undefined) addCheck('error', `Disk ${passthrough.disk.name} ${fault}.`, labelOf(passthrough));
+    if (fault !== undefined) addCheck('error', `Disk ${passthrough.disk.name} ${fault}.`, blockLabelOf(passthrough));
   }
 }
 

@@ -59,7 +59,7 @@ function createFactStore(positionOf: PositionOf): FactStore {
   return {
     get: (key) => {
       const row = rows.get(key);
-      return row ? valuesOf(row) : allTrue(counts.get(key) ?? 0);
+      return row ? factValuesOf(row) : allTrue(counts.get(key) ?? 0);
     },
     append: (bound, facts) => {
       for (const [key, value] of facts) {
@@ -229,7 +229,7 @@ function createFactRow(key: string, bound: BoundDeclaration, value: unknown, isN
 }
 
 /** Returns the facts in order. */
-export function valuesOf(row: FactRow): readonly unknown[] {
+export function factValuesOf(row: FactRow): readonly unknown[] {
   row.isRead = true;
   return row.facts;
 }

@@ -11,7 +11,7 @@ import {
 } from '../../model/elements';
 import { nearest } from '../../util/text';
 import type { Checked } from '../facts/types';
-import { dependencyRequires, termsOf } from './dependencies';
+import { dependencyRequires, dependencyTermsOf } from './dependencies';
 import { filesOfResource } from './files';
 
 /** Returns the configurations of a group that no virtual machine uses. */
@@ -93,5 +93,5 @@ function keysUsedBy(design: Checked, resource: Resource): ReadonlySet<string> {
     resolution.kind === 'volume' ? [resolution.disk.key] : [],
   );
   const handed = isVirtualMachine(resource) ? resource.passthroughDisks.map(({ disk }) => disk.key) : [];
-  return new Set([...termsOf(resource.values.depends_on).map(({ key }) => key), ...files, ...handed]);
+  return new Set([...dependencyTermsOf(resource.values.depends_on).map(({ key }) => key), ...files, ...handed]);
 }

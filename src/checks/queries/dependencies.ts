@@ -19,9 +19,9 @@ export function isAlwaysOneOf(expression: Dependency | undefined, isOne: (ref: R
 }
 
 /** Returns the names in an expression, in order. */
-export function termsOf(expression: Dependency | undefined): readonly Ref[] {
+export function dependencyTermsOf(expression: Dependency | undefined): readonly Ref[] {
   if (!expression) return [];
-  return expression.kind === 'resource' ? [expression.ref] : ofEach(expression.operands, termsOf);
+  return expression.kind === 'resource' ? [expression.ref] : ofEach(expression.operands, dependencyTermsOf);
 }
 
 /**
@@ -34,7 +34,7 @@ export function waitsFor(cluster: Cluster, resource: Resource, provider: string)
 /** Checks whether a resource depends on itself, directly or indirectly. */
 export function waitsForItself(cluster: Cluster, resource: Resource): boolean {
   if (!resource.values.depends_on) return false;
-  const terms = termsOf(resource.values.depends_on);
+  const terms = dependencyTermsOf(resource.values.depends_on);
   return leadsTo(
     cluster,
     terms.map(({ key }) => key),
@@ -50,7 +50,7 @@ function leadsTo(cluster: Cluster, resources: readonly string[], provider: strin
     if (key === provider) return true;
     if (seen.has(key)) continue;
     seen.add(key);
-    for (const ref of termsOf(cluster.resources.get(key)?.values.depends_on)) open.push(ref.key);
+    for (const ref of dependencyTermsOf(cluster.resources.get(key)?.values.depends_on)) open.push(ref.key);
   }
   return false;
 }

@@ -20,7 +20,7 @@ export function guestAndNlbClustersIn(bound: BoundDeclaration): readonly GuestOr
 }
 
 /** Returns the name for members: nodes of a guest cluster, hosts of an NLB cluster. */
-export function guestRoleOf({ kind }: GuestOrNlbCluster): 'node' | 'host' {
+export function memberNoun({ kind }: GuestOrNlbCluster): 'node' | 'host' {
   return kind === 'guest_cluster' ? 'node' : 'host';
 }
 

@@ -17,7 +17,7 @@ export function isUpAtStart({ values }: Pick<ClusterNode, 'values'>): boolean {
 }
 
 /** Returns the node that a declaration defines; undefined if an earlier one has the same name. */
-export function nodeOf(cluster: Cluster, declared: DeclaredElements['node']): ClusterNode | undefined {
+export function declaredNodeOf(cluster: Cluster, declared: DeclaredElements['node']): ClusterNode | undefined {
   const node = cluster.nodes.get(declared.key);
   return node?.block === declared.block ? node : undefined;
 }

@@ -12,7 +12,7 @@ import type { Group, GuestCluster, Quorum } from '../../model/elements';
 import { witnessDisk } from '../../model/quorum';
 import type { Ref } from '../../model/values';
 import { elementsIn } from './elements';
-import { labelOf } from './syntax';
+import { blockLabelOf } from './syntax';
 
 /** A set of elements in which names are unique. */
 export type Namespace =
@@ -41,7 +41,7 @@ export interface NameIndex {
 }
 
 /** An element with a name and a place. */
-export type LabeledElement = Parameters<typeof labelOf>[0] & {
+export type LabeledElement = Parameters<typeof blockLabelOf>[0] & {
   readonly name: string;
   readonly key: string;
   readonly kind: string;
@@ -51,10 +51,10 @@ export type LabeledElement = Parameters<typeof labelOf>[0] & {
 };
 
 /** Returns the name of an element. For a disk resource, the spelling of the disk is used. */
-export function nameOf({ disks }: Cluster, element: LabeledElement): DeclaredName {
+export function declaredNameOf({ disks }: Cluster, element: LabeledElement): DeclaredName {
   const { name, key, kind, group = '', isImplied = false } = element;
   const disk = diskKinds.has(kind) ? disks.get(key) : undefined;
-  return { name: disk?.name ?? name, key, place: labelOf(element), kind, inGroup: group !== '', isImplied };
+  return { name: disk?.name ?? name, key, place: blockLabelOf(element), kind, inGroup: group !== '', isImplied };
 }
 
 const diskKinds: ReadonlySet<string> = new Set(['physical_disk', 'storage_class']);
@@ -105,7 +105,7 @@ export function nameIndexOf({ cluster }: Design): NameIndex {
     all: (namespace) => allNames(cluster, namespace),
     find: (namespace, key) => {
       const found = firstNamed(cluster, namespace, key);
-      return found && nameOf(cluster, found);
+      return found && declaredNameOf(cluster, found);
     },
     spelling: (namespace, key) => spellingIn(cluster, namespace, key),
   };
@@ -125,7 +125,7 @@ function spellingIn(cluster: Cluster, namespace: Namespace, key: string): string
   }
   const isDisk = namespace === 'resource' && cluster.diskResources.spelling(key) !== undefined;
   const resource = isDisk ? cluster.resources.get(key) : undefined;
-  return resource ? nameOf(cluster, resource).name : found;
+  return resource ? declaredNameOf(cluster, resource).name : found;
 }
 
 /** Returns the elements of a namespace in one declaration. */
@@ -150,7 +150,7 @@ function makeNames(cluster: Cluster, namespace: Namespace): readonly DeclaredNam
   const { all }: Collection<LabeledElement> = cluster[collections[namespace]];
   const guests = namespace === 'group' ? cluster.guestClusters.all.flatMap((guest) => guest.groups) : [];
   const elements = [...all, ...guests];
-  return elements.map((element) => nameOf(cluster, element));
+  return elements.map((element) => declaredNameOf(cluster, element));
 }
 
 /** The spelling of a name, and the keyword of its declaration. */

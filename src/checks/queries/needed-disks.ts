@@ -18,7 +18,7 @@ import type { Found } from '../rule';
 import { dependencyRequires, waitsFor } from './dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn } from './disks';
 import { filesOfResource } from './files';
-import { blockHeaderOf, hasSyntaxErrors, isUnreadable, labelOf } from './syntax';
+import { blockHeaderOf, hasSyntaxErrors, isUnreadable, blockLabelOf } from './syntax';
 
 type Stored = VirtualMachine | VirtualMachineConfiguration;
 
@@ -77,7 +77,7 @@ function disksUsed(design: Checked, resource: Stored): ReadonlyMap<Disk, Cluster
 
 function useOf(use: ClusteredFile | PassthroughDisk, disk: Disk, resource: Stored): Related {
   if ('path' in use) return { place: use.path.place, message: `${use.path.text} is on ${disk.name}.` };
-  return { place: labelOf(use), message: `${disk.name} is a pass-through disk of ${resource.name}.` };
+  return { place: blockLabelOf(use), message: `${disk.name} is a pass-through disk of ${resource.name}.` };
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, ClusterSettings, GuestCluster, Quorum } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import { profileFor, type QuorumModel, type VersionProfile } from '../../model/profile';
-import { modelOf, witnessKinds } from '../../model/quorum';
+import { quorumModelOf, witnessKinds } from '../../model/quorum';
 import { siteOf } from '../../model/sites';
 import { attributeIn } from '../edits/text';
 import { elementsIn } from './elements';
@@ -49,7 +49,7 @@ function hostScope(cluster: Cluster, element: ClusterSettings & { readonly quoru
     element,
     isHost: true,
     quorum: element.quorum,
-    model: modelOf(cluster, element.quorum),
+    model: quorumModelOf(cluster, element.quorum),
     profile: cluster.profile,
     nodes: nodes.length,
     voters: nodes.filter(({ values }) => values.node_weight > 0).length,
@@ -66,7 +66,7 @@ function guestScope(cluster: Cluster, element: GuestCluster): QuorumScope {
     element,
     isHost: false,
     quorum: element.quorum,
-    model: modelOf(cluster, element.quorum),
+    model: quorumModelOf(cluster, element.quorum),
     profile,
     nodes: members,
     voters: members,

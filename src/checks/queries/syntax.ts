@@ -19,7 +19,7 @@ export function blockHeaderOf({ block, declaration }: Written): Place {
 }
 
 /** Returns the label of a block, or its keyword if it has no label. */
-export function labelOf({ block, declaration }: Written): Place {
+export function blockLabelOf({ block, declaration }: Written): Place {
   return { declaration, span: (block.label ?? block.keyword).span };
 }
 

@@ -2,7 +2,7 @@
 
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
 import { fixAll, type AppliedFix } from '../../checks/fix';
-import { rules } from '../../checks/rules';
+import { allRules } from '../../checks/rules';
 import { formatList, nearest } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type FixCall } from '../call';
 import {
@@ -19,10 +19,10 @@ import { notRunOutcome } from './common';
 const readingAreas = /^(?:language|version)\//;
 
 function refuseUnknownRule(code: string | undefined): void {
-  if (code === undefined || readingAreas.test(code) || rules.some((rule) => rule.code === code)) return;
+  if (code === undefined || readingAreas.test(code) || allRules.some((rule) => rule.code === code)) return;
   const meant = nearest(
     code,
-    rules.map((rule) => rule.code),
+    allRules.map((rule) => rule.code),
   );
   throw new UsageError(
     `unknown rule '${code}'. ${meant === undefined ? "'hacluster check' shows the code of each finding in brackets." : `Did you mean '${meant}'?`}`,

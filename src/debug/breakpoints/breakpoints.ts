@@ -5,7 +5,7 @@ import type { Subject } from '../../run/trace';
 import { evaluate, formatValue, isTrue } from '../expression/evaluate';
 import { parseExpression } from '../expression/parse';
 import type { Recording } from '../playback';
-import { dataTargetOf, describeWatched, filterOf, stepsOf, watchedAt, type WatchTarget } from './targets';
+import { dataTargetOf, describeWatched, exceptionFilterOf, watchedSteps, watchedAt, type WatchTarget } from './targets';
 
 /** A step at which breakpoints stop, and these breakpoints. */
 export interface BreakpointHit {
@@ -128,7 +128,7 @@ interface Aim {
 type Aimed = Aim | { readonly problem: string };
 
 function atWatched(recording: Recording, watched: WatchTarget): Aim {
-  return { watched, line: undefined, steps: stepsOf(recording, watched) };
+  return { watched, line: undefined, steps: watchedSteps(recording, watched) };
 }
 
 function aimOf(recording: Recording, request: BreakpointRequest): Aimed {
@@ -152,7 +152,7 @@ function aimOf(recording: Recording, request: BreakpointRequest): Aimed {
       return atWatched(recording, { kind: 'thing', ...point });
     }
     case 'filter': {
-      const filter = filterOf(request.filter);
+      const filter = exceptionFilterOf(request.filter);
       if (!filter) return { problem: `“${request.filter}” is not a known breakpoint filter.` };
       const troubles = filter.find(recording).filter(({ step }) => step > 0);
       const steps = [...new Set(troubles.map(({ step }) => step))].sort((one, other) => one - other);

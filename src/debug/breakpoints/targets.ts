@@ -6,7 +6,7 @@ import type { Cluster } from '../../model/cluster';
 import { allGroups } from '../../model/guest-clusters';
 import { countWhile } from '../../run/columns';
 import type { StateProperty, Subject, TraceEvent } from '../../run/trace';
-import { headerOf, kindOf } from '../declarations';
+import { headerOf, subjectKindOf } from '../declarations';
 import { isStateProperty } from '../expression/evaluate';
 import type { Recording, SimulatedDesign } from '../playback';
 
@@ -36,7 +36,7 @@ export function dataTargetOf(id: string): DataTarget | undefined {
   const fields: readonly unknown[] = parts;
   const [word, name, property, cluster] = fields;
   if (typeof word !== 'string' || typeof name !== 'string') return undefined;
-  const kind = kindOf(word);
+  const kind = subjectKindOf(word);
   if (kind === undefined) return undefined;
   const subject = { kind, name, ...(typeof cluster === 'string' && { cluster }) };
   if (property === null) return { subject, property: undefined };
@@ -122,7 +122,7 @@ export const filters: readonly Filter[] = [
 ];
 
 /** Returns the filter with an id. */
-export function filterOf(id: string): Filter | undefined {
+export function exceptionFilterOf(id: string): Filter | undefined {
   return filters.find((filter) => filter.id === id);
 }
 
@@ -211,7 +211,7 @@ function steps({ run, history, actionPlace }: Recording, watched: WatchTarget): 
 }
 
 /** Returns the steps at which the watched event happens, in ascending order. */
-export function stepsOf(recording: Recording, watched: WatchTarget): readonly number[] {
+export function watchedSteps(recording: Recording, watched: WatchTarget): readonly number[] {
   const last = recording.run.events.length;
   return steps(recording, watched).filter((step) => step > 0 && step <= last);
 }

@@ -9,7 +9,7 @@ import type { ClusterState } from '../../run/state';
 import { freeMemory } from '../../run/subjects';
 import type { StateProperty, StateValue, Subject, SubjectKind } from '../../run/trace';
 import { formatState, nearest } from '../../util/text';
-import { kindOf, type DeclarationIndex } from '../declarations';
+import { subjectKindOf, type DeclarationIndex } from '../declarations';
 import { isStateWord, type ComparisonOperator, type Expression } from './parse';
 
 /** The value of an expression, or an error message. */
@@ -52,7 +52,7 @@ function nameValue(observed: ObservedStep, { of, name, quoted }: Name): Evaluate
   const found = elementNamed(observed, name, of);
   if (found) return { value: found };
   if (of === undefined && (quoted || isStateWord(name))) return { value: textValue(name) };
-  const kind = of === undefined ? 'element' : (kindOf(of) ?? of).replaceAll('_', ' ');
+  const kind = of === undefined ? 'element' : (subjectKindOf(of) ?? of).replaceAll('_', ' ');
   const like = nearest(name, declarations.names);
   const hint = like === undefined ? '' : ` Did you mean “${like}”?`;
   return { problem: `The design has no ${kind} “${name}”.${hint}` };

@@ -2,7 +2,7 @@
 
 import { expectedStates } from '../../language/schema/actions';
 import { bytesOf, millisecondsOf } from '../../language/schema/units';
-import { kindOf } from '../declarations';
+import { subjectKindOf } from '../declarations';
 
 const comparisons: Readonly<Record<string, ComparisonOperator>> = {
   '==': '==',
@@ -124,7 +124,7 @@ const joining: ReadonlySet<string> = new Set(['and', 'or', 'not']);
 /** Parses `VM2`, `group VM2` or `group("VM2")`. If no name follows, the word for a kind is itself a name. */
 function readName(reader: Reader, text: string): Expression {
   const bare: Expression = { kind: 'name', of: undefined, name: text, quoted: false };
-  if (kindOf(text) === undefined) return bare;
+  if (subjectKindOf(text) === undefined) return bare;
   if (reader.takes('(')) {
     const name = reader.take();
     if (name.kind !== 'name' && name.kind !== 'string') throw expected(`The name of a ${text}`, name);
@@ -139,7 +139,7 @@ function readName(reader: Reader, text: string): Expression {
 /** Parses an expression of the Watch view, the debug console or a breakpoint condition. Never throws. */
 export function parseExpression(text: string): ParsedExpression {
   const cannot = `“${text.trim()}” cannot be read`;
-  const tokens = tokensOf(text);
+  const tokens = tokenizeExpression(text);
   if ('bad' in tokens) {
     const why = tokens.bad === '"' ? 'the second quote mark is missing' : `“${tokens.bad}” is not expected here`;
     return { problem: `${cannot}: ${why}.` };
@@ -176,7 +176,9 @@ const pieces =
  * Splits an expression into tokens, followed by one of kind `end`. If a character is invalid, returns that character
  * and its offset.
  */
-export function tokensOf(text: string): readonly ExpressionToken[] | { readonly bad: string; readonly at: number } {
+export function tokenizeExpression(
+  text: string,
+): readonly ExpressionToken[] | { readonly bad: string; readonly at: number } {
   const tokens: ExpressionToken[] = [];
   let at = 0;
   while (at < text.length) {

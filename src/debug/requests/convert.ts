@@ -6,7 +6,7 @@ import { formatTime } from '../../model/duration';
 import { isRecord } from '../../protocol/parse';
 import type { TraceEvent } from '../../run/trace';
 import type { BoundBreakpoint, BreakpointOptions } from '../breakpoints/breakpoints';
-import { sourceOf } from '../declarations';
+import { debugSourceOf } from '../declarations';
 import type { Recording } from '../playback';
 import type { VariableList, Variable } from '../variables';
 
@@ -17,35 +17,35 @@ export type VariableHandles = Handles<VariableList>;
 export type RequestFields = Readonly<Record<string, unknown>>;
 
 /** Returns a number from the arguments; 0 if it is missing, which has the same meaning in the protocol. */
-export function numberIn(fields: RequestFields, name: string): number {
+export function numberArgument(fields: RequestFields, name: string): number {
   const value = fields[name];
   return typeof value === 'number' ? value : 0;
 }
 
 /** Returns a text from the arguments; undefined if it is missing or empty. */
-export function textIn(fields: RequestFields, name: string): string | undefined {
+export function textArgument(fields: RequestFields, name: string): string | undefined {
   const value = fields[name];
   return typeof value === 'string' && value !== '' ? value : undefined;
 }
 
 /** Returns the objects in a list from the arguments. */
-export function listIn(fields: RequestFields, name: string): readonly RequestFields[] {
+export function listArgument(fields: RequestFields, name: string): readonly RequestFields[] {
   const value = fields[name];
   return Array.isArray(value) ? value.filter(isRecord) : [];
 }
 
 /** Returns the path or URI of the file in a request; empty if there is none. */
-export function sourceIn(fields: RequestFields): string {
+export function sourceArgument(fields: RequestFields): string {
   const source = fields['source'];
-  return isRecord(source) ? (textIn(source, 'path') ?? '') : '';
+  return isRecord(source) ? (textArgument(source, 'path') ?? '') : '';
 }
 
 /** Returns the settings of a breakpoint, apart from its position. */
 export function breakpointOptionsIn(fields: RequestFields): BreakpointOptions {
   return {
-    condition: textIn(fields, 'condition'),
-    hitCondition: textIn(fields, 'hitCondition'),
-    logMessage: textIn(fields, 'logMessage'),
+    condition: textArgument(fields, 'condition'),
+    hitCondition: textArgument(fields, 'hitCondition'),
+    logMessage: textArgument(fields, 'logMessage'),
   };
 }
 
@@ -55,14 +55,14 @@ export function breakpointFor({ id, line, verified, message }: BoundBreakpoint):
 }
 
 /** Creates the stack frame of an event. Without an event, that of the position before the first one. */
-export function frameOf({ locate }: Recording, event: TraceEvent | undefined): DebugProtocol.StackFrame {
+export function stackFrameOf({ locate }: Recording, event: TraceEvent | undefined): DebugProtocol.StackFrame {
   const at = locate(event);
   return {
     id: event?.id ?? 0,
     name: event ? `${formatTime(event.time_ms)}  ${event.text}` : 'Before the first event',
     line: at ? at.range.start.line + 1 : 0,
     column: at ? at.range.start.character + 1 : 0,
-    ...(at ? { source: sourceOf(at.uri) } : { presentationHint: 'subtle' as const }),
+    ...(at ? { source: debugSourceOf(at.uri) } : { presentationHint: 'subtle' as const }),
   };
 }
 
@@ -94,8 +94,8 @@ export function variableFor(
 
 /** Returns the requested part of a list. */
 export function page<T>(all: readonly T[], fields: RequestFields, startName: string, countName: string): readonly T[] {
-  const start = numberIn(fields, startName);
-  const count = numberIn(fields, countName);
+  const start = numberArgument(fields, startName);
+  const count = numberArgument(fields, countName);
   return all.slice(start, count > 0 ? start + count : undefined);
 }
 

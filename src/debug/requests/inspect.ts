@@ -18,14 +18,14 @@ import { completionsOf, evaluateInConsole, hoveredElement, isAction, explainStat
 import { noVariables, scopesOf } from '../variables';
 import {
   breakpointFor,
-  frameOf,
-  listIn,
-  numberIn,
+  stackFrameOf,
+  listArgument,
+  numberArgument,
   referenceTo,
   page,
   breakpointOptionsIn,
-  sourceIn,
-  textIn,
+  sourceArgument,
+  textArgument,
   variableFor,
   type RequestFields,
 } from './convert';
@@ -45,7 +45,7 @@ function inject({ player }: RequestContext, action: string, reply: DebugReply, b
 
 function evaluate(context: RequestContext, fields: RequestFields, reply: DebugReply): void {
   const { player, offered } = context;
-  const written = textIn(fields, 'expression') ?? '';
+  const written = textArgument(fields, 'expression') ?? '';
   if (fields['context'] === 'repl' && isAction(written)) {
     inject(context, written, reply, (result) => ({ result, variablesReference: 0 }));
     return;
@@ -60,7 +60,7 @@ function evaluate(context: RequestContext, fields: RequestFields, reply: DebugRe
   reply(() => {
     const playback = player.playing();
     // In the stack frame of an event, names without an element refer to properties of the event's subject.
-    const event = eventOf(playback.recording.run.events, numberIn(fields, 'frameId'));
+    const event = eventOf(playback.recording.run.events, numberArgument(fields, 'frameId'));
     const { result, lines } = evaluateInConsole(playback, written, event?.subject);
     return { body: { result, ...referenceTo(offered, lines) } };
   });
@@ -68,9 +68,9 @@ function evaluate(context: RequestContext, fields: RequestFields, reply: DebugRe
 
 /** Returns the line in the debug console up to the cursor. Columns count from 1. */
 function lineIn(fields: RequestFields): string {
-  const text = textIn(fields, 'text') ?? '';
-  const line = text.split('\n')[Math.max(0, numberIn(fields, 'line') - 1)] ?? text;
-  return line.slice(0, Math.max(0, numberIn(fields, 'column') - 1));
+  const text = textArgument(fields, 'text') ?? '';
+  const line = text.split('\n')[Math.max(0, numberArgument(fields, 'line') - 1)] ?? text;
+  return line.slice(0, Math.max(0, numberArgument(fields, 'column') - 1));
 }
 
 /** Handles requests about a run: evaluate expressions, explain states, and add actions. */
@@ -89,9 +89,9 @@ export function replHandlers(context: RequestContext): Handlers {
       },
       why: (fields) => {
         const line = fields['line'];
-        const source = textIn(fields, 'source');
+        const source = textArgument(fields, 'source');
         const pointed = source !== undefined && typeof line === 'number' ? { source, line } : undefined;
-        return { body: explainState(player.playing(), textIn(fields, 'subject'), pointed) };
+        return { body: explainState(player.playing(), textArgument(fields, 'subject'), pointed) };
       },
     },
     deferred: {
@@ -99,7 +99,7 @@ export function replHandlers(context: RequestContext): Handlers {
         evaluate(context, fields, reply);
       },
       inject: (fields, reply) => {
-        const action = textIn(fields, 'action');
+        const action = textArgument(fields, 'action');
         if (action === undefined) throw new DebugUserError('Enter an action, such as “fail node HostB”.');
         inject(context, action, reply, (text) => ({ text }));
       },
@@ -114,12 +114,12 @@ export function variableHandlers({ player, offered }: RequestContext): Handlers 
       stackTrace: (fields) => {
         const { chain, recording } = player.playing();
         const events: readonly (TraceEvent | undefined)[] = chain.length > 0 ? chain : [undefined];
-        const stackFrames = page(events, fields, 'startFrame', 'levels').map((event) => frameOf(recording, event));
+        const stackFrames = page(events, fields, 'startFrame', 'levels').map((event) => stackFrameOf(recording, event));
         return { body: { stackFrames, totalFrames: events.length } };
       },
       scopes: (fields) => {
         const { recording, step } = player.playing();
-        const event = eventOf(recording.run.events, numberIn(fields, 'frameId'));
+        const event = eventOf(recording.run.events, numberArgument(fields, 'frameId'));
         const scopes = scopesOf(recording, step, event).map(({ name, lines, isLazy }): DebugProtocol.Scope => {
           // Do not even count the rows: a lazy section is only computed when the user expands it.
           const own = isLazy ? { variablesReference: offered.create(lines) } : referenceTo(offered, lines);
@@ -128,9 +128,9 @@ export function variableHandlers({ player, offered }: RequestContext): Handlers 
         return { body: { scopes } };
       },
       variables: (fields) => {
-        const lines = offered.get(numberIn(fields, 'variablesReference'), noVariables);
-        const count = numberIn(fields, 'count');
-        const shown = lines.list(numberIn(fields, 'start'), count > 0 ? count : undefined);
+        const lines = offered.get(numberArgument(fields, 'variablesReference'), noVariables);
+        const count = numberArgument(fields, 'count');
+        const shown = lines.list(numberArgument(fields, 'start'), count > 0 ? count : undefined);
         return { body: { variables: shown.map((variable) => variableFor(offered, variable)) } };
       },
     },
@@ -156,8 +156,8 @@ function dataTargetNamed({ declarations, design }: Recording, text: string): Dat
 }
 
 function pointIn({ player, offered }: RequestContext, fields: RequestFields): DataTarget | undefined {
-  const name = textIn(fields, 'name') ?? '';
-  const lines = offered.get(numberIn(fields, 'variablesReference'), noVariables);
+  const name = textArgument(fields, 'name') ?? '';
+  const lines = offered.get(numberArgument(fields, 'variablesReference'), noVariables);
   const listed = lines.list(0, undefined).find((variable) => variable.name === name);
   return listed?.point ?? (listed ? undefined : dataTargetNamed(player.playing().recording, name));
 }
@@ -168,8 +168,8 @@ function filtersIn(fields: RequestFields): readonly BreakpointRequest[] {
   const none = breakpointOptionsIn({});
   return [
     ...plain.map((filter): BreakpointRequest => ({ kind: 'filter', filter, ...none })),
-    ...listIn(fields, 'filterOptions').map((one): BreakpointRequest => {
-      return { kind: 'filter', filter: textIn(one, 'filterId') ?? '', ...breakpointOptionsIn(one) };
+    ...listArgument(fields, 'filterOptions').map((one): BreakpointRequest => {
+      return { kind: 'filter', filter: textArgument(one, 'filterId') ?? '', ...breakpointOptionsIn(one) };
     }),
   ];
 }
@@ -182,21 +182,21 @@ export function breakpointHandlers(context: RequestContext): Handlers {
   return {
     atOnce: {
       setBreakpoints: (fields) => {
-        const source = sourceIn(fields);
-        const wanted = listIn(fields, 'breakpoints').map((one): BreakpointRequest => {
-          return { kind: 'line', source, line: numberIn(one, 'line') - 1, ...breakpointOptionsIn(one) };
+        const source = sourceArgument(fields);
+        const wanted = listArgument(fields, 'breakpoints').map((one): BreakpointRequest => {
+          return { kind: 'line', source, line: numberArgument(one, 'line') - 1, ...breakpointOptionsIn(one) };
         });
         return set(`lines of ${source}`, wanted);
       },
       setFunctionBreakpoints: (fields) => {
-        const wanted = listIn(fields, 'breakpoints').map((one): BreakpointRequest => {
-          return { kind: 'function', name: textIn(one, 'name') ?? '', ...breakpointOptionsIn(one) };
+        const wanted = listArgument(fields, 'breakpoints').map((one): BreakpointRequest => {
+          return { kind: 'function', name: textArgument(one, 'name') ?? '', ...breakpointOptionsIn(one) };
         });
         return set('functions', wanted);
       },
       setDataBreakpoints: (fields) => {
-        const wanted = listIn(fields, 'breakpoints').map((one): BreakpointRequest => {
-          return { kind: 'data', dataId: textIn(one, 'dataId') ?? '', ...breakpointOptionsIn(one) };
+        const wanted = listArgument(fields, 'breakpoints').map((one): BreakpointRequest => {
+          return { kind: 'data', dataId: textArgument(one, 'dataId') ?? '', ...breakpointOptionsIn(one) };
         });
         return set('data', wanted);
       },
@@ -213,7 +213,7 @@ export function breakpointHandlers(context: RequestContext): Handlers {
         return { body };
       },
       exceptionInfo: () => {
-        const { stopInfo: stopInfo } = player;
+        const { stopInfo } = player;
         if (stopInfo?.reason !== 'exception') throw new DebugUserError('The simulation is not paused at a problem.');
         const text = stopInfo.text ?? '';
         const [exceptionId = ''] = text.split(': ');
@@ -225,9 +225,9 @@ export function breakpointHandlers(context: RequestContext): Handlers {
         return { body };
       },
       breakpointLocations: (fields) => {
-        const first = numberIn(fields, 'line') - 1;
-        const last = Math.max(first, numberIn(fields, 'endLine') - 1);
-        const lines = breakpointLines(player.playing().recording, sourceIn(fields), first, last);
+        const first = numberArgument(fields, 'line') - 1;
+        const last = Math.max(first, numberArgument(fields, 'endLine') - 1);
+        const lines = breakpointLines(player.playing().recording, sourceArgument(fields), first, last);
         return { body: { breakpoints: lines.map((line) => ({ line: line + 1 })) } };
       },
     },

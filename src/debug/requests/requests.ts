@@ -4,11 +4,11 @@ import type { DebugProtocol } from '@vscode/debugprotocol';
 import { isRecord } from '../../protocol/parse';
 import { clusterThread } from '../../protocol/simulation';
 import { countUpTo } from '../../run/history';
-import { filters, stepsOf, watchedAt } from '../breakpoints/targets';
+import { filters, watchedSteps, watchedAt } from '../breakpoints/targets';
 import { DebugUserError } from '../launch';
 import type { Playback } from '../playback';
 import { movements, type Movement } from '../stepping';
-import { frameOf, numberIn, sourceIn, textIn, type RequestFields } from './convert';
+import { stackFrameOf, numberArgument, sourceArgument, textArgument, type RequestFields } from './convert';
 import type { DebugAnswer, DebugReply, Handlers, RequestContext } from './handler';
 import { breakpointHandlers, replHandlers, variableHandlers } from './inspect';
 
@@ -78,7 +78,7 @@ export function lifecycleHandlers(context: RequestContext): Handlers {
       }),
       cancel: (fields) => {
         // Only requests with a progress notification can be canceled; the others have been answered already.
-        if (textIn(fields, 'progressId') !== undefined) player.cancel();
+        if (textArgument(fields, 'progressId') !== undefined) player.cancel();
         return {};
       },
       terminate: () => ({ then: end }),
@@ -114,14 +114,14 @@ const maxTargets = 20;
 
 /** Returns the events at a line: first those after the current step, then those before it, the nearest first. */
 function targetsAt({ recording, step }: Playback, fields: RequestFields): readonly DebugProtocol.GotoTarget[] {
-  const line = numberIn(fields, 'line');
-  const found = watchedAt(recording, sourceIn(fields), line - 1);
+  const line = numberArgument(fields, 'line');
+  const found = watchedAt(recording, sourceArgument(fields), line - 1);
   if (!found) return [];
-  const steps = stepsOf(recording, found.watched);
+  const steps = watchedSteps(recording, found.watched);
   const here = countUpTo(steps, step);
   return [...steps.slice(here), ...steps.slice(0, here).toReversed()].slice(0, maxTargets).map((id) => {
     const event = recording.run.events[id - 1];
-    return { id, label: frameOf(recording, event).name, line };
+    return { id, label: stackFrameOf(recording, event).name, line };
   });
 }
 
@@ -159,7 +159,7 @@ export function steppingHandlers({ player }: RequestContext): Handlers {
       // A run never moves on its own, so there is nothing to pause.
       pause: () => going(player.playing().step, 'pause'),
       gotoTargets: (fields) => ({ body: { targets: targetsAt(player.playing(), fields) } }),
-      goto: (fields) => going(numberIn(fields, 'targetId')),
+      goto: (fields) => going(numberArgument(fields, 'targetId')),
       goToStep: (fields) => going(stepIn(fields)),
       show: () => ({
         then: () => {

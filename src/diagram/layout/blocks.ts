@@ -5,7 +5,7 @@
 
 import type { Box } from '../diagram';
 import type { Tree } from '../paint/tree';
-import { naturalWidth, setText, type Card, type CardText } from './card';
+import { naturalWidth, layOutText, type Card, type CardText } from './card';
 
 export interface Point {
   readonly x: number;
@@ -62,14 +62,14 @@ export function space(width: number, height: number): LayoutBlock {
 
 /** A card of a given width, as high as its text. */
 export function cardBlock(card: Card, width: number, marks: readonly Tree[] = []): LayoutBlock {
-  const text = setText(card, width);
+  const text = layOutText(card, width);
   const { height } = text;
   return { width, height, place: (canvas, x, y) => canvas.cards.push({ ...card, x, y, width, height, text, marks }) };
 }
 
 /** A card that grows to the height of its neighbors, with its text in the middle. */
 export function stretchedCard(card: Card, width: number): LayoutBlock {
-  const own = setText(card, width);
+  const own = layOutText(card, width);
   const place: LayoutBlock['place'] = (canvas, x, y, height = own.height) => {
     const text = { ...own, top: Math.floor((height - own.height) / 2) };
     canvas.cards.push({ ...card, x, y, width, height, text, marks: [] });
@@ -194,7 +194,7 @@ export function frame(
   content: LayoutBlock,
   { inset = padding, reserved = 0 } = {},
 ): LayoutBlock {
-  const text = setText(card, width, reserved);
+  const text = layOutText(card, width, reserved);
   const own = text.height + (content.height > 0 ? content.height + inset : 0);
   return {
     width,

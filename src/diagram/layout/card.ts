@@ -117,7 +117,7 @@ export function wordWidth(card: Card): number {
 }
 
 /** Sets the text of a card to a width. `reserved`: px at the right that something else uses. */
-export function setText(card: Card, width: number, reserved = 0): CardText {
+export function layOutText(card: Card, width: number, reserved = 0): CardText {
   const { name, detail = '', detailPlace = 'auto' } = card;
   const [left, right, oneLine] = metrics[card.style ?? 'card'];
   const available = width - left - right - reserved;

@@ -14,7 +14,14 @@ import { joinDetails } from '../labels';
 import { clusterSection } from './cluster-needs';
 import { dependencyGraphOf, type DependencyGraph, type DependencyUnit } from './dependency-graph';
 import { isUniform, unitsAtStep, mergedCard, mergeUnits, type UnitAtStep } from './dependency-merging';
-import { cardNode, frameNode, gateOf, graphBlock, type DrawnVertex, type Emphasis } from './dependency-nodes';
+import {
+  cardNode,
+  frameNode,
+  dependencyOperatorOf,
+  graphBlock,
+  type DrawnVertex,
+  type Emphasis,
+} from './dependency-nodes';
 import {
   describeSelection,
   isRole,
@@ -106,7 +113,7 @@ function drawnOf(
     const vertex = { id, card: mergedCard(entry, input), needs: redirect(needs, id) };
     // A gate would be wrong for members that need different elements.
     const isAnd = isUniform(entry) && members.every(({ unit }) => !unit.hasAlternatives);
-    return { ...vertex, gate: isAnd ? gateOf(vertex) : undefined };
+    return { ...vertex, gate: isAnd ? dependencyOperatorOf(vertex) : undefined };
   };
   const drawn = entries.map((entry): Drawn => {
     if (entry.toggle) return { entry, vertices: [merged(entry)] };
@@ -120,7 +127,7 @@ function drawnOf(
     const shown = verticesOf(unit, input).filter(({ card }) => hasWorkloads || card?.kind !== 'workload');
     const vertices = shown.map(({ card, ...vertex }): DrawnVertex => {
       const needs = redirect(vertex.needs, vertex.id);
-      const gate = gateOf({ ...vertex, card, needs: vertex.enough === undefined ? needs : vertex.needs });
+      const gate = dependencyOperatorOf({ ...vertex, card, needs: vertex.enough === undefined ? needs : vertex.needs });
       if (!card || users === 0) return { ...vertex, card, needs, gate };
       const detail = `${describeShare(users, roles)} ${verbFor(users)} it`;
       return { ...vertex, card: { ...card, detail, description: card.detail }, needs, gate };

@@ -21,7 +21,7 @@ import { majorityOf } from '../../model/quorum';
 import type { Dependency } from '../../model/values';
 import { networksBySwitch, ofClients } from '../../model/virtual-switches';
 import { frameOrCardId, isOneCard } from '../anchors';
-import { locationOf, locationsOfMachine, type FileLocation, type PathRoot } from '../files';
+import { fileLocationOf, locationsOfMachine, type FileLocation, type PathRoot } from '../files';
 import { ids, machineId, machineClusterId, machineClustersOf, type MachineCluster } from '../ids';
 import { roleElementsOf } from './roles';
 
@@ -86,7 +86,7 @@ export function impliedNeedsOf(cluster: Cluster, resource: Resource): readonly S
   if (isDiskResource(resource)) return storageOf(cluster, cluster.disks.get(resource.disk.key));
   if (resource.kind === 'ip_address') return present(networkOfAddress(cluster, resource));
   if (resource.kind === 'file_share' && resource.values.path) {
-    const location = locationOf(cluster, resource.values.path.text, resource.group);
+    const location = fileLocationOf(cluster, resource.values.path.text, resource.group);
     return typeof location === 'string' ? present(sharedAt(cluster, location, resource.group)) : [];
   }
   if (!isVirtualMachine(resource)) return [];

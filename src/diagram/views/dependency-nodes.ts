@@ -31,7 +31,7 @@ function arrowsOf({ id, needs }: Vertex, emphasisOf: Emphasis): readonly Arrow[]
 }
 
 /** Returns the name of the fork of a vertex; undefined if it has none. */
-export function gateOf({ card, needs, enough = needs.length }: Vertex): string | undefined {
+export function dependencyOperatorOf({ card, needs, enough = needs.length }: Vertex): string | undefined {
   if (card && (needs.length < 2 || card.style === 'frame')) return undefined;
   return enough === needs.length ? 'AND' : enough === 1 ? 'OR' : `${enough} OF ${needs.length}`;
 }

@@ -7,7 +7,7 @@ import { mergeAlike, type MergedEntry } from '../filter/merge';
 import { deviceId, ids } from '../ids';
 import { cardBlock, cardGap, columnsFor, grid, padding, stretchedCard, type LayoutBlock } from '../layout/blocks';
 import type { Socket } from '../layout/cables';
-import { nameWidth, setText, type Card } from '../layout/card';
+import { nameWidth, layOutText, type Card } from '../layout/card';
 import { networkNames } from '../links';
 import { formatNameRange, joinDetails } from '../labels';
 import { elementCard } from './elements';
@@ -174,7 +174,7 @@ export function nodeBox(entry: MergedEntry<NodeWithRoles>, cabling: Cabling, inp
     const lower = adapterRows(lowerCards, inner, 'bottom');
     const columns = columnsFor(roleCards.length, inner, Math.max(minRoleWidth, names), cardGap);
     const list = grid(roleCards, { width: inner, columns, gap: cardGap }, cardBlock);
-    const text = { ...setText(title, width), top: upperCards.length === 0 ? 0 : padding + upper.block.height };
+    const text = { ...layOutText(title, width), top: upperCards.length === 0 ? 0 : padding + upper.block.height };
     const listTop = text.top + text.height;
     const least = [list, lower.block].reduce((sum, { height }) => sum + (height > 0 ? height + padding : 0), listTop);
     const place: LayoutBlock['place'] = (canvas, x, y, height = least) => {

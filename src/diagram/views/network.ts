@@ -29,7 +29,7 @@ import {
   adaptersBySwitch,
   cabledStorages,
   linkEndId,
-  linksOf,
+  cablesOf,
   networkNames,
   storageSwitches,
   type CableLink,
@@ -247,7 +247,7 @@ export function networkView(input: ViewInput): View {
   const entries = mergeCabledAlike(hosts, Math.max(maxUnmerged, fitting), input);
   const unfolded = entries.filter(({ toggle }) => toggle?.unfolded === true);
   const nodes = entries.filter((entry) => !unfolded.includes(entry)).map((entry) => nodeBox(entry, cabling, input));
-  const links = linksOf(cluster);
+  const links = cablesOf(cluster);
   // The cables of merged nodes other than the first find no socket, and are not drawn.
   const cables: readonly Cable[] = [
     ...links.map((link) => ({

@@ -220,7 +220,7 @@ export function stateDetail(
   return look && look.glyph !== 'online' ? { detail: look.word, detailColor: look.role } : undefined;
 }
 
-function describe({ group, machines, kind }: RoleInfo, cluster: Cluster): string {
+function formatRoleDetail({ group, machines, kind }: RoleInfo, cluster: Cluster): string {
   const bytes = machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0);
   if (machines.some((machine) => isDomainController(cluster, machine))) return 'domain controller';
   if (kind === 'availability_group') return 'primary replica';
@@ -264,7 +264,7 @@ export function roleCard({ id, members, toggle }: MergedEntry<Role>, cluster: Cl
       kind,
       name,
       description,
-      ...(change ?? { detail: describe(first.info, cluster) }),
+      ...(change ?? { detail: formatRoleDetail(first.info, cluster) }),
     };
   }
   const noun = roleNoun(members);

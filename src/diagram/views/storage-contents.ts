@@ -9,7 +9,7 @@ import {
   inTreeOrder,
   locatedFilesOf,
   locationKey,
-  locationOf,
+  fileLocationOf,
   locationsOfMachine,
   type FileLocation,
   type LocatedFile,
@@ -29,7 +29,7 @@ export function locationsOf(cluster: Cluster, { group, machines }: RoleInfo): re
   for (const resource of group?.resources ?? []) {
     if (isDiskResource(resource)) found.push(resource.disk.key);
     if (resource.kind === 'file_share' && resource.values.path)
-      found.push(locationOf(cluster, resource.values.path.text, resource.group));
+      found.push(fileLocationOf(cluster, resource.values.path.text, resource.group));
   }
   for (const machine of machines)
     for (const one of locationsOfMachine(cluster, machine)) if (!found.includes(one)) found.push(one);
@@ -92,7 +92,7 @@ export function mountPointsOf(cluster: Cluster): ReadonlyMap<string, readonly Di
 }
 
 /** Returns what is on a disk or in another place, given the roles that use it. */
-export function contentsOf(
+export function diskContentsOf(
   key: string,
   disk: Disk | undefined,
   users: readonly Role[],
@@ -105,7 +105,7 @@ export function contentsOf(
     .flatMap(({ info }) => info.group?.resources ?? [])
     .flatMap((resource) => {
       const path = resource.kind === 'file_share' ? resource.values.path?.text : undefined;
-      if (path === undefined || locationKey(locationOf(cluster, path, resource.group)) !== key) return [];
+      if (path === undefined || locationKey(fileLocationOf(cluster, path, resource.group)) !== key) return [];
       const id = ids.resource(resource.name);
       return [{ ...plainContent(id, 'file_share', path, `file share ${resource.name}`), id: `share:${id}` }];
     });

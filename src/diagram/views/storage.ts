@@ -7,7 +7,7 @@ import { locationKey, type PathRoot } from '../files';
 import { mergeAlike, type MergedEntry } from '../filter/merge';
 import { formatNameRange, joinDetails, formatBytes, formatUsage } from '../labels';
 import { cardBlock, cardGrid, frame, stack, type LayoutBlock } from '../layout/blocks';
-import { naturalWidth, setText, type Card } from '../layout/card';
+import { naturalWidth, layOutText, type Card } from '../layout/card';
 import { legend, type LegendItem } from '../layout/legend';
 import { filledBox, pathRing, stroke } from '../paint/marks';
 import {
@@ -24,7 +24,7 @@ import { diskReplicaCards } from './replicas';
 import { roleCard, roleKey, roleNoun, roleOf, rolesOf, stateDetail, type Role } from './roles';
 import { describePaths, listedCells, matrixCells, type StorageColumns, type StorageRow } from './storage-cells';
 import { columnHeads, matrixInset, storageColumnsOf } from './storage-columns';
-import { contentList, contentsOf, countContents, locationsOf, mountPointsOf } from './storage-contents';
+import { contentList, diskContentsOf, countContents, locationsOf, mountPointsOf } from './storage-contents';
 
 /** All sizes are in px. */
 const rowGap = 5;
@@ -86,7 +86,7 @@ function roleList(
 function rowBlock(
   title: Card,
   row: StorageRow,
-  contents: ReturnType<typeof contentsOf>,
+  contents: ReturnType<typeof diskContentsOf>,
   width: number,
   matrix: Matrix,
 ): LayoutBlock {
@@ -106,7 +106,7 @@ function rowBlock(
   };
   const linkWidth = canUnfold ? naturalWidth(link) : 0;
   const card: Card = { ...title, bold: true, description: joinDetails(title.description, describePaths(row, input)) };
-  const text = setText(card, width, linkWidth);
+  const text = layOutText(card, width, linkWidth);
   const isHead = title.toggle?.unfolded === true || (row.storage === undefined && row.users.length === 0);
   const cells = isHead ? undefined : columns ? matrixCells(row, columns, input) : listedCells(row, width, input);
   const inner = width - 2 * matrixInset;
@@ -163,7 +163,7 @@ function diskRow(
     };
     return rowBlock(title, row, [], width, matrix);
   }
-  const contents = contentsOf(disk.key, disk, users, mountPoints.get(disk.key) ?? [], input.cluster);
+  const contents = diskContentsOf(disk.key, disk, users, mountPoints.get(disk.key) ?? [], input.cluster);
   const detail = describeDisk(
     first,
     contents.reduce((sum, { bytes }) => sum + bytes, 0),
@@ -219,7 +219,7 @@ function rootsFrame(roots: readonly PathRoot[], matrix: Matrix): LayoutBlock | u
     ({ id, members, toggle }) => {
       const [{ name, detail, key }] = members;
       const users = [...new Set(members.flatMap((one) => matrix.users.get(one.key) ?? []))];
-      const contents = toggle ? [] : contentsOf(key, undefined, users, [], input.cluster);
+      const contents = toggle ? [] : diskContentsOf(key, undefined, users, [], input.cluster);
       const title: Card = {
         id,
         toggle,

@@ -6,7 +6,7 @@ import { languageId } from '../../protocol/server';
 import { stepNotification } from '../../protocol/simulation';
 import { createDisposables, latestOnly } from '../shared/async';
 import { commands } from '../shared/commands';
-import { messageOf } from '../shared/errors';
+import { errorMessageOf } from '../shared/errors';
 import { PagePanel, besideEditor, type PageParser } from '../shared/page-panel';
 import type { Feature, Services } from '../shared/services';
 
@@ -51,7 +51,7 @@ class BranchPanel extends PagePanel<ToBranchPage> {
         show({ type: 'difference', names, difference });
       } catch (error) {
         log.error(`Comparing two runs of ${this.uri.toString()}:`, error instanceof Error ? error : String(error));
-        show({ type: 'failed', message: messageOf(error) });
+        show({ type: 'failed', message: errorMessageOf(error) });
       }
     });
 

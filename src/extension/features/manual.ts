@@ -3,7 +3,7 @@
 import * as vscode from 'vscode';
 import { commands, registerCommand } from '../shared/commands';
 import { createDisposables } from '../shared/async';
-import { manualFolder, manualOf, rulePageScheme, showMarkdown } from '../shared/manual';
+import { manualFolder, manualFolderOf, rulePageScheme, showMarkdown } from '../shared/manual';
 import type { Feature } from '../shared/services';
 
 /** The pages of the manual to select from. */
@@ -46,7 +46,7 @@ export const registerManual: Feature = ({ extensionUri, log, server }) => {
       const chosen = typeof given === 'string' ? given : await choosePage();
       if (chosen === undefined) return;
       const [page = '', fragment = ''] = chosen.split('#');
-      await showMarkdown(vscode.Uri.joinPath(manualOf(extensionUri), page).with({ fragment }));
+      await showMarkdown(vscode.Uri.joinPath(manualFolderOf(extensionUri), page).with({ fragment }));
     }),
   );
   disposables.add(

@@ -13,7 +13,7 @@ import {
 } from '../../protocol/moves';
 import { isPosition } from '../../protocol/parse';
 import { commands } from '../shared/commands';
-import { UserError, guard, messageOf } from '../shared/errors';
+import { UserError, guard, errorMessageOf } from '../shared/errors';
 import { parsePlace, placeHandler, type PageParser } from '../shared/page-panel';
 import type { PlanningPage } from '../shared/planning-tab';
 
@@ -65,7 +65,7 @@ export const movesPage: PlanningPage<ToMovesPage> = ({ log, server }, { uri, cha
       else begin({ type: 'table', table: result.table });
     } catch (error) {
       log.error(`Moves of ${uri.toString()}:`, error instanceof Error ? error : String(error));
-      begin({ type: 'failed', message: messageOf(error) });
+      begin({ type: 'failed', message: errorMessageOf(error) });
     }
   };
   const detailsOf = async (row: number, column: number): Promise<MoveDetails | null> =>

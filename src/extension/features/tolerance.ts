@@ -16,7 +16,7 @@ import {
 } from '../../protocol/tolerance';
 import { commands } from '../shared/commands';
 import { revealLine } from '../shared/designs';
-import { UserError, guard, messageOf } from '../shared/errors';
+import { UserError, guard, errorMessageOf } from '../shared/errors';
 import { parsePlace, placeHandler, type PageParser } from '../shared/page-panel';
 import type { PlanningPage } from '../shared/planning-tab';
 
@@ -94,7 +94,7 @@ export const tolerancePage: PlanningPage<ToTolerancePage> = ({ log, server }, { 
       else show({ type: 'table', table: result.table });
     } catch (error) {
       log.error(`Failure tolerance of ${uri.toString()}:`, error instanceof Error ? error : String(error));
-      show({ type: 'failed', message: messageOf(error) });
+      show({ type: 'failed', message: errorMessageOf(error) });
     }
   };
   const detailsOf = async ({ row, column }: ToleranceCellAt): Promise<ToleranceDetails | null> =>

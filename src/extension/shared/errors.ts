@@ -10,7 +10,7 @@ export class UserError extends Error {
 const showLog = 'Show Log';
 
 /** Returns the message of an error. */
-export function messageOf(error: unknown): string {
+export function errorMessageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
@@ -21,7 +21,7 @@ function report(log: vscode.LogOutputChannel, what: string, error: unknown): voi
     return;
   }
   log.error(`Could not ${what}:`, error instanceof Error ? error : String(error));
-  void vscode.window.showErrorMessage(`Could not ${what}: ${messageOf(error)}`, showLog).then((choice) => {
+  void vscode.window.showErrorMessage(`Could not ${what}: ${errorMessageOf(error)}`, showLog).then((choice) => {
     if (choice === showLog) log.show();
   });
 }

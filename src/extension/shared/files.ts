@@ -13,7 +13,7 @@ import {
 } from '../../protocol/files';
 import { describeTooLarge, sizeLimitOf } from '../../util/limits';
 import type { Disposable } from './async';
-import { messageOf } from './errors';
+import { errorMessageOf } from './errors';
 
 /** Messages for common errors of file systems. */
 const reasons: Readonly<Record<string, string>> = {
@@ -42,7 +42,7 @@ async function readFile({ uri }: ReadFileParams): Promise<ReadFileResult> {
     return { text: await vscode.workspace.decode(await vscode.workspace.fs.readFile(file), { uri: file }) };
   } catch (error) {
     const code = error instanceof vscode.FileSystemError ? error.code : '';
-    return { missing: reasons[code] ?? `${messageOf(error)}.` };
+    return { missing: reasons[code] ?? `${errorMessageOf(error)}.` };
   }
 }
 

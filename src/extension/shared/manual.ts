@@ -15,14 +15,14 @@ export function manualFolder(extensionUri: vscode.Uri): vscode.Uri {
  * Returns the URI with which links to the manual begin. In a browser, the extension can be on a web server, and such
  * links would leave the editor. The pages then have a URI scheme of their own.
  */
-export function manualOf(extensionUri: vscode.Uri): vscode.Uri {
+export function manualFolderOf(extensionUri: vscode.Uri): vscode.Uri {
   const isOnServer = ['http', 'https'].includes(extensionUri.scheme);
   return isOnServer ? vscode.Uri.from({ scheme: rulePageScheme, path: '/' }) : manualFolder(extensionUri);
 }
 
 /** Returns the URI with which links to rule pages begin. */
 export function rulePagesOf(extensionUri: vscode.Uri): vscode.Uri {
-  return vscode.Uri.joinPath(manualOf(extensionUri), 'rules');
+  return vscode.Uri.joinPath(manualFolderOf(extensionUri), 'rules');
 }
 
 /** Shows a Markdown file rendered, beside the design. */

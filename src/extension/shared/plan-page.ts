@@ -17,7 +17,7 @@ import {
 import { languageId } from '../../protocol/server';
 import { commands } from './commands';
 import { applyFiles, revealLine, sameUri } from './designs';
-import { UserError, guard, messageOf } from './errors';
+import { UserError, guard, errorMessageOf } from './errors';
 import type { PageParser } from './page-panel';
 import type { PlanningPage } from './planning-tab';
 import { saveBeside } from './save';
@@ -119,7 +119,7 @@ export function planPage(options: PlanPageOptions): PlanningPage<ToPlanPage> {
         if (own !== newest) return;
         log.error(`The plan for ${address}:`, error instanceof Error ? error : String(error));
         isCurrent = false;
-        finish({ type: 'refused', message: messageOf(error) });
+        finish({ type: 'refused', message: errorMessageOf(error) });
       }
     };
     const noteEdit = (): void => {

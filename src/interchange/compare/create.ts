@@ -20,7 +20,7 @@ import {
 } from '../export/powershell/groups';
 import { initialParameters, resourceTypeOf } from '../export/powershell/parameters';
 import {
-  defaultOf,
+  defaultSettingOf,
   hashtable,
   isStorageSpace,
   newVolume,
@@ -133,7 +133,7 @@ function resourceSettings(resource: Resource, group: Group, target: Target, orig
     isMachine && dependency?.kind === 'resource' ? undefined : realDependencies(resource, group, origin);
   // RetryPeriodOnFailure must never be below RestartPeriod.
   const last =
-    retry >= Number(defaultOf(resource.kind, 'restart_period', design.version))
+    retry >= Number(defaultSettingOf(resource.kind, 'restart_period', design.version))
       ? 'RestartPeriod'
       : 'RetryPeriodOnFailure';
   const nodes = setsOwners(design, group, resource, 'possible_owners') ? owners?.map(({ name }) => name) : undefined;

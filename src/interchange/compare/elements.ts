@@ -18,7 +18,7 @@ import {
   type VirtualMachine,
 } from '../../model/elements';
 import { shouldRun } from '../../model/owners';
-import { modelOf } from '../../model/quorum';
+import { quorumModelOf } from '../../model/quorum';
 
 /** An element of a design with its effective values and the elements in it. */
 export interface ComparedElement {
@@ -69,7 +69,7 @@ function elementOf(
 function quorumOf(cluster: Cluster, quorum: Quorum | undefined): ComparedElement {
   const values = {
     witness: quorum?.values.witness,
-    model: modelOf(cluster, quorum),
+    model: quorumModelOf(cluster, quorum),
     local_account: quorum?.values.local_account,
   };
   const implied = quorum?.values.model === undefined ? new Set(['model']) : none;

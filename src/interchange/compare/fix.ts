@@ -7,7 +7,7 @@ import { hasAssumedName } from '../export/powershell/groups';
 import { diskSharingParameters } from '../export/powershell/machines';
 import { isIpv6, statedParameters } from '../export/powershell/parameters';
 import { quorumChange } from '../export/powershell/quorum';
-import { hashtable, propertyAttributes, propertyOf } from '../export/powershell/settings';
+import { hashtable, propertyAttributes, clusterPropertyOf } from '../export/powershell/settings';
 import { literal, literals } from '../export/powershell/text';
 import {
   addByHand,
@@ -177,7 +177,7 @@ function settingFix(
   const own = new Map(Object.entries(propertyAttributes)).get(kind) ?? propertyAttributes.resource;
   if (!isParameter && !own.includes(setting)) return resourceFix(deviation, setting, object);
   // Whether the release has the property is checked for all fixes together.
-  const property = propertyOf(kind, setting, values[setting], versions.at(-1) ?? design.version);
+  const property = clusterPropertyOf(kind, setting, values[setting], versions.at(-1) ?? design.version);
   if (!property) return undefined;
   return isParameter
     ? setParameters(object, hashtable([property]) ?? '')

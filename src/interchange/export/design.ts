@@ -13,7 +13,7 @@ import {
 } from '../../model/elements';
 import { isConnected } from '../../model/networks';
 import { shouldRun } from '../../model/owners';
-import { modelOf } from '../../model/quorum';
+import { quorumModelOf } from '../../model/quorum';
 import { dependencyText, attributesToJson, type JsonData, type JsonFields } from './values';
 
 type Table<T = JsonFields> = Readonly<Record<string, T>>;
@@ -129,7 +129,7 @@ export function designToJson(cluster: Cluster): DesignData {
       ...(settings && attributesToJson(settings)),
       version: cluster.version,
       tolerates: cluster.tolerates,
-      quorum: modelOf(cluster, quorum),
+      quorum: quorumModelOf(cluster, quorum),
       witness: quorum?.values.witness?.text,
       local_account: quorum?.values.local_account === true || undefined,
     },
@@ -151,7 +151,7 @@ export function designToJson(cluster: Cluster): DesignData {
     vms: tableOf(cluster.virtualMachines, (machine) => machineData(machine, cluster.groups.get(machine.group))),
     guest_clusters: tableOf(cluster.guestClusters, (guest) => ({
       ...attributesToJson(guest),
-      quorum: modelOf(cluster, guest.quorum),
+      quorum: quorumModelOf(cluster, guest.quorum),
       witness: guest.quorum?.values.witness?.text,
       groups: Object.fromEntries(guest.groups.map((group) => [group.name, groupData(group)])),
     })),

@@ -6,7 +6,7 @@ import type { Range } from '../span';
 import type { Block } from '../tree';
 import { alignColumns } from './columns';
 import { layOut, type FormattedLine, type DeclarationLayout } from './layout';
-import { piecesOf } from './pieces';
+import { formatPiecesOf } from './pieces';
 
 const byteOrderMark = '\uFEFF';
 
@@ -98,8 +98,8 @@ export function format(document: Document): string {
 function editsOf(declaration: Declaration, formatted: string): readonly Edit[] {
   const { text } = declaration;
   if (text === formatted) return [];
-  const before = piecesOf(text);
-  const after = piecesOf(formatted);
+  const before = formatPiecesOf(text);
+  const after = formatPiecesOf(formatted);
   const edits: Edit[] = [];
   const replace = (start: number, end: number, newText: string): void => {
     if (text.slice(start, end) === newText) return;

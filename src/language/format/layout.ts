@@ -2,7 +2,7 @@
 
 import type { Declaration } from '../declaration';
 import type { Block } from '../tree';
-import { isComment, piecesOf, spansLines, type Piece } from './pieces';
+import { isComment, formatPiecesOf, spansLines, type Piece } from './pieces';
 import {
   indexPieces,
   inlineText,
@@ -48,7 +48,7 @@ const coversNextLine = 'hacluster-disable-next-line';
 
 /** Lays out a declaration without syntax errors. */
 export function layOut(declaration: Declaration): DeclarationLayout {
-  const index = indexPieces(piecesOf(declaration.text));
+  const index = indexPieces(formatPiecesOf(declaration.text));
   const roles = tokenRolesOf(declaration.blocks, index);
   const lines: Draft[] = [];
   let place: LayoutPosition = { depth: 0, itemDepth: 0, itemEnd: 0, open: 0 };

@@ -61,7 +61,7 @@ function inOrder(tokens: readonly Unplaced[], comments: readonly Unplaced[]): re
  * Returns the pieces of a text in order, followed by an `end` token. `;` is left out, because the layout separates
  * items anyway.
  */
-export function piecesOf(text: string): readonly Piece[] {
+export function formatPiecesOf(text: string): readonly Piece[] {
   const lexed = lex(text);
   const tokens = lexed.tokens
     .filter((token) => token.kind !== ';')

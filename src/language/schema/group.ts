@@ -50,7 +50,7 @@ export const groupBlocks = {
         to: 'node',
         property: 'Preferred owners (Set-ClusterOwnerNode -Group)',
         doc: 'Nodes to try first, in this order; a failover stays in its site if it can. Other nodes can still own the group.',
-        source: sources.failoverOfMany,
+        source: sources.failoverWithThreeOrMoreNodes,
       },
       failover_threshold: {
         type: 'integer',

@@ -29,7 +29,7 @@ const forms = {
   percentage: { what: 'a percentage such as 20%', example: '20%', factor: () => undefined, units: ['%'] },
 } as const;
 
-const written = /^(-?[0-9]+(?:\.[0-9]+)?)\s?([A-Za-z]+|%)?$/;
+const numberWithUnit = /^(-?[0-9]+(?:\.[0-9]+)?)\s?([A-Za-z]+|%)?$/;
 
 /**
  * Reads a number, size (in bytes), duration (in ms) or percentage. Returns undefined and reports an error if the value
@@ -42,19 +42,19 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
     return undefined;
   };
   if (value.kind === 'string') {
-    const parts = written.exec(value.text.trim());
+    const parts = numberWithUnit.exec(value.text.trim());
     const plain = `${parts?.[1] ?? ''}${parts?.[2] ?? ''}`;
-    const result = parts ? resultOf(schema, Number(parts[1]), parts[2]) : undefined;
-    const meant = result !== undefined && isWithin(schema, result);
+    const result = parts ? toBaseUnit(schema, Number(parts[1]), parts[2]) : undefined;
+    const isValidUnquoted = result !== undefined && isWithin(schema, result);
     // An IP address such as 10.0.0.1 is read as a string even without quotes.
     const isQuoted = value.span.end - value.span.start > value.text.length;
     return wrong(
       `${name} must be ${form.what}${isQuoted ? ', without quotes' : ''}.`,
-      meant ? [reporter.replacement(`Write ${plain}`, value.span, plain)] : [],
+      isValidUnquoted ? [reporter.replacement(`Write ${plain}`, value.span, plain)] : [],
     );
   }
   if (value.kind !== 'number') return wrong(`${name} must be ${form.what}.`);
-  const result = resultOf(schema, value.value, value.unit);
+  const result = toBaseUnit(schema, value.value, value.unit);
   if (result === undefined) {
     if (value.unit === undefined) {
       const fixes = withUnits(name, schema, value).map((text) =>
@@ -62,14 +62,17 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
       );
       return wrong(`${name} must be ${form.what}. Add a unit: ${form.units.join(', ')}.`, fixes);
     }
-    const meant = unitForSpelling(value.unit);
-    const isMeant = meant !== undefined && isWithin(schema, resultOf(schema, value.value, meant) ?? NaN);
+    const intendedUnit = unitForSpelling(value.unit);
+    const isValidWithUnit =
+      intendedUnit !== undefined && isWithin(schema, toBaseUnit(schema, value.value, intendedUnit) ?? NaN);
     return wrong(
       `${name} must be ${form.what}${form.units.length > 0 ? `. Units are ${form.units.join(', ')}` : ', without a unit'}.`,
-      isMeant ? [reporter.replacement(`Write ${value.value}${meant}`, value.span, `${value.value}${meant}`)] : [],
+      isValidWithUnit
+        ? [reporter.replacement(`Write ${value.value}${intendedUnit}`, value.span, `${value.value}${intendedUnit}`)]
+        : [],
     );
   }
-  return inRange(name, schema, result, value, reporter);
+  return validateRange(name, schema, result, value, reporter);
 }
 
 /** Returns the valid ways to write a number that lacks its unit, the most likely first. */
@@ -78,18 +81,18 @@ function withUnits(name: string, schema: NumberSchema, { text, value }: Extract<
   const isBytes = schema.type === 'size' && value >= 64 * sizeUnits.MB && value % sizeUnits.MB === 0;
   if (isBytes && isWithin(schema, value)) return [writeSize(value)];
   const units = new Set([...likelyUnit(name, schema, value), ...forms[schema.type].units]);
-  const valid = [...units].filter((unit) => isWithin(schema, resultOf(schema, value, unit) ?? NaN));
+  const valid = [...units].filter((unit) => isWithin(schema, toBaseUnit(schema, value, unit) ?? NaN));
   return valid.slice(0, value === 0 ? 1 : undefined).map((unit) => text + unit);
 }
 
-/** Hyper-V Manager shows memory in MB, and Windows counts a period with a step in units of that step. */
+/** Hyper-V Manager shows memory in MB, and a duration that must be whole hours is probably given in hours. */
 function likelyUnit(name: string, schema: NumberSchema, value: number): readonly string[] {
   if (schema.type === 'size') return name.includes('memory') && value >= 1024 ? ['MB'] : [];
   if (schema.type !== 'duration') return [];
   return Object.entries(durationUnits).flatMap(([unit, ms]) => (ms === schema.step ? [unit] : []));
 }
 
-function resultOf(schema: NumberSchema, value: number, unit: string | undefined): number | undefined {
+function toBaseUnit(schema: NumberSchema, value: number, unit: string | undefined): number | undefined {
   if (schema.type === 'integer') return unit === undefined && Number.isInteger(value) ? value : undefined;
   if (schema.type === 'percentage') return unit === '%' ? value : undefined;
   const factor = unit === undefined ? undefined : forms[schema.type].factor(unit);
@@ -111,7 +114,7 @@ function isWithin(schema: NumberSchema, result: number): boolean {
   return result >= min && result <= max && Number.isSafeInteger(result);
 }
 
-function inRange(
+function validateRange(
   name: string,
   schema: NumberSchema,
   result: number,

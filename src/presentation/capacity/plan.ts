@@ -25,7 +25,7 @@ import {
   paragraph,
   describeWhyNotFewer,
 } from './sentences';
-import { sizingVerdict } from './summary';
+import { sizingVerdict } from './verdict';
 
 const bytesPerGb = mbPerGb * bytesPerMb;
 

@@ -11,7 +11,7 @@ import { sectionTitles, type ReportFigure, type ReportSection } from '../report/
 import { describeUncountedMemory, formatServiceCount, formatServiceNames } from '../verdict';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import { paragraph, describeWhyNotFewer } from './sentences';
-import { describeLimiting, describeNeed, sizingVerdict } from './summary';
+import { describeLimiting, describeNeed, sizingVerdict } from './verdict';
 
 /** The memory today, or after the failure of a node. */
 interface MemoryCase {

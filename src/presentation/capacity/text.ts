@@ -23,7 +23,7 @@ import {
   describeWhyNotFewer,
   withoutGrowth,
 } from './sentences';
-import { sizingVerdict } from './summary';
+import { sizingVerdict } from './verdict';
 
 /** The topic that is printed first. */
 export type CapacityTopic = 'hosts' | 'more' | 'replaced';

@@ -178,7 +178,7 @@ function formatRate(mbPerSecond: number): string {
 
 /** Returns how fast live migrations are: `12.3 s for each GB`. */
 export function formatLiveRate(cluster: Cluster): string {
-  return formatRate((timings.liveRate * migrationSpeed(cluster)) / megabitsPerGigabit / (1 + timings.liveDirty));
+  return formatRate((timings.liveRate * migrationSpeed(cluster)) / megabitsPerGigabit / (1 + timings.liveRecopyShare));
 }
 
 export const savedRate = `Saving and restoring take ${formatRate(timings.saveRate / 2)}, unless offline_action or offline_time is set.`;

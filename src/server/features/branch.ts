@@ -93,7 +93,7 @@ function comparedRun(at: RunningSimulation, pausedAt: number): ComparedRun {
 }
 
 /** Compares two simulations at the current time of the leading one, and both runs as a whole. */
-export function differenceOf(simulations: Simulations, { session, other, lead }: DifferenceParams): DifferenceResult {
+export function compareRuns(simulations: Simulations, { session, other, lead }: DifferenceParams): DifferenceResult {
   const [first, second] = [simulations.presentationIn(session), simulations.presentationIn(other)];
   if (!first || !second) return null;
   const [run, otherRun] = [first.presentation.run, second.presentation.run];
@@ -220,7 +220,5 @@ function outagesThatDiffer(own: Run, other: Run): readonly ComparedOutage[] {
 }
 
 export function serveBranch({ requests }: ServerContext, simulations: Simulations): void {
-  requests.handle(differenceRequest, 'The comparison of two simulations', (params) =>
-    differenceOf(simulations, params),
-  );
+  requests.handle(differenceRequest, 'The comparison of two simulations', (params) => compareRuns(simulations, params));
 }

@@ -6,7 +6,7 @@ import {
   highAvailabilityReport,
   summarizeHighAvailability,
 } from '../../checks/high-availability/plan';
-import { checkedOf } from '../../checks/run-rules';
+import { designWithFacts } from '../../checks/run-rules';
 import type { Position, Range } from '../../language/span';
 import type { VirtualMachine } from '../../model/elements';
 import {
@@ -58,7 +58,7 @@ export function wizardActions(open: OpenDesign, analysis: Analysis, range: Range
 }
 
 function planOf(workspace: Workspace, { design }: Analysis, machine: VirtualMachine): HighAvailabilityPlanView {
-  const plan = planHighAvailability(checkedOf(design), machine);
+  const plan = planHighAvailability(designWithFacts(design), machine);
   const edits = placedEdits(plan.edits, design.documents) ?? [];
   return {
     machine: machine.name,

@@ -50,7 +50,18 @@ async function summarizeFindings(workspace: Workspace, { uri }: DesignParams): P
         : code.endsWith('/single-path')
           ? switchOf.get(part)
           : undefined;
-    return [{ severity, code, message, fix, uri: place.declaration.file, range, fails: fails ?? null, isAboutCabling }];
+    return [
+      {
+        severity,
+        code,
+        message,
+        fix,
+        uri: place.declaration.file,
+        range,
+        elementToFail: fails ?? null,
+        isAboutCabling,
+      },
+    ];
   });
   return { listed, count: all.length };
 }

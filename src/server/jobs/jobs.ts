@@ -3,7 +3,7 @@
  *
  * A job is a generator function. It yields often, so that it can be stopped; what it yields is its progress. Its
  * parameters, progress and result must be plain data, except that a parameter `design` may be a whole design.
- * To add one, add a row here and call `runner.run('name', params)` in its feature.
+ * To add one, add a row here and call `createRunner().runOnce('name', params)` in its feature.
  */
 
 import type { EffectsRequest } from '../../analysis/tolerance/effects';

@@ -5,7 +5,7 @@ import type { Declaration, Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { LineOf } from '../../presentation/links';
 import type { Refusal, StopParams, WorkState } from '../../protocol/jobs';
-import { traceOf } from '../errors';
+import { stackTraceOf } from '../errors';
 import type { ServerContext } from '../requests';
 import type { Analysis, OpenDesign, WorkspaceChange } from '../workspace/workspace';
 import type { JobName, JobParams, ProgressListener } from './jobs';
@@ -133,7 +133,7 @@ export function createTableJobs<T>(
           .then(
             (result) => end(result === 'canceled' ? 'stopped' : 'done'),
             (error: unknown) => {
-              log.error(`Verification of ${job.uri}: ${traceOf(error)}`);
+              log.error(`Verification of ${job.uri}: ${stackTraceOf(error)}`);
               end({ problem: error instanceof Error ? error.message : String(error) });
             },
           );

@@ -18,7 +18,7 @@ import type { Finding, Related, Severity } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import { designChangedNotification } from '../../protocol/diagram';
 import type { ServerOptions } from '../../protocol/server';
-import { traceOf, type ErrorBoundary } from '../errors';
+import { stackTraceOf, type ErrorBoundary } from '../errors';
 import type { Analysis, OpenDesign, Workspace } from '../workspace/workspace';
 
 const severities: Readonly<Record<Severity, DiagnosticSeverity>> = {
@@ -277,7 +277,7 @@ export function pushDiagnostics(
     setTimeout(() => {
       push().catch((error: unknown) => {
         const open = workspace.all().map(({ uri, version }) => `${uri}, version ${version}`);
-        connection.console.error(`Diagnostics for ${open.join('; ')}: ${traceOf(error)}`);
+        connection.console.error(`Diagnostics for ${open.join('; ')}: ${stackTraceOf(error)}`);
       });
     });
   });
@@ -297,7 +297,7 @@ function afterChanges(
     const uris = [...touched];
     touched.clear();
     notify(uris).catch((error: unknown) => {
-      connection.console.error(`Reporting changes in ${uris.join(', ')}: ${traceOf(error)}`);
+      connection.console.error(`Reporting changes in ${uris.join(', ')}: ${stackTraceOf(error)}`);
     });
   };
   workspace.onDidChange(({ others }) => {

@@ -12,7 +12,7 @@ import {
   type Range,
   type SymbolKind,
 } from 'vscode-languageserver';
-import { termsOf } from '../../checks/queries/dependencies';
+import { dependencyTermsOf } from '../../checks/queries/dependencies';
 import type { Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Position } from '../../language/span';
@@ -20,7 +20,7 @@ import type { Design } from '../../model/design';
 import { isDiskResource, type Resource } from '../../model/elements';
 import { resolvePath } from '../../model/paths';
 import type { Ref } from '../../model/values';
-import { addressOf } from '../workspace/includes';
+import { includedUriOf } from '../workspace/includes';
 import { describeKind } from './hover';
 import {
   locationOfPlace,
@@ -111,7 +111,7 @@ export function documentLinksOf(document: Document): DocumentLink[] {
     declaration.blocks.flatMap(({ keyword, label }): DocumentLink[] => {
       if (keyword.text !== 'include' || !label || label.text === '') return [];
       const range = document.rangeOf({ declaration, span: label.span });
-      const target = addressOf(document.file, label.text);
+      const target = includedUriOf(document.file, label.text);
       return range && target !== undefined ? [{ range, target, tooltip: `Open ${label.text}` }] : [];
     }),
   );
@@ -161,7 +161,7 @@ function keyOf({ data }: CallHierarchyItem): string {
  */
 export function dependencyCalls(design: Design, item: CallHierarchyItem): CallHierarchyOutgoingCall[] {
   const { resources } = design.cluster;
-  const terms = termsOf(resources.get(keyOf(item))?.values.depends_on);
+  const terms = dependencyTermsOf(resources.get(keyOf(item))?.values.depends_on);
   return [...new Set(terms.map(({ key }) => key))].flatMap((key) => {
     const resource = resources.get(key);
     const to = resource && itemOf(design, resource);
@@ -185,7 +185,7 @@ export function dependencyCalls(design: Design, item: CallHierarchyItem): CallHi
 export function dependentsOf(design: Design, item: CallHierarchyItem): CallHierarchyIncomingCall[] {
   const key = keyOf(item);
   return design.cluster.resources.all.flatMap((resource) => {
-    const terms = termsOf(resource.values.depends_on).filter((term) => term.key === key);
+    const terms = dependencyTermsOf(resource.values.depends_on).filter((term) => term.key === key);
     const from = terms.length > 0 ? itemOf(design, resource) : undefined;
     return from ? [{ from, fromRanges: rangesOf(design, terms) }] : [];
   });

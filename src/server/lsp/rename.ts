@@ -5,7 +5,7 @@ import { writeTerm } from '../../checks/edits/dependency';
 import {
   resolveReference,
   nameIndexOf,
-  nameOf,
+  declaredNameOf,
   referencesOf,
   type DeclaredName,
   type Reference,
@@ -141,7 +141,7 @@ function impliedRenames(design: Design, { declared }: ElementUses, name: string)
   const configuration = cluster.resources.get(machine?.values.configuration?.key);
   if (declared.kind !== 'virtual_machine' || machine?.shortForm === undefined || !configuration?.isImplied) return [];
   const next = machine.key === name.toLowerCase() ? `${name} Configuration` : configurationName(cluster, { name });
-  return usesOf(design, nameOf(cluster, configuration)).references.flatMap(({ ref, attribute }) => {
+  return usesOf(design, declaredNameOf(cluster, configuration)).references.flatMap(({ ref, attribute }) => {
     const at = locationOfPlace(design, ref.place);
     return at ? [{ ...at, newText: written(next, ref.place, attribute === undefined) }] : [];
   });

@@ -6,7 +6,7 @@ import type { Finding } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import { createDesignReader, type Design, type DesignReader } from '../../model/design';
 import type { DesignFiles } from '../../model/includes';
-import { keyOf } from './includes';
+import { fileKeyOf } from './includes';
 
 /** A design and its findings. */
 export interface Analysis {
@@ -76,7 +76,7 @@ export function createAnalyses(): Analyses {
   };
 
   const lastOf = (gathered: DesignFiles): NonNullable<AnalysisCache['last']> => {
-    const memory = memoryOf(keyOf(gathered.documents[0]?.file ?? ''));
+    const memory = memoryOf(fileKeyOf(gathered.documents[0]?.file ?? ''));
     const { reader, checker, last } = memory;
     if (last && isSame(last.gathered, gathered)) return last;
     const design = reader.read(gathered.documents);

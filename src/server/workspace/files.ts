@@ -2,7 +2,7 @@
 
 import type { Connection } from 'vscode-languageserver';
 import { findFilesRequest, readFileRequest, type FindFilesParams } from '../../protocol/files';
-import { traceOf } from '../errors';
+import { stackTraceOf } from '../errors';
 
 /** `isLegacy`: the file is not Unicode and was read as Windows-1252. */
 export interface LoadedText {
@@ -45,7 +45,7 @@ export function clientFiles(connection: Connection, isOffered: () => boolean): F
       try {
         return await connection.sendRequest(readFileRequest, { uri });
       } catch (error) {
-        connection.console.error(`Reading ${uri}: ${traceOf(error)}`);
+        connection.console.error(`Reading ${uri}: ${stackTraceOf(error)}`);
         return { missing: 'the editor could not read it.' };
       }
     },
@@ -55,7 +55,7 @@ export function clientFiles(connection: Connection, isOffered: () => boolean): F
       try {
         return await connection.sendRequest(findFilesRequest, params);
       } catch (error) {
-        connection.console.error(`Looking for designs in ${folders.join(', ')}: ${traceOf(error)}`);
+        connection.console.error(`Looking for designs in ${folders.join(', ')}: ${stackTraceOf(error)}`);
         return [];
       }
     },

@@ -4,9 +4,9 @@
  */
 
 import { blocksSimulation } from '../../checks/codes';
-import { settingsIn, withLaterFindings } from '../../checks/suppressions';
+import { severitySettingsIn, withLaterFindings } from '../../checks/suppressions';
 import type { Finding } from '../../language/declaration';
-import { traceOf, type Log } from '../errors';
+import { stackTraceOf, type Log } from '../errors';
 import { restoreFinding } from '../jobs/finding-transfer';
 import type { JobRunner } from '../jobs/runner';
 import { lazyAnalysis } from './analyses';
@@ -37,7 +37,7 @@ class SimulationFindings {
       const { signal } = (this.work = new AbortController());
       this.timer = setTimeout(() => {
         this.simulateAll(signal).catch((error: unknown) => {
-          log.error(`Findings that need simulations: ${traceOf(error)}`);
+          log.error(`Findings that need simulations: ${stackTraceOf(error)}`);
         });
       }, typingPause_ms);
     });
@@ -80,7 +80,7 @@ class SimulationFindings {
 /** Severities in the design take precedence over the user's, so that editor and command line report the same. */
 function applySeverities(analysis: Analysis, severities: UserSeverities, id: string): Analysis {
   const { design } = analysis;
-  const ofDesign = settingsIn(design.cluster.rules);
+  const ofDesign = severitySettingsIn(design.cluster.rules);
   const own = new Map([...severities].filter(([code]) => !ofDesign.has(code)));
   const find = (): readonly Finding[] =>
     analysis.findings.flatMap((finding): readonly Finding[] => {

@@ -10,7 +10,7 @@ const windowsRooted = /^\/?[a-z]:/i;
  * Returns a key for a file that does not depend on the spelling of its URI. Editors differ in escaped characters and
  * drive letters. For files on Windows drives and shares, case is ignored.
  */
-export function keyOf(uri: string): string {
+export function fileKeyOf(uri: string): string {
   const address = normalizeAddress(uri);
   const isShare = /^file:\/\/[^/]/i.test(uri);
   return isShare || windowsRooted.test(address) ? address.toLowerCase() : address;
@@ -24,7 +24,7 @@ function encoded(path: string): string {
  * Returns the URI of a file that a design refers to by path: relative, absolute, on a Windows drive or a share, with
  * either separator. undefined if the design has no folder because it was never saved.
  */
-export function addressOf(uri: string, file: string): string | undefined {
+export function includedUriOf(uri: string, file: string): string | undefined {
   const path = file.replaceAll('\\', '/');
   const drive = /^([a-z]):\/(.*)$/i.exec(path);
   if (drive) return resolved(`file:///${drive[1] ?? ''}:/${encoded(drive[2] ?? '')}`, undefined);
@@ -110,24 +110,24 @@ export function createParts(files: FileReader): DesignParts {
   };
   const enter = (uri: string): Entry => {
     const entry: Entry = { uri, part: reading, isLegacy: false, reading: undefined };
-    entries.set(keyOf(uri), entry);
+    entries.set(fileKeyOf(uri), entry);
     return entry;
   };
 
   return {
     get: (uri) => {
-      const known = entries.get(keyOf(uri));
+      const known = entries.get(fileKeyOf(uri));
       if (known) return known.part;
       void begin(enter(uri));
       return reading;
     },
-    known: (uri) => entries.get(keyOf(uri))?.part,
-    has: (uri) => entries.has(keyOf(uri)),
-    refresh: (uri) => begin(entries.get(keyOf(uri)) ?? enter(uri)),
+    known: (uri) => entries.get(fileKeyOf(uri))?.part,
+    has: (uri) => entries.has(fileKeyOf(uri)),
+    refresh: (uri) => begin(entries.get(fileKeyOf(uri)) ?? enter(uri)),
     keep: (uri, found) => {
       take(enter(uri), found);
     },
-    forget: (uri) => void entries.delete(keyOf(uri)),
+    forget: (uri) => void entries.delete(fileKeyOf(uri)),
     addresses: () => [...entries.values()].map(({ uri }) => uri),
     settled: () => {
       const underWay = [...entries.values()].flatMap((entry) => entry.reading ?? []);
@@ -166,7 +166,7 @@ export function createSearch(
   let underWay: Promise<unknown> | undefined;
 
   const lookAt = async (uri: string): Promise<void> => {
-    const key = keyOf(uri);
+    const key = fileKeyOf(uri);
     designs.delete(key);
     if (isOpen(uri)) return;
     const found = await files.read(uri);

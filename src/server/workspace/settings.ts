@@ -1,10 +1,10 @@
 /** Reads the user's setting `hacluster.rules`, which changes the severities of findings. */
 
 import { DidChangeConfigurationNotification, type ClientCapabilities, type Connection } from 'vscode-languageserver';
-import { blocksSimulation, isCode, nearestCode } from '../../checks/codes';
+import { blocksSimulation, isFindingCode, nearestCode } from '../../checks/codes';
 import type { SeveritySetting } from '../../checks/suppressions';
 import { isRecord } from '../../protocol/parse';
-import { traceOf } from '../errors';
+import { stackTraceOf } from '../errors';
 
 /**
  * The severities in the user settings. They can differ between the folders of a workspace, so they are read for each
@@ -54,7 +54,7 @@ export function clientSettings(connection: Connection, client: () => ClientCapab
     try {
       return rulesOf(await connection.workspace.getConfiguration({ scopeUri: uri, section: settingName }));
     } catch (error) {
-      connection.console.error(`Reading the setting ${settingName} for ${uri}: ${traceOf(error)}`);
+      connection.console.error(`Reading the setting ${settingName} for ${uri}: ${stackTraceOf(error)}`);
       return undefined;
     }
   };
@@ -95,7 +95,7 @@ export function clientSettings(connection: Connection, client: () => ClientCapab
         section: settingName,
       });
       registration.catch((error: unknown) => {
-        connection.console.error(`Following the setting ${settingName}: ${traceOf(error)}`);
+        connection.console.error(`Following the setting ${settingName}: ${stackTraceOf(error)}`);
       });
     },
   };
@@ -126,7 +126,7 @@ function isSetting(value: unknown): value is SeveritySetting {
 }
 
 function problemOf(code: string, setting: unknown): string | undefined {
-  if (!isCode(code)) {
+  if (!isFindingCode(code)) {
     const meant = nearestCode(code);
     return `no rule has the code ${code}.${meant === undefined ? '' : ` Did you mean ${meant}?`}`;
   }

@@ -14,7 +14,7 @@ import {
 } from '../../model/includes';
 import { createAnalyses, type Analysis } from './analyses';
 import type { FileReader } from './files';
-import { addressOf, createParts, createSearch, keyOf } from './includes';
+import { includedUriOf, createParts, createSearch, fileKeyOf } from './includes';
 
 export type { Analysis } from './analyses';
 
@@ -100,7 +100,7 @@ export function createWorkspace(files: FileReader): Workspace {
   const openByKey = new Map<string, string>();
   const listeners: ((change: WorkspaceChange) => void)[] = [];
   let folders: readonly string[] = [];
-  const openAt = (uri: string): OpenDesign | undefined => documents.get(openByKey.get(keyOf(uri)) ?? uri);
+  const openAt = (uri: string): OpenDesign | undefined => documents.get(openByKey.get(fileKeyOf(uri)) ?? uri);
   const parts = createParts(files);
   const search = createSearch(
     files,
@@ -111,7 +111,7 @@ export function createWorkspace(files: FileReader): Workspace {
   const analyses = createAnalyses();
 
   const load = (path: string, from: Document): IncludeResult => {
-    const uri = addressOf(from.file, path);
+    const uri = includedUriOf(from.file, path);
     return uri === undefined ? { missing: unsaved } : (openAt(uri) ?? parts.get(uri));
   };
   const gatherFrom = (first: Document): DesignFiles => collectDesignFiles(first, load);
@@ -140,13 +140,13 @@ export function createWorkspace(files: FileReader): Workspace {
   };
 
   const othersOf = (uri: string): readonly string[] => {
-    const key = keyOf(uri);
-    const isIn = (row: readonly Document[]): boolean => row.some(({ file }) => keyOf(file) === key);
+    const key = fileKeyOf(uri);
+    const isIn = (row: readonly Document[]): boolean => row.some(({ file }) => fileKeyOf(file) === key);
     const open = openAt(uri);
     const now = open ? firstFiles(open.document) : designsWithParts();
     const rows = [...now.map((first) => gatherFrom(first).documents), ...analyses.lastFiles()].filter(isIn);
     const uris = new Set(rows.flatMap((row) => row.flatMap(({ file }) => openAt(file)?.uri ?? [])));
-    return [...uris].filter((one) => keyOf(one) !== key);
+    return [...uris].filter((one) => fileKeyOf(one) !== key);
   };
   const notify = (uri: string, cause: WorkspaceChange['cause']): void => {
     const change = { uri, cause, others: othersOf(uri) };
@@ -156,7 +156,7 @@ export function createWorkspace(files: FileReader): Workspace {
   /** Deletes the data of files that no open file needs any longer. */
   const removeUnused = (): void => {
     const needed = documents.all().flatMap(({ document }) => firstFiles(document));
-    analyses.keepOnly(new Set(needed.map(({ file }) => keyOf(file))));
+    analyses.keepOnly(new Set(needed.map(({ file }) => fileKeyOf(file))));
     const used = new Set([...needed.flatMap((first) => gatherFrom(first).documents), ...designsWithParts()]);
     for (const uri of parts.addresses()) {
       const part = parts.known(uri);
@@ -166,7 +166,7 @@ export function createWorkspace(files: FileReader): Workspace {
 
   const opened = new Set<string>();
   documents.onDidOpen(({ document: { uri } }) => {
-    openByKey.set(keyOf(uri), uri);
+    openByKey.set(fileKeyOf(uri), uri);
     parts.forget(uri);
     opened.add(uri);
   });
@@ -174,7 +174,7 @@ export function createWorkspace(files: FileReader): Workspace {
     notify(uri, opened.delete(uri) ? 'open' : 'edit');
   });
   documents.onDidClose(({ document: { uri } }) => {
-    openByKey.delete(keyOf(uri));
+    openByKey.delete(fileKeyOf(uri));
     void search.look([uri]);
     notify(uri, 'close');
     removeUnused();

@@ -18,7 +18,7 @@ import { obstacleBesidesMemory } from '../questions/obstacles';
 import type { Tally } from '../questions/quorum';
 import { isOnBlockStorage, lostSharedDisk, lostUndeclaredNeed } from '../questions/storage';
 import { leaveFailed, reserveMemoryAgain, turnOffWithoutStorage } from '../resources/resource';
-import { quarantineShare, type RuleId } from '../rules';
+import { nodesPerQuarantinedNode, type RuleId } from '../rules';
 import { record, type Engine } from '../state/engine';
 import { afterGroups, cancel, noteMembershipChange, schedule } from '../state/planning';
 import type { GroupRun, NodeRun } from '../state/records';
@@ -219,7 +219,7 @@ function quarantineDuration({ cluster }: Engine): number {
 /** Checks whether another node may be quarantined: a quarter of the nodes at once, or one of two or three. */
 function isBelowQuarantineLimit({ nodeList }: Engine): boolean {
   const quarantined = nodeList.filter((node) => node.quarantineEnd !== undefined).length;
-  return quarantined < Math.max(1, Math.floor(nodeList.length / quarantineShare));
+  return quarantined < Math.max(1, Math.floor(nodeList.length / nodesPerQuarantinedNode));
 }
 
 /**

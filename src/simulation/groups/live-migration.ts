@@ -148,7 +148,7 @@ export function shareBandwidth(engine: Engine): void {
 /** Returns the time in ms that a live migration of the virtual machine takes at a speed in Mbit/s. */
 function liveMigrationTime(machine: VirtualMachine, speed: number): number {
   const mb = (machine.values.memory ?? 0) / bytesPerMb;
-  return Math.round((mb / (timings.liveRate * speed)) * 1_000_000 * (1 + timings.liveDirty));
+  return Math.round((mb / (timings.liveRate * speed)) * 1_000_000 * (1 + timings.liveRecopyShare));
 }
 
 /** Counts a live migration of the node that starts (1) or ends (-1). */

@@ -1,7 +1,7 @@
 /** Questions about the domain and servers outside the cluster: who reaches them, and what needs a domain controller. */
 import { isAtLeast } from '../../language/schema/version';
 import type { Server, VirtualMachine } from '../../model/elements';
-import { isShare, quorumSetup } from '../../model/quorum';
+import { isSharePath, quorumSetup } from '../../model/quorum';
 import { firstWithoutDomainAccount } from '../rules';
 import type { Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
@@ -41,6 +41,6 @@ export function lacksDomainForWitness(engine: Engine, node: NodeRun): boolean {
   const { cluster, infrastructure } = engine;
   const { witness, disk } = quorumSetup(cluster);
   if (witness === undefined || disk !== undefined) return false;
-  if (isShare(witness) && cluster.quorum?.values.local_account) return false;
+  if (isSharePath(witness) && cluster.quorum?.values.local_account) return false;
   return !(node === infrastructure.witnessHolder && isUp(node));
 }

@@ -18,7 +18,7 @@ import {
 import { carriesClients, isConnected } from '../../model/networks';
 import { resolveInGroup } from '../../model/paths';
 import { isPool } from '../../model/pools';
-import { isShare, quorumSetup } from '../../model/quorum';
+import { isSharePath, quorumSetup } from '../../model/quorum';
 import { usableReplicaOf } from '../../model/replicas';
 import { serverNamed } from '../../model/shares';
 import { siteOf } from '../../model/sites';
@@ -75,7 +75,7 @@ export function replicaVolumeKey(disk: string): string {
 /** Returns the declared server with the witness share of a cluster, or of one of its guest clusters. */
 export function witnessServerOf(cluster: Cluster, voter = cluster): Server | undefined {
   const { witness = '' } = quorumSetup(voter);
-  return isShare(witness) ? serverNamed(cluster, witness.slice(2).split('\\')[0] ?? '') : undefined;
+  return isSharePath(witness) ? serverNamed(cluster, witness.slice(2).split('\\')[0] ?? '') : undefined;
 }
 
 /** Returns the switches and servers in a site or rack. */

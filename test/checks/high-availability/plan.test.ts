@@ -5,7 +5,7 @@ import {
   summarizeHighAvailability,
   type HighAvailabilityChange,
 } from '../../../src/checks/high-availability/plan';
-import { checkedOf } from '../../../src/checks/run-rules';
+import { designWithFacts } from '../../../src/checks/run-rules';
 import { createDocument } from '../../../src/language/document';
 import { readDesign } from '../../../src/model/design';
 import { commentsOf, disks, errorsOf, fabric, findingOf, findingsOf, fixed, goodGroup } from '../support';
@@ -16,7 +16,7 @@ const shared = `${fabric.replace('2008', '2022')}disk CSV { storage = SAN1  shar
 `;
 
 function planOf(text: string, name: string): HighAvailabilityChange {
-  const design = checkedOf(readDesign([createDocument('test.hacluster', text)]));
+  const design = designWithFacts(readDesign([createDocument('test.hacluster', text)]));
   const machine = design.cluster.virtualMachines.get(name.toLowerCase());
   if (!machine) throw new Error(`no virtual machine ${name}`);
   return planHighAvailability(design, machine);

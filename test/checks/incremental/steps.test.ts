@@ -4,7 +4,7 @@ import { createChecker } from '../../../src/checks/incremental/checker';
 import { createReadTracker } from '../../../src/checks/incremental/dependencies';
 import { createFactIndex, type DeclarationFacts } from '../../../src/checks/incremental/fact-store';
 import { checksFor } from '../../../src/checks/rule-index';
-import { checkedOf } from '../../../src/checks/run-rules';
+import { designWithFacts } from '../../../src/checks/run-rules';
 import { createDocument } from '../../../src/language/document';
 import { createDesignReader, readDesign } from '../../../src/model/design';
 
@@ -48,7 +48,7 @@ describe('paths after an edit of a volume', () => {
 
 describe('facts about a declaration that is replaced', () => {
   it('run dependent rules again only if the facts have changed', () => {
-    const { bound, ...rest } = checkedOf(readDesign([createDocument('a', design('H:'))]));
+    const { bound, ...rest } = designWithFacts(readDesign([createDocument('a', design('H:'))]));
     const group = bound.find(({ parts }) => parts.groups.length > 0);
     if (!group) throw new Error('The design has a group.');
     const factIndex = createFactIndex(

@@ -1,7 +1,7 @@
 /** The part of the rule `affinity/unsatisfiable` that needs simulations of node failures. */
 
 import { analysisFinding } from '../../../checks/codes';
-import { classesOf, classKeysOf } from '../../../checks/edits/anti-affinity';
+import { antiAffinityClassesOf, classKeysOf } from '../../../checks/edits/anti-affinity';
 import { placeableGroups, classNamePlace } from '../../../checks/rules/affinity/unsatisfiable';
 import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
@@ -24,7 +24,7 @@ export function unsatisfiableAfter(cluster: Cluster, { conflicts }: ToleranceFai
       const message = `${formatFailureCondition(counterexample)}, ${group.name} stays offline: every remaining node that could own it already runs a group of its enforced anti-affinity class.`;
       return analysisFinding('affinity/unsatisfiable', {
         message,
-        place: classNamePlace(group, classesOf(group)[0] ?? ''),
+        place: classNamePlace(group, antiAffinityClassesOf(group)[0] ?? ''),
       });
     });
   });

@@ -2,7 +2,7 @@
 import { analysisFinding } from '../../../checks/codes';
 import { setAttribute } from '../../../checks/edits/text';
 import { formatSomeNames } from '../../../checks/phrases';
-import { hasSyntaxErrors, labelOf } from '../../../checks/queries/syntax';
+import { hasSyntaxErrors, blockLabelOf } from '../../../checks/queries/syntax';
 import type { Finding, Fix, Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
@@ -43,7 +43,7 @@ export function* notTolerant(
     message: `${describeNoNode(first.counterexample, machines)}: ${describeShortfall(first)}.${describeOtherCombinations(shortfalls.length - 1, 'leave virtual machines offline')}`,
     place,
     related: machines.map((machine) => ({
-      place: labelOf(machine),
+      place: blockLabelOf(machine),
       message: `${machine.name} needs ${formatMemory(machineMb(machine))} and finds no node with enough memory ${formatFailureCondition(first.counterexample, 'if')}.`,
     })),
     fixes: lowerTolerates(

@@ -2,7 +2,7 @@
 import { analysisFinding } from '../../../checks/codes';
 import { formatSomeNames } from '../../../checks/phrases';
 import { releaseName } from '../../../checks/queries/releases';
-import { labelOf } from '../../../checks/queries/syntax';
+import { blockLabelOf } from '../../../checks/queries/syntax';
 import type { Finding } from '../../../language/declaration';
 import type { Design } from '../../../model/design';
 import type { Progress } from '../../progress';
@@ -27,7 +27,7 @@ export function* ruleMissesPlacement(
     message: `${formatFailureCondition(first)}, ${formatSomeNames(machines)} ${machines.length === 1 ? 'does' : 'do'} not start, although the ${first.faults.length > 0 ? 'other ' : ''}nodes have enough memory: ${releaseName(cluster.version)} places one group after the other and leaves too little memory for the last ones.${describeOtherCombinations(misses.length - 1, 'end the same way')}`,
     place,
     related: machines.map((machine) => ({
-      place: labelOf(machine),
+      place: blockLabelOf(machine),
       message: `${machine.name} cannot start ${formatFailureCondition(first, 'if')}. Set preferred owners for other groups, so that they leave enough memory for it.`,
     })),
   };

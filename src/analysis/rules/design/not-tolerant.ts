@@ -2,7 +2,7 @@
 import { analysisFinding } from '../../../checks/codes';
 import { formatSomeNames } from '../../../checks/phrases';
 import { quorumsIn } from '../../../checks/queries/quorum';
-import { adviceOf } from '../../../checks/rules/quorum/advice';
+import { quorumAdviceOf } from '../../../checks/rules/quorum/advice';
 import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
@@ -36,7 +36,7 @@ const otherAreas = ['group', 'dependency', 'resource', 'configuration', 'storage
 export function advisesWitness({ bound, cluster }: Design): boolean {
   const own = bound.find(({ declaration }) => declaration === cluster.settings?.declaration);
   const scope = own && quorumsIn(own, cluster).find(({ isHost }) => isHost);
-  return scope !== undefined && adviceOf(scope)?.witness !== undefined;
+  return scope !== undefined && quorumAdviceOf(scope)?.witness !== undefined;
 }
 
 function findingOf(cluster: Cluster, code: 'quorum' | 'design', all: readonly Counterexample[]): readonly Finding[] {

@@ -5,7 +5,7 @@ import { shouldRun } from '../../../model/owners';
 import { faultDomainOf } from '../../../model/sites';
 import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
-import { classesOf, classKeysOf } from '../../edits/anti-affinity';
+import { antiAffinityClassesOf, classKeysOf } from '../../edits/anti-affinity';
 import type { Checked } from '../../facts/types';
 import { affinityPhrases, type AffinityKind } from '../../queries/affinity';
 import { groupsIn } from '../../queries/elements';
@@ -36,7 +36,7 @@ interface Constraint {
 
 function classesFor({ facts }: Checked, group: Group): readonly Constraint[] {
   return classKeysOf(group).map((key) => {
-    const name = classesOf(group).find((one) => one.toLowerCase() === key) ?? key;
+    const name = antiAffinityClassesOf(group).find((one) => one.toLowerCase() === key) ?? key;
     return { name: `anti-affinity class ${name}`, kind: 'different_node', groups: facts.runningInClass(key) };
   });
 }

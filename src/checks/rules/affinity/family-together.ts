@@ -8,8 +8,8 @@ import type { Checked } from '../../facts/types';
 import { formatSomeNames } from '../../phrases';
 import { areKeptApart } from '../../queries/affinity';
 import { elementsIn } from '../../queries/elements';
-import { nodeOf } from '../../queries/load';
-import { hasSyntaxErrors, labelOf } from '../../queries/syntax';
+import { declaredNodeOf } from '../../queries/load';
+import { hasSyntaxErrors, blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual machines that seem to back each other up, but all start on one node without an anti-affinity class. */
@@ -19,7 +19,7 @@ export const familyTogether: DeclarationRule = {
   about: ['node'],
   check: (declaration, design) =>
     elementsIn(declaration, 'node').flatMap((declared) => {
-      const node = nodeOf(design.cluster, declared);
+      const node = declaredNodeOf(design.cluster, declared);
       if (!node) return [];
       const families = design.facts.familiesOn(node.key);
       return [...countsOf(families)].flatMap(([family, count]) => {
@@ -51,8 +51,10 @@ function together(design: Checked, node: string, family: string): readonly Found
   return [
     {
       message: `${formatSomeNames(machines)} seem to back each other up, but all start on ${node}: if it fails, all are down. Put their groups into one anti-affinity class.`,
-      place: labelOf(first),
-      related: machines.slice(1).map((machine) => ({ place: labelOf(machine), message: `${machine.name} is here.` })),
+      place: blockLabelOf(first),
+      related: machines
+        .slice(1)
+        .map((machine) => ({ place: blockLabelOf(machine), message: `${machine.name} is here.` })),
       fixes: keepApart(groups, family),
     },
   ];

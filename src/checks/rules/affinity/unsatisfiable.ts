@@ -6,7 +6,7 @@ import type { Group } from '../../../model/elements';
 import { possibleOwners, shouldRun } from '../../../model/owners';
 import { ofEach } from '../../../util/arrays';
 import { countOf } from '../../../util/text';
-import { classesOf } from '../../edits/anti-affinity';
+import { antiAffinityClassesOf } from '../../edits/anti-affinity';
 import { attributeIn } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { groupsIn } from '../../queries/elements';
@@ -22,7 +22,7 @@ export const unsatisfiable: DeclarationRule = {
     if (design.cluster.settings?.values.cluster_enforced_anti_affinity !== true) return [];
     return ofEach(
       groupsIn(declaration).filter((group) => shouldRun(group)),
-      (group) => ofEach(classesOf(group), (name) => oneTooMany(design, group, name)),
+      (group) => ofEach(antiAffinityClassesOf(group), (name) => oneTooMany(design, group, name)),
     );
   },
 };

@@ -7,8 +7,8 @@ import { formatList } from '../../../util/text';
 import { machinesOn } from '../../facts/placement';
 import { formatSomeNames } from '../../phrases';
 import { elementsIn } from '../../queries/elements';
-import { groupMbAtStart, isUpAtStart, loadMb, nodeOf, nodesWithFreeMemory, startOn } from '../../queries/load';
-import { isUnreadable, labelOf, writtenValueOf } from '../../queries/syntax';
+import { groupMbAtStart, isUpAtStart, loadMb, declaredNodeOf, nodesWithFreeMemory, startOn } from '../../queries/load';
+import { isUnreadable, blockLabelOf, writtenValueOf } from '../../queries/syntax';
 import type { Checked } from '../../facts/types';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -19,7 +19,7 @@ export const nodeOvercommitted: DeclarationRule = {
   about: ['node'],
   check: (declaration, design) =>
     elementsIn(declaration, 'node').flatMap((declared) => {
-      const node = nodeOf(design.cluster, declared);
+      const node = declaredNodeOf(design.cluster, declared);
       const isKnown = node && isUpAtStart(node) && !isUnreadable(node, 'memory_reserve');
       return isKnown && loadMb(design, node) > nodeMb(node) ? tooMuchOn(design, node) : [];
     }),
@@ -46,7 +46,7 @@ function tooMuchOn(design: Checked, node: ClusterNode): readonly Found[] {
       place: tooLarge ? writtenValueOf(tooLarge, memoryAttribute(tooLarge)) : atNode.place,
       related: [
         ...left.map((machine) => ({
-          place: labelOf(machine),
+          place: blockLabelOf(machine),
           message: `${machine.name} needs ${formatMemory(machineMb(machine))}, more than ${node.name} has left.`,
         })),
         ...(tooLarge ? [atNode] : []),

@@ -7,7 +7,7 @@ import { countOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
 import { elementsIn } from '../../queries/elements';
-import { isUpAtStart, nodeOf } from '../../queries/load';
+import { isUpAtStart, declaredNodeOf } from '../../queries/load';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -20,7 +20,7 @@ export const tooManyVirtualProcessors: DeclarationRule = {
 
 function onNodes(declaration: BoundDeclaration, design: Checked): readonly Found[] {
   return elementsIn(declaration, 'node').flatMap((declared) => {
-    const node = nodeOf(design.cluster, declared);
+    const node = declaredNodeOf(design.cluster, declared);
     if (!node || !exceedsRatio(design, node)) return [];
     return [
       {

@@ -9,12 +9,12 @@ import { ofEach } from '../../../util/arrays';
 import { removeTerm } from '../../edits/dependency';
 import { mergeFix } from '../../edits/merge-fix';
 import type { Checked } from '../../facts/types';
-import { termsOf, waitsFor } from '../../queries/dependencies';
+import { dependencyTermsOf, waitsFor } from '../../queries/dependencies';
 import { groupsOnDisk } from '../../queries/disks';
 import { resourcesIn } from '../../queries/elements';
 import { filesOfResource } from '../../queries/files';
 import { nameIndexOf } from '../../queries/names';
-import { labelOf } from '../../queries/syntax';
+import { blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds dependencies on a resource in another group, which can be on another node. */
@@ -30,7 +30,7 @@ export const crossGroupDependency: DeclarationRule = {
 function crossGroupTerms(bound: BoundDeclaration, design: Checked, resource: Resource): readonly Found[] {
   const { cluster } = design;
   let seen: Set<string> | undefined;
-  return ofEach(termsOf(resource.values.depends_on), (ref) => {
+  return ofEach(dependencyTermsOf(resource.values.depends_on), (ref) => {
     const provider = cluster.resources.get(ref.key);
     if (!provider || provider.group === resource.group || seen?.has(ref.key) === true) return [];
     (seen ??= new Set()).add(ref.key);
@@ -47,7 +47,7 @@ function stray(design: Checked, resource: Resource, provider: Resource, ref: Ref
   return {
     message: `${resource.name} depends on ${provider.name}, which is in group ${groupOf(provider)}, not in ${groupOf(resource)}: a resource can only depend on resources in its own group, and while the groups are on different nodes, ${resource.name} cannot come online.`,
     place: ref.place,
-    related: [{ place: labelOf(provider), message: `${provider.name} is declared here.` }],
+    related: [{ place: blockLabelOf(provider), message: `${provider.name} is declared here.` }],
     fixes: [...withoutTerm(resource, ref), ...together(design, resource, provider)],
   };
 }

@@ -7,7 +7,7 @@ import type { Ref } from '../../../model/values';
 import { removeTerm } from '../../edits/dependency';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
-import { termsOf } from '../../queries/dependencies';
+import { dependencyTermsOf } from '../../queries/dependencies';
 import type { DesignRule, Found } from '../../rule';
 
 /** Finds resources that depend on each other. None of them can ever come online. */
@@ -26,7 +26,7 @@ interface Link {
 /** Returns the existing providers, each with the first reference to it. */
 function linksOf(cluster: Cluster, resource: Resource): readonly Link[] {
   const byKey = new Map<string, Link>();
-  for (const ref of termsOf(resource.values.depends_on)) {
+  for (const ref of dependencyTermsOf(resource.values.depends_on)) {
     if (cluster.resources.get(ref.key) && !byKey.has(ref.key)) byKey.set(ref.key, { resource, ref });
   }
   return [...byKey.values()];

@@ -7,7 +7,7 @@ import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import { requireAll } from '../../edits/dependency';
 import type { Checked } from '../../facts/types';
-import { isAlwaysOneOf, termsOf, waitsFor } from '../../queries/dependencies';
+import { isAlwaysOneOf, dependencyTermsOf, waitsFor } from '../../queries/dependencies';
 import { allGroupsIn } from '../../queries/elements';
 import { blockHeaderOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
@@ -29,7 +29,7 @@ function unprovided(design: Checked, resources: readonly Resource[], resource: R
   const { cluster } = design;
   const expression = resource.values.depends_on;
   // An undeclared name is reported separately. It may be a misspelling of the provider that seems to be missing.
-  if (termsOf(expression).some(({ key }) => !cluster.resources.get(key))) return [];
+  if (dependencyTermsOf(expression).some(({ key }) => !cluster.resources.get(key))) return [];
   if (hasSyntaxErrors(resource.declaration) || isUnreadable(resource, 'depends_on')) return [];
   const missing = needs.filter(
     (need) =>

@@ -9,7 +9,7 @@ import { formatList, nearest } from '../../../util/text';
 import { removeTerm, writeTerm } from '../../edits/dependency';
 import { addDiskResources } from '../../edits/resources';
 import type { Checked } from '../../facts/types';
-import { termsOf, waitsFor } from '../../queries/dependencies';
+import { dependencyTermsOf, waitsFor } from '../../queries/dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn } from '../../queries/disks';
 import { standaloneMachinesIn, resourcesIn } from '../../queries/elements';
 import { nameIndexOf } from '../../queries/names';
@@ -29,7 +29,7 @@ export const unknownDependency: DeclarationRule = {
     const reported = new Set<string>();
     const loose = standaloneMachinesIn(bound);
     return ofEach(loose.length === 0 ? resourcesIn(bound) : [...resourcesIn(bound), ...loose], (resource) =>
-      termsOf(resource.values.depends_on)
+      dependencyTermsOf(resource.values.depends_on)
         .filter(
           (ref) =>
             !cluster.resources.get(ref.key) &&
@@ -115,7 +115,7 @@ function otherTerms(
   const resources = cluster.groups.get(resource.group)?.resources ?? [];
   return resources
     .filter((one) => one !== resource)
-    .flatMap((one) => termsOf(one.values.depends_on).map((term) => ({ resource: one, ref: term })))
+    .flatMap((one) => dependencyTermsOf(one.values.depends_on).map((term) => ({ resource: one, ref: term })))
     .filter((one) => one.ref.key === ref.key);
 }
 
@@ -130,7 +130,7 @@ function replacement(cluster: Cluster, resource: Resource, ref: Ref): readonly F
   const candidates = resources.filter((one) => one !== resource && !waitsFor(cluster, one, resource.key));
   const meant = nearest(ref.name, candidates.map(canonical));
   if (meant === undefined) return [];
-  const isThere = termsOf(resource.values.depends_on).some((one) => one.key === meant.toLowerCase());
+  const isThere = dependencyTermsOf(resource.values.depends_on).some((one) => one.key === meant.toLowerCase());
   if (!isThere) {
     const edits = [{ place: ref.place, newText: writeTerm(meant) }];
     return [{ title: `Change to ${meant}`, preferred: true, edits }];

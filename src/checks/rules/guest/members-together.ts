@@ -10,13 +10,13 @@ import type { Checked } from '../../facts/types';
 import { formatSomeNames } from '../../phrases';
 import { areKeptApart } from '../../queries/affinity';
 import {
-  guestRoleOf,
+  memberNoun,
   membersPlace,
   initialHostOf,
   guestAndNlbClustersIn,
   type GuestOrNlbCluster,
 } from '../../queries/guests';
-import { hasSyntaxErrors, labelOf } from '../../queries/syntax';
+import { hasSyntaxErrors, blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds members of a guest cluster or NLB cluster that one node failure takes down together. */
@@ -60,9 +60,9 @@ function inOneGroup(team: GuestOrNlbCluster, members: readonly Member[]): readon
     return [
       {
         severity: 'error',
-        message: `${formatSomeNames(machines)}, ${guestRoleOf(team)}s of ${team.name}, are in group ${group.name} and therefore always on the same node: if it fails, ${team.name} loses them at once. Put them into separate groups.`,
+        message: `${formatSomeNames(machines)}, ${memberNoun(team)}s of ${team.name}, are in group ${group.name} and therefore always on the same node: if it fails, ${team.name} loses them at once. Put them into separate groups.`,
         place: membersPlace(team),
-        related: machines.map((machine) => ({ place: labelOf(machine), message: `${machine.name} is here.` })),
+        related: machines.map((machine) => ({ place: blockLabelOf(machine), message: `${machine.name} is here.` })),
       },
     ];
   });
@@ -86,7 +86,7 @@ function onOneNode(design: Checked, team: GuestOrNlbCluster, members: readonly M
   const start = [...together][0]?.start;
   const met = [...(start ? together : free)].filter((one) => !start || one.start === start);
   const machines = met.map(({ machine }) => machine);
-  const who = `${formatSomeNames(machines)}, ${guestRoleOf(team)}s of ${team.name},`;
+  const who = `${formatSomeNames(machines)}, ${memberNoun(team)}s of ${team.name},`;
   const message = start
     ? `${who} start on ${start.name}, and nothing keeps them apart: if ${start.name} fails, ${team.name} loses them at once. Put their groups into one anti-affinity class.`
     : `${who} can end up on the same node after a move or failover, because their groups have no common anti-affinity class: if that node fails, ${team.name} loses them at once.`;
@@ -94,7 +94,7 @@ function onOneNode(design: Checked, team: GuestOrNlbCluster, members: readonly M
     {
       message,
       place: membersPlace(team),
-      related: machines.map((machine) => ({ place: labelOf(machine), message: `${machine.name} is here.` })),
+      related: machines.map((machine) => ({ place: blockLabelOf(machine), message: `${machine.name} is here.` })),
       fixes: keepApart(design.cluster, team, [...free]),
     },
   ];

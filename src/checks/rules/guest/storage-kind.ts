@@ -8,7 +8,7 @@ import { isDiskResource, type GuestCluster, type Storage, type Vhd } from '../..
 import { membersOf } from '../../../model/guest-clusters';
 import { elementsIn } from '../../queries/elements';
 import { releaseName } from '../../queries/releases';
-import { labelOf } from '../../queries/syntax';
+import { blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** A way in which the nodes of a guest cluster can share storage, and the first release that supports it. */
@@ -70,7 +70,7 @@ function usesOf({ disks }: Cluster, guest: GuestCluster): ReadonlyMap<string, Pl
   for (const { key, place } of guest.values.storage ?? []) uses.set(key, place);
   for (const resource of guest.groups.flatMap(({ resources }) => resources.filter(isDiskResource))) {
     const key = disks.get(resource.disk.key)?.values.storage?.key;
-    if (key !== undefined && !uses.has(key)) uses.set(key, labelOf(resource));
+    if (key !== undefined && !uses.has(key)) uses.set(key, blockLabelOf(resource));
   }
   return uses;
 }

@@ -3,7 +3,7 @@
 import { countOf } from '../../../util/text';
 import { ruleThresholds } from '../../phrases';
 import {
-  guestRoleOf,
+  memberNoun,
   memberRefs,
   membersPlace,
   guestAndNlbClustersIn,
@@ -18,14 +18,16 @@ export const tooFew: DeclarationRule = {
   severity: 'warning',
   about: ['guest_cluster', 'nlb_cluster'],
   check: (declaration) =>
-    hasSyntaxErrors(declaration.declaration) ? [] : guestAndNlbClustersIn(declaration).flatMap((team) => fewIn(team)),
+    hasSyntaxErrors(declaration.declaration)
+      ? []
+      : guestAndNlbClustersIn(declaration).flatMap((guestCluster) => findTooFewMembers(guestCluster)),
 };
 
-function fewIn(team: GuestOrNlbCluster): readonly Found[] {
-  const members = memberRefs(team).length;
-  const needed = team.kind === 'nlb_cluster' ? team.values.minimum : 1;
-  const has = `${team.name} has ${countOf(members, guestRoleOf(team))}`;
-  const place = membersPlace(team);
+function findTooFewMembers(guestCluster: GuestOrNlbCluster): readonly Found[] {
+  const members = memberRefs(guestCluster).length;
+  const needed = guestCluster.kind === 'nlb_cluster' ? guestCluster.values.minimum : 1;
+  const has = `${guestCluster.name} has ${countOf(members, memberNoun(guestCluster))}`;
+  const place = membersPlace(guestCluster);
   if (members < needed) return [{ message: `${has} but needs ${needed}, so it is never available.`, place }];
   if (members >= ruleThresholds.fewestMembers) return [];
   return [{ message: `${has}: if its virtual machine fails, nothing takes over.`, place }];

@@ -4,7 +4,7 @@ import type { Cluster } from '../../../model/cluster';
 import type { GuestCluster, VirtualMachine } from '../../../model/elements';
 import { elementsIn } from '../../queries/elements';
 import { memberRefs } from '../../queries/guests';
-import { labelOf, writtenValueOf } from '../../queries/syntax';
+import { blockLabelOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** The server in a path `\\server\share`. */
@@ -28,7 +28,7 @@ function insideOf(cluster: Cluster, guest: GuestCluster): readonly Found[] {
   const own = guest.groups.flatMap((group) => group.resources).find((one) => one.key === server);
   if (own) {
     const message = `${witness.text} is on ${own.name}, a resource of ${guest.name} itself: when ${guest.name} needs the witness to start, ${own.name} is not online yet. Use a file share outside this cluster.`;
-    return [{ message, place, related: [{ place: labelOf(own), message: `${own.name} is here.` }] }];
+    return [{ message, place, related: [{ place: blockLabelOf(own), message: `${own.name} is here.` }] }];
   }
   const machine = cluster.virtualMachines.get(server);
   return machine
@@ -37,7 +37,7 @@ function insideOf(cluster: Cluster, guest: GuestCluster): readonly Found[] {
 }
 
 function found(machine: VirtualMachine): Pick<Found, 'related'> {
-  return { related: [{ place: labelOf(machine), message: `${machine.name} is here.` }] };
+  return { related: [{ place: blockLabelOf(machine), message: `${machine.name} is here.` }] };
 }
 
 function onMachine(guest: GuestCluster, machine: VirtualMachine, path: string): readonly string[] {

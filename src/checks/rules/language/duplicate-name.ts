@@ -7,7 +7,7 @@ import { elementsIn } from '../../queries/elements';
 import {
   firstNamed,
   namedIn,
-  nameOf,
+  declaredNameOf,
   type DeclaredName,
   type LabeledElement,
   type Namespace,
@@ -54,7 +54,7 @@ const diskResources: ReadonlySet<string> = new Set(['physical_disk', 'storage_cl
 export const duplicateName: DeclarationRule = {
   code: 'language/duplicate-name',
   severity: 'error',
-  inParts: true,
+  runsOnPartialDesign: true,
   check: (bound, design) =>
     concatenated(
       secondClusters(bound, design),
@@ -68,7 +68,7 @@ function secondOf(element: LabeledElement, { cluster }: Design, namespace: Names
   const earlier = firstNamed(cluster, namespace, element.key);
   // Duplicate implied names follow from duplicate virtual machines or groups, which are reported themselves.
   if (!earlier || earlier.block === element.block || element.isImplied === true) return [];
-  const [first, one] = [nameOf(cluster, earlier), nameOf(cluster, element)];
+  const [first, one] = [declaredNameOf(cluster, earlier), declaredNameOf(cluster, element)];
   if (isReportedElsewhere(namespace, first, one)) return [];
   const spelling = first.name === one.name ? '' : ' (names ignore case)';
   return [

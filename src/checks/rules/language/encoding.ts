@@ -7,7 +7,7 @@ import type { DeclarationRule } from '../../rule';
 export const encoding: DeclarationRule = {
   code: 'language/encoding',
   severity: 'warning',
-  inParts: true,
+  runsOnPartialDesign: true,
   check: ({ declaration }, { facts }) => {
     const start = declaration.text.indexOf(lostBytes);
     if (start < 0 || facts.undecodable(declaration.file)[0] !== declaration) return [];

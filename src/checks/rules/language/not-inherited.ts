@@ -13,12 +13,13 @@ export const notInherited: DeclarationRule = {
   code: 'language/not-inherited',
   severity: 'warning',
   about: ['defaults'],
-  inParts: true,
+  runsOnPartialDesign: true,
   check: (bound) =>
     bound.declaration.blocks
       .filter(({ keyword }) => keyword.text === 'defaults')
       .flatMap((defaults) => blocksIn(defaults))
       .flatMap((block) => repeatedBlock(bound, block) ?? nestedBlocks(bound, block))
+      // Skips blocks that already have a finding.
       .filter(({ place }) => !bound.findings.some((other) => other.place.span.start === place.span.start)),
 };
 

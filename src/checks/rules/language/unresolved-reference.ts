@@ -13,7 +13,7 @@ import { writeTerm } from '../../edits/dependency';
 import { insertion, lineBreakOf } from '../../edits/text';
 import { danglingKey } from '../../facts/names';
 import type { Checked } from '../../facts/types';
-import { termsOf } from '../../queries/dependencies';
+import { dependencyTermsOf } from '../../queries/dependencies';
 import { machinesIn } from '../../queries/elements';
 import { danglingIn, spellingsOf, type Namespace, type Reference } from '../../queries/names';
 import { attributeAt, hasSyntaxErrors } from '../../queries/syntax';
@@ -120,7 +120,7 @@ function termsBeside(bound: BoundDeclaration, { key, place }: Ref): readonly Ref
     ({ values }) =>
       values.configuration?.place.span === place.span && values.configuration.place.declaration === place.declaration,
   );
-  return termsOf(machine?.values.depends_on).filter((term) => term.key === key);
+  return dependencyTermsOf(machine?.values.depends_on).filter((term) => term.key === key);
 }
 
 function isDiskLabel(attribute: string | undefined): boolean {

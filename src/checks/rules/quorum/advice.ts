@@ -30,7 +30,7 @@ const withoutWitness: ReadonlyMap<number, string> = new Map([
  * Returns the recommended configuration if it differs from the current one. Undefined if some nodes have no vote,
  * because the number of nodes is then not decisive, and for `disk_only`, which another rule reports.
  */
-export function adviceOf(scope: QuorumScope): Advice | undefined {
+export function quorumAdviceOf(scope: QuorumScope): Advice | undefined {
   const { model, profile, nodes, voters, sites, isStatic } = scope;
   const witness = witnessKinds[model];
   if (model === 'disk_only' || nodes < 2 || (isStatic && voters !== nodes)) return undefined;

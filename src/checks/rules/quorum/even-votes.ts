@@ -4,7 +4,7 @@ import { witnessKinds } from '../../../model/quorum';
 import { modelPlace, quorumsIn, type QuorumScope } from '../../queries/quorum';
 import { mayMissSome } from '../../queries/unparsed';
 import type { DeclarationRule } from '../../rule';
-import { adviceOf } from './advice';
+import { quorumAdviceOf } from './advice';
 
 /** Finds clusters with an even number of fixed votes. If the cluster is split in half, no part has a majority. */
 export const evenVotes: DeclarationRule = {
@@ -13,7 +13,7 @@ export const evenVotes: DeclarationRule = {
   about: ['cluster', 'guest_cluster'],
   check: (bound, design) =>
     quorumsIn(bound, design.cluster)
-      .filter((scope) => isEven(scope) && !adviceOf(scope) && !mayMissSome(design, 'node'))
+      .filter((scope) => isEven(scope) && !quorumAdviceOf(scope) && !mayMissSome(design, 'node'))
       .map((scope) => {
         const votes = votesOf(scope);
         return {

@@ -6,7 +6,7 @@ import type { Checked } from '../../facts/types';
 import { modelPlace, quorumsIn, guestSplitOf, type QuorumScope } from '../../queries/quorum';
 import { mayMissSome } from '../../queries/unparsed';
 import type { DeclarationRule } from '../../rule';
-import { adviceOf, type Advice } from './advice';
+import { quorumAdviceOf, type Advice } from './advice';
 import { useFreeDisk, useShare, useWritten } from './witness-fixes';
 
 /** Finds quorum models that survive fewer failures than another one, with this number of nodes and sites. */
@@ -18,7 +18,7 @@ export const modelUnsuitable: DeclarationRule = {
     const quorums = quorumsIn(bound, design.cluster);
     if (quorums.length === 0 || mayMissSome(design, 'node')) return [];
     return quorums.flatMap((scope) => {
-      const advice = adviceOf(scope);
+      const advice = quorumAdviceOf(scope);
       if (!advice || isGuestWithoutWitness(design, scope)) return [];
       return { message: advice.message, place: modelPlace(scope), fixes: fixesFor(design, scope, advice) };
     });

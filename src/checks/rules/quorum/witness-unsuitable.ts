@@ -4,12 +4,12 @@ import type { Fix, Related } from '../../../language/declaration';
 import { writeSize } from '../../../language/schema/units';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
-import { isShare, modelForWitness, serverOfShare, witnessKinds } from '../../../model/quorum';
+import { isSharePath, modelForWitness, serverOfShare, witnessKinds } from '../../../model/quorum';
 import { formatList } from '../../../util/text';
 import { setAttribute } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { quorumsIn, type QuorumScope } from '../../queries/quorum';
-import { labelOf } from '../../queries/syntax';
+import { blockLabelOf } from '../../queries/syntax';
 import { isTooSmallForWitness, minWitnessBytes, witnessObstaclesOf } from '../../queries/witness-disk';
 import type { DeclarationRule } from '../../rule';
 import { useFreeDisk, useShare, useWritten } from './witness-fixes';
@@ -41,7 +41,7 @@ function faultOf(design: Checked, scope: QuorumScope): Fault | undefined {
   if (!witness || kind === undefined) return undefined;
   const written = witnessKinds[modelForWitness(design.cluster, witness)] ?? kind;
   const disk = design.cluster.disks.get(witness.key);
-  const isKind = kind === 'disk' ? !isShare(witness.text) : written === kind;
+  const isKind = kind === 'disk' ? !isSharePath(witness.text) : written === kind;
   if (!isKind) {
     const what = `${witness.text} is ${nouns[written]}`;
     const message = `${model} requires ${nouns[kind]} as its witness, but ${what}: the cluster cannot be configured like this.`;
@@ -64,7 +64,7 @@ function diskFault(design: Checked, scope: QuorumScope, disk: Disk): Fault | und
   };
   return {
     message: `Disk ${disk.name} cannot be the witness of ${scope.element.name}: it ${formatList(obstacles)}. Without a witness the cluster survives fewer failures.`,
-    related: [{ place: labelOf(disk), message: `Disk ${disk.name} is declared here.` }],
+    related: [{ place: blockLabelOf(disk), message: `Disk ${disk.name} is declared here.` }],
     fixes: [...(isTooSmallForWitness(disk) ? [enlarge] : []), ...useFreeDisk(design, scope, false), useShare(scope)],
   };
 }
@@ -74,7 +74,7 @@ function shareFault(cluster: Cluster, scope: QuorumScope, text: string): Fault |
   if (!host) return undefined;
   return {
     message: `The witness ${text} of ${scope.element.name} is on ${host.name}, a virtual machine on this cluster: if the node that runs it fails, the witness is lost just when its vote is needed.`,
-    related: [{ place: labelOf(host), message: `${host.name} is declared here.` }],
+    related: [{ place: blockLabelOf(host), message: `${host.name} is declared here.` }],
     fixes: [useShare(scope)],
   };
 }

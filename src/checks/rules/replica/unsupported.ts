@@ -13,7 +13,7 @@ import {
 } from '../../../model/elements';
 import { attributeIn, removeStatement, setAttribute } from '../../edits/text';
 import { allGroupsIn, disksIn } from '../../queries/elements';
-import { hasSyntaxErrors, blockHeaderOf, labelOf, writtenValueOf } from '../../queries/syntax';
+import { hasSyntaxErrors, blockHeaderOf, blockLabelOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds replicas, and settings of availability groups, that Windows or SQL Server does not support. */
@@ -33,11 +33,11 @@ function inDisk(cluster: Cluster, disk: Disk, replica: Replica): readonly Found[
     return [
       {
         message: `The replica of disk ${disk.name} is on its own storage, ${replica.name}: both copies fail together. Name the storage of the other site.`,
-        place: labelOf(replica),
+        place: blockLabelOf(replica),
         fixes: others.map(({ name }) => ({
           title: `Change to ${name}`,
           preferred: false,
-          edits: [{ place: labelOf(replica), newText: writeName(name) }],
+          edits: [{ place: blockLabelOf(replica), newText: writeName(name) }],
         })),
       },
     ];

@@ -9,7 +9,7 @@ export const noExpectation: DeclarationRule = {
   code: 'scenario/no-expectation',
   severity: 'warning',
   about: ['scenario'],
-  inParts: true,
+  runsOnPartialDesign: true,
   check: (bound) =>
     elementsIn(bound, 'scenario')
       .filter(({ declaration }) => !hasSyntaxErrors(declaration))

@@ -4,7 +4,7 @@ import { isDiskResource, type DiskResource } from '../../../model/elements';
 import type { Checked } from '../../facts/types';
 import { groupsOnDisk } from '../../queries/disks';
 import { ofResources } from '../../queries/elements';
-import { labelOf } from '../../queries/syntax';
+import { blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds disks with several resources. If several groups have files on the disk, another rule reports it. */
@@ -32,8 +32,10 @@ function second(design: Checked, resource: DiskResource): readonly Found[] {
   return [
     {
       message: `Disk ${disk.name} ${where}, but a disk can only have one: this one can never come online, and neither can anything that depends on it.`,
-      place: labelOf(resource),
-      related: [{ place: labelOf(right), message: `The resource of ${disk.name} in group ${nameOf(right)} is here.` }],
+      place: blockLabelOf(resource),
+      related: [
+        { place: blockLabelOf(right), message: `The resource of ${disk.name} in group ${nameOf(right)} is here.` },
+      ],
     },
   ];
 }

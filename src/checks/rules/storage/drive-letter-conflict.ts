@@ -6,7 +6,7 @@ import { nodesOfDisk } from '../../queries/disks';
 import { ofVolumePaths } from '../../queries/elements';
 import { formatSomeNames } from '../../phrases';
 import type { DeclarationRule, Found } from '../../rule';
-import { labelOf, writtenValueOf } from '../../queries/syntax';
+import { blockLabelOf, writtenValueOf } from '../../queries/syntax';
 
 /** Finds volumes with the same path that one node can bring online, and volumes with the letter of a local drive. */
 export const driveLetterConflict: DeclarationRule = {
@@ -47,8 +47,8 @@ function between(cluster: Cluster, disk: Disk, volume: Volume, other: Volume, no
   const disks = otherName === disk.name ? `two volumes of disk ${disk.name}` : `disks ${otherName} and ${disk.name}`;
   return {
     message: `${volume.name} is used by ${disks}, and ${nodes} can have both online: only one of them gets it, and files on the other cannot be found.`,
-    place: labelOf(volume),
-    related: [{ place: labelOf(other), message: `${other.name} is on disk ${otherName} here.` }],
+    place: blockLabelOf(volume),
+    related: [{ place: blockLabelOf(other), message: `${other.name} is on disk ${otherName} here.` }],
   };
 }
 
@@ -59,7 +59,7 @@ function withLocalDrive(cluster: Cluster, disk: Disk, volume: Volume, key: strin
   return [
     {
       message: `${formatSomeNames(nodes)} already ${nodes.length > 1 ? 'have' : 'has'} a drive ${volume.name}, so volume ${volume.name} of disk ${disk.name} is not available there, and its files cannot be found.`,
-      place: labelOf(volume),
+      place: blockLabelOf(volume),
       related: nodes.map((node) => ({
         place: writtenValueOf(node, 'local_volumes'),
         message: `${node.name} has a local drive ${volume.name}.`,

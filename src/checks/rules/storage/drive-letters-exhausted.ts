@@ -5,7 +5,7 @@ import { countOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
 import { freeLetterCount, nodesOfDisk } from '../../queries/disks';
-import { blockHeaderOf, labelOf } from '../../queries/syntax';
+import { blockHeaderOf, blockLabelOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
 
 /** Finds nodes with fewer free drive letters than volumes. Only the node with the largest shortage is reported. */
@@ -47,7 +47,7 @@ function exhausted(node: ClusterNode, own: readonly Volume[], free: number): rea
   return [
     {
       message: `${countOf(own.length, 'volume')} with a drive letter can be online on ${node.name}, but it has only ${countOf(free, 'letter')} left: after enough failovers some come online without a letter, and their files cannot be found. Mount volumes in folders, or use their GUIDs in paths.`,
-      place: labelOf(first),
+      place: blockLabelOf(first),
       related: [
         {
           place: blockHeaderOf(node),

@@ -9,7 +9,7 @@ import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import type { ClusteredFile } from '../../facts/types';
 import { filesIn, managedPath } from '../../queries/files';
-import { labelOf } from '../../queries/syntax';
+import { blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds paths with a GUID that only some nodes know. They are invalid after the group has moved to another node. */
@@ -44,7 +44,7 @@ function mismatch(cluster: Cluster, { path, resource, group, resolution }: Clust
     {
       message: `Only ${formatList(knowing)} ${knowing.length === 1 ? 'knows' : 'know'} a volume of disk ${disk.name} by GUID {${guid}}; the cluster ${kept}${failure}.`,
       place: path.place,
-      related: [{ place: labelOf(volume), message: `The volume on disk ${disk.name} is declared here.` }],
+      related: [{ place: blockLabelOf(volume), message: `The volume on disk ${disk.name} is declared here.` }],
       fixes: fix ? [fix] : [],
     },
   ];

@@ -7,7 +7,7 @@ import { addDiskResources } from '../../edits/resources';
 import type { Checked } from '../../facts/types';
 import { diskHomeOf, groupMovingDisk, groupsOnDisk, isBuiltIn, mountHostOf } from '../../queries/disks';
 import { ofVolumePaths } from '../../queries/elements';
-import { labelOf } from '../../queries/syntax';
+import { blockLabelOf } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -32,8 +32,8 @@ function parted(design: Checked, disk: Disk, volume: Volume): readonly Found[] {
   return [
     {
       message: `${volume.name} is a folder on disk ${host.name}, which is ${where(hostGroup)}, but its own disk ${disk.name} is ${where(group)}: if one moves without the other, files in the folder cannot be found.`,
-      place: labelOf(volume),
-      related: [{ place: labelOf(host), message: `Disk ${host.name} contains the folder.` }],
+      place: blockLabelOf(volume),
+      related: [{ place: blockLabelOf(host), message: `Disk ${host.name} contains the folder.` }],
       fixes: bringTogether(design, { disk, group }, { disk: host, group: hostGroup }),
     },
   ];

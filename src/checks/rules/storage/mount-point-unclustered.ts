@@ -7,7 +7,7 @@ import { ofVolumePaths } from '../../queries/elements';
 import { isMountHalfClustered, mountHostOf } from '../../queries/disks';
 import type { DeclarationRule, Found } from '../../rule';
 import { describeLocalDrive } from '../../queries/files';
-import { hasMisspelled, labelOf } from '../../queries/syntax';
+import { hasMisspelled, blockLabelOf } from '../../queries/syntax';
 
 /**
  * Finds mount points that connect a clustered volume with one that is not clustered. Only one of them moves to another
@@ -37,8 +37,8 @@ function half(cluster: Cluster, disk: Disk, volume: Volume): readonly Found[] {
   return [
     {
       message: `${volume.name} is a folder on ${stays}: ${consequence}.`,
-      place: labelOf(volume),
-      related: onDisk ? [{ place: labelOf(onDisk), message: `Disk ${onDisk.name} contains the folder.` }] : [],
+      place: blockLabelOf(volume),
+      related: onDisk ? [{ place: blockLabelOf(onDisk), message: `Disk ${onDisk.name} contains the folder.` }] : [],
       fixes: [disk, onDisk]
         .filter((one) => one?.values.clustered === false)
         .flatMap((one) => (one ? [addToCluster(one)] : [])),

@@ -8,7 +8,7 @@ import type { Checked } from '../../facts/types';
 import { formatSomeNames } from '../../phrases';
 import { ownResources } from '../../queries/configurations';
 import { groupsIn } from '../../queries/elements';
-import { blockHeaderOf, hasSyntaxErrors, labelOf } from '../../queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors, blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds groups with several virtual machines. They only move and fail over together, which users may not expect. */
@@ -27,7 +27,7 @@ function together(design: Checked, group: Group): readonly Found[] {
       message: `${formatSomeNames(machines)} share group ${group.name}: if one of them is moved or fails over, all of them move.`,
       place: blockHeaderOf(group),
       related: machines.map((machine) => ({
-        place: labelOf(machine),
+        place: blockLabelOf(machine),
         message: `${machine.name} moves with the group.`,
       })),
       fixes: hasSyntaxErrors(group.declaration)

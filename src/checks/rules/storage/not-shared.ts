@@ -11,7 +11,7 @@ import { addToList, attributeIn, attributeText, insertStatements } from '../../e
 import type { DisksOfGroup } from '../../facts/types';
 import { isPartlyConnected } from '../../queries/disks';
 import { elementsIn } from '../../queries/elements';
-import { labelOf, writtenValueOf } from '../../queries/syntax';
+import { blockLabelOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /**
@@ -54,7 +54,10 @@ function unreached(cluster: Cluster, storage: Storage, groups: readonly DisksOfG
       message: `${names} ${nodes.length > 1 ? 'have' : 'has'} no path to storage ${storage.name}, but can own ${shortListOf(lost, maxShown)}: ${describeEffect(affected)}.`,
       place: writtenValueOf(storage, storage.values.nodes ? 'nodes' : 'networks'),
       related: affected.flatMap(({ disks, group }) =>
-        disks.map((disk) => ({ place: labelOf(disk), message: `Disk ${disk.name} is used by group ${group.name}.` })),
+        disks.map((disk) => ({
+          place: blockLabelOf(disk),
+          message: `Disk ${disk.name} is used by group ${group.name}.`,
+        })),
       ),
       fixes: [connect(storage, nodes), ...narrow(affected)].filter((fix) => fix !== undefined),
     },

@@ -3,7 +3,7 @@
 import type { VirtualMachine } from '../../../model/elements';
 import type { Checked } from '../../facts/types';
 import { machinesIn } from '../../queries/elements';
-import { labelOf } from '../../queries/syntax';
+import { blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds pass-through disks that also contain files of a host. Each disk is reported once. */
@@ -22,7 +22,7 @@ function doublyUsed({ cluster, facts }: Checked, machine: VirtualMachine): reado
     if (!disk || !first || facts.passthroughUsers(disk.key)[0] !== machine) return [];
     return {
       message: `Disk ${disk.name} is a pass-through disk of ${machine.name}, but also contains ${first.text}: while ${machine.name} uses the disk, its host cannot open a volume on it, and the file cannot be found.`,
-      place: labelOf(passthrough),
+      place: blockLabelOf(passthrough),
       related: paths.map((path) => ({ place: path.place, message: `${path.text} is on disk ${disk.name}.` })),
     };
   });

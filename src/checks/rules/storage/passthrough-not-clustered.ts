@@ -15,7 +15,7 @@ import { describeFailedStart } from '../../phrases';
 import { dependencyRequires } from '../../queries/dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn, type DiskHome } from '../../queries/disks';
 import { groupsIn } from '../../queries/elements';
-import { hasSyntaxErrors, isUnreadable, labelOf } from '../../queries/syntax';
+import { hasSyntaxErrors, isUnreadable, blockLabelOf } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -52,8 +52,8 @@ function unmovableDisk(
   return [
     {
       message: `Pass-through disk ${disk.name} ${where}: ${describeFailedStart(cluster, group, machine.name)}.${fixes.length > 0 ? ` Add the disk to group ${group.name}.` : ''}`,
-      place: labelOf(passthrough),
-      related: [{ place: labelOf(disk), message: `Disk ${disk.name} is declared here.` }],
+      place: blockLabelOf(passthrough),
+      related: [{ place: blockLabelOf(disk), message: `Disk ${disk.name} is declared here.` }],
       fixes,
     },
   ];

@@ -4,7 +4,7 @@ import type { VirtualMachine } from '../../../model/elements';
 import type { Checked } from '../../facts/types';
 import { formatSomeNames } from '../../phrases';
 import { machinesIn } from '../../queries/elements';
-import { labelOf } from '../../queries/syntax';
+import { blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds disks that are pass-through disks of several virtual machines. Each disk is reported once, at the second virtual machine. */
@@ -22,13 +22,13 @@ function shared({ cluster, facts }: Checked, machine: VirtualMachine): readonly 
     if (!disk || users[1] !== machine) return [];
     return {
       message: `Disk ${disk.name} is a pass-through disk of ${formatSomeNames(users)}, but only one virtual machine can use it at a time: while one of them is running, the others cannot start.`,
-      place: labelOf(passthrough),
+      place: blockLabelOf(passthrough),
       related: users
         .filter((user) => user !== machine)
         .flatMap((user) =>
           user.passthroughDisks
             .filter((one) => one.disk.key === disk.key)
-            .map((one) => ({ place: labelOf(one), message: `${user.name} uses it here.` })),
+            .map((one) => ({ place: blockLabelOf(one), message: `${user.name} uses it here.` })),
         ),
     };
   });

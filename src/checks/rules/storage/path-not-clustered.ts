@@ -11,7 +11,7 @@ import type { ClusteredFile } from '../../facts/types';
 import { describeFailedStart } from '../../phrases';
 import { clusteredRoots, isMountHalfClustered, withoutRoot } from '../../queries/disks';
 import { filesIn, describeLocalDrive } from '../../queries/files';
-import { labelOf } from '../../queries/syntax';
+import { blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /**
@@ -43,7 +43,7 @@ function unmovableFile(cluster: Cluster, file: ClusteredFile): readonly Found[] 
     {
       message: `${path.text} is ${where}: ${describeFailedStart(cluster, group, user)}, because the file does not move with it.`,
       place: path.place,
-      related: disk ? [{ place: labelOf(disk), message: `Disk ${disk.name} is declared here.` }] : [],
+      related: disk ? [{ place: blockLabelOf(disk), message: `Disk ${disk.name} is declared here.` }] : [],
       fixes: [...moves(cluster, file), ...(disk ? [addToCluster(disk)] : [])],
     },
   ];

@@ -7,7 +7,7 @@ import { mergeFix } from '../../edits/merge-fix';
 import type { Checked } from '../../facts/types';
 import { groupsOnDisk, diskHomeOf } from '../../queries/disks';
 import { disksIn } from '../../queries/elements';
-import { labelOf } from '../../queries/syntax';
+import { blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /**
@@ -43,7 +43,7 @@ function torn(design: Checked, disk: Disk, groups: readonly Group[]): readonly F
       message: `Groups ${names} need disk ${disk.name}, which can only be on one node${owner}: while the groups are on different nodes, ${wrong.resource.name} cannot find ${wrong.path.text} and cannot start.`,
       place: wrong.path.place,
       related: [
-        { place: labelOf(disk), message: `Disk ${disk.name} is declared here.` },
+        { place: blockLabelOf(disk), message: `Disk ${disk.name} is declared here.` },
         ...files
           .filter((file) => file !== wrong)
           .map((file) => ({ place: file.path.place, message: `${file.resource.name} has this file on ${disk.name}.` })),

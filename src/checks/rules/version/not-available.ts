@@ -8,7 +8,7 @@ import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
 import { diskFormatOf, diskFormats } from '../../../model/disk-formats';
 import { resolvePath } from '../../../model/paths';
-import { isShare } from '../../../model/quorum';
+import { isSharePath } from '../../../model/quorum';
 import { concatenated, ofEach } from '../../../util/arrays';
 import { withArticle } from '../../../util/text';
 import { removeStatement } from '../../edits/text';
@@ -188,7 +188,8 @@ function unsupportedFiles(bound: BoundDeclaration, cluster: Cluster): readonly F
 /** Reports a file that the hosts cannot use, because their release does not support file shares or the format. */
 function unsupportedPath(path: string, place: Place, user: string, cluster: Cluster): readonly Found[] {
   const { version } = cluster;
-  const isOnShare = isUnsupported(sharesSince, version) && isShare(path) && resolvePath(cluster, path).kind === 'share';
+  const isOnShare =
+    isUnsupported(sharesSince, version) && isSharePath(path) && resolvePath(cluster, path).kind === 'share';
   const format = diskFormatOf(path);
   const what = isOnShare ? 'A virtual machine with files on a share' : `The disk format ${format?.name ?? ''}`;
   const since = isOnShare ? sharesSince : format?.since;

@@ -7,7 +7,7 @@ import { requireAll } from '../../edits/dependency';
 import { describeFailedStart } from '../../phrases';
 import { dependencyRequires, waitsFor } from '../../queries/dependencies';
 import { ofResources } from '../../queries/elements';
-import { blockHeaderOf, hasSyntaxErrors, isUnreadable, labelOf } from '../../queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors, isUnreadable, blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /**
@@ -33,7 +33,7 @@ function independent(cluster: Cluster, group: Group, machine: VirtualMachine): r
     {
       message: `${machine.name} does not depend on its configuration ${configuration.name}, so it may come online before it: ${describeFailedStart(cluster, group, machine.name)}.`,
       place: blockHeaderOf(machine),
-      related: [{ place: labelOf(configuration), message: `${configuration.name} is declared here.` }],
+      related: [{ place: blockLabelOf(configuration), message: `${configuration.name} is declared here.` }],
       fixes: waitsFor(cluster, configuration, machine.key) ? [] : [fix],
     },
   ];

@@ -16,7 +16,7 @@ import { describeFailedStart } from '../../phrases';
 import { orphanConfigurations } from '../../queries/configurations';
 import { groupsOnDisk } from '../../queries/disks';
 import { groupsIn } from '../../queries/elements';
-import { blockHeaderOf, hasSyntaxErrors, isUnreadable, labelOf, writtenValueOf } from '../../queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors, isUnreadable, blockLabelOf, writtenValueOf } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -51,7 +51,7 @@ function misused(design: Checked, group: Group, configuration: VirtualMachineCon
           : `${configuration.name}, the configuration of ${wrong.name}, is in group ${group.name}, not ${whereIs(design, wrong)}: they move separately, and ${describeFailedStart(design.cluster, group, wrong.name)}.`,
       place: writtenValueOf(wrong, 'configuration'),
       related: [
-        { place: labelOf(configuration), message: `${configuration.name} is declared here.` },
+        { place: blockLabelOf(configuration), message: `${configuration.name} is declared here.` },
         ...machines
           .filter((one) => one !== wrong)
           .map((one) => ({ place: writtenValueOf(one, 'configuration'), message: `${one.name} uses it here.` })),

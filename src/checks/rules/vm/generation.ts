@@ -8,7 +8,7 @@ import type { MachineLimits } from '../../../model/profile';
 import { machinesIn } from '../../queries/elements';
 import type { Place } from '../../../language/declaration';
 import type { DeclarationRule, Found } from '../../rule';
-import { blockHeaderOf, labelOf, writtenValueOf } from '../../queries/syntax';
+import { blockHeaderOf, blockLabelOf, writtenValueOf } from '../../queries/syntax';
 
 const generations = [1, 2] as const;
 
@@ -45,7 +45,7 @@ const limited: readonly Limited[] = [
     placeOf: (machine, max) => {
       const disks = [...machine.vhds, ...machine.passthroughDisks];
       const surplus = disks.sort((one, other) => one.block.span.start - other.block.span.start)[max];
-      return surplus ? labelOf(surplus) : blockHeaderOf(machine);
+      return surplus ? blockLabelOf(surplus) : blockHeaderOf(machine);
     },
     describe: (count) => `${count} disks`,
   },

@@ -8,7 +8,7 @@ import { planHighAvailability, type HighAvailabilityChange } from '../../high-av
 import { ruleThresholds, formatSomeNames } from '../../phrases';
 import { diskHomeOf } from '../../queries/disks';
 import { standaloneMachinesIn } from '../../queries/elements';
-import { blockHeaderOf, hasSyntaxErrors, labelOf } from '../../queries/syntax';
+import { blockHeaderOf, hasSyntaxErrors, blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual machines outside groups. No cluster monitors them. */
@@ -28,7 +28,9 @@ function unprotected(design: Checked, machine: VirtualMachine): Found {
   if (hasSyntaxErrors(machine.declaration)) return found;
   const spokesman = machineWithFix(design, machine);
   if (spokesman && spokesman !== machine) {
-    const related = [{ place: labelOf(spokesman), message: `${machine.name} is included with ${spokesman.name}.` }];
+    const related = [
+      { place: blockLabelOf(spokesman), message: `${machine.name} is included with ${spokesman.name}.` },
+    ];
     return { ...found, message: `${found.message} It shares disks with ${spokesman.name} and others.`, related };
   }
   const plan = planHighAvailability(design, machine);

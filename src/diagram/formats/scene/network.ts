@@ -1,7 +1,7 @@
 /** The scene of the Network view: the outside, switches, servers, nodes with their adapters, storage, and their cables. */
 
 import { deviceId, ids } from '../../ids';
-import { adaptersBySwitch, cabledStorages, linkEndId, linksOf, networkNames } from '../../links';
+import { adaptersBySwitch, cabledStorages, linkEndId, cablesOf, networkNames } from '../../links';
 import type { SceneGraph, SceneEdge, SceneInput, SceneNode } from './scene';
 
 /** Creates the graph of the Network view. Adapters are inside their nodes. */
@@ -34,7 +34,7 @@ export function networkScene({ cluster, stateView }: SceneInput): SceneGraph {
   ]);
   const storages = cabledStorages(cluster).map(({ name }) => sceneNode(ids.storage(name), 'storage', name, {}));
   const outsideServers = cluster.servers.all.filter(({ values }) => !values.switch);
-  const edges = [...outsideServers.map((to) => ({ from: undefined, to })), ...linksOf(cluster)].map(
+  const edges = [...outsideServers.map((to) => ({ from: undefined, to })), ...cablesOf(cluster)].map(
     (link): SceneEdge => {
       const [from, to] = [linkEndId(cluster, link.from), linkEndId(cluster, link.to)];
       return { id: `cable:${from}>${to}`, from, to, kind: 'cable' };

@@ -3,7 +3,7 @@
 import type { Cluster } from '../../../model/cluster';
 import type { VirtualMachine } from '../../../model/elements';
 import { resolvePath, sharedVolumePath } from '../../../model/paths';
-import { machineFilesOf, inTreeOrder, rootOf, type StoredFile, type OffDiskPath } from '../../files';
+import { machineFilesOf, inTreeOrder, pathRootOf, type StoredFile, type OffDiskPath } from '../../files';
 import { ids, machineId, volumeId } from '../../ids';
 import { joinDetails, formatBytes } from '../../labels';
 import { unownedContainers, type SceneEdge, type SceneInput, type SceneNode } from './scene';
@@ -34,7 +34,7 @@ function detailOf(file: StoredFile): string {
 
 function looseVolume(cluster: Cluster, host: string | undefined, found: OffDiskPath): SceneNode {
   const node = cluster.nodes.get(host?.toLowerCase());
-  const { name: label, detail } = rootOf(found);
+  const { name: label, detail } = pathRootOf(found);
   const isShared = found.kind === 'unknown' && sharedVolumePath.test(label);
   const home = node ? ids.node(node.name) : unownedContainers.noOwner;
   return {

@@ -10,7 +10,7 @@ import type { SessionAction } from '../../../protocol/timeline';
 import type { Disposable } from '../../shared/async';
 import { commands } from '../../shared/commands';
 import { editorOf, revealLine, revealRange } from '../../shared/designs';
-import { messageOf, UserError } from '../../shared/errors';
+import { errorMessageOf, UserError } from '../../shared/errors';
 import { askForReportFile, reportOptions, saveReportFile } from '../../shared/save';
 import type { Services } from '../../shared/services';
 import { locateElement } from './text-selection';
@@ -199,7 +199,7 @@ export function createRunControl(): RunControl {
       try {
         await session.customRequest('inject', { action });
       } catch (error) {
-        throw new UserError(messageOf(error));
+        throw new UserError(errorMessageOf(error));
       }
     },
     dispose: () => {

@@ -20,7 +20,7 @@ import {
   type RunView,
 } from '../../../protocol/timeline';
 import { latestOnly, type Disposable } from '../../shared/async';
-import { messageOf } from '../../shared/errors';
+import { errorMessageOf } from '../../shared/errors';
 import type { Services } from '../../shared/services';
 
 export interface PanelFeed extends Disposable {
@@ -111,7 +111,7 @@ export function createPanelFeed(
   };
 
   const draw = request('The diagram', sendDiagram, (error) => {
-    post({ type: 'failed', message: messageOf(error) });
+    post({ type: 'failed', message: errorMessageOf(error) });
   });
 
   const sendFindings = request('The findings', async () => {

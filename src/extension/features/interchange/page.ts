@@ -13,7 +13,7 @@ import {
 } from '../../../protocol/interchange';
 import { isRecord } from '../../../protocol/parse';
 import { importLimits } from '../../../util/limits';
-import { messageOf, UserError } from '../../shared/errors';
+import { errorMessageOf, UserError } from '../../shared/errors';
 import { fileNameOfUri } from '../../shared/files';
 import { PagePanel, type PageParser } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
@@ -49,7 +49,7 @@ export class InterchangePanel extends PagePanel<ToInterchangePage> {
     this.post({ type: 'working' });
     const message = await work().catch((error: unknown): ToInterchangePage => {
       this.#log.error(`The page ${this.id}:`, error instanceof Error ? error : String(error));
-      return { type: 'refused', message: messageOf(error) };
+      return { type: 'refused', message: errorMessageOf(error) };
     });
     if (own !== this.#newest) return;
     this.#last = message;

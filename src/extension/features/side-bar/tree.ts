@@ -5,7 +5,7 @@ import type { ElementTarget } from '../../../protocol/element-menu';
 import { sideBarPathRequest, sideBarRowsRequest, type RowTone, type SideBarRow } from '../../../protocol/side-bar';
 import { latestOnly } from '../../shared/async';
 import { commands } from '../../shared/commands';
-import { messageOf } from '../../shared/errors';
+import { errorMessageOf } from '../../shared/errors';
 import type { Services } from '../../shared/services';
 
 /** The top of the tree, or a row. `children` is undefined until VS Code asks for them. */
@@ -68,7 +68,7 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
       if (this.#isOutdated) await this.#update();
       if (this.#toReveal) await this.#reveal(this.#toReveal);
     } catch (error) {
-      this.services.log.warn(`Could not update the side bar: ${messageOf(error)}`);
+      this.services.log.warn(`Could not update the side bar: ${errorMessageOf(error)}`);
     }
   });
 
@@ -121,7 +121,7 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
       return answer?.rows ?? [];
     } catch (error) {
       // A notification would appear again after each keystroke.
-      this.#view.message = `Could not read the design: ${messageOf(error)}`;
+      this.#view.message = `Could not read the design: ${errorMessageOf(error)}`;
       return [];
     }
   }

@@ -14,7 +14,7 @@ import {
 import type { Disposable } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
 import { filterByDesign } from '../../shared/designs';
-import { guard, messageOf, UserError } from '../../shared/errors';
+import { guard, errorMessageOf, UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
 
 /** `vscode.DebugProtocolMessage` has no properties, so every object is one. */
@@ -186,7 +186,7 @@ export async function requestFromSession(
   try {
     return await session.customRequest(command, given);
   } catch (error) {
-    throw new UserError(messageOf(error));
+    throw new UserError(errorMessageOf(error));
   }
 }
 

@@ -31,7 +31,7 @@ function sortText(position: number): string {
 }
 
 /** Converts a range of the protocol to one of VS Code. */
-export function rangeOf({ start, end }: WireRange): vscode.Range {
+export function toEditorRange({ start, end }: WireRange): vscode.Range {
   return new vscode.Range(start.line, start.character, end.line, end.character);
 }
 
@@ -46,14 +46,14 @@ export function createScenarioItems(controller: vscode.TestController): Scenario
   };
   const expectationItem = (parent: vscode.TestItem, { text, range }: ListedExpectation, position: number) => {
     const item = child(parent, `expect ${position}`, text);
-    item.range = rangeOf(range);
+    item.range = toEditorRange(range);
     item.sortText = sortText(position);
     return item;
   };
   const scenarioItem = (parent: vscode.TestItem, listed: ListedScenario, position: number): vscode.TestItem => {
     const { name, range, tags, expectations } = listed;
     const item = child(parent, name.toLowerCase(), name);
-    item.range = rangeOf(range);
+    item.range = toEditorRange(range);
     item.sortText = sortText(position);
     item.tags = tags.map((tag) => new vscode.TestTag(tag.replaceAll(' ', '-')));
     item.children.replace(expectations.map((one, index) => expectationItem(item, one, index)));

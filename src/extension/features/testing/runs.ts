@@ -12,9 +12,9 @@ import {
 } from '../../../protocol/scenarios';
 import { languageId } from '../../../protocol/server';
 import type { DesignServer } from '../../shared/client';
-import { guard, messageOf } from '../../shared/errors';
+import { guard, errorMessageOf } from '../../shared/errors';
 import type { Services } from '../../shared/services';
-import { rangeOf, type ScenarioItem, type ScenarioItems } from './items';
+import { toEditorRange, type ScenarioItem, type ScenarioItems } from './items';
 
 /** How scenarios are run: normally, with coverage, or in the debugger. */
 export type TestMode = 'run' | 'coverage' | 'debug';
@@ -70,7 +70,7 @@ export function createTestRuns(
         return { kind: 'cancelled' };
       }
       log.error(`Scenario ${scenario.name}:`, error instanceof Error ? error : String(error));
-      run.errored(scenario.item, new vscode.TestMessage(messageOf(error)));
+      run.errored(scenario.item, new vscode.TestMessage(errorMessageOf(error)));
       return { kind: 'unknown' };
     }
   };
@@ -153,7 +153,8 @@ async function debugScenario({ uri, name }: ScenarioItem, run: vscode.TestRun): 
 const newLine = '\r\n';
 
 function frameOf({ text, uri, range }: VerdictCause): vscode.TestMessageStackFrame {
-  const place = uri === null || range === null ? undefined : { uri: vscode.Uri.parse(uri), range: rangeOf(range) };
+  const place =
+    uri === null || range === null ? undefined : { uri: vscode.Uri.parse(uri), range: toEditorRange(range) };
   return new vscode.TestMessageStackFrame(text, place?.uri, place?.range.start);
 }
 
@@ -163,20 +164,20 @@ function frameOf({ text, uri, range }: VerdictCause): vscode.TestMessageStackFra
  */
 export function messageFor({ text, detail, uri, range, causes }: ScenarioVerdict): vscode.TestMessage {
   const message = vscode.TestMessage.diff(`Expected ${text}, but found: ${detail}`, text, detail);
-  message.location = new vscode.Location(vscode.Uri.parse(uri), rangeOf(range));
+  message.location = new vscode.Location(vscode.Uri.parse(uri), toEditorRange(range));
   message.stackTrace = causes.map(frameOf);
   return message;
 }
 
 function refusal({ message, uri, range }: ScenarioRefusal): vscode.TestMessage {
   const testMessage = new vscode.TestMessage(message);
-  if (range) testMessage.location = new vscode.Location(vscode.Uri.parse(uri), rangeOf(range));
+  if (range) testMessage.location = new vscode.Location(vscode.Uri.parse(uri), toEditorRange(range));
   return testMessage;
 }
 
 function reportVerdict(run: vscode.TestRun, item: vscode.TestItem | undefined, verdict: ScenarioVerdict): void {
   const { text, detail, passed, uri, range } = verdict;
-  const place = new vscode.Location(vscode.Uri.parse(uri), rangeOf(range));
+  const place = new vscode.Location(vscode.Uri.parse(uri), toEditorRange(range));
   run.appendOutput(`  ${passed ? 'held' : 'FAILED'}: ${text} (${detail})${newLine}`, place, item);
   if (!item) return;
   if (passed) run.passed(item);
@@ -239,7 +240,7 @@ function detailsOf(
   return elements.flatMap(({ name, uri, range }, position) => {
     if (uri !== file) return [];
     const executed = counts.get(position) ?? 0;
-    const place = rangeOf(range);
+    const place = toEditorRange(range);
     return [new vscode.DeclarationCoverage(name, executed, place), new vscode.StatementCoverage(executed, place)];
   });
 }

@@ -1,7 +1,7 @@
 /** The command that sets the quorum of a design, and the test for it. */
 import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
-import { isShare, modelOf, witnessKinds } from '../../../model/quorum';
+import { isSharePath, quorumModelOf, witnessKinds } from '../../../model/quorum';
 import { isAssumed } from '../../../model/stated';
 import { literal } from './text';
 
@@ -21,9 +21,9 @@ function isComplete(cluster: Cluster): boolean {
   const { model, witness } = cluster.quorum?.values ?? {};
   if (model === 'node_majority' || !witness) return model === 'node_majority';
   if (cluster.quorum && isAssumed(cluster.quorum, 'witness')) return false;
-  const kind = witnessKinds[modelOf(cluster, cluster.quorum)];
+  const kind = witnessKinds[quorumModelOf(cluster, cluster.quorum)];
   if (kind === 'account') return account.test(witness.text) && isAtLeast(cluster.version, '2016');
-  return kind === 'share' ? isShare(witness.text) : cluster.disks.get(witness.key) !== undefined;
+  return kind === 'share' ? isSharePath(witness.text) : cluster.disks.get(witness.key) !== undefined;
 }
 
 /** Undefined if the design does not state the quorum. `key`: the access key of a cloud witness as a secure string. */
@@ -45,6 +45,6 @@ export function quorumChange(cluster: Cluster, key: string): QuorumChange | unde
     ],
     disk_only: [`${isDisk} -and ${type} -eq 'DiskOnly'`, `-DiskOnly ${witness}`],
   } as const;
-  const [test, options] = steps[modelOf(cluster, cluster.quorum)];
+  const [test, options] = steps[quorumModelOf(cluster, cluster.quorum)];
   return { test, command: `Set-ClusterQuorum ${options}` };
 }

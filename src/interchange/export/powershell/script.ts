@@ -3,7 +3,7 @@ import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
 import { isVirtualMachine, type ClusterNode, type Group } from '../../../model/elements';
-import { modelOf } from '../../../model/quorum';
+import { quorumModelOf } from '../../../model/quorum';
 import { isAssumed, isStated } from '../../../model/stated';
 import { formatList } from '../../../util/text';
 import { locatorOf } from '../../diagnostics';
@@ -179,7 +179,7 @@ function quorumLines({ cluster, missing }: ScriptContext): readonly string[] {
     return [];
   }
   const change = quorumChange(cluster, key);
-  const model = modelOf(cluster, cluster.quorum);
+  const model = quorumModelOf(cluster, cluster.quorum);
   if (!change) {
     if (model !== 'node_majority') missing.push(`Quorum: the design has no valid witness for ${model} in its release.`);
     return [];
@@ -274,7 +274,7 @@ export function buildScript({ cluster, documents }: Design): BuildScript {
   const sizes = disks
     .filter((disk) => !spaces.includes(disk))
     .map(({ name, values }) => `${literal(name)} = ${values.size ?? 0}`);
-  const needsKey = modelOf(cluster, cluster.quorum) === 'node_and_cloud_majority';
+  const needsKey = quorumModelOf(cluster, cluster.quorum) === 'node_and_cloud_majority';
   const lines = [
     `# Builds the failover cluster ${commentText(cluster.name)}. Written by HA Cluster Designer.`,
     '#',

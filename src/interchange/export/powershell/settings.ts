@@ -92,7 +92,7 @@ export function hashtable(entries: readonly Property[]): string | undefined {
 }
 
 /** The property of an attribute and its value; undefined if the release does not have them. */
-export function propertyOf(kind: string, name: string, value: unknown, version: Version): Property | undefined {
+export function clusterPropertyOf(kind: string, name: string, value: unknown, version: Version): Property | undefined {
   const schema = blockSchema(kind);
   const attribute = schema && attributeSchema(schema, name);
   if (!attribute?.property || !isAtLeast(version, attribute.since ?? version)) return undefined;
@@ -109,13 +109,13 @@ export function statedProperties(
   const values = new Map<string, unknown>(Object.entries(element.values));
   return propertyAttributes[of].flatMap((name) => {
     const property =
-      isStated(cluster, element, name) && propertyOf(element.kind, name, values.get(name), cluster.version);
+      isStated(cluster, element, name) && clusterPropertyOf(element.kind, name, values.get(name), cluster.version);
     return property ? [property] : [];
   });
 }
 
 /** The value of an attribute in a release if nothing is written. */
-export function defaultOf(kind: string, name: string, version: Version): unknown {
+export function defaultSettingOf(kind: string, name: string, version: Version): unknown {
   const schema = blockSchema(kind);
   const { default: usual } = (schema && attributeSchema(schema, name)) ?? {};
   return typeof usual === 'object' ? atVersion(usual, version) : usual;

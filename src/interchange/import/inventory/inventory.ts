@@ -3,7 +3,7 @@ import { ImportError, type ImportReport } from '../remark';
 import { rvtools, type TableKind, type InventoryTool } from './columns';
 import type { Inventory, InventoryCluster, InventoryHost, InventoryNote } from './elements';
 import { MachineReader, idKey, vcenterOf, withoutSums } from './machines';
-import { toolOf, type InventorySheet } from './sheets';
+import { inventoryToolOf, type InventorySheet } from './sheets';
 import { TableReader, type InventoryRow } from './table';
 
 /** The rows of a sheet. */
@@ -20,7 +20,7 @@ class Export {
     readonly sheets: readonly InventorySheet[],
     private readonly report: ImportReport,
   ) {
-    this.tool = toolOf(sheets);
+    this.tool = inventoryToolOf(sheets);
     const [first] = sheets.filter(({ kind }) => kind === 'machines');
     if (first)
       report.add(

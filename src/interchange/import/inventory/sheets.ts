@@ -134,7 +134,7 @@ export function describeLackingColumn(sheet: Sheet): string | undefined {
 }
 
 /** Returns the program that wrote the sheets of one export; undefined if it is not known. */
-export function toolOf(sheets: readonly InventorySheet[]): InventoryTool | undefined {
+export function inventoryToolOf(sheets: readonly InventorySheet[]): InventoryTool | undefined {
   const lists = sheets.filter(({ kind }) => kind === 'machines');
   const isRvtools = sheets.some(({ sheet, headers }) => /vInfo$/i.test(sheet.name) || hasAll(headers, ['# Memory']));
   return (

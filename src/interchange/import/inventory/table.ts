@@ -78,10 +78,10 @@ export class TableReader<Kind extends TableKind> {
       return own.map((column) => {
         const cells = this.#cellsOf(column);
         const ofTool = inventoryUnits.find((unit) => columnKeys(tool?.units?.[unit]).includes(column.key));
-        // A typed table can have the column names of a tool, and other units.
-        const isTyped =
+        // A hand-written table can have the column names of a tool, and other units.
+        const isHandWritten =
           name === 'memory' && ofTool !== undefined && isUnusual(new NumberColumn(cells, ofTool), field, ofTool);
-        const stated = field.usual && (column.unit ?? (isTyped ? undefined : ofTool));
+        const stated = field.usual && (column.unit ?? (isHandWritten ? undefined : ofTool));
         const numbers = new NumberColumn(cells, stated);
         if (name === 'memory' && stated && isUnusual(numbers, field, stated))
           report.add(
@@ -103,7 +103,7 @@ export class TableReader<Kind extends TableKind> {
     this.#reportColumns();
   }
 
-  /** The rows without copies, which remain where filtered parts of a sheet were put together. Only an id shows that two equal rows are one. */
+  /** Drops duplicate rows, which occur when parts of a sheet are joined. Without an id, equal rows can be different items, and stay. */
   rows(): readonly InventoryRow<Kind>[] {
     const { kind, sheet, columns } = this.table;
     const hasIds = columns.has('id') && (kind !== 'disks' || columns.has('path'));
@@ -226,7 +226,7 @@ export class TableReader<Kind extends TableKind> {
       const unit = column.unit ? undefined : this.#formats.get(column)?.unit;
       if (title !== undefined) main.push(`${title} from "${column.title}"${unit ? ` in ${unit}` : ''}`);
       additional.push(...(title === undefined ? [column, ...others] : others).map((one) => one.title));
-      for (const other of usual || isCount ? others : []) this.#reportRival(name, column, other);
+      for (const other of usual || isCount ? others : []) this.#reportConflictingColumn(name, column, other);
     }
     const used = new Set([...columns.values()].flat());
     const unused = kind === 'machines' ? headers.filter((one) => !used.has(one) && one.title !== '') : [];
@@ -259,7 +259,7 @@ export class TableReader<Kind extends TableKind> {
   }
 
   /** Reports a second column for a field if its numbers differ by more than rounding. */
-  #reportRival(name: string, taken: Column, rival: Column): void {
+  #reportConflictingColumn(name: string, taken: Column, rival: Column): void {
     const differs = this.table.sheet.rows.some((cells) => {
       const [a, b] = [taken, rival].map((column) => this.#numberAt(cells, name, column));
       return a !== undefined && b !== undefined && Math.abs(a - b) > a / 20;

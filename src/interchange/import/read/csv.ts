@@ -30,7 +30,7 @@ function widthOf(row: readonly Cell[]): number {
 }
 
 /** Makes a sheet of rows. The first one that is about as wide as the table is its header. Empty rows are left out. Throws `ImportError`. */
-export function sheetOf(name: string, rows: readonly (readonly Cell[])[], file: string): Sheet {
+export function csvSheetOf(name: string, rows: readonly (readonly Cell[])[], file: string): Sheet {
   const filled = rows.filter((row) => row.some((cell) => cell !== undefined && cell !== ''));
   if (filled.length > importLimits.rows + 1)
     throw new ImportError(
@@ -111,5 +111,5 @@ export function readCsv(text: string, file: string): CsvFile {
     );
   }
   const decimalSign = separator === ',' ? '.' : separator === ';' ? ',' : undefined;
-  return { sheet: { ...sheetOf(file.replace(/\.\w+$/, ''), rows, file), decimalSign }, type };
+  return { sheet: { ...csvSheetOf(file.replace(/\.\w+$/, ''), rows, file), decimalSign }, type };
 }

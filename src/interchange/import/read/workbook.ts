@@ -3,7 +3,7 @@ import { unzipSync } from 'fflate';
 import { SaxesParser } from 'saxes';
 import { importLimits } from '../../../util/limits';
 import { ImportError } from '../remark';
-import { rowsToRead, sheetOf, type Cell, type Sheet } from './csv';
+import { rowsToRead, csvSheetOf, type Cell, type Sheet } from './csv';
 
 /** Parts of a workbook that are needed to read any sheet. */
 const parts = /^xl\/(?:workbook\.xml|_rels\/workbook\.xml\.rels|sharedStrings\.xml)$/i;
@@ -139,7 +139,7 @@ export function readWorkbook(
     const contents = unpack(bytes, file, (path) => sheets.some(([, wanted]) => wanted === path));
     return sheets.map(([name, path]) => {
       const { rows, hidden } = rowsOf(textOf(path, contents), shared);
-      return { ...sheetOf(name, rows, file), hidden };
+      return { ...csvSheetOf(name, rows, file), hidden };
     });
   } catch (error) {
     if (error instanceof ImportError) throw error;

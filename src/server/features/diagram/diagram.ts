@@ -28,7 +28,7 @@ import {
   type ShapeDetailsParams,
   type ShapeDetailsResult,
 } from '../../../protocol/diagram';
-import { traceOf, type Log } from '../../errors';
+import { stackTraceOf, type Log } from '../../errors';
 import { newestFor } from '../../jobs/scheduling';
 import type { ServerContext } from '../../requests';
 import { fileNameOf } from '../../workspace/includes';
@@ -91,7 +91,7 @@ export function createDiagrams(
     const checking = anyway && cluster.groups.all.length > maxGroupsToWait ? workspace.checked(uri) : undefined;
     checking
       ?.then(() => checked(uri))
-      .catch((error: unknown) => log.error(`A diagram after the check of ${uri}: ${traceOf(error)}`));
+      .catch((error: unknown) => log.error(`A diagram after the check of ${uri}: ${stackTraceOf(error)}`));
     const running = simulations.presentationOf(uri);
     const broken = anyway || running ? undefined : firstUnreadable(analysis);
     if (broken) return unreadable(broken, open);

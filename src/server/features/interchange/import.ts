@@ -17,7 +17,7 @@ import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import { readDesign } from '../../../model/design';
 import { recommendedReserve } from '../../../model/memory';
-import { reviewVerdict } from '../../../presentation/capacity/summary';
+import { reviewVerdict } from '../../../presentation/capacity/verdict';
 import type {
   ChosenFile,
   HostChoice,

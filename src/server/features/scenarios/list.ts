@@ -5,7 +5,7 @@ import { createDocument, type Document } from '../../../language/document';
 import type { Block, ExpectStatement } from '../../../language/tree';
 import type { ListedExpectation, ListedFile, ListedScenario } from '../../../protocol/scenarios';
 import type { FileReader } from '../../workspace/files';
-import { keyOf } from '../../workspace/includes';
+import { fileKeyOf } from '../../workspace/includes';
 import type { Workspace } from '../../workspace/workspace';
 
 /** The scenarios of all files in the workspace, open or not. */
@@ -27,7 +27,7 @@ const atOnce = 8;
 export function createScenarioList(workspace: Workspace, files: FileReader): ScenarioList {
   const closed = new Map<string, ListedFile>();
   workspace.onDidChange(({ uri, cause }) => {
-    if (cause === 'disk' || cause === 'close' || cause === 'open') closed.delete(keyOf(uri));
+    if (cause === 'disk' || cause === 'close' || cause === 'open') closed.delete(fileKeyOf(uri));
   });
 
   const read = async (uri: string): Promise<ListedFile> => {
@@ -38,10 +38,10 @@ export function createScenarioList(workspace: Workspace, files: FileReader): Sce
   const listOne = async (uri: string): Promise<ListedFile> => {
     const open = workspace.get(uri);
     if (open) return listScenarios(open.document);
-    const known = closed.get(keyOf(uri));
+    const known = closed.get(fileKeyOf(uri));
     if (known) return known;
     const listed = await read(uri);
-    closed.set(keyOf(uri), listed);
+    closed.set(fileKeyOf(uri), listed);
     return listed;
   };
   const listAll = async (uris: readonly string[]): Promise<readonly ListedFile[]> => {
@@ -58,7 +58,7 @@ export function createScenarioList(workspace: Workspace, files: FileReader): Sce
     list: async (uris) => {
       if (uris) return listAll(uris);
       const found = await files.find(workspace.folders());
-      const all = new Map([...found, ...workspace.all().map(({ uri }) => uri)].map((uri) => [keyOf(uri), uri]));
+      const all = new Map([...found, ...workspace.all().map(({ uri }) => uri)].map((uri) => [fileKeyOf(uri), uri]));
       return (await listAll([...all.values()])).filter(({ scenarios }) => scenarios.length > 0);
     },
   };

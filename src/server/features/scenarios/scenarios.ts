@@ -13,7 +13,7 @@ import {
   type ScenarioRefusal,
   type RunScenarioResult,
 } from '../../../protocol/scenarios';
-import { traceOf } from '../../errors';
+import { stackTraceOf } from '../../errors';
 import type { ScenarioResultText } from '../../lsp/code-lens';
 import { rangeIn } from '../../lsp/edits';
 import type { ServerContext } from '../../requests';
@@ -58,7 +58,7 @@ export function serveScenarios(context: ServerContext, files: FileReader): Scena
   const verdicts = createVerdicts();
   const runner = context.createRunner();
   context.onShutdown(() => runner.dispose());
-  const report = (error: unknown): void => log.error(`Reporting changed scenarios: ${traceOf(error)}`);
+  const report = (error: unknown): void => log.error(`Reporting changed scenarios: ${stackTraceOf(error)}`);
   const refreshLenses = debounced(() => connection.sendRequest(CodeLensRefreshRequest.type), report);
 
   // Numbers the versions of designs, because coverage can only be combined for results of the same version.

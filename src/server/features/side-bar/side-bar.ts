@@ -14,7 +14,7 @@ import {
   type VerdictRow,
 } from '../../../protocol/side-bar';
 import { sourceAtStart, sourceInRun } from '../../../presentation/diagram-source';
-import { traceOf } from '../../errors';
+import { stackTraceOf } from '../../errors';
 import { inSlices } from '../../jobs/scheduling';
 import type { ServerContext } from '../../requests';
 import { problemOf, type Analysis } from '../../workspace/workspace';
@@ -56,7 +56,7 @@ export function serveSideBar(context: ServerContext, simulations: Simulations, s
     verdicts ??= new DesignVerdicts(design.cluster, {
       failures: async () => (await singleFaultsOf(uri, design))?.sideBar,
       onChange: () => requests.notify(sideBarChangedNotification, { uri }),
-      onError: (error) => log.error(`The verdicts of the side bar for ${uri}: ${traceOf(error)}`),
+      onError: (error) => log.error(`The verdicts of the side bar for ${uri}: ${stackTraceOf(error)}`),
     });
     return [...verdicts.failures.map((row) => withRequiredFailures(row, design.cluster, findings)), verdicts.capacity];
   };

@@ -3,7 +3,7 @@
 import { runScenarioInSlices } from '../../../analysis/scenarios';
 import type { Cluster } from '../../../model/cluster';
 import type { Scenario } from '../../../model/elements';
-import { capacitySummary } from '../../../presentation/capacity/summary';
+import { capacitySummary } from '../../../presentation/capacity/verdict';
 import {
   calculatingVerdict,
   capacityVerdict,

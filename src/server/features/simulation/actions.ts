@@ -143,7 +143,7 @@ export function actionsOn(
  * Returns the administrative actions on a node in this state. `stopped`: its cluster service was stopped; `off`: its
  * host was shut down. `canDrain`: whether the release can drain nodes.
  */
-export function maintenanceOf(name: string, state: string, canDrain: boolean): readonly ActionChoice[] {
+export function maintenanceChoices(name: string, state: string, canDrain: boolean): readonly ActionChoice[] {
   return maintenance
     .filter(({ states, drains }) => states.includes(state) && (canDrain || !drains))
     .map(({ words }) => fill(words, name));

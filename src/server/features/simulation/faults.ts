@@ -22,7 +22,7 @@ import {
   isolationChoices,
   lastPerformed,
   linkChoices,
-  maintenanceOf,
+  maintenanceChoices,
   naming,
   partitionChoices,
   pathChoices,
@@ -168,7 +168,7 @@ function ofMaintenance(context: PickerContext, { nodes }: FaultScope): readonly 
       : [];
   return nodes.flatMap((node) => [
     ...described(force(node), 'maintenance'),
-    ...described(maintenanceOf(node.name, nodeState(context, node), cluster.profile.drains), 'maintenance'),
+    ...described(maintenanceChoices(node.name, nodeState(context, node), cluster.profile.drains), 'maintenance'),
   ]);
 }
 

@@ -8,7 +8,7 @@ import type { Step } from '../../../protocol/diagram';
 import { isRecord } from '../../../protocol/parse';
 import type { DebugEndParams, DebugMessageParams, StepParams } from '../../../protocol/simulation';
 import type { Run } from '../../../run/trace';
-import { traceOf, type Log } from '../../errors';
+import { stackTraceOf, type Log } from '../../errors';
 import { fileNameOf } from '../../workspace/includes';
 import type { OpenDesign, Workspace, WorkspaceChange } from '../../workspace/workspace';
 
@@ -146,7 +146,7 @@ export function createSimulations(
         present(id, presentation);
       },
       report: (what, error) => {
-        log.error(`${what} of the simulation ${id}: ${traceOf(error)}`);
+        log.error(`${what} of the simulation ${id}: ${stackTraceOf(error)}`);
       },
     };
     const session = new SimulationSession(host);

@@ -12,7 +12,7 @@ import {
   saveTraceRequest,
 } from '../../../protocol/simulation';
 import { runRequest, runEventsRequest, runEventRequest } from '../../../protocol/timeline';
-import { traceOf } from '../../errors';
+import { stackTraceOf } from '../../errors';
 import { inTurn } from '../../jobs/scheduling';
 import type { ServerContext } from '../../requests';
 import type { FileReader } from '../../workspace/files';
@@ -39,7 +39,7 @@ export function serveSimulation(context: ServerContext, files: FileReader): Simu
   const warming = createWarmUp(
     workspace,
     () => options().knowsMethods === true,
-    (error) => log.error(`Warming a design: ${traceOf(error)}`),
+    (error) => log.error(`Warming a design: ${stackTraceOf(error)}`),
   );
   onShutdown(() => {
     warming.dispose();
@@ -49,7 +49,7 @@ export function serveSimulation(context: ServerContext, files: FileReader): Simu
   // Messages of the debugger keep their order, also while included files are read.
   const inOrder = inTurn(
     () => workspace.allReady(),
-    (error) => log.error(`A message of a simulation: ${traceOf(error)}`),
+    (error) => log.error(`A message of a simulation: ${stackTraceOf(error)}`),
   );
   requests.on(debugMessageNotification, (params) => inOrder(() => simulations.handle(params)));
   requests.on(debugEndNotification, (params) => inOrder(() => simulations.end(params)));

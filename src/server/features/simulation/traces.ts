@@ -11,7 +11,7 @@ import { emptyState } from '../../../run/state';
 import type { Run } from '../../../run/trace';
 import { startRun } from '../../../simulation/start/run';
 import type { FileReader } from '../../workspace/files';
-import { addressOf, fileNameOf, keyOf } from '../../workspace/includes';
+import { includedUriOf, fileNameOf, fileKeyOf } from '../../workspace/includes';
 import type { Workspace } from '../../workspace/workspace';
 import type { Simulations } from './sessions';
 
@@ -27,7 +27,7 @@ export function createTraces(workspace: Workspace, files: FileReader): Traces {
   const opened = new Map<string, SavedTrace>();
 
   const designBeside = async (uri: string, name: string): Promise<string | undefined> => {
-    const beside = addressOf(uri, name);
+    const beside = includedUriOf(uri, name);
     if (beside === undefined) return undefined;
     const isThere = workspace.get(beside) !== undefined || 'text' in (await files.read(beside));
     return isThere ? beside : undefined;
@@ -40,24 +40,24 @@ export function createTraces(workspace: Workspace, files: FileReader): Traces {
     const open = workspace.all().find((one) => fileNameOf(one.uri) === name);
     return open?.uri ?? (await files.find(workspace.folders())).find((one) => fileNameOf(one) === name);
   };
-  const staleIn = async (trace: SavedTrace, program: string | undefined): Promise<boolean> => {
-    if (program === undefined) return false;
-    await workspace.ready(program);
-    const open = workspace.get(program);
+  const staleIn = async (trace: SavedTrace, designUri: string | undefined): Promise<boolean> => {
+    if (designUri === undefined) return false;
+    await workspace.ready(designUri);
+    const open = workspace.get(designUri);
     return open !== undefined && isStale(trace, workspace.analyse(open).design.cluster);
   };
 
   return {
-    open: async ({ uri, program }) => {
+    open: async ({ uri, program: designUri }) => {
       const found = await files.read(uri);
       if (!('text' in found))
         return { kind: 'damaged', message: `The trace cannot be read: ${found.missing}`, at: null };
       const read = parseSavedTrace(found.text);
       if ('problem' in read) return { kind: 'damaged', message: read.problem, at: read.at ?? null };
       const { trace } = read;
-      opened.set(keyOf(uri), trace);
+      opened.set(fileKeyOf(uri), trace);
       const [file] = trace.design.files;
-      const design = program ?? (await designOf(uri, file?.name));
+      const design = designUri ?? (await designOf(uri, file?.name));
       const { actions, expectations, until_ms } = trace;
       return {
         kind: 'trace',
@@ -75,14 +75,14 @@ export function createTraces(workspace: Workspace, files: FileReader): Traces {
       };
     },
     runOf: (uri, { cluster, blockingErrors }) => {
-      const trace = opened.get(keyOf(uri));
+      const trace = opened.get(fileKeyOf(uri));
       // A design with errors has no initial state.
       return trace && replayedRun(trace, cluster, blockingErrors.length > 0 ? emptyState() : startRun(cluster).initial);
     },
   };
 }
 
-/** Returns the simulation that was moved last as the text of a trace file; null if none is running. */
+/** Returns the simulation that was stepped most recently as the text of a trace file; null if none is running. */
 export function saveTrace(simulations: Simulations, { uri, madeBy }: SaveTraceParams): SaveTraceResult {
   const running = simulations.presentationOf(uri);
   if (!running) return null;

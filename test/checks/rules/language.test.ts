@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { unresolvedReference } from '../../../src/checks/rules/language/unresolved-reference';
-import { checkedOf } from '../../../src/checks/run-rules';
+import { designWithFacts } from '../../../src/checks/run-rules';
 import { designOf } from '../../support/design';
 import { base, good, machineOf, testPlaces, vm1, vm2, type Row } from './places';
 import { disks, fabric } from '../support';
@@ -260,7 +260,7 @@ testPlaces(rows);
 it('do not compare thousands of unresolved names with each other', () => {
   const count = 1000;
   const groups = Array.from({ length: count }, (_, index) => `group G${index} { owner = N${index} }`);
-  const checked = checkedOf(designOf(`cluster C { }\nnode Other { }\n${groups.join('\n')}`));
+  const checked = designWithFacts(designOf(`cluster C { }\nnode Other { }\n${groups.join('\n')}`));
   let reads = 0;
   const lists = new Map<string, readonly unknown[]>();
   const watched = (key: string): readonly unknown[] => {
