@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findCutSets } from '../../src/analysis/availability/cut-sets';
-import { faultsOf, type Fault } from '../../src/analysis/failures/faults';
+import { possibleFaults, type Fault } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { createDocument } from '../../src/language/document';
 import type { Cluster } from '../../src/model/cluster';
@@ -86,7 +86,7 @@ function read(text: string): Cluster {
 
 function write(folder: string, { nodes, machines, order }: (typeof sizes)[number]): Task {
   const text = ownDesign(nodes, machines);
-  const faults = faultsOf(read(text), kinds);
+  const faults = possibleFaults(read(text), kinds);
   const [design, tree] = [join(folder, `cut-sets-${nodes}.hacluster`), join(folder, `cut-sets-${nodes}.xml`)];
   writeFileSync(design, text);
   writeFileSync(tree, faultTreeOf(faults));

@@ -9,7 +9,7 @@ import type { CutSets } from '../analysis/availability/cut-sets';
 import { isAssumedMirrored, isRedundant, type Fault } from '../analysis/failures/faults';
 import type { Cluster } from '../model/cluster';
 import { formatDuration } from '../model/duration';
-import { countOf, formatCount, formatList, someOf } from '../util/text';
+import { countOf, formatCount, formatList, formatSome } from '../util/text';
 import { describeMissingSites, describeUntested, formatFault } from './verdict';
 
 const { year_ms, administrator_ms } = availabilityAssumptions;
@@ -60,7 +60,7 @@ export function availabilityText(cluster: Cluster, { subjects, unrated, rated, u
       '\n',
     );
   }
-  const names = someOf(unrated.map(formatFault), maxShown.unrated);
+  const names = formatSome(unrated.map(formatFault), maxShown.unrated);
   const caveats = [
     ...(unrated.length > 0 ? [`Elements without mtbf are assumed never to fail: ${names}.`] : []),
     ...untested.map(describeUntested),
@@ -83,7 +83,7 @@ export function describeRedundant(cluster: Cluster, faults: readonly Fault[]): r
     return storage !== undefined && isAssumedMirrored(cluster, storage);
   };
   const describe = (some: readonly Fault[], where: string): readonly string[] =>
-    some.length > 0 ? [`The data of ${someOf(some.map(formatFault))} ${where}.`] : [];
+    some.length > 0 ? [`The data of ${formatSome(some.map(formatFault))} ${where}.`] : [];
   return [
     ...describe(
       faults.filter((fault) => !isAssumed(fault)),

@@ -6,14 +6,14 @@ import { listSingleFaults, type SingleFaults } from '../analysis/tolerance/singl
 import type { Cluster } from '../model/cluster';
 import type { SingleFaultsView } from '../protocol/overview';
 import type { VerdictRow } from '../protocol/side-bar';
-import { formatList, someOf } from '../util/text';
+import { formatList, formatSome } from '../util/text';
 import { failureVerdicts } from './side-bar/verdicts';
 import { presentSingleFaults } from './tolerance/single-faults';
 import { pluralOfKind } from './tolerance/verdict';
 import { describeMissingSites } from './verdict';
 
 function notesOf(cluster: Cluster, { results, redundant, skipped }: SingleFaults): readonly string[] {
-  const names = someOf(redundant.map(({ name }) => name));
+  const names = formatSome(redundant.map(({ name }) => name));
   const kinds = formatList(skipped.map(pluralOfKind));
   return [
     ...(results.some(({ fault }) => fault.kind === 'site') ? describeMissingSites(cluster) : []),

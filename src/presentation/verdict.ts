@@ -13,7 +13,7 @@ import { formatDuration } from '../model/duration';
 import type { VirtualMachine } from '../model/elements';
 import { bytesPerMb, formatMemory, machineMb } from '../model/memory';
 import type { TimedAction } from '../run/input';
-import { formatCount, formatList, formatNumber, someOf } from '../util/text';
+import { formatCount, formatList, formatNumber, formatSome } from '../util/text';
 
 /** What each kind of service is called. */
 export const serviceNouns: Readonly<Record<ServiceKind, string>> = {
@@ -39,7 +39,7 @@ export function formatServiceCount(services: readonly Kinded[], machineNoun?: st
 
 /** Returns the names of a few services, and counts the others: `A, B, C and 9 more`. */
 export function formatServiceNames(services: readonly Pick<Service, 'name'>[], max?: number): string {
-  return someOf(
+  return formatSome(
     services.map(({ name }) => name),
     max,
   );
@@ -78,7 +78,7 @@ export function describeDownAtRest(services: readonly Pick<Service, 'name'>[]): 
 
 /** Says why some faults cannot be judged, and what to do about it. */
 export function describeWhyUntested({ missing, elements }: UntestedFaults): string {
-  const names = someOf(elements);
+  const names = formatSome(elements);
   if (missing === 'share_storage')
     return `${names} ${elements.length === 1 ? 'has' : 'have'} files on its shares, which do not fail with a server. Declare them as disks of a storage with kind = smb, and test that.`;
   return missing === 'storage_network'

@@ -73,7 +73,7 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
     case 'ready':
     case 'retry':
     case 'result':
-    case 'savings':
+    case 'remedies':
     case 'report':
       return { type };
     case 'options': {
@@ -118,8 +118,8 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
       const known = oneOf(sessionActions, action);
       return known && { type, action: known };
     }
-    case 'showSaving': {
-      const { saving: remedy } = value;
+    case 'showRemedy': {
+      const { remedy } = value;
       return isPosition(remedy) && typeof title === 'string' ? { type, remedy, title } : undefined;
     }
     case 'place':

@@ -168,7 +168,7 @@ export type RunToPanel =
   | { readonly type: 'events'; readonly page: EventPage }
   | { readonly type: 'event'; readonly details: EventDetails }
   | { readonly type: 'result'; readonly result: ResultView }
-  | { readonly type: 'savings'; readonly run: string; readonly remedies: readonly RemedyRow[] };
+  | { readonly type: 'remedies'; readonly run: string; readonly remedies: readonly RemedyRow[] };
 
 /** Actions on the debug session. `continue` goes to the next breakpoint, or to the end. */
 export type SessionAction =
@@ -185,9 +185,9 @@ export type RunFromPanel =
   | { readonly type: 'session'; readonly action: SessionAction }
   /** Request the result of the run, then the suggestions to prevent its outages. */
   | { readonly type: 'result' }
-  | { readonly type: 'savings' }
+  | { readonly type: 'remedies' }
   /** Show the text changes of a suggestion. `title` is its title in the page. */
-  | { readonly type: 'showSaving'; readonly remedy: number; readonly title: string }
+  | { readonly type: 'showRemedy'; readonly remedy: number; readonly title: string }
   /** Open the result as a document. */
   | { readonly type: 'report' }
   /** Open a section of the manual, such as `simulation.md#placement`. */

@@ -59,7 +59,7 @@ export function shortListOf(words: readonly string[], maxWords: number, count = 
 }
 
 /** Like `shortListOf`, but lists a single remaining word instead of `1 more`. */
-export function someOf(words: readonly string[], maxWords = 3): string {
+export function formatSome(words: readonly string[], maxWords = 3): string {
   return words.length === maxWords + 1 ? formatList(words) : shortListOf(words, maxWords);
 }
 

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { estimateAvailability } from '../../src/analysis/availability/availability';
 import { findCutSets } from '../../src/analysis/availability/cut-sets';
-import { setsOf, someSubset } from '../../src/analysis/failures/combinations';
+import { faultCombinations, someSubset } from '../../src/analysis/failures/combinations';
 import { faultKinds, type FaultKind } from '../../src/analysis/failures/fault-kinds';
-import { faultsOf, type Fault } from '../../src/analysis/failures/faults';
+import { possibleFaults, type Fault } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { nodeFailures } from '../../src/analysis/tolerance/compare';
@@ -38,7 +38,7 @@ function minimal(sets: readonly (readonly Fault[])[], fails: (set: readonly Faul
 
 function upToTwo(faults: readonly Fault[], ordered = false): readonly (readonly Fault[])[] {
   const inOrder = faults.flatMap((first) => faults.flatMap((second) => (first === second ? [] : [[first, second]])));
-  return [[], ...setsOf(faults, 1), ...(ordered ? inOrder : setsOf(faults, 2))];
+  return [[], ...faultCombinations(faults, 1), ...(ordered ? inOrder : faultCombinations(faults, 2))];
 }
 
 /** A design, and the kinds of faults that are combined in it: at the same time, and one after the other. */
@@ -73,7 +73,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     { kinds },
   ) => {
     const request = { failures: 2, kinds };
-    const faults = faultsOf(simulator.cluster, kinds);
+    const faults = possibleFaults(simulator.cluster, kinds);
     const expected = minimal(upToTwo(faults), (set) => !oracle.survives(set));
     const { counterexamples } = runToEnd(verifyTolerance(simulator, { ...request, ordered: false }));
     expect(counterexamples.map((one) => names(one.faults))).toEqual(expected);
@@ -88,7 +88,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     oracle,
     { orderedKinds: kinds },
   ) => {
-    const sequences = upToTwo(faultsOf(simulator.cluster, kinds), true);
+    const sequences = upToTwo(possibleFaults(simulator.cluster, kinds), true);
     const { counterexamples } = runToEnd(verifyTolerance(simulator, { failures: 2, kinds, ordered: true }));
     expect(counterexamples.map((one) => names(one.faults))).toEqual(
       minimal(sequences, (one) => !oracle.survivesInOrder(one)),
@@ -111,7 +111,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     oracle,
     { kinds },
   ) => {
-    const sets = upToTwo(faultsOf(simulator.cluster, kinds));
+    const sets = upToTwo(possibleFaults(simulator.cluster, kinds));
     // The first and the last are mostly of different kinds.
     for (const { kind, name } of simulator.services.filter((_, at, all) => at === 0 || at === all.length - 1)) {
       const found = runToEnd(findCutSets(simulator, { of: { kind, name }, order: 2, kinds }));
@@ -125,7 +125,9 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
   ) => {
     const kinds = ['node', 'storage', 'switch', 'server'] as const;
     const { subjects, unrated } = runToEnd(estimateAvailability(simulator, kinds));
-    const rated = faultsOf(simulator.cluster, kinds).filter(({ name }) => !names(unrated).split(' ').includes(name));
+    const rated = possibleFaults(simulator.cluster, kinds).filter(
+      ({ name }) => !names(unrated).split(' ').includes(name),
+    );
     const services = subjects.filter(({ subject }) => subject.kind !== 'workload');
     expect(names(services.map(({ subject }) => subject))).toBe(names(simulator.services));
     const sorted = (faults: readonly Fault[]): string =>
@@ -162,7 +164,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     expect(isSaid).toBe(tolerates(2) && cluster.nodes.all.length > 2 && simulator.services.length > 0);
 
     const [, ...failures] = runToEnd(nodeFailures(cluster));
-    for (const [at, fault] of faultsOf(cluster, ['node']).entries()) {
+    for (const [at, fault] of possibleFaults(cluster, ['node']).entries()) {
       const outages = [...(failures[at]?.outages.values() ?? [])];
       const down = outages.filter(({ duration_ms }) => duration_ms === undefined).map(({ service }) => service.name);
       expect(down.sort()).toEqual([...oracle.down([fault])].filter((name) => !oracle.down([]).has(name)).sort());

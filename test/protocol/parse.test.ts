@@ -19,6 +19,7 @@ describe('messages of a panel', () => {
     { type: 'select', id: null },
     { type: 'drop', id: 'group:SQL', node: 'HostB' },
     { type: 'goToStep', step: 0 },
+    { type: 'showRemedy', remedy: 0, title: 'Add node HV-04' },
     { type: 'events', words: 'VM2', first: 100, count: 100 },
     { type: 'event', step: 7 },
     { type: 'session', action: 'runAgain' },

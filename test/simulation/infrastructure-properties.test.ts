@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { faultKinds } from '../../src/analysis/failures/fault-kinds';
-import { faultAction, faultsOf, repairAction } from '../../src/analysis/failures/faults';
+import { faultAction, possibleFaults, repairAction } from '../../src/analysis/failures/faults';
 import type { Cluster } from '../../src/model/cluster';
 import { isAvailable } from '../../src/run/outages';
 import { observedState } from '../../src/run/observed';
@@ -19,7 +19,7 @@ const step = fc.tuple(fc.nat(), fc.constantFrom(0, 0, 5, 10, 15, 20, 25, 50, 60,
 
 function possibleActions(cluster: Cluster): readonly string[] {
   // Of the many adapters, those of two nodes are enough.
-  const faults = faultsOf(cluster, faultKinds).filter(({ adapter }) => !adapter || adapter.node <= 'H2');
+  const faults = possibleFaults(cluster, faultKinds).filter(({ adapter }) => !adapter || adapter.node <= 'H2');
   return [
     ...faults.flatMap((fault) => [faultAction, faultAction, repairAction].map((create) => create(fault, 0).text)),
     ...['restart switch A', 'restart switch B', 'restart server FILES', 'restart node H1', 'restart node H2'],
@@ -30,7 +30,7 @@ function possibleActions(cluster: Cluster): readonly string[] {
 /** Repairs everything, and then starts what only an administrator starts. */
 function recovery(cluster: Cluster): readonly string[] {
   return [
-    ...faultsOf(cluster, faultKinds).map((fault) => `3h ${repairAction(fault, 0).text}`),
+    ...possibleFaults(cluster, faultKinds).map((fault) => `3h ${repairAction(fault, 0).text}`),
     '4h force quorum on node H1',
     ...cluster.groups.all.map(({ name }) => `8h online group ${name}`),
   ];
@@ -87,7 +87,7 @@ const properties: Readonly<Record<string, (cluster: Cluster, run: Run, lines: re
     lines,
   ) => {
     const run = runOf(cluster, [...lines, ...recovery(cluster)]);
-    const devices = faultsOf(cluster, ['switch', 'adapter', 'server', 'network']);
+    const devices = possibleFaults(cluster, ['switch', 'adapter', 'server', 'network']);
     expect(devices.filter(({ kind, name }) => endState(run).get(kind, name, 'state') !== 'up')).toEqual([]);
     // Virtual machines may have lost their memory to others, and with them the domain its controllers.
     const hasDomain = cluster.settings?.values.domain_controllers?.some(({ key }) => key === 'files') ?? true;

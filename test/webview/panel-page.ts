@@ -93,9 +93,9 @@ function answering(
     } else if (message.type === 'result') {
       const result = await client.request(resultRequest, { uri, run });
       if (result) yield { type: 'result', result };
-    } else if (message.type === 'savings') {
+    } else if (message.type === 'remedies') {
       const remedies = await client.request(remediesRequest, { uri, run });
-      if (remedies) yield { type: 'savings', run, remedies };
+      if (remedies) yield { type: 'remedies', run, remedies };
     }
   };
 }

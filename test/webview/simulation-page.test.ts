@@ -73,7 +73,7 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
     expect(labels).toEqual(['Fails', 'Detected', 'Waits', 'Fails over', 'Available']);
     expect((await textsOf(page, '.outage')).join(', ')).toMatch(/^\d min.*, \d min.*, none$/);
     await button(page, 'Show Change').first().click();
-    expect(await lastOf(page, 'showSaving')).toMatchObject({ remedy: 0 });
+    expect(await lastOf(page, 'showRemedy')).toMatchObject({ remedy: 0 });
   });
 
   it.each([540, 1100])('opens the first decision of the failover in %d px', async (width) => {

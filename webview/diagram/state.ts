@@ -99,7 +99,7 @@ export function reducePanel(state: PanelState, action: PanelAction): PanelState 
       return withAnswer(state, action.details.run, { details: action.details });
     case 'result':
       return withAnswer(state, action.result.run, { result: action.result });
-    case 'savings':
+    case 'remedies':
       return withAnswer(state, action.run, { remedies: action.remedies });
     case 'keyboard':
     case 'rasterize':

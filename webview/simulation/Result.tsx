@@ -36,7 +36,7 @@ function Remedies({ remedies, isDown, send }: RemediesProps): VNode | null {
                 {line === null ? cost : <code>{line}</code>}
               </p>
             </div>
-            <Button title={`Show the change: ${title}`} onClick={() => send({ type: 'showSaving', remedy, title })}>
+            <Button title={`Show the change: ${title}`} onClick={() => send({ type: 'showRemedy', remedy, title })}>
               Show Change
             </Button>
           </li>
@@ -58,7 +58,7 @@ export function Result({ run: { currentStep, view, result, remedies }, send, mor
   const hasOutages = isDown || view?.rows.some(({ outage }) => outage !== '' && outage !== 'none') === true;
   useEffect(() => {
     if (!result) send({ type: 'result' });
-    if (hasOutages && !remedies) send({ type: 'savings' });
+    if (hasOutages && !remedies) send({ type: 'remedies' });
   }, [currentStep.run, hasOutages]);
   const { expectations = [], assumptions = [], wait } = result ?? {};
   const passed = expectations.filter(({ state }) => state === 'passed').length;

@@ -5,7 +5,7 @@ import { timings } from '../../simulation/rules';
 import type { DeviceElement } from '../../simulation/state/infrastructure';
 import { structureOf } from '../../simulation/structure/structure';
 import type { FaultKind } from '../failures/fault-kinds';
-import { devicesFailedBy, faultAction, faultsOf, repairAction, type Fault } from '../failures/faults';
+import { devicesFailedBy, faultAction, possibleFaults, repairAction, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
 import { timeAfter, type FailureSimulator } from '../failures/simulator';
 import { untestedAmong, type UntestedFaults } from '../failures/untested';
@@ -264,7 +264,7 @@ export function* estimateAvailability(
   kinds: readonly FaultKind[],
 ): Generator<Progress, Availability, undefined> {
   const { cluster, starts } = simulator;
-  const all = faultsOf(cluster, kinds);
+  const all = possibleFaults(cluster, kinds);
   const rated = ratedFaults(cluster, all);
   const subjects = subjectsOf(simulator);
   const estimates = starts.map((start_ms) => new DowntimeEstimate(simulator, subjects.map(keyOf), start_ms));

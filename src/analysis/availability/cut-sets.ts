@@ -4,9 +4,9 @@ import { startingMachines } from '../../model/owners';
 import { endState } from '../../run/state';
 import { isSubjectInService } from '../../run/subjects';
 import type { Subject } from '../../run/trace';
-import { countOfSets, setsOf } from '../failures/combinations';
+import { countOfSets, faultCombinations } from '../failures/combinations';
 import type { FaultKind } from '../failures/fault-kinds';
-import { faultsOf, type Fault } from '../failures/faults';
+import { possibleFaults, type Fault } from '../failures/faults';
 import { findService, type Service } from '../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import { includesAll, untestedAmong, type UntestedFaults } from '../failures/untested';
@@ -53,7 +53,7 @@ export function* findCutSets(
   { of, order, kinds }: CutSetsRequest,
 ): Generator<Progress, CutSets, undefined> {
   const { cluster, atRest, starts } = simulator;
-  const faults = faultsOf(cluster, kinds);
+  const faults = possibleFaults(cluster, kinds);
   const sizes = Array.from({ length: Math.min(order, faults.length) }, (_, index) => index + 1);
   const checked = sizes.reduce((sum, size) => sum + countOfSets(faults.length, size), 0);
   yield { done: 0, total: checked };
@@ -117,7 +117,7 @@ function* setsLike(classes: Classes, pattern: Pattern): Generator<readonly Membe
   if (first === undefined) return;
   const count = pattern.lastIndexOf(first) + 1;
   const others = pattern.slice(count);
-  for (const own of setsOf(classes[first] ?? [], count)) {
+  for (const own of faultCombinations(classes[first] ?? [], count)) {
     if (others.length === 0) yield own;
     else for (const rest of setsLike(classes, others)) yield merged(own, rest);
   }

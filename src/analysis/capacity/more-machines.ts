@@ -7,8 +7,8 @@ import type { Cluster } from '../../model/cluster';
 import { createDesignReader, type Design, type DesignReader } from '../../model/design';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { bytesPerMb, machineOverheadMb, mbPerGb } from '../../model/memory';
-import { setsOf } from '../failures/combinations';
-import { faultsOf, type Fault } from '../failures/faults';
+import { faultCombinations } from '../failures/combinations';
+import { possibleFaults, type Fault } from '../failures/faults';
 import { initiallyRunningMachines } from '../failures/services';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { ownerIn, placementSnapshot } from '../placement/snapshot';
@@ -112,9 +112,10 @@ export function countsByNode({ placement }: Capacity): readonly { readonly node:
 const maxPlannedLosses = 2100;
 
 function plannedLosses(cluster: Cluster, failures: number): readonly (readonly Fault[])[] {
-  const nodes = faultsOf(cluster, ['node']);
+  const nodes = possibleFaults(cluster, ['node']);
   const losses: (readonly Fault[])[] = [];
-  for (const set of setsOf(nodes, Math.min(failures, nodes.length))) if (losses.push(set) === maxPlannedLosses) break;
+  for (const set of faultCombinations(nodes, Math.min(failures, nodes.length)))
+    if (losses.push(set) === maxPlannedLosses) break;
   return losses;
 }
 

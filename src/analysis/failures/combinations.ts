@@ -8,7 +8,7 @@ export function countOfSets(count: number, size: number, ordered = false): numbe
 }
 
 /** All sets of `size` elements, each in the order of `all`. */
-export function* setsOf<T>(all: readonly T[], size: number): Generator<readonly T[], void, undefined> {
+export function* faultCombinations<T>(all: readonly T[], size: number): Generator<readonly T[], void, undefined> {
   if (size > all.length) return;
   const set = all.slice(0, size);
   const places = [...set.keys()];

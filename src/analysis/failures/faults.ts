@@ -56,7 +56,7 @@ const elements: Readonly<Record<FaultKind, (cluster: Cluster, kinds: readonly Fa
 };
 
 /** Returns the faults of some kinds, in the order of the kinds and of the file. */
-export function faultsOf(cluster: Cluster, kinds: readonly FaultKind[]): readonly Fault[] {
+export function possibleFaults(cluster: Cluster, kinds: readonly FaultKind[]): readonly Fault[] {
   return [...new Set(kinds)].flatMap((kind) => {
     const all = elements[kind](cluster, kinds).map(({ name, key, adapter }) => ({
       kind,

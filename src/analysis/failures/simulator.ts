@@ -9,7 +9,7 @@ import { endState, type ClusterState } from '../../run/state';
 import type { Outage, Run } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
-import { elementsFailedBy, faultAction, faultsOf, type FailedElements, type Fault } from './faults';
+import { elementsFailedBy, faultAction, possibleFaults, type FailedElements, type Fault } from './faults';
 import { createExplainer, disksLostInRun, needsAnyDisk, type DownReason } from './reasons';
 import { exemptServices, findService, servicesOf, type Service } from './services';
 
@@ -200,7 +200,9 @@ export class FailureSimulator {
 
 function nodesLostIn(cluster: Cluster, run: Run): readonly Fault[] {
   const isDown = (state: ClusterState, name: string): boolean => state.get('node', name, 'state') === 'down';
-  return faultsOf(cluster, ['node']).filter(({ name }) => isDown(endState(run), name) && !isDown(run.initial, name));
+  return possibleFaults(cluster, ['node']).filter(
+    ({ name }) => isDown(endState(run), name) && !isDown(run.initial, name),
+  );
 }
 
 function isRunning({ name }: Cluster, run: Run): boolean {

@@ -8,7 +8,7 @@ import { serverNamed, shareHostsOf } from '../../model/shares';
 import { siteOf } from '../../model/sites';
 import { networksBySwitch } from '../../model/virtual-switches';
 import { witnessServerOf } from '../../simulation/structure/infrastructure';
-import { setsOf } from './combinations';
+import { faultCombinations } from './combinations';
 import { devicesFailedBy, isAssumedMirrored, type Fault } from './faults';
 import { needsAnyDisk } from './reasons';
 import { servicesOf, type Service } from './services';
@@ -86,7 +86,7 @@ function devicesCarrying(
   };
   const singles = faults.filter((fault) => (fault.kind === 'switch' || fault.kind === 'adapter') && cutsOff([fault]));
   const pairs = [
-    ...setsOf(
+    ...faultCombinations(
       faults.filter((fault) => fault.kind === 'switch' && !singles.includes(fault)),
       2,
     ),

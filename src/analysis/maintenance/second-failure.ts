@@ -3,7 +3,7 @@ import type { TimedAction } from '../../run/input';
 import { applyChanges, overlay, type ClusterState } from '../../run/state';
 import type { Run, Subject } from '../../run/trace';
 import { balancing } from '../../simulation/rules';
-import { faultAction, faultsOf, type Fault } from '../failures/faults';
+import { faultAction, possibleFaults, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
 import type { DownReason } from '../failures/reasons';
 import type { Service } from '../failures/services';
@@ -102,7 +102,7 @@ export class SecondFailures {
     readonly simulator: FailureSimulator,
     readonly run: Run,
   ) {
-    this.#nodes = faultsOf(simulator.cluster, ['node']);
+    this.#nodes = possibleFaults(simulator.cluster, ['node']);
     this.#stateBefore = createPlayback(run);
     this.#stateBeforeStep = createPlayback(run);
   }

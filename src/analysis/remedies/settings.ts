@@ -127,12 +127,15 @@ export const enableRestart: RemedyKind = ({ affected }) =>
       })),
   );
 
+/** The fixes of these findings resize hardware or virtual machines, which the remedies of `capacity.ts` do. */
+const memoryFindings: ReadonlySet<string> = new Set(['capacity/not-tolerant', 'capacity/rule-misses-placement']);
+
 /**
  * Tries the fixes of the design's findings, such as a witness, a path, or a list of owners that all resources share.
  */
 export const fixesOfFindings: RemedyKind = ({ findings }) =>
   findings
-    .filter(({ severity }) => severity === 'error' || severity === 'warning')
+    .filter(({ severity, code }) => (severity === 'error' || severity === 'warning') && !memoryFindings.has(code))
     .flatMap(({ fixes }) => fixes.find(({ snippet, edits }) => snippet !== true && edits.length > 0) ?? [])
     .slice(0, maxFindings)
     .map(({ title, edits }): Remedy => ({ title, line: undefined, cost: 'setting', edits }));

@@ -1,6 +1,6 @@
 /** Whether the failure of each node has the same outcome in two clusters: the same services are interrupted or stay down. */
 import type { Cluster } from '../../model/cluster';
-import { faultsOf } from '../failures/faults';
+import { possibleFaults } from '../failures/faults';
 import type { Service } from '../failures/services';
 import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
 import type { Progress } from '../progress';
@@ -53,7 +53,7 @@ function outagesIn(outcomes: readonly FailureOutcome[], ignored: ReadonlySet<Ser
 
 /** Simulates the failure of each node. The first entry is what stays down without any failure; the others leave that out. */
 export function* nodeFailures(cluster: Cluster): Generator<Progress, readonly NodeFailure[], undefined> {
-  const faults = faultsOf(cluster, ['node']);
+  const faults = possibleFaults(cluster, ['node']);
   yield { done: 0, total: faults.length };
   const simulator = new FailureSimulator(cluster);
   const { atRest, starts } = simulator;

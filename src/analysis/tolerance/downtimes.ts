@@ -1,7 +1,7 @@
 /** The work behind the page of failure tolerance: the effects of the faults, then the downtime that they cause in a year. */
 import type { Cluster } from '../../model/cluster';
 import { estimateAvailability, ratedFaults, type ExpectedDowntime } from '../availability/availability';
-import { faultsOf } from '../failures/faults';
+import { possibleFaults } from '../failures/faults';
 import { FailureSimulator } from '../failures/simulator';
 import { failureEffects, planEffects, type EffectsRequest, type EffectsStep } from './effects';
 
@@ -22,7 +22,7 @@ export function* toleranceSteps(cluster: Cluster, request: EffectsRequest): Gene
   const isOffered = planEffects(cluster, { failures: 1, kinds: ['network'] }).faults.length > 0;
   const kinds =
     !isOffered && request.kinds.includes('adapter') ? [...request.kinds, 'network' as const] : request.kinds;
-  const rated = ratedFaults(cluster, faultsOf(cluster, kinds)).length;
+  const rated = ratedFaults(cluster, possibleFaults(cluster, kinds)).length;
   if (rated === 0 || rated > maxRated) {
     yield { downtimes: rated === 0 ? 'no mtbf' : 'too many combinations' };
     return;

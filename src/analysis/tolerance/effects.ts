@@ -1,8 +1,8 @@
 /** The table of failure tolerance: what each fault, and each combination, does to each service. All is numbered, so that a thread can send it. */
 import type { Cluster } from '../../model/cluster';
-import { countOfSets, setsOf, someSubset } from '../failures/combinations';
+import { countOfSets, faultCombinations, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../failures/fault-kinds';
-import { faultsOf, isCabledNetwork, type Fault } from '../failures/faults';
+import { possibleFaults, isCabledNetwork, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
 import type { DownReason } from '../failures/reasons';
 import { servicesOf, type Service } from '../failures/services';
@@ -64,7 +64,7 @@ function countCombinations(count: number, failures: number): number {
  * with the most elements only fail alone.
  */
 export function planEffects(cluster: Cluster, { failures, kinds }: EffectsRequest): EffectsPlan {
-  const faults = faultsOf(cluster, kinds).filter((fault) => !isCabledNetwork(cluster, fault));
+  const faults = possibleFaults(cluster, kinds).filter((fault) => !isCabledNetwork(cluster, fault));
   const together = kinds
     .map((kind) => ({ kind, count: faults.filter((one) => one.kind === kind).length }))
     .sort((one, other) => one.count - other.count);
@@ -133,7 +133,7 @@ export function* failureEffects(
   const combined = [...faults.entries()].filter(([, { kind }]) => !alone.includes(kind)).map(([position]) => position);
   let done = 0;
   for (let size = 1; size <= request.failures; size += 1)
-    for (const set of setsOf(size === 1 ? [...faults.keys()] : combined, size))
+    for (const set of faultCombinations(size === 1 ? [...faults.keys()] : combined, size))
       yield { done: (done += 1), found: report(set) };
 }
 

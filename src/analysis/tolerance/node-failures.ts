@@ -1,5 +1,5 @@
 /** Checks simultaneous node failures with a limit on the work, for findings and reports that must not take minutes. */
-import { faultsOf, type Fault } from '../failures/faults';
+import { possibleFaults, type Fault } from '../failures/faults';
 import type { FailureSimulator } from '../failures/simulator';
 import { groupMemoryMb } from '../placement/snapshot';
 import type { Progress } from '../progress';
@@ -24,7 +24,7 @@ function heaviestFirst(simulator: FailureSimulator): readonly Fault[] {
     nodes.map(({ node, groups }) => [node.key, groups.reduce((mb, one) => mb + groupMemoryMb(one), 0)]),
   );
   const load = ({ key }: Fault): number => loads.get(key) ?? 0;
-  return faultsOf(simulator.cluster, ['node']).toSorted((one, other) => load(other) - load(one));
+  return possibleFaults(simulator.cluster, ['node']).toSorted((one, other) => load(other) - load(one));
 }
 
 /** Looks for sets of at most `failures` nodes whose failure is not survived, until it has found `enough` of them. */

@@ -4,7 +4,7 @@ import type { VirtualMachine } from '../../model/elements';
 import { bytesPerMb, nodeMb } from '../../model/memory';
 import { machinesOf } from '../../model/owners';
 import type { ClusterState } from '../../run/state';
-import { countOfSets, setsOf } from '../failures/combinations';
+import { countOfSets, faultCombinations } from '../failures/combinations';
 import { ownerIn } from '../placement/snapshot';
 
 /**
@@ -76,7 +76,7 @@ export function checkReserve(cluster: Cluster, initial: ClusterState, failures: 
   const largest = largestOf(hosts);
   const own = hosts.map(({ clustered }) => sum(clustered)).toSorted((one, other) => other - one);
   const few = countOfSets(hosts.length, failures) <= maxSets;
-  const sets = few ? [...setsOf(hosts, failures)] : [];
+  const sets = few ? [...faultCombinations(hosts, failures)] : [];
   const holdsForAll = (holds: (failing: readonly Host[], rest: readonly Host[], slotMb: number) => boolean): boolean =>
     failures <= hosts.length &&
     sets.every((failing) => {

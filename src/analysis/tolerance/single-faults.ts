@@ -2,7 +2,7 @@
 import type { Cluster } from '../../model/cluster';
 import type { TimedAction } from '../../run/input';
 import type { FaultKind } from '../failures/fault-kinds';
-import { elementsFailedBy, faultsOf, isCabledNetwork, isRedundant, type Fault } from '../failures/faults';
+import { elementsFailedBy, possibleFaults, isCabledNetwork, isRedundant, type Fault } from '../failures/faults';
 import type { Service } from '../failures/services';
 import {
   lossesOf,
@@ -47,7 +47,7 @@ export function* listSingleFaults(
   onOutcome?: (outcome: FailureOutcome) => void,
 ): Generator<Progress, SingleFaults, undefined> {
   const { cluster, atRest } = simulator;
-  const all = faultsOf(cluster, kinds).filter((fault) => !isCabledNetwork(cluster, fault));
+  const all = possibleFaults(cluster, kinds).filter((fault) => !isCabledNetwork(cluster, fault));
   const redundant = new Set(all.filter((fault) => isRedundant(cluster, fault)));
   const others = all.filter((fault) => !redundant.has(fault));
   const skipped = kinds.filter((kind) => others.filter((fault) => fault.kind === kind).length > maxFaultsOfKind);

@@ -3,9 +3,9 @@
  * it does not.
  */
 import type { TimedAction } from '../../run/input';
-import { countOfSets, setsOf, someSubset } from '../failures/combinations';
+import { countOfSets, faultCombinations, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../failures/fault-kinds';
-import { faultAction, faultsKey, faultsOf, type Fault } from '../failures/faults';
+import { faultAction, faultsKey, possibleFaults, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
 import { exemptServices, type Service } from '../failures/services';
 import { lossesOf, timeAfter, type FailureOutcome, type FailureSimulator, type Loss } from '../failures/simulator';
@@ -93,7 +93,7 @@ export function* checkSets(
   };
   for (const size of sizesUpTo(failures, faults)) {
     const harmless = faults.filter((fault) => !failing.has(faultsKey([fault])));
-    for (const set of setsOf(harmless, size)) yield { faults: set, result: check(set) };
+    for (const set of faultCombinations(harmless, size)) yield { faults: set, result: check(set) };
   }
 }
 
@@ -146,7 +146,7 @@ export function* verifyTolerance(
   isFirstEnough = false,
 ): Generator<Progress, Verification, undefined> {
   const { cluster } = simulator;
-  const faults = faultsOf(cluster, kinds);
+  const faults = possibleFaults(cluster, kinds);
   const sizes = sizesUpTo(failures, faults);
   const total = sizes.reduce((sum, size) => sum + countOfSets(faults.length, size, ordered), 0);
   yield { done: 0, total };

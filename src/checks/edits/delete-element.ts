@@ -7,7 +7,7 @@ import type { Attribute, Block, Item } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { disksOfMachine, groupOfDisk, nodesThatCanTake } from '../../model/owners';
-import { formatList, someOf } from '../../util/text';
+import { formatList, formatSome } from '../../util/text';
 import { groupMbAtStart } from '../queries/load';
 import { nameIndexOf, referencesOf, resolveReference } from '../queries/names';
 import { nodesByFreeMemory, type DesignEdit } from './change-element';
@@ -148,7 +148,7 @@ export function deleteElement(design: Design, element: DeletableElement): Design
     else users.push(labelOf(top));
   }
   if (users.length > 0)
-    return { refused: `${element.name} cannot be deleted: it is needed by ${someOf([...new Set(users)])}.` };
+    return { refused: `${element.name} cannot be deleted: it is needed by ${formatSome([...new Set(users)])}.` };
   const also = [...scenarios.keys()].map((block) => `the scenario “${labelOf(block)}”`);
   return { summary: `Deleted ${formatList([element.name, ...also])}.`, edits };
 }

@@ -22,7 +22,7 @@ import {
 import type { Diagnostic } from '../../interchange/diagnostics';
 import { importBlocks } from '../../interchange/import';
 import { describeConsequence, type SideNames } from '../../presentation/compare';
-import { countOf, someOf } from '../../util/text';
+import { countOf, formatSome } from '../../util/text';
 import {
   printedOutcome,
   formatJson,
@@ -151,7 +151,7 @@ function changeText({ a, b, verdict }: SettingDifference): string {
 }
 
 function namesText(all: readonly string[]): string {
-  return someOf([...new Set(all)], maxShown.names);
+  return formatSome([...new Set(all)], maxShown.names);
 }
 
 /** Returns one line for all elements that differ in the same way. */

@@ -3,7 +3,7 @@
  * cluster itself needs. A selection marks everything that needs the element.
  */
 
-import { capitalised, formatCount, formatNumber, formatList, someOf } from '../../util/text';
+import { capitalised, formatCount, formatNumber, formatList, formatSome } from '../../util/text';
 import { lostUnits, lostVertices } from '../filter/dependents';
 import type { MergedEntry } from '../filter/merge';
 import { stack } from '../layout/blocks';
@@ -178,7 +178,7 @@ function summarize(drawn: readonly Drawn[], roles: readonly Role[]): View['sente
   const rest = hasFrames ? '; a role starts from the bottom up.' : '; select a card to see what needs it.';
   if (maxUsers === 0) return { lead: `The design has ${formatCount(roles.length, 'role')}`, rest };
   if (maxUsers === roles.length)
-    return { lead: `${capitalised(describeShare(maxUsers, roles))} ${verbFor(maxUsers)} ${someOf(names)}`, rest };
+    return { lead: `${capitalised(describeShare(maxUsers, roles))} ${verbFor(maxUsers)} ${formatSome(names)}`, rest };
   const lead = `${formatNumber(maxUsers)} of ${formatCount(roles.length, 'role')} ${verbFor(maxUsers)} ${names[0] ?? ''}`;
   return { lead, rest: '; no storage or network is needed by all.' };
 }

@@ -3,7 +3,7 @@
 import type { Cluster } from '../../model/cluster';
 import { isDiskResource, isVirtualMachine, type Group, type Resource, type VirtualMachine } from '../../model/elements';
 import type { Dependency } from '../../model/values';
-import { someOf } from '../../util/text';
+import { formatSome } from '../../util/text';
 import { uniqueById, ids, machineId, resourceId } from '../ids';
 import { formatNameRange, kindNames, joinDetails, resourceKinds, formatBytes, resourceTypeName } from '../labels';
 import type { Card } from '../layout/card';
@@ -36,7 +36,8 @@ function resourceDetail(resource: Resource, cluster: Cluster): string {
   if (isVirtualMachine(resource))
     return joinDetails('VM', resource.values.memory === undefined ? undefined : formatBytes(resource.values.memory));
   if (resource.kind === 'ip_address') return resource.values.address ?? resourceTypeName(resource);
-  if (resource.kind === 'availability_group') return `Replicas on ${someOf(resource.replicas.map(({ name }) => name))}`;
+  if (resource.kind === 'availability_group')
+    return `Replicas on ${formatSome(resource.replicas.map(({ name }) => name))}`;
   if (resource.kind === 'file_server' && resource.values.scale_out) return 'Scale-Out File Server';
   if (resource.kind === 'file_share') return resource.values.path?.text ?? resourceTypeName(resource);
   if (!isDiskResource(resource))

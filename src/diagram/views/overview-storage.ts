@@ -5,7 +5,7 @@ import { reaches } from '../../model/owners';
 import { siteOf } from '../../model/sites';
 import { quorumSetup, witnessKinds } from '../../model/quorum';
 import { groupBy } from '../../util/arrays';
-import { formatCount, someOf } from '../../util/text';
+import { formatCount, formatSome } from '../../util/text';
 import { mergeAlike, type MergedEntry } from '../filter/merge';
 import { ids, machineClusterId, machineClustersOf, type MachineCluster } from '../ids';
 import { formatNameRange, joinDetails } from '../labels';
@@ -114,7 +114,7 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
   const cut = isForGuests ? [] : expected.filter((node) => !hasWorkingPath(node, storage, input));
   const reached = expected.filter((node) => !cut.includes(node));
   const names = (nodes: typeof cut): string =>
-    someOf(
+    formatSome(
       nodes.map(({ name }) => name),
       2,
     );

@@ -8,7 +8,7 @@ import { formatSpace, usualMirrorShare, type PoolSpace, type VolumeSpace } from 
 import { isPool } from '../../model/pools';
 import { processorRatio } from '../../model/processors';
 import type { PoolSteps, ResourceRow } from '../../protocol/capacity';
-import { formatCount, formatNumber, someOf } from '../../util/text';
+import { formatCount, formatNumber, formatSome } from '../../util/text';
 import { paragraph } from './sentences';
 
 type Row = Omit<ResourceRow, 'isLimit'>;
@@ -96,7 +96,7 @@ function storageRow({ totals, built }: HostsNeeded): Row {
         `${formatSpace(inUse, Math.ceil)} in use${isUsePartial ? ', if disks without used_size are full' : ''}.`,
       provisioned > 0 && uncounted > 0 && `Not counted: ${formatCount(uncounted, 'virtual hard disk')} without a size.`,
       withoutDrives.length > 0 &&
-        `Set drives and drive_size in ${someOf(withoutDrives)} to check the size of the pool.`,
+        `Set drives and drive_size in ${formatSome(withoutDrives)} to check the size of the pool.`,
     ),
   };
 }
@@ -117,7 +117,7 @@ function volumesStep({ resiliency, disks, size, footprint }: VolumeSpace): PoolS
   return {
     name: 'Volumes',
     size: formatSpace(footprint),
-    why: `${someOf(disks.map(({ name }) => name))}: ${formatSpace(size)} as ${resiliency}, ${efficiency}`,
+    why: `${formatSome(disks.map(({ name }) => name))}: ${formatSpace(size)} as ${resiliency}, ${efficiency}`,
   };
 }
 

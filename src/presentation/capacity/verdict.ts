@@ -10,7 +10,7 @@ import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { formatSpace } from '../../model/pool-space';
 import type { PageVerdictView } from '../../protocol/interchange';
-import { capitalised, countOf, formatCount, formatList, someOf } from '../../util/text';
+import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
 import {
   describeFailure,
   describeLimit,
@@ -143,7 +143,7 @@ export function* reviewVerdict(cluster: Cluster): Generator<Progress, PageVerdic
     return {
       state: 'pending',
       title: `The memory of ${incomplete.length > 2 ? countOf(incomplete.length, 'element') : formatList(incomplete)} is missing`,
-      detail: `Add it to the design to see what fits: ${someOf(incomplete)}.`,
+      detail: `Add it to the design to see what fits: ${formatSome(incomplete)}.`,
     };
   return sizingVerdict(cluster, yield* sizeCluster(cluster));
 }

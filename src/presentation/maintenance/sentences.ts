@@ -11,7 +11,7 @@ import { formatDuration } from '../../model/duration';
 import { bytesPerMb, mbPerGb, formatMemory } from '../../model/memory';
 import { carriesHeartbeats } from '../../model/networks';
 import { availabilityGroupOf } from '../../model/replicas';
-import { formatCount, formatList, someOf } from '../../util/text';
+import { formatCount, formatList, formatSome } from '../../util/text';
 import { timings } from '../../simulation/rules';
 import type { MachineWord } from '../capacity/sentences';
 import { serviceNoun } from '../verdict';
@@ -26,7 +26,7 @@ export function formatSeconds(ms: number): string {
 /** A statement about some names, in the singular and in the plural. */
 function about(names: readonly string[], one: string, many: string): readonly string[] {
   const distinct = [...new Set(names)];
-  return distinct.length === 0 ? [] : [`${someOf(distinct)} ${distinct.length === 1 ? one : many}`];
+  return distinct.length === 0 ? [] : [`${formatSome(distinct)} ${distinct.length === 1 ? one : many}`];
 }
 
 /** Returns what makes a plan impossible, the gravest first, as sentences without a period. */
@@ -49,7 +49,7 @@ export function describeObstacles({
   const broken = (['quorum', 'storage'] as const).flatMap((kind) => {
     const hosts = [...new Set(breakdowns.filter((one) => one.kind === kind).map(({ host }) => host))];
     const what = kind === 'quorum' ? 'The cluster loses quorum' : 'Shared storage goes offline';
-    return hosts.length === 0 ? [] : [`${what} during the maintenance of ${someOf(hosts)}`];
+    return hosts.length === 0 ? [] : [`${what} during the maintenance of ${formatSome(hosts)}`];
   });
   return [
     ...about(

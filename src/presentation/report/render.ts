@@ -105,7 +105,7 @@ function tableTree({ head, numbers, rows, sums = 0 }: ReportTable): Tree {
 
 function sectionTree(
   { title, lead, tables, list, hasDiagram }: ReportSection,
-  number,
+  number: number,
   diagrams: readonly Tree[],
 ): Tree {
   return h('section', {}, [

@@ -11,7 +11,7 @@ import { bytesPerMb, formatMemory, nodeMb } from '../../model/memory';
 import { nodesThatCanTake } from '../../model/owners';
 import type { ValueChoice } from '../../protocol/side-bar';
 import { groupBy } from '../../util/arrays';
-import { formatState, someOf } from '../../util/text';
+import { formatState, formatSome } from '../../util/text';
 
 const { GB } = sizeUnits;
 
@@ -38,7 +38,7 @@ function sizeChoices(
   const sizes = new Set([mostUsed?.[0] ?? fallback * GB, ...usual.map((gb) => gb * GB)]);
   return [...sizes].map((value) => {
     const names = bySize.get(value)?.map(({ name }) => name);
-    return { label: formatBytes(value), description: names ? `like ${someOf(names, 2)}` : '', value };
+    return { label: formatBytes(value), description: names ? `like ${formatSome(names, 2)}` : '', value };
   });
 }
 

@@ -8,7 +8,7 @@ import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { SideBarRow, VerdictRow } from '../../protocol/side-bar';
-import { formatCount, formatList, someOf } from '../../util/text';
+import { formatCount, formatList, formatSome } from '../../util/text';
 import { nodeVerdict } from '../tolerance/single-faults';
 import { pluralOfKind } from '../tolerance/verdict';
 import { describeWhyUntested, formatServiceCount } from '../verdict';
@@ -53,13 +53,13 @@ function nodeFailureVerdict(cluster: Cluster, found: SingleFaults): VerdictRow {
   if (found.skipped.includes('node')) return skippedVerdict('tolerance', 'The design has too many nodes.');
   if (found.lostAtRest.length > 0) {
     const services = found.lostAtRest.map(({ service }) => service);
-    return row('bad', `${formatServiceCount(services, 'VM')} cannot run`, someOf(services.map(({ name }) => name)));
+    return row('bad', `${formatServiceCount(services, 'VM')} cannot run`, formatSome(services.map(({ name }) => name)));
   }
   if (cluster.nodes.all.length === 0) return row('open', 'No nodes yet');
   if (servicesOf(cluster).length === 0) return row('open', 'No roles yet');
   if (!survives) {
     const fatal = found.results.filter(({ fault, lost }) => fault.kind === 'node' && lost.length > 0);
-    return row('bad', 'Does not survive a node failure', someOf(fatal.map(({ fault }) => fault.name)));
+    return row('bad', 'Does not survive a node failure', formatSome(fatal.map(({ fault }) => fault.name)));
   }
   const exempt = exemptServices(cluster);
   if (exempt.length === 0) return row('good', 'Survives any one node');
@@ -73,7 +73,7 @@ function elementOf({ kind, name, adapter }: Fault): string {
 function pointRow({ fault, lost }: SingleFault): SideBarRow {
   const services = lost.map(({ service }) => service);
   const description = `${formatServiceCount(services, 'VM')} down`;
-  const detail = `If it fails, these stay down: ${someOf(services.map(({ name }) => name))}.`;
+  const detail = `If it fails, these stay down: ${formatSome(services.map(({ name }) => name))}.`;
   const element = elementOf(fault);
   return { key: element, element, menu: 'fail goToText', ...marks.info, label: fault.name, description, detail };
 }
@@ -94,7 +94,7 @@ function singlePointsVerdict(cluster: Cluster, { lostAtRest, results, skipped }:
   const detail = gaps.length > 0 ? gaps.join(' ') : undefined;
   if (points.length > 0) {
     const label = formatCount(points.length, 'single point of failure', 'single points of failure');
-    const names = someOf(points.map(({ fault }) => fault.name));
+    const names = formatSome(points.map(({ fault }) => fault.name));
     const row = verdictRow('singlePoints', 'info', label, detail === undefined ? names : `${names} · not all tested`);
     return { ...row, detail, children: 'collapsed', rows: points.slice(0, maxPoints).map(pointRow) };
   }

@@ -1,7 +1,7 @@
 /** Describes how a run ends, or the state before the next action: what is down, and why. */
 
 import { needsAnyDisk, downReasonTexts } from '../../analysis/failures/reasons';
-import { faultsOf } from '../../analysis/failures/faults';
+import { possibleFaults } from '../../analysis/failures/faults';
 import type { Service } from '../../analysis/failures/services';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { untestedAmong } from '../../analysis/failures/untested';
@@ -9,7 +9,7 @@ import type { Cluster } from '../../model/cluster';
 import { availabilityGroupOf } from '../../model/replicas';
 import { roleState } from '../../run/subjects';
 import type { RuleId } from '../../simulation/rules';
-import { capitalised, countOf, formatList, someOf } from '../../util/text';
+import { capitalised, countOf, formatList, formatSome } from '../../util/text';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outages';
@@ -73,7 +73,7 @@ function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down: readon
   const domain = lacksDomain ? ' It cannot form again without a domain controller.' : '';
   const why =
     missing.length > 0
-      ? `Without the ${missing.length === 1 ? 'vote' : 'votes'} of ${someOf(missing)}, it has no quorum.`
+      ? `Without the ${missing.length === 1 ? 'vote' : 'votes'} of ${formatSome(missing)}, it has no quorum.`
       : 'The nodes cannot communicate, and no partition has enough votes.';
   return {
     label: 'Stops',
@@ -110,7 +110,7 @@ function describeWhyDown(cluster: Cluster, run: Run): string | undefined {
 
 /** Says that the run shows no outage only because the design leaves something open; undefined if it does not. */
 function describeUntestedRun(cluster: Cluster, state: ClusterState): PhaseWords | undefined {
-  const failed = faultsOf(cluster, ['network', 'switch', 'adapter']).filter(
+  const failed = possibleFaults(cluster, ['network', 'switch', 'adapter']).filter(
     ({ kind, name }) => state.get(kind, name, 'state') === 'down',
   );
   const [untested] = untestedAmong(cluster, failed);
@@ -134,7 +134,7 @@ function describeRecovery(cluster: Cluster, events: readonly TraceEvent[], outag
     sentence:
       period && waited_ms <= longest
         ? `For ${formatOutage(waited_ms)} of that, the cluster waited in case ${period.subject.name} came back.`
-        : `${someOf(names)} ${names.length === 1 ? 'was' : 'were'} interrupted.`,
+        : `${formatSome(names)} ${names.length === 1 ? 'was' : 'were'} interrupted.`,
   };
 }
 

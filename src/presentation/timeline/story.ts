@@ -5,7 +5,7 @@ import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outages';
 import type { Run, Subject, TraceEvent } from '../../run/trace';
-import { capitalised, countOf, formatList, someOf } from '../../util/text';
+import { capitalised, countOf, formatList, formatSome } from '../../util/text';
 import { formatOutage } from '../verdict';
 import { describeOutcome, serviceNames, withVerb, type PhaseWords } from './outcome';
 import { isClusterStop, isNewPrimary, isOwnerChange, phasesOf, type Phase, type PhaseKind } from './phases';
@@ -50,9 +50,9 @@ function describeAction(action: TraceEvent): string {
 /** Returns `HostA and HostB fail`, or lists actions of different kinds. */
 function describeAll(actions: readonly TraceEvent[]): string {
   const verb = ['fail', 'restart'].find((word) => actions.every((action) => verbOf(action) === verbs[word]));
-  if (actions.length < 2 || verb === undefined) return someOf(actions.map(describeAction), 2);
+  if (actions.length < 2 || verb === undefined) return formatSome(actions.map(describeAction), 2);
   const names = actions.map(({ subject }) => subjectName(subject));
-  return `${someOf(names, 2)} ${verb}`;
+  return `${formatSome(names, 2)} ${verb}`;
 }
 
 /** Returns the title of a run: the name of its scenario, or what its actions do. */
@@ -149,7 +149,7 @@ function describeDetection(context: Context): PhaseWords {
   return {
     label: 'Detected',
     state: 'isolated',
-    headline: gone.length > 0 ? `The heartbeats of ${someOf(gone, 2)} are missed` : reaction,
+    headline: gone.length > 0 ? `The heartbeats of ${formatSome(gone, 2)} are missed` : reaction,
     sentence: parts.filter((part) => part !== undefined).join(' '),
   };
 }
@@ -206,8 +206,8 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
       label: isRestart ? 'Starts' : 'No node',
       state: isRestart ? 'pending' : 'failed',
       headline: isRestart
-        ? `The cluster starts ${someOf([...new Set(starting)], 2)}`
-        : `No other node takes ${someOf(unplaced, 2)}`,
+        ? `The cluster starts ${formatSome([...new Set(starting)], 2)}`
+        : `No other node takes ${formatSome(unplaced, 2)}`,
       sentence: `${first?.text ?? ''}.`,
     };
   }
@@ -224,7 +224,7 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
     label: isFailover ? 'Fails over' : 'Moves',
     state: 'pending',
     headline: describeOwners(owners, isFailover ? ['fails over', 'fail over'] : ['moves', 'move']),
-    sentence: unplaced.length > 0 ? `No other node takes ${someOf(unplaced)}.` : why,
+    sentence: unplaced.length > 0 ? `No other node takes ${formatSome(unplaced)}.` : why,
   };
 }
 

@@ -15,7 +15,7 @@ import {
   type FindingsView,
 } from '../../protocol/overview';
 import type { ServerContext } from '../requests';
-import { problemOf, type Workspace } from '../workspace/workspace';
+import { simulationProblemOf, type Workspace } from '../workspace/workspace';
 
 /** The Problems view lists all findings. */
 const maxFindings = 10;
@@ -109,7 +109,7 @@ export function serveOverview({ requests, workspace, createRunner, onShutdown }:
     if (!open) return null;
     const { version } = open;
     const analysis = workspace.analyse(open);
-    const problem = problemOf(analysis);
+    const problem = simulationProblemOf(analysis);
     if (problem !== undefined) return { version, faults: { verdict: '', rows: [], notes: [problem] } };
     const faults = await singleFaultsOf(uri, analysis.design);
     return faults ? { version, faults: faults.overview } : null;

@@ -17,7 +17,7 @@ import {
 import { inSlices } from '../jobs/scheduling';
 import { plannedFiles } from '../lsp/edits';
 import type { ServerContext } from '../requests';
-import { problemOf, type Analysis, type Workspace } from '../workspace/workspace';
+import { simulationProblemOf, type Analysis, type Workspace } from '../workspace/workspace';
 import { CapacityPlanner, capacityActions } from './capacity';
 import { MaintenancePlanner, maintenanceActions } from './maintenance';
 import { planOutdated, type PlanActionContext, type PlanWork } from './planner';
@@ -75,7 +75,7 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
     const open = workspace.get(uri);
     const analysis = open && workspace.analyse(open);
     if (!analysis) return { refused: 'The design is not open.' };
-    const problem = problemOf(analysis);
+    const problem = simulationProblemOf(analysis);
     if (problem !== undefined) return { refused: problem };
     const hasNodes = analysis.design.cluster.nodes.all.length > 0;
     return hasNodes ? analysis : { refused: 'The design has no nodes, so nothing can run there. Add a node block.' };

@@ -5,7 +5,7 @@ import { simulateForReport, writeReport } from '../../presentation/report/report
 import { designReportRequest, type DesignReportParams, type DesignReportResult } from '../../protocol/result';
 import { inSlices } from '../jobs/scheduling';
 import type { ServerContext } from '../requests';
-import { problemOf, type Workspace } from '../workspace/workspace';
+import { simulationProblemOf, type Workspace } from '../workspace/workspace';
 
 /** Creates the report of an open design. The failures are simulated in slices, so that other requests can run. */
 async function designReport(
@@ -17,7 +17,7 @@ async function designReport(
   const open = workspace.get(uri);
   if (!open) return { refused: 'The design is not open.' };
   const analysis = workspace.analyse(open);
-  const problem = problemOf(analysis);
+  const problem = simulationProblemOf(analysis);
   if (problem !== undefined) return { refused: problem };
   const simulated = await inSlices(
     () => simulateForReport(analysis.design, analysis.findings, analysis.hidden),

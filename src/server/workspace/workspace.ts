@@ -250,7 +250,7 @@ export function firstFilesOf(
 }
 
 /** Why a design cannot be simulated as a whole; undefined if it can. */
-export function problemOf({ design, findings }: Analysis): string | undefined {
+export function simulationProblemOf({ design, findings }: Analysis): string | undefined {
   const error = findings.find(({ code }) => blocksSimulation(code));
   if (error) return `The design has errors. Fix them first: ${error.message}`;
   return design.cluster.settings

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { answerMore, answerSizing } from '../../../src/analysis/capacity/answers';
 import type { NodeSize } from '../../../src/analysis/capacity/equal-nodes';
 import { extraMachines, type ExtraOwners } from '../../../src/analysis/capacity/extra-machines';
-import { faultsOf } from '../../../src/analysis/failures/faults';
+import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { findService } from '../../../src/analysis/failures/services';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { verifyTolerance } from '../../../src/analysis/tolerance/verify';
@@ -39,7 +39,7 @@ function expectSurvival(text: string, failures: number): void {
   expect(passesVerify(cluster, failures), text).toBe(true);
   const oracle = new Oracle(cluster);
   expect(
-    faultsOf(cluster, ['node']).filter((fault) => !oracle.survives([fault])),
+    possibleFaults(cluster, ['node']).filter((fault) => !oracle.survives([fault])),
     text,
   ).toEqual([]);
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { estimateAvailability } from '../../../src/analysis/availability/availability';
 import type { FaultKind } from '../../../src/analysis/failures/fault-kinds';
-import { faultsOf } from '../../../src/analysis/failures/faults';
+import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { SurvivalProof } from '../../../src/analysis/failures/proof';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { planMaintenance } from '../../../src/analysis/maintenance/plan';
@@ -161,7 +161,7 @@ describe('the proof', () => {
   const simulator = new FailureSimulator(
     clusterOf(edited(cabledDesign(), ['server DC1 { switch = LAN1 }', 'server DC1'])),
   );
-  const faults = faultsOf(simulator.cluster, ['node', 'switch', 'adapter', 'server']);
+  const faults = possibleFaults(simulator.cluster, ['node', 'switch', 'adapter', 'server']);
 
   it.each([
     [['LAN1', 'SAN2'], true],

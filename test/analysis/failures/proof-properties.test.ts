@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { structureFunctionOf } from '../../../src/analysis/availability/structure-function';
-import { setsOf } from '../../../src/analysis/failures/combinations';
+import { faultCombinations } from '../../../src/analysis/failures/combinations';
 import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
-import { faultsOf, type Fault } from '../../../src/analysis/failures/faults';
+import { possibleFaults, type Fault } from '../../../src/analysis/failures/faults';
 import { SurvivalProof } from '../../../src/analysis/failures/proof';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { clusterOf } from '../../support/design';
@@ -29,8 +29,12 @@ describe('shortcuts agree with simulate wherever they decide', () => {
         const cluster = clusterOf(text);
         const oracle = new Oracle(cluster);
         const proofs = SurvivalProof.fromStarts(new FailureSimulator(cluster));
-        const nodes = faultsOf(cluster, ['node']);
-        const sets = [...setsOf(nodes, 1), ...setsOf(nodes, 3), ...setsAt(faultsOf(cluster, faultKinds), picked)];
+        const nodes = possibleFaults(cluster, ['node']);
+        const sets = [
+          ...faultCombinations(nodes, 1),
+          ...faultCombinations(nodes, 3),
+          ...setsAt(possibleFaults(cluster, faultKinds), picked),
+        ];
         for (const set of sets.filter((one) => proofs?.every((proof) => proof.addsNoLoss(one)))) {
           proved += 1;
           const more = [...oracle.down(set)].filter(
@@ -53,7 +57,7 @@ describe('shortcuts agree with simulate wherever they decide', () => {
         for (const service of simulator.services) {
           const structure = structureFunctionOf(simulator, service);
           const answers = new Map<string, boolean | undefined>();
-          for (const set of setsAt(faultsOf(cluster, faultKinds), picked)) {
+          for (const set of setsAt(possibleFaults(cluster, faultKinds), picked)) {
             const survives = structure.survives(set);
             const pattern = set.map(structure.classOf).toSorted().join('\n');
             expect([set, survives]).toEqual([set, answers.has(pattern) ? answers.get(pattern) : survives]);

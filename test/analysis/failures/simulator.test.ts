@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ownDesign } from '../../../bench/generate';
 import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
-import { faultsOf } from '../../../src/analysis/failures/faults';
+import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { untestedAmong } from '../../../src/analysis/failures/untested';
 import { clusterOf } from '../../support/design';
@@ -31,7 +31,7 @@ const role = 'group SQL { owner = H1  ip_address Address { network = LAN } }\n';
 /** Returns the outcome of some faults, by their names, as `down A disk; unprotected B; interrupted C`. */
 function outcomeOf(design: string, names: readonly string[]): string {
   const simulator = new FailureSimulator(clusterOf(base + design));
-  const faults = faultsOf(simulator.cluster, faultKinds).filter(({ name }) => names.includes(name));
+  const faults = possibleFaults(simulator.cluster, faultKinds).filter(({ name }) => names.includes(name));
   const { down, unprotected, interrupted, whyDown, run } = simulator.fail(faults);
   return [
     ...down.map((service) => `down ${service.name} ${whyDown(service)}`),
@@ -90,7 +90,7 @@ describe('what faults do to the services', () => {
 describe('the loss of the only storage of a large cluster', () => {
   it('ends early, with the services down that a whole run leaves down', () => {
     const simulator = new FailureSimulator(clusterOf(ownDesign(8, 600)));
-    const faults = faultsOf(simulator.cluster, ['storage']);
+    const faults = possibleFaults(simulator.cluster, ['storage']);
     const early = simulator.failAt(faults, 0);
     const whole = simulator.evaluate(simulator.run(early.run.input.actions), faults);
     expect(early.down).toEqual(whole.down);
@@ -123,7 +123,7 @@ describe('faults that cannot be judged', () => {
     ],
   ])('%s', (_, design, expected) => {
     const cluster = clusterOf(design);
-    const untested = untestedAmong(cluster, faultsOf(cluster, faultKinds));
+    const untested = untestedAmong(cluster, possibleFaults(cluster, faultKinds));
     expect(untested.map(({ faults }) => faults.map(({ name }) => name).join(' '))).toEqual(expected);
   });
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { faultAction, faultsOf } from '../../../src/analysis/failures/faults';
+import { faultAction, possibleFaults } from '../../../src/analysis/failures/faults';
 import { findService, servicesOf, type Service } from '../../../src/analysis/failures/services';
 import { planMaintenance, type Maintenance } from '../../../src/analysis/maintenance/plan';
 import { maintenanceScenario } from '../../../src/interchange/export/maintenance';
@@ -49,7 +49,7 @@ function expectNothingLost(cluster: Cluster, { steps }: Maintenance, { events, o
 function expectReserve(cluster: Cluster, { steps, actions }: Maintenance): void {
   const unprotected = servicesOf(cluster).filter((service) => service.unprotected);
   for (const { host, drained_ms, started_ms } of steps.filter(({ risk }) => !risk)) {
-    for (const fault of faultsOf(cluster, ['node']).filter(({ name }) => name !== host)) {
+    for (const fault of possibleFaults(cluster, ['node']).filter(({ name }) => name !== host)) {
       for (const at_ms of [drained_ms + 1000, started_ms - 1000]) {
         const all: TimedAction[] = [...actions.filter(({ time_ms }) => time_ms < at_ms), faultAction(fault, at_ms)];
         const { outages } = simulate(cluster, {

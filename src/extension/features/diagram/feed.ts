@@ -155,7 +155,7 @@ export function createPanelFeed(
   };
 }
 
-type PageRequest = Extract<RunFromPanel, { readonly type: 'events' | 'event' | 'result' | 'savings' }>;
+type PageRequest = Extract<RunFromPanel, { readonly type: 'events' | 'event' | 'result' | 'remedies' }>;
 
 /** Sends a panel the data of a running simulation: the run once, and the answers to requests. */
 export interface RunFeed {
@@ -222,9 +222,9 @@ function createRunFeed({ log, server }: Services, uri: vscode.Uri, post: (messag
       } else if (request.type === 'result') {
         const result = await server.request(resultRequest, { uri: address, run });
         if (result) post({ type: 'result', result });
-      } else if (request.type === 'savings') {
+      } else if (request.type === 'remedies') {
         const remedies = await server.request(remediesRequest, { uri: address, run });
-        if (remedies) post({ type: 'savings', run, remedies });
+        if (remedies) post({ type: 'remedies', run, remedies });
       } else {
         const details = await server.request(runEventRequest, { uri: address, run, step: request.step });
         if (details) post({ type: 'event', details });

@@ -142,14 +142,14 @@ export function createDiagramPanel(
         return runs.goToStep(run.session, message.step);
       case 'session':
         return runs.act(run.session, message.action, uri);
-      case 'showSaving':
+      case 'showRemedy':
         return results.showRemedy(uri, run.run ?? '', message.remedy, message.title);
       case 'report':
         return results.report(uri, run.run ?? '');
       case 'events':
       case 'event':
       case 'result':
-      case 'savings':
+      case 'remedies':
         return run.answer(message);
       default:
         return performPanelAction(message, uri, services);
@@ -252,10 +252,10 @@ function createFocusKeeper(restoreFocus: () => void): FocusKeeper {
 type MessageType = FromPanel['type'];
 
 /** Requests that the page sends by itself, and repeats after it has received the other run. */
-const runRequests: ReadonlySet<MessageType> = new Set(['events', 'event', 'result', 'savings']);
+const runRequests: ReadonlySet<MessageType> = new Set(['events', 'event', 'result', 'remedies']);
 
 /** Actions of the user on a run. */
-const runActions: ReadonlySet<MessageType> = new Set(['goToStep', 'session', 'showSaving', 'report']);
+const runActions: ReadonlySet<MessageType> = new Set(['goToStep', 'session', 'showRemedy', 'report']);
 
 /**
  * Checks whether a message is about another run or version than the current one; undefined if it is not. Other

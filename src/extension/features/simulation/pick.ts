@@ -230,7 +230,7 @@ const choices: readonly (vscode.QuickPickItem & { readonly when: When })[] = [
   { label: 'Set Each Time…', when: 'each' },
 ];
 
-async function askTime(action: string, number, count: number): Promise<string | undefined> {
+async function askTime(action: string, number: number, count: number): Promise<string | undefined> {
   const title = `Simulate Failover (${number} of ${count})`;
   return vscode.window.showInputBox({
     title,

@@ -1,5 +1,5 @@
 /** Finds out which table of an inventory a sheet is, which columns hold its fields, and which tool wrote it. */
-import { someOf } from '../../../util/text';
+import { formatSome } from '../../../util/text';
 import type { Sheet } from '../read/csv';
 import {
   inventoryFields,
@@ -126,7 +126,7 @@ export function describeLackingColumn(sheet: Sheet): string | undefined {
   const columns = columnsOf(headersOf(sheet), 'machines');
   if (!columns.has('processors') && !columns.has('memory')) return undefined;
   const [what, example] = columns.has('name') ? ['memory', 'Memory (GB)'] : ['names', 'Name'];
-  const titles = someOf(
+  const titles = formatSome(
     sheet.header.filter((title) => title !== ''),
     8,
   );

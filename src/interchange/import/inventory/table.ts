@@ -1,5 +1,5 @@
 /** Reads the rows of a recognized sheet by the fields of `columns.ts`, and reports which columns and units it takes. */
-import { countOf, formatList, someOf } from '../../../util/text';
+import { countOf, formatList, formatSome } from '../../../util/text';
 import type { Cell } from '../read/csv';
 import { isTrueWord } from '../read/record';
 import { ImportError, type ImportReport } from '../remark';
@@ -236,8 +236,8 @@ export class TableReader<Kind extends TableKind> {
     );
     const sentences = [
       `Columns of ${isWorkbook(sheet) ? sheet.name : sheet.file}: ${main.join(', ')}.`,
-      ...(additional.length > 0 ? [`Also read: ${someOf(additional, 5)}.`] : []),
-      ...(notRead.length > 0 ? [`Not read: ${someOf(notRead, 5)}.`] : []),
+      ...(additional.length > 0 ? [`Also read: ${formatSome(additional, 5)}.`] : []),
+      ...(notRead.length > 0 ? [`Not read: ${formatSome(notRead, 5)}.`] : []),
     ];
     this.report.add('assumed', 'columns', sentences.join(' '));
     for (const column of unused) this.#reportFactor(column);

@@ -17,7 +17,7 @@ import { sourceAtStart, sourceInRun } from '../../../presentation/diagram-source
 import { stackTraceOf } from '../../errors';
 import { inSlices } from '../../jobs/scheduling';
 import type { ServerContext } from '../../requests';
-import { problemOf, type Analysis } from '../../workspace/workspace';
+import { simulationProblemOf, type Analysis } from '../../workspace/workspace';
 import type { SingleFaultsOf } from '../overview';
 import type { Simulations } from '../simulation/sessions';
 import { actionText } from './actions';
@@ -50,7 +50,7 @@ export function serveSideBar(context: ServerContext, simulations: Simulations, s
   };
   const verdictRows = (uri: string, analysis: Analysis): readonly VerdictRow[] => {
     const { design, findings } = analysis;
-    const problem = problemOf(analysis);
+    const problem = simulationProblemOf(analysis);
     if (problem !== undefined || verdicts?.cluster !== design.cluster || verdicts.isCanceled) cancelVerdicts();
     if (problem !== undefined) return [blockedVerdict(problem)];
     verdicts ??= new DesignVerdicts(design.cluster, {
