@@ -86,7 +86,7 @@ export function wrongCable(cluster: Cluster, paths: AdapterPaths): MiscabledPath
 }
 
 /**
- * Checks whether a switch without adapters can be an alternative to `current`: it is no uplink, and does not depend on
+ * Checks whether a switch without adapters can be an alternative to `current`: it is not an uplink, and does not depend on
  * `current`.
  */
 function isSpare({ switches }: Cluster, { key, values }: Switch, current: Switch): boolean {

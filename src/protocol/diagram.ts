@@ -116,5 +116,5 @@ export const shapeDetailsRequest = new RequestType<ShapeDetailsParams, ShapeDeta
 /** Returns a view as the text of a file. */
 export const diagramTextRequest = new RequestType<DiagramTextParams, DiagramTextResult, void>('hacluster/diagramText');
 
-/** Tells the extension that designs have changed. */
+/** Notifies the extension that designs have changed. */
 export const designChangedNotification = new NotificationType<DesignChangedParams>('hacluster/designChanged');

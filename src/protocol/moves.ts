@@ -116,7 +116,7 @@ export const verifyMovesRequest = new RequestType<VerifyMovesParams, VerifyMoves
 /** Sends further rows of the table of moves. */
 export const movesTriedNotification = new NotificationType<MovesTriedParams>('hacluster/movesTried');
 
-/** Tells the extension that the design of a table of moves has changed. */
+/** Notifies the extension that the design of a table of moves has changed. */
 export const movesOutdatedNotification = new NotificationType<OutdatedParams>('hacluster/movesOutdated');
 
 /** Stops the work on a table of moves. */

@@ -110,7 +110,7 @@ export type DeclaredResult = { readonly design: number; readonly elements: reado
 /** Lists the scenarios of designs. */
 export const scenariosRequest = new RequestType<ScenariosParams, ScenariosResult, void>('hacluster/scenarios');
 
-/** Tells the extension in which files the scenarios have changed. */
+/** Notifies the extension in which files the scenarios have changed. */
 export const scenariosChangedNotification = new NotificationType<ScenariosChangedParams>('hacluster/scenariosChanged');
 
 /** Runs a scenario as a test. */

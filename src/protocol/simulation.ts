@@ -234,7 +234,7 @@ export const faultsRequest = new RequestType<FaultsParams, FaultsResult, void>('
 /** Carries a message of the Debug Adapter Protocol, in either direction. */
 export const debugMessageNotification = new NotificationType<DebugMessageParams>('hacluster/debug/message');
 
-/** Tells the server that a debug session has ended. */
+/** Notifies the server that a debug session has ended. */
 export const debugEndNotification = new NotificationType<DebugEndParams>('hacluster/debug/end');
 
 /** Checks which files belong to the same design. */
@@ -246,7 +246,7 @@ export const movesRequest = new RequestType<MovesParams, MovesResult, void>('hac
 /** Lists the nodes to which a group can be moved. */
 export const moveTargetsRequest = new RequestType<MoveTargetsParams, MoveTargetsResult, void>('hacluster/moveTargets');
 
-/** Tells the extension at which step a session is paused. */
+/** Notifies the extension of the step at which a session is paused. */
 export const stepNotification = new NotificationType<StepParams>('hacluster/moment');
 
 /** Returns the states to show at the ends of lines. */

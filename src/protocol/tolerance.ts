@@ -171,7 +171,7 @@ export const toleranceChangedNotification = new NotificationType<{ readonly tabl
   'hacluster/toleranceChanged',
 );
 
-/** Tells the extension that the design of a table of failures has changed. */
+/** Notifies the extension that the design of a table of failures has changed. */
 export const toleranceOutdatedNotification = new NotificationType<OutdatedParams>('hacluster/toleranceOutdated');
 
 /** Filters the table of failures. */

@@ -36,7 +36,7 @@ export const timings = {
   nlbTolerance: 5,
   /** Time an NLB cluster needs to converge. */
   nlbConvergence: 5000,
-  /** Time without contact after which the primary goes on without a replica. */
+  /** Time without contact after which the primary continues without a replica. */
   replicaTimeout: 10_000,
   /** Time that the replica of a disk needs to take over. */
   replicaTakeover: 30_000,
@@ -323,7 +323,7 @@ export const assumptionRules = {
   },
   'held-io': {
     section: 'Storage',
-    text: 'A node without a path holds I/O for path_timeout. Held I/O that continues, on any path or redirected, is no outage. If it fails, the outage counts from the loss of the path.',
+    text: 'A node without a path holds I/O for path_timeout. Held I/O that continues, on any path or redirected, is not an outage. If it fails, the outage counts from the loss of the path.',
     source: sources.multipath,
   },
   'replica-outdated': {

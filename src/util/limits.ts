@@ -2,7 +2,7 @@
 
 const megabyte = 1024 ** 2;
 
-/** The maximum size of a file. `why` tells the user what fits. */
+/** The maximum size of a file. `why` is shown to the user. */
 export interface SizeLimit {
   readonly bytes: number;
   readonly shown: string;

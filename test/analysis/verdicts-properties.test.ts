@@ -5,7 +5,7 @@ import { estimateAvailability } from '../../src/analysis/availability/availabili
 import { findCutSets } from '../../src/analysis/availability/cut-sets';
 import { faultCombinations, someSubset } from '../../src/analysis/failures/combinations';
 import { faultKinds, type FaultKind } from '../../src/analysis/failures/fault-kinds';
-import { possibleFaults, type Fault } from '../../src/analysis/failures/faults';
+import { isCabledNetwork, possibleFaults, type Fault } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { nodeFailures } from '../../src/analysis/tolerance/compare';
@@ -77,10 +77,12 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     const expected = minimal(upToTwo(faults), (set) => !oracle.survives(set));
     const { counterexamples } = runToEnd(verifyTolerance(simulator, { ...request, ordered: false }));
     expect(counterexamples.map((one) => names(one.faults))).toEqual(expected);
+    // The table fails the switches and adapters of a network in its place.
+    const inTable = faults.filter((fault) => !isCabledNetwork(simulator.cluster, fault));
     const failing = [...failureEffects(simulator, request)].flatMap(({ found }) =>
-      found && servicesDown(found).length > 0 ? [found.faults.flatMap((position) => faults[position] ?? [])] : [],
+      found && servicesDown(found).length > 0 ? [found.faults.flatMap((position) => inTable[position] ?? [])] : [],
     );
-    expect(minimal(failing, () => true)).toEqual(expected);
+    expect(minimal(failing, () => true)).toEqual(minimal(upToTwo(inTable), (set) => !oracle.survives(set)));
   },
 
   'verify --ordered names exactly the shortest sequences that simulate does not survive': (

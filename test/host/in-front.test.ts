@@ -34,6 +34,16 @@ async function session(): Promise<vscode.DebugSession> {
   return until('the session', activeSession);
 }
 
+/** VS Code opens the paused line in an editor before it selects the stack frame. That would cancel opening another. */
+async function pausedLineShown(): Promise<void> {
+  await until('the stack frame', () => {
+    const item = vscode.debug.activeStackItem;
+    return item instanceof vscode.DebugStackFrame && item.session === vscode.debug.activeDebugSession
+      ? item
+      : undefined;
+  });
+}
+
 describe('commands without a design', () => {
   let first: vscode.Uri;
   let second: vscode.Uri;
@@ -91,12 +101,14 @@ describe('commands without a design', () => {
   it('step the simulation of the design in front, and no other', async () => {
     const one = await simulate(first, { faults: ['0s fail node HostA'] });
     const before = await one.place();
+    await pausedLineShown();
     await vscode.window.showTextDocument(second);
     for (const command of ['stepForward', 'stepBack', 'branchHere', 'injectFault', 'why', 'saveTrace']) {
       await vscode.commands.executeCommand(`hacluster.${command}`);
     }
     assert.deepEqual(await one.place(), before);
     const two = await simulate(second, { faults: ['0s fail node HostB'] });
+    await pausedLineShown();
     await vscode.window.showTextDocument(first);
     await one.after('a step', () => vscode.commands.executeCommand('hacluster.stepForward'));
     assert.match((await two.place()).event, /HostB/);
@@ -110,6 +122,7 @@ describe('commands without a design', () => {
       `${twoNodes.slice(0, cut)}\ninclude "front-part.hacluster"\n`,
     );
     const run = await simulate(whole.document.uri, { faults: ['0s fail node HostA'] });
+    await pausedLineShown();
     await vscode.window.showTextDocument(part);
     await run.after('a step', () => vscode.commands.executeCommand('hacluster.stepForward'));
   });

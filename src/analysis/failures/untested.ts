@@ -18,7 +18,7 @@ export interface UntestedFaults {
   readonly faults: readonly Fault[];
   /**
    * What the design does not say: which networks an iSCSI storage uses, which virtual switch a virtual machine has, or
-   * what becomes of the file shares of a server.
+   * what happens to the file shares of a server that fails.
    */
   readonly missing: 'storage_network' | 'virtual_switches' | 'share_storage';
   /** Names of these storages or virtual machines. */

@@ -1,6 +1,6 @@
 /**
  * Paths of nodes to storages. A node that loses its last one holds I/O for the path timeout; then it is disconnected
- * from the storage. Held I/O that continues is no outage (rule `held-io`).
+ * from the storage. Held I/O that continues is not an outage (rule `held-io`).
  */
 import { pathTimeoutMs } from '../../model/cabling';
 import { formatDuration } from '../../model/duration';

@@ -100,7 +100,7 @@ export function reviewSecondary(
   // A replica that is missing at the start of the run counts as missing for a long time.
   if (cause === 0 && !hasContact && replica.state === 'secondary') replica.isOverdue = true;
   if (replica.isOverdue) {
-    // Only a primary with quorum can go on without the secondary.
+    // Only a primary with quorum can continue without the secondary.
     if (!primaryNodes.some((node) => keepsQuorum(engine, node))) return;
     setState(replica, 'outdated');
     const what = 'is outdated: the primary has lost contact with it';

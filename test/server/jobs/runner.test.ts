@@ -75,7 +75,7 @@ describe.each<readonly [string, () => JobRunner]>([
     expect(await createRunner().runOnce('import', params)).toMatchObject({ name: 'Cluster' });
   });
 
-  it('goes on after a running and a waiting job are canceled', async () => {
+  it('continues after a running and a waiting job are canceled', async () => {
     const runner = createRunner();
     const controller = new AbortController();
     const { signal } = controller;

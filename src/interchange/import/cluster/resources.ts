@@ -160,7 +160,7 @@ export function resourceBlock(
       'missing',
       label,
       (names) =>
-        `The replicas of availability group ${names} are not in the input: it fails over like any resource, among its present owners. To simulate replicas, change it to an availability_group block with a replica for each node, and remove the owners.`,
+        `The replicas of availability group ${names} are not in the input: it fails over like any resource, among its current owners. To simulate replicas, change it to an availability_group block with a replica for each node, and remove the owners.`,
     );
   return {
     keyword,
