@@ -1,6 +1,11 @@
 /** Random small designs with every feature that can change a verdict. Most have only a few of them. */
 import fc from 'fast-check';
-import { anyInfrastructure, infrastructureText, noInfrastructure, type InfrastructureChoices } from './any-infrastructure';
+import {
+  anyInfrastructure,
+  infrastructureText,
+  noInfrastructure,
+  type InfrastructureChoices,
+} from './any-infrastructure';
 
 /** An attribute that one element in `rarity` has. */
 function sometimes(rarity: number, ...attributes: readonly string[]): fc.Arbitrary<string> {
@@ -179,4 +184,7 @@ export const anyPlainDesign: fc.Arbitrary<string> = fc.tuple(anyParameters, fc.c
 export const anyDesignWithInfrastructure: fc.Arbitrary<string> = fc.tuple(anyParameters, anyInfrastructure).map(textOf);
 
 /** The text of any design that can be simulated. */
-export const anyDesign: fc.Arbitrary<string> = fc.oneof({ weight: 2, arbitrary: anyPlainDesign }, anyDesignWithInfrastructure);
+export const anyDesign: fc.Arbitrary<string> = fc.oneof(
+  { weight: 2, arbitrary: anyPlainDesign },
+  anyDesignWithInfrastructure,
+);

@@ -46,8 +46,11 @@ describe('adapters', () => {
   });
 
   it('limit a network to the nodes that have one, and leave other networks on every node', () => {
-    const { cluster } = designOf(`${cabledDesign('adapter X { switch = LAN1  networks = [DMZ] }')}network DMZ\nnetwork Old\n`);
-    const nodesOn = (key: string): string[] => cluster.nodes.all.filter((node) => isConnected(node, { key })).map(({ name }) => name);
+    const { cluster } = designOf(
+      `${cabledDesign('adapter X { switch = LAN1  networks = [DMZ] }')}network DMZ\nnetwork Old\n`,
+    );
+    const nodesOn = (key: string): string[] =>
+      cluster.nodes.all.filter((node) => isConnected(node, { key })).map(({ name }) => name);
     expect([nodesOn('dmz'), nodesOn('old')]).toEqual([['H3'], ['H1', 'H2', 'H3']]);
   });
 
@@ -106,7 +109,11 @@ describe('replicas', () => {
   const { cluster } = designOf(replicatedDesign);
 
   it('let the nodes of both storages use a disk', () => {
-    expect(nodesWithPath(cluster, found(cluster.disks.get('csv1'))).map(({ name }) => name)).toEqual(['N1', 'S1', 'S2']);
+    expect(nodesWithPath(cluster, found(cluster.disks.get('csv1'))).map(({ name }) => name)).toEqual([
+      'N1',
+      'S1',
+      'S2',
+    ]);
   });
 
   it('are the possible owners of an availability group', () => {

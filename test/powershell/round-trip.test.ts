@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { compareSettings, designSide, importedSide, type SettingDifference } from '../../src/interchange/compare';
 import { buildScript } from '../../src/interchange/export/powershell/script';
+import { availabilityGroupOf } from '../../src/model/replicas';
 import { clusterOf, designOf } from '../support/design';
 import { hostileDesigns } from './hostile';
 import { hardwareOf } from './lab';
@@ -185,7 +186,8 @@ describe.runIf(isInstalled)('in PowerShell', () => {
       importedSide(imported(read(name, 'collected.json'))),
     );
     expect(differences.filter(isReal).map(({ subject, setting, a, b }) => [subject.name, setting, a, b])).toEqual([]);
-    expect(same).toBeGreaterThan(20);
+    // The comparison is not empty.
+    expect(same).toBeGreaterThan(3 * clusterOf(text).nodes.all.length);
     expect(differences.filter(({ setting }) => setting === 'lun')).toEqual([]);
     const { Collected } = JSON.parse(read(name, 'collected.json')) as { readonly Collected: { readonly At: string } };
     expect(Collected.At).toMatch(/^20\d\d-/);
@@ -237,9 +239,10 @@ describe.runIf(isInstalled)('in PowerShell', () => {
     expect(all.filter((one) => renamed.includes(one) || renamed.includes(`\\${one.slice(1, -1)}\\`))).toEqual([]);
     const counts = new Map<string, number>();
     for (const { keyword } of imported(renamed).drafts) counts.set(keyword, (counts.get(keyword) ?? 0) + 1);
-    expect([counts.get('node'), counts.get('group'), counts.get('disk')]).toEqual([
+    expect(['node', 'group', 'disk'].map((keyword) => counts.get(keyword) ?? 0)).toEqual([
       nodes.all.length,
-      groups.all.length,
+      // SQL Server creates the role of an availability group, so the script leaves it out.
+      groups.all.filter((group) => !availabilityGroupOf(group)).length,
       disks.all.length,
     ]);
   });

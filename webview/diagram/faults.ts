@@ -26,6 +26,7 @@ export function faultOf(element: string): string | undefined {
   const [kind, name] = [element.slice(0, colon), element.slice(colon + 1)];
   if (kind === 'witness') return 'fail witness';
   const slash = name.indexOf('/');
-  if (kind === 'adapter') return `fail adapter ${quoted(name.slice(slash + 1))} on node ${quoted(name.slice(0, slash))}`;
+  if (kind === 'adapter')
+    return `fail adapter ${quoted(name.slice(slash + 1))} on node ${quoted(name.slice(0, slash))}`;
   return Object.hasOwn(actions, kind) ? `${actions[kind] ?? ''} ${quoted(name)}` : undefined;
 }

@@ -24,12 +24,12 @@ function lowest<T>(items: readonly T[], scoreOf: (item: T) => number): T | undef
   return items.map((item) => ({ item, score: scoreOf(item) })).sort((one, other) => one.score - other.score)[0]?.item;
 }
 
-/** Adds a copy of the last node in the site or rack with the fewest nodes, and connects it to the same storage. */
+/** Adds a copy of the largest node in the site or rack with the fewest nodes, and connects it to the same storage. */
 export function addNode(design: Design): DesignEdit {
   const { nodes, storages } = design.cluster;
   const domainOf = ({ values }: ClusterNode): string => `${values.site?.key ?? ''}/${values.rack?.key ?? ''}`;
   const model = lowest(
-    nodes.all.toReversed(),
+    nodes.all.toReversed().sort((one, other) => (other.values.memory ?? 0) - (one.values.memory ?? 0)),
     (node) => nodes.all.filter((one) => domainOf(one) === domainOf(node)).length,
   );
   const name = unusedName(design, model?.name ?? 'HV-01');

@@ -99,3 +99,10 @@ describe('remedies for the outages of a run', () => {
     expect(last).toMatch(/node "HV-04" \{ memory = 32GB +\}/);
   });
 });
+
+describe('the remedy that adds a node', () => {
+  it('copies the largest node, even if the last one is too small', () => {
+    const text = full('').replace(/^scenario/m, 'node SMALL { memory = 8GB }\nscenario');
+    expect(remediesOf(text).found.map(({ remedy }) => remedy.title)).toContain('Add node HV-04');
+  });
+});

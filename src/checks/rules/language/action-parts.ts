@@ -20,13 +20,16 @@ export function foreignParts(cluster: Cluster, { statements, declaration }: Scen
       const node = cluster.adapters.get(firstKey) && cluster.nodes.get(secondKey);
       return node ? notAmong(node.adapters, first, `${node.name} has no adapter ${first.text}`, placeOf(first)) : [];
     }
-    if (action.form !== 'force failover' || !(cluster.disks.get(firstKey) ?? cluster.resources.get(firstKey))) return [];
+    if (action.form !== 'force failover' || !(cluster.disks.get(firstKey) ?? cluster.resources.get(firstKey)))
+      return [];
     const targets = failoverTargetsOf(cluster, firstKey);
     if (targets.length === 0) {
       return [{ message: `${first.text} is not a disk or availability group with a replica.`, place: placeOf(first) }];
     }
     const isDeclared = [cluster.storages, cluster.nodes, cluster.virtualMachines].some((all) => all.get(secondKey));
-    return isDeclared ? notAmong(targets, second, `${first.text} has no replica on ${second.text}`, placeOf(second)) : [];
+    return isDeclared
+      ? notAmong(targets, second, `${first.text} has no replica on ${second.text}`, placeOf(second))
+      : [];
   });
 }
 
@@ -42,7 +45,11 @@ function notAmong(
     {
       message: names.length > 0 ? `${problem}. Use ${formatList(names, 'or')}.` : `${problem}.`,
       place,
-      fixes: names.map((name) => ({ title: `Change to ${name}`, preferred: false, edits: [{ place, newText: writeName(name) }] })),
+      fixes: names.map((name) => ({
+        title: `Change to ${name}`,
+        preferred: false,
+        edits: [{ place, newText: writeName(name) }],
+      })),
     },
   ];
 }

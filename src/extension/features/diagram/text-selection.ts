@@ -58,7 +58,8 @@ export function connectTextSelection({ log, selection, server }: Services, view:
       if (isMovedByUser(event)) selectAtCursor();
     }),
     selection.onDidChange(({ uri, element, origin }) => {
-      if ((origin === 'tree' || origin === 'diagram') && element !== undefined) void guard(log, 'show the declaration', () => reveal(uri, element));
+      if ((origin === 'tree' || origin === 'diagram') && element !== undefined)
+        void guard(log, 'show the declaration', () => reveal(uri, element));
     }),
   );
 }
