@@ -38,12 +38,18 @@ function opened(findings = clear): {
   };
 }
 
+/** The clusters of this file. A server of an earlier test file can still be simulating others. */
+const ownClusters = new WeakSet<object>();
+
 function analysed(findings: readonly Finding[]): Analysis {
-  return { design: readDesign([createDocument(uri, twoNodes)]), findings } as unknown as Analysis;
+  const design = readDesign([createDocument(uri, twoNodes)]);
+  ownClusters.add(design.cluster);
+  return { design, findings } as unknown as Analysis;
 }
 
 function warmed(): number {
-  return new Set(vi.mocked(structureInSlices).mock.calls.map(([cluster]) => cluster)).size;
+  const clusters = vi.mocked(structureInSlices).mock.calls.map(([cluster]) => cluster);
+  return new Set(clusters.filter((cluster) => ownClusters.has(cluster))).size;
 }
 
 beforeEach(() => {
