@@ -55,10 +55,9 @@ function cellsOf({ disks, users, storage }: StorageRow, input: ViewInput): reado
       : cluster.nodes.all;
   const pathOf = (node: ClusterNode): Cell['path'] => {
     if (!storage) return undefined;
-    const hasReplica = disks.length > 0 && disks.every(({ disk }) => hasPathToCopy(node, disk, input));
-    if (!hasWorkingPath(node, storage, input))
-      return hasReplica ? 'replica' : owners.includes(node) ? 'none' : 'unneeded';
-    return stateView.nodeState(node) === 'down' ? 'down' : 'path';
+    if (hasWorkingPath(node, storage, input)) return stateView.nodeState(node) === 'down' ? 'down' : 'path';
+    if (disks.length > 0 && disks.every(({ disk }) => hasPathToCopy(node, disk, input))) return 'replica';
+    return owners.includes(node) ? 'none' : 'unneeded';
   };
   return cluster.nodes.all.map((node) => ({
     id: ids.node(node.name),

@@ -1,7 +1,7 @@
 /** The Storage view: one matrix, in which nodes are columns and disks are rows inside their storage. */
 
 import type { Storage } from '../../model/elements';
-import { groupBy } from '../../util/arrays';
+import { unique, groupBy } from '../../util/arrays';
 import { formatCount, formatList } from '../../util/text';
 import { locationKey, type PathRoot } from '../files';
 import { mergeAlike, type MergedEntry } from '../filter/merge';
@@ -256,7 +256,9 @@ function summarize(disks: readonly OwnedDisk[], input: ViewInput): View['sentenc
   const used = new Set(owned.map(({ storage }) => storage));
   const failed = [...used].find((storage) => storage && input.observed('storage', storage.name) === 'failed');
   if (failed) return { lead, rest: `; ${failed.name} has failed.` };
-  const cut = nodes.all.filter((node) => owned.some(({ disk }) => !hasPathToCopy(node, disk, input)));
+  // Disks with the same storage and replica have the same paths, so one of them is enough.
+  const samples = unique(owned, ({ disk }) => [disk.values.storage?.key, disk.replica?.key]);
+  const cut = nodes.all.filter((node) => samples.some(({ disk }) => !hasPathToCopy(node, disk, input)));
   const [lacking] = cut;
   if (!lacking && owned.some(({ disk }) => disk.replica))
     return { lead, rest: '; every node has a path to each disk or its replica.' };
