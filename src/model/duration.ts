@@ -22,6 +22,17 @@ export function formatDuration(ms: number): string {
   return parts.join(' ');
 }
 
+/**
+ * Formats a duration for a sentence, with two units at most and no fraction above a minute: `26.5 s`, `5 min 41 s`,
+ * `1 h 27 min`. Events and JSON stay exact.
+ */
+export function formatRounded(ms: number): string {
+  const largest = units.findIndex((unit) => ms >= unit.ms);
+  const step = largest < 0 ? 100 : (units[largest + 1]?.ms ?? 1000);
+  // An outage of a few milliseconds is still an outage.
+  return formatDuration(Math.max(Math.round(ms / step), ms > 0 ? 1 : 0) * step);
+}
+
 /** Whole seconds at the end of a text, except `0 s`. */
 const wholeSeconds = /([1-9]\d*) s$/;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatTime } from '../../src/model/duration';
+import { formatRounded, formatTime } from '../../src/model/duration';
 
 describe('a formatted time', () => {
   it.each([
@@ -14,5 +14,21 @@ describe('a formatted time', () => {
     [3_661_000, '1 h 1 min 1.0 s'],
   ])('of %d ms is %s', (time_ms, words) => {
     expect(formatTime(time_ms)).toBe(words);
+  });
+});
+
+describe('a rounded duration', () => {
+  it.each([
+    [0, '0 s'],
+    [20, '0.1 s'],
+    [26_525, '26.5 s'],
+    [59_990, '1 min'],
+    [340_500, '5 min 41 s'],
+    [3_599_700, '1 h'],
+    [3_636_864, '1 h 1 min'],
+    [48_074_000, '13 h 21 min'],
+    [93_900_000, '1 d 2 h'],
+  ])('of %d ms is %s', (ms, words) => {
+    expect(formatRounded(ms)).toBe(words);
   });
 });
