@@ -158,7 +158,7 @@ scenario "North fails" {
   expect group Sales online on S-01 within 1m
 }
 `,
-    text: `A \`replica\` in a disk is Storage Replica, and names the destination storage. In an \`availability_group\` it names a node; the \`owner\` of the group has the primary.
+    text: `A \`replica\` in a disk is Storage Replica, and names the destination storage. In an \`availability_group\` it names a node; the \`owner\` of the role has the primary.
 
 - A synchronous replica takes over by itself if it is up to date. An asynchronous one, or one with \`failover_mode = manual\`, waits for \`force failover\`.
 - Do not write possible or preferred owners for an availability group: they follow from its replicas. Its listener is an \`ip_address\` and a \`network_name\` on which it depends.
@@ -189,7 +189,7 @@ export const setupsAndSyntax = `## Common setups
 | cluster set, several clusters | one design for each cluster | nothing moves between them |
 | GPU or another device that a virtual machine has to itself (Discrete Device Assignment) | \`devices\` on each node, and \`assigned_devices\` on the virtual machine | it [never migrates live](simulation.md#a-tpm-or-a-device); GPU partitions are not described |
 | virtual TPM, as Windows 11 needs one | \`virtual_tpm = local\`, or \`shared\` if every node has [its certificates](rules/vm/tpm-local.md) | a Host Guardian Service is not described: use \`shared\` |
-| anything without a block or attribute on this page, such as encryption or shielding | leave it out; restrict \`possible_owners\` to the hosts that have it | it is neither checked nor simulated |
+| anything without a block or attribute on this page, such as encryption or shielding | leave it out; restrict \`possible_owners\` to the nodes that have it | it is neither checked nor simulated |
 
 ## Syntax
 

@@ -120,7 +120,7 @@ function referenceMarkdown(): string {
     '',
     '<!-- Written by `npm run generate` from src/language. Do not edit. -->',
     '',
-    'This design describes a cluster of two Hyper-V hosts with one virtual machine, and tests what happens if a host fails:',
+    'This design describes a cluster of two Hyper-V nodes with one virtual machine, and tests what happens if a node fails:',
     '',
     `\`\`\`hacluster\n${exampleDesign}\`\`\``,
     '',

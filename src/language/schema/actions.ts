@@ -28,29 +28,29 @@ const forms = [
   {
     id: 'start node',
     pattern: 'start node NODE',
-    doc: 'The cluster service is started again, and the host if it was shut down. This ends a quarantine.',
+    doc: 'The cluster service is started again, and the node itself if it was shut down. This ends a quarantine.',
   },
   {
     id: 'shutdown node',
     pattern: 'shutdown node NODE',
-    doc: 'The host is shut down. From 2012R2 on it is drained first; before, virtual machines are saved and moved.',
+    doc: 'The node is shut down. From 2012R2 on it is drained first; before, virtual machines are saved and moved.',
   },
   {
     id: 'restart node',
     pattern: 'restart node NODE',
-    doc: 'The host is shut down in the same way and starts again.',
+    doc: 'The node is shut down in the same way and starts again.',
   },
-  { id: 'pause node', pattern: 'pause node NODE', doc: 'The node accepts no more groups.' },
+  { id: 'pause node', pattern: 'pause node NODE', doc: 'The node accepts no more roles.' },
   {
     id: 'resume node',
     pattern: 'resume node NODE ?failback',
-    doc: 'The node accepts groups again. With `failback`, the groups that its drain has moved away return at once.',
+    doc: 'The node accepts roles again. With `failback`, the roles that its drain has moved away return at once.',
     optionsSince: { failback: '2012' },
   },
   {
     id: 'drain node',
     pattern: 'drain node NODE',
-    doc: 'The node is paused, and its groups are moved away.',
+    doc: 'The node is paused, and its roles are moved away.',
     since: '2012',
   },
   { id: 'isolate node', pattern: 'isolate node NODE', doc: 'The node loses all cluster networks.' },
@@ -148,7 +148,7 @@ const forms = [
   {
     id: 'move group',
     pattern: 'move group GROUP ?to:NODE ?live|quick',
-    doc: 'An administrator moves the group to a node, or to the best possible node.',
+    doc: 'An administrator moves the role to a node, or to the best possible node.',
     optionsSince: { live: '2008R2' },
   },
   {
@@ -164,10 +164,10 @@ const forms = [
   {
     id: 'drain nlb_host',
     pattern: 'drain nlb_host VIRTUAL_MACHINE',
-    doc: 'The host of an NLB cluster finishes its connections and stops.',
+    doc: 'A member of an NLB cluster finishes its connections and stops.',
   },
-  { id: 'online group', pattern: 'online group GROUP', doc: 'An administrator brings the group online.' },
-  { id: 'offline group', pattern: 'offline group GROUP', doc: 'An administrator takes the group offline.' },
+  { id: 'online group', pattern: 'online group GROUP', doc: 'An administrator brings the role online.' },
+  { id: 'offline group', pattern: 'offline group GROUP', doc: 'An administrator takes the role offline.' },
   { id: 'online resource', pattern: 'online resource RESOURCE', doc: 'An administrator brings the resource online.' },
   { id: 'offline resource', pattern: 'offline resource RESOURCE', doc: 'An administrator takes the resource offline.' },
 ] as const satisfies readonly ActionForm[];

@@ -130,7 +130,7 @@ export const clusterBlocks = {
         default: false,
         since: '2012',
         property: 'ClusterEnforcedAntiAffinity',
-        doc: 'Whether groups of one anti-affinity class stay offline rather than share a node.',
+        doc: 'Whether roles of one anti-affinity class stay offline rather than share a node.',
         source: sources.affinity,
       },
       resiliency_default_period: {
@@ -176,7 +176,7 @@ export const clusterBlocks = {
         to: 'site',
         since: '2016',
         property: 'PreferredSite',
-        doc: 'Site for groups that name none. Its nodes keep their votes.',
+        doc: 'Site for roles that name none. Its nodes keep their votes.',
         source: sources.clusterProperties,
       },
       witness_site: {
@@ -191,7 +191,7 @@ export const clusterBlocks = {
         default: 'always',
         since: '2016',
         property: 'AutoBalancerMode',
-        doc: 'When virtual machines move live from full hosts to others: never, when a node joins, or also every 30 minutes.',
+        doc: 'When virtual machines move live from full nodes to others: never, when a node joins, or also every 30 minutes.',
         source: sources.loadBalancing,
       },
       auto_balancer_level: {
@@ -201,7 +201,7 @@ export const clusterBlocks = {
         default: 1,
         since: '2016',
         property: 'AutoBalancerLevel',
-        doc: 'When a host counts as full: above 80 % (1), 70 % (2) or 60 % (3) of its memory.',
+        doc: 'When a node counts as full: above 80 % (1), 70 % (2) or 60 % (3) of its memory.',
         source: sources.loadBalancing,
       },
       maximum_parallel_migrations: {

@@ -64,7 +64,7 @@ export const fabricBlocks = {
         type: 'size',
         required: true,
         min: 1,
-        doc: 'Physical memory of the host.',
+        doc: 'Physical memory of the node.',
       },
       memory_reserve: {
         type: 'size',
@@ -76,7 +76,7 @@ export const fabricBlocks = {
         type: 'integer',
         min: 1,
         max: 2048,
-        doc: 'Logical processors of the host.',
+        doc: 'Logical processors of the node.',
       },
       processor_vendor: {
         type: 'keyword',
@@ -164,7 +164,7 @@ export const fabricBlocks = {
         type: 'duration',
         min: 0,
         default: 0,
-        doc: 'Time that the host needs to start, until its cluster service is running.',
+        doc: 'Time that the node needs to start, until its cluster service is running.',
       },
       ...reliabilityAttributes,
     },
@@ -278,7 +278,7 @@ export const fabricBlocks = {
   disk: {
     label: 'name',
     top: true,
-    doc: 'A disk (LUN) on a storage system. A clustered disk moves between the nodes with its group.',
+    doc: 'A disk (LUN) on a storage system. A clustered disk moves between the nodes with its role.',
     blocks: ['volume', 'replica'],
     attributes: {
       storage: {

@@ -25,7 +25,7 @@ export const groupBlocks = {
   group: {
     label: 'name',
     top: true,
-    doc: 'A group (clustered role): resources that are always on the same node.',
+    doc: 'A role (a cluster group in PowerShell): resources that are always on the same node.',
     source: sources.groupProperties,
     blocks: resourceKeywords,
     attributes: {
@@ -36,14 +36,14 @@ export const groupBlocks = {
         property: 'OwnerNode',
         defaultText:
           'the first preferred owner with enough memory, otherwise the node that the placement policy selects',
-        doc: 'Node that owns the group at the start of a simulation.',
+        doc: 'Node that owns the role at the start of a simulation.',
       },
       state: {
         type: 'keyword',
         words: ['online', 'offline'],
         property: 'PersistentState',
         defaultText: 'online; offline with priority no_auto_start',
-        doc: 'Whether the group is online at the start of a simulation.',
+        doc: 'Whether the role is online at the start of a simulation.',
         source: sources.groupProperties,
       },
       preferred_owners: {
@@ -51,7 +51,7 @@ export const groupBlocks = {
         need: 'none',
         to: 'node',
         property: 'Preferred owners (Set-ClusterOwnerNode -Group)',
-        doc: 'Nodes to try first, in this order; a failover stays in its site if it can. Other nodes can still own the group.',
+        doc: 'Nodes to try first, in this order; a failover stays in its site if it can. Other nodes can still own the role.',
         source: sources.failoverWithThreeOrMoreNodes,
       },
       failover_threshold: {
@@ -60,7 +60,7 @@ export const groupBlocks = {
         max: 4_294_967_295,
         defaultText: 'number of nodes minus one',
         property: 'FailoverThreshold',
-        doc: 'Number of failovers after failures of resources allowed within failover_period. At the next one in that period, the group stays failed. The loss of a node does not count, but 0 prevents that failover, too.',
+        doc: 'Number of failovers after failures of resources allowed within failover_period. At the next one in that period, the role stays failed. The loss of a node does not count, but 0 prevents that failover, too.',
         source: sources.groupProperties,
       },
       failover_period: {
@@ -77,7 +77,7 @@ export const groupBlocks = {
         type: 'boolean',
         default: false,
         property: 'AutoFailbackType',
-        doc: 'Whether the group fails back when a more preferred owner is up again.',
+        doc: 'Whether the role fails back when a more preferred owner is up again.',
         source: sources.groupProperties,
       },
       failback_window_start: {
@@ -85,7 +85,7 @@ export const groupBlocks = {
         min: 0,
         max: 23,
         property: 'FailbackWindowStart',
-        doc: 'Hour of the day from which the group can fail back.',
+        doc: 'Hour of the day from which the role can fail back.',
         source: sources.groupProperties,
       },
       failback_window_end: {
@@ -93,7 +93,7 @@ export const groupBlocks = {
         min: 0,
         max: 23,
         property: 'FailbackWindowEnd',
-        doc: 'Hour of the day from which the group can no longer fail back.',
+        doc: 'Hour of the day from which the role can no longer fail back.',
         source: sources.groupProperties,
       },
       priority: {
@@ -102,7 +102,7 @@ export const groupBlocks = {
         default: 'medium',
         since: '2012',
         property: 'Priority',
-        doc: 'Order in which groups are placed and started.',
+        doc: 'Order in which roles are placed and started.',
         source: sources.groupProperties,
       },
       starts_after: {
@@ -111,14 +111,14 @@ export const groupBlocks = {
         to: 'group',
         since: '2016',
         property: 'Add-ClusterGroupSetDependency',
-        doc: 'Groups that must be online before this one starts; it waits at most 10 minutes. A group that is already partly online does not wait.',
+        doc: 'Roles that must be online before this one starts; it waits at most 10 minutes. A role that is already partly online does not wait.',
         source: sources.groupSets,
       },
       anti_affinity_class_names: {
         type: 'strings',
         need: 'none',
         property: 'AntiAffinityClassNames',
-        doc: 'Groups that have one of these names in common are kept on different nodes if possible.',
+        doc: 'Roles that have one of these names in common are kept on different nodes if possible.',
         source: sources.groupProperties,
       },
       resiliency_period: {
@@ -127,7 +127,7 @@ export const groupBlocks = {
         since: '2016',
         property: 'ResiliencyPeriod',
         defaultText: 'resiliency_default_period of the cluster',
-        doc: 'How long a group with virtual machines can stay on an isolated node before it fails over.',
+        doc: 'How long a role with virtual machines can stay on an isolated node before it fails over.',
         source: sources.computeResiliency,
       },
       preferred_site: {
@@ -136,7 +136,7 @@ export const groupBlocks = {
         to: 'site',
         since: '2016',
         property: 'PreferredSite',
-        doc: 'Site in which the group should run.',
+        doc: 'Site in which the role should run.',
         source: sources.groupProperties,
       },
       assumed: assumedAttribute,
@@ -146,7 +146,7 @@ export const groupBlocks = {
     label: 'name',
     top: true,
     since: '2022',
-    doc: 'An affinity rule: groups that should run together or apart. A fault domain is a site, or a rack if the design has no sites.',
+    doc: 'An affinity rule: roles that should run together or apart. A fault domain is a site, or a rack if the design has no sites.',
     source: sources.affinityRules,
     attributes: {
       kind: {
@@ -154,7 +154,7 @@ export const groupBlocks = {
         words: ['same_node', 'different_node', 'same_fault_domain', 'different_fault_domain'],
         required: true,
         property: 'RuleType',
-        doc: 'Where the groups should run.',
+        doc: 'Where the roles should run.',
         source: sources.affinityRules,
       },
       groups: {
@@ -163,7 +163,7 @@ export const groupBlocks = {
         to: 'group',
         required: true,
         property: 'Groups',
-        doc: 'Groups that the rule applies to.',
+        doc: 'Roles that the rule applies to.',
         source: sources.affinityRules,
       },
       assumed: assumedAttribute,

@@ -44,7 +44,7 @@ export const guestBlocks = {
   nlb_cluster: {
     label: 'name',
     top: true,
-    doc: 'A Network Load Balancing (NLB) cluster whose hosts are virtual machines.',
+    doc: 'A Network Load Balancing (NLB) cluster whose members are virtual machines.',
     source: sources.nlbHeartbeats,
     attributes: {
       members: {
@@ -52,14 +52,14 @@ export const guestBlocks = {
         need: 'any',
         to: 'virtual_machine',
         required: true,
-        doc: 'Virtual machines that are the hosts of the NLB cluster.',
+        doc: 'Virtual machines that are the members of the NLB cluster.',
       },
       minimum: {
         type: 'integer',
         min: 1,
         max: 32,
         default: 1,
-        doc: 'Number of hosts that have to run for the NLB cluster to be available.',
+        doc: 'Number of members that have to run for the NLB cluster to be available.',
       },
     },
   },

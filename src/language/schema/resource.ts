@@ -21,7 +21,7 @@ export const commonResourceAttributes = {
     to: 'node',
     defaultText: 'every node',
     property: 'Possible owners (Set-ClusterOwnerNode -Resource)',
-    doc: 'Nodes that can own the resource. Its group moves to no other node, unless `or` offers an alternative to the resource: then only the resource stays offline there.',
+    doc: 'Nodes that can own the resource. Its role moves to no other node, unless `or` offers an alternative to the resource: then only the resource stays offline there.',
     source: sources.ownerNodes,
   },
   restart_action: {
@@ -29,7 +29,7 @@ export const commonResourceAttributes = {
     words: ['none', 'restart', 'restart_and_fail_over'],
     default: 'restart_and_fail_over',
     property: 'RestartAction',
-    doc: 'What happens if the resource fails: nothing, restarts only, or restarts and then a failover of the group.',
+    doc: 'What happens if the resource fails: nothing, restarts only, or restarts and then a failover of the role.',
     source: sources.resourceProperties,
   },
   restart_threshold: {
@@ -38,7 +38,7 @@ export const commonResourceAttributes = {
     max: forever,
     default: 1,
     property: 'RestartThreshold',
-    doc: 'Number of restarts on the same node within restart_period before the group fails over.',
+    doc: 'Number of restarts on the same node within restart_period before the role fails over.',
     source: sources.resourceProperties,
   },
   restart_period: {
@@ -131,7 +131,7 @@ export const resourceBlocks = {
   physical_disk: {
     label: 'disk',
     need: 'all',
-    doc: 'The cluster resource of a declared disk. Its group owns the disk.',
+    doc: 'The cluster resource of a declared disk. Its role owns the disk.',
     source: sources.physicalDisk,
     property: 'Physical Disk',
     attributes: { ...commonResourceAttributes, ...transitions(1000, 1000) },
@@ -154,7 +154,7 @@ export const resourceBlocks = {
   },
   ip_address: {
     label: 'name',
-    doc: 'An IP address that moves with the group.',
+    doc: 'An IP address that moves with the role.',
     source: sources.resourceDependencies,
     property: 'IP Address',
     attributes: {
@@ -274,7 +274,7 @@ export const resourceBlocks = {
   },
   availability_group: {
     label: 'name',
-    doc: 'A SQL Server availability group. The owner of its group is the primary, and its replicas determine the possible and preferred owners.',
+    doc: 'A SQL Server availability group. The owner of its role is the primary, and its replicas determine the possible and preferred owners.',
     source: sources.failoverModes,
     property: 'SQL Server Availability Group',
     blocks: ['replica'],

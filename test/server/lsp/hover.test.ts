@@ -44,7 +44,7 @@ describe('hover says', () => {
     ['since when there is one', 'group G { prior¦ity = high }', 'priority', ['from 2012 on']],
     ['a size in words', 'node N { memory = 15¦36MB }', '1536MB', ['1.5 GB', '1,610,612,736 bytes', 'Physical memory']],
     ['a duration in words', 'group G { failover_period = 36¦h }', '36h', ['1 d 12 h', '129,600,000 ms']],
-    ['what a keyword belongs to', 'group G { state = of¦fline }', 'offline', ['Whether the group is online']],
+    ['what a keyword belongs to', 'group G { state = of¦fline }', 'offline', ['Whether the role is online']],
     ['a time in a scenario', 'scenario S { \n at 9¦0s fail witness\n }', '90s', ['1 min 30 s']],
     ['what an action does', 'scenario S { \n at 0s fa¦il witness\n }', 'fail witness', ['The witness fails']],
     [
