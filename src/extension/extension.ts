@@ -24,6 +24,7 @@ import { guard } from './shared/errors';
 import { rulePagesOf } from './shared/manual';
 import { planPage } from './shared/plan-page';
 import { planningFeature } from './shared/planning-tab';
+import { PropertiesOpener } from './shared/properties';
 import { ElementSelection } from './shared/selection';
 import type { Feature } from './shared/services';
 
@@ -63,8 +64,11 @@ export function registerFeatures(context: vscode.ExtensionContext, createClient:
   const version = versionOf(extension);
   const designs = createDesigns();
   const selection = new ElementSelection();
-  const services = { extensionUri, version, log, server, designs, selection, memory: context.workspaceState };
-  context.subscriptions.push(log, server, designs, selection, ...features.map((register) => register(services)));
+  const properties = new PropertiesOpener();
+  const memory = context.workspaceState;
+  const services = { extensionUri, version, log, server, designs, selection, properties, memory };
+  context.subscriptions.push(log, server, designs, selection, properties);
+  context.subscriptions.push(...features.map((register) => register(services)));
 
   const startFor = (document: vscode.TextDocument): void => {
     if (isDesign(document)) void guard(log, 'start the language server', () => server.start());
