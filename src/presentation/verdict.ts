@@ -10,7 +10,6 @@ import {
 import type { UntestedFaults } from '../analysis/failures/untested';
 import { writeDuration } from '../language/schema/units';
 import type { Cluster } from '../model/cluster';
-import { formatDuration } from '../model/duration';
 import type { VirtualMachine } from '../model/elements';
 import type { FaultKind } from '../model/kinds';
 import { bytesPerMb, formatMemory, machineMb } from '../model/memory';
@@ -56,12 +55,6 @@ export function formatFault({ kind, name }: Pick<Fault, 'kind' | 'name'>): strin
 /** Returns an action as `--at` and a scenario take it: `1h fail node HV-01`. */
 export function formatAction({ time_ms, text }: TimedAction): string {
   return `${writeDuration(time_ms)} ${text}`;
-}
-
-/** Returns an outage for a headline. A simulation does not predict single seconds, so more than a minute is rounded to 5 s. */
-export function formatOutage(ms: number): string {
-  const unit = ms < 60_000 ? 1000 : 5000;
-  return formatDuration(Math.max(1, Math.round(ms / unit)) * unit);
 }
 
 /** The phrase after a fault that is only a problem once the load balancer has changed the placement. */

@@ -39,6 +39,16 @@ export interface Explained {
   readonly why: string;
 }
 
+/** What the button beside an assumption can do. */
+export const assumptionActions = ['setSite', 'goToText'] as const;
+
+/** The button beside an assumption, and the element that it is for. */
+export interface AssumptionFix {
+  readonly action: (typeof assumptionActions)[number];
+  readonly kind: string;
+  readonly name: string;
+}
+
 /** The pages in the planning tab of a design. */
 export const planningPageNames = ['tolerance', 'moves', 'capacity', 'maintenance'] as const;
 export type PlanningPageName = (typeof planningPageNames)[number];
@@ -59,7 +69,7 @@ type PlanningMessage<Inner> =
   | { readonly type: 'view'; readonly view: PlanningView }
   | { readonly type: 'page'; readonly page: PlanningPageName; readonly message: Inner };
 export type ToPlanningTab = PlanningMessage<PageMessage>;
-export type FromPlanningTab = PlanningMessage<unknown>;
+export type FromPlanningTab = PlanningMessage<unknown> | { readonly type: 'fix'; readonly fix: AssumptionFix };
 
 /** Type of the webview panel of the planning tab. */
 export const planningPanelType = 'hacluster.planning';

@@ -10,6 +10,7 @@ import type { LayoutEngine } from '../diagram/layout/engine';
 import { isRecord } from '../protocol/parse';
 import type { ServerOptions } from '../protocol/server';
 import { createBoundary } from './errors';
+import { serveAssumptions } from './features/assumptions';
 import { serveBranch } from './features/branch';
 import { serveDiagram } from './features/diagram/diagram';
 import { serveHighAvailability } from './features/high-availability';
@@ -124,6 +125,7 @@ export function serve(connection: Connection, platform: ServerPlatform): void {
   serveSideBar(context, simulations, serveOverview(context));
   serveMoves(context);
   serveTolerance(context);
+  serveAssumptions(context);
   servePlans(context);
   serveReport(context);
   serveInterchange(context);

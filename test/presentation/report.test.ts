@@ -63,7 +63,7 @@ describe('the report of a design', () => {
       'why a failover takes minutes',
       designOf(2, ['4GB', '4GB']),
       [
-        'When one of the 2 nodes fails, its virtual machines are back on the others after 5 min 40 s at most, including 4 min in which Windows waits for the node to return.',
+        'When one of the 2 nodes fails, its virtual machines are back on the others after 5 min 41 s at most, including 4 min in which Windows waits for the node to return.',
       ],
     ],
     [
@@ -170,8 +170,8 @@ describe('the report of a design', () => {
     expect(rowsOf(reported(designOf(2, ['4GB'])), 'Longest failover')).toEqual([
       ['20 s', 'HV-01 missed 20 heartbeats and is removed from the cluster membership'],
       ['4 min 20 s', 'The resiliency period of VM1 on HV-01 ends'],
-      ['4 min 40 s', 'VM1 is online on HV-02'],
-      ['5 min 40 s', 'VM1 has booted and is available'],
+      ['4 min 41 s', 'VM1 is online on HV-02'],
+      ['5 min 41 s', 'VM1 has booted and is available'],
     ]);
   });
 
@@ -263,7 +263,7 @@ ${machines.join('\n')}`);
     expect(report.sentences).toContain(
       'VM1 cannot start at once on its node in the design; the cluster starts it later.',
     );
-    expect(rowsOf(report, 'What was tested')).toContainEqual(['node N4', '1', 'up to 1 min 40 s', 'starts elsewhere']);
+    expect(rowsOf(report, 'What was tested')).toContainEqual(['node N4', '1', 'up to 1 min 41 s', 'starts elsewhere']);
   });
 
   it('says what was interrupted and for how long', () => {

@@ -12,6 +12,7 @@ import {
 import { CapacityPage } from '../capacity/CapacityPage';
 import { MaintenancePage } from '../maintenance/MaintenancePage';
 import { MovesPage } from '../moves/MovesPage';
+import { FixAssumption } from '../shared/Assumptions';
 import { usePageState, type PageHost } from '../shared/host';
 import { Tabs } from '../shared/Tabs';
 import { TolerancePage } from '../tolerance/TolerancePage';
@@ -77,11 +78,13 @@ export function PlanningTab({ host }: { readonly host: TabHost }): VNode | null 
       <div class="toolbar">
         <Tabs label="Planning pages" tabs={labels} selected={view} onSelect={select} />
       </div>
-      {pages.map((page) => (
-        <div key={page} class="page" hidden={page !== planningViews[view].page}>
-          <Page host={host} page={page} view={view} />
-        </div>
-      ))}
+      <FixAssumption.Provider value={(fix) => host.send({ type: 'fix', fix })}>
+        {pages.map((page) => (
+          <div key={page} class="page" hidden={page !== planningViews[view].page}>
+            <Page host={host} page={page} view={view} />
+          </div>
+        ))}
+      </FixAssumption.Provider>
     </div>
   );
 }

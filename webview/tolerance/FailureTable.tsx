@@ -20,7 +20,7 @@ const glyphs: Readonly<Record<ToleranceTone, string>> = {
 };
 
 const legend: readonly (readonly [ToleranceTone, string])[] = [
-  ['restarts', 'runs again after minutes:seconds'],
+  ['restarts', 'runs again after this time'],
   ['unprotected', 'not protected'],
   ['waits', 'waits for a node'],
   ['down', 'stays down'],
@@ -76,8 +76,8 @@ function headOf(
 }
 
 /** Widths of the columns, px: a time fits, or a number of roles and a time. */
-const narrowColumn = { column: 84, name: 264, narrowName: 176, head: 48 } as const;
-const wideColumn = { ...narrowColumn, column: 148 } as const;
+const narrowColumn = { column: 112, name: 264, narrowName: 176, head: 48 } as const;
+const wideColumn = { ...narrowColumn, column: 176 } as const;
 const scrollBar = 16;
 const rowHeight = 32;
 

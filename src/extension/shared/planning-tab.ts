@@ -11,6 +11,7 @@ import {
   type ToPlanningTab,
 } from '../../protocol/pages';
 import { isRecord } from '../../protocol/parse';
+import { fixAssumption, parseAssumptionFix } from './assumptions';
 import { createDisposables } from './async';
 import { commands, registerCommand, type CommandId } from './commands';
 import { sameUri } from './designs';
@@ -80,7 +81,9 @@ function parsePlanningState(state: unknown, page?: PlanningPageName): PlanningSt
   return page && { uri, view: page, pages: { [page]: state } };
 }
 
-const parseFromTab: PageParser<FromPlanningTab> = ({ type, view, page: name, message }) => {
+const parseFromTab: PageParser<FromPlanningTab> = ({ type, view, page: name, message, fix: given }) => {
+  const fix = parseAssumptionFix(given);
+  if (type === 'fix' && fix) return { type, fix };
   const page = planningPageNames.find((one) => one === name);
   if (type === 'page' && page) return { type, page, message };
   return type === 'view' && isView(view) ? { type, view } : undefined;
@@ -128,6 +131,12 @@ class PlanningTab extends PagePanel<ToPlanningTab> {
         run: async ({ view }) => {
           const calculation = this.#select(view);
           if (!calculation.isCurrent()) await calculation.update();
+        },
+      },
+      fix: {
+        task: 'replace the assumption',
+        run: async ({ fix }) => {
+          if (await fixAssumption(services.server, uri, fix)) await this.#select(this.#state.view).update();
         },
       },
       page: { task: 'answer the page', run: ({ page, message }) => this.#started.get(page)?.channel.receive(message) },

@@ -6,6 +6,7 @@ import type { Service } from '../../analysis/failures/services';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { untestedAmong } from '../../analysis/failures/untested';
 import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
 import { availabilityGroupOf } from '../../model/replicas';
 import { roleState } from '../../run/subjects';
 import type { RuleId } from '../../simulation/rules';
@@ -15,7 +16,7 @@ import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outages';
 import type { ClusterState } from '../../run/state';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
-import { describeWhyUntested, formatOutage, formatServiceNames } from '../verdict';
+import { describeWhyUntested, formatServiceNames } from '../verdict';
 import { isClusterStop } from './phases';
 
 export type PhaseWords = Pick<PhaseView, 'label' | 'state' | 'headline' | 'sentence'>;
@@ -130,10 +131,10 @@ function describeRecovery(cluster: Cluster, events: readonly TraceEvent[], outag
   return {
     label: 'Available',
     state: 'online',
-    headline: `${names.length === 1 ? `${formatList(names)} is` : 'All roles are'} back after ${formatOutage(longest)}${isOnce ? '' : ' in total'}`,
+    headline: `${names.length === 1 ? `${formatList(names)} is` : 'All roles are'} back after ${formatRounded(longest)}${isOnce ? '' : ' in total'}`,
     sentence:
       period && waited_ms <= longest
-        ? `For ${formatOutage(waited_ms)} of that, the cluster waited in case ${period.subject.name} came back.`
+        ? `For ${formatRounded(waited_ms)} of that, the cluster waited in case ${period.subject.name} came back.`
         : `${formatSome(names)} ${names.length === 1 ? 'was' : 'were'} interrupted.`,
   };
 }

@@ -4,6 +4,7 @@
  */
 
 import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
 import { isVirtualMachine, type Group } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
 import type { TimelineBar, TimelineRow } from '../../protocol/timeline';
@@ -13,7 +14,6 @@ import type { ClusterState } from '../../run/state';
 import { declaredSubjects } from '../../run/subjects';
 import { subjectOf, type Run, type Subject } from '../../run/trace';
 import { countOf, formatState } from '../../util/text';
-import { formatOutage } from '../verdict';
 import { outageTotals } from './outcome';
 
 /** More rows of a kind than this are merged. */
@@ -110,7 +110,7 @@ function merged(rows: readonly Row[], max: number, noun: string, plural?: string
 function withOutage({ outage_ms, ...row }: Row): TimelineRow {
   if (outage_ms === undefined) return { ...row, outage: '' };
   if (outage_ms === Infinity) return { ...row, outage: 'stays down' };
-  return { ...row, outage: outage_ms === 0 ? 'none' : formatOutage(outage_ms) };
+  return { ...row, outage: outage_ms === 0 ? 'none' : formatRounded(outage_ms) };
 }
 
 /** Computes the rows in slices. Takes time proportional to the size of the design and the number of changes. */

@@ -1,12 +1,12 @@
 /** Puts the phases of a run into words: a label for the stepper, a headline and one sentence. */
 
 import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outages';
 import type { Run, Subject, TraceEvent } from '../../run/trace';
 import { capitalised, countOf, formatList, formatSome } from '../../util/text';
-import { formatOutage } from '../verdict';
 import { describeOutcome, serviceNames, withVerb, type PhaseWords } from './outcome';
 import { isClusterStop, isNewPrimary, isOwnerChange, phasesOf, type Phase, type PhaseKind } from './phases';
 
@@ -78,15 +78,10 @@ function timeOf(run: Run, id: number): number {
   return run.events[id - 1]?.time_ms ?? 0;
 }
 
-/** Times are rounded like outages. Single events keep their exact times. */
-function formatTime(ms: number): string {
-  return ms === 0 ? '0 s' : formatOutage(ms);
-}
-
 function waitBefore(run: Run, phase: Phase): string {
   // A resiliency period counts from its cause, whatever has happened since.
   const cause = awaitedNode(run, phase.first) === undefined ? undefined : run.events[phase.first - 1]?.cause;
-  return formatTime(timeOf(run, phase.first) - timeOf(run, cause ?? phase.first - 1));
+  return formatRounded(timeOf(run, phase.first) - timeOf(run, cause ?? phase.first - 1));
 }
 
 /** Says which services lose their clients at the time of the phase; undefined if none does. */
@@ -247,7 +242,7 @@ export function describePhases(cluster: Cluster, run: Run): readonly Omit<PhaseV
     const result = index === phases.length - 1 ? describeOutcome(cluster, run, 1, last) : undefined;
     // A last phase that is not an outcome keeps its label, such as that of its action.
     const own = result && kind === 'outcome' ? result : describers[kind](context);
-    const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : formatTime(timeOf(run, stop));
+    const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : formatRounded(timeOf(run, stop));
     return { ...(result ?? own), label: own.label, when, first, last, stop };
   });
 }

@@ -8,6 +8,7 @@ import { smallestSetsOf, type Effect, type FailureEffects } from '../../analysis
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
 import { formatMemory } from '../../model/memory';
 import type { ToleranceDetails } from '../../protocol/tolerance';
 import { candidatesOf } from '../../run/placements';
@@ -19,7 +20,7 @@ import { linksTo, type LineOf } from '../links';
 import { outageSteps } from '../outage-steps';
 import { afterSettling, describeWhyUntested, formatAction, serviceNoun } from '../verdict';
 import { effectTone } from './grouping';
-import { describeEffect, faultsIn, formatClock, untestedIn, type ToleranceResults } from './verdict';
+import { describeEffect, faultsIn, untestedIn, type ToleranceResults } from './verdict';
 
 /** Maximum number of nodes whose free memory is listed, and of sets of faults. */
 const maxShown = { nodes: 6, sets: 8 } as const;
@@ -138,7 +139,7 @@ export function toleranceDetails(
     sentences: untested ? [describeWhyUntested(untested)] : describeOutcome(simulator, outcome, service, start_ms > 0),
     steps:
       effect && outage
-        ? outageSteps(run, outage).map(({ after_ms, text }) => ({ time: formatClock(after_ms), text }))
+        ? outageSteps(run, outage).map(({ after_ms, text }) => ({ time: formatRounded(after_ms), text }))
         : [],
     actions: run.input.actions.map(formatAction),
     name: capitalised(run.input.actions.map(({ text }) => text).join(', ')),

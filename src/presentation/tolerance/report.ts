@@ -5,6 +5,7 @@ import { longestInterruption } from '../../analysis/failures/simulator';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
 import { singlePointsAmong, type SingleFault } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
 import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
 import { describeRedundant } from '../availability';
 import { outageSteps } from '../outage-steps';
@@ -14,7 +15,6 @@ import {
   describeAssumptions,
   describeUntested,
   formatFault,
-  formatOutage,
   formatNumberRange,
   formatServiceCount,
   formatServiceNames,
@@ -63,9 +63,9 @@ function describeOneNode({ nodes }: ReportedFailures): string {
   const others = nodes.some(({ unprotected }) => unprotected.length > 0) ? 'protected ' : '';
   if (longest === 0) return `${when}, no ${others}role is interrupted.`;
   const waited = waitIn(slowest);
-  const wait = waited > 0 ? `, including ${formatOutage(waited)} in which Windows waits for the node to return` : '';
+  const wait = waited > 0 ? `, including ${formatRounded(waited)} in which Windows waits for the node to return` : '';
   const noun = serviceNoun(nodes.flatMap(({ interrupted }) => interrupted.map(({ service }) => service)));
-  return `${when}, its ${others}${noun}s are back on the others after ${formatOutage(longest)} at most${wait}.`;
+  return `${when}, its ${others}${noun}s are back on the others after ${formatRounded(longest)} at most${wait}.`;
 }
 
 function describeTwoNodes(cluster: Cluster, { pairs }: ReportedFailures): readonly string[] {
@@ -115,7 +115,8 @@ function describeCause(result: SingleFault, { nodes }: ReportedFailures): string
   if (lost[0]) return downReasonTexts[lost[0].why] + when;
   if (unprotected.length > 0) return 'not protected';
   return (
-    (waited_ms > 0 ? `waits ${formatOutage(waited_ms)} for the node, then starts elsewhere` : 'starts elsewhere') + when
+    (waited_ms > 0 ? `waits ${formatRounded(waited_ms)} for the node, then starts elsewhere` : 'starts elsewhere') +
+    when
   );
 }
 
@@ -143,7 +144,7 @@ function testRow(name: string, results: readonly SingleFault[], failures: Report
   return [
     name,
     affected,
-    down.length > 0 ? formatUntil(down) : `up to ${formatOutage(longestInterruption(worst))}`,
+    down.length > 0 ? formatUntil(down) : `up to ${formatRounded(longestInterruption(worst))}`,
     why,
   ];
 }
@@ -204,13 +205,13 @@ export function longestFailoverSections({ longest, nodes }: ReportedFailures): r
   const outage = run.outages.findLast(({ subject }) => subject.kind === kind && subject.name === name);
   const loss = nodes.find(({ fault }) => fault === faults[0]);
   if (!outage || !loss) return [];
-  const rows = outageSteps(run, outage).map(({ after_ms, text }) => [formatOutage(after_ms), text]);
+  const rows = outageSteps(run, outage).map(({ after_ms, text }) => [formatRounded(after_ms), text]);
   const wait =
     'Windows waits for the node to return, because it may only have lost its network (resiliency_default_period).';
   return [
     {
       title: 'Longest failover',
-      lead: `Why ${name} is out of service for ${formatOutage(outage_ms)} after the loss of ${loss.fault.name}. Times above a minute are rounded to 5 s.`,
+      lead: `Why ${name} is out of service for ${formatRounded(outage_ms)} after the loss of ${loss.fault.name}.`,
       tables: [{ head: ['After', 'Event'], numbers: [], rows }],
       list: waitIn(loss) > 0 ? [wait] : [],
     },

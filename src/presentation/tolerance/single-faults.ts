@@ -3,6 +3,7 @@ import { exemptServices, servicesOf, type Service } from '../../analysis/failure
 import { longestInterruption } from '../../analysis/failures/simulator';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
 import type { SingleFaultRow } from '../../protocol/overview';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import {
@@ -11,7 +12,6 @@ import {
   describeUnprotected,
   describeWhyUntested,
   formatAction,
-  formatOutage,
   formatServiceCount,
   formatServiceNames,
 } from '../verdict';
@@ -80,7 +80,7 @@ function describeEffects(result: SingleFault, total: number): string {
   if (untested) return 'Not tested';
   if (interrupted.length === 0) return 'No outage';
   const services = interrupted.map(({ service }) => service);
-  return `${subjectWith(services, total, ['is', 'are'])} back after ${formatOutage(longestInterruption(result))}`;
+  return `${subjectWith(services, total, ['is', 'are'])} back after ${formatRounded(longestInterruption(result))}`;
 }
 
 /** An outcome that needs the placement after load balancing says so, because the diagram shows the placement as written. */

@@ -3,6 +3,7 @@ import type { Fault } from '../../analysis/failures/faults';
 import type { Service } from '../../analysis/failures/services';
 import { includesAll } from '../../analysis/failures/untested';
 import type { Effect, EffectsPlan, FailureEffects } from '../../analysis/tolerance/effects';
+import { formatRounded } from '../../model/duration';
 import { bytesPerMb, formatMemory } from '../../model/memory';
 import type {
   ToleranceCell,
@@ -15,15 +16,7 @@ import { capitalised, formatNumber } from '../../util/text';
 import { afterSettling, formatServiceCount, serviceNouns } from '../verdict';
 import { groupTable, effectTone, type TableGrouping } from './grouping';
 import { downtimeList, singlePointList, singlePointsIn } from './lists';
-import {
-  describeEffect,
-  faultsIn,
-  formatClock,
-  pluralOfKind,
-  toleranceVerdict,
-  untestedIn,
-  type ToleranceResults,
-} from './verdict';
+import { describeEffect, faultsIn, pluralOfKind, toleranceVerdict, untestedIn, type ToleranceResults } from './verdict';
 
 const maxRows = 500;
 
@@ -57,7 +50,7 @@ function cellOf(plan: EffectsPlan, isMerged: boolean, column: number, effects: r
     worst.map(({ service }) => service),
   );
   const outage_ms = worst.reduce((longest, effect) => Math.max(longest, effect.outage_ms), 0);
-  const word = tone === 'restarts' ? formatClock(outage_ms) : tone === 'waits' ? 'waits' : 'down';
+  const word = tone === 'restarts' ? formatRounded(outage_ms) : tone === 'waits' ? 'waits' : 'down';
   return {
     column,
     tone,

@@ -5,6 +5,7 @@ import { includesAll, untestedAmong, type UntestedFaults } from '../../analysis/
 import type { Downtimes } from '../../analysis/tolerance/downtimes';
 import { servicesDown, type EffectsPlan, type FailureEffects } from '../../analysis/tolerance/effects';
 import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
 import type { WorkState } from '../../protocol/jobs';
 import type { ToleranceTable, ToleranceTone } from '../../protocol/tolerance';
 import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
@@ -13,7 +14,6 @@ import {
   describeAssumptions,
   describeUnprotected,
   describeUntested,
-  formatOutage,
   formatServiceCount,
   formatServiceNames,
   serviceNoun,
@@ -51,12 +51,6 @@ export function untestedIn({ cluster, plan, found, failures }: ToleranceResults)
   return untestedAmong(cluster, plan.faults).filter(
     ({ faults }) => faults.length <= failures && !failing.some((one) => includesAll(faults, one)),
   );
-}
-
-/** Returns an outage as minutes and seconds, for a narrow cell: `5:31`. */
-export function formatClock(ms: number): string {
-  const seconds = Math.round(ms / 1000);
-  return `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`;
 }
 
 /** Returns `HV-01`, `HV-01 or HV-02`, `5 of 64 nodes` or `any node`. */
@@ -110,7 +104,7 @@ function describeLongest({ plan, found }: ToleranceResults): readonly string[] {
   const names = formatList(faultsIn(plan, failure).map(({ name }) => name));
   const service = plan.services[effect.service]?.name ?? '';
   return effect.outage_ms > 0
-    ? [`The longest interruption takes ${formatOutage(effect.outage_ms)}: ${service} after the loss of ${names}.`]
+    ? [`The longest interruption takes ${formatRounded(effect.outage_ms)}: ${service} after the loss of ${names}.`]
     : [];
 }
 
@@ -176,7 +170,7 @@ const endings: Readonly<Record<ToleranceTone, readonly [one: string, many: strin
 /** Returns `ERP1 waits for a node that can take it`, or `12 virtual machines are back after 5 min 30 s at most`. */
 export function describeEffect(services: readonly Service[], tone: ToleranceTone, outage_ms: number): string {
   const [only, ...others] = services;
-  const after = tone === 'restarts' ? ` after ${formatOutage(outage_ms)}` : '';
+  const after = tone === 'restarts' ? ` after ${formatRounded(outage_ms)}` : '';
   if (only && others.length === 0) return `${only.name} ${endings[tone][0]}${after}`;
   return `${formatServiceCount(services)} ${endings[tone][1]}${after && `${after} at most`}`;
 }

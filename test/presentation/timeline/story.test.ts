@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { formatRounded } from '../../../src/model/duration';
 import { runToEnd } from '../../../src/util/slices';
 import { phaseStop, phasesOf } from '../../../src/presentation/timeline/phases';
 import { timelineRows } from '../../../src/presentation/timeline/rows';
 import { describePhases, describeRun } from '../../../src/presentation/timeline/story';
-import { formatOutage } from '../../../src/presentation/verdict';
 import { historyOf } from '../../../src/run/history';
 import { observedState } from '../../../src/run/observed';
 import { simulate } from '../../../src/simulation/simulate';
@@ -50,7 +50,7 @@ describe('the phases of a run', () => {
 
   it('end with the longest outage, rounded as in every verdict', () => {
     const run = runIn('lab', '0s fail node LAB-02');
-    const longest = formatOutage(Math.max(...run.outages.map(({ to_ms }) => to_ms ?? Infinity)));
+    const longest = formatRounded(Math.max(...run.outages.map(({ to_ms }) => to_ms ?? Infinity)));
     expect(describePhases(lab, run).at(-1)).toMatchObject({
       when: longest,
       headline: `All roles are back after ${longest}`,

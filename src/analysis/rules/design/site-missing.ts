@@ -3,21 +3,16 @@
  * then rests on an assumption.
  */
 import { analysisFinding } from '../../../checks/codes';
-import { setAttribute } from '../../../checks/edits/text';
+import { setAttribute, type BlockAt } from '../../../checks/edits/text';
 import { blockHeaderOf, hasSyntaxErrors, writtenValueOf } from '../../../checks/queries/syntax';
 import type { Finding, Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
-import type { ClusterSettings, Server, Storage, Switch } from '../../../model/elements';
 import { capitalised } from '../../../util/text';
 import { missingSites } from '../../failures/assumptions';
 
 /** Only the user knows where an element is, so none of the fixes is preferred. */
-function siteFixes(
-  { sites }: Cluster,
-  element: Storage | Switch | Server | ClusterSettings,
-  attribute: string,
-): readonly Fix[] {
+export function siteFixes({ sites }: Cluster, element: BlockAt, attribute: string): readonly Fix[] {
   if (hasSyntaxErrors(element.declaration)) return [];
   return sites.all.map(({ name }) => ({
     title: `Set ${attribute} to ${name}`,

@@ -1,0 +1,30 @@
+/** The button beside an assumption: it edits the design, or shows the declaration to edit. */
+import * as vscode from 'vscode';
+import { assumptionEditsRequest } from '../../protocol/assumptions';
+import { assumptionActions, type AssumptionFix } from '../../protocol/pages';
+import { isRecord } from '../../protocol/parse';
+import type { DesignServer } from './client';
+import { applyFiles, revealLine } from './designs';
+import { UserError } from './errors';
+
+/** Validates a fix that a page has sent. */
+export function parseAssumptionFix(value: unknown): AssumptionFix | undefined {
+  if (!isRecord(value)) return undefined;
+  const { kind, name } = value;
+  const action = assumptionActions.find((one) => one === value['action']);
+  return action && typeof kind === 'string' && typeof name === 'string' ? { action, kind, name } : undefined;
+}
+
+/** Applies a fix, and asks first if there are several edits. Returns whether the design has changed. */
+export async function fixAssumption(server: DesignServer, uri: vscode.Uri, fix: AssumptionFix): Promise<boolean> {
+  await vscode.workspace.openTextDocument(uri);
+  const edits = await server.request(assumptionEditsRequest, { uri: uri.toString(), fix });
+  if (!edits) throw new UserError(`The design no longer has ${fix.name}. Calculate the page again.`);
+  const { question, choices, place } = edits;
+  const items = choices.map(({ title, files }) => ({ label: title, files }));
+  const chosen = items.length > 1 ? await vscode.window.showQuickPick(items, { placeHolder: question }) : items[0];
+  if (!chosen && items.length > 1) return false;
+  if (chosen && !(await applyFiles(chosen.files))) throw new UserError('The design has changed. Try again.');
+  await revealLine(vscode.Uri.parse(place.uri), place.line);
+  return chosen !== undefined;
+}

@@ -1,0 +1,171 @@
+/** What a verdict assumes and which failures it leaves out: a short sentence for each, with its fix. */
+import { assumptionsOf } from '../analysis/failures/assumptions';
+import type { UntestedFaults } from '../analysis/failures/untested';
+import type { Cluster } from '../model/cluster';
+import { elementKinds, type FaultKind, type Namespace } from '../model/kinds';
+import type { Assumption } from '../protocol/assumptions';
+import type { AssumptionFix } from '../protocol/pages';
+import { groupBy } from '../util/arrays';
+import { formatCount, formatList, formatSome } from '../util/text';
+import { formatFault } from './verdict';
+
+interface Named {
+  readonly kind: string;
+  readonly name: string;
+}
+
+/** Returns an assumption that no line of the design replaces. */
+export function assumed(text: string): Assumption {
+  return { text, advice: '', untested: 0, fix: null };
+}
+
+function goTo({ kind, name }: Named): AssumptionFix {
+  return { action: 'goToText', kind, name };
+}
+
+function setSite({ kind, name }: Named): AssumptionFix {
+  return { action: 'setSite', kind, name };
+}
+
+/** Returns one assumption about all elements, if there are any. Its fix is for the first of them. */
+function about(
+  elements: readonly Named[],
+  describe: (names: string, choose: (one: string, many: string) => string) => string,
+  advice: string,
+  fixOf: (element: Named) => AssumptionFix | null = goTo,
+): readonly Assumption[] {
+  const [first] = elements;
+  if (!first) return [];
+  const names = formatSome(elements.map(({ name }) => name));
+  const text = describe(names, (one, many) => (elements.length === 1 ? one : many));
+  return [{ text, advice, untested: 0, fix: fixOf(first) }];
+}
+
+/** Lists what a verdict about some kinds of failures assumes in place of what the design leaves out. */
+export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[]): readonly Assumption[] {
+  const found = assumptionsOf(cluster, kinds);
+  const { sites, nodeWithoutVote } = found;
+  const settings = { kind: 'cluster', name: cluster.name };
+  const outside = (kind: string) => (names: string, choose: (one: string, many: string) => string) =>
+    `${names} ${choose('has', 'have')} no ${kind}, so no failure of a ${kind} affects ${choose('it', 'them')}.`;
+  return [
+    ...about(
+      sites.storages,
+      (names, choose) =>
+        `${names} ${choose('has', 'have')} no site, so ${choose('it counts', 'they count')} as mirrored between the sites.`,
+      'Set site in the storage.',
+      setSite,
+    ),
+    ...about(
+      sites.witness === undefined ? [] : [settings],
+      () => 'The witness counts as in a third place.',
+      'Set witness_site in the cluster.',
+      setSite,
+    ),
+    ...about(sites.devices, outside('site'), 'Set site.', setSite),
+    ...about(found.withoutRack, outside('rack'), 'Set rack.'),
+    ...about(
+      found.undeclaredComputers.map((name) => ({ kind: 'server', name })),
+      (names) => `No failure of a site or rack affects the shares of ${names}.`,
+      'Declare a server of that name.',
+      () => null,
+    ),
+    ...about(
+      found.withoutOwner,
+      (names, choose) =>
+        `Others need ${names}, which ${choose('starts', 'start')} where the simulation places ${choose('it', 'them')}.`,
+      'Set owner.',
+    ),
+    ...about(
+      found.withoutSwitches,
+      (names, choose) =>
+        `${names} ${choose('counts', 'count')} as connected to every switch that carries ${choose('its', 'their')} networks.`,
+      'Set switches in the storage.',
+    ),
+    ...about(
+      found.takingDomain,
+      (names) =>
+        `Without ${names}, no domain controller is left: open connections count as working, new ones can fail.`,
+      'Add a domain controller elsewhere.',
+      () => goTo(settings),
+    ),
+    ...about(
+      nodeWithoutVote === undefined ? [] : [{ kind: 'node', name: nodeWithoutVote }],
+      (name) => `Without a witness, one node has no vote: here ${name}, but the cluster can choose another.`,
+      'Add a witness.',
+      () => goTo(settings),
+    ),
+    ...(found.dependsOnWitnessOwner
+      ? [
+          assumed(
+            'Taking over the witness needs a domain controller: its owner counts as failing with one, in a guest cluster the first member.',
+          ),
+        ]
+      : []),
+  ];
+}
+
+interface Gap {
+  readonly kind: Namespace;
+  readonly why: (names: string, isOne: boolean) => string;
+  readonly advice: string;
+}
+
+const gaps: Readonly<Record<UntestedFaults['missing'], Gap>> = {
+  storage_network: {
+    kind: 'storage',
+    why: (names, isOne) => `${names} ${isOne ? 'names' : 'name'} no network`,
+    advice: 'Set networks in the storage.',
+  },
+  share_storage: {
+    kind: 'server',
+    why: (names) => `the network to the shares of ${names} is unknown`,
+    advice: 'Declare a storage of that name with kind = smb, and set its networks.',
+  },
+  virtual_switches: {
+    kind: 'virtual_machine',
+    why: (names, isOne) => `${names} ${isOne ? 'names' : 'name'} no virtual switch on a network`,
+    advice: 'Set virtual_switches in the virtual machines and in their networks.',
+  },
+  subnet_adapter: {
+    kind: 'network',
+    why: (names) => `${names} have one subnet, in which this release uses only one adapter of each node`,
+    advice: 'Give each network its own subnet.',
+  },
+};
+
+/** More failures, or elements that lack something, are counted. */
+const maxNamed = 2;
+
+function describeGap({ missing, elements }: UntestedFaults): string {
+  const { kind, why } = gaps[missing];
+  const { label, plural } = elementKinds[kind];
+  const names = elements.length > maxNamed ? formatCount(elements.length, label, plural) : formatList(elements);
+  return why(names, elements.length === 1);
+}
+
+/** Lists the failures that the design does not describe well enough to be tested, together if they have one reason. */
+export function untestedFailures(untested: readonly UntestedFaults[]): readonly Assumption[] {
+  return [...groupBy(untested, describeGap)].map(([why, all]) => {
+    const [{ missing, elements }] = all;
+    const named = all.slice(0, maxNamed).map(({ faults }) => formatList(faults.map(formatFault)));
+    const more = all.length > named.length ? ` (and ${formatCount(all.length - named.length, 'other failure')})` : '';
+    return {
+      text: `The loss of ${named.join(' or of ')}${more} is not tested: ${why}.`,
+      advice: gaps[missing].advice,
+      untested: all.length,
+      fix: goTo({ kind: gaps[missing].kind, name: elements[0] ?? '' }),
+    };
+  });
+}
+
+/** Returns an assumption as a line of a report or a terminal. */
+export function describeAssumption({ text, advice }: Assumption): string {
+  return advice === '' ? text : `${text} ${advice}`;
+}
+
+/** Returns the list that ends the text of a command, after an empty line; nothing if it is empty. */
+export function assumptionLines(assumptions: readonly Assumption[]): readonly string[] {
+  if (assumptions.length === 0) return [];
+  return ['', 'What this assumes:', ...assumptions.map((one) => `  - ${describeAssumption(one)}`)];
+}

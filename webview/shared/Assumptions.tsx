@@ -1,0 +1,55 @@
+/** The folded list below a verdict: what it assumes and what was not tested, each with its fix. */
+import { createContext, type VNode } from 'preact';
+import { useContext } from 'preact/hooks';
+import type { Assumption } from '../../src/protocol/assumptions';
+import type { AssumptionFix } from '../../src/protocol/pages';
+import { formatCount } from '../../src/util/text';
+import { Button } from './controls';
+import { Icon } from './icons';
+import { Fold } from './parts';
+
+/** Sends a fix to the extension. The planning tab provides it; other pages show no buttons. */
+export const FixAssumption = createContext<((fix: AssumptionFix) => void) | undefined>(undefined);
+
+const labels: Readonly<Record<AssumptionFix['action'], string>> = { setSite: 'Set Site…', goToText: 'Go to Text' };
+
+function summaryOf(assumptions: readonly Assumption[]): string {
+  const assumed = assumptions.filter(({ untested }) => untested === 0).length;
+  const untested = assumptions.reduce((sum, one) => sum + one.untested, 0);
+  return [
+    ...(assumed > 0 ? [formatCount(assumed, 'assumption')] : []),
+    ...(untested > 0 ? [`${formatCount(untested, 'failure')} not tested`] : []),
+  ].join(', ');
+}
+
+function Row({ assumption: { text, advice, fix } }: { readonly assumption: Assumption }): VNode {
+  const send = useContext(FixAssumption);
+  const isEdit = send && fix && fix.action !== 'goToText';
+  return (
+    <li>
+      <Icon name="information" />
+      <span>
+        {text} {!isEdit && <span class="quiet">{advice}</span>}
+      </span>
+      {send && fix && (
+        <Button title={advice} onClick={() => send(fix)}>
+          {labels[fix.action]}
+        </Button>
+      )}
+    </li>
+  );
+}
+
+/** Shows nothing for an empty list. */
+export function Assumptions({ assumptions }: { readonly assumptions: readonly Assumption[] }): VNode | null {
+  if (assumptions.length === 0) return null;
+  return (
+    <Fold class="assumptions" title="What this assumes" count={summaryOf(assumptions)}>
+      <ul>
+        {assumptions.map((one) => (
+          <Row key={one.text} assumption={one} />
+        ))}
+      </ul>
+    </Fold>
+  );
+}
