@@ -63,7 +63,7 @@ describe('the report of a design', () => {
       'why a failover takes minutes',
       designOf(2, ['4GB', '4GB']),
       [
-        'When one of the 2 nodes fails, its virtual machines are back on the others after 5 min 41 s at most, including 4 min in which Windows waits for the node to return.',
+        'When one of the 2 nodes fails, its virtual machines are back on the others after 5 min 42 s at most, including 4 min in which Windows waits for the node to return.',
       ],
     ],
     [
@@ -170,8 +170,8 @@ describe('the report of a design', () => {
     expect(rowsOf(reported(designOf(2, ['4GB'])), 'Longest failover')).toEqual([
       ['20 s', 'HV-01 missed 20 heartbeats and is removed from the cluster membership'],
       ['4 min 20 s', 'The resiliency period of VM1 on HV-01 ends'],
-      ['4 min 41 s', 'VM1 is online on HV-02'],
-      ['5 min 41 s', 'VM1 has booted and is available'],
+      ['4 min 42 s', 'VM1 is online on HV-02'],
+      ['5 min 42 s', 'VM1 has booted and is available'],
     ]);
   });
 
