@@ -16,6 +16,7 @@ export const quorumModels = [
 
 export const clusterBlocks = {
   cluster: {
+    noun: 'cluster',
     label: 'name',
     top: true,
     single: true,
@@ -23,12 +24,16 @@ export const clusterBlocks = {
     blocks: ['quorum', 'rules'],
     attributes: {
       version: {
+        label: 'Windows Server',
+        position: 1,
         type: 'keyword',
         words: versions,
         default: '2025',
         doc: 'Windows Server release. It determines limits, quorum models, defaults and placement.',
       },
       tolerates: {
+        label: 'Nodes that may fail',
+        position: 2,
         type: 'integer',
         min: 0,
         max: 63,
@@ -37,6 +42,8 @@ export const clusterBlocks = {
         source: sources.achievingAvailability,
       },
       domain_controllers: {
+        label: 'Domain controllers',
+        position: 4,
         type: 'references',
         need: 'any',
         to: 'server',
@@ -46,6 +53,7 @@ export const clusterBlocks = {
         source: sources.domainControllers,
       },
       processor_ratio: {
+        label: 'Processor ratio',
         type: 'integer',
         min: 1,
         max: 64,
@@ -53,6 +61,8 @@ export const clusterBlocks = {
         doc: 'Number of virtual processors to plan for each logical processor. It never blocks a failover.',
       },
       same_subnet_delay: {
+        label: 'Delay, same subnet',
+        section: 'Heartbeats',
         type: 'duration',
         min: 250,
         max: 2000,
@@ -62,6 +72,8 @@ export const clusterBlocks = {
         source: sources.clusterProperties,
       },
       same_subnet_threshold: {
+        label: 'Threshold, same subnet',
+        section: 'Heartbeats',
         type: 'integer',
         min: 3,
         max: 120,
@@ -71,6 +83,8 @@ export const clusterBlocks = {
         source: sources.heartbeats,
       },
       cross_subnet_delay: {
+        label: 'Delay, other subnet',
+        section: 'Heartbeats',
         type: 'duration',
         min: 250,
         max: 4000,
@@ -80,6 +94,8 @@ export const clusterBlocks = {
         source: sources.clusterProperties,
       },
       cross_subnet_threshold: {
+        label: 'Threshold, other subnet',
+        section: 'Heartbeats',
         type: 'integer',
         min: 3,
         max: 120,
@@ -89,6 +105,8 @@ export const clusterBlocks = {
         source: sources.heartbeats,
       },
       cross_site_delay: {
+        label: 'Delay, other site',
+        section: 'Heartbeats',
         type: 'duration',
         min: 250,
         max: 4000,
@@ -99,6 +117,8 @@ export const clusterBlocks = {
         source: sources.clusterProperties,
       },
       cross_site_threshold: {
+        label: 'Threshold, other site',
+        section: 'Heartbeats',
         type: 'integer',
         min: 3,
         max: 120,
@@ -109,6 +129,8 @@ export const clusterBlocks = {
         source: sources.clusterProperties,
       },
       dynamic_quorum: {
+        label: 'Dynamic quorum',
+        section: 'Quorum',
         type: 'boolean',
         default: { '2008': false, '2012': true },
         since: '2012',
@@ -117,6 +139,8 @@ export const clusterBlocks = {
         source: sources.quorum,
       },
       lower_quorum_priority_node: {
+        label: 'Loses its vote first',
+        section: 'Quorum',
         type: 'reference',
         need: 'none',
         to: 'node',
@@ -126,6 +150,7 @@ export const clusterBlocks = {
         source: sources.quorum,
       },
       cluster_enforced_anti_affinity: {
+        label: 'Enforce anti-affinity',
         type: 'boolean',
         default: false,
         since: '2012',
@@ -134,6 +159,8 @@ export const clusterBlocks = {
         source: sources.affinity,
       },
       resiliency_default_period: {
+        label: 'Resiliency period',
+        section: 'Resiliency',
         type: 'duration',
         min: 0,
         default: 240_000,
@@ -143,6 +170,8 @@ export const clusterBlocks = {
         source: sources.computeResiliency,
       },
       resiliency_level: {
+        label: 'Resiliency level',
+        section: 'Resiliency',
         type: 'keyword',
         words: ['always_isolate', 'isolate_on_special_heartbeat'],
         default: 'always_isolate',
@@ -152,6 +181,8 @@ export const clusterBlocks = {
         source: sources.computeResiliency,
       },
       quarantine_threshold: {
+        label: 'Quarantine threshold',
+        section: 'Resiliency',
         type: 'integer',
         min: 1,
         max: 100,
@@ -162,6 +193,8 @@ export const clusterBlocks = {
         source: sources.computeResiliency,
       },
       quarantine_duration: {
+        label: 'Quarantine duration',
+        section: 'Resiliency',
         type: 'duration',
         min: 0,
         default: 7_200_000,
@@ -171,6 +204,7 @@ export const clusterBlocks = {
         source: sources.computeResiliency,
       },
       preferred_site: {
+        label: 'Preferred site',
         type: 'reference',
         need: 'none',
         to: 'site',
@@ -180,12 +214,16 @@ export const clusterBlocks = {
         source: sources.clusterProperties,
       },
       witness_site: {
+        label: 'Site of the witness',
+        section: 'Quorum',
         type: 'reference',
         need: 'location',
         to: 'site',
         doc: 'Site of the server with the file share witness: if the site fails, so does the witness.',
       },
       auto_balancer_mode: {
+        label: 'Mode',
+        section: 'Load balancing',
         type: 'keyword',
         words: ['off', 'on_join', 'always'],
         default: 'always',
@@ -195,6 +233,8 @@ export const clusterBlocks = {
         source: sources.loadBalancing,
       },
       auto_balancer_level: {
+        label: 'Level',
+        section: 'Load balancing',
         type: 'integer',
         min: 1,
         max: 3,
@@ -205,6 +245,7 @@ export const clusterBlocks = {
         source: sources.loadBalancing,
       },
       maximum_parallel_migrations: {
+        label: 'Parallel migrations',
         type: 'integer',
         min: 1,
         max: 100,
@@ -215,6 +256,8 @@ export const clusterBlocks = {
         source: sources.clusterProperties,
       },
       regroup_time: {
+        label: 'Regroup time',
+        section: 'Heartbeats',
         type: 'duration',
         min: 0,
         max: 60_000,
@@ -224,11 +267,14 @@ export const clusterBlocks = {
     },
   },
   quorum: {
+    noun: 'quorum',
     label: 'none',
     single: true,
     doc: 'How the cluster decides whether it can run: with the votes of the nodes and of a witness.',
     attributes: {
       model: {
+        label: 'Model',
+        section: 'Quorum',
         type: 'keyword',
         words: quorumModels,
         defaultText: 'node_majority, or the model that fits the witness',
@@ -237,6 +283,8 @@ export const clusterBlocks = {
         source: sources.quorum,
       },
       witness: {
+        label: 'Witness',
+        position: 3,
         type: 'witness',
         need: 'any',
         property: 'QuorumResource',
@@ -244,6 +292,8 @@ export const clusterBlocks = {
         source: sources.quorum,
       },
       local_account: {
+        label: 'Local account',
+        section: 'Quorum',
         type: 'boolean',
         default: false,
         since: '2019',
@@ -255,15 +305,34 @@ export const clusterBlocks = {
     },
   },
   rules: {
+    noun: 'rules',
     label: 'none',
     single: true,
     doc: 'Severity of findings in this design, in the editor and on the command line.',
     attributes: {
-      off: { type: 'strings', need: 'none', doc: 'Codes that are not reported.' },
-      error: { type: 'strings', need: 'none', doc: 'Codes reported as errors.' },
-      warning: { type: 'strings', need: 'none', doc: 'Codes reported as warnings.' },
-      info: { type: 'strings', need: 'none', doc: 'Codes reported as information.' },
-      hint: { type: 'strings', need: 'none', doc: 'Codes reported as hints.' },
+      off: {
+        label: 'Not reported',
+        section: 'Findings',
+        type: 'strings',
+        need: 'none',
+        doc: 'Codes that are not reported.',
+      },
+      error: { label: 'Errors', section: 'Findings', type: 'strings', need: 'none', doc: 'Codes reported as errors.' },
+      warning: {
+        label: 'Warnings',
+        section: 'Findings',
+        type: 'strings',
+        need: 'none',
+        doc: 'Codes reported as warnings.',
+      },
+      info: {
+        label: 'Information',
+        section: 'Findings',
+        type: 'strings',
+        need: 'none',
+        doc: 'Codes reported as information.',
+      },
+      hint: { label: 'Hints', section: 'Findings', type: 'strings', need: 'none', doc: 'Codes reported as hints.' },
     },
   },
 } as const satisfies Readonly<Record<string, BlockSchema>>;

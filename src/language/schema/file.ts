@@ -4,6 +4,7 @@ import type { BlockSchema } from './types';
 
 export const fileBlocks = {
   scenario: {
+    noun: 'scenario',
     label: 'name',
     top: true,
     statements: true,
@@ -11,6 +12,7 @@ export const fileBlocks = {
     attributes: {},
   },
   defaults: {
+    noun: 'defaults',
     label: 'none',
     top: true,
     doc: 'Default values for all blocks of a kind in this file.',
@@ -45,6 +47,7 @@ export const fileBlocks = {
     ],
   },
   include: {
+    noun: 'included file',
     label: 'file',
     top: true,
     doc: 'Includes another file in the design; the path starts from the folder of this file.',

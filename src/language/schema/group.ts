@@ -23,6 +23,8 @@ export const resourceKeywords = [
 
 export const groupBlocks = {
   group: {
+    noun: 'role',
+    section: 'Roles',
     label: 'name',
     top: true,
     doc: 'A role (a cluster group in PowerShell): resources that are always on the same node.',
@@ -30,6 +32,8 @@ export const groupBlocks = {
     blocks: resourceKeywords,
     attributes: {
       owner: {
+        label: 'Owner',
+        position: 4,
         type: 'reference',
         need: 'none',
         to: 'node',
@@ -39,6 +43,7 @@ export const groupBlocks = {
         doc: 'Node that owns the role at the start of a simulation.',
       },
       state: {
+        label: 'State of the role',
         type: 'keyword',
         words: ['online', 'offline'],
         property: 'PersistentState',
@@ -47,6 +52,8 @@ export const groupBlocks = {
         source: sources.groupProperties,
       },
       preferred_owners: {
+        label: 'Preferred owners',
+        position: 6,
         type: 'references',
         need: 'none',
         to: 'node',
@@ -55,6 +62,8 @@ export const groupBlocks = {
         source: sources.failoverWithThreeOrMoreNodes,
       },
       failover_threshold: {
+        label: 'Maximum failovers',
+        section: 'Failover',
         type: 'integer',
         min: 0,
         max: 4_294_967_295,
@@ -64,6 +73,8 @@ export const groupBlocks = {
         source: sources.groupProperties,
       },
       failover_period: {
+        label: 'Failover period',
+        section: 'Failover',
         type: 'duration',
         min: 0,
         max: 4_294_800_000,
@@ -74,6 +85,8 @@ export const groupBlocks = {
         source: sources.groupProperties,
       },
       auto_failback: {
+        label: 'Failback',
+        section: 'Failover',
         type: 'boolean',
         default: false,
         property: 'AutoFailbackType',
@@ -81,6 +94,8 @@ export const groupBlocks = {
         source: sources.groupProperties,
       },
       failback_window_start: {
+        label: 'Failback from hour',
+        section: 'Failover',
         type: 'integer',
         min: 0,
         max: 23,
@@ -89,6 +104,8 @@ export const groupBlocks = {
         source: sources.groupProperties,
       },
       failback_window_end: {
+        label: 'Failback until hour',
+        section: 'Failover',
         type: 'integer',
         min: 0,
         max: 23,
@@ -97,6 +114,8 @@ export const groupBlocks = {
         source: sources.groupProperties,
       },
       priority: {
+        label: 'Priority',
+        position: 5,
         type: 'keyword',
         words: ['high', 'medium', 'low', 'no_auto_start'],
         default: 'medium',
@@ -106,6 +125,8 @@ export const groupBlocks = {
         source: sources.groupProperties,
       },
       starts_after: {
+        label: 'Starts after',
+        section: 'Failover',
         type: 'references',
         need: 'none',
         to: 'group',
@@ -115,6 +136,8 @@ export const groupBlocks = {
         source: sources.groupSets,
       },
       anti_affinity_class_names: {
+        label: 'Anti-affinity classes',
+        section: 'Failover',
         type: 'strings',
         need: 'none',
         property: 'AntiAffinityClassNames',
@@ -122,6 +145,8 @@ export const groupBlocks = {
         source: sources.groupProperties,
       },
       resiliency_period: {
+        label: 'Resiliency period',
+        section: 'Failover',
         type: 'duration',
         min: 0,
         since: '2016',
@@ -131,6 +156,8 @@ export const groupBlocks = {
         source: sources.computeResiliency,
       },
       preferred_site: {
+        label: 'Preferred site',
+        section: 'Failover',
         type: 'reference',
         need: 'none',
         to: 'site',
@@ -143,6 +170,7 @@ export const groupBlocks = {
     },
   },
   affinity_rule: {
+    noun: 'affinity rule',
     label: 'name',
     top: true,
     since: '2022',
@@ -150,6 +178,8 @@ export const groupBlocks = {
     source: sources.affinityRules,
     attributes: {
       kind: {
+        label: 'Rule',
+        position: 1,
         type: 'keyword',
         words: ['same_node', 'different_node', 'same_fault_domain', 'different_fault_domain'],
         required: true,
@@ -158,6 +188,8 @@ export const groupBlocks = {
         source: sources.affinityRules,
       },
       groups: {
+        label: 'Roles',
+        position: 2,
         type: 'references',
         need: 'none',
         to: 'group',

@@ -8,6 +8,7 @@ const heartbeat = clusterBlocks.cluster.attributes;
 
 export const guestBlocks = {
   guest_cluster: {
+    noun: 'guest cluster',
     label: 'name',
     top: true,
     doc: 'A guest cluster: a failover cluster whose nodes are virtual machines.',
@@ -15,6 +16,8 @@ export const guestBlocks = {
     blocks: ['quorum', 'group'],
     attributes: {
       members: {
+        label: 'Members',
+        position: 1,
         type: 'references',
         need: 'any',
         to: 'virtual_machine',
@@ -22,12 +25,16 @@ export const guestBlocks = {
         doc: 'Virtual machines that are the nodes of the guest cluster.',
       },
       version: {
+        label: 'Windows Server',
+        position: 2,
         type: 'keyword',
         words: heartbeat.version.words,
         defaultText: 'version of the host cluster',
         doc: 'Windows Server release of the virtual machines.',
       },
       storage: {
+        label: 'Shared storage',
+        position: 4,
         type: 'references',
         need: 'all',
         to: 'storage',
@@ -42,12 +49,15 @@ export const guestBlocks = {
     },
   },
   nlb_cluster: {
+    noun: 'NLB cluster',
     label: 'name',
     top: true,
     doc: 'A Network Load Balancing (NLB) cluster whose members are virtual machines.',
     source: sources.nlbHeartbeats,
     attributes: {
       members: {
+        label: 'Members',
+        position: 1,
         type: 'references',
         need: 'any',
         to: 'virtual_machine',
@@ -55,6 +65,8 @@ export const guestBlocks = {
         doc: 'Virtual machines that are the members of the NLB cluster.',
       },
       minimum: {
+        label: 'Members needed',
+        position: 2,
         type: 'integer',
         min: 1,
         max: 32,

@@ -5,12 +5,15 @@ import type { BlockSchema } from './types';
 
 export const infrastructureBlocks = {
   switch: {
+    noun: 'switch',
     label: 'name',
     top: true,
     doc: 'A physical switch. A stack that restarts as a whole is one switch.',
     source: sources.hostNetwork,
     attributes: {
       uplinks: {
+        label: 'Uplinks',
+        position: 1,
         type: 'references',
         need: 'none',
         to: 'switch',
@@ -18,22 +21,27 @@ export const infrastructureBlocks = {
         doc: 'Switches that this one is connected to, in both directions. It reaches the outside only through them.',
       },
       boot_time: {
+        label: 'Boot time',
         type: 'duration',
         min: 0,
         default: 180_000,
         doc: 'Time from a repair or restart until the switch forwards traffic.',
       },
-      site: { type: 'reference', need: 'location', to: 'site', doc: 'Site of the switch.' },
-      rack: { type: 'reference', need: 'location', to: 'rack', doc: 'Rack of the switch.' },
+      site: { label: 'Site', position: 8, type: 'reference', need: 'location', to: 'site', doc: 'Site of the switch.' },
+      rack: { label: 'Rack', position: 9, type: 'reference', need: 'location', to: 'rack', doc: 'Rack of the switch.' },
       ...reliabilityAttributes,
     },
   },
   adapter: {
+    noun: 'adapter',
+    section: 'Adapters',
     label: 'name',
     doc: 'A network adapter or host bus adapter of a node, with its cable. Adapters that share a network are a team. A node inherits the adapters in defaults; its own adapter of the same name overrides single attributes.',
     source: sources.hostNetwork,
     attributes: {
       networks: {
+        label: 'Networks',
+        position: 2,
         type: 'references',
         need: 'none',
         to: 'network',
@@ -41,6 +49,8 @@ export const infrastructureBlocks = {
         doc: 'Networks that the adapter carries. Only nodes with such an adapter are connected to them.',
       },
       switch: {
+        label: 'Switch',
+        position: 1,
         type: 'reference',
         need: 'all',
         to: 'switch',
@@ -51,11 +61,14 @@ export const infrastructureBlocks = {
     },
   },
   server: {
+    noun: 'server',
     label: 'name',
     top: true,
     doc: 'A computer outside the cluster, such as a domain controller or the file server with the witness share.',
     attributes: {
       switch: {
+        label: 'Switch',
+        position: 1,
         type: 'reference',
         need: 'all',
         to: 'switch',
@@ -63,23 +76,28 @@ export const infrastructureBlocks = {
         doc: 'Switch that the server is connected to.',
       },
       boot_time: {
+        label: 'Boot time',
         type: 'duration',
         min: 0,
         default: 0,
         doc: 'Time from a repair or restart until the server answers.',
       },
-      site: { type: 'reference', need: 'location', to: 'site', doc: 'Site of the server.' },
-      rack: { type: 'reference', need: 'location', to: 'rack', doc: 'Rack of the server.' },
+      site: { label: 'Site', position: 8, type: 'reference', need: 'location', to: 'site', doc: 'Site of the server.' },
+      rack: { label: 'Rack', position: 9, type: 'reference', need: 'location', to: 'rack', doc: 'Rack of the server.' },
       ...reliabilityAttributes,
     },
   },
   replica: {
+    noun: 'replica',
+    section: 'Replicas',
     label: 'storage or node',
     need: 'any',
     doc: 'A copy that can take over. In a disk it names the destination storage of Storage Replica (one, from 2016 on). In an availability group it names a node, the primary included.',
     source: sources.failoverModes,
     attributes: {
       mode: {
+        label: 'Mode',
+        position: 1,
         type: 'keyword',
         words: ['synchronous', 'asynchronous'],
         default: 'synchronous',
@@ -88,6 +106,8 @@ export const infrastructureBlocks = {
         source: sources.storageReplica,
       },
       failover_mode: {
+        label: 'Failover',
+        position: 2,
         type: 'keyword',
         words: ['automatic', 'manual'],
         defaultText: 'automatic if synchronous, otherwise manual',
@@ -96,6 +116,8 @@ export const infrastructureBlocks = {
         source: sources.failoverModes,
       },
       repair_time: {
+        label: 'Time to catch up',
+        position: 3,
         type: 'duration',
         min: 0,
         default: 1_800_000,

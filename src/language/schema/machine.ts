@@ -6,6 +6,8 @@ import type { BlockSchema } from './types';
 
 export const machineBlocks = {
   virtual_machine: {
+    noun: 'virtual machine',
+    section: 'Resources',
     label: 'name',
     top: true,
     doc: 'A virtual machine: in a role it is a clustered resource, outside any role it is not clustered. In a role, without configuration and depends_on, it gets what the High Availability Wizard creates: a configuration resource in the folder of its first disk file, and dependencies on this resource and on the clustered disks with its files.',
@@ -14,6 +16,8 @@ export const machineBlocks = {
     blocks: ['vhd', 'passthrough_disk', 'workload'],
     attributes: {
       memory: {
+        label: 'Memory',
+        position: 1,
         type: 'size',
         required: true,
         min: 1,
@@ -21,6 +25,8 @@ export const machineBlocks = {
         doc: 'Startup memory of the virtual machine. Placement uses this value.',
       },
       minimum_memory: {
+        label: 'Minimum',
+        section: 'Dynamic memory',
         type: 'size',
         min: 1,
         since: '2008R2',
@@ -28,6 +34,8 @@ export const machineBlocks = {
         doc: 'Minimum memory with dynamic memory.',
       },
       maximum_memory: {
+        label: 'Maximum',
+        section: 'Dynamic memory',
         type: 'size',
         min: 1,
         since: '2008R2',
@@ -35,6 +43,8 @@ export const machineBlocks = {
         doc: 'Maximum memory with dynamic memory.',
       },
       memory_demand: {
+        label: 'Demand',
+        section: 'Dynamic memory',
         type: 'size',
         min: 1,
         since: '2008R2',
@@ -43,6 +53,8 @@ export const machineBlocks = {
         source: sources.dynamicMemory,
       },
       processors: {
+        label: 'Processors',
+        position: 2,
         type: 'integer',
         min: 1,
         max: 2048,
@@ -52,6 +64,8 @@ export const machineBlocks = {
         source: sources.hyperVLimits,
       },
       generation: {
+        label: 'Generation',
+        section: 'Hardware',
         type: 'integer',
         min: 1,
         max: 2,
@@ -62,10 +76,13 @@ export const machineBlocks = {
         source: sources.hyperVLimits,
       },
       guest_os: {
+        label: 'Operating system',
         type: 'string',
         doc: 'Operating system in the virtual machine.',
       },
       virtual_switches: {
+        label: 'Virtual switches',
+        section: 'Hardware',
         type: 'strings',
         need: 'all',
         property: 'SwitchName',
@@ -73,6 +90,8 @@ export const machineBlocks = {
         source: sources.validation,
       },
       processor_compatibility: {
+        label: 'Processor compatibility',
+        section: 'Hardware',
         type: 'boolean',
         default: false,
         since: '2008R2',
@@ -81,6 +100,8 @@ export const machineBlocks = {
         source: sources.processorCompatibility,
       },
       assigned_devices: {
+        label: 'Assigned devices',
+        section: 'Hardware',
         type: 'strings',
         need: 'all',
         since: '2016',
@@ -89,6 +110,8 @@ export const machineBlocks = {
         source: sources.assignedDevices,
       },
       virtual_tpm: {
+        label: 'Virtual TPM',
+        section: 'Hardware',
         type: 'keyword',
         words: ['off', 'local', 'shared'],
         default: 'off',
@@ -98,6 +121,8 @@ export const machineBlocks = {
         source: sources.machineSecurity,
       },
       static_mac_address: {
+        label: 'Static MAC address',
+        section: 'Hardware',
         type: 'boolean',
         default: false,
         property: 'StaticMacAddress',
@@ -105,6 +130,8 @@ export const machineBlocks = {
         source: sources.linuxGuests,
       },
       protected_network: {
+        label: 'Protected network',
+        section: 'Hardware',
         type: 'boolean',
         default: true,
         since: '2012R2',
@@ -113,6 +140,7 @@ export const machineBlocks = {
         source: sources.networkAdapter,
       },
       configuration: {
+        label: 'Configuration resource',
         type: 'reference',
         need: 'all',
         to: 'resource',
@@ -121,7 +149,9 @@ export const machineBlocks = {
         source: sources.virtualMachine,
       },
       ...commonResourceAttributes,
+      depends_on: { ...commonResourceAttributes.depends_on, position: undefined },
       offline_action: {
+        label: 'Offline action',
         type: 'keyword',
         words: ['turn_off', 'save', 'shut_down', 'shut_down_forced'],
         default: 'save',
@@ -130,6 +160,7 @@ export const machineBlocks = {
         source: sources.virtualMachine,
       },
       shutdown_action: {
+        label: 'Shutdown action',
         type: 'keyword',
         words: ['offline', 'failed'],
         default: 'offline',
@@ -138,6 +169,8 @@ export const machineBlocks = {
         source: sources.virtualMachine,
       },
       check_heartbeat: {
+        label: 'Check heartbeat',
+        section: 'Restarts and health checks',
         type: 'boolean',
         default: false,
         property: 'CheckHeartbeat',
@@ -145,6 +178,7 @@ export const machineBlocks = {
         source: sources.virtualMachine,
       },
       automatic_critical_error_action_timeout: {
+        label: 'Wait for storage',
         type: 'duration',
         min: 0,
         max: 86_400_000,
@@ -156,24 +190,28 @@ export const machineBlocks = {
         source: sources.setMachine,
       },
       online_time: {
+        label: 'Time to come online',
         type: 'duration',
         min: 0,
         default: 20_000,
         doc: 'Time from the start until the virtual machine is running.',
       },
       offline_time: {
+        label: 'Time to go offline',
         type: 'duration',
         min: 0,
         defaultText: 'depends on offline_action and memory',
         doc: 'Time the virtual machine needs to go offline.',
       },
       boot_time: {
+        label: 'Boot time',
         type: 'duration',
         min: 0,
         default: 60_000,
         doc: 'Time that the operating system needs to start.',
       },
       state: {
+        label: 'State at the start',
         type: 'keyword',
         words: ['running', 'off', 'saved'],
         default: 'running',
@@ -181,12 +219,17 @@ export const machineBlocks = {
         doc: 'State of the virtual machine at the start of a simulation.',
       },
       host: {
+        label: 'Node',
+        position: 3,
+        isUnclustered: true,
         type: 'reference',
         need: 'all',
         to: 'node',
         doc: 'Outside any role: node that the virtual machine is on.',
       },
       configuration_path: {
+        label: 'Configuration path',
+        isUnclustered: true,
         type: 'path',
         need: 'all',
         defaultText: 'the folder of its first virtual hard disk',
@@ -196,12 +239,16 @@ export const machineBlocks = {
     },
   },
   virtual_machine_configuration: {
+    noun: 'virtual machine configuration',
+    section: 'Resources',
     label: 'name',
     doc: 'The cluster resource that registers a virtual machine on its node. It has to be online before the virtual machine.',
     source: sources.virtualMachine,
     property: 'Virtual Machine Configuration',
     attributes: {
       path: {
+        label: 'Path',
+        position: 1,
         type: 'path',
         need: 'all',
         required: true,
@@ -211,12 +258,14 @@ export const machineBlocks = {
       },
       ...commonResourceAttributes,
       online_time: {
+        label: 'Time to come online',
         type: 'duration',
         min: 0,
         default: 500,
         doc: 'Time the resource needs to come online.',
       },
       offline_time: {
+        label: 'Time to go offline',
         type: 'duration',
         min: 0,
         default: 500,
@@ -225,12 +274,16 @@ export const machineBlocks = {
     },
   },
   vhd: {
+    noun: 'virtual hard disk',
+    section: 'Disks',
     label: 'path',
     need: 'all',
     doc: 'A virtual hard disk file of the virtual machine.',
     source: sources.achievingAvailability,
     attributes: {
       kind: {
+        label: 'Type',
+        position: 2,
         type: 'keyword',
         words: ['fixed', 'dynamic', 'differencing'],
         default: 'fixed',
@@ -239,14 +292,26 @@ export const machineBlocks = {
         source: sources.achievingAvailability,
       },
       parent: {
+        label: 'Parent file',
+        position: 4,
         type: 'path',
         need: 'all',
         property: 'ParentPath',
         doc: 'Parent file of a differencing disk.',
         source: sources.achievingAvailability,
       },
-      size: { type: 'size', min: 0, property: 'Size', doc: 'Maximum size of the file.', source: sources.hyperVLimits },
+      size: {
+        label: 'Size',
+        position: 1,
+        type: 'size',
+        min: 0,
+        property: 'Size',
+        doc: 'Maximum size of the file.',
+        source: sources.hyperVLimits,
+      },
       used_size: {
+        label: 'Used',
+        position: 3,
         type: 'size',
         min: 0,
         property: 'FileSize',
@@ -255,6 +320,8 @@ export const machineBlocks = {
     },
   },
   passthrough_disk: {
+    noun: 'pass-through disk',
+    section: 'Disks',
     label: 'disk',
     need: 'all',
     doc: 'A pass-through disk: a physical disk attached directly to the virtual machine.',
@@ -262,15 +329,20 @@ export const machineBlocks = {
     attributes: {},
   },
   workload: {
+    noun: 'workload',
+    section: 'Workloads',
     label: 'name',
     doc: 'An application in the virtual machine, and whether it is monitored.',
     attributes: {
       monitored: {
+        label: 'Monitored',
+        position: 1,
         type: 'boolean',
         default: false,
         doc: 'Whether the cluster notices a failure of the application.',
       },
       online_time: {
+        label: 'Time to come online',
         type: 'duration',
         min: 0,
         default: 0,

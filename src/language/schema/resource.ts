@@ -2,13 +2,15 @@
 
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
-import type { AttributeSchema, BlockSchema } from './types';
+import type { FieldSchema, BlockSchema } from './types';
 
 const forever = 4_294_967_295;
 
 /** Properties that all resources have. Durations are in ms. */
 export const commonResourceAttributes = {
   depends_on: {
+    label: 'Depends on',
+    position: 7,
     type: 'dependency',
     need: 'all',
     property: 'Dependencies (Set-ClusterResourceDependency)',
@@ -16,6 +18,8 @@ export const commonResourceAttributes = {
     source: sources.resourceDependencies,
   },
   possible_owners: {
+    label: 'Possible owners',
+    section: 'Failover',
     type: 'references',
     need: 'any',
     to: 'node',
@@ -25,6 +29,8 @@ export const commonResourceAttributes = {
     source: sources.ownerNodes,
   },
   restart_action: {
+    label: 'If it fails',
+    section: 'Restarts and health checks',
     type: 'keyword',
     words: ['none', 'restart', 'restart_and_fail_over'],
     default: 'restart_and_fail_over',
@@ -33,6 +39,8 @@ export const commonResourceAttributes = {
     source: sources.resourceProperties,
   },
   restart_threshold: {
+    label: 'Maximum restarts',
+    section: 'Restarts and health checks',
     type: 'integer',
     min: 0,
     max: forever,
@@ -42,6 +50,8 @@ export const commonResourceAttributes = {
     source: sources.resourceProperties,
   },
   restart_period: {
+    label: 'Restart period',
+    section: 'Restarts and health checks',
     type: 'duration',
     min: 0,
     max: forever,
@@ -51,6 +61,8 @@ export const commonResourceAttributes = {
     source: sources.resourceProperties,
   },
   restart_delay: {
+    label: 'Restart delay',
+    section: 'Restarts and health checks',
     type: 'duration',
     min: 0,
     max: forever,
@@ -60,6 +72,8 @@ export const commonResourceAttributes = {
     source: sources.resourceProperties,
   },
   retry_period_on_failure: {
+    label: 'Retry after',
+    section: 'Restarts and health checks',
     type: 'duration',
     min: 0,
     max: forever,
@@ -69,6 +83,8 @@ export const commonResourceAttributes = {
     source: sources.resourceProperties,
   },
   pending_timeout: {
+    label: 'Pending timeout',
+    section: 'Restarts and health checks',
     type: 'duration',
     min: 10,
     max: forever,
@@ -78,6 +94,8 @@ export const commonResourceAttributes = {
     source: sources.resourceProperties,
   },
   deadlock_timeout: {
+    label: 'Deadlock timeout',
+    section: 'Restarts and health checks',
     type: 'duration',
     min: 1000,
     max: forever,
@@ -87,6 +105,8 @@ export const commonResourceAttributes = {
     source: sources.resourceProperties,
   },
   looks_alive_poll_interval: {
+    label: 'Basic check interval',
+    section: 'Restarts and health checks',
     type: 'duration',
     min: 10,
     max: forever,
@@ -96,6 +116,8 @@ export const commonResourceAttributes = {
     source: sources.resourceProperties,
   },
   is_alive_poll_interval: {
+    label: 'Thorough check interval',
+    section: 'Restarts and health checks',
     type: 'duration',
     min: 10,
     max: forever,
@@ -105,30 +127,34 @@ export const commonResourceAttributes = {
     source: sources.resourceProperties,
   },
   assumed: assumedAttribute,
-} as const satisfies Readonly<Record<string, AttributeSchema>>;
+} as const satisfies Readonly<Record<string, FieldSchema>>;
 
 /** Returns the attributes for the times in ms that a resource takes to come online and to go offline. */
 function transitions<On extends number, Off extends number>(online: On, offline: Off) {
   return {
     online_time: {
+      label: 'Time to come online',
       type: 'duration',
       min: 0,
       default: online,
       doc: 'Time the resource needs to come online.',
     },
     offline_time: {
+      label: 'Time to go offline',
       type: 'duration',
       min: 0,
       default: offline,
       doc: 'Time the resource needs to go offline.',
     },
-  } as const satisfies Readonly<Record<string, AttributeSchema>>;
+  } as const satisfies Readonly<Record<string, FieldSchema>>;
 }
 
 const generic = { ...commonResourceAttributes, ...transitions(2000, 2000) } as const;
 
 export const resourceBlocks = {
   physical_disk: {
+    noun: 'disk resource',
+    section: 'Resources',
     label: 'disk',
     need: 'all',
     doc: 'The cluster resource of a declared disk. Its role owns the disk.',
@@ -137,6 +163,8 @@ export const resourceBlocks = {
     attributes: { ...commonResourceAttributes, ...transitions(1000, 1000) },
   },
   storage_class: {
+    noun: 'third-party disk resource',
+    section: 'Resources',
     label: 'disk',
     need: 'all',
     doc: 'A disk resource of third-party storage software. Its name is that of a disk whose storage is third_party.',
@@ -145,6 +173,8 @@ export const resourceBlocks = {
       ...commonResourceAttributes,
       ...transitions(1000, 1000),
       supports: {
+        label: 'Supported releases',
+        position: 1,
         type: 'strings',
         need: 'none',
         doc: 'Windows Server releases that the software supports for clustered disks.',
@@ -153,6 +183,8 @@ export const resourceBlocks = {
     },
   },
   ip_address: {
+    noun: 'IP address',
+    section: 'Resources',
     label: 'name',
     doc: 'An IP address that moves with the role.',
     source: sources.resourceDependencies,
@@ -161,12 +193,15 @@ export const resourceBlocks = {
       ...commonResourceAttributes,
       ...transitions(1000, 500),
       address: {
+        label: 'Address',
+        position: 1,
         type: 'string',
         property: 'Address',
         doc: 'The IPv4 or IPv6 address. Without one, a script creates the resource with DHCP.',
         source: sources.resourceDependencies,
       },
       prefix_length: {
+        label: 'Prefix length',
         type: 'integer',
         min: 1,
         max: 128,
@@ -175,6 +210,8 @@ export const resourceBlocks = {
         doc: 'Length of the prefix of the address, for scripts: 32 is the mask 255.255.255.255.',
       },
       network: {
+        label: 'Network',
+        position: 2,
         type: 'reference',
         need: 'all',
         to: 'network',
@@ -186,6 +223,8 @@ export const resourceBlocks = {
     },
   },
   network_name: {
+    noun: 'network name',
+    section: 'Resources',
     label: 'name',
     doc: 'A name that clients connect to. It requires an IP address.',
     source: sources.resourceDependencies,
@@ -194,6 +233,8 @@ export const resourceBlocks = {
       ...commonResourceAttributes,
       ...transitions(2000, 500),
       computer_name: {
+        label: 'Computer name',
+        position: 1,
         type: 'string',
         property: 'Name',
         defaultText: 'the name of the resource',
@@ -202,6 +243,8 @@ export const resourceBlocks = {
     },
   },
   file_server: {
+    noun: 'file server',
+    section: 'Resources',
     label: 'name',
     doc: 'A clustered file server.',
     source: sources.resourceDependencies,
@@ -209,6 +252,8 @@ export const resourceBlocks = {
     attributes: {
       ...generic,
       scale_out: {
+        label: 'Scale-out',
+        position: 1,
         type: 'boolean',
         default: false,
         since: '2012',
@@ -219,12 +264,16 @@ export const resourceBlocks = {
     },
   },
   file_share: {
+    noun: 'file share',
+    section: 'Resources',
     label: 'name',
     doc: 'A file share on a clustered file server.',
     source: sources.resourceDependencies,
     attributes: {
       ...generic,
       path: {
+        label: 'Path',
+        position: 1,
         type: 'path',
         need: 'all',
         property: 'SharePath',
@@ -234,16 +283,26 @@ export const resourceBlocks = {
     },
   },
   generic_service: {
+    noun: 'generic service',
+    section: 'Resources',
     label: 'name',
     doc: 'A Windows service that the cluster starts and monitors.',
     source: sources.resourceDependencies,
     property: 'Generic Service',
     attributes: {
       ...generic,
-      service_name: { type: 'string', property: 'ServiceName', doc: 'Name of the service.' },
+      service_name: {
+        label: 'Service name',
+        position: 1,
+        type: 'string',
+        property: 'ServiceName',
+        doc: 'Name of the service.',
+      },
     },
   },
   generic_application: {
+    noun: 'generic application',
+    section: 'Resources',
     label: 'name',
     doc: 'A program that the cluster starts and monitors.',
     source: sources.resourceDependencies,
@@ -251,6 +310,8 @@ export const resourceBlocks = {
     attributes: {
       ...generic,
       command_line: {
+        label: 'Command line',
+        position: 1,
         type: 'string',
         property: 'CommandLine',
         doc: 'Command that starts the program.',
@@ -258,6 +319,8 @@ export const resourceBlocks = {
     },
   },
   generic_script: {
+    noun: 'generic script',
+    section: 'Resources',
     label: 'name',
     doc: 'A script that brings an application online and takes it offline.',
     source: sources.resourceDependencies,
@@ -265,6 +328,8 @@ export const resourceBlocks = {
     attributes: {
       ...generic,
       script_file_path: {
+        label: 'Script',
+        position: 1,
         type: 'path',
         need: 'all',
         property: 'ScriptFilepath',
@@ -273,6 +338,8 @@ export const resourceBlocks = {
     },
   },
   availability_group: {
+    noun: 'availability group',
+    section: 'Resources',
     label: 'name',
     doc: 'A SQL Server availability group. The owner of its role is the primary, and its replicas determine the possible and preferred owners.',
     source: sources.failoverModes,
@@ -281,11 +348,15 @@ export const resourceBlocks = {
     attributes: { ...commonResourceAttributes, ...transitions(10_000, 2000) },
   },
   resource: {
+    noun: 'resource',
+    section: 'Resources',
     label: 'name',
     doc: 'A resource of any other type.',
     attributes: {
       ...generic,
       type: {
+        label: 'Resource type',
+        position: 1,
         type: 'string',
         property: 'ResourceType',
         doc: 'Resource type, as in Failover Cluster Manager.',

@@ -8,6 +8,7 @@ import { guestBlocks } from './guest';
 import { infrastructureBlocks } from './infrastructure';
 import { machineBlocks } from './machine';
 import { resourceBlocks } from './resource';
+import { storageBlocks } from './storage';
 import type { AttributeSchema, BlockSchema } from './types';
 
 /**
@@ -17,6 +18,7 @@ import type { AttributeSchema, BlockSchema } from './types';
 export const blocks = {
   ...clusterBlocks,
   ...fabricBlocks,
+  ...storageBlocks,
   ...infrastructureBlocks,
   ...groupBlocks,
   ...resourceBlocks,

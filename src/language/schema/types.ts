@@ -54,6 +54,33 @@ export type ValueType =
 
 type DefaultValue = string | number | boolean;
 
+/** The sections of a form in the Properties view, in their order. */
+export const formSections = [
+  'Disks',
+  'Roles',
+  'Adapters',
+  'Volumes',
+  'Replicas',
+  'Resources',
+  'Failover',
+  'Workloads',
+  'Quorum',
+  'Heartbeats',
+  'Resiliency',
+  'Load balancing',
+  'Dynamic memory',
+  'Hardware',
+  'Paths',
+  'Storage Spaces Direct',
+  'Restarts and health checks',
+  'Availability',
+  'Findings',
+  'Defaults',
+  'More',
+] as const;
+
+export type FormSection = (typeof formSections)[number];
+
 /** One attribute: its value, its Windows property and its description. */
 export type AttributeSchema = ValueType & {
   readonly required?: true;
@@ -75,6 +102,18 @@ export type AttributeSchema = ValueType & {
   readonly doc: string;
   /** The document that defines meaning, range and default. Undefined if they are specific to this language. */
   readonly source?: Source;
+};
+
+/** An attribute of a block, with its field in the Properties view. */
+export type FieldSchema = AttributeSchema & {
+  /** The label of its field. */
+  readonly label: string;
+  /** Its place among the fields at the top of a form. Without one, the field is in a section. */
+  readonly position?: number | undefined;
+  /** By default, More. */
+  readonly section?: FormSection;
+  /** It only applies to a virtual machine outside any group. */
+  readonly isUnclustered?: true;
 };
 
 /** The kind of label after the keyword of a block. */
@@ -101,11 +140,15 @@ export type BlockSchema = BlockContents &
   ({ readonly label: Exclude<LabelSchema, LeadingLabel> } | ({ readonly label: LeadingLabel } & Marked));
 
 interface BlockContents {
+  /** What the Properties view calls such a block. */
+  readonly noun: string;
+  /** The section that lists it in the form of its parent. */
+  readonly section?: FormSection;
   /** Whether the block is allowed at the top level. */
   readonly top?: true;
   /** Whether the parent block can contain only one such block. */
   readonly single?: true;
-  readonly attributes: Readonly<Record<string, AttributeSchema>>;
+  readonly attributes: Readonly<Record<string, FieldSchema>>;
   /** Keywords of the blocks that are allowed inside. */
   readonly blocks?: readonly string[];
   /** Whether `at` and `expect` lines are allowed inside. */
