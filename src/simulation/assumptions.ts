@@ -52,12 +52,12 @@ export const assumptionRules = {
   },
   'restarts-at-once': {
     section: 'Node failure',
-    text: 'Microsoft publishes no time for the restart of a host: by default, it takes none.',
+    text: 'Microsoft publishes no time for the restart of a node: by default, it takes none.',
     source: sources.clusterProperties,
   },
   'paused-keeps-vote': {
     section: 'Node failure',
-    text: 'A paused node keeps its vote and its groups. No group fails over to it.',
+    text: 'A paused node keeps its vote and its roles. No role fails over to it.',
     source: sources.quorum,
   },
   'witness-race': {
@@ -92,17 +92,17 @@ export const assumptionRules = {
   },
   'fewest-groups-tie': {
     section: 'Placement',
-    text: '2008 R2: the node with the fewest groups is chosen; among equals the next one by number.',
+    text: '2008 R2: the node with the fewest roles is chosen; among equals the next one by number.',
     source: sources.virtualMachineFailover,
   },
   'ranked-2012': {
     section: 'Placement',
-    text: 'From 2012 on: preferred owners first, then most free memory, fewest groups, lowest node number.',
+    text: 'From 2012 on: preferred owners first, then most free memory, fewest roles, lowest node number.',
     source: sources.virtualMachineFailover,
   },
   'same-site-first': {
     section: 'Placement',
-    text: 'In a failover, sites rank above preferred owners: first the site of the previous owner, then the preferred site of the group or cluster (preferred_site).',
+    text: 'In a failover, sites rank above preferred owners: first the site of the previous owner, then the preferred site of the role or cluster (preferred_site).',
     source: sources.groupProperties,
   },
   'affinity-rules': {
@@ -112,17 +112,17 @@ export const assumptionRules = {
   },
   'preempt-lowest-first': {
     section: 'Placement',
-    text: 'If no node has enough memory, groups of the lowest priority are preempted: as few and as small as possible.',
+    text: 'If no node has enough memory, roles of the lowest priority are preempted: as few and as small as possible.',
     source: sources.clusterProperties,
   },
   'possible-owners-only': {
     section: 'Placement',
-    text: 'A group never moves to a node that cannot own the resources it needs; it stays where it is. One of several resources joined by “or” is enough.',
+    text: 'A role never moves to a node that cannot own the resources it needs; it stays where it is. One of several resources joined by “or” is enough.',
     source: sources.moveGroup,
   },
   'start-order-timeout': {
     section: 'Failover and failback',
-    text: 'A group that waits for others to be online first (starts_after) starts without them after 10 minutes.',
+    text: 'A role that waits for others to be online first (starts_after) starts without them after 10 minutes.',
     source: sources.clusterProperties,
   },
   'node-loss-not-counted': {
@@ -132,12 +132,12 @@ export const assumptionRules = {
   },
   'resume-by-policy': {
     section: 'Failover and failback',
-    text: 'After a drained node is resumed, groups that may fail back return to it, each within its failback window.',
+    text: 'After a drained node is resumed, roles that may fail back return to it, each within its failback window.',
     source: sources.resume,
   },
   'no-partner': {
     section: 'Networks',
-    text: 'If the sites of a cluster have separate subnets for clients and one node is left in each, the loss of one connection makes the IP addresses of both nodes fail: the cluster cannot tell which node clients still reach. The groups stay failed until someone brings them online, or until their next retry. Two nodes in each site prevent this.',
+    text: 'If the sites of a cluster have separate subnets for clients and one node is left in each, the loss of one connection makes the IP addresses of both nodes fail: the cluster cannot tell which node clients still reach. The roles stay failed until someone brings them online, or until their next retry. Two nodes in each site prevent this.',
     source: sources.clientNetworkLoss,
   },
   'partition-cuts-off': {
@@ -212,7 +212,7 @@ export const assumptionRules = {
   },
   'drain-order': {
     section: 'Virtual machines',
-    text: 'Groups leave a drained node by priority, memory, and order of the file.',
+    text: 'Roles leave a drained node by priority, memory, and order of the file.',
     source: sources.drain,
   },
   'live-first': {
@@ -222,7 +222,7 @@ export const assumptionRules = {
   },
   'load-balancing': {
     section: 'Virtual machines',
-    text: 'From the fullest host, the smallest virtual machine that is enough moves to the emptiest host in its site. Only memory counts, not processor load.',
+    text: 'From the fullest node, the smallest virtual machine that is enough moves to the emptiest node in its site. Only memory counts, not processor load.',
     source: sources.loadBalancing,
   },
   'live-migration-speed': {
@@ -282,7 +282,7 @@ export const assumptionRules = {
   },
   'frozen-node': {
     section: 'Guest clusters and NLB clusters',
-    text: 'A paused guest node keeps its groups until the other nodes have missed too many of its heartbeats; then it rejoins.',
+    text: 'A paused guest node keeps its roles until the other nodes have missed too many of its heartbeats; then it rejoins.',
     source: sources.heartbeats,
   },
   'nlb-convergence': {

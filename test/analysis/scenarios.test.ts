@@ -46,7 +46,7 @@ describe('the causes of a verdict', () => {
     [
       'the last thing that happened to its subject and why',
       'at 0s fail node "HV-02"\nexpect W online at 10m',
-      [/Group W waits/, /HV-02/],
+      [/Role W waits/, /HV-02/],
     ],
     ['the event that began an outage', 'at 0s crash virtual_machine V\nexpect no outage of V', [/V/, /crash/]],
     ['nothing where nothing happened to it', 'at 0s fail witness\nexpect V offline', []],

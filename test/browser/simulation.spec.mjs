@@ -40,7 +40,7 @@ describe('a failover', () => {
     await page.keyboard.press('Enter');
     await headline(frame, 'VM1 and VM2 fail over to HostB');
     await frame.locator('.candidates .chosen', { hasText: 'HostB' }).waitFor();
-    await debuggerAt('Group VM2 is pending on HostB');
+    await debuggerAt('Role VM2 is pending on HostB');
   });
 
   it('looks right in the middle of the move in every theme', async () => {

@@ -27,8 +27,8 @@ describe('two simulations of one design', () => {
     await headline(panel(page), title);
   };
   const [first, second] = [
-    ['HostA fails', 'Group VM2 is offline on HostA'],
-    ['VM1 crashes', 'Group VM1 is failed on HostA'],
+    ['HostA fails', 'Role VM2 is offline on HostA'],
+    ['VM1 crashes', 'Role VM1 is failed on HostA'],
   ];
 
   it('are shown one at a time, at first the one that was started last', async () => {

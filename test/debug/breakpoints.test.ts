@@ -40,18 +40,18 @@ describe('breakpoints on lines', () => {
   });
 
   it.each([
-    ['1', ['0 s  Group VM2 is offline on HostA']],
-    ['== 2', ['5.0 s  Group VM2 is now owned by HostB']],
+    ['1', ['0 s  Role VM2 is offline on HostA']],
+    ['== 2', ['5.0 s  Role VM2 is now owned by HostB']],
     [
       '> 1',
       [
-        '5.0 s  Group VM2 is now owned by HostB',
-        '5.0 s  Group VM2 is pending on HostB',
-        '26.5 s  Group VM2 is online on HostB',
+        '5.0 s  Role VM2 is now owned by HostB',
+        '5.0 s  Role VM2 is pending on HostB',
+        '26.5 s  Role VM2 is online on HostB',
       ],
     ],
-    ['% 2', ['5.0 s  Group VM2 is now owned by HostB', '26.5 s  Group VM2 is online on HostB']],
-    ['<= 1', ['0 s  Group VM2 is offline on HostA']],
+    ['% 2', ['5.0 s  Role VM2 is now owned by HostB', '26.5 s  Role VM2 is online on HostB']],
+    ['<= 1', ['0 s  Role VM2 is offline on HostA']],
   ])('with the hit count %s stop at %j', (hitCondition, expected) => {
     session.start(failHostA);
     lines({ line: at('group "VM2"'), hitCondition });
@@ -69,7 +69,7 @@ describe('breakpoints on lines', () => {
   it('count only hits that meet the condition', () => {
     session.start(failHostA);
     lines({ line: at('group "VM2"'), condition: 'owner == HostB', hitCondition: '2' });
-    expect(stops()).toEqual(['5.0 s  Group VM2 is pending on HostB']);
+    expect(stops()).toEqual(['5.0 s  Role VM2 is pending on HostB']);
   });
 
   it('accept conditions about the whole cluster', () => {
@@ -85,7 +85,7 @@ describe('breakpoints on lines', () => {
     const output = session.events('output').map(({ body }) => body.output);
     const logIndex = output.findIndex((line) => line.endsWith('now on HostB, online, down {nonsense}\n'));
     expect(output.slice(logIndex - 1, logIndex + 1)).toEqual([
-      '26.5 s  Group VM2 is online on HostB\n',
+      '26.5 s  Role VM2 is online on HostB\n',
       '26.5 s  now on HostB, online, down {nonsense}\n',
     ]);
     expect(output.filter((line) => line.includes('now on'))).toHaveLength(4);
@@ -137,8 +137,8 @@ describe('breakpoints on lines', () => {
 describe('breakpoints on functions', () => {
   it.each([
     ['VM2', '0 s  VM2 stops on HostA'],
-    ['group VM2', '0 s  Group VM2 is offline on HostA'],
-    ['group "VM2"', '0 s  Group VM2 is offline on HostA'],
+    ['group VM2', '0 s  Role VM2 is offline on HostA'],
+    ['group "VM2"', '0 s  Role VM2 is offline on HostA'],
     ['HostA', '0 s  HostA loses power'],
   ])('stop at the events of %s', (name, event) => {
     session.start(failHostA);
@@ -175,7 +175,7 @@ describe('data breakpoints', () => {
   }
 
   it.each([
-    ['owner', ['Cluster', 'Groups', 'VM2'], 'owner of VM2', '5.0 s  Group VM2 is now owned by HostB'],
+    ['owner', ['Cluster', 'Groups', 'VM2'], 'owner of VM2', '5.0 s  Role VM2 is now owned by HostB'],
     ['state', ['Cluster', 'Nodes', 'HostA'], 'state of HostA', '0 s  HostA loses power'],
     ['HostA', ['Cluster', 'Nodes'], 'HostA', '0 s  HostA loses power'],
     ['present', ['Votes'], 'present of HV-CLUSTER', '5.0 s  '],

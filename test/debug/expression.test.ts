@@ -18,7 +18,7 @@ const history = historyOf(run);
 const declarations = declarationIndexOf(cluster);
 
 /** The step at which group VM2 is online on HostB again. */
-const step = run.events.findIndex(({ text }) => text === 'Group VM2 is online on HostB') + 1;
+const step = run.events.findIndex(({ text }) => text === 'Role VM2 is online on HostB') + 1;
 const observed: ObservedStep = {
   cluster,
   declarations: declarations,

@@ -106,7 +106,7 @@ describe('the adapter with the official client of the debug protocol', () => {
     await begin({ stopOnEntry: true });
     const { body } = await client.dataBreakpointInfoRequest({ name: 'VM2.owner' });
     await client.setDataBreakpointsRequest({ breakpoints: [{ dataId: body.dataId ?? '' }] });
-    expect(await after(() => client.continueRequest(thread))).toBe('5.0 s  Group VM2 is now owned by HostB');
+    expect(await after(() => client.continueRequest(thread))).toBe('5.0 s  Role VM2 is now owned by HostB');
     await client.setDataBreakpointsRequest({ breakpoints: [] });
     await client.setExceptionBreakpointsRequest({ filters: ['noPlacement', 'groupFailed', 'quorumLost'] });
     await client.evaluateRequest({ expression: 'fail node HostB', context: 'repl' });

@@ -137,7 +137,7 @@ describe('stepping', () => {
     session.start({ ...failHostA, stopAt: 'group' });
     const first = session.frames()[0]?.name;
     const second = session.move('next');
-    expect([first, second]).toEqual(['0 s  Group VM2 is offline on HostA', '5.0 s  Group VM2 is now owned by HostB']);
+    expect([first, second]).toEqual(['0 s  Role VM2 is offline on HostA', '5.0 s  Role VM2 is now owned by HostB']);
     expect(session.move('stepBack')).toBe(first);
   });
 
@@ -171,7 +171,7 @@ describe('stepping', () => {
   it('stops at a breakpoint inside a phase', () => {
     session.start({ ...failHostA, stopAt: 'phase', startAt: 10 }, [{ line: at('group "VM2"') }]);
     session.ask('nextPhase');
-    expect(session.frames()[0]?.name).toBe('5.0 s  Group VM2 is now owned by HostB');
+    expect(session.frames()[0]?.name).toBe('5.0 s  Role VM2 is now owned by HostB');
   });
 
   it('steps out of the effects of one action to the next action', () => {
@@ -258,7 +258,7 @@ describe('breakpoints', () => {
   it.each([
     ['node "HostA"', 'node "HostA"', '0 s  HostA loses power'],
     ['  lun     = 2', 'disk "LUN2"', '0 s  LUN2 stops on HostA'],
-    ['group "VM2"', 'group "VM2"', '0 s  Group VM2 is offline on HostA'],
+    ['group "VM2"', 'group "VM2"', '0 s  Role VM2 is offline on HostA'],
     ['physical_disk LUN2', 'physical_disk LUN2', '0 s  LUN2 stops on HostA'],
     ['configuration = "VM2 Configuration"', 'virtual_machine "VM2" {', '0 s  VM2 stops on HostA'],
     ['  at 30m repair', 'at 30m repair', '30 min  repair node HostA'],
@@ -283,7 +283,7 @@ describe('breakpoints', () => {
   it('with a condition stop only where it holds', () => {
     session.start({ ...failHostA, stopOnEntry: true });
     expect(bound(at('group "VM2"'), 'owner == "hostb"')).toMatchObject({ verified: true });
-    expect(session.move('continue')).toBe('5.0 s  Group VM2 is now owned by HostB');
+    expect(session.move('continue')).toBe('5.0 s  Role VM2 is now owned by HostB');
   });
 
   it.each([
@@ -310,8 +310,8 @@ describe('call stack, variables and output', () => {
     session.move('continue');
     const frames = session.frames();
     expect(frames.map(({ name }) => name)).toEqual([
-      '5.0 s  Group VM2 is now owned by HostB',
-      '5.0 s  Group VM2 fails over to HostB',
+      '5.0 s  Role VM2 is now owned by HostB',
+      '5.0 s  Role VM2 fails over to HostB',
       '5.0 s  HostA missed 5 heartbeats and is removed from the cluster membership',
       '0 s  HostA loses power',
       '0 s  fail node HostA',

@@ -103,13 +103,13 @@ describe('steps', () => {
     session.body('setFunctionBreakpoints', { breakpoints: [{ name: 'physical_disk LUN2' }] });
     expect(session.move('continue')).toBe('0 s  LUN2 stops on HostA');
     session.body('setFunctionBreakpoints', { breakpoints: [] });
-    expect(session.move('stepOut')).toBe('26.5 s  Group VM2 is online on HostB');
+    expect(session.move('stepOut')).toBe('26.5 s  Role VM2 is online on HostB');
   });
 
   it('stop at a breakpoint that they pass', () => {
     session.start({ ...failHostA, stopAt: 'end', startAt: 2 });
     session.body('setFunctionBreakpoints', { breakpoints: [{ name: 'group VM2' }] });
-    expect(session.move('stepOut')).toBe('0 s  Group VM2 is offline on HostA');
+    expect(session.move('stepOut')).toBe('0 s  Role VM2 is offline on HostA');
     expect(stop()?.reason).toBe('function breakpoint');
   });
 });
@@ -148,13 +148,13 @@ describe('going to a step', () => {
     session.move('continue');
     const { targets } = session.body('gotoTargets', { source, line: at('group "VM2"') });
     expect(targets.map(({ label }) => label)).toEqual([
-      '5.0 s  Group VM2 is pending on HostB',
-      '26.5 s  Group VM2 is online on HostB',
-      '5.0 s  Group VM2 is now owned by HostB',
-      '0 s  Group VM2 is offline on HostA',
+      '5.0 s  Role VM2 is pending on HostB',
+      '26.5 s  Role VM2 is online on HostB',
+      '5.0 s  Role VM2 is now owned by HostB',
+      '0 s  Role VM2 is offline on HostA',
     ]);
     session.ask('goto', { threadId: 1, targetId: targets[1]?.id });
-    expect(name()).toBe('26.5 s  Group VM2 is online on HostB');
+    expect(name()).toBe('26.5 s  Role VM2 is online on HostB');
     expect(session.body('gotoTargets', { source, line: 1000 }).targets).toEqual([]);
   });
 
@@ -233,7 +233,7 @@ describe('requests for explanations', () => {
     ]);
     expect(answer.text).toContain('**Resource VM2 is online on HostB**');
     expect(session.body('why', { source: source.path, line: at('group "VM2"') - 1 }).text).toContain(
-      'Group VM2 is online',
+      'Role VM2 is online',
     );
     expect(session.body('why').event).toBe(session.playback()?.step);
   });

@@ -49,7 +49,7 @@ describe('debugging a simulation', () => {
     const run = await simulate(design, { ...failHostA, stopOnEntry: true });
     const { event } = await run.move('continue');
     assert.equal(run.reason(), 'function breakpoint');
-    assert.equal(event, '5.0 s  Group VM2 is pending on HostB');
+    assert.equal(event, '5.0 s  Role VM2 is pending on HostB');
   });
 
   it('stops where a value changes, forwards and backwards', async () => {
@@ -59,7 +59,7 @@ describe('debugging a simulation', () => {
     await run.session.customRequest('setDataBreakpoints', { breakpoints: [{ dataId: point.dataId }] });
     const { event } = await run.move('continue');
     assert.equal(run.reason(), 'data breakpoint');
-    assert.equal(event, '5.0 s  Group VM2 is now owned by HostB');
+    assert.equal(event, '5.0 s  Role VM2 is now owned by HostB');
     await run.move('continue');
     assert.equal((await run.move('reverseContinue')).event, event);
   });

@@ -87,7 +87,7 @@ describe('the step buttons of VS Code', () => {
     await until('the frame', () => vscode.debug.activeStackItem instanceof vscode.DebugStackFrame);
     const press = (button: string): Promise<{ readonly event: string }> =>
       run.after(button, () => vscode.commands.executeCommand(`workbench.action.debug.${button}`));
-    assert.equal((await press('stepOut')).event, '26.5 s  Group VM2 is online on HostB');
+    assert.equal((await press('stepOut')).event, '26.5 s  Role VM2 is online on HostB');
     await run.after('the jump', () => run.session.customRequest('goToStep', { step: 1 }));
     assert.equal((await press('stepInto')).event, '0 s  HostA loses power');
   });

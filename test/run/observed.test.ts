@@ -11,14 +11,14 @@ const table = `
   three-node-lab | fail node LAB-02     | LAB-02 loses power                  | group WEB-01             | online
   three-node-lab | fail node LAB-03     | LAB-03 loses power                  | workload Orders          | down
   three-node-lab | fail node LAB-02     | are unmonitored                     | group WEB-02             | unmonitored
-  three-node-lab | fail node LAB-02     | Group WEB-02 is pending             | resource WEB-02          | pending
-  three-node-lab | fail node LAB-02     | Group WEB-02 is online              | group WEB-02             | starting
+  three-node-lab | fail node LAB-02     | Role WEB-02 is pending             | resource WEB-02          | pending
+  three-node-lab | fail node LAB-02     | Role WEB-02 is online              | group WEB-02             | starting
   three-node-lab | fail node LAB-02     | WEB-02 has booted                   | group WEB-02             | online
   three-node-lab | fail storage Array   | WEB-01 is paused                    | group WEB-01             | down
-  three-node-lab | fail storage Array   | Group WEB-01 is partial online      | group WEB-01             | down
-  three-node-lab | offline group WEB-01 | Group WEB-01 is offline             | group WEB-01             | offline
+  three-node-lab | fail storage Array   | Role WEB-01 is partial online      | group WEB-01             | down
+  three-node-lab | offline group WEB-01 | Role WEB-01 is offline             | group WEB-01             | offline
   two-nodes-2008        | fail node HostA      | HostA loses power                   | disk LUN1                | down
-  two-nodes-2008        | fail resource VM1    | Group VM1 is failed                 | group VM1                | failed
+  two-nodes-2008        | fail resource VM1    | Role VM1 is failed                 | group VM1                | failed
   guests         | fail node APP-HV1    | APP-HV1 loses power                 | group Orders database    | down`;
 
 const rows = table

@@ -77,7 +77,7 @@ describe('the effect of an action inside a guest cluster', () => {
 
   it('refuses, as an event, a move to a member that is down', () => {
     const run = runOf(clusterOf(three), ['0s stop virtual_machine B', '2m move group App to B']);
-    expect(textsOf(run).at(-1)).toBe('FC: Group App cannot be moved: B cannot host the group because it is down');
+    expect(textsOf(run).at(-1)).toBe('FC: Role App cannot be moved: B cannot run the role because it is down');
   });
 });
 
@@ -314,7 +314,7 @@ describe('an NLB cluster', () => {
       'a machine of no farm',
       hostsOf({ hosts: [1] }),
       ['0s drain nlb_host A'],
-      'A is not a host of an NLB cluster, so it cannot be drained',
+      'A is not a member of an NLB cluster, so it cannot be drained',
     ],
     [
       'a host that is down',

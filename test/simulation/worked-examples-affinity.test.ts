@@ -153,7 +153,7 @@ it('keeps a group from failing back to a group from which a rule separates it, a
   const cluster = clusterOf(`${designOf({ version: '2022', nodes: 2, quorum: share, groups })}\n${rule}`);
   const { events } = runOf(cluster, ['0s drain node HV-01', '5m resume node HV-01 failback']);
   expect(events.map(({ text }) => text)).toContain(
-    'Group L does not fail back: it is to be kept apart from K, which is on HV-01 or moving there',
+    'Role L does not fail back: it is to be kept apart from K, which is on HV-01 or moving there',
   );
 });
 

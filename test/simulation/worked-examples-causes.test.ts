@@ -47,7 +47,7 @@ const bothReturn = [
   '20h repair node HV-02',
 ] as const;
 
-const goesBackTo = (node: string): string => `Group V fails back to ${node}, a more preferred owner`;
+const goesBackTo = (node: string): string => `Role V fails back to ${node}, a more preferred owner`;
 
 const examples: readonly Because[] = [
   {
@@ -62,7 +62,7 @@ const examples: readonly Because[] = [
     design: guests,
     lines: ['0s disconnect node HV-01 from network LAN', '1m move group A to HV-03 live'],
     text: 'FC: The hosts of all members have a working client network again',
-    because: 'Group A is now owned by HV-03',
+    because: 'Role A is now owned by HV-03',
   },
   {
     says: 'a guest lacks the path to its storage since its host has lost that',

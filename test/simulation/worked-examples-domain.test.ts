@@ -63,7 +63,7 @@ const cases: readonly Case[] = [
     design: outside,
     actions: ['0s fail server DC1', '1m move group APP to H1', '2m repair server DC1', '3m move group APP to H1'],
     outages: {},
-    events: ['60 Group APP cannot be moved: live migration to H1 is not possible', '180 The live migration of APP'],
+    events: ['60 Role APP cannot be moved: live migration to H1 is not possible', '180 The live migration of APP'],
     assumes: ['needs-domain'],
   },
   {

@@ -208,7 +208,7 @@ describe('a group that cannot go back', () => {
     const lines = ['9h drain node HV-01', '10h resume node HV-01', '11h move group W to HV-01'];
     const moves = [24, 48, 72].map((hour) => `${String(hour)}h crash virtual_machine W`);
     const { events, end_ms } = runOf(clusterOf(crowded), [...lines, ...moves]);
-    expect(events.filter(({ text }) => text.startsWith('Group V does not fail back'))).toHaveLength(1);
+    expect(events.filter(({ text }) => text.startsWith('Role V does not fail back'))).toHaveLength(1);
     expect(end_ms).toBeLessThan(73 * 3_600_000);
   });
 });

@@ -355,7 +355,7 @@ describe('groups whose node is down when a run begins', () => {
     const run = runOf(clusterOf(design), []);
     expect(run.events.filter(({ cause }) => cause === null).map(({ subject }) => subject.name)).toEqual(['S']);
     expect(run.events.filter(({ kind }) => kind === 'placement').map(({ subject }) => subject.name)).toEqual(['S']);
-    expect(run.events.at(-1)?.text).toBe('Group S is online on HV-02');
+    expect(run.events.at(-1)?.text).toBe('Role S is online on HV-02');
   });
 });
 
@@ -373,5 +373,5 @@ describe('a group that has used up its failovers and whose node is gone', () => 
 
 it('names the node on which a group stays and preempts another', () => {
   const { events } = runOf(clusterOf(beside('high')), ['1m start virtual_machine W']);
-  expect(events.find(({ text }) => text === 'Group K stays on HV-01 and preempts L')?.node).toBe('HV-01');
+  expect(events.find(({ text }) => text === 'Role K stays on HV-01 and preempts L')?.node).toBe('HV-01');
 });

@@ -57,7 +57,7 @@ describe('virtual machines whose switch or network a node does not have', () => 
     [noNetwork, 'it is not connected to network LAN, which virtual switch production is on'],
   ])('%s: the refused move says why', (lacking, why) => {
     const run = runOf(clusterOf(designOf(lacking)), ['0s move group V to HV-03']);
-    expect(run.events.at(-1)?.text).toBe(`Group V cannot be moved: HV-03 cannot host the group because ${why}`);
+    expect(run.events.at(-1)?.text).toBe(`Role V cannot be moved: HV-03 cannot run the role because ${why}`);
   });
 });
 
@@ -161,7 +161,7 @@ describe('a file server whose network a node is not connected to', () => {
   it('says why a move is refused', () => {
     const run = runOf(clusterOf(onFirst), ['0s move group FS to HV-03']);
     expect(run.events.at(-1)?.text).toBe(
-      'Group FS cannot be moved: HV-03 cannot host the group because it is not connected to network LAN, which IP is in',
+      'Role FS cannot be moved: HV-03 cannot run the role because it is not connected to network LAN, which IP is in',
     );
   });
 });

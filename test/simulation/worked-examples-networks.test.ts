@@ -325,8 +325,8 @@ describe('virtual machines whose node loses their network', () => {
       '20m resume node HV-01 failback',
     ]);
     expect(
-      run.events.filter(({ text }) => text.startsWith('Group V does not fail back')).map(({ text }) => text),
-    ).toEqual(['Group V does not fail back: HV-01 has lost network LAN']);
+      run.events.filter(({ text }) => text.startsWith('Role V does not fail back')).map(({ text }) => text),
+    ).toEqual(['Role V does not fail back: HV-01 has lost network LAN']);
   });
 
   it('are cut off only as long as they run', () => {
@@ -349,16 +349,16 @@ describe('virtual machines whose node loses their network', () => {
       [
         "      0 ms   1 action: disconnect node HV-01 from network LAN",
         "      0 ms   2 network: Network LAN is partitioned: it no longer connects all its nodes (after 1)",
-        "      0 ms   3 placement: Group V moves to HV-02: HV-01 has lost network LAN (after 2)",
+        "      0 ms   3 placement: Role V moves to HV-02: HV-01 has lost network LAN (after 2)",
         "      0 ms   4 group: The live migration of V to HV-02 starts and takes 49.152 s (after 3)",
-        "      0 ms   5 placement: Group X moves to HV-03: HV-01 has lost network LAN (after 2)",
+        "      0 ms   5 placement: Role X moves to HV-03: HV-01 has lost network LAN (after 2)",
         "      0 ms   6 group: The live migration of X to HV-03 is queued (after 5)",
         "  10000 ms   7 action: connect node HV-01 to network LAN",
         "  10000 ms   8 network: Network LAN is up again on all its nodes (after 7)",
         "  10000 ms   9 group: The live migration of X to HV-03 is canceled: network LAN is available again; X keeps running on its node (after 8)",
         "  10000 ms  10 group: Clients can reach V again: HV-01 has the network (after 8)",
         "  10000 ms  11 group: Clients can reach X again: HV-01 has the network (after 8)",
-        "  49152 ms  12 group: Group V is now owned by HV-02 (after 4)",
+        "  49152 ms  12 group: Role V is now owned by HV-02 (after 4)",
         "  49152 ms  13 disk: HV-02 now owns disk V disk (after 12)",
         "  49152 ms  14 resource: V now runs on HV-02 (after 12)",
       ]

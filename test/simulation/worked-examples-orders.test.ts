@@ -71,7 +71,7 @@ describe('a live migration that is refused', () => {
       '0s pause node HV-03',
       'only virtual machines and their disks can be live migrated, and I would be',
     ],
-    ['no machine runs', '2022', '', '0s offline group V', 'no virtual machine in the group is running'],
+    ['no machine runs', '2022', '', '0s offline group V', 'no virtual machine in the role is running'],
     ['a machine still starts', '2022', '', '599s crash virtual_machine V', 'V is still coming online'],
     [
       'the release has none',
@@ -84,7 +84,7 @@ describe('a live migration that is refused', () => {
     const group = machineGroup({ name: 'V', group: `owner = HV-01  ${besides}` });
     const design = designOf({ version, nodes: 3, groups: [group] });
     const { events } = runOf(clusterOf(design), [before, '10m move group V to HV-02 live']);
-    const refusal = `Group V cannot be moved: live migration is not possible because ${why}`;
+    const refusal = `Role V cannot be moved: live migration is not possible because ${why}`;
     expect(events.some(({ text }) => text.startsWith(refusal))).toBe(true);
   });
 });
@@ -95,13 +95,13 @@ describe('a waiting group that is brought online', () => {
   const design = designOf({ version: '2022', nodes: 2, quorum: share, groups });
   const told = (...lines: readonly string[]): readonly string[] =>
     runOf(clusterOf(design), ['0s fail node HV-01', ...lines])
-      .events.filter(({ text }) => text.startsWith('Group L is still waiting'))
+      .events.filter(({ text }) => text.startsWith('Role L is still waiting'))
       .map(({ text }) => text);
 
   it.each(['online group L', 'online resource L', 'start virtual_machine L'])(
     'is reported as still waiting: %s',
     (order) => {
-      expect(told(`10m ${order}`)).toEqual(['Group L is still waiting: no node can host it']);
+      expect(told(`10m ${order}`)).toEqual(['Role L is still waiting: no node can run it']);
     },
   );
 
@@ -144,7 +144,7 @@ describe('an action that cannot be carried out', () => {
     [
       '0s isolate node HV-01',
       '1s pause node HV-02',
-      'Group S cannot be moved: HV-01 cannot communicate with the other nodes',
+      'Role S cannot be moved: HV-01 cannot communicate with the other nodes',
     ],
   ])('after %s and %s: %s', (first, second, why) => {
     const order = why.startsWith('S ') ? '1m offline group S' : '3s move group S to HV-03';

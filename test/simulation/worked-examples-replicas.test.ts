@@ -96,7 +96,7 @@ const databases: readonly Case[] = [
     design: sql,
     actions: secondaryIsBehind,
     outages: { Sales: [[3900, null]] },
-    events: ['3920 Group Sales stays on DB1: the replica on DR is asynchronous, and the replica on DB2 is outdated'],
+    events: ['3920 Role Sales stays on DB1: the replica on DR is asynchronous, and the replica on DB2 is outdated'],
     never: ['The cluster stops'],
   },
   {
@@ -104,7 +104,7 @@ const databases: readonly Case[] = [
     design: sql,
     actions: [...secondaryIsBehind, '2h repair node DB1'],
     outages: { Sales: [[3900, 7213]] },
-    events: ['7213 Group Sales is online on DB1'],
+    events: ['7213 Role Sales is online on DB1'],
   },
   {
     says: 'or for a forced failover',
@@ -144,7 +144,7 @@ const databases: readonly Case[] = [
     design: manual,
     actions: ['0s drain node DB1', '1m move group Sales to DR'],
     outages: {},
-    events: ['0 Draining DB1 failed', '60 Group Sales cannot be moved: the replica on DR is asynchronous'],
+    events: ['0 Draining DB1 failed', '60 Role Sales cannot be moved: the replica on DR is asynchronous'],
   },
   {
     says: 'a guest cluster follows the same rule',

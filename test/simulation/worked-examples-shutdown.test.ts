@@ -48,7 +48,7 @@ const examples: readonly Example[] = [
   })),
   {
     id: 'start after shutdown',
-    says: 'the host boots, accepts groups again, and those with automatic failback return',
+    says: 'the host boots, accepts roles again, and those with automatic failback return',
     design: designOf({
       version: '2019',
       nodes: 2,
@@ -216,10 +216,10 @@ describe('shutdown and restart of a host', () => {
     expect(readable(runOf(cluster, ['0s restart node HV-01']))).toMatchInlineSnapshot(`
       [
         "      0 ms   1 action: restart node HV-01",
-        "      0 ms   2 node: HV-01 is drained before it shuts down: its groups move to other nodes (after 1)",
-        "      0 ms   3 placement: Group V moves to another node: HV-01 is being drained (after 2)",
+        "      0 ms   2 node: HV-01 is drained before it shuts down: its roles move to other nodes (after 1)",
+        "      0 ms   3 placement: Role V moves to another node: HV-01 is being drained (after 2)",
         "      0 ms   4 group: The live migration of V to HV-02 starts and takes 49.152 s if no other shares its network (after 3)",
-        "  49152 ms   5 group: Group V is now owned by HV-02 (after 4)",
+        "  49152 ms   5 group: Role V is now owned by HV-02 (after 4)",
         "  49152 ms   6 disk: HV-02 now owns disk V disk (after 5)",
         "  49152 ms   7 resource: V now runs on HV-02 (after 5)",
         "  49152 ms   8 node: HV-01 is drained (after 5)",

@@ -43,7 +43,7 @@ describe('a TPM or a device', () => {
     ['shutdown node A', 'CAD is shut down on A'],
     ['move group CAD', 'CAD is shut down on A'],
     ['move group CAD to B live', 'live migration is not possible because CAD has an assigned device'],
-    ['move group CAD to P', 'P cannot host the group because it has no free device'],
+    ['move group CAD to P', 'P cannot run the role because it has no free device'],
     ['save virtual_machine CAD', 'CAD has an assigned device, so it cannot be saved'],
   ])('%s: %s', (action, text) => {
     const { events } = runOf(clusterOf(withGpus([cad])), [`0s ${action}`]);

@@ -98,7 +98,7 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
     await button(page, /^Show All \d+ Events/).click();
     await page.locator('.filter-field').click();
     await page.keyboard.type('BUILD-01 fails over');
-    await expect.poll(() => textsOf(page, '.events .text')).toEqual(['Group BUILD-01 fails over to LAB-01']);
+    await expect.poll(() => textsOf(page, '.events .text')).toEqual(['Role BUILD-01 fails over to LAB-01']);
     await page.locator('.events button').click();
     await page.getByText(/^Event \d+ of \d+, at 4 min/).waitFor();
     await button(page, /^Causes and changes/).click();

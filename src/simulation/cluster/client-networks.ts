@@ -140,7 +140,7 @@ function reportStay(engine: Engine, group: GroupRun, network: Network, cause: nu
   engine.groupsWithoutNetwork.add(group);
   const { subject } = group;
   const node = group.owner?.subject.name ?? '';
-  const text = `Group ${subject.name} stays on ${node} without network ${network.name}: ${why}`;
+  const text = `Role ${subject.name} stays on ${node} without network ${network.name}: ${why}`;
   record(engine, { kind: 'group', subject, node, cause, text, details: ruleDetails['leaves-lost-network'] });
 }
 
@@ -166,7 +166,7 @@ function reportCutOff(
     text:
       why === undefined || neverHasClients(engine, owner)
         ? `Clients cannot reach ${names}: ${describeMissingNetwork(engine, owner, network)}`
-        : `Group ${group.subject.name} stays on ${node} without network ${network.name}: ${why}; clients cannot reach ${names}`,
+        : `Role ${group.subject.name} stays on ${node} without network ${network.name}: ${why}; clients cannot reach ${names}`,
     details: neverHasClients(engine, owner) ? undefined : ruleDetails['leaves-lost-network'],
     sets: cutOffSettings(engine, found, true),
   });
@@ -209,7 +209,7 @@ export function leaveLostNetwork(engine: Engine, group: GroupRun, retried = 0): 
     else reportCutOff(engine, group, lacking, cause, why);
     return;
   }
-  const text = `Group ${group.subject.name} moves to ${target.subject.name}: ${owner.subject.name} has lost network ${network.name}`;
+  const text = `Role ${group.subject.name} moves to ${target.subject.name}: ${owner.subject.name} has lost network ${network.name}`;
   const sets = cutOffSettings(engine, lacking, true);
   const event = recordPlacement(engine, group, { ...placement, rule: 'leaves-lost-network' }, { cause, text, sets });
   if (sets.length > 0) engine.clientAccessChanged = event;

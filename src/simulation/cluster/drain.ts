@@ -19,14 +19,14 @@ export function drainNode(engine: Engine, node: NodeRun, cause: number): void {
       engine,
       node,
       cause,
-      'cannot be drained: this requires Windows Server 2012 or later; pause the node and move its groups',
+      'cannot be drained: this requires Windows Server 2012 or later; pause the node and move its roles',
     );
   } else if (!isUp(node) || node.stopping) refuseOnNode(engine, node, cause, 'cannot be drained: it is not up');
   else if (node.drain) refuseOnNode(engine, node, cause, 'is already being drained');
   else {
     if (!node.paused) node.drainedGroups = [];
     node.paused = true;
-    beginDrain(engine, node, cause, `${node.subject.name} is paused and drained: its groups move to other nodes`);
+    beginDrain(engine, node, cause, `${node.subject.name} is paused and drained: its roles move to other nodes`);
   }
 }
 
@@ -51,7 +51,7 @@ function isAtRest(group: GroupRun): boolean {
 }
 
 function drainOrder(group: GroupRun, { subject }: NodeRun): MoveOrder {
-  const why = `Group ${group.subject.name} moves to another node: ${subject.name} is being drained`;
+  const why = `Role ${group.subject.name} moves to another node: ${subject.name} is being drained`;
   return { target: undefined, mode: modeOf(group), text: why, mayQueue: true };
 }
 
@@ -129,7 +129,7 @@ export function continueReturns(engine: Engine): void {
     if (!isObsolete && (!takesGroups(node) || !isAtRest(group))) continue;
     engine.returningGroups.delete(group);
     if (isObsolete) continue;
-    const why = `Group ${group.subject.name} returns to ${node.subject.name}, which was drained and has been resumed`;
+    const why = `Role ${group.subject.name} returns to ${node.subject.name}, which was drained and has been resumed`;
     const order: MoveOrder = { target: node, mode: modeOf(group), text: why, mayQueue: true, isFailback: true };
     // An automatic failback at the same instant reports why it is not possible.
     const isReported = group.failbackPlanned?.time_ms === engine.now && !mayMove(engine, group, order);
@@ -153,7 +153,7 @@ export function pauseNode(engine: Engine, node: NodeRun, cause: number): void {
   node.paused = true;
   node.drainedGroups = [];
   const rule: RuleId = 'paused-keeps-vote';
-  const text = `${node.subject.name} is paused and accepts no further groups`;
+  const text = `${node.subject.name} is paused and accepts no further roles`;
   cancelIncomingMoves(engine, node, setNodeState(engine, node, 'paused', cause, text, { details: { rule } }));
 }
 
@@ -166,14 +166,14 @@ export function resumeNode(engine: Engine, node: NodeRun, failback: boolean, cau
   node.paused = false;
   if (failback) for (const group of node.drainedGroups) engine.returningGroups.set(group, { node, cause });
   if (!isUp(node)) {
-    const text = `${node.subject.name} accepts groups again when it rejoins the cluster`;
+    const text = `${node.subject.name} accepts roles again when it rejoins the cluster`;
     record(engine, { kind: 'node', subject: node.subject, node: node.subject.name, cause, text });
     return;
   }
   engine.outsideChanges += 1;
   cancelDrain(engine, node, cause);
   const rule: RuleId = 'resume-by-policy';
-  const event = setNodeState(engine, node, 'up', cause, `${node.subject.name} resumes and accepts groups again`, {
+  const event = setNodeState(engine, node, 'up', cause, `${node.subject.name} resumes and accepts roles again`, {
     details: { rule },
   });
   engine.retryWaitingAfter = event;

@@ -79,7 +79,7 @@ interface BalancingMove {
 }
 
 function balancingOrder(group: GroupRun, target: NodeRun): MoveOrder {
-  const why = `Group ${group.subject.name} moves to ${target.subject.name} to balance the hosts`;
+  const why = `Role ${group.subject.name} moves to ${target.subject.name} to balance the nodes`;
   return { target, mode: 'live', text: why, mayQueue: true };
 }
 
@@ -152,7 +152,7 @@ function recordFullHost(engine: Engine, host: Host, cause: number | null): numbe
     subject,
     node: subject.name,
     cause,
-    text: `${subject.name} uses ${percent(host.usedMb)} of its memory, more than ${percent(host.allowedMb)}: virtual machines move to other hosts`,
+    text: `${subject.name} uses ${percent(host.usedMb)} of its memory, more than ${percent(host.allowedMb)}: virtual machines move to other nodes`,
     details: ruleDetails['load-balancing'],
   });
 }

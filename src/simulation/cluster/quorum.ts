@@ -65,7 +65,7 @@ function describeVotes({ votes, present, needed }: Tally): string {
 function recountText({ forcedQuorum }: Engine, before: Tally, { votes, present, needed }: Tally): string {
   // Only a cluster that was forced to start has had too few votes.
   if (before.present < before.needed)
-    return `The cluster ${forcedQuorum ? 'runs with forced quorum' : 'has quorum again'}: ${describeVotes({ votes, present, needed })}`;
+    return `The cluster ${forcedQuorum ? 'keeps running, and quorum is forced' : 'has quorum again'}: ${describeVotes({ votes, present, needed })}`;
   const isSame = votes === before.votes && present === before.present;
   const adjusted = isSame ? '' : `; dynamic quorum adjusts this to ${present} of ${votes} votes, ${needed} needed`;
   return `The cluster keeps quorum: ${describeVotes(before)}${adjusted}`;
@@ -248,7 +248,7 @@ export function formCluster(engine: Engine, cause: number, forced?: NodeRun): vo
     from: 'stopped',
     to: 'running',
     cause,
-    text: `The cluster ${engine.forcedQuorum ? 'starts with forced quorum' : 'forms again'}: ${tally.present} of ${tally.votes} votes are present, ${tally.needed} are needed`,
+    text: `The cluster ${engine.forcedQuorum ? 'starts, and quorum is forced' : 'forms again'}: ${tally.present} of ${tally.votes} votes are present, ${tally.needed} are needed`,
     details: { votes: tally.votes, present: tally.present, needed: tally.needed },
     sets: [
       { subject, property: 'state', value: 'running' },

@@ -58,7 +58,7 @@ function statusSettings(groups: readonly GroupRun[], value: 'unmonitored' | null
 function namesOf(groups: readonly GroupRun[]): string {
   const names = groups.map(({ subject }) => subject.name);
   if (names.length < 5) return formatList(names);
-  return formatList([...names.slice(0, 3), countOf(names.length - 3, 'other group')]);
+  return formatList([...names.slice(0, 3), countOf(names.length - 3, 'other role')]);
 }
 
 /**
@@ -290,7 +290,7 @@ function moveOffQuarantined(engine: Engine, group: GroupRun, node: NodeRun, caus
   const target = placement?.target;
   // `placeGroup` only prefers suitable nodes; it can still return another one.
   if (placement && target && suits(target)) {
-    const text = `Group ${group.subject.name} moves to another node: ${node.subject.name} is quarantined`;
+    const text = `Role ${group.subject.name} moves to another node: ${node.subject.name} is quarantined`;
     beginLiveMigration(engine, group, target, recordPlacement(engine, group, placement, { cause, text }));
     return;
   }

@@ -247,7 +247,7 @@ export function continueShutdowns(engine: Engine): void {
   if (engine.shutdowns.size === 0) return;
   for (const [node, shutdown] of engine.shutdowns) {
     if (!shutdown.wasDrained && isToBeDrained(engine, node)) {
-      const text = `${node.subject.name} is drained before it shuts down: its groups move to other nodes`;
+      const text = `${node.subject.name} is drained before it shuts down: its roles move to other nodes`;
       beginDrain(engine, node, shutdown.cause, text);
       continueDrains(engine);
     }

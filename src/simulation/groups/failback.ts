@@ -27,7 +27,7 @@ function betterOwners(engine: Engine, group: GroupRun): readonly NodeRun[] {
 }
 
 function failbackOrder(group: GroupRun, target: NodeRun): MoveOrder {
-  const why = `Group ${group.subject.name} fails back to ${target.subject.name}, a more preferred owner`;
+  const why = `Role ${group.subject.name} fails back to ${target.subject.name}, a more preferred owner`;
   return { target, mode: undefined, text: why, mayQueue: true, isFailback: true };
 }
 

@@ -21,7 +21,7 @@ const nodeLossRule: RuleId = 'node-loss-not-counted';
 
 function staysText(group: GroupRun, why: string): string {
   const owner = group.owner ? ` on ${group.owner.subject.name}` : '';
-  return `Group ${group.subject.name} stays${owner}: ${why}`;
+  return `Role ${group.subject.name} stays${owner}: ${why}`;
 }
 
 /**
@@ -70,10 +70,10 @@ export function applyNoAutoStart(engine: Engine, group: GroupRun): void {
   updateReservation(group);
 }
 
-const failsOverTo: Wording = ({ subject, node }) => `Group ${subject.name} fails over to ${node ?? ''}`;
+const failsOverTo: Wording = ({ subject, node }) => `Role ${subject.name} fails over to ${node ?? ''}`;
 
 const failsOverUnstarted: Wording = ({ subject, node }) =>
-  `Group ${subject.name} fails over to ${node ?? ''} but is not started: its priority is no_auto_start`;
+  `Role ${subject.name} fails over to ${node ?? ''} but is not started: its priority is no_auto_start`;
 
 function failoverText(
   engine: Engine,
@@ -83,7 +83,7 @@ function failoverText(
 ): string | Wording {
   if (!startsByItself(engine, group) && !group.resources.some(({ wanted }) => wanted)) return failsOverUnstarted;
   if (preempted.length === 0) return failsOverTo;
-  return `Group ${group.subject.name} fails over to ${target.subject.name}${describePreemption(preempted)}`;
+  return `Role ${group.subject.name} fails over to ${target.subject.name}${describePreemption(preempted)}`;
 }
 
 /**

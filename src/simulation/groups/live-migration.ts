@@ -54,7 +54,7 @@ export function whyNotLive({ cluster }: Engine, group: GroupRun): string {
   if (other)
     return `only virtual machines and their disks can be live migrated, and ${other.subject.name} would be interrupted`;
   const pending = active.find(({ state, wanted }) => state !== 'online' || !wanted);
-  if (!pending) return 'no virtual machine in the group is running';
+  if (!pending) return 'no virtual machine in the role is running';
   return `${pending.subject.name} is still ${pending.state === 'online_pending' ? 'coming online' : 'going offline'}`;
 }
 

@@ -38,17 +38,17 @@ const reasons: Readonly<Record<Rejection, string>> = {
   paused: 'it is paused',
   isolated: 'it is isolated',
   quarantined: 'it is quarantined',
-  not_possible_owner: 'it is not a possible owner of every resource in the group',
-  no_path: 'it has no path to a disk in the group',
-  no_network: 'it does not have a network that the group needs',
-  too_few_processors: 'it has fewer logical processors than a virtual machine of the group has virtual ones',
-  local_tpm: 'it does not have the certificates for the virtual TPM of a virtual machine in the group',
-  tied_by_device: 'an assigned device ties a virtual machine of the group to its node before Windows Server 2025',
-  no_device: 'it has no free device for a virtual machine of the group',
+  not_possible_owner: 'it is not a possible owner of every resource in the role',
+  no_path: 'it has no path to a disk in the role',
+  no_network: 'it does not have a network that the role needs',
+  too_few_processors: 'it has fewer logical processors than a virtual machine of the role has virtual ones',
+  local_tpm: 'it does not have the certificates for the virtual TPM of a virtual machine in the role',
+  tied_by_device: 'an assigned device ties a virtual machine of the role to its node before Windows Server 2025',
+  no_device: 'it has no free device for a virtual machine of the role',
   memory: 'it does not have enough free memory',
-  affinity: 'it hosts a group of the same anti-affinity class',
+  affinity: 'it runs a role of the same anti-affinity class',
   already_tried: 'it is already the owner',
-  threshold: 'the group has reached its failover threshold',
+  threshold: 'the role has reached its failover threshold',
   ranked_lower: 'another node ranks higher',
 };
 
@@ -69,7 +69,7 @@ interface Plan {
 function refuseMove(engine: Engine, group: GroupRun, order: MoveOrder, refusal: Refusal, cause: number): void {
   const { subject, owner } = group;
   const { why, placement, lacksFile } = refusal;
-  const what = order.isFailback ? `Group ${subject.name} does not fail back` : `Group ${subject.name} cannot be moved`;
+  const what = order.isFailback ? `Role ${subject.name} does not fail back` : `Role ${subject.name} cannot be moved`;
   const text = `${what}: ${why}`;
   if (placement) {
     recordPlacement(engine, group, placement, { cause, text });
@@ -101,7 +101,7 @@ function whyNot(engine: Engine, group: GroupRun, placement: Placement, target: N
   const reason = rejectionOf(group, placement, target) ?? 'ranked_lower';
   const missing = reason === 'no_network' ? unpluggedText(engine, group, target) : undefined;
   const why = missing === undefined ? reasons[reason] : `it ${missing}`;
-  return `${target.subject.name} cannot host the group because ${why}`;
+  return `${target.subject.name} cannot run the role because ${why}`;
 }
 
 /**
@@ -198,7 +198,7 @@ export function moveGroup(engine: Engine, group: GroupRun, order: MoveOrder, cau
     return;
   }
   const { target, live, placement } = plan;
-  const text = order.text ?? `Group ${group.subject.name} is moved to ${target.subject.name}`;
+  const text = order.text ?? `Role ${group.subject.name} is moved to ${target.subject.name}`;
   const sets = stopWaiting(group);
   const event = recordPlacement(engine, group, placement, { cause, text, sets });
   cancel(group.nextPlacement);

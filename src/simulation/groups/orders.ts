@@ -36,7 +36,7 @@ function cancelWaiting(engine: Engine, group: GroupRun, cause: number): void {
     kind: 'group',
     subject: group.subject,
     cause,
-    text: `Group ${group.subject.name} no longer waits for a node`,
+    text: `Role ${group.subject.name} no longer waits for a node`,
     sets,
   });
 }
@@ -59,9 +59,9 @@ function reportIfStillWaiting(engine: Engine, group: GroupRun, cause: number): v
     const placement = placeOrPreempt(engine, group, { trigger: 'start' });
     if (placement.target) return;
     const why = placement.affinityConflict
-      ? 'every node that could host it has a group of its anti-affinity class'
-      : 'no node can host it';
-    recordPlacement(engine, group, placement, { cause, text: `Group ${group.subject.name} is still waiting: ${why}` });
+      ? 'every node that could run it has a role of its anti-affinity class'
+      : 'no node can run it';
+    recordPlacement(engine, group, placement, { cause, text: `Role ${group.subject.name} is still waiting: ${why}` });
   });
 }
 

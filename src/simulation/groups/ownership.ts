@@ -121,7 +121,7 @@ export function forgetAttempts(group: GroupRun): void {
   reserveMemoryAgain(group);
 }
 
-const isOwnedBy: Wording = ({ subject, node }) => `Group ${subject.name} is now owned by ${node ?? ''}`;
+const isOwnedBy: Wording = ({ subject, node }) => `Role ${subject.name} is now owned by ${node ?? ''}`;
 
 /** Gives the group and its disks to another node; resources keep running during a live migration. Returns the event. */
 export function setOwner(engine: Engine, group: GroupRun, owner: NodeRun, cause: number): number {

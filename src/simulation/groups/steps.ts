@@ -91,7 +91,7 @@ function waitForGroups(engine: Engine, group: GroupRun): boolean {
     subject: group.subject,
     node: group.owner?.subject.name,
     cause: group.cause,
-    text: `Group ${group.subject.name} starts when ${names} ${missing.length === 1 ? 'is' : 'are'} online`,
+    text: `Role ${group.subject.name} starts when ${names} ${missing.length === 1 ? 'is' : 'are'} online`,
     details: ruleDetails['start-order-timeout'],
   });
   group.cause = event;
@@ -110,7 +110,7 @@ function waitForGroups(engine: Engine, group: GroupRun): boolean {
         subject: group.subject,
         node: group.owner?.subject.name,
         cause: event,
-        text: `Group ${group.subject.name} starts without ${still}: it has waited for ${formatDuration(timings.groupOrderWait)}`,
+        text: `Role ${group.subject.name} starts without ${still}: it has waited for ${formatDuration(timings.groupOrderWait)}`,
         details: ruleDetails['start-order-timeout'],
       });
     },
@@ -197,7 +197,7 @@ export function advanceResources(engine: Engine, group: GroupRun): void {
 }
 
 const groupIs: Wording = ({ subject, to, node }) =>
-  `Group ${subject.name} is ${formatState(to ?? '')}${node === undefined ? '' : ` on ${node}`}`;
+  `Role ${subject.name} is ${formatState(to ?? '')}${node === undefined ? '' : ` on ${node}`}`;
 
 /** Reports the new state of a group, if it has changed. */
 function reportState(engine: Engine, group: GroupRun): void {

@@ -79,7 +79,7 @@ function queueOrFail(engine: Engine, group: GroupRun, { event, placement, thresh
       engine,
       resource,
       event,
-      `${resource.subject.name} fails: its group ${thresholdReached ? 'has reached its failover threshold' : 'has no node to run on'}`,
+      `${resource.subject.name} fails: its role ${thresholdReached ? 'has reached its failover threshold' : 'has no node to run on'}`,
     );
   }
 }
@@ -124,7 +124,7 @@ function waitForOwner(engine: Engine, group: GroupRun, cause: number): boolean {
     kind: 'group',
     subject: group.subject,
     cause,
-    text: `Group ${group.subject.name} waits up to ${formatDuration(left)} for ${node.subject.name}`,
+    text: `Role ${group.subject.name} waits up to ${formatDuration(left)} for ${node.subject.name}`,
   });
   group.cause = event;
   cancel(group.nextPlacement);
@@ -137,7 +137,7 @@ function waitForOwner(engine: Engine, group: GroupRun, cause: number): boolean {
 
 /** Starts the group on a preferred owner after the cluster has formed again. This is not a failover. */
 function startOnPreferred(engine: Engine, group: GroupRun, home: NodeRun, cause: number): void {
-  const text = `Group ${group.subject.name} starts on ${home.subject.name}, a more preferred owner`;
+  const text = `Role ${group.subject.name} starts on ${home.subject.name}, a more preferred owner`;
   const placement = placeGroup(engine, group, { trigger: 'start', named: home });
   cancel(group.nextPlacement);
   beginMove(engine, group, home, recordPlacement(engine, group, placement, { cause, text }));
@@ -188,7 +188,7 @@ export function moveGroupsOffStoppingNode(engine: Engine, node: NodeRun, cause: 
       stopWithNode(engine, group, placement, cause);
       continue;
     }
-    const text = `Group ${group.subject.name} moves to ${placement.target.subject.name}${describePreemption(preempted)}: its node is being stopped`;
+    const text = `Role ${group.subject.name} moves to ${placement.target.subject.name}${describePreemption(preempted)}: its node is being stopped`;
     const event = recordPlacement(engine, group, placement, { cause, text });
     preemptGroups(engine, preempted, group, event);
     beginMove(engine, group, placement.target, event);
@@ -214,7 +214,7 @@ export function redirectMove(engine: Engine, group: GroupRun): void {
   const { preempted } = placement;
   const goes = placement.target ? `moves to ${placement.target.subject.name}${describePreemption(preempted)}` : 'stays';
   const why = target.stopping || target.shuttingDown ? 'being stopped' : (exclusionOf(target) ?? 'down');
-  const text = `Group ${group.subject.name} ${goes}: ${target.subject.name} is ${why}`;
+  const text = `Role ${group.subject.name} ${goes}: ${target.subject.name} is ${why}`;
   const cause = target.lastEvent ?? group.cause ?? 0;
   const event = recordPlacement(engine, group, placement, { cause, text });
   group.cause = event;

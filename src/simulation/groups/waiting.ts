@@ -47,9 +47,9 @@ export function waitingSettings(group: GroupRun): readonly PropertyUpdate[] {
 
 function waitText({ subject }: GroupRun, affinityConflict: boolean): string {
   const until = affinityConflict
-    ? 'a node that can host it has no group of its anti-affinity class'
-    : 'a node can host it';
-  return `Group ${subject.name} waits until ${until}`;
+    ? 'a node that can run it has no role of its anti-affinity class'
+    : 'a node can run it';
+  return `Role ${subject.name} waits until ${until}`;
 }
 
 /**
@@ -82,7 +82,7 @@ export function queueGroup(
   for (const resource of group.resources) {
     if (resource.state !== 'failed') continue;
     cancel(resource.retry);
-    terminate(engine, resource, event, `${resource.subject.name} is offline: its group waits for a node`);
+    terminate(engine, resource, event, `${resource.subject.name} is offline: its role waits for a node`);
   }
 }
 
@@ -115,7 +115,7 @@ export function preemptGroups(engine: Engine, preempted: readonly GroupRun[], to
   for (const one of preempted) {
     if (one.move) endMove(one);
     if (one.owner && one.part.group.values.auto_failback) engine.blockedFailbacks.set(one, [one.owner]);
-    const text = `Group ${one.subject.name} is preempted by group ${to.subject.name} and waits for a node with enough memory`;
+    const text = `Role ${one.subject.name} is preempted by role ${to.subject.name} and waits for a node with enough memory`;
     queueGroup(engine, one, cause, false, text);
   }
 }
@@ -155,9 +155,9 @@ function startOn(engine: Engine, group: GroupRun, target: NodeRun, event: number
 function placeText({ subject, owner, queued }: GroupRun, target: NodeRun, preempted: readonly GroupRun[]): string {
   const preemption =
     preempted.length === 0 ? '' : ` by preempting ${formatList(preempted.map((one) => one.subject.name))}`;
-  if (queued) return `${subject.name} no longer waits: ${target.subject.name} can host it${preemption}`;
+  if (queued) return `${subject.name} no longer waits: ${target.subject.name} can run it${preemption}`;
   if (target === owner) return `${subject.name} starts on ${target.subject.name}${preemption}`;
-  return `${subject.name} cannot start on ${owner?.subject.name ?? 'its node'}, but ${target.subject.name} can host it${preemption}`;
+  return `${subject.name} cannot start on ${owner?.subject.name ?? 'its node'}, but ${target.subject.name} can run it${preemption}`;
 }
 
 /**
@@ -310,7 +310,7 @@ export function moveToFreeMemory(engine: Engine, cause: number): void {
     const target = bestNodeOf(engine, group, free);
     if (!target) continue;
     const placement = placeGroup(engine, group, { trigger: 'start', named: target });
-    const text = `Group ${group.subject.name} stops waiting for memory on ${move.target.subject.name}: ${target.subject.name} has enough`;
+    const text = `Role ${group.subject.name} stops waiting for memory on ${move.target.subject.name}: ${target.subject.name} has enough`;
     const event = recordPlacement(engine, group, placement, { cause, text });
     endMove(group);
     if (target === owner) restartOnOwner(engine, group, event);

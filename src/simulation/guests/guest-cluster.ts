@@ -318,7 +318,7 @@ export function reportAvailability(host: Engine, { guest, subject, members, engi
     isAbout(about, guest.name) || (isReachNew && isOfMember(about)) || (about.kind === 'storage' && to !== byGroups);
   const text =
     to === 'serving'
-      ? `Guest cluster ${guest.name} is available: it has quorum and all its groups are online`
+      ? `Guest cluster ${guest.name} is available: it has quorum and all its roles are online`
       : `Guest cluster ${guest.name} is unavailable: ${why}`;
   record(host, {
     kind: 'workload',

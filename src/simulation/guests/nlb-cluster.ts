@@ -97,7 +97,7 @@ function countsAsServing({ state, before }: NlbHost): boolean {
 function finishConvergence(engine: Engine, run: NlbRun, cause: number): void {
   for (const host of run.hosts) settleHost(host);
   const names = run.hosts.filter(countsAsServing).map(({ machine }) => machine.subject.name);
-  const on = names.length === 0 ? 'no host is available' : `requests are distributed to ${names.join(', ')}`;
+  const on = names.length === 0 ? 'no member is available' : `requests are distributed to ${names.join(', ')}`;
   run.lastEvent = record(engine, {
     kind: 'membership',
     subject: run.subject,
@@ -206,7 +206,7 @@ function reportAvailability(engine: Engine, run: NlbRun): void {
   if (settings.every(({ property, value }) => state.get('nlb_cluster', nlb.name, property) === value)) return;
   const from = state.get('nlb_cluster', nlb.name, 'state');
   const [to = from, present = 0] = settings.map(({ value }) => value);
-  const count = `${String(present)} of its ${hosts.length} hosts are available, ${nlb.values.minimum} are needed`;
+  const count = `${String(present)} of its ${hosts.length} members are available, ${nlb.values.minimum} are needed`;
   const verb =
     to === 'serving'
       ? from === to
@@ -243,7 +243,7 @@ export function drainNlbHost(engine: Engine, machine: MachineRun, cause: number)
   const nlbClusters = engine.nlbClusters
     .all()
     .flatMap((run) => run.hosts.filter((host) => host.machine === machine).map((host) => ({ run, host })));
-  if (nlbClusters.length === 0) refuseDrain(engine, machine, cause, 'is not a host of an NLB cluster');
+  if (nlbClusters.length === 0) refuseDrain(engine, machine, cause, 'is not a member of an NLB cluster');
   for (const { run, host } of nlbClusters) {
     const { name } = machine.subject;
     if (host.state !== 'serving') {

@@ -60,7 +60,7 @@ function followLocalNetwork(engine: Engine, { run, host, active, starting }: Loc
   if (sets.length === 0) return;
   const { name } = run.subject;
   const text = network
-    ? `Clients cannot reach ${name}: its host ${describeMissingNetwork(engine, host, network)}`
+    ? `Clients cannot reach ${name}: its node ${describeMissingNetwork(engine, host, network)}`
     : `Clients can reach ${name} again: ${host.subject.name} has the network`;
   const { subject } = run;
   engine.clientAccessChanged = record(engine, {
@@ -135,14 +135,14 @@ export function saveWithHost(engine: Engine, local: LocalMachine, cause: number)
   if (local.starting || local.run.paused) stopLocalMachine(engine, local, cause);
   else {
     const saves = !hasDevices(local.run.machine);
-    const text = `is ${saves ? 'saved' : 'shut down'}: its host ${local.host.subject.name} shuts down`;
+    const text = `is ${saves ? 'saved' : 'shut down'}: its node ${local.host.subject.name} shuts down`;
     shutDownOrSave(engine, local, cause, text, saves);
   }
 }
 
 /** Stops a virtual machine whose host has lost power. */
 export function stopLocalMachine(engine: Engine, local: LocalMachine, cause: number): void {
-  turnOff(engine, local, cause, `stops: its host ${local.host.subject.name} is down`);
+  turnOff(engine, local, cause, `stops: its node ${local.host.subject.name} is down`);
 }
 
 /**

@@ -152,7 +152,7 @@ function tieAmong(rejected: Decision['rejected']): TieRejection | undefined {
 /** Returns why a placement has found no other node, as the end of a sentence. */
 export function whyNoOtherNode({ decision, lackingMemory, affinityConflict }: Placement): string {
   const tie = lackingMemory.length > 0 || affinityConflict ? undefined : tieAmong(decision.rejected);
-  return tie ? tieTexts[tie] : 'no other node can host it';
+  return tie ? tieTexts[tie] : 'no other node can run it';
 }
 
 /** Returns why a node cannot take the group in a placement that was just made; undefined if it can. */

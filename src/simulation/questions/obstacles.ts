@@ -187,8 +187,8 @@ function ownerObstacle({ group }: ResourceRun, node: NodeRun): Obstacle | undefi
   return {
     reason: 'not_possible_owner',
     text: isPossible
-      ? `${name} is not connected to a network that group ${group.subject.name} needs`
-      : `${name} is not a possible owner of every resource in group ${group.subject.name}`,
+      ? `${name} is not connected to a network that role ${group.subject.name} needs`
+      : `${name} is not a possible owner of every resource in role ${group.subject.name}`,
   };
 }
 

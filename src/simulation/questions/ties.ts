@@ -78,5 +78,5 @@ export function machineWithDevices({ part, machines }: GroupRun): VirtualMachine
 export const tieTexts: Readonly<Record<TieRejection, string>> = {
   local_tpm: 'the certificates of its virtual TPM are only on its first owner',
   tied_by_device: 'before Windows Server 2025, an assigned device ties it to its first owner',
-  no_device: 'no other node that could host it has a free device for it',
+  no_device: 'no other node that could run it has a free device for it',
 };

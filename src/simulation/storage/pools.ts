@@ -68,7 +68,7 @@ function quorumText(engine: Engine, pool: Pool, tally: PoolTally, isLost: boolea
   const count = describeTally(pool, tally);
   if (!isLost) return `Pool ${name} has quorum again: ${count}`;
   if (engine.formedAt !== engine.now) return `Pool ${name} has lost quorum: ${count}`;
-  return `Pool ${name} has no quorum yet, and groups with disks in it wait: ${count}`;
+  return `Pool ${name} has no quorum yet, and roles with disks in it wait: ${count}`;
 }
 
 /** Records whether the pool has quorum. Returns the event if that has changed. */

@@ -85,7 +85,7 @@ function reviewTakeover(engine: Engine, set: ReplicatedDiskRun, cause: number): 
   }
   if (obstacle !== undefined || hasPendingMembershipChange(engine) || engine.witnessArbitration) return;
   if (isDue) {
-    const why = isLost ? `its source ${source.name} is lost` : 'its group has moved there';
+    const why = isLost ? `its source ${source.name} is lost` : 'its role has moved there';
     beginTakeover(engine, set, recordDisk(engine, set, cause, `${takeoverText(set)}: ${why}`), false);
   } else if (isLost && !set.isWaitReported) {
     set.isWaitReported = true;

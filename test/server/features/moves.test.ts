@@ -94,7 +94,7 @@ describe('the table of moves', () => {
       {
         title: 'Big does not start on HV-02',
         sentence:
-          'Group Big cannot be moved: HV-02 cannot host the group because it does not have enough free memory. It needs 20.1 GB; HV-02 has 9.9 GB free.',
+          'Role Big cannot be moved: HV-02 cannot run the role because it does not have enough free memory. It needs 20.1 GB; HV-02 has 9.9 GB free.',
         action: 'move group Big to HV-02',
       },
       ['group Big', 'node HV-02'],

@@ -136,7 +136,7 @@ describe('a run that is saved', () => {
     await begin(one, 'saved', { trace: beside });
     const told = await story(one, 'saved');
     expect(told).toContain('HostA loses power');
-    expect(told).toContain('Group VM2 is online on HostB');
+    expect(told).toContain('Role VM2 is online on HostB');
   });
 
   it('can be shown although its design can no longer be simulated', async () => {
