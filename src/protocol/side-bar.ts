@@ -79,19 +79,24 @@ export const elementChoicesRequest = new RequestType<ElementTarget, ElementChoic
 
 /** A change of the design. For an addition, the element of the request is the node or storage that gets it, if any. */
 export type DesignChange =
-  | { readonly kind: 'addNode' | 'addSwitches' | 'delete' }
+  | { readonly kind: 'addNode' | 'addSwitches' }
+  /** `others`: further elements that are selected. */
+  | { readonly kind: 'delete' | 'duplicate'; readonly others?: readonly string[] }
   | { readonly kind: 'addVirtualMachine' | 'changeMemory'; readonly memory: number }
   | { readonly kind: 'addRole'; readonly role: 'fileServer' | 'sqlServer' }
   | { readonly kind: 'addDisk'; readonly size: number }
   | { readonly kind: 'changeOwner'; readonly node: string }
-  | { readonly kind: 'rename'; readonly name: string };
+  /** `withFolder` is undefined until the user has been asked about the folder of a virtual machine. */
+  | { readonly kind: 'rename'; readonly name: string; readonly withFolder?: boolean };
 
 export interface PlannedChange {
   /** What the edits do, as a sentence. */
   readonly summary: string;
   readonly files: readonly PlannedFile[];
-  /** Id of the element to select afterwards. */
-  readonly element: string | undefined;
+  /** Ids of the elements to select afterwards. */
+  readonly elements: readonly string[];
+  /** A folder that is named after the renamed element, and could be renamed too. */
+  readonly folder?: string | undefined;
 }
 
 /** Returns the edits for a change. The extension applies them. */

@@ -1,274 +1,252 @@
-/** Adds nodes, virtual machines, roles and disks to a design. Names and values follow those that it already has. */
+/** Adds elements of any kind to a design. Their names and values follow those that it already has. */
 
-import type { Edit } from '../../language/declaration';
-import { sizeUnits, writeSize } from '../../language/schema/units';
-import { writeName, writeString } from '../../language/tokens';
-import type { Cluster } from '../../model/cluster';
+import { blockSchema, mayContain, type BlockName } from '../../language/schema/schema';
+import { subjectKinds } from '../../language/schema/actions';
 import type { Design } from '../../model/design';
-import type { ClusterNode, Disk, Storage, VirtualMachine } from '../../model/elements';
-import { locationsKey } from '../../model/locations';
-import { isInSubnet } from '../../model/networks';
-import { disksOfMachine, machinesOf, nodesWithPath, reaches } from '../../model/owners';
-import { resolvePath } from '../../model/paths';
-import { nodesByFreeMemory, type DesignEdit } from './change-element';
-import { addBlock, insertAfter, isSetApart, unusedName, type NewBlock, type NewTopBlock } from './new-blocks';
-import { addToList, attributeIn, editedText, removal, removeStatement, type BlockAt } from './text';
+import { namespaces, type Namespace } from '../../model/kinds';
+import { formatCount, formatList } from '../../util/text';
+import { firstNamed } from '../queries/names';
+import type { DesignEdit } from './change-element';
+import { addBlocks, addInnerBlocks, inLineBreaksOf, type WrittenValues } from './new-blocks';
+import { diskTemplate, replicaTemplate, storageTemplate, volumeTemplate, witnessTemplate } from './new-disks';
+import {
+  adapterTemplate,
+  deviceTemplate,
+  locationTemplate,
+  networkTemplate,
+  nodeTemplate,
+  usualNodeName,
+  writeNode,
+} from './new-hardware';
+import { machineTemplate, passthroughTemplate, vhdTemplate, workloadTemplate } from './new-machines';
+import {
+  availabilityGroupTemplate,
+  diskResourceTemplate,
+  emptyRoleTemplate,
+  fileServerRoleTemplate,
+  resourceTemplate,
+  sqlServerTemplate,
+} from './new-roles';
+import { affinityRuleTemplate, machineClusterTemplate, scenarioTemplate } from './new-services';
+import { parseValue, type NewField, type NewText, type Refusal, type Template, type TemplateOf } from './templates';
+import type { BlockAt } from './text';
+import { successorOf, UnusedValues } from './unused-values';
 
-/** Returns the value of an attribute as it is written in the block; undefined if a default applies. */
-function writtenValue(at: BlockAt | undefined, name: string): string | undefined {
-  const value = at && attributeIn(at.block, name)?.value;
-  return value && at.declaration.text.slice(value.span.start, value.span.end);
+/** The keyword of a block, or a role that has none. `quorum` is the witness. A virtual machine brings its own configuration. */
+export type AddableKind =
+  Exclude<BlockName, 'cluster' | 'rules' | 'defaults' | 'include' | 'virtual_machine_configuration'> | 'sql_server';
+
+type KindRow = readonly [noun: string, template: TemplateOf];
+
+const kinds: Readonly<Record<AddableKind, KindRow>> = {
+  node: ['node', nodeTemplate],
+  site: ['site', locationTemplate('site', 'Site1')],
+  rack: ['rack', locationTemplate('rack', 'Rack1')],
+  network: ['network', networkTemplate],
+  switch: ['switch', deviceTemplate('switch', 'Switch1')],
+  server: ['server', deviceTemplate('server', 'Server1')],
+  adapter: ['adapter', adapterTemplate],
+  storage: ['storage', storageTemplate],
+  disk: ['disk', diskTemplate],
+  volume: ['volume', volumeTemplate],
+  replica: ['replica', replicaTemplate],
+  quorum: ['witness', witnessTemplate],
+  virtual_machine: ['virtual machine', machineTemplate],
+  vhd: ['virtual hard disk', vhdTemplate],
+  passthrough_disk: ['pass-through disk', passthroughTemplate],
+  workload: ['workload', workloadTemplate],
+  group: ['role', emptyRoleTemplate],
+  file_server: [
+    'file server',
+    (context) => (context.parent ? resourceTemplate('file_server') : fileServerRoleTemplate)(context),
+  ],
+  sql_server: ['SQL Server', sqlServerTemplate],
+  availability_group: ['availability group', availabilityGroupTemplate],
+  physical_disk: ['disk', diskResourceTemplate('physical_disk')],
+  storage_class: ['third-party disk', diskResourceTemplate('storage_class')],
+  ip_address: ['IP address', resourceTemplate('ip_address')],
+  network_name: ['network name', resourceTemplate('network_name')],
+  file_share: ['file share', resourceTemplate('file_share')],
+  generic_service: ['service', resourceTemplate('generic_service')],
+  generic_application: ['application', resourceTemplate('generic_application')],
+  generic_script: ['script', resourceTemplate('generic_script')],
+  resource: ['resource', resourceTemplate('resource')],
+  guest_cluster: ['guest cluster', machineClusterTemplate('guest_cluster', 'GUEST-01')],
+  nlb_cluster: ['NLB cluster', machineClusterTemplate('nlb_cluster', 'NLB-01')],
+  affinity_rule: ['affinity rule', affinityRuleTemplate],
+  scenario: ['scenario', scenarioTemplate],
+};
+
+export function isAddableKind(word: string): word is AddableKind {
+  return Object.hasOwn(kinds, word);
 }
 
-/** Returns the item with the lowest score; the first of several. */
-function lowest<T>(items: readonly T[], scoreOf: (item: T) => number): T | undefined {
-  return items.map((item) => ({ item, score: scoreOf(item) })).sort((one, other) => one.score - other.score)[0]?.item;
+/** Kinds that bring a role of their own if they have no parent. */
+const roleKinds: readonly AddableKind[] = ['file_server', 'sql_server', 'availability_group'];
+
+export interface NewElementPlace {
+  readonly kind: AddableKind;
+  /** The block that gets a nested one, such as the virtual machine for a `vhd`. */
+  readonly parent?: BlockAt | undefined;
+  /** Id of the element from which the addition was started. `node:HV-01` becomes the owner of a role, for example. */
+  readonly near?: string | undefined;
 }
 
-/** Adds a copy of the largest node in the site or rack with the fewest nodes, and connects it to the same storage. */
-export function addNode(design: Design): DesignEdit {
-  const { nodes, storages } = design.cluster;
-  const domainOf = (node: ClusterNode): string => locationsKey(design.cluster, node);
-  const model = lowest(
-    nodes.all.toReversed().sort((one, other) => (other.values.memory ?? 0) - (one.values.memory ?? 0)),
-    (node) => nodes.all.filter((one) => domainOf(one) === domainOf(node)).length,
-  );
-  const name = unusedName(design, model?.name ?? 'HV-01');
-  const done = { summary: `Added node ${name}.`, subject: { kind: 'node', name } } as const;
-  const label = model?.block.label;
-  if (!model || !label) {
-    return { ...done, edits: addBlock(design, { keyword: 'node', label: name, attributes: { memory: '64GB' } }) };
-  }
-  const { block, declaration } = model;
-  const state = attributeIn(block, 'state');
-  const copy = editedText(declaration, block.span, [
-    { place: { declaration, span: label.span }, newText: label.quoted ? writeString(name) : writeName(name) },
-    ...declaration.comments.map(({ span }) => removal(declaration, span)),
-    ...(state ? [removeStatement(declaration, state.span)] : []),
-  ]);
-  const lines = copy.split(/\r?\n/).flatMap((line) => (line.trim() === '' ? [] : [line.trimEnd()]));
-  const zoning = storages.all.flatMap((storage) => {
-    const list = attributeIn(storage.block, 'nodes')?.value;
-    return list?.kind === 'list' && reaches(model, storage)
-      ? addToList(storage.declaration, list, [writeName(name)])
-      : [];
-  });
-  // The order of the nodes gives them their numbers, and `defaults` only apply in their own file.
-  const last = nodes.all.findLast((node) => node.declaration.file === declaration.file) ?? model;
-  return { ...done, edits: [insertAfter(last, lines, isSetApart(last)), ...zoning] };
+/** A new element as it is usual in a design. */
+export interface UsualElement extends Pick<Template, 'name' | 'nameChoices'> {
+  readonly noun: string;
+  readonly plural: string;
+  readonly maxCount: number;
+  readonly fields: readonly NewField[];
 }
 
-/** Returns the storage for a new disk: the one that most nodes reach, and of those the one with the most disks. */
-function usualStorage({ storages, disks, nodes }: Cluster): Storage | undefined {
-  const scoreOf = (storage: Storage): number =>
-    nodes.all.filter((node) => !reaches(node, storage)).length * (disks.all.length + 1) -
-    disks.all.filter(({ values }) => values.storage?.key === storage.key).length;
-  return lowest(
-    storages.all.filter(({ values }) => values.kind !== 'smb'),
-    scoreOf,
-  );
-}
-
-/** Returns the first of some paths that is neither a declared volume nor a local drive. */
-function unusedPath(cluster: Cluster, paths: readonly string[]): string | undefined {
-  return paths.find((path) => resolvePath(cluster, path).kind === 'unknown');
-}
-
-/** A to C are reserved, and D is often the DVD drive. */
-const driveLetters = 'E: F: G: H: I: J: K: L: M: N: O: P: Q: R: S: T: U: V: W: X: Y: Z:'.split(' ');
-
-const noDriveLetter = { refused: 'All drive letters are in use.' } as const;
-
-interface NewDisk {
-  readonly name: string;
-  readonly size: number;
-  /** A drive letter, or the path of a Cluster Shared Volume. */
-  readonly path: string;
-}
-
-/** Declares a disk with one volume; in a design without storage, also a storage. */
-function declareDisk(design: Design, storage: Storage | undefined, { name, size, path }: NewDisk): readonly Edit[] {
-  const storageName = storage?.name ?? unusedName(design, 'SAN');
-  const others = design.cluster.disks.all.filter(({ values }) => storage && values.storage?.key === storage.key);
-  const luns = others.flatMap(({ values }) => values.lun ?? []);
-  const attributes = {
-    storage: writeName(storageName),
-    lun: luns.length > 0 ? `${Math.max(...luns) + 1}` : undefined,
-    size: writeSize(size),
-    resiliency: writtenValue(others.at(-1), 'resiliency'),
-    shared_volume: driveLetters.includes(path) ? undefined : 'true',
-  };
-  // Without a replica like that of the other disks, the nodes of the other site could not use it.
-  const replica = others.findLast((disk) => disk.replica)?.replica;
-  const modes = { mode: writtenValue(replica, 'mode'), failover_mode: writtenValue(replica, 'failover_mode') };
-  const blocks = [
-    { keyword: 'volume', label: path },
-    ...(replica ? [{ keyword: 'replica', label: replica.name, attributes: modes }] : []),
-  ];
-  const newStorage: NewTopBlock = { keyword: 'storage', label: storageName, attributes: { kind: 'fibre_channel' } };
-  return [
-    ...(storage ? [] : addBlock(design, newStorage)),
-    ...addBlock(design, { keyword: 'disk', label: name, attributes, blocks }),
-  ];
-}
-
-/** Adds a Cluster Shared Volume or, if the design only uses drive letters, a disk in Available Storage. `size` is in bytes. */
-export function addDisk(design: Design, size: number, storage = usualStorage(design.cluster)): DesignEdit {
-  const { cluster } = design;
-  const shared = cluster.disks.all.filter(({ values }) => values.shared_volume);
-  const lettered = cluster.disks.all.filter(({ values, volumes }) => !values.shared_volume && volumes.length > 0);
-  const isShared = cluster.profile.sharedVolumes && (shared.length > 0 || lettered.length === 0);
-  const folders = Array.from({ length: cluster.volumes.length + 1 }, (_, at) => `C:\\ClusterStorage\\Volume${at + 1}`);
-  const path = unusedPath(cluster, isShared ? folders : driveLetters);
-  if (path === undefined) return noDriveLetter;
-  const numbered = (isShared ? shared : lettered).findLast(({ name }) => /\d$/.test(name));
-  const name = unusedName(design, numbered?.name ?? (isShared ? 'CSV1' : 'Disk1'));
-  const edits = declareDisk(design, storage, { name, size, path });
-  return { summary: `Added disk ${name} as ${path}.`, subject: { kind: 'disk', name }, edits };
-}
-
-/** Returns the path of the Cluster Shared Volume with the fewest virtual machines, among those that all nodes reach. */
-function emptiestSharedVolume(cluster: Cluster): string | undefined {
-  const users = new Map<Disk, number>();
-  for (const machine of cluster.virtualMachines.all) {
-    for (const disk of disksOfMachine(cluster, machine)) users.set(disk, (users.get(disk) ?? 0) + 1);
-  }
-  const shared = cluster.disks.all
-    .filter(({ values, volumes }) => values.shared_volume && values.clustered && volumes[0]?.path)
-    .filter((disk) => nodesWithPath(cluster, disk).length === cluster.nodes.all.length);
-  return lowest(shared, (disk) => users.get(disk) ?? 0)?.volumes[0]?.path?.text;
-}
-
-function shareOf(cluster: Cluster, machine: VirtualMachine | undefined): string | undefined {
-  const found = resolvePath(cluster, machine?.vhds[0]?.path.text ?? '');
-  return found.kind === 'share' ? `\\\\${found.server}\\${found.share}` : undefined;
-}
-
-/**
- * Adds a clustered virtual machine; by default on the node with the most free memory. Its file is on a Cluster Shared
- * Volume, on the share of the other machines, or else on a new disk. `memory` is in bytes.
- */
-export function addVirtualMachine(
+function templateFor(
   design: Design,
-  memory: number,
-  owner = nodesByFreeMemory(design.cluster)[0]?.node,
-): DesignEdit {
+  { kind, parent, near = '' }: NewElementPlace,
+  unused: UnusedValues,
+): Template | Refusal {
   const { cluster } = design;
-  const lastGroup = cluster.groups.all.at(-1);
-  // Only a machine in the same file has the same `defaults`.
-  const model = cluster.groups.all
-    .flatMap(machinesOf)
-    .findLast((one) => one.declaration.file === lastGroup?.declaration.file);
-  const name = unusedName(design, model && /^VM[-_ ]?\d+$/i.test(model.name) ? model.name : 'VM-01');
-  const existing = emptiestSharedVolume(cluster) ?? shareOf(cluster, model);
-  const path = existing ?? unusedPath(cluster, driveLetters);
-  if (path === undefined) return noDriveLetter;
-  const disk = { name: unusedName(design, `${name} Disk`), size: 100 * sizeUnits.GB, path };
-  const isInherited = (attribute: string): boolean =>
-    model !== undefined && writtenValue(model, attribute) === undefined;
-  const format = cluster.version.startsWith('2008') ? 'vhd' : 'vhdx';
-  const machine: NewBlock = {
-    keyword: 'virtual_machine',
-    label: name,
-    attributes: {
-      memory: isInherited('memory') && model?.values.memory === memory ? undefined : writeSize(memory),
-      processors: isInherited('processors') || owner?.values.processors === 1 ? undefined : '2',
-      generation: writtenValue(model, 'generation'),
-      virtual_switches: writtenValue(model, 'virtual_switches'),
-    },
-    blocks: [{ keyword: 'vhd', label: `${path}\\${name}\\os.${format}`, attributes: { size: '60GB' } }],
-  };
-  const group: NewTopBlock = {
-    keyword: 'group',
-    label: name,
-    attributes: { owner: owner && writeName(owner.name) },
-    blocks: [machine],
-  };
-  return {
-    summary: `Added virtual machine ${name}${owner ? ` on ${owner.name}` : ''}.`,
-    subject: { kind: 'group', name },
-    edits: [
-      ...(existing === undefined ? declareDisk(design, usualStorage(cluster), disk) : []),
-      ...addBlock(design, group),
-    ],
-  };
+  const [noun, template] = kinds[kind];
+  if (!cluster.settings) return { refused: 'This file has no cluster block. Start with New Design.' };
+  const fits =
+    mayContain(parent?.block.keyword.text, kind) || (!parent && (kind === 'quorum' || roleKinds.includes(kind)));
+  if (!fits) return { refused: `A new ${noun} cannot be added here.` };
+  return template({
+    design,
+    cluster,
+    parent,
+    near: (one) => (near.startsWith(`${one}:`) ? near.slice(one.length + 1) : undefined),
+    offered: new UnusedValues(cluster),
+    unused,
+  });
 }
 
-/** Returns the attributes of a new IP address: an unused one in the first network that clients use. */
-function unusedAddress({ networks, resources }: Cluster): Readonly<Record<string, string | undefined>> {
-  const network = networks.all.find(({ values }) => values.role === 'cluster_and_client' || values.role === 'client');
-  const subnet = network?.values.subnet ?? '';
-  const taken = new Set(resources.all.map((one) => (one.kind === 'ip_address' ? one.values.address : undefined)));
-  const prefix = subnet.slice(0, subnet.lastIndexOf('.') + 1);
-  // The lowest addresses usually belong to routers and nodes.
-  const address = Array.from({ length: 200 }, (_, index) => `${prefix}${index + 50}`).find(
-    (one) => !taken.has(one) && isInSubnet(one, subnet) === true,
+function pluralOf(noun: string): string {
+  return /(?:s|ch)$/.test(noun) ? `${noun}es` : `${noun}s`;
+}
+
+/** Returns a name and values that cause no error, or what has to be added first. */
+export function usualElement(design: Design, place: NewElementPlace): UsualElement | Refusal {
+  const template = templateFor(design, place, new UnusedValues(design.cluster));
+  if ('refused' in template) return template;
+  const { name, nameChoices, fields, maxCount = 1 } = template;
+  const [noun] = kinds[place.kind];
+  return { noun, plural: pluralOf(noun), name, fields, maxCount, ...(nameChoices && { nameChoices }) };
+}
+
+/** Returns `RDS-01`, `RDS-02` and so on, without names that are taken. Several names that cannot be continued get numbers. */
+export function newNames(
+  { cluster }: Design,
+  name: string,
+  count: number,
+  unused = new UnusedValues(cluster),
+): readonly string[] {
+  const isNumbered = count === 1 || successorOf(name).length === name.length || /\d$/.test(name);
+  const names = [isNumbered ? name : unused.name(`${name}-01`)];
+  if (isNumbered) unused.reserveName(name);
+  while (names.length < count) names.push(unused.name(names.at(-1) ?? name));
+  return names;
+}
+
+/** Returns the namespaces in which a new name must be free. A scenario can name roles, nodes and disks without their kind. */
+function namespacesFor(kind: AddableKind): readonly Namespace[] {
+  const own = namespaces.find((one) => one === kind);
+  if (kind === 'adapter' || kind === 'replica' || blockSchema(kind)?.label.includes('path') === true) return [];
+  return own === undefined || subjectKinds.some((one) => one === own) ? subjectKinds : [own];
+}
+
+function nameProblem(
+  { cluster }: Design,
+  { kind, parent }: NewElementPlace,
+  template: Template,
+  name: string,
+): string | undefined {
+  const key = name.toLowerCase();
+  if (template.name === undefined) return undefined;
+  if (name === '' || /[\r\n]/.test(name)) return 'Enter a name of one line.';
+  if (template.nameChoices?.some((one) => one.toLowerCase() === key) === false) {
+    return `Select ${formatList(template.nameChoices, 'or')}.`;
+  }
+  const isSibling = parent?.block.items.some(
+    (item) => item.kind === 'block' && item.keyword.text === kind && item.label?.text.toLowerCase() === key,
   );
-  return address === undefined ? { network: network && writeName(network.name) } : { address: writeString(address) };
+  // A resource often has the name of its role.
+  const isOwnRole = (namespace: Namespace): boolean =>
+    namespace === 'group' && parent?.block.label?.text.toLowerCase() === key;
+  const isTaken = namespacesFor(kind).some((one) => !isOwnRole(one) && firstNamed(cluster, one, key));
+  return isSibling === true || isTaken ? `${name} already exists. Use another name.` : undefined;
 }
 
-function needs(...names: readonly string[]): string {
-  return names.map(writeString).join(' and ');
+/** Returns the id of a new element; undefined if it is only a part of its parent. */
+function idOf({ kind, parent }: NewElementPlace, name: string): string | undefined {
+  if (kind === 'quorum') return parent?.block.keyword.text === 'guest_cluster' ? undefined : `witness:${name}`;
+  if (kind === 'virtual_machine') return `resource:${name}`;
+  if (parent) return kind === 'group' ? `group:${name}` : undefined;
+  return `${roleKinds.includes(kind) ? 'group' : kind}:${name}`;
 }
 
-function fileServerResources(design: Design, name: string, disk: string): readonly NewBlock[] {
-  const address = unusedName(design, `${name} IP Address`);
-  const server = unusedName(design, `${name} File Server`);
-  return [
-    { keyword: 'ip_address', label: address, attributes: unusedAddress(design.cluster) },
-    { keyword: 'network_name', label: name, attributes: { depends_on: needs(address) } },
-    { keyword: 'file_server', label: server, attributes: { depends_on: needs(name, disk) } },
+export interface NewElements {
+  /** Of the first element. The default is the usual name. */
+  readonly name?: string | undefined;
+  readonly count?: number | undefined;
+  /** By field, or by any other attribute of the block. A field that is not listed gets its usual value. */
+  readonly values?: WrittenValues | undefined;
+}
+
+/** Returns the edits that add elements, with the ids of those that have one. */
+export function addElements(design: Design, place: NewElementPlace, wanted: NewElements = {}): DesignEdit {
+  const unused = new UnusedValues(design.cluster);
+  const template = templateFor(design, place, unused);
+  if ('refused' in template) return template;
+  const { fields, maxCount = 1 } = template;
+  const [noun] = kinds[place.kind];
+  const { count = 1 } = wanted;
+  const name = (wanted.name ?? template.name ?? '').trim();
+  const values = { ...Object.fromEntries(fields.map((one) => [one.name, one.value])), ...wanted.values };
+  if (!Number.isInteger(count) || count < 1 || count > maxCount) {
+    return { refused: `Enter how many to add: at least one, and at most ${maxCount}.` };
+  }
+  const unreadable = Object.values(values).find((value) => value !== undefined && !parseValue(value));
+  if (unreadable !== undefined) return { refused: `${unreadable} cannot be read as a value.` };
+  const missing = fields.find((one) => one.schema.required && !one.automatic && (values[one.name] ?? '[]') === '[]');
+  if (missing) return { refused: `Enter a value for ${missing.label ?? missing.name}.` };
+  const names = newNames(design, name, count, unused);
+  const problem = nameProblem(design, place, template, name === '' ? name : (names[0] ?? name));
+  if (problem !== undefined) return { refused: problem };
+  const texts: NewText[] = [];
+  for (const [index, one] of names.entries()) {
+    const text = template.write(one, values, index === 0);
+    if ('refused' in text) return text;
+    texts.push({ name: one, ...text });
+  }
+  const inner = texts.flatMap((text) => text.inner ?? []);
+  const parent = place.parent ?? design.cluster.settings;
+  const edits = [
+    ...texts.flatMap((text) => text.edits ?? []),
+    ...(parent && inner.length > 0 ? [addInnerBlocks(design, parent, inner)] : []),
+    ...addBlocks(
+      design,
+      texts.flatMap((text) => text.blocks ?? []),
+    ),
   ];
-}
-
-/** The resources have the names that SQL Server Setup gives them. A cluster has one default instance; others are named like their role. */
-function sqlServerResources(design: Design, name: string, disk: string): readonly NewBlock[] {
-  const instance = design.cluster.resources.get('sql server') ? ` (${name})` : '';
-  const address = unusedName(design, `SQL IP Address 1 (${name})`);
-  const networkName = unusedName(design, `SQL Network Name (${name})`);
-  const server = unusedName(design, `SQL Server${instance}`);
-  const agent = unusedName(design, `SQL Server Agent${instance}`);
-  return [
-    { keyword: 'ip_address', label: address, attributes: unusedAddress(design.cluster) },
-    {
-      keyword: 'network_name',
-      label: networkName,
-      attributes: { computer_name: writeString(name), depends_on: needs(address) },
-    },
-    { keyword: 'resource', label: server, attributes: { type: '"SQL Server"', depends_on: needs(networkName, disk) } },
-    { keyword: 'resource', label: agent, attributes: { type: '"SQL Server Agent"', depends_on: needs(server) } },
-  ];
-}
-
-const roles = {
-  fileServer: { noun: 'file server', firstName: 'FS01', resources: fileServerResources },
-  sqlServer: { noun: 'SQL Server', firstName: 'SQL01', resources: sqlServerResources },
-} as const;
-
-/** Adds a role with a disk, an IP address and a network name of its own, on the node with the fewest roles. */
-export function addRole(design: Design, role: keyof typeof roles): DesignEdit {
-  const { cluster } = design;
-  const path = unusedPath(cluster, driveLetters);
-  if (path === undefined) return noDriveLetter;
-  const name = unusedName(design, roles[role].firstName);
-  const disk = unusedName(design, `${name} Data`);
-  const storage = usualStorage(cluster);
-  const owner = lowest(
-    cluster.nodes.all.filter((node) => node.values.state === 'up' && reaches(node, storage)),
-    ({ key }) => cluster.groups.all.filter(({ values }) => values.owner?.key === key).length,
-  );
-  const group: NewTopBlock = {
-    keyword: 'group',
-    label: name,
-    attributes: { owner: owner && writeName(owner.name) },
-    blocks: [{ keyword: 'physical_disk', label: disk }, ...roles[role].resources(design, name, disk)],
-  };
+  const [first, last] = [texts[0]?.name ?? name, texts.at(-1)?.name ?? name];
   return {
-    summary: `Added ${roles[role].noun} ${name} with disk ${path}${owner ? ` on ${owner.name}` : ''}.`,
-    subject: { kind: 'group', name },
-    edits: [
-      ...declareDisk(design, storage, { name: disk, size: 500 * sizeUnits.GB, path }),
-      ...addBlock(design, group),
-    ],
+    summary:
+      count === 1
+        ? `Added ${noun} ${first}.`
+        : `Added ${formatCount(count, noun, pluralOf(noun))}, ${first} to ${last}.`,
+    edits: inLineBreaksOf(design, edits),
+    added: texts.flatMap((text) => idOf(place, text.name ?? name) ?? []),
+  };
+}
+
+/** Adds a copy of the largest node in the site or rack with the fewest nodes, whatever the limits are. */
+export function addNode(design: Design): DesignEdit {
+  const name = new UnusedValues(design.cluster).name(usualNodeName(design.cluster));
+  const { edits = [], blocks = [] } = writeNode(design, name, {});
+  return {
+    summary: `Added node ${name}.`,
+    subject: { kind: 'node', name },
+    edits: inLineBreaksOf(design, [...edits, ...addBlocks(design, blocks)]),
   };
 }

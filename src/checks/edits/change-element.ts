@@ -21,6 +21,8 @@ export type DesignEdit =
       readonly edits: readonly Edit[];
       /** The element that was added. */
       readonly subject?: { readonly kind: 'node' | 'group' | 'disk'; readonly name: string };
+      /** Ids of the new elements, such as `node:HV-03`. */
+      readonly added?: readonly string[];
       /** The edit may leave a node with too little memory, because the user is trying out a size. */
       readonly mayOvercommit?: true;
     }

@@ -1,16 +1,23 @@
-/** Deletes an element from a design, together with the references that mean nothing without it. */
+/** Deletes elements from a design, together with the references that mean nothing without them. */
 
 import type { Edit, Place } from '../../language/declaration';
 import { endOfLine } from '../../language/span';
 import { writeName } from '../../language/tokens';
 import type { Attribute, Block, Item } from '../../language/tree';
+import { blocksIn } from '../../model/bind/element';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
-import { disksOfMachine, groupOfDisk, nodesThatCanTake } from '../../model/owners';
+import { isAvailabilityGroup, type Resource, type Scenario } from '../../model/elements';
+import { networkOfAddress } from '../../model/networks';
+import { nodesThatCanTake } from '../../model/owners';
+import { resolvePath } from '../../model/paths';
+import { computerKeysIn } from '../../model/shares';
+import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome } from '../../util/text';
 import { groupMbAtStart } from '../queries/load';
 import { nameIndexOf, referencesOf, resolveReference } from '../queries/names';
 import { nodesByFreeMemory, type DesignEdit } from './change-element';
+import { resourcesAndMachines, writtenPathsOf } from './machine-folder';
 import {
   declarationBefore,
   isBlank,
@@ -21,10 +28,7 @@ import {
   type BlockAt,
 } from './text';
 
-/** A top-level element with a name. */
-export type DeletableElement = BlockAt & { readonly name: string; readonly key: string; readonly kind: string };
-
-/** An attribute or statement that names the deleted element, with the blocks around it, outermost first. */
+/** An attribute, statement or label that names a deleted element, with the blocks around it, outermost first. */
 interface Mention {
   readonly declaration: Place['declaration'];
   readonly blocks: readonly Block[];
@@ -32,26 +36,41 @@ interface Mention {
   readonly places: Place[];
 }
 
-/** Attributes that only state a preference, so that the design means nearly the same without them. */
-const preferences: ReadonlySet<string> = new Set([
+/** Attributes that only state a preference or a location, so that the element works without them. */
+const dispensable: ReadonlySet<string> = new Set([
   'owner',
   'preferred_owners',
+  'preferred_site',
   'starts_after',
   'lower_quorum_priority_node',
+  'site',
+  'rack',
+  'witness_site',
+  'guid_on',
 ]);
 
-function contains({ block, declaration }: BlockAt, place: Place): boolean {
-  return place.declaration === declaration && place.span.start >= block.span.start && place.span.end <= block.span.end;
+/** Returns a function that tells whether text is inside one of the blocks. */
+function insideOf(blocks: readonly BlockAt[]): (place: Place) => boolean {
+  const byDeclaration = groupBy(blocks, ({ declaration }) => declaration);
+  return ({ declaration, span }) =>
+    byDeclaration.get(declaration)?.some(({ block }) => span.start >= block.span.start && span.end <= block.span.end) ??
+    false;
 }
 
-/** Finds the references to the element, and to the elements inside it, from the rest of the design. */
-function mentionsOf(design: Design, element: BlockAt): readonly Mention[] {
+function placeOf({ block, declaration }: BlockAt): Place {
+  return { declaration, span: block.span };
+}
+
+/** Finds the references to the deleted elements, and to those inside them, from the rest of the design. */
+function mentionsOf(design: Design, isDeleted: (place: Place) => boolean): readonly Mention[] {
   const names = nameIndexOf(design);
   const mentions = new Map<Item, Mention>();
   for (const reference of referencesOf(design)) {
     const { place } = reference.ref;
     const declared = resolveReference(names, reference);
-    if (!declared || !contains(element, declared.place) || contains(element, place)) continue;
+    // Nodes share the names of their adapters, and the name leads to that of the first node.
+    if (!declared || !isDeleted(declared.place) || isDeleted(place) || isKeptAdapter(design, declared, isDeleted))
+      continue;
     const isAround = ({ span }: Item): boolean => span.start <= place.span.start && place.span.end <= span.end;
     const blocks: Block[] = [];
     let item: Item | undefined = place.declaration.blocks.find(isAround);
@@ -64,8 +83,19 @@ function mentionsOf(design: Design, element: BlockAt): readonly Mention[] {
   return [...mentions.values()];
 }
 
-/** Removes a top-level block, and the blank line after it if there is also one before it. Comments around it stay. */
-function removeTopBlock({ documents }: Design, { block, declaration }: BlockAt): Edit {
+function isKeptAdapter(
+  { cluster }: Design,
+  { kind, key }: { readonly kind: string; readonly key: string },
+  isDeleted: (place: Place) => boolean,
+): boolean {
+  return (
+    kind === 'adapter' &&
+    cluster.nodes.all.some(({ adapters }) => adapters.some((one) => one.key === key && !isDeleted(placeOf(one))))
+  );
+}
+
+/** Removes a block, and the blank line after it if there is also one before it. Comments around it stay. */
+function removeBlock({ documents }: Design, { block, declaration }: BlockAt): Edit {
   const { text } = declaration;
   const edit = removeStatement(declaration, block.span);
   const { start, end } = edit.place.span;
@@ -74,21 +104,34 @@ function removeTopBlock({ documents }: Design, { block, declaration }: BlockAt):
   return isBetweenBlankLines ? removal(declaration, { start, end: startOfNextLine(text, end) }) : edit;
 }
 
-/** Returns the roles whose files are on a disk. */
-function usersOfDisk(cluster: Cluster, key: string): readonly string[] {
-  const disk = cluster.disks.get(key);
-  const group = disk && groupOfDisk(cluster, disk);
-  if (!disk || group) return group ? [group.name] : [];
-  return cluster.virtualMachines.all
-    .filter((one) => disksOfMachine(cluster, one).includes(disk))
+/** Returns those who need a deleted element without naming it: by a path, or by an address in its subnet. */
+function unnamedUsers(cluster: Cluster, isDeleted: (place: Place) => boolean): readonly string[] {
+  const isGone = (element: BlockAt | undefined): boolean => element !== undefined && isDeleted(placeOf(element));
+  const { servers, virtualMachines, resources, volumes, quorum } = cluster;
+  const losesVolumes = volumes.some(isGone);
+  const isLost = (path: string): boolean => {
+    const found = losesVolumes ? resolvePath(cluster, path) : undefined;
+    if (found?.kind === 'volume') return isGone(found.volume);
+    const computers = path.startsWith('\\\\') ? computerKeysIn(path) : [];
+    return computers.some((key) => [servers.get(key), virtualMachines.get(key), resources.get(key)].some(isGone));
+  };
+  const needsOne = (one: Resource): boolean =>
+    writtenPathsOf(one).some(({ text }) => isLost(text)) || isGone(networkOfAddress(cluster, one));
+  const users = resourcesAndMachines(cluster)
+    .filter((one) => needsOne(one) && !isGone(one))
     .map(({ name }) => name);
+  return !isGone(quorum) && isLost(quorum?.values.witness?.text ?? '') ? [...users, 'the witness'] : users;
 }
 
-/** Returns new owners for the groups of a node, by their blocks. The largest go first, to the nodes with the most free memory. */
-function newOwners(cluster: Cluster, nodeKey: string): ReadonlyMap<Block, string> {
-  const others = nodesByFreeMemory(cluster).filter(({ node }) => node.key !== nodeKey);
-  const groups = cluster.groups.all.filter(({ values }) => values.owner?.key === nodeKey);
+/** Returns new owners for the roles of deleted nodes, by their blocks. The largest go first, to the nodes with the most free memory. */
+function newOwners(cluster: Cluster, isDeleted: (place: Place) => boolean): ReadonlyMap<Block, string> {
   const owners = new Map<Block, string>();
+  const gone = new Set(cluster.nodes.all.filter((node) => isDeleted(placeOf(node))).map(({ key }) => key));
+  if (gone.size === 0) return owners;
+  const others = nodesByFreeMemory(cluster).filter(({ node }) => !gone.has(node.key));
+  const groups = cluster.groups.all.filter(
+    (group) => gone.has(group.values.owner?.key ?? '') && !isDeleted(placeOf(group)),
+  );
   for (const group of groups.toSorted((one, other) => groupMbAtStart(other) - groupMbAtStart(one))) {
     const able = nodesThatCanTake(cluster, group);
     const best = others.sort((one, other) => other.freeMb - one.freeMb).find(({ node }) => able.includes(node));
@@ -99,56 +142,142 @@ function newOwners(cluster: Cluster, nodeKey: string): ReadonlyMap<Block, string
   return owners;
 }
 
-/** Takes the element out of an attribute; undefined if the attribute cannot do without it. */
-function withoutMention({ declaration, places }: Mention, { name, value, span }: Attribute): Edit | undefined {
+function keptItems({ places }: Mention, { value }: Attribute) {
   const items = value?.kind === 'list' ? value.items : [];
-  const kept = items.filter((item) => !places.some((place) => place.span.start === item.span.start));
-  if (value?.kind !== 'list' || kept.length === 0) {
-    return preferences.has(name.text) ? removeStatement(declaration, span) : undefined;
-  }
-  const [only, ...more] = items.filter((item) => !kept.includes(item));
-  const rewritten = `[${kept.map((item) => declaration.text.slice(item.span.start, item.span.end)).join(', ')}]`;
-  const removed = only && more.length === 0 ? removeFromList(declaration, value, only) : undefined;
-  return removed ?? { place: { declaration, span: value.span }, newText: rewritten };
+  return items.filter((item) => !places.some((place) => place.span.start === item.span.start));
 }
 
-function labelOf(block: Block | undefined): string {
-  return block?.label?.text ?? `the ${block?.keyword.text ?? 'design'}`;
+/** Takes the deleted elements out of an attribute; undefined if the attribute cannot do without them. */
+function withoutMention(mention: Mention, attribute: Attribute): readonly Edit[] | undefined {
+  const { declaration } = mention;
+  const { name, value, span } = attribute;
+  const kept = keptItems(mention, attribute);
+  const last = kept.at(-1);
+  if (value?.kind !== 'list' || !last)
+    return dispensable.has(name.text) ? [removeStatement(declaration, span)] : undefined;
+  // Each item goes with the comma after it or, at the end of the list, with the one before it.
+  return value.items.flatMap((item) => {
+    if (kept.includes(item)) return [];
+    const before = /,\s*$/.exec(declaration.text.slice(value.span.start, item.span.start))?.[0];
+    if (item.span.start > last.span.start && before !== undefined) {
+      return removal(declaration, { start: item.span.start - before.length, end: item.span.end });
+    }
+    return removeFromList(declaration, value, item) ?? removal(declaration, item.span);
+  });
+}
+
+/** Returns the block that makes no sense without the elements that it mentions, if there is one. */
+function dependentBlock(mention: Mention): Block | undefined {
+  const { item, blocks } = mention;
+  const parent = blocks.at(-1);
+  if (item.kind === 'at') return blocks[0];
+  if (item.kind === 'block') {
+    const isSpareReplica = parent?.keyword.text === 'availability_group' && blocksIn(parent, 'replica').length > 1;
+    return isSpareReplica ? item : undefined;
+  }
+  if (item.kind !== 'attribute') return undefined;
+  if (item.name.text === 'witness') return parent;
+  return item.name.text === 'groups' && keptItems(mention, item).length < 2 ? parent : undefined;
+}
+
+/** Returns the scenarios that force a failover to a deleted replica. */
+function scenariosWithReplica(
+  { scenarios, disks, resources }: Cluster,
+  isDeleted: (place: Place) => boolean,
+): readonly BlockAt[] {
+  const usesOne = (statement: Scenario['statements'][number]): boolean => {
+    const given = statement.kind === 'at' ? (statement.action?.arguments ?? []) : [];
+    const [owner, target] = ['NAME', 'REPLICA'].map((name) =>
+      given.find(({ slot }) => slot === name)?.words[0]?.text.toLowerCase(),
+    );
+    const resource = resources.get(owner);
+    const replica =
+      resource && isAvailabilityGroup(resource)
+        ? resource.replicas.find(({ key }) => key === target)
+        : disks.get(owner)?.replica;
+    return replica !== undefined && isDeleted(placeOf(replica));
+  };
+  return scenarios.all.filter((scenario) => scenario.statements.some(usesOne) && !isDeleted(placeOf(scenario)));
+}
+
+function nameOf({ keyword, label }: Block): string {
+  if (keyword.text === 'quorum') return 'the witness';
+  if (!label) return `the ${keyword.text}`;
+  if (keyword.text === 'scenario') return `the scenario “${label.text}”`;
+  return keyword.text === 'replica' ? `the replica on ${label.text}` : label.text;
+}
+
+/** Names the block with a mention: a resource or adapter, or else the top-level block. */
+function userOf({ blocks, item }: Mention): string {
+  const [top = item] = blocks;
+  const parent = blocks.at(-1);
+  if (top.kind !== 'block') return 'the design';
+  if (top.keyword.text === 'cluster' && item.kind === 'attribute')
+    return `the cluster (${item.name.text.replaceAll('_', ' ')})`;
+  if (parent?.keyword.text !== 'adapter') return nameOf(item.kind === 'attribute' && parent?.label ? parent : top);
+  return `adapter ${nameOf(parent)} of ${top.label?.text ?? 'every node'}`;
+}
+
+/** Removals of neighbors can share the white space between them. */
+function withoutOverlaps(edits: readonly Edit[]): readonly Edit[] {
+  return [...groupBy(edits, ({ place }) => place.declaration)].flatMap(([declaration, own]) => {
+    let done = 0;
+    return own
+      .sort((one, other) => one.place.span.start - other.place.span.start)
+      .map(({ place: { span }, newText }) => {
+        const start = Math.max(done, span.start);
+        done = Math.max(start, span.end);
+        return { place: { declaration, span: { start, end: done } }, newText };
+      });
+  });
 }
 
 /**
- * Deletes an element. Lists lose its name, the roles of a node get other owners, and scenarios lose their expectations
- * about it; a scenario that acts on it is deleted too. Refuses if another element needs it.
+ * Deletes top-level or nested blocks. Lists lose their names, the roles of a node get other owners, and scenarios lose their
+ * expectations about them. A scenario that acts on them is deleted too, as is an affinity rule that is left with one role.
+ * Refuses if another element needs one of them.
  */
-export function deleteElement(design: Design, element: DeletableElement): DesignEdit {
+export function deleteElements(design: Design, elements: readonly BlockAt[]): DesignEdit {
   const { cluster } = design;
-  const mentions = mentionsOf(design, element);
-  const owners = element.kind === 'node' ? newOwners(cluster, element.key) : undefined;
-  const scenarios = new Map(
-    mentions.flatMap(({ item, blocks: [block], declaration }) =>
-      item.kind === 'at' && block ? [[block, declaration]] : [],
-    ),
-  );
-  const users = element.kind === 'disk' ? [...usersOfDisk(cluster, element.key)] : [];
-  const edits = [element, ...[...scenarios].map(([block, declaration]) => ({ block, declaration }))].map((one) =>
-    removeTopBlock(design, one),
-  );
+  const isChosen = insideOf(elements);
+  const mentions = mentionsOf(design, isChosen);
+  const dependents = [
+    ...mentions.flatMap((mention) => {
+      const block = dependentBlock(mention);
+      return block ? [{ block, declaration: mention.declaration }] : [];
+    }),
+    ...scenariosWithReplica(cluster, isChosen),
+  ];
+  const deleted = [...new Map([...elements, ...dependents].map((one) => [one.block, one])).values()];
+  const isDeleted = insideOf(deleted);
+  const owners = newOwners(cluster, isDeleted);
+  const users = [...unnamedUsers(cluster, isDeleted)];
+  const edits = deleted.map((one) => removeBlock(design, one));
   for (const mention of mentions) {
     const { item, blocks, declaration, places } = mention;
-    const [top] = blocks;
-    if (top && scenarios.has(top)) continue;
-    const owner = item.kind === 'attribute' && item.name.text === 'owner' && top ? owners?.get(top) : undefined;
-    const edit =
-      owner !== undefined && places[0]
-        ? { place: places[0], newText: writeName(owner) }
+    const [[top], [place]] = [blocks, places];
+    if (!place || isDeleted(place)) continue;
+    const owner = item.kind === 'attribute' && item.name.text === 'owner' && top ? owners.get(top) : undefined;
+    const own =
+      owner !== undefined
+        ? [{ place, newText: writeName(owner) }]
         : item.kind === 'attribute'
           ? withoutMention(mention, item)
-          : item.kind === 'expect' && removeStatement(declaration, item.span);
-    if (edit) edits.push(edit);
-    else users.push(labelOf(top));
+          : item.kind === 'expect' && [removeStatement(declaration, item.span)];
+    if (own) edits.push(...own);
+    else users.push(userOf(mention));
   }
-  if (users.length > 0)
-    return { refused: `${element.name} cannot be deleted: it is needed by ${formatSome([...new Set(users)])}.` };
-  const also = [...scenarios.keys()].map((block) => `the scenario “${labelOf(block)}”`);
-  return { summary: `Deleted ${formatList([element.name, ...also])}.`, edits };
+  const chosen = distinct(elements.map(({ block }) => nameOf(block)));
+  const cannot = `${formatSome(chosen).replace(/^the/, 'The')} cannot be deleted`;
+  if (cluster.nodes.all.length > 0 && cluster.nodes.all.every((node) => isDeleted(placeOf(node)))) {
+    return { refused: `${cannot}: a cluster needs at least one node.` };
+  }
+  if (users.length > 0) {
+    return {
+      refused: `${cannot}: ${chosen.length > 1 ? 'they are' : 'it is'} needed by ${formatSome(distinct(users))}.`,
+    };
+  }
+  const also = distinct(dependents.map(({ block }) => nameOf(block)));
+  const summary = `Deleted ${formatList([formatSome(chosen), ...(also.length > 0 ? [formatSome(also)] : [])])}.`;
+  return { summary, edits: withoutOverlaps(edits) };
 }

@@ -1,55 +1,104 @@
-/** Writes new top-level blocks in the style of their neighbors, and finds unused names for them. */
+/** Writes new blocks and copies of blocks in the style of their neighbors. */
 
-import type { Edit } from '../../language/declaration';
+import type { Declaration, Edit } from '../../language/declaration';
 import { endOfLine } from '../../language/span';
 import { isBareName, writeName, writeString } from '../../language/tokens';
 import type { Design } from '../../model/design';
+import { groupBy } from '../../util/arrays';
 import { endWithComments } from './groups';
-import { innerIndentation, insertion, isBlank, isOneLine, lineBreakOf, lineStartAt, type BlockAt } from './text';
+import {
+  attributeIn,
+  attributeText,
+  editedText,
+  indentationOf,
+  insertion,
+  insertStatements,
+  isBlank,
+  isOneLine,
+  lineBreakOf,
+  lineStartAt,
+  removal,
+  removeStatement,
+  type BlockAt,
+} from './text';
 
-/** A block that is not written yet. Values of attributes are inserted unchanged; undefined ones are left out. */
+/** Values by attribute, as they are written in a design: `12GB`, `[A, B]`. Undefined ones are left out. */
+export type WrittenValues = Readonly<Record<string, string | undefined>>;
+
+/** A block that is not written yet. */
 export interface NewBlock {
   readonly keyword: string;
-  readonly label: string;
-  readonly attributes?: Readonly<Record<string, string | undefined>>;
+  readonly label: string | undefined;
+  readonly attributes?: WrittenValues;
   readonly blocks?: readonly NewBlock[];
+  /** The lines of a scenario. */
+  readonly statements?: readonly string[];
+}
+
+/** Returns the value of an attribute as it is written in the block; undefined if a default applies. */
+export function writtenValue(at: BlockAt | undefined, name: string): string | undefined {
+  const value = at && attributeIn(at.block, name)?.value;
+  return value && at.declaration.text.slice(value.span.start, value.span.end);
+}
+
+/** Returns the block for a keyword in the `defaults` of the file that has the declaration. */
+export function defaultsBeside({ bound }: Design, { file }: Declaration, keyword: string): BlockAt | undefined {
+  return bound.find(({ declaration }) => declaration.file === file)?.defaults.blocks.get(keyword);
+}
+
+/** Returns the value of an attribute as it is written in the block or in `defaults`. */
+export function statedValue(design: Design, at: BlockAt | undefined, name: string): string | undefined {
+  return (
+    writtenValue(at, name) ?? (at && writtenValue(defaultsBeside(design, at.declaration, at.block.keyword.text), name))
+  );
 }
 
 interface Style {
   readonly quotesLabels: boolean;
   readonly isOneLine: boolean;
+  /** Of one level. */
   readonly indentation: string;
+  /** Values that `defaults` give are not repeated. */
+  readonly isInherited: (keyword: string, name: string, value: string) => boolean;
 }
 
-function styleOf(neighbor: BlockAt | undefined, block: NewBlock): Style {
-  const isShort = block.keyword !== 'group';
-  if (!neighbor) return { quotesLabels: false, isOneLine: isShort, indentation: '  ' };
-  const { label } = neighbor.block;
-  const isAlike = neighbor.block.keyword.text === block.keyword;
+function declarationsBeside({ documents }: Design, { file }: Declaration): readonly Declaration[] {
+  return documents.find((document) => document.file === file)?.declarations ?? [];
+}
+
+function styleOf(design: Design, neighbor: BlockAt, { keyword, blocks = [], statements = [] }: NewBlock): Style {
+  const { block, declaration } = neighbor;
+  const indented = /\{[^\n]*\n([ \t]+)\S/;
+  const example = [declaration, ...declarationsBeside(design, declaration)].find(({ text }) => indented.test(text));
+  const isAlike = block.keyword.text === keyword && block.items.length > 0;
   return {
     // Quotes that a name needs say nothing about the style.
-    quotesLabels: label?.quoted === true && isBareName(label.text),
-    isOneLine: isAlike ? isOneLine(neighbor.declaration.text, neighbor.block.span) : isShort,
-    indentation: innerIndentation(neighbor),
+    quotesLabels: block.label?.quoted === true && isBareName(block.label.text) && block.keyword.text !== 'cluster',
+    isOneLine: statements.length === 0 && (isAlike ? isOneLine(declaration.text, block.span) : blocks.length === 0),
+    indentation: indented.exec(example?.text ?? '')?.[1] ?? '  ',
+    isInherited: (kind, name, value) => writtenValue(defaultsBeside(design, declaration, kind), name) === value,
   };
 }
 
-/** Returns the lines of a block. Blocks that contain no other block always take one line. */
-function linesOf({ keyword, label, attributes = {}, blocks = [] }: NewBlock, style: Style, isTop = false): string[] {
-  const header = `${keyword} ${style.quotesLabels ? writeString(label) : writeName(label)}`;
-  const given = Object.entries(attributes).flatMap(([name, value]) => (value === undefined ? [] : [{ name, value }]));
-  const inner = blocks.flatMap((block) => linesOf(block, style));
+/** Returns the lines of a block. Inner blocks that contain no other block always take one line. */
+function linesOf(block: NewBlock, style: Style, isTop = false): string[] {
+  const { keyword, label, attributes = {}, blocks = [], statements = [] } = block;
+  const header = label === undefined ? keyword : `${keyword} ${(style.quotesLabels ? writeString : writeName)(label)}`;
+  const given = Object.entries(attributes).flatMap(([name, value]) =>
+    value === undefined || style.isInherited(keyword, name, value) ? [] : [{ name, value }],
+  );
+  const inner = [...blocks.flatMap((one) => linesOf(one, style)), ...statements];
+  if (given.length + inner.length === 0) return [label === undefined ? `${header} { }` : header];
   if (style.isOneLine || (blocks.length === 0 && !isTop)) {
-    const items = [...given.map(({ name, value }) => `${name} = ${value}`), ...inner];
-    return [items.length === 0 ? `${header} { }` : `${header} { ${items.join('  ')} }`];
+    return [`${header} { ${[...given.map(({ name, value }) => `${name} = ${value}`), ...inner].join('  ')} }`];
   }
   const width = Math.max(...given.map(({ name }) => name.length));
   const own = given.map(({ name, value }) => `${name.padEnd(width)} = ${value}`);
-  const gap = keyword === 'group' && own.length > 0 ? [''] : [];
+  const gap = keyword === 'group' && own.length > 0 && inner.length > 0 ? [''] : [];
   return [`${header} {`, ...[...own, ...gap, ...inner].map((line) => line && style.indentation + line), '}'];
 }
 
-/** Inserts lines after a top-level block and the comment at its end. `isApart`: with a blank line between them. */
+/** Inserts lines after a block and the comment at its end. `isApart`: with a blank line between them. */
 export function insertAfter(neighbor: BlockAt, lines: readonly string[], isApart: boolean): Edit {
   const { declaration } = neighbor;
   const { text } = declaration;
@@ -62,7 +111,7 @@ export function insertAfter(neighbor: BlockAt, lines: readonly string[], isApart
 }
 
 /** Whether a block has several lines and is followed by a blank line, a comment or the end of the file. */
-export function isSetApart({ block, declaration: { text } }: BlockAt): boolean {
+function isSetApart({ block, declaration: { text } }: BlockAt): boolean {
   if (isOneLine(text, block.span)) return false;
   return text.slice(lineStartAt(text, block.span.end)).split('\n').length > 2 || text.endsWith('}');
 }
@@ -70,15 +119,20 @@ export function isSetApart({ block, declaration: { text } }: BlockAt): boolean {
 /** The order in which designs usually declare their blocks. */
 const usualOrder = [
   'cluster',
-  'network',
+  'server',
   'site',
   'rack',
+  'network',
   'switch',
   'defaults',
   'node',
   'storage',
   'disk',
   'group',
+  'affinity_rule',
+  'guest_cluster',
+  'nlb_cluster',
+  'scenario',
 ] as const;
 
 /** A block that has a place in that order. */
@@ -86,39 +140,102 @@ export interface NewTopBlock extends NewBlock {
   readonly keyword: (typeof usualOrder)[number];
 }
 
-/** Returns the last top-level block with this keyword or, if there is none, of the kinds that usually come before it. */
-function neighborFor({ documents }: Design, keyword: NewTopBlock['keyword']): BlockAt | undefined {
-  const all = documents.flatMap(({ declarations }) =>
-    declarations.flatMap((declaration) => declaration.blocks.map((block) => ({ block, declaration }))),
-  );
-  for (const wanted of usualOrder.slice(0, usualOrder.indexOf(keyword) + 1).reverse()) {
-    const found = all.findLast(({ block }) => block.keyword.text === wanted);
+function lastBlock(declarations: readonly Declaration[], keyword: string): BlockAt | undefined {
+  const isWanted = (block: BlockAt['block']): boolean => block.keyword.text === keyword;
+  const declaration = declarations.findLast(({ blocks }) => blocks.some(isWanted));
+  const block = declaration?.blocks.findLast(isWanted);
+  return declaration && block && { block, declaration };
+}
+
+/**
+ * Returns the last top-level block with this keyword. The first of its kind goes into the file of the cluster, after the
+ * kinds that usually come before it.
+ */
+function neighborFor(design: Design, keyword: NewTopBlock['keyword']): BlockAt | undefined {
+  const alike = design.documents.flatMap(({ declarations }) => lastBlock(declarations, keyword) ?? []).at(-1);
+  const { settings } = design.cluster;
+  if (alike ?? !settings) return alike;
+  const declarations = declarationsBeside(design, settings.declaration);
+  for (const earlier of usualOrder.slice(0, usualOrder.indexOf(keyword)).reverse()) {
+    const found = lastBlock(declarations, earlier);
     if (found) return found;
   }
   return undefined;
 }
 
-/** Adds a block after the last of its kind. A design without any block gets no edit. */
-export function addBlock(design: Design, block: NewTopBlock): readonly Edit[] {
-  const neighbor = neighborFor(design, block.keyword);
-  if (!neighbor) return [];
-  const lines = linesOf(block, styleOf(neighbor, block), true);
-  return [insertAfter(neighbor, lines, lines.length > 1 || neighbor.block.keyword.text !== block.keyword)];
+/** Adds blocks after the last of their kinds. A design without a cluster block may get no edit. */
+export function addBlocks(design: Design, blocks: readonly NewTopBlock[]): readonly Edit[] {
+  const byKeyword = groupBy(blocks, ({ keyword }) => keyword);
+  return usualOrder.flatMap((keyword) => {
+    const alike = byKeyword.get(keyword);
+    const neighbor = alike && neighborFor(design, keyword);
+    if (!neighbor) return [];
+    const style = styleOf(design, neighbor, alike[0]);
+    const written = alike.map((block) => linesOf(block, style, true));
+    const isApart = written.some((lines) => lines.length > 1);
+    const lines = written.flatMap((one, index) => (isApart && index > 0 ? ['', ...one] : one));
+    return insertAfter(neighbor, lines, isApart || neighbor.block.keyword.text !== keyword);
+  });
 }
 
-/** Returns `HV-10` for `HV-09`, `HostC` for `HostB`, and `Files2` for `Files`. */
-function successorOf(name: string): string {
-  const digits = /\d{1,9}$/.exec(name)?.[0];
-  if (digits) return name.slice(0, -digits.length) + `${Number(digits) + 1}`.padStart(digits.length, '0');
-  if (!/(?:^|[^A-Z])[A-Y]$/.test(name)) return `${name}2`;
-  return name.slice(0, -1) + String.fromCharCode(name.charCodeAt(name.length - 1) + 1);
+/** Adds blocks to the end of another. */
+export function addInnerBlocks(design: Design, parent: BlockAt, blocks: readonly NewBlock[]): Edit {
+  const { block, declaration } = parent;
+  const isInOneLine = isOneLine(declaration.text, block.span);
+  const statements = blocks.map((one) =>
+    linesOf(one, { ...styleOf(design, parent, one), isOneLine: isInOneLine }).join('\n'),
+  );
+  return insertStatements(parent, statements, block.items.at(-1));
 }
 
-/** Returns the name or the first of its successors that no element has, so that a scenario can use it without a kind. */
-export function unusedName({ cluster }: Design, first: string): string {
-  const { nodes, groups, resources, virtualMachines, disks, storages, networks, workloads } = cluster;
-  const collections = [nodes, groups, resources, virtualMachines, disks, storages, networks, workloads];
-  let name = first;
-  while (collections.some((collection) => collection.get(name.toLowerCase()))) name = successorOf(name);
-  return name;
+/** Sets or, for undefined, removes attributes of a block. */
+export function withValues(at: BlockAt, values: WrittenValues): readonly Edit[] {
+  const { block, declaration } = at;
+  const isRemoved = (name: string): boolean => Object.hasOwn(values, name) && values[name] === undefined;
+  const last = block.items.findLast((item) => item.kind === 'attribute' && !isRemoved(item.name.text));
+  const missing: string[] = [];
+  const edits = Object.entries(values).flatMap(([name, newText]): readonly Edit[] => {
+    const own = attributeIn(block, name);
+    if (newText === undefined) return own ? [removeStatement(declaration, own.span)] : [];
+    if (own?.value) return [{ place: { declaration, span: own.value.span }, newText }];
+    missing.push(attributeText(at, name, newText, last));
+    return [];
+  });
+  return missing.length > 0 ? [...edits, insertStatements(at, missing, last)] : edits;
+}
+
+/** Replaces the label of a block, in quotes if it had them. */
+export function withLabel({ block, declaration }: BlockAt, text: string): Edit {
+  const { label, header } = block;
+  if (!label) return insertion(declaration, header.end, ` ${writeName(text)}`);
+  return { place: { declaration, span: label.span }, newText: (label.quoted ? writeString : writeName)(text) };
+}
+
+/**
+ * Adds a changed copy of a block, without its comments. It stays in the same file, because `defaults` only apply there, and
+ * follows the last of its kind, because the order of the nodes gives them their numbers.
+ */
+export function addCopy(design: Design, original: BlockAt, changes: readonly Edit[]): Edit {
+  const { block, declaration } = original;
+  const comments = declaration.comments.map(({ span }) => removeStatement(declaration, span));
+  const isChanged = ({ place: { span } }: Edit): boolean =>
+    changes.some(({ place }) => place.span.start < span.end && span.start < place.span.end);
+  // Only the comment itself goes where the white space before it is removed already.
+  const removals = comments.map((edit, at) =>
+    isChanged(edit) ? removal(declaration, declaration.comments[at]?.span ?? edit.place.span) : edit,
+  );
+  const copy =
+    indentationOf(declaration.text, block.span.start) + editedText(declaration, block.span, [...changes, ...removals]);
+  const lines = copy.split(/\r?\n/).map((line) => line.trimEnd());
+  const isTop = declaration.blocks.includes(block);
+  const neighbor = lastBlock(isTop ? declarationsBeside(design, declaration) : [], block.keyword.text) ?? original;
+  return insertAfter(neighbor, lines, isSetApart(neighbor));
+}
+
+/** Gives new text the line breaks of its file. A declaration at the end of a file can have none to go by. */
+export function inLineBreaksOf(design: Design, edits: readonly Edit[]): readonly Edit[] {
+  return edits.map(({ place, newText }) => {
+    const example = declarationsBeside(design, place.declaration).find(({ text }) => text.includes('\n'));
+    return { place, newText: newText.replaceAll(/\r?\n/g, example ? lineBreakOf(example) : '\n') };
+  });
 }

@@ -1,4 +1,4 @@
-/** The selected element of a design, which the side bar, the text and the diagram share. */
+/** The selected elements of a design, which the side bar, the text and the diagram share. */
 
 import * as vscode from 'vscode';
 
@@ -7,7 +7,9 @@ export type SelectionOrigin = 'tree' | 'diagram' | 'text' | 'command';
 
 export interface SelectedElement {
   readonly uri: vscode.Uri;
-  /** An id such as `node:HV-01`; undefined if the selection was cleared. */
+  /** Ids such as `node:HV-01`, of any kinds; empty if the selection was cleared. */
+  readonly elements: readonly string[];
+  /** The first of them, for places that show only one. */
   readonly element: string | undefined;
   readonly origin: SelectionOrigin;
 }
@@ -23,8 +25,9 @@ export class ElementSelection {
   }
 
   /** Selecting the same element again also notifies the listeners, because they may have scrolled away from it. */
-  select(uri: vscode.Uri, element: string | undefined, origin: SelectionOrigin): void {
-    this.#current = { uri, element, origin };
+  select(uri: vscode.Uri, selected: string | readonly string[] | undefined, origin: SelectionOrigin): void {
+    const elements = [selected ?? []].flat();
+    this.#current = { uri, elements, element: elements[0], origin };
     this.#changed.fire(this.#current);
   }
 

@@ -2,6 +2,9 @@
 
 import type { Location, Range } from 'vscode-languageserver';
 import { writeTerm } from '../../checks/edits/dependency';
+import { renameMachineFolder } from '../../checks/edits/machine-folder';
+import { withLabel } from '../../checks/edits/new-blocks';
+import type { BlockAt } from '../../checks/edits/text';
 import {
   resolveReference,
   nameIndexOf,
@@ -12,14 +15,16 @@ import {
 } from '../../checks/queries/names';
 import type { Place } from '../../language/declaration';
 import { expectedStates, subjectKinds } from '../../language/schema/actions';
+import { blockSchema } from '../../language/schema/schema';
 import type { Position } from '../../language/span';
 import { writeString } from '../../language/tokens';
 import type { Design } from '../../model/design';
+import type { VirtualMachine } from '../../model/elements';
 import { configurationName } from '../../model/implied/plan';
 import { unique } from '../../util/arrays';
 import { capitalised, withArticle } from '../../util/text';
 import { fileNameOf } from '../workspace/includes';
-import type { PlacedEdit } from './edits';
+import { placedEdits, type PlacedEdit } from './edits';
 import { describeKind } from './hover';
 import {
   locationOfPlace,
@@ -125,13 +130,16 @@ function ambiguityError(design: Design, element: ElementUses, name: string): str
   return `${name} in ${describePlace(design, at)} would then refer to another element. Write its kind before the name, or use another name.`;
 }
 
+function spellingError(name: string): string | undefined {
+  if (name.trim() === '') return 'A name cannot be empty.';
+  if (name !== name.trim()) return 'A name cannot begin or end with a space.';
+  return /[\r\n]/.test(name) ? 'A name cannot contain a line break.' : undefined;
+}
+
 function refusal(design: Design, element: ElementUses, name: string): string | undefined {
   if (element.declared.isImplied)
     return `${element.declared.name} is not declared: it gets its name from a virtual machine. Rename the virtual machine.`;
-  if (name.trim() === '') return 'A name cannot be empty.';
-  if (name !== name.trim()) return 'A name cannot begin or end with a space.';
-  if (/[\r\n]/.test(name)) return 'A name cannot contain a line break.';
-  return collisionError(design, element, name) ?? ambiguityError(design, element, name);
+  return spellingError(name) ?? collisionError(design, element, name) ?? ambiguityError(design, element, name);
 }
 
 /** Renames references to the implied configuration resource of a virtual machine, which is named after the machine. */
@@ -181,4 +189,42 @@ export function renameInAll(subjects: readonly NamedSubject[], position: Positio
   if (refused) return refused;
   const edits = all.flatMap((one) => ('edits' in one ? one.edits : []));
   return { edits: unique(edits, ({ uri, range }) => [uri, range]) };
+}
+
+/** Returns the virtual machine that a block declares, or that is in its role and has the same name. */
+function machineOf({ cluster }: Design, { block }: BlockAt): VirtualMachine | undefined {
+  const machine = cluster.virtualMachines.get(block.label?.text.toLowerCase());
+  return machine?.block === block || cluster.groups.get(machine?.group)?.block === block ? machine : undefined;
+}
+
+/** Returns the folder that can be renamed along with a virtual machine; undefined if it has none with its name. */
+export function renamableFolder(design: Design, at: BlockAt, name: string): string | undefined {
+  const machine = machineOf(design, at);
+  return machine && renameMachineFolder(design.cluster, machine, unquoted(name))?.folder;
+}
+
+/**
+ * Gives a block another label. References follow a name, and a virtual machine and its role keep a name that they share.
+ * `withFolder`: the folder of a virtual machine is renamed in all paths, too.
+ */
+export function renameBlock(design: Design, at: BlockAt, name: string, { withFolder = false } = {}): Renaming {
+  const { cluster, documents } = design;
+  const keyword = at.block.keyword.text;
+  if (keyword === 'cluster' || !['name', 'disk'].includes(blockSchema(keyword)?.label ?? '')) {
+    const refused = spellingError(name);
+    return refused === undefined ? { edits: placedEdits([withLabel(at, name)], documents) ?? [] } : { refused };
+  }
+  const machine = machineOf(design, at);
+  const group = cluster.groups.get(machine?.group);
+  const edits: PlacedEdit[] = [];
+  for (const { block, declaration } of machine && group?.key === machine.key ? [machine, group] : [at]) {
+    const document = documents.find(({ file }) => file === declaration.file);
+    const range = document?.rangeOf({ declaration, span: block.label?.span ?? block.header });
+    if (!document || !range) return { refused: 'This element is no longer declared in the design.' };
+    const renaming = renameAt({ document, design }, range.start, name);
+    if ('refused' in renaming) return renaming;
+    edits.push(...renaming.edits);
+  }
+  const folder = withFolder && machine ? renameMachineFolder(cluster, machine, unquoted(name)) : undefined;
+  return { edits: [...edits, ...(placedEdits(folder?.edits ?? [], documents) ?? [])] };
 }

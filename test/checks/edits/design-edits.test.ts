@@ -1,25 +1,19 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { checkDesign } from '../../../src/checks/check';
-import { addDisk, addNode, addRole, addVirtualMachine } from '../../../src/checks/edits/add-elements';
 import {
-  changeMemory,
-  changeOwner,
-  editedDesign,
-  withoutNewErrors,
-  type DesignEdit,
-} from '../../../src/checks/edits/change-element';
-import { deleteElement } from '../../../src/checks/edits/delete-element';
-import { createDocument } from '../../../src/language/document';
-import { sizeUnits } from '../../../src/language/schema/units';
-import { readDesign, type Design } from '../../../src/model/design';
-import { runToEnd } from '../../../src/util/slices';
-import { anyDesign } from '../../analysis/any-design';
+  addElements,
+  addNode,
+  newNames,
+  type AddableKind,
+  type NewElements,
+} from '../../../src/checks/edits/add-elements';
+import { changeOwner, editedDesign, type DesignEdit } from '../../../src/checks/edits/change-element';
+import { deleteElements } from '../../../src/checks/edits/delete-element';
+import { duplicateElements } from '../../../src/checks/edits/duplicate-element';
+import type { BlockAt } from '../../../src/checks/edits/text';
+import type { Design } from '../../../src/model/design';
 import { designOf } from '../../support/design';
-import { propertyRuns } from '../../support/property-runs';
+import { blocksOf } from './all-blocks';
 
-const { GB } = sizeUnits;
 type Editing = (design: Design) => DesignEdit;
 
 function must<T>(value: T | undefined): T {
@@ -27,14 +21,30 @@ function must<T>(value: T | undefined): T {
   return value;
 }
 
-const deleting =
-  (kind: 'nodes' | 'groups' | 'disks' | 'storages' | 'networks', key: string): Editing =>
+/** Finds blocks by their keyword and label, such as `node A`. */
+function find(design: Design, headers: readonly string[]): readonly BlockAt[] {
+  const headerOf = ({ block }: BlockAt): string => `${block.keyword.text} ${block.label?.text ?? ''}`.trim();
+  return headers.map((header) => must(blocksOf(design).find((one) => headerOf(one) === header)));
+}
+
+const adding =
+  (kind: AddableKind, wanted?: NewElements, ...parent: readonly string[]): Editing =>
   (design) =>
-    deleteElement(design, must<Parameters<typeof deleteElement>[1]>(design.cluster[kind].get(key)));
+    addElements(design, { kind, parent: find(design, parent)[0] }, wanted);
+
+const deleting =
+  (...headers: readonly string[]): Editing =>
+  (design) =>
+    deleteElements(design, find(design, headers));
+
+const duplicating =
+  (...headers: readonly string[]): Editing =>
+  (design) =>
+    duplicateElements(design, find(design, headers));
 
 /** Returns the texts of the files after an edit, or the refusal. */
 function outcome(design: Design, editing: Editing): string {
-  const edit = runToEnd(withoutNewErrors(design, editing(design)));
+  const edit = editing(design);
   if ('refused' in edit) return edit.refused;
   return editedDesign(design, edit.edits)
     .documents.map((one) => one.text())
@@ -72,7 +82,7 @@ describe('edits of a design', () => {
     [
       'the first virtual machine starts on the node with the most free memory',
       nodes + csv,
-      (design) => addVirtualMachine(design, 4 * GB),
+      adding('virtual_machine'),
       `${nodes}${csv}\ngroup VM-01 {\n  owner = A\n\n  virtual_machine VM-01 {\n    memory     = 4GB\n    processors = 2\n    vhd "C:\\ClusterStorage\\Volume1\\VM-01\\os.vhdx" { size = 60GB }\n  }\n}\n`,
     ],
     [
@@ -81,8 +91,8 @@ describe('edits of a design', () => {
         '16GB',
         '24GB',
       ),
-      (design) => addVirtualMachine(design, 20 * GB),
-      `defaults { virtual_machine { memory = 20GB } }\n${nodes}${csv}group VM7 { owner = B  virtual_machine VM7 { } }\ngroup VM8 { owner = A  virtual_machine VM8 { vhd "C:\\ClusterStorage\\Volume1\\VM8\\os.vhdx" { size = 60GB } } }\n`.replace(
+      adding('virtual_machine'),
+      `defaults { virtual_machine { memory = 20GB } }\n${nodes}${csv}group VM7 { owner = B  virtual_machine VM7 { } }\ngroup VM8 { owner = A  virtual_machine VM8 { processors = 1  vhd "C:\\ClusterStorage\\Volume1\\VM8\\os.vhdx" { size = 60GB } } }\n`.replace(
         '16GB',
         '24GB',
       ),
@@ -90,8 +100,8 @@ describe('edits of a design', () => {
     [
       'a new disk gets the next name, LUN and volume',
       nodes + csv,
-      (design) => addDisk(design, 1024 * GB),
-      `${nodes}${csv}disk CSV2 { storage = S  lun = 5  size = 1TB  shared_volume = true  volume "C:\\ClusterStorage\\Volume2" { } }\n`,
+      adding('disk'),
+      `${nodes}${csv}disk CSV2 { storage = S  lun = 5  size = 1TB  shared_volume = true  volume "C:\\ClusterStorage\\Volume2" }\n`,
     ],
     [
       'a role gets another owner',
@@ -100,21 +110,84 @@ describe('edits of a design', () => {
       nodes + vm('V', 'owner = B'),
     ],
     [
-      'a virtual machine may be made too large',
-      nodes + vm('V', 'owner = A'),
-      ({ cluster }) => changeMemory(must(cluster.virtualMachines.get('v')), 64 * GB),
-      nodes + vm('V', 'owner = A', 64),
+      'several virtual machines get their own folders, and each goes to the emptiest node',
+      nodes + csv + vm('V', 'owner = A', 14),
+      adding('virtual_machine', {
+        name: 'RDS',
+        count: 2,
+        values: { memory: '6GB', processors: undefined, disk_size: '80GB' },
+      }),
+      nodes +
+        csv +
+        vm('V', 'owner = A', 14) +
+        'group RDS-01 { owner = A  virtual_machine RDS-01 { memory = 6GB  vhd "C:\\ClusterStorage\\Volume1\\RDS-01\\os.vhdx" { size = 80GB } } }\n' +
+        'group RDS-02 { owner = B  virtual_machine RDS-02 { memory = 6GB  vhd "C:\\ClusterStorage\\Volume1\\RDS-02\\os.vhdx" { size = 80GB } } }\n',
+    ],
+    [
+      'a new network gets the next subnet, and joins the lists of nodes and adapters',
+      'network LAN { subnet = "10.1.0.0/23" }\nswitch S\ndefaults { node { memory = 8GB  networks = [LAN]  adapter N { switch = S  networks = [LAN] } } }\nnode A\nnode B\n',
+      adding('network'),
+      'network LAN { subnet = "10.1.0.0/23" }\nnetwork Heartbeat { subnet = "10.1.2.0/24"  role = cluster }\nswitch S\ndefaults { node { memory = 8GB  networks = [LAN, Heartbeat]  adapter N { switch = S  networks = [LAN, Heartbeat] } } }\nnode A\nnode B\n',
+    ],
+    [
+      'a new site takes the nodes that were chosen',
+      nodes,
+      adding('site', { name: 'New York', values: { nodes: '[B]' } }),
+      '\nsite "New York"\nnode A { memory = 32GB }\nnode B { memory = 16GB  site = "New York" }\n',
+    ],
+    [
+      'a new scenario is named after its failure, and uses the tabs of the file',
+      'node A {\n\tmemory = 8GB\n}\nstorage S\n',
+      adding('scenario', { values: { failure: '"fail storage S"' } }),
+      'node A {\n\tmemory = 8GB\n}\nstorage S\n\nscenario "S fails" {\n\tat 0s fail storage S\n\texpect cluster running\n}\n',
+    ],
+    [
+      'a further file goes beside the first',
+      'virtual_machine V {\r\n  vhd "D:\\V\\data.vhdx" # first\r\n}',
+      adding('vhd', {}, 'virtual_machine V'),
+      'virtual_machine V {\r\n  vhd "D:\\V\\data.vhdx" # first\r\n  vhd "D:\\V\\data2.vhdx" { size = 100GB }\r\n}',
+    ],
+    [
+      'a copy of a virtual machine has its own folder, but shares the parent of its file',
+      `${nodes}${csv}group V1 { owner = B  virtual_machine V1 { memory = 4GB  vhd "C:\\ClusterStorage\\Volume1\\v1\\os.vhdx" { parent = "C:\\ClusterStorage\\Volume1\\base.vhdx" } } }\n`,
+      duplicating('group V1'),
+      `${nodes}${csv}group V1 { owner = B  virtual_machine V1 { memory = 4GB  vhd "C:\\ClusterStorage\\Volume1\\v1\\os.vhdx" { parent = "C:\\ClusterStorage\\Volume1\\base.vhdx" } } }\ngroup V2 { owner = A  virtual_machine V2 { memory = 4GB  vhd "C:\\ClusterStorage\\Volume1\\V2\\os.vhdx" { parent = "C:\\ClusterStorage\\Volume1\\base.vhdx" } } }\n`,
+    ],
+    [
+      'a copy of a role has its own disk, address and names',
+      `${nodes}storage S\ndisk Data { storage = S  lun = 1  volume "E:" }\ngroup FS1 {\n  # Its disk\n  physical_disk Data\n  ip_address "FS1 IP" { address = "10.0.0.50" } # fixed\n  file_share Docs { path = "E:\\Docs"  depends_on = Data and "FS1 IP" }\n}\n`,
+      duplicating('group FS1'),
+      `${nodes}storage S\ndisk Data { storage = S  lun = 1  volume "E:" }\ndisk Data2 { storage = S  lun = 2  volume "F:" }\ngroup FS1 {\n  # Its disk\n  physical_disk Data\n  ip_address "FS1 IP" { address = "10.0.0.50" } # fixed\n  file_share Docs { path = "E:\\Docs"  depends_on = Data and "FS1 IP" }\n}\ngroup FS2 {\n  physical_disk Data2\n  ip_address "FS2 IP" { address = "10.0.0.51" }\n  file_share Docs2 { path = "F:\\Docs"  depends_on = Data2 and "FS2 IP" }\n}\n`,
+    ],
+    ['a storage can be deleted together with its disks', nodes + csv, deleting('storage S', 'disk CSV1'), nodes],
+    [
+      'several deleted nodes leave a list, and their replicas go with them',
+      `${nodes}node C\nnode D\nstorage S { nodes = [A, B, C, D] }\ngroup G { availability_group G { replica B  replica C } }\n`,
+      deleting('node A', 'node C', 'node D'),
+      'node B { memory = 16GB }\nstorage S { nodes = [B] }\ngroup G { availability_group G { replica B } }\n',
+    ],
+    [
+      'the nodes of a deleted site stay',
+      'site E\nnode A { memory = 8GB  site = E }\n',
+      deleting('site E'),
+      'node A { memory = 8GB }\n',
+    ],
+    [
+      'an affinity rule goes when one role is left in it',
+      `${nodes}group V\ngroup W\naffinity_rule R { kind = same_node  groups = [V, W] }\n`,
+      deleting('group W'),
+      `${nodes}group V\n`,
     ],
     [
       'the roles of a deleted node get other owners, and lists lose its name',
       `${nodes}storage S { nodes = [A, B] }\n${vm('V', 'owner = A  preferred_owners = [A]')}`,
-      deleting('nodes', 'a'),
+      deleting('node A'),
       `node B { memory = 16GB }\nstorage S { nodes = [B] }\n${vm('V', 'owner = B')}`,
     ],
     [
       'a deleted role leaves the comment above it, and takes the scenarios that act on it',
       `${nodes}# Web\n${vm('V', 'owner = A')}\nscenario One { at 0s move group V }\n\nscenario Two {\n  at 0s fail node A\n  expect V online\n}\n`,
-      deleting('groups', 'v'),
+      deleting('group V'),
       `${nodes}# Web\n\nscenario Two {\n  at 0s fail node A\n}\n`,
     ],
   ])('%s', (_, before, editing, after) => {
@@ -123,32 +196,62 @@ describe('edits of a design', () => {
   });
 
   it.each<[title: string, text: string, editing: Editing, refusal: RegExp]>([
-    ['a storage with disks', nodes + csv, deleting('storages', 's'), /^S cannot be deleted: it is needed by CSV1\.$/],
+    ['a storage with disks', nodes + csv, deleting('storage S'), /^S cannot be deleted: it is needed by CSV1\.$/],
     [
       'a disk with files',
       `${nodes}${csv}group V { virtual_machine V { memory = 1GB  vhd "C:\\ClusterStorage\\Volume1\\v.vhdx" } }`,
-      deleting('disks', 'csv1'),
+      deleting('disk CSV1'),
       /^CSV1 cannot be deleted: it is needed by V\.$/,
     ],
     [
       'the only node of a storage',
       `${nodes}storage S { nodes = [A] }`,
-      deleting('nodes', 'a'),
+      deleting('node A'),
       /^A cannot be deleted: it is needed by S\.$/,
     ],
     [
-      'a move to a node that is too small',
-      nodes + vm('V', 'owner = A', 20),
-      ({ cluster }) => changeOwner(must(cluster.groups.get('v')), must(cluster.nodes.get('b'))),
-      /^This would cause an error\. .*\bB\b/,
+      'the last nodes',
+      nodes,
+      deleting('node A', 'node B'),
+      /^A and B cannot be deleted: a cluster needs at least one node\.$/,
     ],
+    [
+      'a network with an address in it',
+      'network LAN { subnet = "10.0.0.0/24" }\ngroup G { ip_address IP { address = "10.0.0.5" } }',
+      deleting('network LAN'),
+      /needed by IP\.$/,
+    ],
+    [
+      'a server with files on its share',
+      'server NAS\nvirtual_machine V { vhd "\\\\NAS\\VMs\\v.vhdx" }',
+      deleting('server NAS'),
+      /needed by V\.$/,
+    ],
+    [
+      'a switch with a cable',
+      'network LAN\nswitch S\nnode A { adapter NIC1 { switch = S  networks = [LAN] } }',
+      deleting('switch S'),
+      /needed by adapter NIC1 of A\.$/,
+    ],
+    [
+      'a copy that fits on no node',
+      nodes + vm('V', 'owner = A', 20),
+      duplicating('group V'),
+      /^No node has 20.1 GB free/,
+    ],
+    ['a name that is taken', nodes, adding('virtual_machine', { name: 'a' }), /^a already exists/],
+    ['an empty name', nodes, adding('site', { name: ' ' }), /^Enter a name/],
+    ['more nodes than a cluster can have', nodes, adding('node', { count: 63 }), /at most 62\.$/],
+    ['text that is not one value', nodes, adding('node', { values: { memory: '8GB } site X {' } }), /cannot be read/],
+    ['a missing value', nodes, adding('node', { values: { memory: undefined } }), /^Enter a value for memory/],
+    ['a block in the wrong place', nodes, adding('vhd', {}, 'node A'), /cannot be added here/],
   ])('refuses %s', (_, text, editing, refusal) => {
     expect(outcome(designOf(head + text), editing)).toMatch(refusal);
   });
 });
 
 it('names the resources of SQL Server as Setup does: a default instance, then a named one', () => {
-  const add = (text: string): string => outcome(designOf(text), (design) => addRole(design, 'sqlServer'));
+  const add = (text: string): string => outcome(designOf(text), adding('sql_server'));
   const { resources } = designOf(add(add(head + nodes + csv))).cluster;
   expect(resources.all.map(({ name }) => name).filter((name) => name.startsWith('SQL '))).toEqual([
     ...['SQL IP Address 1 (SQL01)', 'SQL Network Name (SQL01)', 'SQL Server', 'SQL Server Agent'],
@@ -156,96 +259,11 @@ it('names the resources of SQL Server as Setup does: a default instance, then a 
   ]);
 });
 
-const additions: Readonly<Record<string, Editing>> = {
-  node: addNode,
-  machine: (design) => addVirtualMachine(design, GB / 2),
-  disk: (design) => addDisk(design, 100 * GB),
-  fileServer: (design) => addRole(design, 'fileServer'),
-  sqlServer: (design) => addRole(design, 'sqlServer'),
-};
-
-function changesOf({ cluster }: Design): readonly Editing[] {
-  const { nodes, groups, disks, storages, networks, scenarios } = cluster;
-  const elements = [nodes, groups, disks, storages, networks, scenarios].flatMap(({ all }) => [...all].slice(0, 4));
-  return [
-    ...elements.map((element) => (design: Design) => deleteElement(design, element)),
-    ...groups.all.slice(0, 2).flatMap((group) => nodes.all.slice(0, 2).map((node) => () => changeOwner(group, node))),
-  ];
-}
-
-function errorsOf(design: Design): readonly string[] {
-  return checkDesign(design).flatMap(({ severity, code }) => (severity === 'error' ? [code] : []));
-}
-
-function commentsOf({ documents }: Design): readonly string[] {
-  return documents.flatMap(({ declarations }) =>
-    declarations.flatMap(({ comments }) => comments.map(({ text }) => text)),
-  );
-}
-
-/** Errors that no way of writing an addition avoids: the cluster is full, or its cables allow no further node. */
-const unavoidable = [
-  'version/limit',
-  'capacity/node-overcommitted',
-  'network/direct-link',
-  'storage/resiliency-unsupported',
-];
-
-/** The edits are applied without the final check, so that a refusal cannot hide a badly written one. */
-function expectSoundEdits(design: Design): void {
-  const before = errorsOf(design);
-  for (const [name, editing] of Object.entries(additions)) {
-    const edit = editing(design);
-    if ('refused' in edit) throw new Error(`${name}: ${edit.refused}`);
-    const after = editedDesign(design, edit.edits);
-    const added = errorsOf(after).filter((code) => !before.includes(code) && !unavoidable.includes(code));
-    expect(added, name).toEqual([]);
-    expect(commentsOf(after), name).toEqual(commentsOf(design));
-    const { kind, name: subject } = must(edit.subject);
-    expect(after.cluster[`${kind}s`].get(subject.toLowerCase()), name).toBeDefined();
-  }
-  for (const editing of changesOf(design)) {
-    const edit = editing(design);
-    if ('refused' in edit) continue;
-    const errors = errorsOf(editedDesign(design, edit.edits));
-    expect(
-      errors.filter((code) => code.startsWith('language/')),
-      edit.summary,
-    ).toEqual([]);
-    const isAccepted = !('refused' in runToEnd(withoutNewErrors(design, edit)));
-    if (isAccepted)
-      expect(
-        errors.filter((code) => !before.includes(code)),
-        edit.summary,
-      ).toEqual([]);
-  }
-}
-
-/** Moves the groups to an included file. Each file gets the `defaults`, which only apply to their own file. */
-function inTwoFiles(text: string): Design {
-  const { declarations } = createDocument('', text.endsWith('\n') ? text : `${text}\n`);
-  const textOf = (isWanted: (keyword: string | undefined) => boolean): string =>
-    declarations.flatMap((one) => (isWanted(one.blocks[0]?.keyword.text) ? [one.text] : [])).join('');
-  return readDesign([
-    createDocument('main.hacluster', `include "roles.hacluster"\n${textOf((keyword) => keyword !== 'group')}`),
-    createDocument(
-      'roles.hacluster',
-      textOf((keyword) => keyword === 'group' || keyword === 'defaults'),
-    ),
-  ]);
-}
-
-describe('every edit keeps the comments and adds no error', () => {
-  it.each(readdirSync('examples').filter((file) => file.endsWith('.hacluster')))('in %s', (file) => {
-    const text = readFileSync(`examples/${file}`, 'utf8');
-    expectSoundEdits(designOf(text));
-    expectSoundEdits(inTwoFiles(text));
-  });
-
-  it('in random designs', () => {
-    const property = fc.property(anyDesign, fc.boolean(), (text, isSplit) => {
-      expectSoundEdits(isSplit ? inTwoFiles(text) : designOf(text));
-    });
-    fc.assert(property, { numRuns: propertyRuns(30) });
-  });
+it.each([
+  ['RDS-09', 3, 'RDS-09 RDS-10 RDS-11'],
+  ['RDS', 1, 'RDS'],
+  ['RDS', 2, 'RDS-01 RDS-02'],
+  ['V1', 3, 'V1 V3 V4'],
+])('continues %s to %i names', (name, count, expected) => {
+  expect(newNames(designOf(`${head}node V2`), name, count).join(' ')).toBe(expected);
 });

@@ -204,7 +204,7 @@ describe('a change of the design', () => {
     if ('refused' in planned) throw new Error(planned.refused);
     const edits = planned.files.flatMap((file) => file.edits);
     expect(TextDocument.applyEdits(TextDocument.create(uri, '', 1, lab), edits)).toMatch(expected);
-    expect(planned.element).toBe(selected);
+    expect(planned.elements[0]).toBe(selected);
   });
 
   it.each([

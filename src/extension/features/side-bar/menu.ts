@@ -63,7 +63,11 @@ class ElementCommands {
   async change(change: DesignChange): Promise<void> {
     const { server, selection } = this.services;
     await vscode.workspace.openTextDocument(this.#uri);
-    const { files, summary, element } = accepted(
+    const {
+      files,
+      summary,
+      elements: [element],
+    } = accepted(
       await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title: 'Checking the change' }, () =>
         server.request(designChangeRequest, { ...this.target, change }),
       ),

@@ -1,27 +1,47 @@
 /** Plans the changes that the side bar and the diagrams make to the text: finds the element, and creates the edits. */
 
-import { addDisk, addNode, addRole, addVirtualMachine } from '../../../checks/edits/add-elements';
+import { addElements } from '../../../checks/edits/add-elements';
 import { addSwitches } from '../../../checks/edits/add-switches';
-import { changeMemory, changeOwner, withoutNewErrors, type DesignEdit } from '../../../checks/edits/change-element';
-import { deleteElement, type DeletableElement } from '../../../checks/edits/delete-element';
+import { changeMemory, changeOwner, type DesignEdit } from '../../../checks/edits/change-element';
+import { deleteElements } from '../../../checks/edits/delete-element';
+import { duplicateElements } from '../../../checks/edits/duplicate-element';
 import type { BlockAt } from '../../../checks/edits/text';
 import { parseId } from '../../../diagram/ids';
 import { groupOfElement, type DiagramSource } from '../../../diagram/views/input';
+import { writeSize } from '../../../language/schema/units';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
-import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
+import { isAvailabilityGroup, type ClusterNode, type Group, type VirtualMachine } from '../../../model/elements';
 import { findGroup } from '../../../model/guest-clusters';
+import { machinesOf } from '../../../model/owners';
 import { collectionOfKind, namespaces } from '../../../model/kinds';
 import { diskSizeChoices, memoryChoices, nodeChoices } from '../../../presentation/side-bar/choices';
 import type { DesignChange, ElementChoices, PlannedChange, ChangeRefusal } from '../../../protocol/side-bar';
-import { placedEdits, plannedFiles, type PlacedEdit, type VersionOf } from '../../lsp/edits';
-import { renameAt } from '../../lsp/rename';
+import { distinct } from '../../../util/arrays';
+import { placedEdits, plannedFiles, type VersionOf } from '../../lsp/edits';
+import { renamableFolder, renameBlock } from '../../lsp/rename';
 
 const notDeclared: ChangeRefusal = { refused: 'This element is no longer declared in the design.' };
 
-function findElement(cluster: Cluster, id: string): DeletableElement | undefined {
+type NamedBlock = BlockAt & { readonly name: string };
+
+/** Finds an adapter or replica. Both its name and that of its owner can contain the slash between them. */
+function findPart({ nodes, disks, resources }: Cluster, kind: string, key: string): NamedBlock | undefined {
+  const owners =
+    kind === 'adapter'
+      ? nodes.all.map(({ key: owner, adapters }) => ({ owner, parts: adapters }))
+      : [
+          ...disks.all.map(({ key: owner, replica }) => ({ owner, parts: replica ? [replica] : [] })),
+          ...resources.all.filter(isAvailabilityGroup).map(({ key: owner, replicas }) => ({ owner, parts: replicas })),
+        ];
+  return owners.flatMap(({ owner, parts }) => parts.filter((part) => `${owner}/${part.key}` === key))[0];
+}
+
+function findElement(cluster: Cluster, id: string): NamedBlock | undefined {
   const { kind, key } = parseId(id);
   if (kind === 'group') return findGroup(cluster, key);
+  if (kind === 'witness') return cluster.quorum;
+  if (kind === 'adapter' || kind === 'replica') return findPart(cluster, kind, key);
   const namespace = namespaces.find((one) => one === kind);
   return namespace && collectionOfKind(cluster, namespace).get(key);
 }
@@ -51,11 +71,24 @@ export function choicesFor(source: DiagramSource, id: string): ElementChoices | 
   };
 }
 
-/** A group is deleted with its virtual machine unless it has another one. */
-function findDeletable(cluster: Cluster, id: string): DeletableElement | undefined {
+/** A role goes with its only virtual machine. An implied resource has no block to delete. */
+function findDeletable(cluster: Cluster, id: string): BlockAt | undefined {
+  const element = findElement(cluster, id);
   const group = groupOfElement(cluster, id);
-  const machines = group?.resources.filter(({ kind }) => kind === 'virtual_machine') ?? [];
-  return group && machines.length <= 1 ? group : findElement(cluster, id);
+  const [machine, second] = group ? machinesOf(group) : [];
+  if (element === machine && !second) return group;
+  return element && 'isImplied' in element && element.isImplied === true ? undefined : element;
+}
+
+/** A resource is copied with its role. */
+function findCopyable(cluster: Cluster, id: string): BlockAt | undefined {
+  return (parseId(id).kind === 'resource' ? groupOfElement(cluster, id) : undefined) ?? findElement(cluster, id);
+}
+
+/** Returns the elements of all ids; undefined if one is missing. */
+function findAll(ids: readonly string[], find: (id: string) => BlockAt | undefined): readonly BlockAt[] | undefined {
+  const found = ids.flatMap((id) => find(id) ?? []);
+  return found.length === ids.length ? distinct(found) : undefined;
 }
 
 function editFor(
@@ -64,63 +97,69 @@ function editFor(
   change: Exclude<DesignChange, { kind: 'rename' }>,
 ): DesignEdit | undefined {
   const { cluster } = design;
-  const { kind, key } = parseId(id);
   switch (change.kind) {
     case 'addNode':
-      return addNode(design);
+      return addElements(design, { kind: 'node', near: id });
     case 'addSwitches':
       return addSwitches(design);
     case 'addVirtualMachine':
-      return addVirtualMachine(design, change.memory, kind === 'node' ? cluster.nodes.get(key) : undefined);
+      return addElements(
+        design,
+        { kind: 'virtual_machine', near: id },
+        { values: { memory: writeSize(change.memory) } },
+      );
     case 'addRole':
-      return addRole(design, change.role);
+      return addElements(design, { kind: change.role === 'fileServer' ? 'file_server' : 'sql_server' });
     case 'addDisk':
-      return addDisk(design, change.size, kind === 'storage' ? cluster.storages.get(key) : undefined);
+      return addElements(design, { kind: 'disk', near: id }, { values: { size: writeSize(change.size) } });
     case 'changeMemory': {
       const element = findWithMemory(cluster, id);
       return element && changeMemory(element, change.memory);
     }
     case 'changeOwner': {
       const [role, node] = [findRole(cluster, id), cluster.nodes.get(change.node.toLowerCase())];
-      return role && node && changeOwner(role, node);
+      const edit = role && node && changeOwner(role, node);
+      return edit && { ...edit, added: [id] };
     }
     case 'delete': {
-      const element = findDeletable(cluster, id);
-      return element && deleteElement(design, element);
+      const elements = findAll([id, ...(change.others ?? [])], (one) => findDeletable(cluster, one));
+      return elements && deleteElements(design, elements);
+    }
+    case 'duplicate': {
+      const elements = findAll([id, ...(change.others ?? [])], (one) => findCopyable(cluster, one));
+      return elements && duplicateElements(design, elements);
     }
   }
 }
 
-/** Renames an element. The group of a virtual machine follows if it has the same name. */
-function rename(design: Design, id: string, name: string, versionOf: VersionOf): PlannedChange | ChangeRefusal {
+function rename(
+  design: Design,
+  id: string,
+  { name, withFolder }: Extract<DesignChange, { kind: 'rename' }>,
+  versionOf: VersionOf,
+): PlannedChange | ChangeRefusal {
   const element = findElement(design.cluster, id);
-  if (!element) return notDeclared;
-  const group = element.kind === 'virtual_machine' ? groupOfElement(design.cluster, id) : undefined;
-  const blocks: readonly BlockAt[] = group?.key === element.key ? [element, group] : [element];
-  const edits: PlacedEdit[] = [];
-  for (const { block, declaration } of blocks) {
-    const document = design.documents.find(({ file }) => file === declaration.file);
-    const range = document?.rangeOf({ declaration, span: block.label?.span ?? block.header });
-    const renaming = document && range ? renameAt({ document, design }, range.start, name) : notDeclared;
-    if ('refused' in renaming) return renaming;
-    edits.push(...renaming.edits);
-  }
-  const summary = `Renamed ${element.name} to ${name}.`;
-  return { summary, files: plannedFiles(edits, versionOf), element: `${parseId(id).kind}:${name}` };
+  const renaming = element ? renameBlock(design, element, name, { withFolder }) : notDeclared;
+  if ('refused' in renaming) return renaming;
+  const old = element?.name ?? '';
+  return {
+    summary: `Renamed ${old} to ${name}.`,
+    files: plannedFiles(renaming.edits, versionOf),
+    elements: [id.slice(0, id.length - old.length) + name],
+    folder: withFolder === undefined && element ? renamableFolder(design, element, name) : undefined,
+  };
 }
 
-/** Returns the edits for a change, in slices: the changed design is checked first. */
-export function* planChange(
+/** Returns the edits for a change. The changed design is not checked here: its findings appear as after typing. */
+export function planChange(
   design: Design,
   id: string,
   change: DesignChange,
   versionOf: VersionOf,
-): Generator<undefined, PlannedChange | ChangeRefusal, undefined> {
-  if (change.kind === 'rename') return rename(design, id, change.name, versionOf);
-  const edit = yield* withoutNewErrors(design, editFor(design, id, change) ?? notDeclared);
+): PlannedChange | ChangeRefusal {
+  if (change.kind === 'rename') return rename(design, id, change, versionOf);
+  const edit = editFor(design, id, change) ?? notDeclared;
   if ('refused' in edit) return edit;
-  const { summary, subject } = edit;
-  const added = subject && `${change.kind === 'addVirtualMachine' ? 'resource' : subject.kind}:${subject.name}`;
   const files = plannedFiles(placedEdits(edit.edits, design.documents) ?? [], versionOf);
-  return { summary, files, element: added ?? (change.kind === 'delete' || id === '' ? undefined : id) };
+  return { summary: edit.summary, files, elements: edit.added ?? [] };
 }

@@ -15,7 +15,6 @@ import {
 } from '../../../protocol/side-bar';
 import { sourceAtStart, sourceInRun } from '../../../presentation/diagram-source';
 import { stackTraceOf } from '../../errors';
-import { inSlices } from '../../jobs/scheduling';
 import type { ServerContext } from '../../requests';
 import { simulationProblemOf, type Analysis } from '../../workspace/workspace';
 import type { SingleFaultsOf } from '../overview';
@@ -109,12 +108,6 @@ export function serveSideBar(context: ServerContext, simulations: Simulations, s
       return { refused: 'The design has a syntax error. Fix it first.' };
     }
     if (!design.cluster.settings) return { refused: 'This file has no cluster block. Start with New Design.' };
-    // The edits belong to the current versions, even if the user types while they are checked.
-    const versions = new Map(design.documents.map(({ file }) => [file, workspace.get(file)?.version ?? null]));
-    const planned = await inSlices(
-      () => planChange(design, element, change, (file) => versions.get(file) ?? null),
-      () => true,
-    );
-    return planned ?? notOpen;
+    return planChange(design, element, change, (file) => workspace.get(file)?.version ?? null);
   });
 }

@@ -1,0 +1,239 @@
+/** Templates for nodes, sites, racks, networks, switches, adapters and servers. */
+
+import type { Edit } from '../../language/declaration';
+import { releaseName } from '../queries/releases';
+import { writeName, writeString } from '../../language/tokens';
+import { adaptersOf, farEnd } from '../../model/cabling';
+import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
+import type { ClusterNode, Network } from '../../model/elements';
+import { collectionOfKind, type LocationKind } from '../../model/kinds';
+import { locationOfNode, locationsKey } from '../../model/locations';
+import { adaptersOn, carriesClients, carriesHeartbeats, isConnected } from '../../model/networks';
+import { reaches } from '../../model/owners';
+import { isPool } from '../../model/pools';
+import type { Ref } from '../../model/values';
+import { addCopy, statedValue, withLabel, withValues, type WrittenValues } from './new-blocks';
+import {
+  attributesOf,
+  field,
+  keyIn,
+  keyOf,
+  locationFields,
+  lowest,
+  many,
+  nameLike,
+  textsIn,
+  writeNames,
+  writeOptionalName,
+  type NewText,
+  type Refusal,
+  type TemplateOf,
+} from './templates';
+import { insertion } from './text';
+import { successorOf } from './unused-values';
+
+/** Adds a name to lists, wherever they are written. Elements that inherit a list share it. */
+function joinLists(lists: readonly (readonly Ref[] | undefined)[], name: string): readonly Edit[] {
+  const ends = lists.flatMap((list) => list?.at(-1)?.place ?? []);
+  return ends
+    .filter(
+      (one, at) =>
+        at === ends.findIndex(({ declaration, span }) => declaration === one.declaration && span.end === one.span.end),
+    )
+    .map(({ declaration, span }) => insertion(declaration, span.end, `, ${writeName(name)}`));
+}
+
+/** Returns the largest of the nodes in the site or rack with the fewest. */
+function usualNode(cluster: Cluster, nodes = cluster.nodes.all): ClusterNode | undefined {
+  const domainOf = (node: ClusterNode): string => locationsKey(cluster, node);
+  return lowest(
+    nodes.toReversed().sort((one, other) => (other.values.memory ?? 0) - (one.values.memory ?? 0)),
+    (node) => nodes.filter((one) => domainOf(one) === domainOf(node)).length,
+  );
+}
+
+/** Adds a copy of a node that is up, with other `values`, and connects it to the same storage. */
+export function copyNode(
+  design: Design,
+  model: ClusterNode,
+  name: string,
+  values: WrittenValues = {},
+): readonly Edit[] {
+  const changed = Object.entries(values).filter(
+    ([attribute, value]) => value !== statedValue(design, model, attribute),
+  );
+  const changes = [withLabel(model, name), ...withValues(model, { state: undefined, ...Object.fromEntries(changed) })];
+  const zones = design.cluster.storages.all.filter((one) => reaches(model, one)).map(({ values: { nodes } }) => nodes);
+  return [addCopy(design, model, changes), ...joinLists(zones, name)];
+}
+
+/** Returns how many nodes like `model` can still join, or why none can. */
+export function roomForNodes(cluster: Cluster, model: ClusterNode | undefined): number | Refusal {
+  const { maximumNodes, maximumPoolServers } = cluster.profile;
+  const cable = model?.adapters.find((one) => !one.values.switch && farEnd(cluster, one)?.kind === 'adapter');
+  if (cable) {
+    return {
+      refused: `${cable.name} is a direct cable between two nodes. Connect it to a switch before you add a node.`,
+    };
+  }
+  const pools = cluster.storages.all.filter(isPool);
+  const isInPool = (node: ClusterNode): boolean => pools.some((pool) => reaches(node, pool));
+  const inPool = model && isInPool(model) ? maximumPoolServers : undefined;
+  if (inPool !== undefined && cluster.nodes.all.filter(isInPool).length >= inPool) {
+    return { refused: `Storage Spaces Direct supports at most ${inPool} nodes.` };
+  }
+  const room = Math.min(
+    maximumNodes - cluster.nodes.all.length,
+    (inPool ?? Infinity) - cluster.nodes.all.filter(isInPool).length,
+  );
+  return room > 0
+    ? room
+    : { refused: `A ${releaseName(cluster.version)} cluster supports at most ${maximumNodes} nodes.` };
+}
+
+/** Writes a node like those in its site or rack. */
+export function writeNode(design: Design, name: string, values: WrittenValues): NewText {
+  const { cluster } = design;
+  const isIn = (node: ClusterNode, kind: LocationKind): boolean =>
+    values[kind] === undefined || locationOfNode(cluster, node, kind)?.key === keyIn(values[kind]);
+  const neighbors = cluster.nodes.all.filter((node) => isIn(node, 'site') && isIn(node, 'rack'));
+  const model = usualNode(cluster, neighbors) ?? usualNode(cluster);
+  if (model) return { edits: copyNode(design, model, name, attributesOf('node', values)) };
+  return {
+    blocks: [{ keyword: 'node', label: name, attributes: { memory: '64GB', ...attributesOf('node', values) } }],
+  };
+}
+
+export function usualNodeName(cluster: Cluster): string {
+  return usualNode(cluster)?.name ?? 'HV-01';
+}
+
+export const nodeTemplate: TemplateOf = (context) => {
+  const { design, cluster, near, offered } = context;
+  const isNear = (node: ClusterNode): boolean =>
+    (['site', 'rack'] as const).some((kind) => near(kind) && locationOfNode(cluster, node, kind)?.name === near(kind));
+  const neighbor = usualNode(cluster, cluster.nodes.all.filter(isNear));
+  const model = neighbor ?? usualNode(cluster);
+  const room = roomForNodes(cluster, model);
+  if (typeof room !== 'number') return room;
+  const isInEmptyPlace = !neighbor && (near('site') ?? near('rack')) !== undefined;
+  return {
+    name: offered.name(model?.name ?? usualNodeName(cluster)),
+    maxCount: room,
+    fields: [
+      field('node', 'memory', statedValue(design, model, 'memory') ?? '64GB'),
+      field('node', 'processors', statedValue(design, model, 'processors')),
+      ...locationFields(context).map((one) =>
+        isInEmptyPlace ? one : { ...one, value: statedValue(design, model, one.name) },
+      ),
+    ],
+    write: (name, values) => writeNode(design, name, values),
+  };
+};
+
+/** A site or rack can take existing nodes. */
+export function locationTemplate(kind: LocationKind, firstName: string): TemplateOf {
+  return (context) => {
+    const { cluster, offered } = context;
+    const schema = { type: 'references', to: 'node', need: 'none', doc: `Nodes that move into the ${kind}.` } as const;
+    return {
+      name: offered.name(nameLike(collectionOfKind(cluster, kind).all, firstName)),
+      maxCount: many,
+      fields: [
+        ...(kind === 'rack' ? locationFields(context).filter(({ name }) => name === 'site') : []),
+        { name: 'nodes', label: 'Nodes', schema, automatic: 'none yet' },
+      ],
+      write: (name, values, isFirst) => {
+        const keys = textsIn(isFirst ? values['nodes'] : undefined).map((one) => one.toLowerCase());
+        const nodes = cluster.nodes.all.filter(({ key }) => keys.includes(key));
+        return {
+          blocks: [{ keyword: kind, label: name, attributes: attributesOf(kind, values) }],
+          edits: nodes.flatMap((node) => withValues(node, { [kind]: writeName(name) })),
+        };
+      },
+    };
+  };
+}
+
+/**
+ * Connects a new network like an existing one. A direct cable has no room for it; then, and without `model`, every node is
+ * connected to it by a cable that the design does not describe.
+ */
+export function connectNetwork(cluster: Cluster, name: string, model: Network | undefined): readonly Edit[] {
+  const adapters = model ? cluster.nodes.all.flatMap((node) => adaptersOn(node, model.key)) : [];
+  const carriers = adapters.every(({ values }) => values.switch) ? adapters : [];
+  const nodes = cluster.nodes.all.filter((node) => !model || isConnected(node, model));
+  return joinLists(
+    [...carriers, ...nodes].map(({ values }) => values.networks),
+    name,
+  );
+}
+
+export const networkTemplate: TemplateOf = ({ design, cluster, offered, unused }) => {
+  const { networks, nodes, resources } = cluster;
+  const model = networks.all.find((one) => carriesHeartbeats(one) && nodes.all.every((node) => isConnected(node, one)));
+  const isForClients = !networks.all.some(carriesClients);
+  const [address] = resources.all.flatMap((one) => (one.kind === 'ip_address' ? (one.values.address ?? []) : []));
+  const written = (subnet: string | undefined): string | undefined => subnet && writeString(subnet);
+  const subnet = offered.subnet(isForClients && address ? `${address}/24` : undefined);
+  const isSecond = networks.all.filter(carriesHeartbeats).length === 1;
+  return {
+    name: offered.name(isForClients ? 'LAN' : isSecond ? 'Heartbeat' : `Network${networks.all.length + 1}`),
+    maxCount: 16,
+    fields: [
+      field('network', 'subnet', written(subnet)),
+      field('network', 'role', isForClients ? 'cluster_and_client' : 'cluster'),
+      field('network', 'speed', statedValue(design, model, 'speed')),
+    ],
+    write: (name, values, isFirst) => {
+      const [first] = textsIn(values['subnet']);
+      const next = first && written(unused.subnet(first));
+      const attributes = { ...attributesOf('network', values), subnet: isFirst ? values['subnet'] : next };
+      return { blocks: [{ keyword: 'network', label: name, attributes }], edits: connectNetwork(cluster, name, model) };
+    },
+  };
+};
+
+export function deviceTemplate(kind: 'switch' | 'server', firstName: string): TemplateOf {
+  return (context) => {
+    const { design, cluster, offered } = context;
+    const { all } = collectionOfKind(cluster, kind);
+    const cable =
+      kind === 'switch'
+        ? field('switch', 'uplinks')
+        : field('server', 'switch', statedValue(design, all.at(-1), 'switch'));
+    return {
+      name: offered.name(nameLike(all, firstName)),
+      maxCount: many,
+      fields: [...(cluster.switches.all.length > 0 ? [cable] : []), ...locationFields(context)],
+      write: (name, values) => ({ blocks: [{ keyword: kind, label: name, attributes: attributesOf(kind, values) }] }),
+    };
+  };
+}
+
+/** A further adapter joins the team of the node, on the switch with the fewest of its cables. */
+export const adapterTemplate: TemplateOf = ({ cluster, parent }) => {
+  const own = cluster.nodes.get(keyOf(parent))?.adapters ?? [];
+  const model = [...own, ...adaptersOf(cluster)].find(({ values }) => values.switch && values.networks);
+  // The first adapter on a network would disconnect all nodes that have none.
+  if (!model) return { refused: 'No node has an adapter on a switch yet. Add Switches gives every node two.' };
+  const networks = model.values.networks ?? [];
+  const peers = adaptersOf(cluster).filter(({ values }) =>
+    values.networks?.some(({ key }) => key === networks[0]?.key),
+  );
+  const target = lowest(
+    peers.flatMap(({ values }) => values.switch ?? []),
+    ({ key }) => own.filter(({ values }) => values.switch?.key === key).length,
+  );
+  let name = own.at(-1)?.name ?? 'NIC1';
+  while (own.some(({ key }) => key === name.toLowerCase())) name = successorOf(name);
+  return {
+    name,
+    fields: [
+      field('adapter', 'switch', writeOptionalName(target?.name)),
+      field('adapter', 'networks', writeNames(networks)),
+    ],
+    write: (label, values) => ({ inner: [{ keyword: 'adapter', label, attributes: attributesOf('adapter', values) }] }),
+  };
+};

@@ -1,0 +1,167 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { checkDesign } from '../../../src/checks/check';
+import {
+  addElements,
+  isAddableKind,
+  newNames,
+  usualElement,
+  type NewElementPlace,
+} from '../../../src/checks/edits/add-elements';
+import { editedDesign, type DesignEdit } from '../../../src/checks/edits/change-element';
+import { deleteElements } from '../../../src/checks/edits/delete-element';
+import { duplicateElements } from '../../../src/checks/edits/duplicate-element';
+import { createDocument } from '../../../src/language/document';
+import { blocks, blockSchema, topKeywords } from '../../../src/language/schema/schema';
+import { readDesign, type Design } from '../../../src/model/design';
+import { unique } from '../../../src/util/arrays';
+import { anyDesign } from '../../analysis/any-design';
+import { designOf } from '../../support/design';
+import { propertyRuns } from '../../support/property-runs';
+import { blocksOf } from './all-blocks';
+
+const ofTheFile = ['cluster', 'rules', 'defaults', 'include'];
+const topKinds = [...topKeywords, 'quorum', 'availability_group', 'file_server', 'sql_server'].filter(isAddableKind);
+
+function errorsOf(design: Design): readonly string[] {
+  return checkDesign(design).flatMap(({ severity, code, message }) =>
+    severity === 'error' ? `${code} ${message}` : [],
+  );
+}
+
+function commentsOf({ documents }: Design): readonly string[] {
+  return documents.flatMap(({ declarations }) =>
+    declarations.flatMap(({ comments }) => comments.map(({ text }) => text)),
+  );
+}
+
+function textOf({ documents }: Design): string {
+  return documents.map((document) => document.text()).join('');
+}
+
+/** Applies an edit, and returns the changed design and its errors with new codes. Line breaks must stay the same. */
+function apply(design: Design, edit: Exclude<DesignEdit, { refused: string }>, before = errorsOf(design)) {
+  const after = editedDesign(design, edit.edits);
+  const codes = new Set(before.map((error) => error.split(' ')[0]));
+  expect(textOf(after), edit.summary).not.toMatch(textOf(design).includes('\r\n') ? /(?<!\r)\n/ : /\r/);
+  expect(textOf(after), edit.summary).not.toBe(textOf(design));
+  return { after, errors: errorsOf(after).filter((error) => !codes.has(error.split(' ')[0])) };
+}
+
+/** Returns every top-level kind, and every kind of nested block in the first block that can have it. */
+function placesIn(design: Design): readonly NewElementPlace[] {
+  const parents = unique(blocksOf(design), ({ block }) => block.keyword.text);
+  return [
+    ...topKinds.map((kind) => ({ kind })),
+    ...parents.flatMap((parent) =>
+      (blockSchema(parent.block.keyword.text)?.blocks ?? []).filter(isAddableKind).map((kind) => ({ kind, parent })),
+    ),
+  ];
+}
+
+const expectedRefusals =
+  /\bfirst\b|already has|needs? (Windows|at least)|needed by|supports at most|no room|free for a copy|direct cable|one Storage Spaces|has an adapter|of a guest/i;
+
+/** Returns what is wrong with the edits of a design. Only those that need something else first may be refused. */
+function problemsIn(design: Design): readonly string[] {
+  const before = errorsOf(design);
+  const problems: string[] = [];
+  const run = (edit: DesignEdit, isDeletion = false): void => {
+    if ('refused' in edit) {
+      if (!expectedRefusals.test(edit.refused)) problems.push(edit.refused);
+      return;
+    }
+    const { after, errors } = apply(design, edit, before);
+    // A deletion may well leave too little memory or too few nodes, but never a name or path that leads nowhere.
+    const wrong = isDeletion ? errors.filter((one) => /^language\/|unknown/.test(one)) : errors;
+    problems.push(...wrong.map((error) => `${edit.summary} ${error}`));
+    if (!isDeletion) expect(commentsOf(after), edit.summary).toEqual(commentsOf(design));
+  };
+  for (const place of placesIn(design)) run(addElements(design, place));
+  const all = blocksOf(design).filter(({ block }) => !ofTheFile.includes(block.keyword.text));
+  const shapeOf = ({ block }: (typeof all)[number]) => [
+    block.keyword.text,
+    block.items.map((item) => item.kind === 'block' && item.keyword.text),
+  ];
+  for (const one of unique(all, shapeOf)) {
+    run(deleteElements(design, [one]), true);
+    if (one.declaration.blocks.includes(one.block) || one.block.keyword.text === 'group')
+      run(duplicateElements(design, [one]));
+  }
+  return problems;
+}
+
+/** Moves the roles to an included file. Each file gets the `defaults`, which only apply to their own file. */
+function inTwoFiles(text: string): Design {
+  const { declarations } = createDocument('', `${text}\n`.replaceAll('\n', '\r\n'));
+  const part = (isWanted: (keyword: string | undefined) => boolean): string =>
+    declarations.flatMap((one) => (isWanted(one.blocks[0]?.keyword.text) ? [one.text] : [])).join('');
+  return readDesign([
+    createDocument('main.hacluster', `include "roles.hacluster"\r\n${part((keyword) => keyword !== 'group')}`),
+    createDocument('roles.hacluster', part((keyword) => keyword === 'group' || keyword === 'defaults').trimEnd()),
+  ]);
+}
+
+it('can add every block of the schema that declares an element', () => {
+  expect(
+    Object.keys(blocks)
+      .filter((keyword) => !isAddableKind(keyword))
+      .sort(),
+  ).toEqual([...ofTheFile, 'virtual_machine_configuration'].sort());
+});
+
+describe.each([
+  ['only a cluster block', 'cluster C { }'],
+  ['one node', 'cluster C {\r\n\tversion = "2022" # ours\r\n}\r\nnode A { memory = 64GB }'],
+])('a design with %s', (_, text) => {
+  it('gets every top-level kind without an error, also a copy of it, and can lose it again', () => {
+    let design = designOf(text);
+    const first = ['node', 'virtual_machine'] as const;
+    for (const kind of [...first, ...topKinds]) {
+      if (kind === 'guest_cluster' || kind === 'nlb_cluster') {
+        design = accepted(design, addElements(design, { kind: 'virtual_machine' }, { count: 2 }));
+      }
+      const usual = usualElement(design, { kind });
+      if ('refused' in usual) throw new Error(usual.refused);
+      const count = Math.min(2, usual.maxCount);
+      const [name] = newNames(design, usual.name ?? '', count);
+      design = accepted(design, addElements(design, { kind }, { count }));
+      const own = blocksOf(design)
+        .filter(({ block }) => block.label?.text === name)
+        .slice(0, 1);
+      if (kind === 'quorum') continue;
+      const copied = accepted(design, duplicateElements(design, own));
+      const deleted = accepted(design, deleteElements(design, own));
+      expect([deleted, design, copied].map((one) => Math.sign(textOf(one).length - textOf(design).length))).toEqual([
+        -1, 0, 1,
+      ]);
+    }
+    expect(problemsIn(design)).toEqual([]);
+  });
+});
+
+function accepted(design: Design, edit: DesignEdit): Design {
+  if ('refused' in edit) throw new Error(edit.refused);
+  const { after, errors } = apply(design, edit);
+  expect(errors, edit.summary).toEqual([]);
+  return after;
+}
+
+describe('adding, duplicating and deleting keeps the comments and causes no error', () => {
+  it.each(
+    readdirSync('examples')
+      .filter((file) => file.endsWith('.hacluster'))
+      .map((file, index) => ({ file, index })),
+  )('in $file', ({ file, index }) => {
+    const text = readFileSync(`examples/${file}`, 'utf8');
+    expect(problemsIn(index % 2 === 0 ? designOf(text) : inTwoFiles(text))).toEqual([]);
+  });
+
+  it('in random designs', () => {
+    const property = fc.property(anyDesign, (text) => {
+      expect(problemsIn(designOf(text))).toEqual([]);
+    });
+    fc.assert(property, { numRuns: propertyRuns(10), endOnFailure: true });
+  });
+});
