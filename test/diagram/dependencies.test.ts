@@ -48,7 +48,7 @@ describe('the Dependencies view', () => {
   });
 
   it.each([
-    [lab, 'resource:SQL-01', 'needs CSV1 and CSV2'],
+    [lab, 'resource:SQL-01', 'needs CSV1, CSV2 and Management'],
     [lab, 'cluster:LAB-CLUSTER', 'needs quorum, and Management or Cluster'],
     [twoSubnets, 'resource:Name', 'needs IP1 or IP2'],
     [twoSubnets, 'resource:APP', 'starts after SQL'],
@@ -72,9 +72,9 @@ describe('the Dependencies view', () => {
   });
 
   it.each([
-    [lab, 'All 4 roles need Array'],
+    [lab, 'All 4 roles need Array and Management'],
     [sql, 'Both roles need SAN and LAN'],
-    [exampleText('sixteen-hosts'), '8 of 16 roles need SAN-A'],
+    [exampleText('sixteen-hosts').replace('virtual_switches = ["Campus"]', ''), '8 of 16 roles need SAN-A'],
     ['node A { memory = 8GB }', 'The design has no roles'],
   ])('begins with a sentence, case %#', async (text, lead) => {
     expect((await diagramOf(text, { view })).sentence.lead).toBe(lead);
@@ -102,7 +102,13 @@ describe('the dependents of the selected element', () => {
     const dimmed = drawing.children.flatMap((child) =>
       typeof child !== 'string' && child.attributes['opacity'] ? [child.key] : [],
     );
-    expect(dimmed).toEqual(['resource:WEB-01', 'disk:CSV1', 'storage:Array']);
+    expect(dimmed.toSorted()).toEqual([
+      'disk:CSV1',
+      'gate:resource:WEB-01',
+      'network:Management',
+      'resource:WEB-01',
+      'storage:Array',
+    ]);
     expect(sentence).toEqual({ lead: '3 of 4 roles need CSV2', rest: ': WEB-02, SQL-01 and BUILD-01.' });
   });
 

@@ -1,10 +1,13 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { possibleFaults } from '../../src/analysis/failures/faults';
+import { untestedAmong } from '../../src/analysis/failures/untested';
 import { inputOfActions } from '../../src/cli/commands/common';
 import { createDocument } from '../../src/language/document';
 import { format } from '../../src/language/format/format';
 import { readDesign } from '../../src/model/design';
+import { faultKinds } from '../../src/model/kinds';
 import { inputOfScenario, problemsOfInput } from '../../src/run/input';
 import { endState } from '../../src/run/state';
 import type { Run } from '../../src/run/trace';
@@ -23,6 +26,10 @@ describe.each(files)('%s', (file) => {
   });
 
   const cluster = clusterOf(file);
+
+  it('leaves no single failure untested', () => {
+    expect(possibleFaults(cluster, faultKinds).flatMap((fault) => untestedAmong(cluster, [fault]))).toEqual([]);
+  });
 
   it('has scenarios', () => {
     expect(cluster.scenarios.all).not.toEqual([]);

@@ -184,16 +184,20 @@ describe('the report of a design', () => {
   });
 
   it.each<readonly [string, readonly (readonly string[])[]]>([
-    ['hyper-converged', []],
-    ['stretched-sites', []],
-    ['node-in-reserve', [['SAN1', 'storage', '3', 'RECORDS-01, IMAGING-01 and LAB-01', noDisk]]],
+    ['hyper-converged', ['network Management']],
+    ['stretched-sites', ['network Management']],
+    ['node-in-reserve', ['network Clinic', 'storage SAN1']],
   ])('has the same single points of failure in both tables: %s', (name, points) => {
     const report = reported(readFileSync(`examples/${name}.hacluster`, 'utf8'));
-    expect(rowsOf(report, 'Single points of failure')).toEqual(points);
+    const listed = rowsOf(report, 'Single points of failure').map(([element = '', kind = '']) => `${kind} ${element}`);
+    expect(listed.toSorted()).toEqual(points);
     const down = rowsOf(report, 'What was tested').filter(
-      ([what = '', , out]) => what.startsWith('storage') && out === 'until repair',
+      ([what = '', , out]) => /^(?:storage|any one network)/.test(what) && out === 'until repair',
     );
-    expect(down.map(([what]) => what)).toEqual(points.map(([element = '']) => `storage ${element}`));
+    const named = down.map(([what = '', , , why = '']) =>
+      what.startsWith('storage') ? what : `network ${/^worst is (\w+)/.exec(why)?.[1] ?? ''}`,
+    );
+    expect(named.toSorted()).toEqual(points);
   });
 
   it('lists a storage as single point of failure, and not its disks', () => {

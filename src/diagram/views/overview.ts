@@ -6,6 +6,7 @@
 import { adaptersOf } from '../../model/cabling';
 import type { Network } from '../../model/elements';
 import { isConnected } from '../../model/networks';
+import { siteOf } from '../../model/sites';
 import { formatCount, formatNumber } from '../../util/text';
 import type { Box } from '../diagram';
 import { mergeAlike, type MergedEntry } from '../filter/merge';
@@ -268,7 +269,8 @@ function layOut(
 /** Returns a sentence without a period, such as "285 of 300 VMs run on 12 nodes". */
 function summarize(roles: readonly Role[], hosts: readonly NodeWithRoles[], { cluster }: ViewInput): string {
   const up = hosts.filter(({ state }) => state !== 'down').length;
-  const sites = cluster.sites.all.length > 1 ? ` in ${cluster.sites.all.length} sites` : '';
+  const used = new Set(hosts.flatMap(({ node }) => siteOf(cluster, node) ?? [])).size;
+  const sites = used > 1 ? ` in ${used} sites` : '';
   const nodes = `${up < hosts.length ? `${up} of ` : ''}${formatCount(hosts.length, 'node')}${sites}`;
   if (roles.length === 0) return `${cluster.name || 'The cluster'} has ${nodes} and no roles`;
   const running = roles.filter(({ state }) => stateLook(state)?.glyph === 'online').length;

@@ -41,7 +41,7 @@ describe('hacluster cutsets', () => {
       const args = ['cutsets', 'examples/three-node-lab.hacluster', '--of', name, '--order', '1', '--format', 'json'];
       return (JSON.parse((await run(args)).stdout) as { readonly cut_sets: unknown }).cut_sets;
     };
-    const expected = [['disk CSV1'], ['disk CSV2'], ['storage Array']];
+    const expected = [['disk CSV1'], ['disk CSV2'], ['storage Array'], ['network Management']];
     expect([await setsOf('SQL-01'), await setsOf('group SQL-01')]).toEqual([expected, expected]);
   });
 

@@ -9,11 +9,13 @@ import { historyOf } from '../../../src/run/history';
 import { observedState } from '../../../src/run/observed';
 import { simulate } from '../../../src/simulation/simulate';
 import { example } from './support';
+import { exampleText } from '../../diagram/examples';
 import { actionOf, headOf, inputOf, machineGroup, runOf } from '../../simulation/support';
 import { clusterOf } from '../../support/design';
 
 const [lab, twoNodes, campus] = [example('three-node-lab'), example('two-nodes-2008'), example('sixteen-hosts')];
-const clusters = { lab, twoNodes, campus };
+const unswitched = clusterOf(exampleText('two-nodes-2008').replace('virtual_switches = ["LAN"]', ''));
+const clusters = { lab, twoNodes, campus, unswitched };
 
 type Design = keyof typeof clusters;
 
@@ -65,7 +67,7 @@ describe('the phases of a run', () => {
     ['twoNodes', '0s fail disk LUN1', 'Fails, Detected, Fails over, Stays down', 'failed', 'VM1 stays down'],
     ['twoNodes', '0s fail workload "Order entry"', 'Fails', 'failed', 'Order entry stays down'],
     ['twoNodes', '0s fail node HostA, 2m fail witness', 'HostA fails, Fails over, Available, Witness fails, Stops', 'failed', 'The cluster stopped: 1 of 3 votes, 2 needed'],
-    ['twoNodes', '0s fail network LAN', 'Fails', 'unknown', 'The design does not say what this fault does'],
+    ['unswitched', '0s fail network LAN', 'Fails', 'unknown', 'The design does not say what this fault does'],
     ['lab', '0s fail witness', 'Fails', 'online', 'No outage'],
     ['lab', '0s fail storage Array', 'Fails, Stays down', 'failed', '4 roles stay down'],
     ['lab', '0s move group WEB-01 to LAB-03 live', 'Moves, No outage', 'online', 'No outage'],
