@@ -60,6 +60,7 @@ import { resiliencyUnsupported } from './rules/storage/resiliency-unsupported';
 import { thirdPartyUnsupported } from './rules/storage/third-party-unsupported';
 import { tooFewRacks } from './rules/storage/too-few-racks';
 import { unknownVolume } from './rules/storage/unknown-volume';
+import { poolUnsupported } from './rules/storage/pool-unsupported';
 import { driveSize } from './rules/storage/drive-size';
 import { poolOverfull } from './rules/storage/pool-overfull';
 import { volumeOverfull } from './rules/storage/volume-overfull';
@@ -170,6 +171,7 @@ export const allRules: readonly Rule[] = [
   volumeOverfull,
   poolOverfull,
   driveSize,
+  poolUnsupported,
   sharedVolumeDependency,
   resiliencyUnsupported,
   tooFewRacks,

@@ -40,7 +40,7 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
     setting('cluster', 'resiliency_default_period', 'resiliency period, from 2016'),
     setting('cluster', 'quarantine_threshold', 'departures within an hour that lead to quarantine'),
     setting('cluster', 'quarantine_duration', 'length of the quarantine'),
-    setting('node', 'boot_time', 'start of a host'),
+    setting('node', 'boot_time', 'start of a node'),
     {
       what: 'nodes in quarantine at the same time',
       value: `one in ${nodesPerQuarantinedNode}, at least one`,
@@ -60,11 +60,11 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
     },
   ],
   Placement: [
-    setting('node', 'memory_reserve', 'memory reserved for the host'),
+    setting('node', 'memory_reserve', 'memory that a node keeps for itself'),
     { what: 'memory overhead of each virtual machine', value: `${machineOverheadMb} MB` },
   ],
   'Failover and failback': [
-    setting('group', 'failover_threshold', 'failovers before a group stays failed'),
+    setting('group', 'failover_threshold', 'failovers before a role stays failed'),
     setting('group', 'failover_period', 'period in which they are counted'),
     {
       what: 'wait for the preferred owner when the cluster starts, from 2012',
@@ -76,7 +76,7 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
   Resources: [
     setting('physical_disk', 'looks_alive_poll_interval', 'quick health check'),
     setting('physical_disk', 'is_alive_poll_interval', 'thorough health check'),
-    setting('physical_disk', 'restart_threshold', 'restarts before the group fails over'),
+    setting('physical_disk', 'restart_threshold', 'restarts before the role fails over'),
     setting('physical_disk', 'restart_period', 'period in which they are counted'),
     setting('physical_disk', 'restart_delay', 'delay before a restart'),
     setting('physical_disk', 'retry_period_on_failure', 'retry of a failed resource'),
@@ -107,9 +107,9 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
       value: `${formatDuration(timings.saveBase)}, and 1 s for each ${timings.saveRate} MB`,
       change: '`offline_time` in `virtual_machine` (saving)',
     },
-    setting('cluster', 'auto_balancer_mode', 'load balancing between hosts, from 2016'),
+    setting('cluster', 'auto_balancer_mode', 'load balancing between nodes, from 2016'),
     {
-      what: 'use of memory above which virtual machines leave a host',
+      what: 'use of memory above which virtual machines leave a node',
       value: `${100 * balancing.thresholds[0]} %`,
       change: '`auto_balancer_level` in `cluster`',
       source: sources.loadBalancing,
@@ -148,7 +148,7 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
   'Domain controllers': [setting('server', 'boot_time', 'start of a server outside the cluster')],
   'Guest clusters and NLB clusters': [
     {
-      what: 'missed heartbeats of an NLB host',
+      what: 'missed heartbeats of an NLB member',
       value: `${timings.nlbTolerance}, ${formatDuration(timings.nlbPeriod)} apart`,
       source: sources.nlbHeartbeats,
     },

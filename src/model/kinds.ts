@@ -41,7 +41,7 @@ export const elementKinds = {
   adapter:         { label: 'adapter',         plural: 'adapters',         collection: 'adapters',        slot: 'ADAPTER',         inRun: 'fault' },
   server:          { label: 'server',          plural: 'servers',          collection: 'servers',         slot: 'SERVER',          inRun: 'fault' },
   cluster:         { label: 'cluster',         plural: 'clusters',         collection: null,              slot: null,              inRun: 'state' },
-  group:           { label: 'group',           plural: 'groups',           collection: 'groups',          slot: 'GROUP',           inRun: 'state' },
+  group:           { label: 'role',            plural: 'roles',            collection: 'groups',          slot: 'GROUP',           inRun: 'state' },
   affinity_rule:   { label: 'affinity rule',   plural: 'affinity rules',   collection: 'affinityRules',   slot: null,              inRun: 'none' },
   resource:        { label: 'resource',        plural: 'resources',        collection: 'resources',       slot: 'RESOURCE',        inRun: 'state' },
   virtual_machine: { label: 'virtual machine', plural: 'virtual machines', collection: 'virtualMachines', slot: 'VIRTUAL_MACHINE', inRun: 'state' },

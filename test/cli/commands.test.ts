@@ -45,14 +45,14 @@ const large = put(folder, 'large.hacluster', `${soundDesign}${machines.join('\n'
 
 /** Arguments, exit status, standard output and standard error, which is empty by default. */
 const calls: readonly (readonly [readonly string[], number, RegExp, RegExp?])[] = [
-  [['check', sound], 0, /^[^\n]*sound\.hacluster:10:1: info: Storage SAN [^\n]*\n1 note in 1 file\.\n$/],
+  [['check', sound], 0, /^[^\n]*sound\.hacluster:10:1: info: Storage SAN [^\n]*\n1 info in 1 file\.\n$/],
   [
     ['check', sound, faulty],
     1,
     /^[^\n]*faulty\.hacluster:7:16: error: .*memry.* \[language\/unknown-attribute\]\n[^]*in 2 files\.\n$/m,
   ],
   [['check', part], 0, /Nothing found/],
-  [['check', warned], 0, /1 warning, 1 note in 1 file/],
+  [['check', warned], 0, /1 warning, 1 info in 1 file/],
   [['check', warned, '--max-warnings', '1'], 0, /1 warning/],
   [['check', warned, '--max-warnings', '0'], 1, /1 warning/],
   [['format', sound], 0, /^cluster "C" \{\n/],
@@ -168,7 +168,7 @@ describe('status, standard output and standard error', () => {
 
 describe('standard input', () => {
   it.each<readonly [readonly string[], string, number, RegExp]>([
-    [['check', '-'], soundDesign, 0, /\n1 note in 1 file/],
+    [['check', '-'], soundDesign, 0, /\n1 info in 1 file/],
     [['check', '-'], 'nodes A\n', 1, /^<stdin>:1:1: error/],
     [['format', '-'], 'node   A', 0, /^node A\n$/],
     [['test', '-'], soundDesign, 0, /1 scenario passed/],

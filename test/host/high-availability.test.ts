@@ -135,7 +135,7 @@ describe('making a virtual machine highly available', () => {
       await vscode.commands.executeCommand('notification.acceptPrimaryAction');
       return report();
     });
-    assert.match(report()?.getText() ?? '', /New group Virtual Machine/);
+    assert.match(report()?.getText() ?? '', /New role Virtual Machine/);
     await wizard.end();
   });
 

@@ -34,7 +34,7 @@ export function mergeFix(
   if (groups.some(({ declaration }) => hasSyntaxErrors(declaration))) return [];
   const [owners = [], ...others] = groups.map((group) => possibleOwners(cluster, group));
   const hasOwner = owners.some((node) => others.every((list) => list.includes(node)));
-  const title = `Merge ${formatList(sources.map((group) => `group ${group.name}`))} into group ${target.name}`;
+  const title = `Merge ${formatList(sources.map((group) => `role ${group.name}`))} into role ${target.name}`;
   const second = duplicateResources(groups);
   const changes = [
     ...(available.length > 0 ? [addDiskResources(cluster, target, available)] : []),

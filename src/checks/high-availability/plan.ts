@@ -182,11 +182,11 @@ export function summarizeHighAvailability({ target, disks, parts, edits }: HighA
   if (!target || edits.length === 0) return [];
   const group =
     target.kind === 'existing'
-      ? `Group ${target.name}, which already has the disks`
-      : `New group ${target.name}${target.owner ? `, owned by ${target.owner.name}` : ''}`;
+      ? `Role ${target.name}, which already has the disks`
+      : `New role ${target.name}${target.owner ? `, owned by ${target.owner.name}` : ''}`;
   return [
     group,
-    ...disks.map(({ name }) => `Disk ${name}, from Available Storage, as a resource of the group`),
+    ...disks.map(({ name }) => `Disk ${name}, from Available Storage, as a resource of the role`),
     ...parts.flatMap(({ machine, shared, configuration, providers, paths }) => [
       ...(configuration?.path === undefined
         ? []
@@ -214,7 +214,7 @@ export function highAvailabilityReport(plan: HighAvailabilityChange): string {
     section('Warnings', warnings.map(sentenceOf), 'None.'),
     section('New configuration', summarizeHighAvailability(plan), 'Nothing.'),
     edits.length > 0
-      ? `The virtual machine is in ${plain(writeName(plan.target?.name ?? ''))}. To test it, move the group to every node once.\n`
+      ? `The virtual machine is in ${plain(writeName(plan.target?.name ?? ''))}. To test it, move the role to every node once.\n`
       : '',
   ].join('');
 }

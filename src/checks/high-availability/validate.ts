@@ -58,11 +58,11 @@ function checkGroups(machine: VirtualMachine, { target, groups }: PlanDraft, add
     const names = formatList(groups.map(({ name }) => name));
     addCheck(
       'error',
-      `The disks of ${machine.name} are in groups ${names}, but it can only be in one group. Merge the groups first.`,
+      `The disks of ${machine.name} are in roles ${names}, but it can only be in one role. Merge the roles first.`,
     );
   }
   if (target?.kind === 'existing' && hasSyntaxErrors(target.group.declaration)) {
-    addCheck('error', `Group ${target.name} contains errors. Fix them first.`);
+    addCheck('error', `Role ${target.name} contains errors. Fix them first.`);
   }
 }
 
@@ -89,7 +89,7 @@ function checkMachine(design: Checked, parts: MachineParts, draft: PlanDraft, ad
   for (const ref of dependencyTermsOf(machine.values.depends_on)) {
     const provider = cluster.resources.get(ref.key);
     if (provider && !draft.groups.some((group) => group.key === provider.group)) {
-      addCheck('error', `${name} depends on ${ref.name}, which will not be in its group.`, ref.place);
+      addCheck('error', `${name} depends on ${ref.name}, which will not be in its role.`, ref.place);
     }
   }
 }
@@ -100,7 +100,7 @@ function checkHost({ cluster }: Checked, machine: VirtualMachine, { target }: Pl
   const owner = target?.kind === 'existing' ? cluster.nodes.get(target.group.values.owner?.key) : target?.owner;
   if (!host || !owner || host === owner) return;
   const owns =
-    target?.kind === 'existing' ? `owns group ${target.name} with its disks` : `will own the group with its disks`;
+    target?.kind === 'existing' ? `owns role ${target.name} with its disks` : `will own the role with its disks`;
   addCheck(
     'warning',
     `${machine.name} is on ${host.name}, but ${owner.name} ${owns}: the cluster will start it on ${owner.name}.`,
@@ -121,7 +121,7 @@ function checkNodes(design: Checked, machine: VirtualMachine, draft: PlanDraft, 
   if (owner && cluster.nodes.get(owner.key) && !nodes.some(({ key }) => key === owner.key)) {
     addCheck(
       'error',
-      `Group ${target?.name ?? ''} is on ${owner.name}, which is not a possible owner of ${machine.name}.`,
+      `Role ${target?.name ?? ''} is on ${owner.name}, which is not a possible owner of ${machine.name}.`,
       owner.place,
     );
   }
@@ -198,7 +198,7 @@ function checkStorage(design: Checked, machine: VirtualMachine, addCheck: AddChe
       disk &&
       (isOwnable
         ? whyDiskCannotJoin(design, disk)
-        : (whyDiskCannotJoin(design, disk) ?? 'is not a disk that one group can own'));
+        : (whyDiskCannotJoin(design, disk) ?? 'is not a disk that one role can own'));
     if (fault !== undefined) addCheck('error', `Disk ${passthrough.disk.name} ${fault}.`, blockLabelOf(passthrough));
   }
 }
@@ -233,7 +233,7 @@ function whyDiskCannotJoin({ cluster }: Checked, disk: Disk): string | undefined
   if (kind === 'reserved') return 'is the witness or belongs to a guest cluster';
   const isThirdParty = kind === 'available' && diskResourceKeyword(cluster, disk) === 'storage_class';
   return isThirdParty
-    ? 'is managed by third-party software. Add its storage_class, with the supported releases, to a group first'
+    ? 'is managed by third-party software. Add its storage_class, with the supported releases, to a role first'
     : undefined;
 }
 

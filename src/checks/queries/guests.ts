@@ -19,9 +19,9 @@ export function guestAndNlbClustersIn(bound: BoundDeclaration): readonly GuestOr
   );
 }
 
-/** Returns the name for members: nodes of a guest cluster, hosts of an NLB cluster. */
-export function memberNoun({ kind }: GuestOrNlbCluster): 'node' | 'host' {
-  return kind === 'guest_cluster' ? 'node' : 'host';
+/** Returns the name for members: nodes of a guest cluster, members of an NLB cluster. */
+export function memberNoun({ kind }: GuestOrNlbCluster): 'node' | 'member' {
+  return kind === 'guest_cluster' ? 'node' : 'member';
 }
 
 /** Returns the names of the members without duplicates. */

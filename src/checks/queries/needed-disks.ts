@@ -111,12 +111,12 @@ export function missingDisk(
   const { disk, use, isAvailable } = needed;
   const edits = addNeededDisk(cluster, group, resource, needed);
   const title = isAvailable
-    ? `Add disk ${disk.name} to group ${group.name} and make ${resource.name} depend on it`
+    ? `Add disk ${disk.name} to role ${group.name} and make ${resource.name} depend on it`
     : `Make ${resource.name} depend on ${disk.name}`;
   const preferred = !isAvailable || isBuiltIn(cluster, disk);
   const fixes: readonly Fix[] = edits ? [{ title, preferred, edits }] : [];
   const what = isAvailable
-    ? `and the disk is in Available Storage, not in group ${group.name}: ${describeFailedStart(cluster, group, machine)}, because the disk does not move with it`
+    ? `and the disk is in Available Storage, not in role ${group.name}: ${describeFailedStart(cluster, group, machine)}, because the disk does not move with it`
     : `so it may come online before the disk: ${describeFailedStart(cluster, group, machine)}`;
   return {
     message: `${resource.name} does not depend on disk ${disk.name}, which contains ${holds(needed, resource)}, ${what}.`,

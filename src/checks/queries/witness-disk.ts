@@ -32,7 +32,7 @@ export function witnessObstaclesOf(design: Checked, disk: Disk): readonly string
     isTooSmallForWitness(disk)
       ? `has ${writeSize(values.size ?? 0)}, but a witness needs at least ${writeSize(minWitnessBytes)}`
       : undefined,
-    home.kind === 'group' ? `is a resource of group ${home.group.name} and moves with it` : undefined,
+    home.kind === 'group' ? `is a resource of role ${home.group.name} and moves with it` : undefined,
     machines.length > 0 ? `contains files of ${formatList(machines)}` : undefined,
     hasMountPoint(design, disk) ? 'has a mount point' : undefined,
     cutOff.length > 0 ? `is not accessible from ${names}` : undefined,

@@ -27,7 +27,7 @@ export function countsLine({ error, warning, info, hint }: SeverityCounts, files
   const counted = [
     { count: error, words: countOf(error, 'error') },
     { count: warning, words: countOf(warning, 'warning') },
-    { count: info, words: countOf(info, 'note') },
+    { count: info, words: countOf(info, 'info') },
     { count: hint, words: countOf(hint, 'hint') },
   ].filter(({ count }) => count > 0);
   const sum = counted.length === 0 ? 'Nothing found' : counted.map(({ words }) => words).join(', ');

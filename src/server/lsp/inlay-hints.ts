@@ -36,7 +36,7 @@ function groupHints(cluster: Cluster, group: Group, owner: string | undefined): 
           {
             label:
               possible.length === 0 ? 'no possible owner' : `only on ${formatList(possible.map(({ name }) => name))}`,
-            tooltip: 'Nodes that are possible owners of every resource in the group.',
+            tooltip: 'Nodes that are possible owners of every resource in the role.',
           },
         ]
       : []),

@@ -116,7 +116,7 @@ ${onMount.split('\n').slice(3, -2).join('\n')}
   {
     code: 'storage/moves-together',
     what: 'moves an independent virtual machine with its disk and comments into a group',
-    title: 'Move VM2 into a group of its own',
+    title: 'Move VM2 into a role of its own',
     before: `${base}group Both {
   owner = HV-01 # home
   physical_disk LUN1

@@ -263,7 +263,7 @@ virtual_machine P { memory = 1GB  vhd "F:\\p.vhd" { kind = differencing  parent 
     [
       'disks of two groups',
       `${base}${goodGroup('VM1', 'LUN1', 'F:')}${goodGroup('VM2', 'LUN2', 'G:')}virtual_machine A { memory = 1GB  vhd "F:\\a.vhd"  vhd "G:\\a.vhd" }\n`,
-      'are in groups VM1 and VM2',
+      'are in roles VM1 and VM2',
     ],
     [
       'third-party storage',
@@ -288,7 +288,7 @@ virtual_machine P { memory = 1GB  vhd "F:\\p.vhd" { kind = differencing  parent 
     [
       'an owner of the group that may not own it',
       `${base}${goodGroup('VM1', 'LUN1', 'F:')}virtual_machine A { memory = 1GB  vhd "F:\\a.vhd"  possible_owners = [HV-02] }\n`,
-      'Group VM1 is on HV-01, which is not a possible owner of A',
+      'Role VM1 is on HV-01, which is not a possible owner of A',
     ],
     [
       'a name in the way',
@@ -299,7 +299,7 @@ virtual_machine P { memory = 1GB  vhd "F:\\p.vhd" { kind = differencing  parent 
     [
       'a dependency that stays behind',
       `${base}group G { ip_address I }\nvirtual_machine A { memory = 1GB  vhd "F:\\a.vhd"  depends_on = I }\n`,
-      'depends on I, which will not be in its group',
+      'depends on I, which will not be in its role',
     ],
   ])('is not offered with %s, and says so', (_, text, message) => {
     const plan = planOf(text, 'A');
@@ -325,7 +325,7 @@ virtual_machine P { memory = 1GB  vhd "F:\\p.vhd" { kind = differencing  parent 
     [
       'that its host is not the owner of the disks',
       `${base}${goodGroup('VM1', 'LUN1', 'F:')}virtual_machine A { memory = 1GB  state = off  host = HV-02  vhd "F:\\a.vhd" }\n`,
-      ['A is on HV-02, but HV-01 owns group VM1'],
+      ['A is on HV-02, but HV-01 owns role VM1'],
     ],
     [
       'that what comes along lives elsewhere',
@@ -355,8 +355,8 @@ virtual_machine B { memory = 1GB  state = off  host = HV-01  vhd "F:\\b.vhd" }\n
 virtual_machine B { memory = 1GB  state = off  vhd "F:\\b.vhd" }\n`;
     const plan = planOf(text, 'A *b*');
     expect(summarizeHighAvailability(plan)).toEqual([
-      'New group Virtual Machine(1), owned by HV-01',
-      'Disk LUN1, from Available Storage, as a resource of the group',
+      'New role Virtual Machine(1), owned by HV-01',
+      'Disk LUN1, from Available Storage, as a resource of the role',
       'Configuration resource A *b* Configuration, with the file F:\\A *b*.xml, which depends on LUN1',
       'Virtual machine A *b*, which depends on A *b* Configuration and LUN1',
       'Configuration resource B Configuration, with the file F:\\B.xml, which depends on LUN1',
@@ -365,7 +365,7 @@ virtual_machine B { memory = 1GB  state = off  vhd "F:\\b.vhd" }\n`;
     ]);
     const report = highAvailabilityReport(plan);
     expect(report).toContain('# Make A \\*b\\* highly available\n');
-    expect(report).toContain('- New group Virtual Machine(1), owned by HV-01\n');
+    expect(report).toContain('- New role Virtual Machine(1), owned by HV-01\n');
     expect(report).not.toMatch(/[^\\]\*b/);
   });
 });

@@ -22,7 +22,7 @@ const rows: readonly Row[] = [
     code,
     what: 'a single group',
     text: sharedVolume() + groups + rule('same_node', '«[A, a]»'),
-    says: ['R has only 1 group'],
+    says: ['R has only 1 role'],
   },
   {
     code,
@@ -64,7 +64,7 @@ const rows: readonly Row[] = [
     what: 'a rule that wants groups on different nodes',
     text: starting({ A: 'HostA', B: '«HostA»', C: 'HostB' }) + rule('different_node', '[A, B]'),
     says: [
-      'A and B start on HostA, but affinity rule R wants them on different nodes. The cluster does not move running groups for this: start B on HostB',
+      'A and B start on HostA, but affinity rule R wants them on different nodes. The cluster does not move running roles for this: start B on HostB',
     ],
   },
   {

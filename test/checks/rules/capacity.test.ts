@@ -97,6 +97,29 @@ const reserve: readonly Row[] = [
     what: 'a single role without virtual machines',
     text: `${sharedVolume()}group APP { owner = HostA  generic_service APP { } }`,
   },
+  {
+    code: 'capacity/idle-reserve',
+    what: 'a stretch cluster: only in the site in which roles start',
+    text: `cluster Stretch { }
+site North
+site South
+node N1 { memory = 32GB  site = North }
+«node N2» { memory = 32GB  site = North }
+node S1 { memory = 32GB  site = South }
+group MAIL { owner = N1  virtual_machine MAIL { memory = 4GB } }`,
+    says: ['No role starts on N2.'],
+  },
+  {
+    code: 'capacity/idle-reserve',
+    what: 'availability groups: only on a node without a replica',
+    text: `cluster SQL { }
+node A { memory = 32GB }
+node B { memory = 32GB }
+«node C» { memory = 32GB }
+group Sales { owner = A  availability_group Sales { replica A  replica B } }
+group Stock { owner = A  availability_group Stock { replica A  replica B } }`,
+    says: ['No role starts on C.'],
+  },
   { code: 'capacity/idle-reserve', what: 'an empty design', text: sharedVolume() },
   {
     code: 'capacity/idle-reserve',
@@ -213,7 +236,7 @@ const affinity: readonly Row[] = [
     what: 'three groups on two nodes, with different capitals',
     text: sharedVolume(undefined, enforced) + inClass('A', '"DC"') + inClass('B', '"x", "dc"') + inClass('C', '«"DC"»'),
     says: [
-      '3 groups are in the enforced anti-affinity class DC, but only 2 nodes can own them: 1 group, including C, cannot run',
+      '3 roles are in the enforced anti-affinity class DC, but only 2 nodes can own them: 1 role, including C, cannot run',
     ],
   },
   {
@@ -223,7 +246,7 @@ const affinity: readonly Row[] = [
       sharedVolume(undefined, ['tolerates = 1', 'cluster_enforced_anti_affinity = true']) +
       inClass('A', '"DC"') +
       inClass('B', '«"DC"»'),
-    says: ['after 1 node failure only 1 of them can run, and 1 group stays offline'],
+    says: ['after 1 node failure only 1 of them can run, and 1 role stays offline'],
   },
   {
     code: 'affinity/unsatisfiable',

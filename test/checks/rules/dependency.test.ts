@@ -12,14 +12,14 @@ const rows: readonly Row[] = [
     code: 'dependency/cross-group',
     what: 'a disk of another group, reported once',
     text: base + vm1 + vm2.replace('" and LUN2', '" and LUN2 and «LUN1» and LUN1'),
-    says: ['VM2 depends on LUN1, which is in group VM1, not in VM2'],
+    says: ['VM2 depends on LUN1, which is in role VM1, not in VM2'],
   },
   {
     code: 'dependency/cross-group',
     what: 'between a group and one of a guest cluster',
     text: `${base}${vm1}${vm2}group H { generic_service S { depends_on = «T» } }
 guest_cluster GC { members = [VM1, VM2]  group G { generic_service T } }\n`,
-    says: ['in group G, not in H'],
+    says: ['in role G, not in H'],
   },
   {
     code: 'dependency/cross-group',

@@ -106,19 +106,19 @@ const rows: readonly Row[] = [
     code: 'group/single-possible-owner',
     what: 'an IP address in a network of one node',
     text: sites('«ip_address E» { address = "10.1.0.9" }  network_name N { depends_on = E }'),
-    says: ['Only A is connected to the network of E: if A fails, group G stays offline'],
+    says: ['Only A is connected to the network of E: if A fails, role G stays offline'],
   },
   {
     code: 'group/no-possible-owner',
     what: 'an IP address in a network of no node',
     text: `network DMZ { subnet = "10.9.0.0/24" }\n${sites('«ip_address E» { address = "10.9.0.9" }  network_name N { depends_on = E }')}`,
-    says: ['No possible owner of group G is connected to the network of E'],
+    says: ['No possible owner of role G is connected to the network of E'],
   },
   {
     code: 'group/owner-not-possible',
     what: 'a node without the network of an IP address',
     text: sites('owner = «B»\n  ip_address E { address = "10.1.0.9" }  network_name N { depends_on = E }'),
-    says: ['B is not connected to the network of E: the group can only come online on A'],
+    says: ['B is not connected to the network of E: the role can only come online on A'],
   },
   {
     code: 'group/single-possible-owner',
@@ -137,7 +137,7 @@ const rows: readonly Row[] = [
     code: 'group/owner-not-possible',
     what: 'a node that is not in the list',
     text: group('owner = «HV-01»', 'generic_service S { possible_owners = [HV-02] }'),
-    says: ['of group G is HV-01, but HV-01 is not a possible owner of S'],
+    says: ['of role G is HV-01, but HV-01 is not a possible owner of S'],
   },
   {
     code: 'group/owner-not-possible',
@@ -161,7 +161,7 @@ const rows: readonly Row[] = [
     code: 'group/preferred-not-possible',
     what: 'one node of the list',
     text: group('preferred_owners = [«HV-01», HV-02]', 'generic_service S { possible_owners = [HV-02] }'),
-    says: ['HV-01 is a preferred owner of group G, but not a possible owner of S'],
+    says: ['HV-01 is a preferred owner of role G, but not a possible owner of S'],
   },
   {
     code: 'group/preferred-not-possible',

@@ -21,13 +21,13 @@ const together: readonly Row[] = [
     code: 'guest/members-together',
     what: 'in one group',
     text: `${base}${inOneGroup}guest_cluster S { members = «[SQL-1, SQL-2]»  ${witness('"\\\\DC\\S"')} }\n`,
-    says: ['SQL-1 and SQL-2, nodes of S, are in group SQL and therefore always on the same node'],
+    says: ['SQL-1 and SQL-2, nodes of S, are in role SQL and therefore always on the same node'],
   },
   {
     code: 'guest/members-together',
     what: 'on one node from the start',
     text: `${sharedVolume()}${pair([], [], 'HostA')}nlb_cluster W { members = «[SQL-1, SQL-2]» }\n`,
-    says: ['hosts of W, start on HostA, and nothing keeps them apart'],
+    says: ['members of W, start on HostA, and nothing keeps them apart'],
   },
   {
     code: 'guest/members-together',
@@ -80,7 +80,7 @@ const sizes: readonly Row[] = [
     code: 'guest/too-few',
     what: 'fewer than the minimum',
     text: `${sharedVolume()}${apartPair}nlb_cluster W { members = «[SQL-1, SQL-2]»  minimum = 3 }\n`,
-    says: ['W has 2 hosts but needs 3, so it is never available'],
+    says: ['W has 2 members but needs 3, so it is never available'],
   },
   {
     code: 'guest/too-few',
@@ -88,7 +88,7 @@ const sizes: readonly Row[] = [
     text: `${sharedVolume()}nlb_cluster W { }\n`,
     besides: 'language/missing-attribute',
   },
-  { code: 'guest/nlb-size', what: '33 hosts', text: farm(33), says: ['33 hosts'] },
+  { code: 'guest/nlb-size', what: '33 hosts', text: farm(33), says: ['33 members'] },
   { code: 'guest/nlb-size', what: '32 hosts', text: farm(32) },
 ];
 
@@ -138,7 +138,7 @@ const systems: readonly Row[] = [
     code: 'guest/os-unsupported',
     what: 'not Windows Server',
     text: running(['guest_os = «"Ubuntu Server 22.04"»'], 'nlb_cluster'),
-    says: ['cannot be a host of S'],
+    says: ['cannot be a member of S'],
   },
   {
     code: 'guest/os-unsupported',

@@ -224,7 +224,7 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
       replicated(['group Sales {', 'group «Sales» {'], ['group ERP {', 'group ERP { starts_after = [Sales] ']) +
       'scenario S { at 0s move group Sales; expect Sales online }',
     says: ['will have a role Sales-AG, not Sales'],
-    fixes: 'Rename group Sales to Sales-AG',
+    fixes: 'Rename role Sales to Sales-AG',
   },
   { code: 'replica/role-name', what: 'not for another case', text: replicated(['Sales-AG', 'SALES']) },
   {

@@ -124,7 +124,7 @@ group G { owner = «"HV-X"»  physical_disk «LUN7»  ip_address A { network = �
     says: [
       'No node',
       'No node',
-      'No group',
+      'No role',
       'No node',
       'No virtual machine',
       'Nothing',
@@ -232,7 +232,7 @@ group B { anti_affinity_class_names = ["web"]  ip_address I }\n`,
     code: 'dependency/cycle',
     what: 'a configuration that depends on its virtual machine',
     text: machineOf(good).replace('depends_on = LUN1 }', 'depends_on = LUN1 and «VM1» }'),
-    says: ['group VM1 can never come online'],
+    says: ['role VM1 can never come online'],
   },
   {
     code: 'dependency/cycle',

@@ -18,6 +18,12 @@ function sizeFindings(design: Design): readonly Finding[] {
   return checkDesign(design).filter(({ code }) => code === 'storage/pool-overfull' || code === 'storage/drive-size');
 }
 
+function unsupportedIn(text: string): readonly string[] {
+  return checkDesign(designOf(text)).flatMap(({ code, message }) =>
+    code === 'storage/pool-unsupported' ? [message] : [],
+  );
+}
+
 const drives = 'drives = 16  drive_size = 2TB';
 
 describe('the size of a pool', () => {
@@ -54,5 +60,28 @@ describe('the size of a pool', () => {
       expect(sizeFindings(designOf(design.documents.map((document) => applyEdits(document, edits)).join('')))).toEqual(
         [],
       );
+  });
+});
+
+describe('the drives of a pool', () => {
+  it.each<readonly [attributes: string, version: string, messages: readonly string[]]>([
+    ['', '2025', []],
+    ['drives = 4  drive_size = 100TB', '2025', []],
+    ['drives = 4  drive_type = hdd  cache_size = 1TB', '2025', []],
+    ['drives = 3', '2025', ['3 capacity drives in each node']],
+    ['drive_type = hdd  cache_size = 0GB', '2025', ['hard disks but no cache']],
+    ['drives = 6  drive_size = 20TB', '2016', ['120 TB of drives in each node']],
+    ['drives = 1  drive_size = 500TB  drive_type = hdd', '2025', ['1 capacity drive ', 'at most 400 TB', 'no cache']],
+  ])('%s in %s', (attributes, version, messages) => {
+    expect(unsupportedIn(poolDesign(attributes, []).replace('2025', version)).toSorted()).toEqual(
+      messages.map((part): unknown => expect.stringContaining(part)),
+    );
+  });
+
+  it('are limited in all nodes together', () => {
+    const nodes = Array.from({ length: 7 }, (_, index) => `\nnode More${index}`).join('');
+    expect(unsupportedIn(poolDesign('drives = 20  drive_size = 20TB', []) + nodes)).toEqual([
+      expect.stringContaining('4400 TB of drives in all'),
+    ]);
   });
 });

@@ -126,6 +126,14 @@ const rows: readonly Row[] = [
     what: 'for guest clusters, guest/witness-missing is reported instead',
     text: `${design('2008', 'quorum { model = node_majority }', 3, `${san}disk LUN1 { storage = SAN1  volume "F:" }\ndisk LUN2 { storage = SAN1  volume "G:" }\n`)}${vm1}${goodGroup('VM2', 'LUN2', 'G:').replace('HV-01', 'N2')}guest_cluster G { members = [VM1, VM2]  quorum { model = «node_majority» } }\n`,
   },
+  {
+    code: 'quorum/model-unsuitable',
+    what: 'a guest cluster is named',
+    text: `${design('2025', 'quorum { model = node_and_cloud_majority  witness = "w" }', 3)}${[1, 2, 3]
+      .map((number) => `group V${number} { owner = N${number}  virtual_machine V${number} { memory = 1GB } }\n`)
+      .join('')}guest_cluster G { members = [V1, V2, V3]  quorum { model = «node_majority» } }\n`,
+    says: ['Guest cluster G has 3 nodes and should have a witness'],
+  },
 
   { code: missing, what: 'a model without a witness', text: design('2008', 'quorum { model = node_majority }', 3) },
   {
@@ -173,7 +181,7 @@ const rows: readonly Row[] = [
     code: wrong,
     what: 'a resource of a group',
     text: design('2008', 'quorum { witness = «W» }', 2, `${witness}group G { physical_disk W }\n`),
-    says: ['is a resource of group G'],
+    says: ['is a resource of role G'],
   },
   {
     code: wrong,

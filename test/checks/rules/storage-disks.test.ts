@@ -115,13 +115,13 @@ const rows: readonly Row[] = [
     code: 'storage/passthrough-not-clustered',
     what: 'in Available Storage, with and without a dependency',
     text: `${handed.replace('  physical_disk LUN4\n', '')}${vm2.replace('vhd "G:\\VM2\\os.vhd" { size = 40GB }', 'vhd "G:\\VM2\\os.vhd"\n    passthrough_disk «LUN3»')}`,
-    says: ['Pass-through disk LUN4 is in Available Storage, not in group VM1', 'LUN3'],
+    says: ['Pass-through disk LUN4 is in Available Storage, not in role VM1', 'LUN3'],
   },
   {
     code: 'storage/passthrough-not-clustered',
     what: 'in another group',
     text: `${handed.replace('  physical_disk LUN4\n', '').replace(' and LUN4', '')}group Other { physical_disk LUN4 }\n`,
-    says: ['in group Other, not in VM1'],
+    says: ['in role Other, not in VM1'],
   },
   {
     code: 'storage/passthrough-not-clustered',

@@ -20,7 +20,7 @@ const rows: readonly Row[] = [
     code: 'storage/mount-point-group',
     what: 'in two groups',
     text: `${mounted(`«${folder}»`)}${vm1}${goodGroup('VM2', 'LUN2', 'F:\\Mounts\\M')}`,
-    says: ['LUN1, which is in group VM1, but its own disk LUN2 is in group VM2'],
+    says: ['LUN1, which is in role VM1, but its own disk LUN2 is in role VM2'],
   },
   {
     code: 'storage/mount-point-group',
@@ -110,7 +110,7 @@ group G { physical_disk A  physical_disk B { depends_on = A }  physical_disk C {
         /}\n$/,
         '  virtual_machine_configuration C2 { path = "F:\\2.xml"  depends_on = LUN1 }\n  virtual_machine VM2 { memory = 1GB  configuration = C2  depends_on = C2 }\n}\n',
       )}`,
-    says: ['VM1 and VM2 share group VM1'],
+    says: ['VM1 and VM2 share role VM1'],
   },
 
   { code: 'storage/disk-in-two-groups', what: 'one resource for each disk', text: base + vm1 + vm2 },
@@ -118,7 +118,7 @@ group G { physical_disk A  physical_disk B { depends_on = A }  physical_disk C {
     code: 'storage/disk-in-two-groups',
     what: 'a second resource of any type in another group, and in the same group',
     text: `${base}${vm1.replace('physical_disk LUN1', 'physical_disk LUN1\n  physical_disk «lun1»')}${vm2.replace('physical_disk LUN2', 'physical_disk LUN2\n  physical_disk «LUN1»')}`,
-    says: ['has two resources in group VM1', 'has resources in groups VM1 and VM2'],
+    says: ['has two resources in role VM1', 'has resources in roles VM1 and VM2'],
   },
   {
     code: 'storage/disk-in-two-groups',

@@ -163,7 +163,7 @@ ${goodGroup('VM1', 'LUN1', 'K:').replace('"K:\\VM1\\os.vhd"', '«"\\\\?\\Volume{
     code: 'storage/differencing-parent',
     what: 'a parent in another group, reported once',
     text: `${machineOf(`${good}\n    vhd "F:\\d.vhd" { kind = differencing  parent = «"G:\\Base\\d.vhd"» }`)}${vm2}`,
-    says: ['group VM2'],
+    says: ['role VM2'],
   },
   {
     code: 'storage/differencing-parent',
@@ -179,7 +179,7 @@ ${goodGroup('VM1', 'LUN1', 'K:').replace('"K:\\VM1\\os.vhd"', '«"\\\\?\\Volume{
     code: 'storage/not-shared',
     what: 'a storage that one node can access, reported once',
     text: `${base.replace('[HV-01, HV-02]', '«[HV-01]»')}${vm1}${vm2}`,
-    says: ['but can own VM1 and VM2: if such a group fails over there, its disk cannot come online'],
+    says: ['but can own VM1 and VM2: if such a role fails over there, its disk cannot come online'],
   },
   {
     code: 'storage/not-shared',

@@ -197,7 +197,7 @@ virtual_machine C { memory = 500TB }\n`,
   physical_disk LUN2
   virtual_machine_configuration C { path = "G:\\c.xml"  depends_on = LUN2 }
 }\n`,
-    says: ['C, the configuration of VM1, is in group B, not in VM1 with it'],
+    says: ['C, the configuration of VM1, is in role B, not in VM1 with it'],
   },
   {
     code: 'vm/configuration-shared',
@@ -263,7 +263,7 @@ nlb_cluster Web { members = [vm3] }\n`,
     code: 'vm/not-highly-available',
     what: 'outside any group, with and without a host',
     text: `${fabric}«virtual_machine A» { memory = 1GB  host = HV-02 }\n«virtual_machine B» { memory = 1GB }\n`,
-    says: ['if HV-02 fails, it stays down until HV-02 is back', 'if its host fails'],
+    says: ['if HV-02 fails, it stays down until HV-02 is back', 'if its node fails'],
   },
   {
     code: 'vm/not-highly-available',

@@ -80,7 +80,7 @@ describe('making a virtual machine highly available', () => {
         positionIn(loose, loose.indexOf(vm3)).line,
       ],
     ]);
-    expect(plan.summary[0]).toBe('New group Virtual Machine(1), owned by HostB');
+    expect(plan.summary[0]).toBe('New role Virtual Machine(1), owned by HostB');
     expect(plan.report).toContain('# Make VM3 highly available');
     expect(plan.files).toMatchObject([{ uri, version: 1 }]);
     expect(await findingsAfter(plan, { [uri]: loose })).toEqual(['vm/not-highly-available']);

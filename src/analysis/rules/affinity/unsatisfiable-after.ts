@@ -21,7 +21,7 @@ export function unsatisfiableAfter(cluster: Cluster, { conflicts }: ToleranceFai
     const groups = keptApart.filter((group) => !reported.has(group) && !classKeysOf(group).some(isCounted));
     return groups.map((group) => {
       reported.add(group);
-      const message = `${formatFailureCondition(counterexample)}, ${group.name} stays offline: every remaining node that could own it already runs a group of its enforced anti-affinity class.`;
+      const message = `${formatFailureCondition(counterexample)}, ${group.name} stays offline: every remaining node that could own it already runs a role of its enforced anti-affinity class.`;
       return analysisFinding('affinity/unsatisfiable', {
         message,
         place: classNamePlace(group, antiAffinityClassesOf(group)[0] ?? ''),

@@ -87,8 +87,8 @@ function describeShortfall({
 }: MemoryShortfall): string {
   const whose =
     faults.length === 1
-      ? `the groups of ${faults[0]?.name ?? ''} need`
-      : `${faults.length === 0 ? 'the waiting' : 'their'} groups need`;
+      ? `the roles of ${faults[0]?.name ?? ''} need`
+      : `${faults.length === 0 ? 'the waiting' : 'their'} roles need`;
   const all = isRestricted ? 'possible owners' : 'nodes';
   const where = faults.length === 0 ? `the ${all}` : `the remaining ${all}`;
   if (!hasNode) return `${whose} ${formatMemory(neededMb)}, but every node that could take them is down or paused`;

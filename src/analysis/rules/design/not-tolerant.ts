@@ -76,7 +76,7 @@ function findingOf(cluster: Cluster, code: 'quorum' | 'design', all: readonly Co
     (why === 'quorum' ? adviceOnWitness(cluster) : undefined) ??
     (why === 'no_device' ? adviceOnTiedRole(cluster, services) : undefined) ??
     adviceFor[why] ??
-    'Run Verify Failure Tolerance to see what happens.';
+    'Simulate this failure to see what happens.';
   const message = `${formatFailureCondition(first)}, ${formatSomeNames(services)} ${services.length === 1 ? 'stays' : 'stay'} down: ${downReasonTexts[why]}.${describeOtherCombinations(others.length, 'not be survived either')} ${advice}`;
   return [analysisFinding(`${code}/not-tolerant`, { message, place })];
 }
@@ -120,6 +120,6 @@ export function unexplainedFailures(
 export function notVerified(cluster: Cluster, tolerance: ToleranceFailures): readonly Finding[] {
   const place = toleratesPlace(cluster);
   if (tolerance.isComplete || !isTolerant(tolerance) || !place) return [];
-  const message = `Not every combination of ${cluster.tolerates} node failures was checked, because the design is too large for that here. Run Verify Failure Tolerance or hacluster verify.`;
+  const message = `Not every combination of ${cluster.tolerates} node failures was checked, because the design is too large for that here. Verify its failure tolerance to check the others.`;
   return [analysisFinding('design/not-verified', { message, place })];
 }

@@ -64,7 +64,7 @@ function together(design: Checked, node: ClusterNode, family: string): readonly 
     : `${formatSomeNames(sharing.machines)} start on ${node.name}: if it fails, ${sharing.machines.length} of ${machines.length} are down`;
   return [
     {
-      message: `${formatSomeNames(machines)} seem to back each other up, but ${consequence}. Put their groups into one anti-affinity class.`,
+      message: `${formatSomeNames(machines)} seem to back each other up, but ${consequence}. Put their roles into one anti-affinity class.`,
       place: blockLabelOf(own),
       related: others.map((machine) => ({ place: blockLabelOf(machine), message: `${machine.name} is here.` })),
       fixes: keepApart(groups, family),

@@ -36,7 +36,7 @@ type Keys = ReadonlySet<string>;
 
 function tooFewGroups(rule: AffinityRule, { size }: Keys): Found | undefined {
   if (size > 1) return undefined;
-  const message = `${rule.name} has only ${countOf(size, 'group')}. An affinity rule needs at least two to have an effect.`;
+  const message = `${rule.name} has only ${countOf(size, 'role')}. An affinity rule needs at least two to have an effect.`;
   return { message, place: writtenValueOf(rule, 'groups') };
 }
 

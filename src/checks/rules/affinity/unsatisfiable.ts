@@ -35,8 +35,8 @@ function oneTooMany(design: Checked, group: Group, name: string): readonly Found
   if (members.length < 2 || position > cluster.nodes.all.length) return [];
   const { isNever, placeableCount } = placeableGroups(cluster, members);
   if (position !== placeableCount) return [];
-  const who = `${members.length} groups are in the enforced anti-affinity class ${name}`;
-  const rest = countOf(members.length - placeableCount, 'group');
+  const who = `${members.length} roles are in the enforced anti-affinity class ${name}`;
+  const rest = countOf(members.length - placeableCount, 'role');
   const place = classNamePlace(group, name);
   if (isNever) {
     const message = `${who}, but only ${countOf(placeableCount, 'node')} can own them: ${rest}, including ${group.name}, cannot run.`;

@@ -1,4 +1,7 @@
 /** Finds nodes on which nothing starts. Such a reserve is easy to plan, but the other nodes carry a higher load every day. */
+import type { ClusterNode } from '../../../model/elements';
+import { availabilityGroupOf } from '../../../model/replicas';
+import type { Checked } from '../../facts/types';
 import { anyKey } from '../../facts/fact';
 import { hostsAnything, isUpAtStart, loadMb } from '../../queries/load';
 import { formatSomeNames } from '../../phrases';
@@ -17,9 +20,21 @@ export const idleReserve: DesignRule = {
     const isSingle = busy.flatMap(({ key }) => design.facts.hosts(key)).length === 1;
     if (isSingle && busy.every((node) => loadMb(design, node) === 0)) return [];
     const carry = busy.length === 1 ? 'carries' : 'carry';
-    return idle.map((node) => ({
+    return withoutStandbys(design, idle, busy).map((node) => ({
       message: `No role starts on ${node.name}. The reserve simplifies planning, but ${formatSomeNames(busy)} ${carry} its share of the load every day.`,
       place: blockHeaderOf(node),
     }));
   },
 };
+
+/** Leaves out nodes that are idle on purpose: those with a replica of an availability group, and those of a site in which nothing starts. */
+function withoutStandbys(
+  { facts }: Checked,
+  idle: readonly ClusterNode[],
+  busy: readonly ClusterNode[],
+): readonly ClusterNode[] {
+  const groups = busy.flatMap(({ key }) => facts.groupsOn(key));
+  const replicas = new Set(groups.flatMap((group) => availabilityGroupOf(group)?.replicas ?? []).map(({ key }) => key));
+  const busySites = new Set(busy.map(({ values }) => values.site?.key));
+  return idle.filter(({ key, values }) => !replicas.has(key) && (!values.site || busySites.has(values.site.key)));
+}

@@ -45,7 +45,7 @@ function stray(design: Checked, resource: Resource, provider: Resource, ref: Ref
   const names = nameIndexOf(design);
   const groupOf = (one: Resource): string => names.spelling('group', one.group) ?? one.group;
   return {
-    message: `${resource.name} depends on ${provider.name}, which is in group ${groupOf(provider)}, not in ${groupOf(resource)}: a resource can only depend on resources in its own group, and while the groups are on different nodes, ${resource.name} cannot come online.`,
+    message: `${resource.name} depends on ${provider.name}, which is in role ${groupOf(provider)}, not in ${groupOf(resource)}: a resource can only depend on resources in its own role, and while the roles are on different nodes, ${resource.name} cannot come online.`,
     place: ref.place,
     related: [{ place: blockLabelOf(provider), message: `${provider.name} is declared here.` }],
     fixes: [...withoutTerm(resource, ref), ...together(design, resource, provider)],

@@ -128,7 +128,7 @@ function describe(cluster: Cluster, cycle: readonly Link[]): readonly Found[] {
     .map((link) => cluster.resources.get(link.ref.key)?.name ?? link.ref.name)
     .join(', which depends on ');
   const group = cluster.groups.get(resource.group);
-  const never = group ? `group ${group.name} can never come online` : 'none of them can ever come online';
+  const never = group ? `role ${group.name} can never come online` : 'none of them can ever come online';
   const edit = removeTerm(resource, ref.place);
   const fixes: readonly Fix[] = edit
     ? [{ title: `Remove ${ref.name} from the dependencies of ${resource.name}`, preferred: false, edits: [edit] }]

@@ -89,11 +89,11 @@ function unknown(design: Checked, resource: Resource, ref: Ref): Found {
       ? `disk ${disk.name} is not clustered`
       : home.kind === 'reserved'
         ? `disk ${disk.name} is the witness`
-        : `disk ${disk.name} has no resource in ${groupName === undefined ? 'any group' : `group ${groupName}`}`;
+        : `disk ${disk.name} has no resource in ${groupName === undefined ? 'any role' : `role ${groupName}`}`;
   const fix: Fix | undefined =
     home.kind === 'available' && group && groupsOnDisk(design, disk).every((one) => one === group)
       ? {
-          title: `Add disk ${disk.name} to group ${group.name}`,
+          title: `Add disk ${disk.name} to role ${group.name}`,
           preferred: isBuiltIn(cluster, disk),
           edits: [addDiskResources(cluster, group, [disk])],
         }

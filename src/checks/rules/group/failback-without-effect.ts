@@ -14,7 +14,7 @@ export const failbackWithoutEffect: DeclarationRule = {
       .filter(({ values }) => values.auto_failback && (values.preferred_owners ?? []).length === 0)
       .filter((group) => !hasSyntaxErrors(group.declaration) && !isUnreadable(group, 'preferred_owners'))
       .map((group) => ({
-        message: `Failback is on for group ${group.name}, but the group has no preferred owners, so it stays where it is after a failover. Add preferred_owners.`,
+        message: `Failback is on for role ${group.name}, but the role has no preferred owners, so it stays where it is after a failover. Add preferred_owners.`,
         place: writtenValueOf(group, 'auto_failback'),
       })),
 };

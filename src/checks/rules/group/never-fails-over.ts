@@ -16,7 +16,7 @@ export const neverFailsOver: DeclarationRule = {
       .map((group) => {
         const resources = formatList(group.resources.map(({ name }) => name));
         return {
-          message: `Group ${group.name} has a failover threshold of 0: if its owner or one of its resources fails, ${resources === '' ? 'nothing in it' : `none of ${resources}`} is started on another node. Allow at least one failover.`,
+          message: `Role ${group.name} has a failover threshold of 0: if its owner or one of its resources fails, ${resources === '' ? 'nothing in it' : `none of ${resources}`} is started on another node. Allow at least one failover.`,
           place: writtenValueOf(group, 'failover_threshold'),
         };
       }),

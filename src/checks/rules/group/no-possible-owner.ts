@@ -33,7 +33,7 @@ function unconnected(cluster: Cluster, group: Group): readonly Found[] {
   const names = formatList(addresses.map(({ name }) => name));
   return [
     {
-      message: `No possible owner of group ${group.name} is connected to the network of ${names}: the group cannot come online on any node. Connect the nodes to it, or correct the address.`,
+      message: `No possible owner of role ${group.name} is connected to the network of ${names}: the role cannot come online on any node. Connect the nodes to it, or correct the address.`,
       place: blockHeaderOf(first),
     },
   ];
@@ -49,7 +49,7 @@ function withoutOwner(cluster: Cluster, group: Group): readonly Found[] {
   const what = group.guestCluster === undefined ? 'node' : 'member';
   return [
     {
-      message: `No ${what} can own every resource in group ${group.name}: ${formatList(lists.map(describeList))}. The group cannot come online on any ${what}.`,
+      message: `No ${what} can own every resource in role ${group.name}: ${formatList(lists.map(describeList))}. The role cannot come online on any ${what}.`,
       place: only ? writtenValueOf(only, 'possible_owners') : blockHeaderOf(group),
       related: relatedLists(lists, (list) => `${describeList(list)}.`),
     },

@@ -26,7 +26,7 @@ export const ownerNotPossible: DeclarationRule = {
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) => [
       ...impossible(cluster, group, group.values.owner ? [group.values.owner] : [], (owner, possible) => {
-        return `The owner of group ${group.name} is ${owner.name}, but ${owner.name} is not a possible owner of ${whyNotPossible(cluster, group, owner)}: the group can only come online on ${formatList(namesOf(possible), 'or')}.`;
+        return `The owner of role ${group.name} is ${owner.name}, but ${owner.name} is not a possible owner of ${whyNotPossible(cluster, group, owner)}: the role can only come online on ${formatList(namesOf(possible), 'or')}.`;
       }),
       ...unconnected(cluster, group),
     ]),
@@ -41,7 +41,7 @@ function unconnected(cluster: Cluster, group: Group): readonly Found[] {
   const names = formatList(addresses.map(({ name }) => name));
   return [
     {
-      message: `The owner of group ${group.name} is ${owner.name}, but ${owner.name} is not connected to the network of ${names}: the group can only come online on ${formatList(namesOf(nodes), 'or')}.`,
+      message: `The owner of role ${group.name} is ${owner.name}, but ${owner.name} is not connected to the network of ${names}: the role can only come online on ${formatList(namesOf(nodes), 'or')}.`,
       place: owner.place,
     },
   ];
@@ -56,7 +56,7 @@ export const preferredNotPossible: DeclarationRule = {
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) =>
       impossible(cluster, group, group.values.preferred_owners ?? [], (owner) => {
-        return `${owner.name} is a preferred owner of group ${group.name}, but not a possible owner of ${whyNotPossible(cluster, group, owner)}: the group never fails over or fails back to it.`;
+        return `${owner.name} is a preferred owner of role ${group.name}, but not a possible owner of ${whyNotPossible(cluster, group, owner)}: the role never fails over or fails back to it.`;
       }),
     ),
 };

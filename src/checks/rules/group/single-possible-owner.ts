@@ -28,7 +28,7 @@ function tiedByNetwork(cluster: Cluster, group: Group): readonly Found[] {
   const names = formatList(addresses.map(({ name }) => name));
   return [
     {
-      message: `Only ${only.name} is connected to the network of ${names}: if ${only.name} fails, group ${group.name} stays offline until it is back. Connect another node to it, or add an address in a network of the others.`,
+      message: `Only ${only.name} is connected to the network of ${names}: if ${only.name} fails, role ${group.name} stays offline until it is back. Connect another node to it, or add an address in a network of the others.`,
       place: first ? blockHeaderOf(first) : blockHeaderOf(group),
     },
   ];
@@ -47,7 +47,7 @@ function tied(cluster: Cluster, group: Group): readonly Found[] {
   const resources = formatList(group.resources.map(({ name }) => name));
   return [
     {
-      message: `Only ${only.name} can own group ${group.name}: if ${only.name} fails, ${resources} ${group.resources.length > 1 ? 'stay' : 'stays'} offline until it is back.`,
+      message: `Only ${only.name} can own role ${group.name}: if ${only.name} fails, ${resources} ${group.resources.length > 1 ? 'stay' : 'stays'} offline until it is back.`,
       place: resource ? writtenValueOf(resource, 'possible_owners') : blockHeaderOf(group),
       related: relatedLists(lists.filter((list) => list !== alone)),
     },

@@ -60,7 +60,7 @@ function inOneGroup(team: GuestOrNlbCluster, members: readonly Member[]): readon
     return [
       {
         severity: 'error',
-        message: `${formatSomeNames(machines)}, ${memberNoun(team)}s of ${team.name}, are in group ${group.name} and therefore always on the same node: if it fails, ${team.name} loses them at once. Put them into separate groups.`,
+        message: `${formatSomeNames(machines)}, ${memberNoun(team)}s of ${team.name}, are in role ${group.name} and therefore always on the same node: if it fails, ${team.name} loses them at once. Put them into separate roles.`,
         place: membersPlace(team),
         related: machines.map((machine) => ({ place: blockLabelOf(machine), message: `${machine.name} is here.` })),
       },
@@ -88,8 +88,8 @@ function onOneNode(design: Checked, team: GuestOrNlbCluster, members: readonly M
   const machines = met.map(({ machine }) => machine);
   const who = `${formatSomeNames(machines)}, ${memberNoun(team)}s of ${team.name},`;
   const message = start
-    ? `${who} start on ${start.name}, and nothing keeps them apart: if ${start.name} fails, ${team.name} loses them at once. Put their groups into one anti-affinity class.`
-    : `${who} can end up on the same node after a move or failover, because their groups have no common anti-affinity class: if that node fails, ${team.name} loses them at once.`;
+    ? `${who} start on ${start.name}, and nothing keeps them apart: if ${start.name} fails, ${team.name} loses them at once. Put their roles into one anti-affinity class.`
+    : `${who} can end up on the same node after a move or failover, because their roles have no common anti-affinity class: if that node fails, ${team.name} loses them at once.`;
   return [
     {
       message,

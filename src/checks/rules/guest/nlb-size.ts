@@ -17,7 +17,7 @@ export const nlbSize: DeclarationRule = {
       if (hosts <= max) return [];
       return [
         {
-          message: `${farm.name} has ${hosts} hosts, but an NLB cluster supports only ${max}: ${hosts - max} of them cannot join.`,
+          message: `${farm.name} has ${hosts} members, but an NLB cluster supports only ${max}: ${hosts - max} of them cannot join.`,
           place: membersPlace(farm),
         },
       ];

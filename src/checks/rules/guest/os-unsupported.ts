@@ -41,7 +41,7 @@ function tooOld({ cluster, facts }: Checked, machine: VirtualMachine): readonly 
       (name) =>
         `cannot be a node of ${name}: failover clustering in virtual machines requires Windows Server 2008 or later`,
     ),
-    ...farms.map((name) => `cannot be a host of ${name}: Network Load Balancing requires Windows Server`),
+    ...farms.map((name) => `cannot be a member of ${name}: Network Load Balancing requires Windows Server`),
     ...withoutServices(machine, system, cluster.version),
   ];
   return reasons.map((reason) => ({

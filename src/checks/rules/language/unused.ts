@@ -83,7 +83,7 @@ function unusedClasses(bound: BoundDeclaration, { facts }: Checked): readonly Fo
         if (facts.classMembers(name).length > 1 || value?.kind !== 'list') return [];
         const item = value.items.find((one) => one.kind === 'string' && one.text.toLowerCase() === name);
         if (item?.kind !== 'string') return [];
-        const message = `Group ${group.name} is the only one in class ${item.text}, so the class has no effect.`;
+        const message = `Role ${group.name} is the only one in class ${item.text}, so the class has no effect.`;
         return faded(message, { declaration: group.declaration, span: item.span });
       }),
     );

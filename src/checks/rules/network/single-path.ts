@@ -22,7 +22,7 @@ export const singlePath: DesignRule = {
   },
 };
 
-const partitioned = 'the cluster is partitioned, and nodes without quorum stop all their groups';
+const partitioned = 'the cluster is partitioned, and nodes without quorum stop all their roles';
 
 /** Reports single networks without adapters. Networks with adapters are checked by their adapters and switches. */
 function singleNetworks(cluster: Cluster): readonly Found[] {

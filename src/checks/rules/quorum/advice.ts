@@ -66,12 +66,19 @@ export function modelFor(witness: 'disk' | 'share' | undefined): QuorumModel {
   return witness === undefined ? 'node_majority' : modelWith[witness];
 }
 
-function countedMessage({ voters, sites }: QuorumScope): string {
+/** Returns the subject of the advice, such as `A cluster of 4 nodes in 2 sites`. A guest cluster is named. */
+function describeCluster({ element, voters, sites }: QuorumScope): string {
+  const size = `${countOf(voters, 'node')}${sites > 1 ? ` in ${countOf(sites, 'site')}` : ''}`;
+  return element.kind === 'guest_cluster' ? `Guest cluster ${element.name} has ${size} and` : `A cluster of ${size}`;
+}
+
+function countedMessage(scope: QuorumScope): string {
+  const { voters, sites } = scope;
   const bySite =
     'the loss of one site may stop the cluster; with a witness in a third place it survives the loss of either site';
   const effect = withoutWitness.get(voters);
   const isSplit = sites > 1 && voters % 2 === 0;
-  return `A cluster of ${countOf(voters, 'node')}${sites > 1 ? ` in ${countOf(sites, 'site')}` : ''} should have a witness: without one, ${isSplit || effect === undefined ? bySite : effect}.`;
+  return `${describeCluster(scope)} should have a witness: without one, ${isSplit || effect === undefined ? bySite : effect}.`;
 }
 
 function failures(count: number): string {
@@ -79,13 +86,15 @@ function failures(count: number): string {
   return count === 1 ? countOf(count, 'node failure') : `${countOf(count, 'node failure')} at once`;
 }
 
-function evenMessage({ voters }: QuorumScope): string {
-  return `A cluster of ${countOf(voters, 'node')} should have a witness: without one, it survives ${failures(survivedFailures(voters, false))}, and a partition into two halves stops both; with a witness it survives ${failures(survivedFailures(voters, true))}.`;
+function evenMessage(scope: QuorumScope): string {
+  const { voters } = scope;
+  return `${describeCluster(scope)} should have a witness: without one, it survives ${failures(survivedFailures(voters, false))}, and a partition into two halves stops both; with a witness it survives ${failures(survivedFailures(voters, true))}.`;
 }
 
-function oddMessage({ model, voters }: QuorumScope): string {
+function oddMessage({ element, model, voters }: QuorumScope): string {
   const survived = failures(survivedFailures(voters, true));
-  return `${model} is not recommended for ${countOf(voters, 'node')}: it survives ${survived}, no more than node_majority does without a witness that can fail.`;
+  const nodes = element.kind === 'guest_cluster' ? `the ${voters} nodes of ${element.name}` : countOf(voters, 'node');
+  return `${model} is not recommended for ${nodes}: it survives ${survived}, no more than node_majority does without a witness that can fail.`;
 }
 
 function siteMessage({ model, sites }: QuorumScope): string {

@@ -48,5 +48,5 @@ function renameGroup(design: Checked, group: Group, name: string): readonly Fix[
       newText: namespaces.length > 1 ? `group ${newText}` : newText,
     })),
   ];
-  return [{ title: `Rename group ${group.name} to ${name}`, preferred: false, edits }];
+  return [{ title: `Rename role ${group.name} to ${name}`, preferred: false, edits }];
 }

@@ -76,7 +76,7 @@ function inGroup(group: Group): readonly Found[] {
     replica ? [{ message: `An availability group can have at most ${what}.`, place: blockHeaderOf(replica) }] : [];
   return [
     ...others.map((other) => ({
-      message: `Group ${group.name} already has availability group ${first.name}. Each one needs a group of its own.`,
+      message: `Role ${group.name} already has availability group ${first.name}. Each one needs a role of its own.`,
       place: blockHeaderOf(other),
     })),
     ...withoutReplicas(first),

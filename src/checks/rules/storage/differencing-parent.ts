@@ -60,7 +60,7 @@ function placeOfParent(cluster: Cluster, group: Group, path: string): string | u
   const home = diskHomeOf(cluster, disk);
   if (home.kind === 'unclustered') return `is on disk ${disk.name}, which is not clustered`;
   if (home.kind === 'group' && home.group !== group) {
-    return `is on disk ${disk.name}, which is in group ${home.group.name} and not in ${group.name}`;
+    return `is on disk ${disk.name}, which is in role ${home.group.name} and not in ${group.name}`;
   }
   return undefined;
 }

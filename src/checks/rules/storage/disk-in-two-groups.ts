@@ -27,14 +27,14 @@ function second(design: Checked, resource: DiskResource): readonly Found[] {
   const nameOf = ({ group }: DiskResource): string => cluster.groups.get(group)?.name ?? '';
   const where =
     right.group === resource.group
-      ? `has two resources in group ${nameOf(right)}`
-      : `has resources in groups ${nameOf(right)} and ${nameOf(resource)}`;
+      ? `has two resources in role ${nameOf(right)}`
+      : `has resources in roles ${nameOf(right)} and ${nameOf(resource)}`;
   return [
     {
       message: `Disk ${disk.name} ${where}, but a disk can only have one: this one can never come online, and neither can anything that depends on it.`,
       place: blockLabelOf(resource),
       related: [
-        { place: blockLabelOf(right), message: `The resource of ${disk.name} in group ${nameOf(right)} is here.` },
+        { place: blockLabelOf(right), message: `The resource of ${disk.name} in role ${nameOf(right)} is here.` },
       ],
     },
   ];

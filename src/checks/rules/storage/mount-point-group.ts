@@ -28,7 +28,7 @@ function parted(design: Checked, disk: Disk, volume: Volume): readonly Found[] {
   const group = groupMovingDisk(design, disk);
   const hostGroup = groupMovingDisk(design, host);
   if (group === hostGroup || shareDiskForFiles(design, [disk, host], [group, hostGroup])) return [];
-  const where = (one: Group | undefined): string => (one ? `in group ${one.name}` : 'in Available Storage');
+  const where = (one: Group | undefined): string => (one ? `in role ${one.name}` : 'in Available Storage');
   return [
     {
       message: `${volume.name} is a folder on disk ${host.name}, which is ${where(hostGroup)}, but its own disk ${disk.name} is ${where(group)}: if one moves without the other, files in the folder cannot be found.`,
@@ -75,5 +75,5 @@ function bringTogether(design: Checked, mounted: Placed, host: Placed): readonly
   const [disk] = loose.filter((one) => groupMovingDisk(design, one) === undefined);
   if (!group || !disk) return [];
   const edits = [addDiskResources(cluster, group, [disk])];
-  return [{ title: `Add disk ${disk.name} to group ${group.name}`, preferred: isBuiltIn(cluster, disk), edits }];
+  return [{ title: `Add disk ${disk.name} to role ${group.name}`, preferred: isBuiltIn(cluster, disk), edits }];
 }

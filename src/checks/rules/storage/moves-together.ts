@@ -24,11 +24,11 @@ function together(design: Checked, group: Group): readonly Found[] {
   if (machines.length < 2) return [];
   return [
     {
-      message: `${formatSomeNames(machines)} share group ${group.name}: if one of them is moved or fails over, all of them move.`,
+      message: `${formatSomeNames(machines)} share role ${group.name}: if one of them is moved or fails over, all of them move.`,
       place: blockHeaderOf(group),
       related: machines.map((machine) => ({
         place: blockLabelOf(machine),
-        message: `${machine.name} moves with the group.`,
+        message: `${machine.name} moves with the role.`,
       })),
       fixes: hasSyntaxErrors(group.declaration)
         ? []
@@ -46,5 +46,5 @@ function separate(design: Checked, group: Group, machine: VirtualMachine): reado
   if (!own || design.cluster.groups.spelling(machine.key) !== undefined) return [];
   const blocks = own.filter(({ isImplied }) => isImplied !== true).map(({ block }) => block);
   const edits = splitGroup(group, machine.name, blocks);
-  return edits ? [{ title: `Move ${machine.name} into a group of its own`, preferred: false, edits }] : [];
+  return edits ? [{ title: `Move ${machine.name} into a role of its own`, preferred: false, edits }] : [];
 }

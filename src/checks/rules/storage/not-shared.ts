@@ -56,7 +56,7 @@ function unreached(cluster: Cluster, storage: Storage, groups: readonly DisksOfG
       related: affected.flatMap(({ disks, group }) =>
         disks.map((disk) => ({
           place: blockLabelOf(disk),
-          message: `Disk ${disk.name} is used by group ${group.name}.`,
+          message: `Disk ${disk.name} is used by role ${group.name}.`,
         })),
       ),
       fixes: [connect(storage, nodes), ...narrow(affected)].filter((fix) => fix !== undefined),
@@ -68,7 +68,7 @@ function unreached(cluster: Cluster, storage: Storage, groups: readonly DisksOfG
  * Describes the effect: a disk of the group has to come online on the node; a Cluster Shared Volume is accessible through its coordinator node.
  */
 function describeEffect(affected: readonly AffectedGroup[]): string {
-  const group = affected.length > 1 ? 'such a group' : 'it';
+  const group = affected.length > 1 ? 'such a role' : 'it';
   const withOwn = affected.filter(({ disks }) => disks.some((disk) => !disk.values.shared_volume));
   if (withOwn.length === affected.length) {
     return `if ${group} fails over there, its disk cannot come online, and nothing in it starts`;
@@ -76,7 +76,7 @@ function describeEffect(affected: readonly AffectedGroup[]): string {
   if (withOwn.length === 0) {
     return `if ${group} fails over there, its Cluster Shared Volume is only accessible over the network, through the coordinator node`;
   }
-  return 'if a group with a disk of its own fails over there, the disk cannot come online, and nothing in the group starts; Cluster Shared Volumes are only accessible over the network';
+  return 'if a role with a disk of its own fails over there, the disk cannot come online, and nothing in the role starts; Cluster Shared Volumes are only accessible over the network';
 }
 
 /** Maximum number of groups to name in a message. */

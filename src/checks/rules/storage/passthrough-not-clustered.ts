@@ -51,7 +51,7 @@ function unmovableDisk(
   const fixes = addToGroup(design, group, machine, disk, home);
   return [
     {
-      message: `Pass-through disk ${disk.name} ${where}: ${describeFailedStart(cluster, group, machine.name)}.${fixes.length > 0 ? ` Add the disk to group ${group.name}.` : ''}`,
+      message: `Pass-through disk ${disk.name} ${where}: ${describeFailedStart(cluster, group, machine.name)}.${fixes.length > 0 ? ` Add the disk to role ${group.name}.` : ''}`,
       place: blockLabelOf(passthrough),
       related: [{ place: blockLabelOf(disk), message: `Disk ${disk.name} is declared here.` }],
       fixes,
@@ -74,13 +74,13 @@ function isReportedElsewhere({ cluster, facts }: Checked, disk: Disk, machine: V
 function placeOf(home: DiskHome, group: Group): string | undefined {
   switch (home.kind) {
     case 'group':
-      return home.group === group ? undefined : `is in group ${home.group.name}, not in ${group.name}`;
+      return home.group === group ? undefined : `is in role ${home.group.name}, not in ${group.name}`;
     case 'available':
-      return `is in Available Storage, not in group ${group.name}`;
+      return `is in Available Storage, not in role ${group.name}`;
     case 'unclustered':
       return 'is not clustered';
     case 'shared':
-      return 'is a Cluster Shared Volume, which no group can own';
+      return 'is a Cluster Shared Volume, which no role can own';
     case 'share':
       return 'is a file share, not a disk';
     case 'reserved':
@@ -105,7 +105,7 @@ function addToGroup(
   if ((!isNew && !isFree) || isUnreadable(machine, 'depends_on')) return [];
   if (isNew && machine.shortForm && isBuiltIn(cluster, disk)) return [addToCluster(disk)];
   const depends = dependencyRequires(machine.values.depends_on, disk.key) ? [] : requireAll(machine, [disk.name]);
-  const title = `${isNew ? `Add disk ${disk.name} to the cluster and` : `Add disk ${disk.name}`} to group ${group.name}, and make ${machine.name} depend on it`;
+  const title = `${isNew ? `Add disk ${disk.name} to the cluster and` : `Add disk ${disk.name}`} to role ${group.name}, and make ${machine.name} depend on it`;
   const edits = [...(isNew ? [clusterDisk(disk)] : []), addDiskResources(cluster, group, [disk]), ...depends];
   return [{ title, preferred: isFree && isBuiltIn(cluster, disk), edits }];
 }

@@ -37,10 +37,10 @@ function torn(design: Checked, disk: Disk, groups: readonly Group[]): readonly F
   const wrong = elsewhere.find((file) => file.role === 'vhd') ?? elsewhere[0];
   if (!wrong) return [];
   const names = formatList(groups.map((group) => group.name));
-  const owner = home.kind === 'group' ? ` (it is in group ${first.name})` : '';
+  const owner = home.kind === 'group' ? ` (it is in role ${first.name})` : '';
   return [
     {
-      message: `Groups ${names} need disk ${disk.name}, which can only be on one node${owner}: while the groups are on different nodes, ${wrong.resource.name} cannot find ${wrong.path.text} and cannot start.`,
+      message: `Roles ${names} need disk ${disk.name}, which can only be on one node${owner}: while the roles are on different nodes, ${wrong.resource.name} cannot find ${wrong.path.text} and cannot start.`,
       place: wrong.path.place,
       related: [
         { place: blockLabelOf(disk), message: `Disk ${disk.name} is declared here.` },

@@ -42,7 +42,7 @@ function needless(cluster: Cluster, resource: Resource, { ref, isFree }: Term): 
   const title = `Remove ${disk.name} from the dependencies of ${resource.name}`;
   return [
     {
-      message: `${resource.name} depends on ${disk.name}, a Cluster Shared Volume. It is open on every node and moves with no group, so the dependency has no effect.`,
+      message: `${resource.name} depends on ${disk.name}, a Cluster Shared Volume. It is open on every node and moves with no role, so the dependency has no effect.`,
       place: ref.place,
       fixes: edit ? [{ title, preferred: true, edits: [edit] }] : [],
     },

@@ -80,7 +80,7 @@ function crowdedNodes(bound: BoundDeclaration, { cluster, facts }: Checked): rea
     const count = facts.running(node.key).length;
     if (count <= maximumMachinesOnNode) return [];
     return {
-      message: `A ${releaseName(version)} host supports at most ${maximumMachinesOnNode} running virtual machines; ${count} start on ${node.name}.`,
+      message: `A ${releaseName(version)} node supports at most ${maximumMachinesOnNode} running virtual machines; ${count} start on ${node.name}.`,
       place: blockHeaderOf(node),
     };
   });

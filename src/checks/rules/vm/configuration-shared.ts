@@ -48,7 +48,7 @@ function misused(design: Checked, group: Group, configuration: VirtualMachineCon
       message:
         machines.length > 1
           ? `${names} use the same configuration resource, ${configuration.name}. It can only register one virtual machine, so only ${owner.name} can start on another node.`
-          : `${configuration.name}, the configuration of ${wrong.name}, is in group ${group.name}, not ${whereIs(design, wrong)}: they move separately, and ${describeFailedStart(design.cluster, group, wrong.name)}.`,
+          : `${configuration.name}, the configuration of ${wrong.name}, is in role ${group.name}, not ${whereIs(design, wrong)}: they move separately, and ${describeFailedStart(design.cluster, group, wrong.name)}.`,
       place: writtenValueOf(wrong, 'configuration'),
       related: [
         { place: blockLabelOf(configuration), message: `${configuration.name} is declared here.` },
@@ -61,7 +61,7 @@ function misused(design: Checked, group: Group, configuration: VirtualMachineCon
 }
 
 function whereIs({ cluster }: Checked, { group }: VirtualMachine): string {
-  return group === '' ? 'in a group with it' : `in ${cluster.groups.get(group)?.name ?? group} with it`;
+  return group === '' ? 'in a role with it' : `in ${cluster.groups.get(group)?.name ?? group} with it`;
 }
 
 /** Checks whether the groups of the virtual machine and its configuration both need the disk with the file. This is reported for the disk. */
@@ -86,7 +86,7 @@ function unused({ declaration, findings }: BoundDeclaration, design: Checked, gr
   return orphans
     .filter(({ key }) => !mayBeUnread(design, key, declaration))
     .map((configuration) => ({
-      message: `No virtual machine uses ${configuration.name}. If its file is missing, group ${group.name} fails because of it. Remove it.`,
+      message: `No virtual machine uses ${configuration.name}. If its file is missing, role ${group.name} fails because of it. Remove it.`,
       place: blockHeaderOf(configuration),
     }));
 }

@@ -22,7 +22,7 @@ export const notHighlyAvailable: DeclarationRule = {
 function unprotected(design: Checked, machine: VirtualMachine): Found {
   const host = design.cluster.nodes.get(machine.values.host?.key)?.name;
   const found = {
-    message: `${machine.name} is not highly available: if ${host ?? 'its host'} fails, it stays down until ${host ?? 'the host'} is back.`,
+    message: `${machine.name} is not highly available: if ${host ?? 'its node'} fails, it stays down until ${host ?? 'the node'} is back.`,
     place: blockHeaderOf(machine),
   };
   if (hasSyntaxErrors(machine.declaration)) return found;
@@ -58,7 +58,7 @@ function machineWithFix(design: Checked, machine: VirtualMachine): VirtualMachin
 function makeHighlyAvailable(plan: HighAvailabilityChange): Fix {
   const others = plan.parts.filter(({ shared }) => shared).map(({ machine }) => machine);
   const along = others.length > 0 ? `, together with ${formatSomeNames(others)}` : '';
-  const where = plan.target?.kind === 'existing' ? ` in group ${plan.target.name}` : '';
+  const where = plan.target?.kind === 'existing' ? ` in role ${plan.target.name}` : '';
   return {
     title: `Make ${plan.machine.name} highly available${where}${along}`,
     preferred: true,
