@@ -10,6 +10,7 @@ import { measureFaults } from './faults';
 import { generateWith } from './generate';
 import { tableOf, type Figure } from './measure';
 import { pageOf } from './page';
+import { measureProperties } from './properties';
 import { measureRivals, type Places } from './rivals/measure';
 import { measureScram } from './rivals/scram';
 import { measureServing } from './serving';
@@ -20,6 +21,7 @@ const parts: Readonly<Record<string, (nodes: number, machines: number, places: P
   {
     core: measureCore,
     server: measureServing,
+    properties: measureProperties,
     simulation: measureFaults,
     commands: measureCommands,
     debug: measureDebug,

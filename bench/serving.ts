@@ -20,7 +20,7 @@ import { generateDesign } from './generate';
 import { figureOf, time, type Figure } from './measure';
 import type { Places } from './rivals/measure';
 
-const uri = 'file:///bench.hacluster';
+export const uri = 'file:///bench.hacluster';
 
 /** How often each figure is taken. Keystrokes come in pairs: one types, the next takes it back. */
 const times = { openings: 5, keystrokes: 120, warmups: 10, requests: 20 } as const;
@@ -47,7 +47,7 @@ const askedEvery_ms = 25;
 const probe = `process.on('message', () => { globalThis.gc(); process.send({ heap: process.memoryUsage().heapUsed }); });`;
 
 /** The server in a process of its own, and its client. */
-interface Served {
+export interface Served {
   readonly connection: ProtocolConnection;
   /** Opens a text; over when its diagnostics are there. */
   open(text: string): Promise<void>;
@@ -60,7 +60,7 @@ interface Served {
 
 const withProbe = ['--expose-gc', `--import=data:text/javascript,${encodeURIComponent(probe)}`];
 
-async function startServer(script: string, flags: readonly string[] = []): Promise<Served> {
+export async function startServer(script: string, flags: readonly string[] = []): Promise<Served> {
   const child = spawn(process.execPath, [...flags, script, '--stdio'], { stdio: ['pipe', 'pipe', 'inherit', 'ipc'] });
   if (!child.stdin || !child.stdout) throw new Error('The server has no pipes.');
   const connection = createProtocolConnection(

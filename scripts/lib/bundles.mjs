@@ -59,5 +59,6 @@ export const bundles = [
   { entryPoints: ['webview/diagram/main.ts'], outfile: 'dist/webview/panel.js', ...browser, format: 'iife' },
   { entryPoints: ['webview/interchange/main.ts'], outfile: 'dist/webview/interchange.js', ...browser, format: 'iife' },
   { entryPoints: ['webview/planning/main.ts'], outfile: 'dist/webview/planning.js', ...browser, format: 'iife' },
+  { entryPoints: ['webview/properties/main.ts'], outfile: 'dist/webview/properties.js', ...browser, format: 'iife' },
   { entryPoints: ['webview/branch/main.ts'], outfile: 'dist/webview/branch.js', ...browser, format: 'iife' },
 ];

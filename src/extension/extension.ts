@@ -12,6 +12,7 @@ import { maintenancePlan } from './features/maintenance';
 import { registerManual } from './features/manual';
 import { movesPage } from './features/moves';
 import { registerNewDesign } from './features/new-design/new-design';
+import { registerProperties } from './features/properties/properties';
 import { registerReports } from './features/report';
 import { registerSideBar } from './features/side-bar/side-bar';
 import { registerSimulation } from './features/simulation/simulation';
@@ -34,6 +35,7 @@ const features: readonly Feature[] = [
   registerDiagram,
   registerSimulation,
   registerSideBar,
+  registerProperties,
   registerHighAvailability,
   registerTesting,
   registerInlineState,

@@ -18,6 +18,7 @@ import { serveInlineState } from './features/inline-state';
 import { serveInterchange } from './features/interchange/interchange';
 import { serveMoves } from './features/moves';
 import { serveOverview } from './features/overview';
+import { serveProperties } from './features/properties/properties';
 import { serveReport } from './features/report';
 import { serveResult } from './features/result';
 import { serveScenarios } from './features/scenarios/scenarios';
@@ -123,6 +124,7 @@ export function serve(connection: Connection, platform: ServerPlatform): void {
   serveBranch(context, simulations);
   serveInlineState(context, simulations);
   serveSideBar(context, simulations, serveOverview(context));
+  serveProperties(context, simulations);
   serveMoves(context);
   serveTolerance(context);
   serveAssumptions(context);

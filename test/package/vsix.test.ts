@@ -51,6 +51,7 @@ describe('the VSIX', () => {
     'dist/webview/panel.js',
     'dist/webview/planning.js',
     'dist/webview/branch.js',
+    'dist/webview/properties.js',
     'media/Get-HaClusterDesign.ps1',
     'examples/three-node-lab.hacluster',
   ])('holds %s, which the extension loads by itself', (file) => {

@@ -1,4 +1,4 @@
-/** The buttons and fields of all pages. Only this file imports the library that provides them. */
+/** The buttons and fields of all pages. */
 
 import { provideVSCodeDesignSystem, vsCodeButton, vsCodeTextField } from '@vscode/webview-ui-toolkit';
 import { h, type ComponentChildren, type JSX } from 'preact';

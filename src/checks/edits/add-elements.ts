@@ -155,10 +155,11 @@ function namespacesFor(kind: AddableKind): readonly Namespace[] {
   return own === undefined || subjectKinds.some((one) => one === own) ? subjectKinds : [own];
 }
 
-function nameProblem(
+/** Returns why a new element cannot have a name; undefined if it can. */
+export function newNameProblem(
   { cluster }: Design,
   { kind, parent }: NewElementPlace,
-  template: Template,
+  template: Pick<Template, 'name' | 'nameChoices'>,
   name: string,
 ): string | undefined {
   const key = name.toLowerCase();
@@ -211,7 +212,7 @@ export function addElements(design: Design, place: NewElementPlace, wanted: NewE
   const missing = fields.find((one) => one.schema.required && !one.automatic && (values[one.name] ?? '[]') === '[]');
   if (missing) return { refused: `Enter a value for ${missing.label ?? missing.name}.` };
   const names = newNames(design, name, count, unused);
-  const problem = nameProblem(design, place, template, name === '' ? name : (names[0] ?? name));
+  const problem = newNameProblem(design, place, template, name === '' ? name : (names[0] ?? name));
   if (problem !== undefined) return { refused: problem };
   const texts: NewText[] = [];
   for (const [index, one] of names.entries()) {

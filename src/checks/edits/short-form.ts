@@ -190,12 +190,13 @@ function needsAll(expression: Dependency | undefined, names: readonly string[]):
 /**
  * Writes out what the short form of the virtual machines in a group implies: configurations, dependencies, and all
  * implied disks of the group, so that these keep their order. Undefined if this is not possible: a configuration needs
- * a path, and a disk resource the name of its disk.
+ * a path, and a disk resource the name of its disk. `links` are written in place of the implied values.
  */
 export function expandShortForm(
   cluster: Cluster,
   group: Group,
   machines: readonly VirtualMachine[],
+  links: MachineLinks = {},
 ): readonly Edit[] | undefined {
   const implied = group.resources.filter(({ isImplied }) => isImplied === true);
   const resources = implied.filter(isDiskResource);
@@ -219,19 +220,21 @@ export function expandShortForm(
       ];
       return [
         ...(block ? [insertStatements(group, block, items[items.indexOf(machine.block) - 1])] : []),
-        writeLinks(machine),
+        writeLinks(machine, links),
       ];
     }),
   ];
 }
 
-function writeLinks(machine: VirtualMachine): Edit {
+type MachineLinks = Readonly<Partial<Record<'configuration' | 'depends_on', string>>>;
+
+function writeLinks(machine: VirtualMachine, links: MachineLinks): Edit {
   const { configuration, depends_on: dependency } = machine.values;
   const above = machine.block.items.findLast((item) => item.kind === 'attribute');
   const terms = dependencyTermsOf(dependency).map(({ name }) => writeTerm(name));
   const statements = [
-    attributeText(machine, 'configuration', writeTerm(configuration?.name ?? ''), above),
-    attributeText(machine, 'depends_on', terms.join(' and '), above),
+    attributeText(machine, 'configuration', links.configuration ?? writeTerm(configuration?.name ?? ''), above),
+    attributeText(machine, 'depends_on', links.depends_on ?? terms.join(' and '), above),
   ];
   return insertStatements(machine, statements, above);
 }

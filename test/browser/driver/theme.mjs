@@ -1,6 +1,6 @@
 // The theme of a window.
 import { pick, runCommand } from './commands.mjs';
-import { panel } from './panel.mjs';
+import { panel, panelFrames } from './panel.mjs';
 
 /** Name in the list of themes, name in the settings, and class of the workbench. */
 export const themes = {
@@ -24,6 +24,6 @@ export async function setTheme(page, theme) {
   await page.locator('.quick-input-widget input[placeholder*="Color Theme"]').fill(title);
   await pick(page, title);
   await workbench.waitFor();
-  if ((await page.locator('iframe.webview.ready').count()) === 0) return;
+  if ((await panelFrames(page).count()) === 0) return;
   await panel(page).locator(`body[data-vscode-theme-id="${id}"]`).waitFor();
 }

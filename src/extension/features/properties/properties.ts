@@ -1,0 +1,272 @@
+/** The Properties view: shows the form of the selection, and applies what the user changes in it. */
+
+import * as vscode from 'vscode';
+import { designChangedNotification } from '../../../protocol/diagram';
+import {
+  formChangeRequest,
+  formRequest,
+  type FormAction,
+  type FormAnswer,
+  type FormChange,
+  type FormRefusal,
+  type FormTarget,
+  type FromPropertiesPage,
+  type ToPropertiesPage,
+} from '../../../protocol/properties';
+import { stepNotification } from '../../../protocol/simulation';
+import { latestOnly } from '../../shared/async';
+import { isDesign, openDocument, sameUri } from '../../shared/designs';
+import { errorMessageOf, guard } from '../../shared/errors';
+import { pageHtml } from '../../shared/page-html';
+import { PageChannel, pageOptions } from '../../shared/page-panel';
+import type { FormOpening } from '../../shared/properties';
+import type { SelectedElement } from '../../shared/selection';
+import type { Feature, Services } from '../../shared/services';
+import { FormHistory } from './history';
+import { parseFromPropertiesPage } from './messages';
+
+const viewId = 'hacluster.properties';
+
+/** Time without a keystroke in the text after which the form is updated, in ms. */
+const typingPause_ms = 150;
+
+const outdated = { refused: 'The design has changed in the meantime. Try again.' } as const;
+
+/** A form that the page shows or has shown. Its target changes with the name of its element. */
+interface ShownForm {
+  readonly id: number;
+  target: FormTarget;
+}
+
+function isSameList(one: readonly string[], other: readonly string[]): boolean {
+  return one.length === other.length && one.every((item, at) => item === other[at]);
+}
+
+class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.WebviewViewProvider {
+  readonly #history = new FormHistory<FormTarget>();
+  #view: vscode.WebviewView | undefined;
+  #isLoaded = false;
+  #current: ShownForm | undefined;
+  /** A click elsewhere ends the typing in a field, and its text can arrive after the new selection. */
+  #previous: ShownForm | undefined;
+  /** The field that gets the keyboard when the form is shown next. */
+  #focus: string | undefined;
+  #files: readonly string[] = [];
+  /** Changes and updates run in order, so that each sees the text and the names that the one before has left. */
+  #queue: Promise<unknown> = Promise.resolve();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  readonly #update = latestOnly(() => this.#enqueue(() => this.#postForm()));
+
+  constructor(private readonly services: Services) {
+    super(services.log);
+    const { server, selection, properties } = services;
+    const followDesign = (): void => this.#followDesign();
+    const updateAfterPause = (): void => {
+      clearTimeout(this.#timer);
+      this.#timer = setTimeout(this.#update, typingPause_ms);
+    };
+    const listeners = [
+      vscode.window.registerWebviewViewProvider(viewId, this, { webviewOptions: { retainContextWhenHidden: true } }),
+      selection.onDidChange((selected) => this.#followSelection(selected)),
+      properties.onDidOpen((opening) => guard(services.log, 'open the form', () => this.#open(opening))),
+      vscode.window.onDidChangeActiveTextEditor(followDesign),
+      vscode.window.tabGroups.onDidChangeTabs(followDesign),
+      vscode.workspace.onDidOpenTextDocument(followDesign),
+      vscode.workspace.onDidChangeTextDocument(({ document }) => isDesign(document) && updateAfterPause()),
+      vscode.workspace.onDidSaveTextDocument(() => this.#postFiles()),
+      // Findings that need simulations arrive after the edit.
+      vscode.languages.onDidChangeDiagnostics(
+        ({ uris }) => uris.some((uri) => this.#isInDesign(uri)) && updateAfterPause(),
+      ),
+      server.on(designChangedNotification, updateAfterPause),
+      server.on(stepNotification, updateAfterPause),
+      vscode.debug.onDidTerminateDebugSession(updateAfterPause),
+      { dispose: () => clearTimeout(this.#timer) },
+    ];
+    for (const listener of listeners) this.add(listener);
+    this.handle(parseFromPropertiesPage, {
+      action: { task: 'change the design', run: (message) => this.#enqueue(() => this.#answer(message)) },
+    });
+  }
+
+  resolveWebviewView(view: vscode.WebviewView): void {
+    const { extensionUri } = this.services;
+    this.#view = view;
+    this.#isLoaded = false;
+    view.webview.options = pageOptions(extensionUri);
+    view.webview.html = pageHtml(view.webview, extensionUri, 'properties', {});
+    view.webview.onDidReceiveMessage((message) => this.receive(message));
+    view.onDidChangeVisibility(this.#update);
+    view.onDidDispose(() => {
+      if (this.#view === view) this.#view = undefined;
+    });
+  }
+
+  post(message: ToPropertiesPage): void {
+    void this.#view?.webview.postMessage(message);
+  }
+
+  /** The form follows from the selection, so there is nothing to restore. */
+  keep(): void {
+    return undefined;
+  }
+
+  protected override loaded(): void {
+    this.#isLoaded = true;
+    this.#followDesign();
+    this.#update();
+  }
+
+  #enqueue(work: () => Promise<void>): Promise<unknown> {
+    return (this.#queue = this.#queue.then(() => guard(this.services.log, 'update the Properties view', work)));
+  }
+
+  #isInDesign(uri: vscode.Uri): boolean {
+    return [this.#current?.target.uri ?? [], ...this.#files].flat().some((file) => sameUri(file, uri));
+  }
+
+  #show(target: FormTarget | undefined, focus?: string): void {
+    this.#previous = this.#current;
+    this.#current = target && { id: (this.#previous?.id ?? 0) + 1, target };
+    this.#focus = focus;
+    this.#update();
+  }
+
+  #followDesign(): void {
+    const uri = this.services.designs.inFront();
+    if (!uri || this.#isInDesign(uri)) return;
+    this.#files = [];
+    this.#history.clear();
+    const selected = this.services.selection.current;
+    const elements = selected && sameUri(selected.uri, uri) ? selected.elements : [];
+    this.#show({ uri: uri.toString(), elements, steps: [] });
+  }
+
+  #followSelection({ uri, elements, origin }: SelectedElement): void {
+    const shown = this.#current?.target;
+    const isShown = shown && sameUri(shown.uri, uri) && isSameList(shown.elements, elements);
+    // This view selects an element that it has renamed or added. A click on the same element leaves a nested block.
+    if (isShown && !shown.draft && (origin === 'command' || shown.steps.length === 0)) return;
+    this.#show({ uri: uri.toString(), elements, steps: [] });
+  }
+
+  async #open(opening: FormOpening): Promise<void> {
+    if (opening.type === 'new') {
+      const { uri, kind, parent } = opening;
+      const draft = { kind, isNested: false, texts: {} };
+      this.#show({ uri: uri.toString(), elements: parent ? [parent] : [], steps: [], draft });
+    }
+    await vscode.commands.executeCommand(`${viewId}.focus`);
+    this.#focus = opening.type === 'new' ? 'name' : opening.field;
+    this.#update();
+  }
+
+  async #request(target: FormTarget): Promise<FormAnswer> {
+    try {
+      // VS Code closes a document that no editor shows.
+      await vscode.workspace.openTextDocument(vscode.Uri.parse(target.uri));
+      return await this.services.server.request(formRequest, target);
+    } catch (error) {
+      // A notification would appear again after each keystroke.
+      return { refused: `Could not read the design: ${errorMessageOf(error)}` };
+    }
+  }
+
+  async #postForm(): Promise<void> {
+    const shown = this.#current;
+    if (!shown || !this.#isLoaded || this.#view?.visible !== true) return;
+    const answer = await this.#request(shown.target);
+    if (shown !== this.#current) return;
+    if ('files' in answer) this.#files = answer.files;
+    const { draft, steps } = shown.target;
+    const form = 'form' in answer ? answer.form : answer;
+    this.post({
+      type: 'form',
+      id: shown.id,
+      form,
+      focus: this.#focus,
+      canGoBack: draft !== undefined || steps.length > 0,
+    });
+    this.#focus = undefined;
+    this.#postFiles();
+  }
+
+  #unsaved(): readonly vscode.TextDocument[] {
+    return this.#files.flatMap((file) => openDocument(file) ?? []).filter(({ isDirty }) => isDirty);
+  }
+
+  #postFiles(): void {
+    const unsaved = this.#unsaved().map(({ uri }) => uri.path.slice(uri.path.lastIndexOf('/') + 1));
+    this.post({ type: 'files', unsaved, canUndo: this.#history.canUndo });
+  }
+
+  async #answer({ id, request, action }: FromPropertiesPage): Promise<void> {
+    const shown = [this.#current, this.#previous].find((one) => one?.id === id);
+    let refusal: FormRefusal | undefined = { refused: 'The change could not be made.' };
+    try {
+      refusal = shown ? await this.#perform(shown, action) : outdated;
+      if (refusal && shown !== this.#current)
+        void vscode.window.showWarningMessage(`Nothing was changed. ${refusal.refused}`);
+      await this.#postForm();
+    } finally {
+      this.post({ type: 'done', request, refusal });
+    }
+  }
+
+  async #perform(shown: ShownForm, action: FormAction): Promise<FormRefusal | undefined> {
+    const { uri, elements, steps, draft } = shown.target;
+    switch (action.type) {
+      case 'open':
+        this.#show({ uri, elements, steps: [...steps, action.step] }, 'title');
+        return undefined;
+      case 'new':
+        this.#show({ uri, elements, steps, draft: { kind: action.kind, isNested: true, texts: {} } }, 'name');
+        return undefined;
+      case 'back': {
+        const selected = draft?.isNested === false ? this.services.selection.current : undefined;
+        const former = selected && this.#isInDesign(selected.uri) ? selected.elements : [];
+        this.#show(
+          { uri, elements: draft?.isNested === false ? former : elements, steps: draft ? steps : steps.slice(0, -1) },
+          'title',
+        );
+        return undefined;
+      }
+      case 'save':
+        for (const document of this.#unsaved()) await vscode.workspace.save(document.uri);
+        return undefined;
+      case 'undo':
+        return this.#undo(shown);
+      default:
+        return this.#change(shown, action);
+    }
+  }
+
+  async #change(shown: ShownForm, change: FormChange): Promise<FormRefusal | undefined> {
+    const { draft, ...before } = shown.target;
+    await vscode.workspace.openTextDocument(vscode.Uri.parse(before.uri));
+    const planned = await this.services.server.request(formChangeRequest, { ...shown.target, change });
+    if ('refused' in planned) return planned;
+    if (!(await this.#history.apply(planned.files, before))) return outdated;
+    const isAdded = draft && !planned.target.draft;
+    if (isAdded && shown === this.#current) this.#show(planned.target, 'title');
+    shown.target = planned.target;
+    if (shown === this.#current || isAdded) this.#select(before, planned.target);
+    return undefined;
+  }
+
+  /** Shows the form in which the change was made, so that the user sees what is taken back. */
+  async #undo(shown: ShownForm): Promise<undefined> {
+    const before = await this.#history.undo();
+    if (!before || JSON.stringify(before) === JSON.stringify(shown.target)) return;
+    this.#show(before, 'title');
+    this.#select(shown.target, before);
+  }
+
+  #select(from: FormTarget, { uri, elements }: FormTarget): void {
+    if (!isSameList(from.elements, elements))
+      this.services.selection.select(vscode.Uri.parse(uri), elements, 'command');
+  }
+}
+
+export const registerProperties: Feature = (services) => new PropertiesView(services);

@@ -1,0 +1,229 @@
+/** Makes the field for an attribute from its schema: control, value, default, origin and help. */
+
+import { statedAttribute, type FormAttribute, type FormBlock } from '../../checks/edits/properties/blocks';
+import { candidatesFor } from '../../checks/edits/properties/names';
+import { newWitnessDisk, witnessKindOf, type WitnessKind } from '../../checks/edits/properties/witness';
+import { attributeIn } from '../../checks/edits/text';
+import { dependencyTermsOf } from '../../checks/queries/dependencies';
+import type { AttributeSchema } from '../../language/schema/types';
+import { writeSize, writeSpeed } from '../../language/schema/units';
+import { atVersion, isAtLeast } from '../../language/schema/version';
+import { writeName, writeString } from '../../language/tokens';
+import type { Value } from '../../language/tree';
+import type { Cluster } from '../../model/cluster';
+import { durationOf, formatDuration } from '../../model/duration';
+import type { FieldChoice, FormField } from '../../protocol/properties';
+import { capitalised } from '../../util/text';
+import type { FormFindings } from './findings';
+
+/** With more names than this, they are typed instead of selected. */
+export const maxChoices = 200;
+
+/** A text field without a value. Other fields are made from it. */
+export const emptyField = {
+  control: 'text',
+  value: '',
+  placeholder: '',
+  note: '',
+  isInherited: false,
+  isRequired: false,
+  help: '',
+  choices: [],
+  items: [],
+  findings: [],
+} as const satisfies Omit<FormField, 'key' | 'label'>;
+
+/** The words of the language that are not simply written with a capital and spaces. */
+const wordLabels: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    true: 'Yes',
+    false: 'No',
+    '2008R2': '2008 R2',
+    '2012R2': '2012 R2',
+    amd: 'AMD',
+    fibre_channel: 'Fibre Channel',
+    iscsi: 'iSCSI',
+    sas: 'SAS',
+    smb: 'SMB',
+    ssd: 'SSD',
+    hdd: 'HDD',
+    storage_spaces_direct: 'Storage Spaces Direct',
+  }),
+);
+
+function formatWord(word: string): string {
+  return wordLabels.get(word) ?? capitalised(word.replaceAll('_', ' '));
+}
+
+function withSpaceBeforeUnit(text: string): string {
+  return text.replace(/(?<=\d)(?=[A-Za-z%])/, ' ');
+}
+
+/** Returns a value as it stands in its field. Typing this text gives the same value again. */
+export function fieldTextOf(value: Value, schema: AttributeSchema): string {
+  switch (value.kind) {
+    case 'number': {
+      const ms = schema.type === 'duration' ? durationOf(value) : undefined;
+      if (ms !== undefined && ms >= 0) return formatDuration(ms);
+      return schema.type === 'string' ? value.text : withSpaceBeforeUnit(value.text);
+    }
+    case 'list': {
+      const entries = value.items.map((item) => fieldTextOf(item, schema));
+      return entries.map((entry) => (/[,"[\]]/.test(entry) ? writeString(entry) : entry)).join(', ') || '[]';
+    }
+    case 'and':
+    case 'or': {
+      const terms = value.operands.map((one) => ('text' in one ? writeName(one.text) : fieldTextOf(one, schema)));
+      return value.parenthesized ? `(${terms.join(` ${value.kind} `)})` : terms.join(` ${value.kind} `);
+    }
+    default:
+      return value.text;
+  }
+}
+
+function formatDefault({ version }: Cluster, schema: AttributeSchema): string | undefined {
+  const value = typeof schema.default === 'object' ? atVersion(schema.default, version) : schema.default;
+  if (typeof value !== 'number') return value === undefined ? undefined : formatWord(String(value));
+  if (schema.type === 'duration') return formatDuration(value);
+  return withSpaceBeforeUnit(
+    schema.type === 'size' ? writeSize(value) : schema.type === 'speed' ? writeSpeed(value) : `${value}`,
+  );
+}
+
+function helpFor(cluster: Cluster, { doc, since, defaultText }: AttributeSchema, usual: string | undefined): string {
+  const isTooNew = since !== undefined && !isAtLeast(cluster.version, since);
+  const fallback = usual ?? defaultText;
+  return [
+    doc,
+    fallback && `Default: ${fallback}.`,
+    isTooNew && `It needs Windows Server ${formatWord(since)} or later.`,
+  ]
+    .filter((sentence) => typeof sentence === 'string')
+    .join(' ');
+}
+
+function choicesFor(
+  cluster: Cluster,
+  attribute: FormAttribute,
+  block: FormBlock | undefined,
+): readonly FieldChoice[] | undefined {
+  const { schema } = attribute;
+  const words = schema.type === 'boolean' ? ['true', 'false'] : schema.type === 'keyword' ? schema.words : undefined;
+  if (words) return words.map((word) => ({ value: word, label: formatWord(word) }));
+  if (schema.type !== 'reference' && schema.type !== 'references' && schema.type !== 'witness') return undefined;
+  const names = candidatesFor(cluster, attribute, block);
+  return names.length > maxChoices ? undefined : names.map(({ name }) => nameChoice(name, schema));
+}
+
+function nameChoice(name: string, { type }: AttributeSchema): FieldChoice {
+  return { value: type === 'references' ? writeName(name) : name, label: name };
+}
+
+/** Returns the field for an attribute with this value, or with none. */
+export function fieldWithValue(
+  cluster: Cluster,
+  attribute: FormAttribute,
+  value: Value | undefined,
+  block?: FormBlock,
+): Omit<FormField, 'key'> {
+  const { schema, key } = attribute;
+  const usual = formatDefault(cluster, schema);
+  const choices = choicesFor(cluster, attribute, block);
+  const text = value ? fieldTextOf(value, schema) : '';
+  const names = value?.kind === 'list' ? value.items.flatMap((item) => ('text' in item ? [item.text] : [])) : [];
+  // A name can be written in another case than it was declared in.
+  const declared = (name: string): FieldChoice | undefined =>
+    choices?.find(({ label }) => label.toLowerCase() === name.toLowerCase());
+  const isName = schema.type === 'reference' || schema.type === 'witness';
+  return {
+    ...emptyField,
+    label: key === undefined ? schema.label : `${schema.label} on ${key}`,
+    control: choices ? (schema.type === 'references' ? 'list' : 'choice') : 'text',
+    value: (isName ? declared(text)?.value : undefined) ?? text,
+    placeholder: value?.kind === 'list' ? 'none' : (usual ?? schema.defaultText ?? (schema.required ? 'required' : '')),
+    note: value || usual === undefined ? '' : schema.property === undefined ? 'default' : 'Windows default',
+    isRequired: schema.required === true,
+    help: helpFor(cluster, schema, usual),
+    choices: choices ?? [],
+    items: choices ? names.map((name) => declared(name) ?? nameChoice(name, schema)) : [],
+  };
+}
+
+/** Returns what the short form of a virtual machine implies for an attribute. */
+function impliedText(cluster: Cluster, { keyword, label }: FormBlock, name: string): string | undefined {
+  const machine = keyword === 'virtual_machine' ? cluster.virtualMachines.get(label.toLowerCase()) : undefined;
+  if (!machine?.shortForm) return undefined;
+  if (name === 'configuration') return machine.values.configuration?.name;
+  const terms = name === 'depends_on' ? dependencyTermsOf(machine.values.depends_on) : undefined;
+  return terms?.map((term) => writeName(term.name)).join(' and ');
+}
+
+function isAssumedIn({ own }: FormBlock, name: string): boolean {
+  const assumed = own && attributeIn(own.block, 'assumed')?.value;
+  return assumed?.kind === 'list' && assumed.items.some((item) => 'text' in item && item.text === name);
+}
+
+const witnessVariants: readonly (readonly [
+  WitnessKind,
+  choice: string,
+  label: string,
+  placeholder: string,
+  help: string,
+])[] = [
+  ['disk', 'Disk', 'Disk', '', 'A small clustered disk that no role uses. Storage Spaces Direct cannot hold one.'],
+  ['share', 'File share', 'Share', '\\\\server\\witness', 'A share on a server outside the cluster.'],
+  ['account', 'Cloud', 'Storage account', '', 'The name of an Azure storage account.'],
+];
+
+/** The witness is a choice of its kind, and a field for the disk, the share or the account. */
+export function witnessField(cluster: Cluster, field: FormField, kind: WitnessKind | undefined): FormField {
+  const added = newWitnessDisk(cluster);
+  const disks = [...field.choices, ...(added ? [{ value: added.name, label: 'A new disk of 1 GB' }] : [])];
+  const variants = witnessVariants.map(([its, , label, placeholder, help]): FormField => {
+    const own = { key: `${field.key}.${its}`, label, placeholder, help, value: its === kind ? field.value : '' };
+    return its === 'disk' ? { ...field, ...own, choices: disks, findings: [] } : { ...emptyField, ...own };
+  });
+  return {
+    ...field,
+    control: 'choice',
+    value: kind ? `${field.key}.${kind}` : '',
+    placeholder: field.placeholder === '' ? 'None' : field.placeholder,
+    help: 'A further vote for the quorum. A cluster with an even number of nodes needs one.',
+    choices: witnessVariants.map(([its, label]) => ({ value: `${field.key}.${its}`, label })),
+    variants,
+  };
+}
+
+/** Returns the key of the field for an attribute. */
+export function fieldKeyOf(keyword: string, { name, key }: FormAttribute): string {
+  return [keyword, name, key ?? []].flat().join('.');
+}
+
+/** Returns the field for an attribute of the selected blocks. If their values differ, it is empty and says so. */
+export function attributeField(
+  cluster: Cluster,
+  blocks: readonly [FormBlock, ...FormBlock[]],
+  attribute: FormAttribute,
+  findings: FormFindings,
+): FormField {
+  const [first] = blocks;
+  const all = blocks.map((block) => statedAttribute(block, attribute));
+  const stated = all.filter((one) => one !== undefined);
+  const texts = new Set(all.map((one) => one?.item.value && fieldTextOf(one.item.value, attribute.schema)));
+  const isInherited = all.every((one) => one?.isInherited === true);
+  const implied = blocks.length === 1 ? impliedText(cluster, first, attribute.name) : undefined;
+  const field: FormField = {
+    ...fieldWithValue(cluster, attribute, texts.size === 1 ? stated[0]?.item.value : undefined, first),
+    key: fieldKeyOf(first.keyword, attribute),
+    findings: findings.takeForValues(stated.map(({ at, item }) => ({ declaration: at.declaration, span: item.span }))),
+    ...(isInherited && { isInherited, note: 'in defaults' }),
+    ...(blocks.some((block) => isAssumedIn(block, attribute.name)) && { note: 'assumed' }),
+    ...(implied !== undefined && { placeholder: implied, note: 'implied' }),
+    ...(texts.size > 1 && { placeholder: differentValues, note: '' }),
+  };
+  if (attribute.schema.type !== 'witness') return field;
+  return witnessField(cluster, field, texts.size === 1 ? witnessKindOf(cluster, first) : undefined);
+}
+
+/** Stands in a field whose value differs between the selected elements. */
+export const differentValues = 'different';

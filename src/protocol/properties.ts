@@ -1,0 +1,163 @@
+/** Requests of the Properties view, and the messages of its page. */
+
+import { RequestType } from 'vscode-jsonrpc';
+import type { ShapeKind } from '../diagram/diagram';
+import type { PlannedFile } from './files';
+
+/** Leads from the blocks of a form to one inside them. `index` counts the blocks with the same keyword and label. */
+export interface BlockStep {
+  readonly keyword: string;
+  readonly label: string;
+  readonly index: number;
+}
+
+/** What a form shows: elements by their ids, or the cluster if there are none; then the blocks that were opened in them. */
+export interface FormTarget {
+  readonly uri: string;
+  readonly elements: readonly string[];
+  readonly steps: readonly BlockStep[];
+  /** Set if the form is for a new element in or near these. */
+  readonly draft?: NewElementDraft | undefined;
+  /** The former name of a virtual machine that was just renamed. Its folder may still have it. */
+  readonly renamedFrom?: string | undefined;
+}
+
+export interface NewElementDraft {
+  readonly kind: string;
+  /** Whether it was started from a section of a form, to which it then belongs. */
+  readonly isNested: boolean;
+  /** What the user has entered, by field. Other fields have their usual values. */
+  readonly texts: Readonly<Record<string, string>>;
+}
+
+export interface FormFinding {
+  readonly severity: 'error' | 'warning' | 'info' | 'hint';
+  readonly message: string;
+  /** Titles of its fixes. */
+  readonly fixes: readonly string[];
+}
+
+/** `value` is the text that selects it. Values of a list are joined with commas. */
+export interface FieldChoice {
+  readonly value: string;
+  readonly label: string;
+}
+
+export interface FormField {
+  /** `name`, a keyword and an attribute such as `node.memory`, or a line of a scenario such as `expect.0`. */
+  readonly key: string;
+  readonly label: string;
+  /** A `line` is a text of full width. */
+  readonly control: 'text' | 'choice' | 'list' | 'line';
+  /** Empty if the design does not state it, or if the selected elements differ. */
+  readonly value: string;
+  /** What applies while the field is empty. */
+  readonly placeholder: string;
+  /** A short text in the field, such as where its value comes from. */
+  readonly note: string;
+  readonly isInherited: boolean;
+  /** Whether it cannot be emptied. */
+  readonly isRequired: boolean;
+  readonly help: string;
+  readonly choices: readonly FieldChoice[];
+  /** The entries of a list. */
+  readonly items: readonly FieldChoice[];
+  readonly findings: readonly FormFinding[];
+  /** Fields of which this choice selects one, by its key. The design changes when that field gets a value. */
+  readonly variants?: readonly FormField[];
+}
+
+/** A block inside the element, with its first field. */
+export interface FormRow {
+  readonly step: BlockStep;
+  readonly label: string;
+  /** The kind of block and its whole label. */
+  readonly detail: string;
+  readonly field: FormField | undefined;
+  readonly canDelete: boolean;
+  readonly findings: readonly FormFinding[];
+}
+
+export interface FormSectionView {
+  readonly title: string;
+  readonly summary: string;
+  readonly isOpen: boolean;
+  readonly fields: readonly FormField[];
+  readonly rows: readonly FormRow[];
+  /** The kinds of blocks that can be added. */
+  readonly additions: readonly FieldChoice[];
+}
+
+export interface Form {
+  readonly icon: ShapeKind;
+  readonly title: string;
+  readonly subtitle: string;
+  /** Title of the form from which this one was opened. */
+  readonly parent: string | undefined;
+  readonly notice: string | undefined;
+  /** Findings that belong to no field. */
+  readonly findings: readonly FormFinding[];
+  readonly fields: readonly FormField[];
+  readonly sections: readonly FormSectionView[];
+  /** In the form for a new element: the text of the button that adds it. */
+  readonly submit?: string;
+}
+
+/** Why there is no form or no change, and the field that is the cause. */
+export interface FormRefusal {
+  readonly refused: string;
+  readonly field?: string | undefined;
+}
+
+/** A form, and the files of its design. */
+export type FormAnswer = { readonly form: Form; readonly files: readonly string[] } | FormRefusal;
+
+export const formRequest = new RequestType<FormTarget, FormAnswer, void>('hacluster/properties/form');
+
+/** A change in a form. With a step, it is made in that row. An empty text removes the attribute or line. */
+export type FormChange =
+  | { readonly type: 'set'; readonly field: string; readonly text: string; readonly step?: BlockStep | undefined }
+  | { readonly type: 'delete'; readonly step: BlockStep }
+  | { readonly type: 'fix'; readonly message: string; readonly title: string }
+  | { readonly type: 'submit' };
+
+export interface PlannedFormChange {
+  readonly files: readonly PlannedFile[];
+  /** What the form shows afterwards. A new name or a new element changes it. */
+  readonly target: FormTarget;
+}
+
+/** Returns the edits for a change. The extension applies them; findings that they cause then appear in the form. */
+export const formChangeRequest = new RequestType<
+  FormTarget & { readonly change: FormChange },
+  PlannedFormChange | FormRefusal,
+  void
+>('hacluster/properties/change');
+
+/** `id` stays the same while the view shows the same elements. `focus` names the field or attribute that gets the keyboard. */
+export type ToPropertiesPage =
+  | {
+      readonly type: 'form';
+      readonly id: number;
+      readonly form: Form | FormRefusal;
+      readonly focus: string | undefined;
+      readonly canGoBack: boolean;
+    }
+  | { readonly type: 'files'; readonly unsaved: readonly string[]; readonly canUndo: boolean }
+  /** Answers the message with this number, after the form that shows its result. */
+  | { readonly type: 'done'; readonly request: number; readonly refusal: FormRefusal | undefined };
+
+/** What the user does in a form. `back` also cancels the form for a new element. */
+export type FormAction =
+  | FormChange
+  | { readonly type: 'open'; readonly step: BlockStep }
+  | { readonly type: 'new'; readonly kind: string }
+  | { readonly type: 'back' | 'undo' | 'save' };
+
+/** `id` is that of the form in which the user did it. The view may already show another. */
+export interface FromPropertiesPage {
+  readonly type: 'action';
+  readonly id: number;
+  readonly request: number;
+  readonly action: FormAction;
+}

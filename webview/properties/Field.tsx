@@ -1,0 +1,205 @@
+/** One field of a form: its label, its control, and below them its error, findings and help. */
+
+import { createContext, type ComponentChildren, type VNode } from 'preact';
+import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { BlockStep, FormAction, FormField, FormFinding, FormRefusal } from '../../src/protocol/properties';
+import { IconButton, LinkButton } from '../shared/controls';
+import { Icon } from '../shared/icons';
+import { ChoiceControl, TextControl } from './controls';
+
+export interface FormServices {
+  /** Resolves when the form shows the result; with the reason if nothing was changed. */
+  readonly act: (action: FormAction) => Promise<FormRefusal | undefined>;
+  /** Like `act`. A refusal is shown at its field, or else at the top. */
+  readonly run: (action: FormAction) => void;
+  readonly focus: (field: string) => void;
+  /** The field whose help is shown. */
+  readonly active: string | undefined;
+  readonly refusal: FormRefusal | undefined;
+  /** Whether Enter in a field also adds the new element. */
+  readonly submits: boolean;
+}
+
+export const FormContext = createContext<FormServices | undefined>(undefined);
+
+export function useForm(): FormServices {
+  const services = useContext(FormContext);
+  if (!services) throw new Error('A field is outside a form.');
+  return services;
+}
+
+const severityNames = { error: 'Error', warning: 'Warning', info: 'Note', hint: 'Hint' } as const;
+
+export function Findings({ findings }: { readonly findings: readonly FormFinding[] }): VNode {
+  const { run } = useForm();
+  return (
+    <>
+      {findings.map(({ severity, message, fixes }) => (
+        <div class={`finding ${severity}`} key={message}>
+          <p>
+            <span class="unseen">{severityNames[severity]}: </span>
+            {message}
+          </p>
+          {fixes.map((title) => (
+            <LinkButton key={title} onClick={() => run({ type: 'fix', message, title })}>
+              {title}
+            </LinkButton>
+          ))}
+        </div>
+      ))}
+    </>
+  );
+}
+
+interface FieldProps {
+  readonly field: FormField;
+  /** For the field of a row: the step to its block, its name, and what stands before and after the control. */
+  readonly row?: {
+    readonly step: BlockStep;
+    readonly name: string;
+    readonly start: ComponentChildren;
+    readonly end: ComponentChildren;
+  };
+}
+
+export function Field({ field, row }: FieldProps): VNode {
+  const { act, run, focus, active, refusal, submits } = useForm();
+  const { key, control, value, placeholder, note, choices, items, findings, variants } = field;
+  /** What was typed or selected, until the design has it. */
+  const [draft, setDraft] = useState<string>();
+  const [refused, setRefused] = useState<string>();
+  const sent = useRef<{ readonly text: string; readonly answer: Promise<boolean> } | undefined>(undefined);
+  const name = row ? JSON.stringify(row.step) : key;
+  const label = row ? `${field.label} of ${row.name}` : field.label;
+  const error = refused ?? (refusal?.field === name ? refusal.refused : undefined);
+
+  // A selected variant stops being a draft when the design has it, or another one.
+  useLayoutEffect(() => {
+    if (variants) setDraft(undefined);
+  }, [value]);
+
+  const discard = (): void => {
+    sent.current = undefined;
+    setDraft(undefined);
+    setRefused(undefined);
+  };
+  /** Enter and then leaving the field send the text once. */
+  const commit = (text: string | undefined): Promise<boolean> => {
+    if (text === undefined || text === value) {
+      discard();
+      return Promise.resolve(true);
+    }
+    if (sent.current?.text === text) return sent.current.answer;
+    const answer = act({ type: 'set', field: key, text, step: row?.step }).then((reason) => {
+      setRefused(reason?.refused);
+      if (reason && control !== 'choice' && control !== 'list') return false;
+      if (sent.current?.text === text) sent.current = undefined;
+      setDraft((now) => (now === text ? undefined : now));
+      return !reason;
+    });
+    sent.current = { text, answer };
+    return answer;
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === 'Enter' && !event.isComposing) {
+      void commit(draft).then((isAccepted) => isAccepted && submits && run({ type: 'submit' }));
+    }
+    if (event.key !== 'Escape' || draft === undefined) return;
+    discard();
+    event.stopPropagation();
+  };
+  const select = (selected: string): void => {
+    const variant = variants?.find((one) => one.key === selected);
+    setDraft(selected);
+    if (variant) focus(variant.key);
+    else void commit(selected);
+  };
+  const setItems = (values: readonly string[]): void => void commit(values.join(', '));
+
+  const description = [error, note, ...findings.map(({ message }) => message), field.help].filter(Boolean).join(' ');
+  const isInvalid = error !== undefined || findings.some(({ severity }) => severity === 'error');
+  const shown = draft ?? value;
+  const common = { name, label, description, placeholder, isInvalid, note: shown === value ? note : '' };
+  const variant = variants?.find((one) => one.key === shown);
+  const states = [
+    draft === undefined ? field.isInherited && 'inherited' : !variants && 'typed',
+    isInvalid && 'invalid',
+  ];
+  const listed = items.map((item) => item.value);
+  const unset = field.isRequired
+    ? []
+    : [{ value: '', label: placeholder === '' ? 'Not set' : `Not set (${placeholder})` }];
+  return (
+    <>
+      <div class={['field', control, ...states].filter(Boolean).join(' ')}>
+        {row?.start ??
+          (control !== 'line' && (
+            <span class="label" aria-hidden="true" onClick={() => focus(name)}>
+              {label}
+            </span>
+          ))}
+        <div class="control">
+          {control === 'choice' && (
+            <ChoiceControl
+              {...common}
+              value={shown}
+              choices={[...(variants ? [{ value: '', label: 'None' }] : unset), ...choices]}
+              onSelect={select}
+            />
+          )}
+          {control === 'list' && (
+            <div class="entries">
+              {items.length > 0 && (
+                <ul aria-label={label}>
+                  {items.map((item, index) => (
+                    <li key={item.value}>
+                      <span>{item.label}</span>
+                      <IconButton
+                        title={`Remove ${item.label} from ${label}`}
+                        onClick={() => {
+                          setItems(listed.filter((_, at) => at !== index));
+                          focus(name);
+                        }}
+                      >
+                        <Icon name="close" size={12} />
+                      </IconButton>
+                    </li>
+                  ))}
+                </ul>
+              )}
+              <ChoiceControl
+                {...common}
+                value=""
+                text={items.length > 0 ? 'Add…' : undefined}
+                choices={[{ value: '', label: 'Add…' }, ...choices.filter((choice) => !listed.includes(choice.value))]}
+                onSelect={(added) => setItems([...listed, added])}
+              />
+            </div>
+          )}
+          {(control === 'text' || control === 'line') && (
+            <TextControl
+              {...common}
+              value={shown}
+              onInput={setDraft}
+              onKeyDown={onKeyDown}
+              onLeave={() => void commit(draft)}
+            />
+          )}
+          {row?.end}
+        </div>
+      </div>
+      {error !== undefined && (
+        <p class="refusal" role="alert">
+          {error}
+        </p>
+      )}
+      <Findings findings={findings} />
+      {active === name && field.help !== '' && (
+        <p class="help" aria-hidden="true">
+          {field.help}
+        </p>
+      )}
+      {variant && <Field key={variant.key} field={variant} />}
+    </>
+  );
+}
