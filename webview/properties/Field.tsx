@@ -102,6 +102,8 @@ export function Field({ field, row }: FieldProps): VNode {
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Enter' && !event.isComposing) {
+      // The design may have changed since this text was refused.
+      if (refused !== undefined) sent.current = undefined;
       void commit(draft).then((isAccepted) => isAccepted && submits && run({ type: 'submit' }));
     }
     if (event.key !== 'Escape' || draft === undefined) return;
@@ -128,7 +130,7 @@ export function Field({ field, row }: FieldProps): VNode {
   const listed = items.map((item) => item.value);
   const unset = field.isRequired
     ? []
-    : [{ value: '', label: placeholder === '' ? 'Not set' : `Not set (${placeholder})` }];
+    : [{ value: '', label: ['', 'none', 'different'].includes(placeholder) ? 'Not set' : `Not set (${placeholder})` }];
   return (
     <>
       <div class={['field', control, ...states].filter(Boolean).join(' ')}>

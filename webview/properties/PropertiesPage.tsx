@@ -209,20 +209,23 @@ export function PropertiesPage({ host }: { readonly host: PageHost<ToPropertiesP
   }, [shown]);
 
   const actions = useMemo(() => {
+    let last: Promise<FormRefusal | undefined> | undefined;
     const act = (action: FormAction): Promise<FormRefusal | undefined> =>
-      new Promise((resolve) => {
+      (last = new Promise((resolve) => {
         const request = (requests.current += 1);
         waiting.current.set(request, resolve);
         setRefusal(undefined);
         host.send({ type: 'action', id, request, action });
-      });
-    const run = (action: FormAction): void => {
-      // A text that was refused is still in its field, and the element would be added without it.
-      const unread =
-        action.type === 'submit' ? document.querySelector<HTMLElement>('.field.invalid [data-field]') : null;
+      }));
+    /** The click has ended the typing in a field. If that text is refused, the element must not be added without it. */
+    const submit = async (): Promise<void> => {
+      await last;
+      await new Promise((rendered) => setTimeout(rendered));
+      const unread = document.querySelector<HTMLElement>('.field.typed.invalid [data-field]');
       if (unread) unread.focus();
-      else void act(action).then(setRefusal);
+      else setRefusal(await act({ type: 'submit' }));
     };
+    const run = (action: FormAction): void => void (action.type === 'submit' ? submit() : act(action).then(setRefusal));
     return { act, run };
   }, [host, id]);
   const { run } = actions;
@@ -232,13 +235,18 @@ export function PropertiesPage({ host }: { readonly host: PageHost<ToPropertiesP
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Escape' && submits) run({ type: 'back' });
     const isTyping = event.target instanceof Element && event.target.closest('.typed') !== null;
-    if (event.key !== 'z' || !(event.ctrlKey || event.metaKey) || isTyping || submits) return;
+    if (event.key !== 'z' || event.altKey || !(event.ctrlKey || event.metaKey) || isTyping || submits) return;
     event.preventDefault();
     event.stopPropagation();
     run({ type: 'undo' });
   };
+  // After a row was deleted, no element has the keyboard.
+  useEffect(() => {
+    document.addEventListener('keydown', onKeyDown);
+    return () => document.removeEventListener('keydown', onKeyDown);
+  });
   return (
-    <div class="properties" onKeyDown={onKeyDown}>
+    <div class="properties">
       <main key={id}>
         {form && 'refused' in form && (
           <>

@@ -140,7 +140,10 @@ export function fieldWithValue(
     label: key === undefined ? schema.label : `${schema.label} on ${key}`,
     control: choices ? (schema.type === 'references' ? 'list' : 'choice') : 'text',
     value: (isName ? declared(text)?.value : undefined) ?? text,
-    placeholder: value?.kind === 'list' ? 'none' : (usual ?? schema.defaultText ?? (schema.required ? 'required' : '')),
+    placeholder:
+      value?.kind === 'list'
+        ? 'none'
+        : (usual ?? schema.defaultText ?? (schema.required ? 'required' : choices ? 'none' : '')),
     note: value || usual === undefined ? '' : schema.property === undefined ? 'default' : 'Windows default',
     isRequired: schema.required === true,
     help: helpFor(cluster, schema, usual),
@@ -187,7 +190,6 @@ export function witnessField(cluster: Cluster, field: FormField, kind: WitnessKi
     ...field,
     control: 'choice',
     value: kind ? `${field.key}.${kind}` : '',
-    placeholder: field.placeholder === '' ? 'None' : field.placeholder,
     help: 'A further vote for the quorum. A cluster with an even number of nodes needs one.',
     choices: witnessVariants.map(([its, label]) => ({ value: `${field.key}.${its}`, label })),
     variants,

@@ -85,7 +85,8 @@ function placesOf(blocks: readonly FormBlock[]): readonly Place[] {
 }
 
 function shortLabelOf({ keyword, label, schema }: FormBlock): string {
-  return (keyword === 'vhd' ? label.split(/[\\/]/).at(-1) : label) || capitalised(schema.noun);
+  if (label === '') return capitalised(schema.noun);
+  return keyword === 'vhd' ? label.replace(/^.*[\\/](?=.)/, '') : label;
 }
 
 function sectionOfBlock({ parent, schema }: FormBlock): FormSection {

@@ -38,7 +38,7 @@ class Draft {
   }
 
   get #count(): number {
-    return Number(this.texts['count'] || 1);
+    return Number(this.texts['count'] ?? 1);
   }
 
   #attributeOf({ name, schema, label }: NewField): FormAttribute {
@@ -66,6 +66,7 @@ class Draft {
         ? { written: text }
         : { refused: 'Select one of the list.' };
     const candidates = candidatesFor(this.design.cluster, this.#attributeOf(field), this.parent);
+    // The size of a new virtual machine's disk is not its memory.
     return readTyped(text, field.schema, { keyword: field.name === 'memory' ? this.place.kind : '', candidates });
   }
 

@@ -20,7 +20,7 @@ export function subjectOf({ cluster }: Design, block: FormBlock): Subject {
   const role = keyword === 'group' ? block : parent?.keyword === 'group' ? parent : undefined;
   const group = role && findGroup(cluster, role.label.toLowerCase());
   const sole = group && soleMachineOf(group);
-  const machine = sole && role && innerBlocksOf(role).find(({ own }) => own?.block === sole.block);
+  const machine = sole && innerBlocksOf(role).find(({ own }) => own?.block === sole.block);
   const isRole = keyword === 'group' || (keyword === 'virtual_machine' && label === sole?.name);
   return machine && isRole ? [machine, role] : [block, ...singleBlocksOf(block)];
 }
@@ -91,7 +91,7 @@ function findElement(cluster: Cluster, id: string): BlockAt | undefined {
       return cluster.disks.all.flatMap((disk) => disk.volumes.filter((one) => volumeId(disk, one) === id))[0];
     case 'file':
       return cluster.virtualMachines.all.flatMap(({ vhds }) =>
-        vhds.filter(({ path }) => ids.file(path.text) === id),
+        vhds.filter(({ path }) => ids.file(path.text) === id.toLowerCase()),
       )[0];
     default: {
       const namespace = namespaces.find((one) => one === kind);

@@ -126,9 +126,9 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
     return [this.#current?.target.uri ?? [], ...this.#files].flat().some((file) => sameUri(file, uri));
   }
 
-  #show(target: FormTarget | undefined, focus?: string): void {
+  #show(target: FormTarget, focus?: string): void {
     this.#previous = this.#current;
-    this.#current = target && { id: (this.#previous?.id ?? 0) + 1, target };
+    this.#current = { id: (this.#previous?.id ?? 0) + 1, target };
     this.#focus = focus;
     this.#update();
   }
