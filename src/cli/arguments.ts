@@ -138,17 +138,17 @@ function kindsOption(): Option {
 function addVerify(program: Command, onCall: OnCall): void {
   program
     .command('verify')
-    .description('simulate every combination of faults and list those the design does not survive')
+    .description('simulate every combination of failures and list those the design does not survive')
     .argument(...fileArgument)
     .addOption(formatOption(['text', 'json']))
     .option(
       '--failures <count>',
-      'maximum number of faults in a combination (default: tolerates in the design)',
+      'maximum number of failures in a combination (default: tolerates in the design)',
       wholeNumber,
     )
     .addOption(kindsOption().default(['node'], 'node'))
-    .option('--ordered', 'faults happen one after another, each after the effects of the previous one have ended')
-    .option('--moves', 'also move every group to each of its possible owners')
+    .option('--ordered', 'failures happen one after another, each after the effects of the previous one have ended')
+    .option('--moves', 'also move every role to each of its possible owners')
     .action((file: string, { format, failures, kinds: kindNames, ordered = false, moves = false }: VerifyOptions) => {
       onCall({ command: 'verify', file, format, failures, kinds: kindNames, ordered, moves });
     });
@@ -160,11 +160,11 @@ const usualOrder = 2;
 function addCutSets(program: Command, onCall: OnCall): void {
   program
     .command('cutsets')
-    .description('find the smallest combinations of faults that make an element unavailable')
+    .description('find the smallest combinations of failures that make an element unavailable')
     .argument(...fileArgument)
     .addOption(formatOption(['text', 'json']))
     .requiredOption('--of <subject>', 'element by name, or by kind and name, for example "group VM2"')
-    .option('--order <count>', 'maximum number of faults in a combination', wholeNumber, usualOrder)
+    .option('--order <count>', 'maximum number of failures in a combination', wholeNumber, usualOrder)
     .addOption(kindsOption().default(faultKinds, 'all'))
     .action((file: string, options: Pick<CutSetsCall, 'format' | 'of' | 'order' | 'kinds'>) => {
       onCall({ command: 'cutsets', file, ...options });
@@ -217,7 +217,7 @@ function addCapacity(program: Command, onCall: OnCall): void {
       parsePercentage,
     )
     .option(
-      '--replace <host=size>',
+      '--replace <node=size>',
       'also answer for a node with other memory, for example HV-03=512GB',
       parseHostAndMemory,
     )
@@ -234,12 +234,12 @@ const usualUpdateTime = 20 * 60_000;
 function addMaintenance(program: Command, onCall: OnCall): void {
   program
     .command('maintenance')
-    .description('plan updates of all hosts, one after the other: order, moves, interruptions')
+    .description('plan updates of all nodes, one after the other: order, moves, interruptions')
     .argument(...fileArgument)
     .addOption(formatOption(['text', 'json', 'scenario', 'powershell']))
-    .option('--order <hosts>', 'hosts in their order, separated by commas (default: a suggested order)', parseNames)
+    .option('--order <nodes>', 'nodes in their order, separated by commas (default: a suggested order)', parseNames)
     .addOption(
-      new Option('--update-time <time>', 'time to install updates and restart one host')
+      new Option('--update-time <time>', 'time to install updates and restart one node')
         .argParser(parseDuration)
         .default(usualUpdateTime, '20m'),
     )
@@ -300,10 +300,10 @@ function addImport(program: Command, onCall: OnCall): void {
     .argument('<paths...>', 'files or folders; - reads standard input')
     .addOption(formatOption(['text', 'json']))
     .option('--cluster <name>', 'cluster to import if the input has several; repeat it to combine them', parseList)
-    .option('--hosts <count>', 'replace the hosts by this number of equal new ones', hostCount)
-    .option('--host-memory <size>', 'memory of each new host, for example 768GB', parseSize)
-    .option('--host-processors <count>', 'logical processors of each new host', wholeNumber)
-    .option('--host-reserve <size>', 'memory that each new host keeps for itself; default: 8 %', parseSize)
+    .option('--hosts <count>', 'replace the hosts of the input by this number of equal new nodes', hostCount)
+    .option('--host-memory <size>', 'memory of each new node, for example 768GB', parseSize)
+    .option('--host-processors <count>', 'logical processors of each new node', wholeNumber)
+    .option('--host-reserve <size>', 'memory that each new node keeps for itself; default: 8 %', parseSize)
     .option('--exclude <name>', 'leave out virtual machines; * and ? are wildcards; can be repeated', parseList)
     .option('-o, --output <file>', 'write the design to a file instead of standard output')
     .action(
@@ -314,7 +314,7 @@ function addImport(program: Command, onCall: OnCall): void {
       ) => {
         if (hosts === undefined && (hostMemory ?? hostProcessors ?? hostReserve) !== undefined)
           command.error(
-            'error: --host-memory, --host-processors and --host-reserve describe new hosts: add --hosts with their number',
+            'error: --host-memory, --host-processors and --host-reserve describe new nodes: add --hosts with their number',
           );
         const newHosts =
           hosts === undefined

@@ -54,7 +54,7 @@ export function parseNames(text: string): readonly string[] {
 /** Parses a node and its memory: `HV-03=512GB`. */
 export function parseHostAndMemory(text: string): CapacityCall['replace'] {
   const at = text.lastIndexOf('=');
-  if (at < 1) throw new InvalidArgumentError('Expected a host and its new memory, for example HV-03=512GB.');
+  if (at < 1) throw new InvalidArgumentError('Expected a node and its new memory, for example HV-03=512GB.');
   return { host: text.slice(0, at).trim(), memory: parseMemory(text.slice(at + 1).trim()) };
 }
 
@@ -63,7 +63,7 @@ const maxHosts = 64;
 
 export function hostCount(text: string): number {
   const count = wholeNumber(text);
-  if (count < 1 || count > maxHosts) throw new InvalidArgumentError(`A cluster has 1 to ${maxHosts} hosts.`);
+  if (count < 1 || count > maxHosts) throw new InvalidArgumentError(`A cluster has 1 to ${maxHosts} nodes.`);
   return count;
 }
 

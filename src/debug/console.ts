@@ -2,11 +2,12 @@
 
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { formatDuration, formatTime } from '../model/duration';
+import { labelOfKind } from '../model/kinds';
 import type { TimedAction } from '../run/input';
 import { outageReasons } from '../run/outages';
 import type { Outage, Run, TraceEvent } from '../run/trace';
 import { assumptionsIn } from '../simulation/rules';
-import { capitalised, formatState } from '../util/text';
+import { capitalised } from '../util/text';
 import type { LoggedMessage } from './breakpoints/breakpoints';
 import { outputEvent, type ConsoleLine } from './events';
 import type { Playback } from './playback';
@@ -86,7 +87,7 @@ export function eventLines(events: readonly TraceEvent[]): readonly ConsoleLine[
 
 function outageLine({ subject, from_ms, to_ms, reason }: Outage): ConsoleLine {
   const is = reason ? outageReasons[reason] : 'down';
-  const who = `${capitalised(formatState(subject.kind))} ${subject.name}`;
+  const who = `${capitalised(labelOfKind(subject.kind))} ${subject.name}`;
   if (to_ms === null)
     return { text: `${who} is ${is} from ${formatTime(from_ms)} until the end of the run.`, category: 'stderr' };
   return { text: `${who} was ${is} for ${formatDuration(to_ms - from_ms)}.`, category: 'console' };

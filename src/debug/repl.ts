@@ -5,14 +5,14 @@ import { writeName } from '../language/tokens';
 import type { Cluster } from '../model/cluster';
 import { formatTime } from '../model/duration';
 import { allGroups } from '../model/guest-clusters';
-import { collectionOfKind, kindsBySlot, type SlotKind } from '../model/kinds';
+import { labelOfKind, collectionOfKind, kindsBySlot, type SlotKind } from '../model/kinds';
 import { failoverTargetsOf, replicatedElements } from '../model/replicas';
 import type { WhyAnswer } from '../protocol/simulation';
 import { countUpTo } from '../run/history';
 import { candidatesOf } from '../run/placements';
 import { causesOf, decisionIn, eventOf, type Subject, type TraceEvent } from '../run/trace';
 import { unique } from '../util/arrays';
-import { capitalised, formatState } from '../util/text';
+import { capitalised } from '../util/text';
 import { subjectKindOf, kindWords, type DeclarationIndex } from './declarations';
 import { evaluate, expressionProperties, formatValue, type ExpressionValue } from './expression/evaluate';
 import { parseExpression, type Expression } from './expression/parse';
@@ -271,7 +271,7 @@ export function explainState(
   }));
   const decision = decided?.text ?? null;
   const head = subject
-    ? `${capitalised(formatState(subject.kind))} ${subject.name} is ${elementSummary(observed, subject)}`
+    ? `${capitalised(labelOfKind(subject.kind))} ${subject.name} is ${elementSummary(observed, subject)}`
     : event.text;
   return {
     text: markdown(head, chain, { decision, candidates }),

@@ -4,6 +4,7 @@ import { isBareName, writeName } from '../language/tokens';
 import { formatDuration } from '../model/duration';
 import type { Group, GuestCluster } from '../model/elements';
 import { findGroup } from '../model/guest-clusters';
+import { labelOfKind } from '../model/kinds';
 import { placementDetailsOf } from '../run/placements';
 import { declaredSubjects } from '../run/subjects';
 import type { Candidate, Change, DetailValue, StateProperty, Subject, SubjectKind, TraceEvent } from '../run/trace';
@@ -58,7 +59,7 @@ const lists: readonly (readonly [
   all: (observed: ObservedStep) => readonly Named[],
 ])[] = [
   ['Nodes', 'node', ({ cluster }) => cluster.nodes.all],
-  ['Groups', 'group', ({ cluster }) => cluster.groups.all],
+  ['Roles', 'group', ({ cluster }) => cluster.groups.all],
   ['Disks', 'disk', ({ cluster }) => cluster.disks.all],
   ['Storages', 'storage', ({ cluster }) => cluster.storages.all],
   ['Networks', 'network', ({ cluster }) => cluster.networks.all],
@@ -120,7 +121,7 @@ function sectionsOfEvent(observed: ObservedStep, event: TraceEvent): readonly Va
     .filter((one) => byKind.get(one.kind) === one)
     .map((one) => {
       const { children } = elementVariable(observed, one);
-      return { name: `${capitalised(formatState(one.kind))} ${one.name}`, lines: children ?? noVariables };
+      return { name: `${capitalised(labelOfKind(one.kind))} ${one.name}`, lines: children ?? noVariables };
     });
 }
 
@@ -145,7 +146,7 @@ function formatPlain(value: Change['before']): string {
 function changeVariable(observed: ObservedStep, { subject, property, before, after }: Change): Variable {
   const own = expressionFor(observed, subject);
   return {
-    name: `${formatState(subject.kind)} ${subject.name} ${property}`,
+    name: `${labelOfKind(subject.kind)} ${subject.name} ${property}`,
     value: `${formatPlain(before)} → ${formatPlain(after)}`,
     expression: own === undefined || !isStateProperty(subject.kind, property) ? undefined : `${own}.${property}`,
     point: { subject, property },

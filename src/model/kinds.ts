@@ -76,6 +76,12 @@ export const kindsOfOtherBlocks: Readonly<Record<Exclude<BlockName, ElementKind>
   include: null,
 };
 
+/** Returns a kind or another keyword as messages name it: `role` for `group`, `virtual machine` for `virtual_machine`. */
+export function labelOfKind(keyword: string): string {
+  const rows: Readonly<Partial<Record<string, KindRow>>> = elementKinds;
+  return (Object.hasOwn(rows, keyword) ? rows[keyword]?.label : undefined) ?? keyword.replaceAll('_', ' ');
+}
+
 /** The kinds whose row has one of these values in a column. */
 type KindWith<Column extends keyof KindRow, Value> = {
   [K in ElementKind]: (typeof elementKinds)[K][Column] extends Value ? K : never;

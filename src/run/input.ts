@@ -8,7 +8,7 @@ import type { Cluster } from '../model/cluster';
 import { durationOf } from '../model/duration';
 import type { Scenario } from '../model/elements';
 import { findGroup, guestOf } from '../model/guest-clusters';
-import { formatState } from '../util/text';
+import { labelOfKind } from '../model/kinds';
 import {
   adapterSubject,
   declaredSubject,
@@ -129,7 +129,7 @@ function unknownNames(cluster: Cluster, phrase: ActionPhrase): readonly string[]
     const members = slot === 'NODE' && guest ? (guest.values.members ?? []) : undefined;
     const isKnown = (name: string): boolean =>
       members ? members.some(({ key }) => key === name.toLowerCase()) : !!declaredSubject(cluster, kind, name);
-    const called = members && guest ? `member of ${guest.name} called` : formatState(kind);
+    const called = members && guest ? `member of ${guest.name} called` : labelOfKind(kind);
     return words
       .filter(({ text }) => !isKnown(text))
       .map(({ text }) => `There is no ${called} '${text}' in this design.`);
@@ -144,7 +144,7 @@ function messagesOfExpectation(cluster: Cluster, { statement }: TimedExpectation
   const phrase = subjectIn(statement.term);
   if (!phrase || findSubject(cluster, phrase)) return [];
   const { text: name } = phrase.name;
-  return [`There is no ${phrase.kind?.text ?? 'resource, group, disk, node or workload'} '${name}' in this design.`];
+  return [`There is no ${phrase.kind?.text ?? 'resource, role, disk, node or workload'} '${name}' in this design.`];
 }
 
 /** Returns what prevents a simulation: names that are not declared. */

@@ -32,11 +32,11 @@ describe('the views of the debugger', () => {
     const { page } = window();
     await openFile(page, 'two-nodes-2008.hacluster');
     await simulate(page, 'LUN2');
-    const filter = page.locator('.debug-breakpoints .monaco-list-row', { hasText: 'Group failed' });
+    const filter = page.locator('.debug-breakpoints .monaco-list-row', { hasText: 'Role failed' });
     await filter.locator('.monaco-custom-toggle').click();
     await filter.locator('.monaco-custom-toggle[aria-checked="true"]').waitFor();
     await debug(page, 'continue');
-    await page.locator('.exception-widget', { hasText: 'Group failed' }).waitFor();
+    await page.locator('.exception-widget', { hasText: 'Role failed' }).waitFor();
     await topFrame(page, 'VM2');
     await screenshot(page, 'debugger group failed');
     await filter.locator('.monaco-custom-toggle').click();
@@ -83,7 +83,7 @@ describe('the views of the debugger', () => {
     await simulate(page, 'HV-01');
     await currentPosition(page);
     await variable(page, /^Cluster/).click();
-    await variable(page, /^Groups/).click();
+    await variable(page, /^Roles/).click();
     await variable(page, '[0..99]').waitFor();
     await variable(page, '[100..119]').click();
     await variable(page, '-3-').waitFor();

@@ -276,8 +276,8 @@ describe('the first failover of a new user', function () {
   it('names a saved trace after all faults of the run', async () => {
     const { page } = window();
     await text().click();
-    await runCommand(page, 'HA Cluster: Inject Fault…');
-    await chooseFault('Inject Fault', 'HV-02');
+    await runCommand(page, 'HA Cluster: Inject Failure…');
+    await chooseFault('Inject Failure', 'HV-02');
     await headline(diagram(), 'HV-02 fails');
     await runCommand(page, 'HA Cluster: Save Trace…');
     const target = page.locator('.quick-input-widget input.input');

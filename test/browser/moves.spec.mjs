@@ -84,7 +84,7 @@ describe('Explain State in the Variables view', () => {
     await page.locator('.quick-input-widget .monaco-list-row').first().click();
     await showRun(page);
     await stepTo(page, 'continue');
-    const changed = page.locator('.debug-variables .monaco-list-row', { hasText: 'group VM2 state' });
+    const changed = page.locator('.debug-variables .monaco-list-row', { hasText: 'role VM2 state' });
     const list = page.locator('.quick-input-widget');
     const ask = async () => {
       await changed.click({ button: 'right' });

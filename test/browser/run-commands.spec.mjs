@@ -41,7 +41,7 @@ describe('a paused run', () => {
     await choose(page, 'VM1 crashes');
     frame = await drawn(page, 'overview');
     await headline(frame, 'VM1');
-    await frame.getByRole('button', { name: 'Inject Fault…' }).click();
+    await frame.getByRole('button', { name: 'Inject Failure…' }).click();
     await choose(page, 'Network Heartbeat fails');
     await headline(frame, 'Heartbeat');
   });
@@ -49,7 +49,7 @@ describe('a paused run', () => {
   it('takes a fault from the palette', async () => {
     const { page } = window();
     await focusEditor(page, name);
-    await runCommand(page, 'HA Cluster: Inject Fault…');
+    await runCommand(page, 'HA Cluster: Inject Failure…');
     await choose(page, 'HostB loses power');
     await headline(frame, 'HostB');
   });

@@ -175,7 +175,7 @@ describe('data breakpoints', () => {
   }
 
   it.each([
-    ['owner', ['Cluster', 'Groups', 'VM2'], 'owner of VM2', '5.0 s  Role VM2 is now owned by HostB'],
+    ['owner', ['Cluster', 'Roles', 'VM2'], 'owner of VM2', '5.0 s  Role VM2 is now owned by HostB'],
     ['state', ['Cluster', 'Nodes', 'HostA'], 'state of HostA', '0 s  HostA loses power'],
     ['HostA', ['Cluster', 'Nodes'], 'HostA', '0 s  HostA loses power'],
     ['present', ['Votes'], 'present of HV-CLUSTER', '5.0 s  '],
@@ -229,7 +229,7 @@ describe('exception filters', () => {
 
   it.each([
     ['quorumLost', { faults: ['0s fail node HostA', '1m fail witness'] }, 'Quorum lost'],
-    ['groupFailed', { faults: ['0s fail disk LUN2'] }, 'Group failed'],
+    ['groupFailed', { faults: ['0s fail disk LUN2'] }, 'Role failed'],
     ['noPlacement', { faults: ['0s fail node HostA', '0s fail node HostB'] }, undefined],
   ])('%s stops at the matching event', (id, launch, description) => {
     session.start({ ...launch, stopOnEntry: true });

@@ -204,11 +204,11 @@ describe('stepping', () => {
   it('reaches the same step forwards and backwards', () => {
     const forwards = sessionOver(() => text);
     forwards.start({ ...scenario, stopOnEntry: true });
-    const scopesByStep = [forwards.scope('Groups')];
+    const scopesByStep = [forwards.scope('Roles')];
     const names = [forwards.frames()[0]?.name];
     while (forwards.presented.at(-1)?.step !== forwards.presented.at(-1)?.steps) {
       names.push(forwards.move('stepIn'));
-      scopesByStep.push(forwards.scope('Groups'));
+      scopesByStep.push(forwards.scope('Roles'));
     }
     forwards.dispose();
     session.start({ ...scenario, stopOnEntry: true });
@@ -219,7 +219,7 @@ describe('stepping', () => {
           session.move(move);
           const step = session.presented.at(-1)?.step ?? -1;
           expect(session.frames()[0]?.name).toBe(names[step]);
-          expect(session.scope('Groups')).toEqual(scopesByStep[step]);
+          expect(session.scope('Roles')).toEqual(scopesByStep[step]);
         }
       }),
       { numRuns: 30 },
@@ -323,9 +323,9 @@ describe('call stack, variables and output', () => {
     session.start(failHostA, [{ line: at('group "VM2"') }]);
     session.move('continue');
     session.move('continue');
-    expect(session.scope('Current step')).toContain('group VM2 owner = HostA → HostB');
+    expect(session.scope('Current step')).toContain('role VM2 owner = HostA → HostB');
     expect(session.scope('Nodes')).toEqual(['HostA = down', 'HostB = up']);
-    expect(session.scope('Groups')).toEqual(['VM1 = online on HostB', 'VM2 = offline on HostB']);
+    expect(session.scope('Roles')).toEqual(['VM1 = online on HostB', 'VM2 = offline on HostB']);
     expect(session.scope('Disks')).toContain('LUN2 = offline on HostA');
     expect(session.scope('Votes')).toEqual([
       ...['state = running', 'votes = 3', 'present = 2', 'needed = 2'],

@@ -256,7 +256,7 @@ describe('requests for explanations', () => {
     session.start(failHostA, [{ line: at('virtual_machine "VM2" {') }]);
     session.move('continue');
     expect(session.scope('Resource VM2')).toEqual(expect.arrayContaining(['state = offline', 'group = VM2']));
-    expect(session.scope('Group VM2')).toContain('VM2 = offline');
+    expect(session.scope('Role VM2')).toContain('VM2 = offline');
     expect(session.scope('Node HostA')).toContain('state = down');
   });
 });
@@ -269,7 +269,7 @@ describe('a large cluster', () => {
     const cluster = scopes.find((scope) => scope.name === 'Cluster')?.variablesReference ?? 0;
     const groups = other
       .body('variables', { variablesReference: cluster })
-      .variables.find((one) => one.name === 'Groups');
+      .variables.find((one) => one.name === 'Roles');
     expect(groups?.indexedVariables).toBeGreaterThan(200);
     const given = { variablesReference: groups?.variablesReference, filter: 'indexed', start: 100, count: 3 };
     const all = other.body('variables', { variablesReference: groups?.variablesReference }).variables;

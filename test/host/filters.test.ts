@@ -31,7 +31,7 @@ const rows: readonly Row[] = [
     filter: 'groupFailed',
     text: twoNodes,
     launch: { faults: ['0s fail disk LUN2'] },
-    problem: /^Group failed: /,
+    problem: /^Role failed: /,
     event: /VM2/,
   },
   {

@@ -26,7 +26,7 @@ describe('the problems of an input', () => {
 
   it.each([
     ['0s fail node HV-09', "There is no node 'HV-09' in this design."],
-    ['0s move group T to HV-01', "There is no group 'T' in this design."],
+    ['0s move group T to HV-01', "There is no role 'T' in this design."],
     ['0s fail disk D', "There is no disk 'D' in this design."],
     ['0s crash virtual_machine V', "There is no virtual machine 'V' in this design."],
     ['0s fail network LAN', "There is no network 'LAN' in this design."],
@@ -47,7 +47,7 @@ describe('the problems of an input', () => {
     const design = clusterOf(text);
     const [first] = design.scenarios.all;
     expect(first && problemsOfInput(design, inputOfScenario(first)).map(({ message }) => message)).toEqual([
-      "There is no resource, group, disk, node or workload 'X' in this design.",
+      "There is no resource, role, disk, node or workload 'X' in this design.",
       "There is no nlb_cluster 'G' in this design.",
     ]);
   });

@@ -117,7 +117,7 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
     const { length } = own.presentation.run.events;
     await page.getByRole('button', { name: 'Go to Event' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'goToStep', run: 'own', step: length });
-    await page.getByRole('button', { name: 'Inject Fault…' }).last().click();
+    await page.getByRole('button', { name: 'Inject Failure…' }).last().click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'injectFault', run: 'other' });
     await page.close();
   });
@@ -126,7 +126,7 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
     const same = sessionAt('other', 'Fail node HV-01', 12);
     const page = await open(compared(own, same, 'own'));
     await page.getByText('Both runs are identical').waitFor();
-    await page.getByRole('button', { name: 'Inject Fault into the Branch…' }).click();
+    await page.getByRole('button', { name: 'Inject Failure into the Branch…' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'injectFault', run: 'other' });
     await send(page, { type: 'ended', name: names.other });
     await page.getByText(`“${names.other}” has ended. The last comparison is shown.`).waitFor();

@@ -64,7 +64,7 @@ function RunHead({ side, name, run, isOver, send }: HeadProps): VNode {
               Go to Event
             </LinkButton>
           )}
-          <LinkButton onClick={() => send({ type: 'injectFault', run: side })}>Inject Fault…</LinkButton>
+          <LinkButton onClick={() => send({ type: 'injectFault', run: side })}>Inject Failure…</LinkButton>
         </div>
       )}
     </section>
@@ -174,10 +174,10 @@ function Comparison({ shown, send }: { readonly shown: Shown; readonly send: Sen
       </div>
       {!fork ? (
         <div class="alike">
-          <p>Inject a fault or move a role in one run to compare the results.</p>
+          <p>Inject a failure or move a role in one run to compare the results.</p>
           {!isOver && (
             <LinkButton onClick={() => send({ type: 'injectFault', run: 'other' })}>
-              Inject Fault into the Branch…
+              Inject Failure into the Branch…
             </LinkButton>
           )}
         </div>

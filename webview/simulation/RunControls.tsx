@@ -39,8 +39,8 @@ export function RunControls({ run: { currentStep, view }, onFind, send }: RunCon
       <b class="run-title" title={view?.title}>
         {view?.title}
       </b>
-      <ToolButton title="Inject Fault…" icon={<Icon name="inject" />} disabled={!view} onClick={act('injectFault')}>
-        Inject Fault…
+      <ToolButton title="Inject Failure…" icon={<Icon name="inject" />} disabled={!view} onClick={act('injectFault')}>
+        Inject Failure…
       </ToolButton>
       <IconButton
         title={isPlaying ? 'Pause' : 'Play'}

@@ -78,7 +78,7 @@ export function subjectOfText(cluster: Cluster, text: string, file: string): Sub
     (isSubjectKind(kind) ? findSubject(cluster, { kind: typedWord(kind), name: typedWord(name) }) : undefined);
   if (!subject)
     throw new UsageError(
-      `${file} has no element '${text}'. Specify a virtual machine, workload, group, resource, disk or node.`,
+      `${file} has no element '${text}'. Specify a virtual machine, workload, role, resource, disk or node.`,
     );
   return machineSubject(cluster, subject) ?? subject;
 }

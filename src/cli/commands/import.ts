@@ -31,16 +31,16 @@ function totalsText({ totals }: ImportedDesign): string {
 /** Suggests the commands that test and size the new design. Without hosts, there is nothing to test. */
 function nextStep(output: string, { report }: ImportedDesign, hosts: ImportCall['hosts']): string {
   if (report.some(({ kind, subject }) => kind === 'missing' && subject === 'hosts'))
-    return "Next: add the hosts with 'hacluster import … --hosts 6 --host-memory 768GB', with your own numbers.\n";
+    return "Next: add the nodes with 'hacluster import … --hosts 6 --host-memory 768GB', with your own numbers.\n";
   if (hosts && hosts.memory === undefined)
-    return "Next: add the memory of the hosts with '--host-memory 768GB', with your own number.\n";
+    return "Next: add the memory of the nodes with '--host-memory 768GB', with your own number.\n";
   const file = /^[\w./\\:-]+$/.test(output) ? output : `"${output}"`;
   const size = hosts?.memory === undefined ? '' : writeSize(hosts.memory);
   const [tested, counted] = hosts
-    ? [`one of the ${countOf(hosts.count, 'host')}`, `how many hosts with ${size} are enough`]
+    ? [`one of the ${countOf(hosts.count, 'node')}`, `how many nodes with ${size} are enough`]
     : [
-        'a host',
-        'how many hosts like these are enough (for new hosts, add --host-memory 768GB --host-reserve 62GB, with your own numbers)',
+        'a node',
+        'how many nodes like these are enough (for new nodes, add --host-memory 768GB --host-reserve 62GB, with your own numbers)',
       ];
   return [
     'Next:',

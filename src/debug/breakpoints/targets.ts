@@ -4,6 +4,7 @@ import type { Place } from '../../language/declaration';
 import { spanTouches } from '../../language/span';
 import type { Cluster } from '../../model/cluster';
 import { allGroups } from '../../model/guest-clusters';
+import { labelOfKind } from '../../model/kinds';
 import { countWhile } from '../../run/columns';
 import type { StateProperty, Subject, TraceEvent } from '../../run/trace';
 import { headerOf, subjectKindOf } from '../declarations';
@@ -92,8 +93,8 @@ export const filters: readonly Filter[] = [
   },
   {
     id: 'groupFailed',
-    label: 'Group failed',
-    description: 'Pauses when a group fails.',
+    label: 'Role failed',
+    description: 'Pauses when a role fails.',
     find: (recording) =>
       allGroups(recording.design.cluster).flatMap(({ name }) => into(recording, { kind: 'group', name }, 'failed')),
   },
@@ -113,7 +114,7 @@ export const filters: readonly Filter[] = [
   {
     id: 'noPlacement',
     label: 'No placement found',
-    description: 'Pauses when a group must move and no node can host it.',
+    description: 'Pauses when a role must move and no node can run it.',
     find: ({ run }) =>
       run.events
         .filter(({ placement }) => placement !== undefined && placement.chosen < 0)
@@ -221,7 +222,7 @@ export function describeWatched(watched: WatchTarget): string {
   switch (watched.kind) {
     case 'thing': {
       const { kind, name } = watched.subject;
-      const element = `${kind.replaceAll('_', ' ')} ${name}`;
+      const element = `${labelOfKind(kind)} ${name}`;
       return watched.property === undefined ? element : `the ${watched.property} of ${element}`;
     }
     case 'action':

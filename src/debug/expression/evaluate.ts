@@ -4,6 +4,7 @@ import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
+import { labelOfKind } from '../../model/kinds';
 import { bytesPerMb, formatMemory, machineMb, nodeMb } from '../../model/memory';
 import type { ClusterState } from '../../run/state';
 import { freeMemory } from '../../run/subjects';
@@ -52,7 +53,7 @@ function nameValue(observed: ObservedStep, { of, name, quoted }: Name): Evaluate
   const found = elementNamed(observed, name, of);
   if (found) return { value: found };
   if (of === undefined && (quoted || isStateWord(name))) return { value: textValue(name) };
-  const kind = of === undefined ? 'element' : (subjectKindOf(of) ?? of).replaceAll('_', ' ');
+  const kind = of === undefined ? 'element' : labelOfKind(subjectKindOf(of) ?? of);
   const like = nearest(name, declarations.names);
   const hint = like === undefined ? '' : ` Did you mean “${like}”?`;
   return { problem: `The design has no ${kind} “${name}”.${hint}` };

@@ -59,7 +59,7 @@ class BranchPanel extends PagePanel<ToBranchPage> {
     this.handle(parseFromBranch, {
       goToStep: { task: 'go to the event', run: ({ run, step }) => pair[run].customRequest('goToStep', { step }) },
       injectFault: {
-        task: 'inject the fault',
+        task: 'inject the failure',
         run: ({ run }) => vscode.commands.executeCommand(commands.injectFault, this.uri, pair[run].id),
       },
     });

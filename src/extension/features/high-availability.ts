@@ -156,7 +156,7 @@ async function pickMachine(uri: vscode.Uri, server: DesignServer): Promise<strin
   if (machines.length === 0) throw new UserError('The design has no unclustered virtual machine.');
   const items = machines.map(({ name, host }) => ({
     label: name,
-    description: host === null ? 'its host is not declared' : `on ${host}`,
+    description: host === null ? 'its node is not declared' : `on ${host}`,
   }));
   const picked = await vscode.window.showQuickPick(items, {
     title: 'Make Virtual Machine Highly Available',

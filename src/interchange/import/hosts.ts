@@ -59,13 +59,13 @@ export function withNewHosts(drafts: readonly Draft[], hosts: NewHosts, report: 
     report.add(
       'left_out',
       'nodes',
-      `${countOf(replaced, 'host')} of the input ${replaced === 1 ? 'is' : 'are'} replaced by ${countOf(count, 'new host')}. Owners of groups are left out, because the virtual machines are placed again.`,
+      `${countOf(replaced, 'host')} of the input ${replaced === 1 ? 'is' : 'are'} replaced by ${countOf(count, 'new node')}. Owners of roles are left out, because the virtual machines are placed again.`,
     );
   if (hosts.memory === undefined)
     report.add(
       'missing',
       'nodes',
-      'The memory of the new hosts is missing. Add --host-memory, for example --host-memory 768GB.',
+      'The memory of the new nodes is missing. Add --host-memory, for example --host-memory 768GB.',
     );
   const networks = others.filter(({ keyword }) => keyword === 'network');
   const rest = others.filter(({ keyword }) => keyword !== 'network');

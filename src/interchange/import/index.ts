@@ -88,7 +88,7 @@ export function importBlocks(files: readonly InputFile[], options: ImportOptions
     report.add(
       'assumed',
       'memory_reserve',
-      'Each node keeps 2 GB of memory for itself. If your hosts need more, set memory_reserve in their node blocks.',
+      'Each node keeps 2 GB of memory for itself. If yours need more, set their memory_reserve.',
     );
   const drafts = hosts
     ? withNewHosts(found, hosts, report)

@@ -21,7 +21,7 @@ export function describeType(schema: AttributeSchema): string {
     case 'reference':
       return schema.to.replaceAll('_', ' ');
     case 'references':
-      return `list of ${schema.to.replaceAll('_', ' ')}s`;
+      return `list of ${schema.to === 'group' ? 'role' : schema.to.replaceAll('_', ' ')}s`;
     case 'string':
       return 'text';
     case 'strings':

@@ -100,6 +100,6 @@ function createHighAvailability(workspace: Workspace): HighAvailability {
 
 export function serveHighAvailability({ requests, workspace }: ServerContext): void {
   const wizard = createHighAvailability(workspace);
-  requests.handle(looseMachinesRequest, 'Virtual machines outside groups', (params) => wizard.machines(params));
+  requests.handle(looseMachinesRequest, 'Virtual machines outside roles', (params) => wizard.machines(params));
   requests.handle(highAvailabilityPlanRequest, 'The plan for high availability', (params) => wizard.plan(params));
 }

@@ -102,7 +102,7 @@ export function serveOverview({ requests, workspace, createRunner, onShutdown }:
   onShutdown(cancel);
 
   requests.handle(findingsRequest, 'The findings', (params) => summarizeFindings(workspace, params));
-  requests.handle(singleFaultsRequest, 'The outcomes of single faults', async ({ uri }) => {
+  requests.handle(singleFaultsRequest, 'The outcomes of single failures', async ({ uri }) => {
     await workspace.ready(uri);
     await workspace.checked(uri);
     const open = workspace.get(uri);

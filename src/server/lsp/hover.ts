@@ -19,6 +19,7 @@ import { spanTouches, type Position, type Span } from '../../language/span';
 import type { AtStatement, NumberValue, Value } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
+import { labelOfKind } from '../../model/kinds';
 import { isPlacedByLoad, groupOfDisk, machinesOf } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
 import { countOf, formatList } from '../../util/text';
@@ -50,7 +51,7 @@ function ofName(subject: NamedSubject, where: SyntaxPosition): HoverText | undef
   const facts = elementFactsOf(subject.design.cluster, declared).map((fact) => `- ${escape(fact)}`);
   return {
     span,
-    markdown: `**${escape(declared.name)}**: ${describeKind(declared.kind)}\n\n${facts.join('\n')}`.trim(),
+    markdown: `**${escape(declared.name)}**: ${labelOfKind(declared.kind)}\n\n${facts.join('\n')}`.trim(),
   };
 }
 
@@ -185,11 +186,6 @@ function describeAction({ action }: AtStatement): string | undefined {
   return form && `${code(form.pattern.replaceAll('?', ''))}\n\n${form.doc}`;
 }
 
-/** Formats the kind of an element for display, for example `virtual machine`. */
-export function describeKind(kind: string): string {
-  return kind.replaceAll('_', ' ');
-}
-
 function withSize(bytes: number | undefined, what: string): string | undefined {
   return bytes === undefined ? undefined : `${formatBytes(bytes)} ${what}`;
 }
@@ -237,14 +233,14 @@ const facts: Readonly<Record<string, ElementFacts>> = {
   },
   network: (cluster, key) => {
     const network = cluster.networks.get(key);
-    return [network?.values.subnet, network && `carries ${describeKind(network.values.role)} traffic`];
+    return [network?.values.subnet, network && `carries ${labelOfKind(network.values.role)} traffic`];
   },
   storage: (cluster, key) => {
     const count = cluster.disks.all.filter(({ values }) => values.storage?.key === key).length;
     const replicas = cluster.disks.all.filter(({ replica }) => replica?.key === key).length;
     const { kind, networks } = cluster.storages.get(key)?.values ?? {};
     return [
-      kind && describeKind(kind),
+      kind && labelOfKind(kind),
       countOf(count, 'disk'),
       replicas > 0 ? countOf(replicas, 'replica') : undefined,
       networks && `reached over ${formatList(networks.map(({ name }) => name))}`,
@@ -266,7 +262,7 @@ const facts: Readonly<Record<string, ElementFacts>> = {
   affinity_rule: (cluster, key) => {
     const rule = cluster.affinityRules.get(key);
     return [
-      rule?.values.kind && describeKind(rule.values.kind),
+      rule?.values.kind && labelOfKind(rule.values.kind),
       rule?.values.groups && `roles ${formatList(rule.values.groups.map(({ name }) => name))}`,
     ];
   },

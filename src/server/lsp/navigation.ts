@@ -18,10 +18,10 @@ import type { Document } from '../../language/document';
 import type { Position } from '../../language/span';
 import type { Design } from '../../model/design';
 import { isDiskResource, type Resource } from '../../model/elements';
+import { labelOfKind } from '../../model/kinds';
 import { resolvePath } from '../../model/paths';
 import type { Ref } from '../../model/values';
 import { includedUriOf } from '../workspace/includes';
-import { describeKind } from './hover';
 import {
   locationOfPlace,
   nameAt,
@@ -127,7 +127,7 @@ function itemOf(design: Design, resource: Resource): CallHierarchyItem | undefin
   return {
     name: disk?.name ?? resource.name,
     kind,
-    detail: describeKind(resource.kind),
+    detail: labelOfKind(resource.kind),
     uri: whole.uri,
     range: whole.range,
     selectionRange: label.range,

@@ -21,11 +21,11 @@ import { writeString } from '../../language/tokens';
 import type { Design } from '../../model/design';
 import type { VirtualMachine } from '../../model/elements';
 import { configurationName } from '../../model/implied/plan';
+import { labelOfKind } from '../../model/kinds';
 import { unique } from '../../util/arrays';
 import { capitalised, withArticle } from '../../util/text';
 import { fileNameOf } from '../workspace/includes';
 import { placedEdits, type PlacedEdit } from './edits';
-import { describeKind } from './hover';
 import {
   locationOfPlace,
   nameAt,
@@ -98,7 +98,7 @@ function collisionError(design: Design, element: ElementUses, name: string): str
   for (const namespace of namespacesOf(design, element)) {
     const other = names.find(namespace, key);
     if (other) {
-      return `${capitalised(withArticle(describeKind(other.kind)))} named ${other.name} already exists${line(design, other)}. Use another name.`;
+      return `${capitalised(withArticle(labelOfKind(other.kind)))} named ${other.name} already exists${line(design, other)}. Use another name.`;
     }
   }
   return undefined;

@@ -114,7 +114,7 @@ describe('hacluster import', () => {
     const servers = put(folder, 'servers.csv', '*Server name,*Cores,*Memory (In MB),*OS name\nAPP,4,8192,Linux\n');
     const output = path.join(folder, 'servers.hacluster');
     expect((await run(['check', servers])).stderr).toContain(`hacluster import "${servers}" -o cluster.hacluster`);
-    expect((await run(['import', servers, '-o', output])).stderr).toMatch(/\nNext: add the hosts with /);
+    expect((await run(['import', servers, '-o', output])).stderr).toMatch(/\nNext: add the nodes with /);
     expect(await run(['verify', output])).toMatchObject({
       status: 1,
       stdout: expect.stringMatching(/^The design has no nodes/) as string,
@@ -134,7 +134,7 @@ describe('hacluster import', () => {
       /there is no cluster LAB\. The input has 1 cluster: HVCL \(2 nodes\)/,
     ],
     ['memory without hosts', [input, '--host-memory', '768GB'], /add --hosts with their number/],
-    ['more hosts than a cluster can have', [input, '--hosts', '65'], /A cluster has 1 to 64 hosts/],
+    ['more hosts than a cluster can have', [input, '--hosts', '65'], /A cluster has 1 to 64 nodes/],
     ['memory without a unit', [input, '--hosts', '2', '--host-memory', '768'], /Expected a size with its unit/],
   ])('refuses %s', async (_, args, message) => {
     const output = path.join(folder, 'refused.hacluster');

@@ -162,7 +162,7 @@ describe('completion offers', () => {
     const source = `${base}group G { physical_disk LUN2\n virtual_machine V { vhd "¦" { } } }`;
     const items = [...itemsAt(source)].sort((a, b) => (a.sortText ?? '').localeCompare(b.sortText ?? ''));
     expect(items.map(({ label, detail }) => [label, detail])).toEqual([
-      ['G:\\', 'volume of disk LUN2, in this group'],
+      ['G:\\', 'volume of disk LUN2, in this role'],
       ['F:\\', 'volume of disk LUN1'],
     ]);
   });

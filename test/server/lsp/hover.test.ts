@@ -70,7 +70,7 @@ describe('hover says', () => {
     ['a node where it is declared', 'node "Host ¦C" { memory = 8GB }', '"Host C"', ['**Host C**: node', '6 GB free']],
     ['a disk', 'group G { physical_disk LUN¦2 }', 'LUN2', ['disk', 'on SAN1', 'holds G:']],
     ['a machine', 'nlb_cluster N { members = [V¦M1] }', 'VM1', ['virtual machine', '4 GB memory', 'in role VM1']],
-    ['a group', 'scenario S {\n at 0s move group VM¦1\n}', 'VM1', ['**VM1**: group', 'owned by HostA', '3 resources']],
+    ['a group', 'scenario S {\n at 0s move group VM¦1\n}', 'VM1', ['**VM1**: role', 'owned by HostA', '3 resources']],
     ['a workload', 'scenario S {\n expect Ord¦ers serving\n}', 'Orders', ['workload', 'in VM1', 'not monitored']],
     [
       'an affinity rule',

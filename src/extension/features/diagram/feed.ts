@@ -121,7 +121,7 @@ export function createPanelFeed(
     draw();
   });
 
-  const sendSingleFaults = request('The outcomes of single faults', async ({ view }) => {
+  const sendSingleFaults = request('The outcomes of single failures', async ({ view }) => {
     if (view !== 'overview' || run.run !== undefined) return;
     const answer = await server.request(singleFaultsRequest, { uri: address });
     if (answer) post({ type: 'singleFaults', version: answer.version, faults: answer.faults });

@@ -155,7 +155,7 @@ export function pickFaults(
   server: DesignServer,
   group?: string,
 ): Promise<readonly string[] | undefined> {
-  const words = { title: 'Simulate Failover', placeHolder: 'Select one or more faults' };
+  const words = { title: 'Simulate Failover', placeHolder: 'Select one or more failures' };
   return pickActions(uri, server, words, group === undefined ? {} : { group });
 }
 
@@ -165,7 +165,7 @@ export function pickInjected(
   server: DesignServer,
   session: string,
 ): Promise<readonly string[] | undefined> {
-  const words = { title: 'Inject Fault', placeHolder: 'Select one or more actions' };
+  const words = { title: 'Inject Failure', placeHolder: 'Select one or more actions' };
   return pickActions(uri, server, words, { session });
 }
 

@@ -99,7 +99,7 @@ export const registerSimulation: Feature = (services) => {
     [commands.runScenario, 'run the scenario', runScenario],
     [commands.moveGroup, 'move the role', moveGroup],
     [commands.performAction, 'simulate the action', performAction],
-    [commands.injectFault, 'inject the fault', injectFault],
+    [commands.injectFault, 'inject the failure', injectFault],
     [commands.branchHere, 'branch the simulation', branchHere],
     [commands.stepForward, 'step forward', step('next')],
     [commands.stepBack, 'step back', step('stepBack')],

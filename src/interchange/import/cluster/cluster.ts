@@ -17,7 +17,7 @@ import { clusterBlock, versionOf } from './settings';
 /** The tables that a complete design needs, each with its content and the cmdlet that returns it. */
 const expected: readonly (readonly [table: TableName, content: string, cmdlet: string])[] = [
   ['Networks', 'cluster networks', 'Get-ClusterNetwork'],
-  ['Groups', 'cluster groups', 'Get-ClusterGroup'],
+  ['Groups', 'roles', 'Get-ClusterGroup'],
   ['VMs', 'virtual machines', 'Get-VM'],
 ];
 
@@ -36,7 +36,7 @@ function affinityRules(records: ClusterRecords, report: ImportReport): readonly 
       report.collect(
         'left_out',
         label,
-        (names) => `Affinity rules that are disabled or have fewer than two groups: ${names}.`,
+        (names) => `Affinity rules that are disabled or have fewer than two roles: ${names}.`,
       );
       return [];
     }

@@ -324,7 +324,7 @@ export function importedGroupBlocks(sources: Sources): readonly Draft[] {
       report.collect(
         'assumed',
         name,
-        (list) => `Virtual machines outside the cluster: ${list}. The design has them outside any group.`,
+        (list) => `Virtual machines outside the cluster: ${list}. The design has them outside any role.`,
       );
       return machine.block;
     }
@@ -332,7 +332,7 @@ export function importedGroupBlocks(sources: Sources): readonly Draft[] {
       'assumed',
       name,
       (list) =>
-        `The cluster groups of ${list} are not in the input: each gets a group with its name. Get-ClusterGroup returns them.`,
+        `The roles of ${list} are not in the input: each gets a role with its name. Get-ClusterGroup returns them.`,
     );
     const folder = textProperty(record, 'ConfigurationLocation', 'Path');
     const parts = { machine, resource: undefined, configuration: undefined, folder, host };

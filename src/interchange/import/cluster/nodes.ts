@@ -200,7 +200,7 @@ export function nodeBlocks(records: ClusterRecords, report: ImportReport): reado
   const domains = separate.blocks.length > 1 ? separate : declared;
   if (domains !== declared) {
     const text =
-      'Some nodes have no network in common, and the input has no sites: there is one site for each group of networks.';
+      'Some nodes have no network in common, and the input has no sites: there is one site for each set of networks.';
     report.add('assumed', 'site', text);
   }
   // A node also lists the drives of the clustered disks that it owns.

@@ -66,7 +66,7 @@ function chooseMembers(
   const machines = inventory.machines.filter(isPlanned);
   if ((wanted.length > 1 || wanted.includes(everything)) && !hasNewHosts)
     throw new ImportError(
-      'A design is one cluster. To move several clusters to new hosts, state these, for example: --hosts 6 --host-memory 768GB',
+      'A design is one cluster. To move several clusters to new nodes, state these, for example: --hosts 6 --host-memory 768GB',
     );
   if (wanted.includes(everything)) return { ...inventory, name: undefined };
   const findHost = hostFinder(hosts);

@@ -181,7 +181,7 @@ function reportNewCluster(
   needsWitness: boolean,
   report: ImportReport,
 ): void {
-  const how = 'To plan with new hosts, state their number and memory, for example: --hosts 6 --host-memory 768GB';
+  const how = 'To plan with new nodes, state their number and memory, for example: --hosts 6 --host-memory 768GB';
   if (!newHosts && hosts.length === 0) report.add('missing', 'hosts', `The hosts are not in the input. ${how}`);
   else if (!newHosts) report.add('assumed', 'hosts', `The nodes are the hosts of the input (${hosts.length}). ${how}`);
   report.add('missing', 'networks', 'Networks and quorum belong to the new cluster: add them to the design.');

@@ -1,4 +1,4 @@
-/** The list of Inject Fault: the actions that have an effect at a step of a simulation, or at its start. */
+/** The list of Inject Failure: the actions that have an effect at a step of a simulation, or at its start. */
 import { stateViewOf, type StateView } from '../../../diagram/state-view';
 import { writeName } from '../../../language/tokens';
 import type { ActionPhrase } from '../../../language/tree';
@@ -174,7 +174,7 @@ function ofNlbClusters(_: PickerContext, { nlbClusters }: FaultScope): readonly 
     (values.members ?? []).map(({ name }): FaultChoice => ({
       action: `drain nlb_host ${writeName(name)}`,
       label: `${name} is drained`,
-      description: `host of ${cluster}`,
+      description: `member of ${cluster}`,
       group: 'nlb_host',
     })),
   );

@@ -54,7 +54,7 @@ export function serveSimulation(context: ServerContext, files: FileReader): Simu
   requests.on(debugMessageNotification, (params) => inOrder(() => simulations.handle(params)));
   requests.on(debugEndNotification, (params) => inOrder(() => simulations.end(params)));
 
-  requests.handle(faultsRequest, 'The list of faults', async ({ uri, session, group }) => {
+  requests.handle(faultsRequest, 'The list of failures', async ({ uri, session, group }) => {
     const running = session === undefined ? undefined : simulations.presentationIn(session)?.presentation;
     if (running) {
       const { design, run, event, state } = running;
@@ -75,7 +75,7 @@ export function serveSimulation(context: ServerContext, files: FileReader): Simu
   });
 
   const moves = createMoveService(workspace, simulations);
-  requests.handle(movesRequest, 'The groups that can be moved', (params) => moves.groups(params));
+  requests.handle(movesRequest, 'The roles that can be moved', (params) => moves.groups(params));
   requests.handle(moveTargetsRequest, 'The target nodes of a role', (params) => moves.targets(params));
 
   const runs = createTimelineService(simulations);

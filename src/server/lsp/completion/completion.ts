@@ -308,7 +308,7 @@ function machineProposal(cluster: Cluster): Proposal {
     text: machineGroup(cluster),
     snippet: true,
     detail: 'clustered virtual machine',
-    doc: 'A group with a virtual machine and its files on a disk of this design.',
+    doc: 'A role with a virtual machine and its files on a disk of this design.',
     rank: 6,
   };
 }

@@ -6,8 +6,9 @@ import { isAtLeast, type Version } from '../../../language/schema/version';
 import type { Range } from '../../../language/span';
 import { isBareName, writeString } from '../../../language/tokens';
 import type { Design } from '../../../model/design';
+import { labelOfKind } from '../../../model/kinds';
 import type { Namespace } from '../../../model/kinds';
-import { describeKind, elementFactsOf } from '../hover';
+import { elementFactsOf } from '../hover';
 import type { TypedWord } from './context';
 
 /** A proposal without the range that it replaces. */
@@ -90,7 +91,7 @@ export function matchesTypedLetters(name: string, prefix: string): boolean {
 function detailOf({ cluster }: Design, declared: DeclaredName): string {
   const facts = elementFactsOf(cluster, declared);
   const free = declared.kind === 'node' ? facts.find((fact) => /(?:free|too little)$/.test(fact)) : undefined;
-  return free ?? [describeKind(declared.kind), ...facts].join(', ');
+  return free ?? [labelOfKind(declared.kind), ...facts].join(', ');
 }
 
 /** Proposes the names of a namespace that match the typed letters. `without`: names to leave out, in lower case. */

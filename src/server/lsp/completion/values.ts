@@ -132,7 +132,7 @@ export function pathProposals({ design, frames, typed }: ValueContext): readonly
         kind: CompletionItemKind.Folder,
         text: isString ? folder : `"${plainInSnippet(folder)}\${1}"`,
         ...(isString ? { insideQuotes: true } : { snippet: true }),
-        detail: `${kind} of disk ${disk.name}${rank === 2 ? ', in this group' : ''}`,
+        detail: `${kind} of disk ${disk.name}${rank === 2 ? ', in this role' : ''}`,
         rank,
       },
     ];
