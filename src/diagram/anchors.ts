@@ -94,9 +94,9 @@ export function anchorsOf(
     add(cluster.quorum ? [{ ...cluster.quorum, name: witness ?? '' }] : [], ({ name }) =>
       view === 'overview' && witnessDisk !== undefined ? ids.disk(name) : ids.witness(name),
     );
-    add(cluster.networks.all, ({ name }) => ids.network(name));
     add(machineClustersOf(cluster), machineClusterId);
   }
+  if (view !== 'storage') add(cluster.networks.all, ({ name }) => ids.network(name));
   if (view === 'overview') add(allLocations(cluster), ({ kind, name }) => ids[kind](name));
   if (view !== 'dependencies') add(cluster.nodes.all, ({ name }) => ids.node(name));
   add(cluster.storages.all, ({ name }) => ids.storage(name));

@@ -1,6 +1,6 @@
 /** The cables of a design, for the Network view and its graph. */
 
-import { adaptersOf, farEnd, isConnectedToOutside } from '../model/cabling';
+import { hasAdapters, adaptersOf, farEnd, isConnectedToOutside } from '../model/cabling';
 import type { Cluster } from '../model/cluster';
 import type { Adapter, Server, Storage, Switch } from '../model/elements';
 import { carriesClients, carriesHeartbeats } from '../model/networks';
@@ -90,4 +90,9 @@ export function cablesOf(cluster: Cluster): readonly CableLink[] {
     return switches.all.filter(({ key }) => plugged.get(key)?.some(leadsThere)).map((to) => ({ from, to }));
   });
   return [...uplinks, ...serverLinks, ...adapterLinks(cluster), ...storageLinks];
+}
+
+/** Whether a design declares switches or adapters. Without them, the Network view shows its networks. */
+export function hasCabling(cluster: Cluster): boolean {
+  return hasAdapters(cluster) || cluster.switches.all.length > 0;
 }

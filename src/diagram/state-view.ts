@@ -7,6 +7,7 @@ import {
   type Disk,
   type Group,
   type GuestCluster,
+  type Network,
   type NlbCluster,
   type Resource,
   type Storage,
@@ -44,7 +45,7 @@ export interface StateView {
   /** State of a guest cluster or NLB cluster; undefined without a simulation. */
   serviceState(service: GuestCluster | NlbCluster): string | undefined;
   /** `up` or `down`. */
-  deviceState(device: NetworkDevice): string;
+  deviceState(device: NetworkDevice | Network): string;
   isDeviceDown(device: NetworkDevice): boolean;
   /** The storage that the nodes use for a disk: its own, or that of its replica after a failover. */
   sourceStorageOf(disk: Disk): Storage | undefined;
@@ -91,7 +92,7 @@ export function stateViewOf(cluster: Cluster, state: ClusterState | undefined): 
   const nodeState = (node: ClusterNode): string => record.text('node', node.name, 'state') ?? node.values.state;
   const nameOfNode = (key: string | undefined): string | undefined => cluster.nodes.get(key)?.name;
   const lowestUp = (): string | undefined => cluster.nodes.all.find((node) => nodeState(node) === 'up')?.name;
-  const deviceState = (device: NetworkDevice): string => {
+  const deviceState = (device: NetworkDevice | Network): string => {
     const node = device.kind === 'adapter' ? nameOfNode(device.node) : undefined;
     const { kind, name } = node === undefined ? device : adapterSubject(node, device.name);
     return record.text(kind, name, 'state') ?? 'up';

@@ -1,14 +1,13 @@
 /** Chooses the state that a diagram shows: the start of the cluster, or a step of a simulation. */
 
-import { findingCounts } from '../diagram/anchors';
 import type { ViewName } from '../diagram/diagram';
 import { buildScene } from '../diagram/formats/scene/build-scene';
 import type { Scene } from '../diagram/formats/scene/scene';
-import { groupOfElement, type DiagramRun, type DiagramSource, type NodeStop } from '../diagram/views/input';
+import type { DiagramRun, DiagramSource, NodeStop } from '../diagram/views/input';
 import type { Finding } from '../language/declaration';
 import type { Cluster, Collection } from '../model/cluster';
 import { endState, type ClusterState } from '../run/state';
-import { eventOf, type Run } from '../run/trace';
+import { eventOf, type Run, type Subject } from '../run/trace';
 import { simulate } from '../simulation/simulate';
 
 /** Whether every group names an owner that is up, so that the design alone says what runs where. */
@@ -36,22 +35,17 @@ function withoutRoles(cluster: Cluster): Cluster {
   return { ...cluster, ...roles, disks, affinityRules: none, guestClusters: none, nlbClusters: none };
 }
 
-function hasErrorsOutsideRoles(cluster: Cluster, findings: readonly Finding[]): boolean {
-  const errors = findings.filter(({ severity }) => severity === 'error');
-  return [...findingCounts(cluster, 'overview', errors).keys()].some((id) => !groupOfElement(cluster, id));
-}
-
 /** With more groups, simulating the start would delay the diagram after a keystroke. */
 const maxGroupsToSimulate = 500;
 
 /**
  * The design after the cluster has started. A large design that names all owners is shown as declared, and only the
- * owners of its shared disks are simulated, unless an error may keep other roles from starting.
+ * owners of its shared disks are simulated, unless an error may keep roles from starting.
  */
 export function sourceAtStart(cluster: Cluster, findings: readonly Finding[] = []): DiagramSource {
   const isDeclared =
     cluster.groups.all.length > maxGroupsToSimulate &&
-    !hasErrorsOutsideRoles(cluster, findings) &&
+    !findings.some(({ severity }) => severity === 'error') &&
     cluster.nodes.all.every(({ values }) => values.state === 'up') &&
     namesOwners(cluster);
   if (!isDeclared) return { cluster, findings, state: startOf(cluster) };
@@ -67,6 +61,12 @@ export function sceneOf({ cluster, findings, state, run }: DiagramSource, view: 
 /** The data that all steps of a run share. `stops` are the events in which a node goes down. */
 interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
   readonly stops: readonly (NodeStop & { readonly node: string; readonly step: number })[];
+  /** The start of each outage that never ends, by `subjectKey`. */
+  readonly lasting: ReadonlyMap<string, number>;
+}
+
+function subjectKey({ kind, name }: Subject): string {
+  return `${kind} ${name.toLowerCase()}`;
 }
 
 const runs = new WeakMap<Run, RunFacts>();
@@ -79,7 +79,9 @@ function factsOf(run: Run): RunFacts {
     if (subject.kind !== 'node' || subject.cluster !== undefined || to !== 'down') continue;
     stops.push({ node: subject.name, step: id, time_ms, byQuorum: eventOf(run.events, cause ?? 0)?.kind === 'quorum' });
   }
-  return { initial: run.initial, final: endState(run), changing, stops };
+  const open = run.outages.filter(({ to_ms }) => to_ms === null);
+  const lasting = new Map(open.map(({ subject, from_ms }) => [subjectKey(subject), from_ms]));
+  return { initial: run.initial, final: endState(run), changing, stops, lasting };
 }
 
 /** A run after `step` events, which lead to `state`; by default its end. */
@@ -97,5 +99,8 @@ export function sourceInRun(
     .filter(({ time_ms }) => time_ms <= now)
     .sort((one, other) => one.time_ms - other.time_ms);
   const stops = new Map(facts.stops.filter((stop) => stop.step <= step).map((stop) => [stop.node, stop]));
-  return { cluster, findings, state: at?.state ?? facts.final, run: { ...facts, actions, stops } };
+  const staysDown = (subject: Subject): boolean =>
+    (facts.lasting.get(subjectKey(subject)) ?? Infinity) <= Math.max(0, now);
+  const hasEnded = step === run.events.length;
+  return { cluster, findings, state: at?.state ?? facts.final, run: { ...facts, actions, stops, hasEnded, staysDown } };
 }

@@ -11,7 +11,8 @@ export interface FindingDetails {
   readonly severity: FindingCount['severity'];
   readonly code: string;
   readonly message: string;
-  readonly fix: string | null;
+  /** Titles of its fixes, the preferred one first. */
+  readonly fixes: readonly string[];
 }
 
 /** The details that the panel shows for the selected element. */
@@ -83,7 +84,7 @@ export interface ShapeDetailsParams {
   readonly view: ViewName;
   readonly id: string;
 }
-/** A finding on the element of a shape, with its position and the title of the preferred fix. */
+/** A finding on the element of a shape, with its position. */
 export interface ShapeFinding extends FindingDetails {
   readonly uri: string;
   readonly range: WireRange;

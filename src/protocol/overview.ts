@@ -1,6 +1,7 @@
 /** Requests for what the panel lists below a diagram: the outcomes of single faults, and the findings. */
 
 import { RequestType } from 'vscode-jsonrpc';
+import type { ViewName } from '../diagram/diagram';
 import type { ShapeFinding } from './diagram';
 import type { FailingKind } from './tolerance';
 
@@ -12,11 +13,11 @@ export interface DesignParams {
 export interface FindingRow extends ShapeFinding {
   /** Id of the element whose failure shows what the finding warns of; null if there is none. */
   readonly elementToFail: string | null;
-  /** Whether the Network view lists it first. */
-  readonly isAboutCabling: boolean;
+  /** The views that list it. */
+  readonly views: readonly ViewName[];
 }
 
-/** The most severe findings of a design, and how many it has. */
+/** The most severe findings for each view, and how many the design has. */
 export interface FindingsView {
   readonly listed: readonly FindingRow[];
   readonly count: number;

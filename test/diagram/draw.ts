@@ -14,7 +14,7 @@ import { inlineLayout } from '../../src/diagram/layout/engine';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf, designOf } from '../support/design';
 
-/** The views that show the roles of every design. The Network view needs switches or adapters. */
+/** The views that show the roles of every design. The Network view only shows those on a node or network. */
 export const views: readonly ViewName[] = ['overview', 'dependencies', 'storage'];
 
 export type Options = Partial<DiagramOptions> & Pick<DiagramOptions, 'view'>;

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
+import { toDot, toMermaid } from '../../src/diagram/formats/text';
 import { toSvgText } from '../../src/diagram/paint/tree';
 import { racks, rightCables, switchless, wrongCable } from './cabled-designs';
-import { contentOf, diagramAfter, diagramOf, sceneOf, shapeOf } from './draw';
+import { contentOf, diagramAfter, diagramOf, sceneOf, shapeOf, stateAfter } from './draw';
 import { exampleText } from './examples';
 
 const view = 'network';
@@ -45,7 +46,12 @@ describe('the Network view', () => {
       ),
       'All 3 nodes have no path to the clients.',
     ],
-    ['no switches', exampleText('three-node-lab'), 'The design has no switches or adapters.'],
+    [
+      'no switches',
+      exampleText('three-node-lab'),
+      'Clients use Management alone; heartbeats use Management and Cluster.',
+    ],
+    ['no networks', 'node A', 'The design has no networks.'],
   ])('sums up a design with %s', async (_, text, expected) => {
     const { lead, rest } = (await diagramOf(text, { view })).sentence;
     expect(lead + rest).toBe(expected);
@@ -83,6 +89,25 @@ describe('the Network view', () => {
   it('shows that both ends of a direct cable lose their link', async () => {
     const diagram = await diagramAfter(switchless, ['0s fail adapter NIC2 on node A'], { view });
     expect(['A', 'B'].map((node) => shapeOf(diagram, `adapter:${node}/NIC2`).state)).toEqual(['failed', 'no_link']);
+  });
+
+  it.each([
+    [[], 'network:LAN', ['N1: up', 'N2: up', 'S1: up', 'S2: up', 'ERP: online', 'Archive: online']],
+    [['0s fail node N1'], 'network:Replication', ['N1: down', 'N2: up', 'S1: up', 'S2: up']],
+    [
+      ['0s fail network LAN'],
+      'network:LAN',
+      ['N1: no_link', 'N2: no_link', 'S1: no_link', 'S2: no_link', 'ERP: stays_down', 'Archive: stays_down'],
+    ],
+  ])('shows what is on each network of a design without switches after %j', async (actions, id, content) => {
+    expect(contentOf(await diagramAfter(exampleText('storage-replica'), actions, { view }), id)).toEqual(content);
+  });
+
+  it('marks a failed switch in Mermaid and DOT', () => {
+    const scene = sceneOf(wrongCable, view, stateAfter(wrongCable, '0s fail switch LAN1'));
+    expect(toMermaid(scene)).toMatch(/(n\d+)\["LAN1 \(down.*style \1 stroke:red/s);
+    expect(toDot(scene)).toMatch(/label="LAN1\\ndown.*color=red/);
+    expect(toDot(sceneOf(wrongCable, view))).not.toContain('red]');
   });
 
   it('lists every cable once in its graph', () => {

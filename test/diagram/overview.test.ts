@@ -78,7 +78,7 @@ describe('the Overview', () => {
       sql.replace('{ depends_on = "FS IP Address" }', '{ depends_on = "File Data" }'),
       ['0s fail witness'],
       'group:Files',
-      'partial_online',
+      'stays_down',
     ],
   ])('shows nothing as online that does not work, case %#', async (text, actions, id, state) => {
     expect(shapeOf(await diagramAfter(text, actions, { view }), id).state).toBe(state);
@@ -140,12 +140,24 @@ describe('the color green', () => {
       for (const step of stepsOf(lab, [action])) {
         const expected =
           step.state && observedState(step.cluster, step.state, { kind: 'virtual_machine', name: 'SQL-01' });
+        const lacksDisk = [
+          step.state?.get('storage', 'Array', 'state'),
+          step.state?.get('disk', 'CSV2', 'state'),
+        ].includes('failed');
+        const shown =
+          expected === 'online'
+            ? lacksDisk
+              ? 'no_storage'
+              : expected
+            : step.run?.hasEnded === true
+              ? 'stays_down'
+              : expected;
         for (const one of views) {
           const { shapes } = await draw(step, { view: one });
           const states = shapes.flatMap(({ element, state }) =>
             element === 'resource:SQL-01' && state ? [state] : [],
           );
-          expect([...new Set(states)]).toEqual([expected]);
+          expect([...new Set(states)]).toEqual([shown]);
         }
       }
     },

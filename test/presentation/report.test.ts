@@ -183,7 +183,7 @@ describe('the report of a design', () => {
     expect([what, out]).toEqual([failure, outage]);
   });
 
-  it.each<readonly [string, readonly (readonly string[])[]]>([
+  it.each([
     ['hyper-converged', ['network Management']],
     ['stretched-sites', ['network Management']],
     ['node-in-reserve', ['network Clinic', 'storage SAN1']],

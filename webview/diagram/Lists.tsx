@@ -3,7 +3,7 @@
 import type { VNode } from 'preact';
 import type { ViewName } from '../../src/diagram/diagram';
 import type { ShapeFinding } from '../../src/protocol/diagram';
-import type { FindingRow, FindingsView, SingleFaultRow } from '../../src/protocol/overview';
+import type { FindingsView, SingleFaultRow } from '../../src/protocol/overview';
 import { KindIcon } from '../shared/drawing';
 import { Button, LinkButton } from '../shared/controls';
 import { Icon, type IconName } from '../shared/icons';
@@ -78,9 +78,9 @@ interface FindingProps {
 /** A short first sentence, with more after it, is the title of a finding. */
 const titlePattern = /^(.{1,80}?)\. (?=[A-Z])/;
 
-/** A finding with its fix and links. */
+/** A finding with its fixes and links. */
 export function FindingItem({ finding, fails, send }: FindingProps): VNode {
-  const { severity, code, message, fix, uri, range } = finding;
+  const { severity, code, message, fixes, uri, range } = finding;
   const [start = '', title] = titlePattern.exec(message) ?? [];
   const action = typeof fails === 'string' ? faultOf(fails) : undefined;
   const name = fails?.startsWith('witness:') === true ? 'the Witness' : fails?.slice(fails.indexOf(':') + 1);
@@ -94,7 +94,11 @@ export function FindingItem({ finding, fails, send }: FindingProps): VNode {
           {message.slice(start.length)}
         </p>
         <div class="actions">
-          {fix !== null && <Button onClick={() => send({ type: 'fix', uri, range, title: fix })}>{fix}</Button>}
+          {fixes.map((fix) => (
+            <Button key={fix} onClick={() => send({ type: 'fix', uri, range, title: fix })}>
+              {fix}
+            </Button>
+          ))}
           {action !== undefined && (
             <LinkButton onClick={() => send({ type: 'simulate', action })}>{`Fail ${name ?? ''}`}</LinkButton>
           )}
@@ -112,21 +116,21 @@ interface FindingsProps {
   readonly send: SendFromPanel;
 }
 
-/** The most severe findings of the design. */
+/** The most severe findings that concern a view. */
 export function FindingList({ findings, view, send }: FindingsProps): VNode | null {
-  const { listed, count } = findings;
-  if (count === 0) return null;
-  const rank = ({ isAboutCabling }: FindingRow): number => (view === 'network' && isAboutCabling ? 0 : 1);
+  const listed = findings.listed.filter(({ views }) => views.includes(view));
+  const others = findings.count - listed.length;
+  if (findings.count === 0) return null;
   return (
     <section class="findings" aria-label="Findings">
       <ul>
-        {listed
-          .toSorted((one, other) => rank(one) - rank(other))
-          .map((finding, index) => (
-            <FindingItem key={index} finding={finding} fails={finding.elementToFail} send={send} />
-          ))}
+        {listed.map((finding, index) => (
+          <FindingItem key={index} finding={finding} fails={finding.elementToFail} send={send} />
+        ))}
       </ul>
-      {count > listed.length && <p class="quiet">{`The Problems view lists ${count - listed.length} more.`}</p>}
+      {others > 0 && (
+        <p class="quiet">{`The Problems view lists ${others} other ${others === 1 ? 'finding' : 'findings'}.`}</p>
+      )}
     </section>
   );
 }

@@ -120,24 +120,21 @@ function Empty({ send }: { readonly send: SendFromPanel }): VNode {
   );
 }
 
-/** The Network view of a design without switches. The text cannot be edited during a simulation. */
-function NoSwitches({ canEdit, send }: { readonly canEdit: boolean; readonly send: SendFromPanel }): VNode {
+/** Below the Network view of a design without switches. */
+function NoSwitches({ send }: { readonly send: SendFromPanel }): VNode {
   return (
-    <div class="empty">
-      <h1>The design has no switches or adapters</h1>
-      <p>
-        Its networks count as independent of each other. Declare the cabling to see what fails with a switch, and to
-        find a wrong cable.
+    <section class="no-switches">
+      <p class="quiet">
+        The design has no switches, so its networks count as independent of each other. Declare the cabling to see what
+        fails with a switch.
       </p>
-      {canEdit && (
-        <Button primary onClick={() => send({ type: 'command', command: 'addSwitches' })}>
-          Add Two Switches
-        </Button>
-      )}
-      <LinkButton onClick={() => send({ type: 'manual', page: 'language.md#switch' })}>
-        How to Declare Switches
-      </LinkButton>
-    </div>
+      <div class="actions">
+        <Button onClick={() => send({ type: 'command', command: 'addSwitches' })}>Add Two Switches</Button>
+        <LinkButton onClick={() => send({ type: 'manual', page: 'language.md#switch' })}>
+          How to Declare Switches
+        </LinkButton>
+      </div>
+    </section>
   );
 }
 
@@ -176,13 +173,15 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
     diagram &&
     (diagram.shapes.length === 0 ? (
       diagram.view === 'network' ? (
-        <NoSwitches canEdit={!run} send={send} />
+        <p class="sentence">{`${diagram.sentence.lead}.`}</p>
       ) : (
         <Empty send={send} />
       )
     ) : (
       <Drawing uri={uri} diagram={diagram} selection={selection} step={run?.currentStep.step} act={act} send={send} />
     ));
+  // Only the picture of the cabling has the outside.
+  const lacksSwitches = diagram?.view === 'network' && !diagram.shapes.some(({ kind }) => kind === 'outside');
   const failure = problem?.type === 'failed' && <Failure message={problem.message} send={send} />;
   const onView = (next: typeof view): void => act({ type: 'view', view: next });
   const onFind = (): void => act({ type: 'search', search: '' });
@@ -218,6 +217,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
             {drawing}
             <SelectionDetails state={state} act={act} send={send} />
             {diagram?.view === 'overview' && diagram.shapes.length > 0 && <SingleFaultList state={state} send={send} />}
+            {lacksSwitches && <NoSwitches send={send} />}
             {state.findings && <FindingList findings={state.findings} view={view} send={send} />}
           </div>
         </main>

@@ -1,6 +1,8 @@
 /** Writes the graph of a view as Graphviz DOT, Mermaid or JSON. */
 
 import type { Range } from '../../language/span';
+import { joinDetails } from '../labels';
+import { stateLook } from '../paint/states';
 import type { Scene, SceneEdge, SceneNode } from './scene/scene';
 
 /** Puts a text on one line, without characters that a terminal would take for commands. */
@@ -15,7 +17,19 @@ function dotString(text: string): string {
     .replace(/&(?=#?\w+;)/g, '&amp;')}"`;
 }
 
-function label({ kind, label: name, detail }: SceneNode): string {
+function hasFailed({ state }: SceneNode): boolean {
+  return stateLook(state)?.glyph === 'failed';
+}
+
+/** The detail of an element. It begins with the state if that has failed, and the detail does not say so. */
+function detailOf(node: SceneNode): string {
+  const word = hasFailed(node) ? stateLook(node.state)?.word : undefined;
+  return word === undefined || node.detail.includes(word) ? node.detail : joinDetails(word, node.detail);
+}
+
+function label(node: SceneNode): string {
+  const { kind, label: name } = node;
+  const detail = detailOf(node);
   return kind === 'gate' || detail === ''
     ? dotString(name)
     : dotString(name).slice(0, -1) + '\\n' + dotString(detail).slice(1);
@@ -49,7 +63,7 @@ export function toDot(scene: Scene): string {
     }
     const shape = node.kind === 'gate' ? 'hexagon' : 'box';
     return [
-      `${indent}${name} [label=${label(node)}, shape=${shape}];`,
+      `${indent}${name} [label=${label(node)}, shape=${shape}${hasFailed(node) ? ', color=red' : ''}];`,
       ...inside.flatMap((child) => write(child, indent)),
     ];
   };
@@ -74,7 +88,9 @@ function mermaidString(text: string): string {
   return `"${safe}"`;
 }
 
-function words({ kind, label, detail }: SceneNode): string {
+function words(node: SceneNode): string {
+  const { kind, label } = node;
+  const detail = detailOf(node);
   return kind === 'gate' || detail === '' ? label : `${label} (${detail})`;
 }
 
@@ -135,7 +151,8 @@ export function toMermaid(scene: Scene): string {
     if (ends.includes(undefined)) return [];
     return [`  ${ends[0] ?? ''} ${missing ? '-. missing .->' : arrows[kind]} ${ends[1] ?? ''}`];
   });
-  return ['flowchart LR', ...nodes, ...edges, ''].join('\n');
+  const failed = scene.nodes.filter(hasFailed).map(({ id }) => `  style ${names.get(id) ?? ''} stroke:red`);
+  return ['flowchart LR', ...nodes, ...edges, ...failed, ''].join('\n');
 }
 
 /** An element of a scene in the output of `hacluster graph --format json`. */

@@ -35,16 +35,19 @@ const states: Readonly<Record<string, readonly [glyph: GlyphName, word: string]>
   secondary: ['online', 'secondary'],
   outdated: ['partial', 'outdated'],
   no_link: ['failed', 'no link'],
+  no_storage: ['failed', 'no storage'],
   offline: ['offline', 'offline'],
   stopped: ['offline', 'stopped'],
   failed: ['failed', 'failed'],
   down: ['failed', 'down'],
+  stays_down: ['failed', 'stays down'],
   pending: ['pending', 'pending'],
   online_pending: ['pending', 'online pending'],
   offline_pending: ['pending', 'offline pending'],
   joining: ['pending', 'joining'],
   starting: ['pending', 'starting'],
   partial_online: ['partial', 'partially online'],
+  forced: ['partial', 'forced quorum'],
   paused: ['paused', 'paused'],
   draining: ['paused', 'draining'],
   isolated: ['isolated', 'isolated'],
@@ -52,7 +55,7 @@ const states: Readonly<Record<string, readonly [glyph: GlyphName, word: string]>
   quarantined: ['isolated', 'quarantined'],
   unmonitored: ['isolated', 'unmonitored'],
   queued: ['queued', 'queued'],
-  anti_affinity_conflict: ['queued', 'waits: anti-affinity'],
+  anti_affinity_conflict: ['queued', 'queued: anti-affinity'],
 };
 
 /** Returns the appearance of a state; undefined if there is none or it is unknown. */

@@ -15,7 +15,7 @@ import type { ViewInput } from './input';
 /** Returns three layers: the cluster, the gate for its networks if it has several, and what it needs. */
 function clusterVertices(input: ViewInput): readonly (readonly Vertex[])[] {
   const { cluster } = input;
-  const { needed, hasQuorum } = votesOf(input);
+  const { needed, hasQuorum, isForced, text } = votesOf(input);
   const id = ids.cluster(cluster.name);
   const leaf = (card: Card): Vertex => ({ id: `core:${card.id}`, card: { ...card, id: `core:${card.id}` }, needs: [] });
   const networks = cluster.networks.all
@@ -25,12 +25,12 @@ function clusterVertices(input: ViewInput): readonly (readonly Vertex[])[] {
     ids.witness(quorumSetup(cluster).witness ?? ''),
     'witness',
     'Quorum',
-    hasQuorum ? 'online' : 'failed',
+    isForced ? 'forced' : hasQuorum ? 'online' : 'failed',
   );
   const quorum = leaf({
     ...witness,
     element: cluster.quorum && witness.id,
-    detail: `at least ${formatCount(needed, 'vote')}`,
+    detail: isForced ? text : `at least ${formatCount(needed, 'vote')}`,
   });
   const need = (vertex: Vertex): VertexNeed => ({ to: vertex.id, style: 'implied' });
   const choice =

@@ -29,7 +29,7 @@ import {
   selectionOf,
   type DependencySelection,
 } from './dependency-selection';
-import { needOfUnit, verticesOf, type VertexNeed } from './dependency-vertices';
+import { impliedNeed, needOfUnit, verticesOf, type VertexNeed } from './dependency-vertices';
 import type { View, ViewInput } from './input';
 import { roleNoun, type Role } from './roles';
 
@@ -107,12 +107,14 @@ function drawnOf(
   const merged = (entry: MergedEntry<UnitAtStep>): DrawnVertex => {
     const { id, members } = entry;
     const targets = new Set<string>();
-    // Arrows from many guest clusters to merged members would lead everywhere and say nothing.
-    for (const { unit } of members) if (unit.enough === undefined) for (const need of unit.needs) targets.add(need);
-    const needs = [...targets].flatMap((target) => graph.units.get(target)?.element ?? []).map(needOfUnit);
+    for (const { unit } of members) for (const need of unit.needs) targets.add(need);
+    const needsSome = members.some(({ unit }) => unit.enough !== undefined);
+    const needs = [...targets]
+      .flatMap((target) => graph.units.get(target)?.element ?? [])
+      .map(needsSome ? impliedNeed : needOfUnit);
     const vertex = { id, card: mergedCard(entry, input), needs: redirect(needs, id) };
-    // A gate would be wrong for members that need different elements.
-    const isAnd = isUniform(entry) && members.every(({ unit }) => !unit.hasAlternatives);
+    // A gate would be wrong for members that need different elements, or only some.
+    const isAnd = !needsSome && isUniform(entry) && members.every(({ unit }) => !unit.hasAlternatives);
     return { ...vertex, gate: isAnd ? dependencyOperatorOf(vertex) : undefined };
   };
   const drawn = entries.map((entry): Drawn => {
@@ -185,7 +187,7 @@ function summarize(drawn: readonly Drawn[], roles: readonly Role[]): View['sente
 
 /** Builds the Dependencies view. */
 export async function dependenciesView(input: ViewInput, engine: LayoutEngine): Promise<View> {
-  const graph = dependencyGraphOf(input.cluster);
+  const graph = dependencyGraphOf(input.cluster, input.stateView);
   const items = unitsAtStep(graph, input);
   const roles = items.map(({ role }) => role).filter((role) => role !== undefined);
   const selection = selectionOf(graph, input);

@@ -27,6 +27,7 @@ import { networksBySwitch, ofClients } from '../../model/virtual-switches';
 import { frameOrCardId, isOneCard } from '../anchors';
 import { locationsOfMachine, type PathRoot } from '../files';
 import { ids, machineId, machineClusterId, machineClustersOf, type MachineCluster } from '../ids';
+import type { StateView } from '../state-view';
 import { deviceNeedsOf, type DeviceNeed } from './dependency-ties';
 import { roleElementsOf } from './roles';
 
@@ -78,8 +79,11 @@ function present<T>(element: T | undefined): readonly T[] {
   return element === undefined ? [] : [element];
 }
 
-function storageOf(cluster: Cluster, disk: Disk | undefined): readonly Storage[] {
-  return present(cluster.storages.get(disk?.values.storage?.key));
+/** Says which storage the nodes use for a disk: after a failover, that of its replica. */
+type Sources = Pick<StateView, 'sourceStorageOf'>;
+
+function storageOf(disk: Disk | undefined, sources: Sources): readonly Storage[] {
+  return present(disk && sources.sourceStorageOf(disk));
 }
 
 /** A server or node has no card here, so its share is a root. */
@@ -115,8 +119,8 @@ function rootsOf(cluster: Cluster, machine: VirtualMachine): readonly Shared[] {
  * Returns what a resource needs although it declares no dependency on it. A disk in the same group is left out: it is a
  * resource, and dependencies on it are declared.
  */
-export function impliedNeedsOf(cluster: Cluster, resource: Resource): readonly UnitElement[] {
-  if (isDiskResource(resource)) return storageOf(cluster, cluster.disks.get(resource.disk.key));
+export function impliedNeedsOf(cluster: Cluster, resource: Resource, sources: Sources): readonly UnitElement[] {
+  if (isDiskResource(resource)) return storageOf(cluster.disks.get(resource.disk.key), sources);
   // The virtual machine shows where its configuration is.
   if (isConfiguration(resource)) return [];
   const storage = (
@@ -139,20 +143,21 @@ export function neededByGroup(cluster: Cluster, { values, guestCluster }: Group)
   return guestCluster === undefined ? earlier : [...earlier, ...present(cluster.guestClusters.get(guestCluster))];
 }
 
-function neededBy(cluster: Cluster, element: UnitElement): readonly UnitElement[] {
+function neededBy(cluster: Cluster, element: UnitElement, sources: Sources): readonly UnitElement[] {
   switch (element.kind) {
     case 'group': {
       const found = [...neededByGroup(cluster, element)];
-      for (const resource of element.resources) for (const one of impliedNeedsOf(cluster, resource)) found.push(one);
+      for (const resource of element.resources)
+        for (const one of impliedNeedsOf(cluster, resource, sources)) found.push(one);
       return found;
     }
     case 'virtual_machine':
-      return impliedNeedsOf(cluster, element);
+      return impliedNeedsOf(cluster, element, sources);
     case 'guest_cluster':
     case 'nlb_cluster':
       return membersOf(cluster, element).map((machine) => cluster.groups.get(machine.group) ?? machine);
     case 'disk':
-      return element.replica?.isAutomatic === true ? storagesOf(cluster, element) : storageOf(cluster, element);
+      return element.replica?.isAutomatic === true ? storagesOf(cluster, element) : storageOf(element, sources);
     default:
       return [];
   }
@@ -175,7 +180,7 @@ function hasOr(dependency: Dependency | undefined): boolean {
   return dependency.kind === 'or' || dependency.operands.some(hasOr);
 }
 
-function buildGraph(cluster: Cluster): DependencyGraph {
+function buildGraph(cluster: Cluster, sources: Sources): DependencyGraph {
   const units = new Map<string, DependencyUnit>();
   const users = new Map<string, DependencyUnit[]>();
   const elements = new Map<UnitElement, string>();
@@ -191,7 +196,7 @@ function buildGraph(cluster: Cluster): DependencyGraph {
   // The loop also visits the elements that it adds to the map.
   for (const [element, id] of elements) {
     if (units.has(id)) continue;
-    const all = neededBy(cluster, element).map(add);
+    const all = neededBy(cluster, element, sources).map(add);
     const needs = all.length > 1 ? [...new Set(all)] : all;
     const isFrame = element.kind === 'group' && !isOneCard(element);
     const hasAlternatives = isFrame && element.resources.some(({ values }) => hasOr(values.depends_on));
@@ -206,11 +211,14 @@ function buildGraph(cluster: Cluster): DependencyGraph {
   return { units, users };
 }
 
-const graphs = new WeakMap<Cluster, DependencyGraph>();
+const graphs = new WeakMap<Cluster, { readonly key: string; readonly graph: DependencyGraph }>();
 
-/** Returns the graph of a design. It is cached for the steps of a run. */
-export function dependencyGraphOf(cluster: Cluster): DependencyGraph {
-  const graph = graphs.get(cluster) ?? buildGraph(cluster);
-  graphs.set(cluster, graph);
+/** Returns the graph of a design. It is cached for the steps of a run, until a replica takes over. */
+export function dependencyGraphOf(cluster: Cluster, sources: Sources): DependencyGraph {
+  const replicated = cluster.disks.all.filter(({ replica }) => replica);
+  const key = replicated.map((disk) => sources.sourceStorageOf(disk)?.key).join('\n');
+  const known = graphs.get(cluster);
+  const graph = known?.key === key ? known.graph : buildGraph(cluster, sources);
+  graphs.set(cluster, { key, graph });
   return graph;
 }

@@ -109,7 +109,7 @@ export function mergeUnits(
 }
 
 const nouns: Readonly<Partial<Record<Card['kind'], string>>> = {
-  shared_volume: 'shared volume',
+  shared_volume: 'CSV',
   storage: 'storage system',
   nlb_cluster: 'NLB cluster',
 };

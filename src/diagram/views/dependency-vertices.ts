@@ -10,7 +10,7 @@ import type { Card } from '../layout/card';
 import { impliedNeedsOf, neededByGroup, unitId, type DependencyUnit, type UnitElement } from './dependency-graph';
 import { elementCard, networkCard, networkRoles, ownedDisk, serviceCard, storageCard } from './elements';
 import type { ViewInput } from './input';
-import { resourceState, roleCard, roleOf, stateDetail, type Role } from './roles';
+import { resourceState, roleCard, roleOf, stateDetail, stateInRole, type Role } from './roles';
 
 /** `part` is not drawn: a frame needs the resources in it. */
 export interface VertexNeed {
@@ -32,7 +32,7 @@ export function needOfUnit(element: UnitElement): VertexNeed {
   return { to: unitId(element), style: element.kind === 'group' ? 'enforced' : 'implied' };
 }
 
-function impliedNeed(element: UnitElement): VertexNeed {
+export function impliedNeed(element: UnitElement): VertexNeed {
   return { to: unitId(element), style: 'implied' };
 }
 
@@ -59,9 +59,9 @@ function describeOrder(group: Group | undefined): string | undefined {
   return earlier.length === 0 ? undefined : `starts after ${formatNameRange(earlier)}`;
 }
 
-function workloadsOf(machine: VirtualMachine, state: string | undefined, input: ViewInput): readonly Vertex[] {
+function workloadsOf(machine: VirtualMachine, role: Role, input: ViewInput): readonly Vertex[] {
   return machine.workloads.map(({ name }) => {
-    const own = state === undefined ? undefined : (input.observed('workload', name) ?? state);
+    const own = stateInRole(input.observed('workload', name) ?? role.observed, role);
     const card = { ...elementCard(ids.workload(name), 'workload', name, own), detail: 'Workload', ...stateDetail(own) };
     return { id: card.id, card, needs: [{ to: machineId(machine), style: 'implied' }] };
   });
@@ -95,7 +95,7 @@ function resourceVertices(
     });
     return { to, style: 'missing' };
   };
-  const others = [...missing, ...impliedNeedsOf(cluster, resource).map(impliedNeed)];
+  const others = [...missing, ...impliedNeedsOf(cluster, resource, input.stateView).map(impliedNeed)];
   const { depends_on: expression } = resource.values;
   // The outermost gate belongs to the card, unless it is an OR and the resource needs other elements as well.
   const outermost =
@@ -109,7 +109,7 @@ function resourceVertices(
   const kind = resource.kind === 'resource' ? 'service' : resourceKinds[resource.kind];
   const card = { ...elementCard(id, kind, resource.name, state), detail: resourceDetail(resource, cluster) };
   const vertex = { id, card, needs: [...declared, ...others], enough: outermost?.kind === 'or' ? 1 : undefined };
-  return [...(isVirtualMachine(resource) ? workloadsOf(resource, state, input) : []), vertex, ...extra];
+  return [...(isVirtualMachine(resource) ? workloadsOf(resource, role, input) : []), vertex, ...extra];
 }
 
 function frameVertices(group: Group, role: Role, input: ViewInput): readonly Vertex[] {
@@ -148,14 +148,14 @@ function machineVertices(role: Role, input: ViewInput): readonly Vertex[] {
   const { group, machines } = role.info;
   const needed = [
     ...(group ? neededByGroup(cluster, group).map(needOfUnit) : []),
-    ...machines.flatMap((machine) => impliedNeedsOf(cluster, machine).map(impliedNeed)),
+    ...machines.flatMap((machine) => impliedNeedsOf(cluster, machine, input.stateView).map(impliedNeed)),
   ];
   const base = roleCard({ id: role.id, members: [role], toggle: undefined }, cluster);
   const card =
     base.detailColor || role.node === undefined
       ? base
       : { ...base, detail: joinDetails(`on ${role.node}`, describeOrder(group)) };
-  const workloads = machines.flatMap((machine) => workloadsOf(machine, role.state, input));
+  const workloads = machines.flatMap((machine) => workloadsOf(machine, role, input));
   return [{ id: role.id, card, needs: needed }, ...workloads];
 }
 

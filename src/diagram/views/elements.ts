@@ -2,6 +2,7 @@
 
 import type { ClusterNode, Disk, Network, Server, Storage, Switch } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
+import { isConnected } from '../../model/networks';
 import { countVotes, majorityOf, quorumSetup } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
 import { formatCount } from '../../util/text';
@@ -19,14 +20,19 @@ export function elementCard(id: string, kind: ShapeKind, name: string, state: st
 
 /** The role of a network, in words. */
 export const networkRoles: Readonly<Record<Network['values']['role'], string>> = {
-  none: 'not used',
+  none: 'not for the cluster',
   cluster: 'cluster only',
   client: 'clients only',
   cluster_and_client: 'cluster and clients',
 };
 
-export function networkCard({ name }: Network, input: ViewInput): Card {
-  return elementCard(ids.network(name), 'network', name, input.observed('network', name) ?? 'up');
+/** A network is without a link if every node on it has lost its link. */
+export function networkCard(network: Network, input: ViewInput): Card {
+  const { name } = network;
+  const own = input.observed('network', name) ?? 'up';
+  const nodes = input.source.run ? input.cluster.nodes.all.filter((node) => isConnected(node, network)) : [];
+  const isUnlinked = own === 'up' && nodes.length > 0 && !nodes.some((node) => isOnNetwork(node, network, input));
+  return elementCard(ids.network(name), 'network', name, isUnlinked ? 'no_link' : own);
 }
 
 /** Whether a node has a link on a network now. */
@@ -89,28 +95,30 @@ export interface OwnedDisk {
   readonly owner: string | undefined;
   /** The owner at the start of the run, if that is another one. */
   readonly from: string | undefined;
-  readonly state: string | undefined;
+  readonly state: string;
 }
 
 /** Returns a disk with its current owner and state. */
 export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
-  const { cluster, stateView, initialView, invalid } = input;
+  const { cluster, stateView, initialView } = input;
   const id = ids.disk(disk.name);
   const assigned = input.source.sharedDisks?.get('disk', disk.name, 'owner');
   const owner = typeof assigned === 'string' ? assigned : stateView.ownerOfDisk(disk);
   const first = initialView?.ownerOfDisk(disk);
   const isWitness = cluster.quorum?.values.witness?.key === disk.key;
+  const storage = stateView.sourceStorageOf(disk);
   const hasFailed = isWitness && input.observed('witness', disk.name) === 'failed';
-  const state = hasFailed ? 'failed' : (input.observed('disk', disk.name) ?? stateView.diskState(disk));
+  const own = hasFailed ? 'failed' : (input.observed('disk', disk.name) ?? stateView.diskState(disk));
+  const state = own === 'online' && input.failedDisks.has(disk.key) ? 'failed' : own;
   return {
     id,
     name: disk.name,
     kind: isWitness ? 'witness' : disk.values.shared_volume ? 'shared_volume' : 'disk',
     disk,
-    storage: stateView.sourceStorageOf(disk),
+    storage,
     owner,
     from: owner === undefined || first === owner ? undefined : first,
-    state: state === 'online' && invalid.has(id) ? undefined : state,
+    state,
   };
 }
 
@@ -119,9 +127,12 @@ const mapDisks = steadyCache<OwnedDisk>();
 /** Returns all disks with their current owners and states. */
 export function ownedDisksOf(input: ViewInput): readonly OwnedDisk[] {
   const { disks, diskResources } = input.cluster;
-  const isSteady = ({ disk: { key, replica }, owner = '' }: OwnedDisk, changing: ReadonlySet<string>): boolean =>
+  const isSteady = (
+    { disk: { key, replica }, storage, owner = '' }: OwnedDisk,
+    changing: ReadonlySet<string>,
+  ): boolean =>
     !replica &&
-    ![key, owner.toLowerCase(), diskResources.get(key)?.key, diskResources.get(key)?.group].some((one) =>
+    ![key, storage?.key, owner.toLowerCase(), diskResources.get(key)?.key, diskResources.get(key)?.group].some((one) =>
       changing.has(one ?? ''),
     );
   return mapDisks(input, disks.all, (disk) => ownedDisk(disk, input), isSteady);
@@ -129,10 +140,10 @@ export function ownedDisksOf(input: ViewInput): readonly OwnedDisk[] {
 
 /** Returns the noun for disks, in the singular. */
 export function diskNoun(disks: readonly OwnedDisk[]): string {
-  return disks.every(({ kind }) => kind === 'shared_volume') ? 'shared volume' : 'disk';
+  return disks.every(({ kind }) => kind === 'shared_volume') ? 'CSV' : 'disk';
 }
 
-/** Returns a text such as "3 shared volumes". */
+/** Returns a text such as "3 CSVs". */
 export function countDisks(disks: readonly OwnedDisk[]): string {
   return formatCount(disks.length, diskNoun(disks));
 }
@@ -142,10 +153,13 @@ export interface ShownVotes {
   readonly total: number;
   readonly needed: number;
   readonly hasQuorum: boolean;
+  /** Whether it only runs because an administrator has forced quorum. */
+  readonly isForced: boolean;
+  /** Such as "3 of 3 votes", with a word on why the figures differ from those of the design. */
+  readonly text: string;
 }
 
-/** Returns the current votes of the cluster. */
-export function votesOf({ cluster, source: { state } }: ViewInput): ShownVotes {
+function countedVotes({ cluster, source: { state } }: ViewInput): Omit<ShownVotes, 'isForced' | 'text'> {
   if (state) {
     const read = (property: 'present' | 'votes' | 'needed'): number =>
       Number(state.get('cluster', cluster.name, property));
@@ -160,6 +174,18 @@ export function votesOf({ cluster, source: { state } }: ViewInput): ShownVotes {
   );
   const total = [...nodes.values()].reduce((sum, votes) => sum + votes, witness);
   return { present: total, total, needed: majorityOf(total), hasQuorum: total > 0 };
+}
+
+/** Returns the current votes of the cluster. */
+export function votesOf(input: ViewInput): ShownVotes {
+  const { run } = input.source;
+  const votes = countedVotes(input);
+  const { present, total, needed, hasQuorum } = votes;
+  const isForced =
+    hasQuorum && present < needed && run?.actions.some(({ phrase }) => phrase.form === 'force quorum') === true;
+  const isRecounted = run !== undefined && run.initial.get('cluster', input.cluster.name, 'votes') !== total;
+  const prefix = isForced ? 'forced: ' : isRecounted ? 'now ' : '';
+  return { ...votes, isForced, text: `${prefix}${present} of ${formatCount(total, 'vote')}` };
 }
 
 /** The detail names the members, or says how many of them run. */

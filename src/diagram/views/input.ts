@@ -3,12 +3,12 @@
 import type { Finding } from '../../language/declaration';
 import { Connectivity } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import type { Group } from '../../model/elements';
+import type { Disk, Group, Storage } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
 import type { RunInput } from '../../run/input';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
-import type { SubjectKind } from '../../run/trace';
+import type { Subject, SubjectKind } from '../../run/trace';
 import { anchorsOf, findingCounts, frameOrCardId, isOneCard } from '../anchors';
 import type { Diagram, DiagramOptions, FindingCount } from '../diagram';
 import { parseId, resourceId, roleId } from '../ids';
@@ -33,6 +33,10 @@ export interface DiagramRun {
   readonly changing: ReadonlySet<string>;
   /** The last stop of each node, by its name. */
   readonly stops: ReadonlyMap<string, NodeStop>;
+  /** Whether this is the last step. */
+  readonly hasEnded: boolean;
+  /** Whether a virtual machine or another role is in an outage that never ends. */
+  staysDown(subject: Subject): boolean;
 }
 
 /** The design and the state that a diagram shows. */
@@ -58,8 +62,6 @@ export interface ViewInput {
   readonly initialView: StateView | undefined;
   readonly finalView: StateView | undefined;
   readonly findings: ReadonlyMap<string, FindingCount>;
-  /** Ids of the elements with errors. Outside a run such roles and disks are not shown as online: they may not start. */
-  readonly invalid: ReadonlySet<string>;
   /** The id under which this view shows the selected element. */
   readonly selected: string | undefined;
   readonly matches: ReadonlySet<string>;
@@ -68,6 +70,8 @@ export interface ViewInput {
   readonly unfolded: ReadonlySet<string>;
   /** The connections through the switches and adapters that work. */
   readonly connectivity: Connectivity;
+  /** Keys of the disks that have failed in the run, alone or with the storage that is their source. */
+  readonly failedDisks: ReadonlySet<string>;
   readonly missingIn: ReturnType<typeof missingDependencies>;
   /** Returns the observed state of an element; undefined if there is no state. */
   observed(kind: SubjectKind, name: string): string | undefined;
@@ -147,6 +151,16 @@ function disconnections(actions: DiagramRun['actions']): ReadonlySet<string> {
   return cut;
 }
 
+function failedDisksOf({ cluster, state, run }: DiagramSource, stateView: StateView): ReadonlySet<string> {
+  if (!state || !run) return new Set();
+  const hasFailed = (element: Disk | Storage | undefined): boolean =>
+    element !== undefined &&
+    run.changing.has(element.key) &&
+    state.get(element.kind, element.name, 'state') === 'failed';
+  const failed = cluster.disks.all.filter((disk) => hasFailed(disk) || hasFailed(stateView.sourceStorageOf(disk)));
+  return new Set(failed.map(({ key }) => key));
+}
+
 /** Prepares a source for a view. */
 export function viewInputOf(source: DiagramSource, options: DiagramOptions): ViewInput {
   const { cluster, state, run, findings = [] } = source;
@@ -158,7 +172,6 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
     const group = groupOfElement(cluster, id);
     if (group) pinned.add(frameOrCardId(group));
   }
-  const errors = run ? [] : findings.filter(({ severity }) => severity === 'error');
   const cut = disconnections(run?.actions ?? []);
   const stateView = stateViewOf(cluster, state);
   return {
@@ -170,12 +183,12 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
     initialView: run && stateViewOf(cluster, run.initial),
     finalView: run && stateViewOf(cluster, run.final),
     findings: findingCounts(cluster, view, findings),
-    invalid: new Set(findingCounts(cluster, 'overview', errors).keys()),
     selected,
     matches,
     pinned,
     unfolded: new Set(options.unfolded),
     connectivity: new Connectivity(cluster, (part) => stateView.isDeviceDown(part)),
+    failedDisks: failedDisksOf(source, stateView),
     missingIn: missingDependencies(cluster, findings),
     observed: (kind, name) => state && observedState(cluster, state, { kind, name }),
     isDisconnected: (node, kind, key) => cut.size > 0 && cut.has(`${kind}\n${node}\n${key}`),

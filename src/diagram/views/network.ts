@@ -3,7 +3,7 @@
  * storage. A wrong cable is colored, and the right one is dotted.
  */
 
-import { hasAdapters, isConnectedToOutside, storagePaths } from '../../model/cabling';
+import { isConnectedToOutside, storagePaths } from '../../model/cabling';
 import { miscabledPathsOf } from '../../model/single-paths';
 import type { Cluster } from '../../model/cluster';
 import type { Server, Storage, Switch } from '../../model/elements';
@@ -30,6 +30,7 @@ import {
   cabledStorages,
   linkEndId,
   cablesOf,
+  hasCabling,
   networkNames,
   storageSwitches,
   type CableLink,
@@ -42,6 +43,7 @@ import { mergeCabledAlike, mergedNodesCard, minNodeWidth, nodeBox, type Cabling,
 import { summarizeCabling } from './network-summary';
 import { nodesWithRoles } from './overview-nodes';
 import { rolesOf, stateDetail } from './roles';
+import { uncabledNetworksView } from './uncabled-networks';
 
 /** All sizes are in px. */
 const gap = 14;
@@ -232,11 +234,7 @@ const legendItems: readonly (LegendItem & { readonly sign: LineStyle })[] = [
 /** Builds the Network view. */
 export function networkView(input: ViewInput): View {
   const { cluster, source, width } = input;
-  if (!hasAdapters(cluster) && cluster.switches.all.length === 0) {
-    const sentence = { lead: 'The design has no switches or adapters', rest: '.' };
-    const text = `${sentence.lead}. Declare them to see its cables, and what fails with a switch.`;
-    return { block: legend([{ text }], width), sentence };
-  }
+  if (!hasCabling(cluster)) return uncabledNetworksView(input);
   const cabling: Cabling = {
     storageSwitches: storageSwitches(cluster),
     proposed: new Map(source.run ? [] : miscabledPathsOf(cluster).map(({ adapter, proposed }) => [adapter, proposed])),

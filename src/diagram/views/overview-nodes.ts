@@ -1,5 +1,6 @@
 /** The middle of the Overview: nodes with their memory and roles, inside the frames of their sites and racks. */
 
+import { formatRounded } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
 import { locationOfNode, nestedLocationKinds } from '../../model/locations';
 import { mbPerGb, nodeMb } from '../../model/memory';
@@ -7,7 +8,7 @@ import { groupBy } from '../../util/arrays';
 import { formatCount, formatNumber } from '../../util/text';
 import { mergeAlike, type MergedEntry } from '../filter/merge';
 import { ids } from '../ids';
-import { formatDuration, formatNameRange, formatBytes } from '../labels';
+import { formatNameRange, formatBytes } from '../labels';
 import {
   cardBlock,
   columnsFor,
@@ -121,7 +122,10 @@ function mergeNodes(
   }
   const isAffected = ({ roles }: NodeWithRoles): boolean => roles.some((role) => role.isAffected);
   const isNamed = hosts.filter((host) => isAffected(host) && host.state === 'up').length <= maxReceivingNodes;
-  const keyOf = (host: NodeWithRoles): string => `${host.state}/${isAffected(host) ? 'affected' : 'others'}`;
+  // A node that fails keeps its card after its repair, so that the moves from it can still be seen.
+  const { changing } = source.run;
+  const keyOf = ({ state, node }: NodeWithRoles): string =>
+    `${state}/${changing.has(node.key) ? 'changing' : 'others'}`;
   return mergeAlike(hosts, input, {
     scope,
     over,
@@ -136,7 +140,7 @@ function formatMemory(usedMb: number, totalMb: number): string {
 }
 
 function describeStop(stop: NodeStop | undefined): string | undefined {
-  return stop && (stop.byQuorum ? 'down: no quorum' : `down since ${formatDuration(stop.time_ms)}`);
+  return stop && (stop.byQuorum ? 'down: no quorum' : `down since ${formatRounded(stop.time_ms)}`);
 }
 
 /** Returns the line below the name of a node: its state if that is unusual, else its memory. */
@@ -240,7 +244,9 @@ export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, fold
           style: 'frame',
         }
       : { ...elementCard(id, 'node', name, state), detail: memory, detailPlace: 'behind', style: 'frame' };
-    const roles = toggle?.unfolded === true ? [] : members.flatMap((host) => host.roles);
+    // A role that has moved within a merged card has not left it.
+    const isHere = (role: Role): boolean => !isGhost(role) || !members.some((host) => host.name === role.node);
+    const roles = toggle?.unfolded === true ? [] : members.flatMap((host) => host.roles).filter(isHere);
     const named = roles.length > maxRolesInColumn ? [] : roles.map(({ info }) => wordWidth(info) + 2 * padding);
     const blockOf = (width: number): LayoutBlock => {
       if (toggle?.unfolded === true) return frame(card, width, stack([], 0));

@@ -62,11 +62,7 @@ function diskCard({ id, members, toggle }: MergedEntry<OwnedDisk>, input: ViewIn
     return { id, members, toggle, kind, name: countDisks(members), state, detail, detailColor, ...stateDetail(state) };
   }
   const votes = kind === 'witness' ? votesOf(input) : undefined;
-  const detail = votes
-    ? `${votes.present} of ${formatCount(votes.total, 'vote')}`
-    : disk.values.clustered
-      ? owned
-      : 'not clustered';
+  const detail = votes?.text ?? (disk.values.clustered ? owned : 'not clustered');
   return {
     ...elementCard(id, kind, name, state),
     detail,
@@ -139,7 +135,7 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
         width,
       );
     }
-    const keyOf = ({ kind, state, from }: OwnedDisk): string => `${kind}/${state ?? ''}/${String(from !== undefined)}`;
+    const keyOf = ({ kind, state, from }: OwnedDisk): string => `${kind}/${state}/${String(from !== undefined)}`;
     const over = Math.max(maxCards, 2 * Math.floor(width / minCardWidth));
     const cards = mergeAlike(disks, input, { scope: base.id, over, keyOf }).map((entry) => diskCard(entry, input));
     return frame(card, width, cardGrid([...cards, ...diskReplicaCards(storage, input)], width - 2 * padding));
@@ -150,24 +146,27 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
 /** The witness with the votes of the cluster, or the votes alone. A disk witness is shown in its storage, with the votes. */
 function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
   const { witness, disk, model } = quorumSetup(input.cluster);
-  const { present, total, needed, hasQuorum } = votesOf(input);
-  if (input.cluster.nodes.all.length === 0 || (disk !== undefined && folding.storage !== true && hasQuorum))
+  const { needed, hasQuorum, isForced, text: votes } = votesOf(input);
+  if (
+    input.cluster.nodes.all.length === 0 ||
+    (disk !== undefined && folding.storage !== true && hasQuorum && !isForced)
+  )
     return undefined;
   const isWitness = witness !== undefined && disk === undefined;
   const own = isWitness ? (input.observed('witness', witness) ?? 'online') : 'online';
   // A witness that works gets no tick while the cluster has no quorum.
-  const state = hasQuorum || own !== 'online' ? own : isWitness ? undefined : 'failed';
+  const quorum = isForced ? 'forced' : hasQuorum ? 'online' : isWitness ? undefined : 'failed';
+  const state = own === 'online' ? quorum : own;
   const id = ids.witness(witness ?? '');
   const name = !isWitness ? 'Quorum' : witnessKinds[model] === 'account' ? 'Cloud witness' : 'Witness';
   const card: Card = { ...elementCard(id, 'witness', name, state), element: input.cluster.quorum && id };
-  const color = hasQuorum ? 'muted' : 'failed';
-  const votes = `${present} of ${formatCount(total, 'vote')}`;
+  const color = isForced ? 'partial' : hasQuorum ? 'muted' : 'failed';
   const place = witness === undefined ? 'no witness' : isWitness ? witness : `witness on disk “${witness}”`;
   const description = own === 'online' ? place : `${place}: ${own}`;
   const blockOf = (width: number): LayoutBlock => {
     if (folding.storage === true) return cardBlock({ ...card, bold: true, detail: votes, detailColor: color }, width);
     const inner = width - 2 * padding;
-    const tally = `${votes}, ${needed} needed`;
+    const tally = isForced ? votes : `${votes}, ${needed} needed`;
     const lines = [
       ...wrapText(description, inner - 4, detailStyle).map((text) => ({ text, color: 'text' }) as const),
       ...wrapText(tally, inner - 4, detailStyle).map((text) => ({ text, color }) as const),
@@ -275,6 +274,11 @@ export function serviceArea(input: ViewInput, folding: Folding): LayoutBlock {
     const [{ service, state }] = members;
     if (!toggle) return serviceBlock(service, each, input, folding);
     const name = formatCount(members.length, service.kind === 'guest_cluster' ? 'guest cluster' : 'NLB cluster');
-    return frame({ id, members, toggle, kind: service.kind, name, state, style: 'frame' }, each, stack([], 0));
+    const detail = formatNameRange(members.map((one) => one.service));
+    return frame(
+      { id, members, toggle, kind: service.kind, name, detail, detailPlace: 'behind', state, style: 'frame' },
+      each,
+      stack([], 0),
+    );
   });
 }

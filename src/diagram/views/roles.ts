@@ -9,6 +9,7 @@ import {
   type VirtualMachine,
 } from '../../model/elements';
 import { machineMb } from '../../model/memory';
+import { providersOf } from '../../model/needs/storage';
 import { machinesOf, possibleOwners, shouldRun } from '../../model/owners';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
@@ -43,8 +44,10 @@ export interface Role {
   readonly info: RoleInfo;
   /** Name of its owner. */
   readonly node: string | undefined;
-  /** undefined if errors leave it open whether the role can start. */
-  readonly state: string | undefined;
+  /** The state in the simulation at this step. */
+  readonly observed: string;
+  /** The state that is shown: the observed one, `no_storage` or `stays_down`. */
+  readonly state: string;
   /** The node on which it was at the start of the run, if that is another one. */
   readonly from: string | undefined;
   /** Whether its node or state differs from the start of the run, now or at the end. */
@@ -133,18 +136,43 @@ function problemOf({ isWanted, machines }: RoleInfo, state: string, input: ViewI
   return undefined;
 }
 
+/** States of a role that waits for a node. */
+const queued: ReadonlySet<string> = new Set(['queued', 'anti_affinity_conflict']);
+
+function usesFailedDisk(resource: Resource, { cluster, failedDisks }: ViewInput): boolean {
+  if (failedDisks.size === 0) return false;
+  if (isDiskResource(resource)) return failedDisks.has(resource.disk.key);
+  return providersOf(cluster, resource).some(({ kind, key }) => kind === 'disk' && failedDisks.has(key));
+}
+
+/**
+ * A role is without storage as soon as a disk fails, although the cluster notices later. One that never returns stays down
+ * at the end of the run, and already while it waits for a node in vain.
+ */
+function shownState({ name, group, machines }: RoleInfo, observed: string, input: ViewInput): string {
+  const { run } = input.source;
+  if (!run) return observed;
+  if (observed === 'online') {
+    const lacksDisk = !run.hasEnded && (group?.resources ?? machines).some((one) => usesFailedDisk(one, input));
+    return lacksDisk ? 'no_storage' : observed;
+  }
+  if (!run.hasEnded && !queued.has(observed)) return observed;
+  const subjects = machines.length > 0 ? machines : [{ kind: 'group', name } as const];
+  return subjects.some((subject) => run.staysDown(subject)) ? 'stays_down' : observed;
+}
+
 /** Returns one role, also of a guest cluster: its nodes are virtual machines. */
 export function roleOf(element: Group | VirtualMachine, input: ViewInput): Role {
-  const { cluster, source, stateView, initialView, finalView, invalid } = input;
+  const { cluster, source, stateView, initialView, finalView } = input;
   const { run } = source;
   const info = roleInfoOf(element);
   const now = placementOf(cluster, source.state, stateView, info);
-  const state = now.state === 'online' && invalid.has(info.id) ? undefined : now.state;
   const role = {
     id: info.id,
     info,
     node: now.node,
-    state,
+    observed: now.state,
+    state: shownState(info, now.state, input),
     from: undefined,
     isAffected: false,
     problem: problemOf(info, now.state, input),
@@ -166,32 +194,34 @@ const mapRoles = steadyCache<Role>();
 
 /** Returns the roles of the host cluster in the order of the file. */
 export function rolesOf(input: ViewInput): readonly Role[] {
+  if (input.failedDisks.size > 0) return roleElementsOf(input.cluster).map((element) => roleOf(element, input));
   return mapRoles(
     input,
     roleElementsOf(input.cluster),
     (element) => roleOf(element, input),
-    ({ info, node }, changing) => !mayChange(info, node, changing),
+    ({ info, node, state }, changing) => (state === 'online' || !info.isWanted) && !mayChange(info, node, changing),
   );
 }
 
-/** Returns the state of a resource; undefined if errors in its role leave it open. */
-export function resourceState(resource: Resource, role: Role, input: ViewInput): string | undefined {
-  const state = input.observed('resource', resource.name) ?? input.stateView.resourceState(resource);
-  return input.invalid.has(role.id) && state === 'online' ? undefined : state;
+/** Returns the state that is shown for a resource or workload: that of its role, if both are in the same state. */
+export function stateInRole(observed: string, role: Role): string {
+  return observed === role.observed ? role.state : observed;
+}
+
+/** Returns the state of a resource. */
+export function resourceState(resource: Resource, role: Role, input: ViewInput): string {
+  const observed = input.observed('resource', resource.name) ?? input.stateView.resourceState(resource);
+  if (observed !== 'online') return stateInRole(observed, role);
+  if (role.state === 'online' || !usesFailedDisk(resource, input)) return observed;
+  return isDiskResource(resource) ? 'failed' : 'no_storage';
 }
 
 /** States in which a role holds no memory on its node. */
-const withoutMemory: ReadonlySet<string | undefined> = new Set([
-  'offline',
-  'failed',
-  'down',
-  'queued',
-  'anti_affinity_conflict',
-]);
+const withoutMemory: ReadonlySet<string> = new Set(['offline', 'failed', 'down', ...queued]);
 
 /** Returns the memory in MB that the role uses on its node. */
-export function memoryOf({ info, state }: Role): number {
-  return withoutMemory.has(state) ? 0 : info.mb;
+export function memoryOf({ info, observed }: Role): number {
+  return withoutMemory.has(observed) ? 0 : info.mb;
 }
 
 /** Whether the role is off because the design says so. */
@@ -201,7 +231,7 @@ export function isOff({ info, state }: Role): boolean {
 
 /** Roles with the same key can share a card. Those that are off join those that are online. */
 export function roleKey(role: Role): string {
-  const own = isOff(role) ? 'online' : (role.state ?? 'invalid');
+  const own = isOff(role) ? 'online' : role.state;
   const state = role.problem === undefined ? own : `${own}/${role.problem}`;
   const key = role.info.kind === 'virtual_machine' ? state : `role/${state}`;
   return role.from === undefined ? key : `${key}/moved`;
@@ -253,7 +283,12 @@ export function roleCard({ id, members, toggle }: MergedEntry<Role>, cluster: Cl
       ? ({ detail: origin, detailColor: 'accent-text' } as const)
       : undefined;
   const problem = first.problem === undefined ? undefined : ({ detail: first.problem, detailColor: 'failed' } as const);
-  const change = problem ?? moved ?? stateDetail(state);
+  const isCutOff = state === 'stays_down' && shown.every(({ observed }) => observed === 'cut_off');
+  const trouble = stateDetail(state);
+  const change =
+    problem ??
+    moved ??
+    (trouble && { ...trouble, detail: joinDetails(trouble.detail, isCutOff ? 'cut off' : undefined) });
   const common = { id, state, style: hasMoved ? 'moved' : 'card' } as const;
   if (!toggle) {
     const { kind, name } = first.info;

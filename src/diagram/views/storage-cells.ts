@@ -208,14 +208,25 @@ function namedCell(row: StorageRow, cell: Cell, width: number, input: ViewInput)
   );
 }
 
+function cellText(roles: readonly Role[], isOwner: boolean, hasWords: boolean): string {
+  if (!hasWords) return roles.length > 0 || isOwner ? String(roles.length) : '';
+  return joinDetails(
+    isOwner ? 'owner' : undefined,
+    roles.length > 0 ? formatCount(roles.length, roleNoun(roles)) : undefined,
+  );
+}
+
 /** A cell with the number of roles, in a pill if the node owns the disk. Its color is that of the worst state. */
-function countCell({ owned, roles, path, lostDisks, lostRoles }: Cell, width: number): LayoutBlock {
+function countCell({ owned, roles, path, lostDisks, lostRoles }: Cell, width: number, hasWords: boolean): LayoutBlock {
   const look = stateLook(worstState([...new Set(roles.filter((role) => !isOff(role)).map(({ state }) => state))]));
   const hasArrived = [...owned, ...roles].some(({ from }) => from !== undefined);
   const trouble = path === 'none' ? 'failed' : look && look.glyph !== 'online' ? look.role : undefined;
   const color = trouble ?? (hasArrived ? 'accent-text' : undefined);
-  const count = roles.length === 0 ? '' : String(roles.length);
-  const wide = Math.min(width - 2, Math.max(24, Math.ceil(textWidth(count, detailStyle)) + 8));
+  const count = cellText(roles, owned.length > 0, hasWords);
+  const wide = Math.min(
+    width - 2,
+    Math.max(24, Math.ceil(textWidth(count, { ...detailStyle, bold: true })) + (hasWords ? 14 : 8)),
+  );
   return markBlock(width, 20, (left, y) => {
     const x = left + width / 2;
     const text = (fill: 'canvas' | 'text' | NonNullable<typeof color>) =>
@@ -241,12 +252,18 @@ function movesOf(cells: readonly Cell[]): readonly (readonly [from: number, to: 
 export interface StorageColumns {
   readonly edges: readonly number[];
   readonly hasNames: boolean;
+  /** Whether cells without names are wide enough for "owner · 3 VMs". */
+  readonly hasWords: boolean;
 }
 
 /** Space on each side of a border that an arrow crosses. */
 const arrowInset = 10;
 
-export function matrixCells(row: StorageRow, { edges, hasNames }: StorageColumns, input: ViewInput): LayoutBlock {
+export function matrixCells(
+  row: StorageRow,
+  { edges, hasNames, hasWords }: StorageColumns,
+  input: ViewInput,
+): LayoutBlock {
   const cells = cellsOf(row, input);
   const moves = movesOf(cells);
   const isBeside = ([from, to]: (typeof moves)[number]): boolean => hasNames && Math.abs(from - to) === 1;
@@ -258,7 +275,7 @@ export function matrixCells(row: StorageRow, { edges, hasNames }: StorageColumns
   }));
   const blocks = cells.map((cell, index) => {
     const width = (spans[index]?.right ?? 0) - (spans[index]?.left ?? 0);
-    return hasNames ? namedCell(row, cell, width, input) : countCell(cell, width);
+    return hasNames ? namedCell(row, cell, width, input) : countCell(cell, width, hasWords);
   });
   // Arrows between columns that are not neighbors run above the cells.
   const top = moves.every(isBeside) ? 5 : 20;

@@ -1,14 +1,15 @@
 /** The columns of the Storage view: their widths, and the nodes above them. */
 
 import type { ClusterNode } from '../../model/elements';
+import { siteOf } from '../../model/sites';
 import { groupBy } from '../../util/arrays';
 import { formatCount } from '../../util/text';
 import { ids } from '../ids';
 import { formatNameRange } from '../labels';
-import { frame, row as sideBySide, space, type LayoutBlock } from '../layout/blocks';
+import { frame, markBlock, row as sideBySide, space, stack, type LayoutBlock } from '../layout/blocks';
 import { detailStyle, wordWidth, type Card } from '../layout/card';
 import { icon } from '../paint/icons';
-import { label } from '../paint/marks';
+import { label, stroke } from '../paint/marks';
 import { stateGlyph, stateLook } from '../paint/states';
 import { textWidth } from '../paint/text';
 import { panelInk as ink } from '../paint/theme';
@@ -25,6 +26,7 @@ const minNamedColumn = 125;
 const maxNamedColumn = 200;
 /** More roles are merged in most cells, so their names do not count. */
 const maxSampled = 64;
+const minWordsColumn = 104;
 const minColumn = 25;
 const minWideHead = 130;
 /** With more nodes there are no columns, unless each is wide enough for names. */
@@ -41,7 +43,7 @@ export function storageColumnsOf(
   const edges = Array.from({ length: count + 1 }, (_, index) => Math.round(index * each));
   const sample = roles.length > maxSampled ? [] : roles;
   const needed = Math.max(minNamedColumn, ...sample.map(({ info }) => wordWidth(info) + (source.run ? 20 : 12)));
-  return { edges, hasNames: each >= Math.min(needed, maxNamedColumn) };
+  return { edges, hasNames: each >= Math.min(needed, maxNamedColumn), hasWords: each >= minWordsColumn };
 }
 
 /** A node above a narrow column: its name is below its state, and is upright if it is too long. */
@@ -66,6 +68,25 @@ function narrowHead(card: Card, width: number, uprightHeight: number): LayoutBlo
     height,
     place: (canvas, x, y) => canvas.cards.push({ ...card, x, y, width, height, text: undefined, marks }),
   };
+}
+
+/** Names the sites above the columns of their nodes; undefined if there are not several, or if a name does not fit. */
+function siteLabels(edges: readonly number[], { cluster, width }: ViewInput): LayoutBlock | undefined {
+  const sites = cluster.nodes.all.map((node) => siteOf(cluster, node));
+  const starts = [...sites.keys()].filter((index) => index === 0 || sites[index] !== sites[index - 1]);
+  const spans = starts.map((start, index) => ({
+    name: cluster.sites.get(sites[start])?.name ?? 'no site',
+    left: matrixInset + (edges[start] ?? 0) + 3,
+    right: matrixInset + (edges[starts[index + 1] ?? sites.length] ?? 0) - 3,
+  }));
+  const fits = spans.every(({ name, left, right }) => textWidth(name, { ...detailStyle, bold: true }) <= right - left);
+  if (spans.length < 2 || !fits) return undefined;
+  return markBlock(width, 22, (x, y) =>
+    spans.flatMap(({ name, left, right }) => [
+      label(name, x + (left + right) / 2, y + 10, { anchor: 'middle', bold: true }),
+      stroke(`M${x + left + 0.5} ${y + 19}v-3.5H${x + right - 0.5}v3.5`, 'edge'),
+    ]),
+  );
 }
 
 /** The nodes above their columns, with lines to the storage below. */
@@ -103,7 +124,7 @@ export function columnHeads(
   const all = sideBySide(heads, gap);
   // With several storages, a line to the first would say nothing about the others.
   const [storage, second] = cluster.storages.all;
-  return {
+  const nodes: LayoutBlock = {
     width: input.width,
     height: all.height + 14,
     place: (canvas, left, y) => {
@@ -122,4 +143,5 @@ export function columnHeads(
       }
     },
   };
+  return stack([siteLabels(edges, input), nodes], 0);
 }

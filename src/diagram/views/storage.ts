@@ -189,7 +189,7 @@ function storageFrame(storage: Storage | undefined, disks: readonly OwnedDisk[],
     scope: base.id,
     over: input.cluster.disks.all.length > maxRows ? 2 : Infinity,
     keyOf: ({ kind, state, from, disk }) =>
-      `${kind}/${state ?? ''}/${String(from !== undefined)}/${input.stateView.guestClusterOf(disk)?.key ?? ''}`,
+      `${kind}/${state}/${String(from !== undefined)}/${input.stateView.guestClusterOf(disk)?.key ?? ''}`,
     finer: [({ owner }) => owner ?? ''],
     maxCards: 8,
     keep: isUsedBySelection,
@@ -276,6 +276,7 @@ function legendOf({ columns, users }: Matrix, hasMoves: boolean): readonly Legen
     const isShown = columns !== undefined && users.size > 0 && !hasMoves;
     return isShown ? [{ text: 'A role appears under the node that it runs on, in every disk that it uses.' }] : moves;
   }
+  if (columns.hasWords) return [{ text: 'has a path', sign: pathRing }, ...moves];
   return [
     { text: 'owner', sign: (x, y) => filledBox(x - 10, y - 6, 20, 12, 'muted') },
     { text: 'has a path', sign: pathRing },

@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { singleFaultsRequest, findingsRequest } from '../../../src/protocol/overview';
+import { exampleText } from '../../diagram/examples';
 import { startClient, type TestClient } from '../client';
 import { twoNodes, lineOf } from '../two-nodes-2008';
 
@@ -38,12 +39,21 @@ describe('the single faults of a design', () => {
 });
 
 describe('the findings below a diagram', () => {
+  it('are listed in the views that they concern', async () => {
+    client.change(uri, 2, [{ text: `${exampleText('two-switches')}\ndisk Spare { storage = Nowhere }` }]);
+    const answer = await client.request(findingsRequest, { uri });
+    expect(answer?.listed.slice(0, 2).map(({ code, views }) => [code, views])).toEqual([
+      ['language/unresolved-reference', ['overview', 'storage']],
+      ['network/single-path', ['overview', 'network']],
+    ]);
+  });
+
   it('begin with the most severe, with its place and its fix', async () => {
     client.change(uri, 2, [{ text: twoNodes.replace('[HostB, HostA]', '[HostB, HostAA]') }]);
     const answer = await client.request(findingsRequest, { uri });
     expect(answer?.listed[0]).toMatchObject({
       severity: 'error',
-      fix: 'Change to HostA',
+      fixes: expect.arrayContaining(['Change to HostA']) as unknown,
       range: { start: { line: lineOf(twoNodes, '[HostB, HostA]') } },
     });
   });

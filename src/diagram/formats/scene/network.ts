@@ -1,10 +1,11 @@
 /** The scene of the Network view: the outside, switches, servers, nodes with their adapters, storage, and their cables. */
 
+import { isConnected } from '../../../model/networks';
 import { deviceId, ids } from '../../ids';
-import { adaptersBySwitch, cabledStorages, linkEndId, cablesOf, networkNames } from '../../links';
+import { adaptersBySwitch, cabledStorages, linkEndId, cablesOf, hasCabling, networkNames } from '../../links';
 import type { SceneGraph, SceneEdge, SceneInput, SceneNode } from './scene';
 
-/** Creates the graph of the Network view. Adapters are inside their nodes. */
+/** Creates the graph of the Network view. Adapters are inside their nodes; without any cabling, nodes join networks. */
 export function networkScene({ cluster, stateView }: SceneInput): SceneGraph {
   const plugged = adaptersBySwitch(cluster);
   const sceneNode = (id: string, kind: SceneNode['kind'], label: string, more: Partial<SceneNode>): SceneNode => ({
@@ -41,5 +42,20 @@ export function networkScene({ cluster, stateView }: SceneInput): SceneGraph {
     },
   );
   const outside = sceneNode(ids.outside, 'outside', 'Outside', { detail: 'clients' });
-  return { nodes: [outside, ...devices, ...nodes, ...storages], edges };
+  const uncabled = hasCabling(cluster) ? [] : cluster.networks.all;
+  const networks = uncabled.map((network) =>
+    sceneNode(ids.network(network.name), 'network', network.name, {
+      detail: network.values.subnet ?? '',
+      state: stateView.deviceState(network),
+    }),
+  );
+  const joins = uncabled.flatMap((network) =>
+    cluster.nodes.all
+      .filter((node) => isConnected(node, network))
+      .map((node): SceneEdge => {
+        const [from, to] = [ids.node(node.name), ids.network(network.name)];
+        return { id: `joins:${from}>${to}`, from, to, kind: 'joins' };
+      }),
+  );
+  return { nodes: [outside, ...devices, ...nodes, ...storages, ...networks], edges: [...edges, ...joins] };
 }

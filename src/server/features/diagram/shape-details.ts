@@ -12,6 +12,7 @@ import { adaptersOf } from '../../../model/cabling';
 import type { ShapeDetailsResult, ShapeFinding } from '../../../protocol/diagram';
 import { elementFactsOf } from '../../lsp/hover';
 import type { Analysis } from '../../workspace/workspace';
+import { shapeFindingOf } from './findings';
 
 interface Status {
   /** Keyword of the block that declares the element. */
@@ -71,15 +72,9 @@ function statusOf(id: string, input: ViewInput): Status | undefined {
 
 function findingsOn(id: string, view: ViewName, { design, findings }: Analysis): readonly ShapeFinding[] {
   const shapeOf = shapesOfFindings(design.cluster, view, findings);
-  return findings.flatMap((finding): readonly ShapeFinding[] => {
-    const { severity, code, message, place, fixes } = finding;
-    if (severity === 'hint' || shapeOf(finding) !== id) return [];
-    const range = design.documents.map((document) => document.rangeOf(place)).find((found) => found);
-    if (!range) return [];
-    const plain = fixes.filter(({ snippet }) => snippet !== true);
-    const fix = plain.find(({ preferred }) => preferred) ?? plain[0];
-    return [{ severity, code, message, fix: fix?.title ?? null, uri: place.declaration.file, range }];
-  });
+  return findings
+    .filter((finding) => finding.severity !== 'hint' && shapeOf(finding) === id)
+    .flatMap((finding) => shapeFindingOf(design, finding) ?? []);
 }
 
 /** Returns null if there is nothing to say about the element. */
@@ -91,7 +86,7 @@ export function shapeDetailsOf(
 ): ShapeDetailsResult {
   const status = statusOf(id, viewInputOf(source, { view, width: 0 }));
   // The card has space for about one finding, so an error that has a fix comes first.
-  const rank = ({ severity, fix }: ShapeFinding): number => (severity === 'error' && fix !== null ? 0 : 1);
+  const rank = ({ severity, fixes }: ShapeFinding): number => (severity === 'error' && fixes.length > 0 ? 0 : 1);
   const findings = findingsOn(id, view, analysis).toSorted((one, other) => rank(one) - rank(other));
   if (!status && findings.length === 0) return null;
   const fact = (label: string, value: string | undefined) => (value === undefined ? [] : [{ label, value }]);

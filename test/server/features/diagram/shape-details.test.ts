@@ -52,7 +52,7 @@ describe('the details of a shape', () => {
     const details = await client.request(shapeDetailsRequest, { uri, view: 'dependencies', id: 'resource:VM1' });
     const [finding] = details?.findings ?? [];
     expect(finding).toMatchObject({ severity: 'error', code: 'vm/storage-dependency-missing', uri });
-    expect(finding?.fix).toMatch(/LUN1/);
+    expect(finding?.fixes[0]).toMatch(/LUN1/);
     expect(finding?.range.start.line).toBeGreaterThanOrEqual(lineOf(broken, 'virtual_machine "VM1"'));
   });
 

@@ -1,0 +1,146 @@
+/** The Network view of a design without switches or adapters: each network as a frame around its nodes and what uses it. */
+
+import type { ClusterNode, Network } from '../../model/elements';
+import { carriesClients, carriesHeartbeats, isConnected, networkOfAddress, pathNetworksOf } from '../../model/networks';
+import { isPool } from '../../model/pools';
+import { isStated } from '../../model/stated';
+import { networksOfMachine } from '../../model/virtual-switches';
+import { formatCount, formatList, formatNumber, formatSome } from '../../util/text';
+import { mergeAlike } from '../filter/merge';
+import { ids } from '../ids';
+import { formatNameRange, joinDetails } from '../labels';
+import { cardGap, cardGrid, frame, markBlock, padding, stack, type LayoutBlock } from '../layout/blocks';
+import type { Card } from '../layout/card';
+import { legend } from '../layout/legend';
+import { label } from '../paint/marks';
+import { elementCard, isOnNetwork, networkCard, networkRoles, storageCard } from './elements';
+import type { View, ViewInput } from './input';
+import { roleCard, roleKey, rolesOf, stateDetail, type Role } from './roles';
+
+/** More nodes, and more roles, of one network are merged. */
+const maxCards = 6;
+
+/** A role with the networks that its virtual switches and addresses are on. */
+interface NetworkUser {
+  readonly role: Role;
+  readonly networks: readonly Network[];
+}
+
+function userOf(role: Role, { cluster }: ViewInput): NetworkUser {
+  const { group, machines } = role.info;
+  const networks = [
+    ...machines.flatMap((machine) => networksOfMachine(cluster, machine)),
+    ...(group?.resources ?? []).flatMap((resource) => networkOfAddress(cluster, resource) ?? []),
+  ];
+  return { role, networks };
+}
+
+function nodeCards(network: Network, isDown: boolean, input: ViewInput): readonly Card[] {
+  const stateOf = (node: ClusterNode): string => {
+    const own = input.stateView.nodeState(node);
+    return own !== 'down' && (isDown || !isOnNetwork(node, network, input)) ? 'no_link' : own;
+  };
+  const cards = input.cluster.nodes.all
+    .filter((node) => isConnected(node, network))
+    .map((node) => elementCard(ids.node(node.name), 'node', node.name, stateOf(node)));
+  const rule = { scope: `nodes:${network.name}`, over: maxCards, keyOf: ({ state }: Card) => state ?? '' };
+  return mergeAlike(cards, input, rule).map(({ id, members, toggle }): Card => {
+    const [first] = members;
+    const { state } = first;
+    const name = formatCount(members.length, 'node');
+    const card: Card = toggle
+      ? { id, members, toggle, kind: 'node', name, state, detail: formatNameRange(members) }
+      : first;
+    return { ...card, ...stateDetail(state) };
+  });
+}
+
+/** Storage Spaces Direct uses any network that carries heartbeats. */
+function storageCards(network: Network, isDown: boolean, input: ViewInput): readonly Card[] {
+  return input.cluster.storages.all
+    .filter((storage) =>
+      isPool(storage) ? carriesHeartbeats(network) : pathNetworksOf(storage).some(({ key }) => key === network.key),
+    )
+    .map((storage) => storageCard(storage, input))
+    .map((card) => {
+      const state = isDown && card.state === 'online' ? 'no_link' : card.state;
+      return { ...card, state, ...stateDetail(state) };
+    });
+}
+
+function roleCards(network: Network, users: readonly NetworkUser[], input: ViewInput): readonly Card[] {
+  const roles = users.filter(({ networks }) => networks.includes(network)).map(({ role }) => role);
+  return mergeAlike(roles, input, { scope: `roles:${network.name}`, over: maxCards, keyOf: roleKey }).map((entry) => {
+    const card = roleCard(entry, input.cluster);
+    return card.detailColor ? card : { ...card, detail: card.description ?? card.detail };
+  });
+}
+
+/** `speed` is in Mbit/s. */
+function formatSpeed(speed: number): string {
+  return speed < 1000 ? `${formatNumber(speed)} Mbit/s` : `${speed / 1000} Gbit/s`;
+}
+
+function networkFrame(network: Network, users: readonly NetworkUser[], input: ViewInput): LayoutBlock {
+  const { cluster, width } = input;
+  const inner = width - 2 * padding;
+  const base = networkCard(network, input);
+  const trouble = stateDetail(base.state);
+  const isDown = base.state !== 'up';
+  const { subnet, role, speed } = network.values;
+  const section = (title: string, cards: readonly Card[]): LayoutBlock | undefined => {
+    if (cards.length === 0) return undefined;
+    const own = cards.map((card) => (card.toggle ? card : { ...card, id: `${base.id}>${card.id}` }));
+    return stack([markBlock(inner, 12, (x, y) => [label(title, x + 3, y + 9)]), cardGrid(own, inner)], 3);
+  };
+  const missing = cluster.nodes.all.filter((node) => !isConnected(node, network)).map(({ name }) => name);
+  const content = [
+    section('Nodes', nodeCards(network, isDown, input)),
+    missing.length > 0 ? legend([{ text: `Not connected: ${formatSome(missing)}` }], inner) : undefined,
+    section('Storage', storageCards(network, isDown, input)),
+    section('Roles', roleCards(network, users, input)),
+  ];
+  const detail = joinDetails(
+    trouble?.detail,
+    subnet,
+    networkRoles[role],
+    isStated(cluster, network, 'speed') ? formatSpeed(speed) : `${formatSpeed(speed)} assumed`,
+  );
+  return frame({ ...base, ...trouble, detail, style: 'frame' }, width, stack(content, cardGap + 2));
+}
+
+/** Says which virtual machines and storages need a network without naming it. */
+function describeUnknown(users: readonly NetworkUser[], { cluster }: ViewInput): string | undefined {
+  const machines = users.filter(({ role, networks }) => networks.length === 0 && role.info.machines.length > 0);
+  const storages = cluster.storages.all.filter(
+    (storage) => ['iscsi', 'smb'].includes(storage.values.kind) && pathNetworksOf(storage).length === 0,
+  );
+  const names = [...storages, ...machines.map(({ role }) => role.info)].map(({ name }) => name);
+  if (names.length === 0) return undefined;
+  return `The design does not say which network ${formatSome(names)} ${names.length === 1 ? 'uses' : 'use'}.`;
+}
+
+function summarize({ cluster: { networks } }: ViewInput): View['sentence'] {
+  const namesOf = (some: readonly Network[]): string =>
+    some.length > 3 ? formatCount(some.length, 'network') : formatList(some.map(({ name }) => name));
+  const [clients, heartbeats] = [networks.all.filter(carriesClients), networks.all.filter(carriesHeartbeats)];
+  const alone = (some: readonly Network[]): string => `${namesOf(some)}${some.length === 1 ? ' alone' : ''}`;
+  return {
+    lead: clients.length === 0 ? 'No network is for clients' : `Clients use ${alone(clients)}`,
+    rest: heartbeats.length === 0 ? '; none carries heartbeats.' : `; heartbeats use ${alone(heartbeats)}.`,
+  };
+}
+
+/** Builds the Network view from the networks alone. */
+export function uncabledNetworksView(input: ViewInput): View {
+  const { cluster, width } = input;
+  if (cluster.networks.all.length === 0) {
+    const sentence = { lead: 'The design has no networks', rest: '.' };
+    return { block: legend([{ text: `${sentence.lead}.` }], width), sentence };
+  }
+  const users = rolesOf(input).map((role) => userOf(role, input));
+  const unknown = describeUnknown(users, input);
+  const frames = cluster.networks.all.map((network) => networkFrame(network, users, input));
+  const note = unknown === undefined ? undefined : legend([{ text: unknown }], width);
+  return { block: stack([...frames, note], 10), sentence: summarize(input) };
+}

@@ -1,0 +1,72 @@
+/** The findings that the panel lists below a diagram, with their fixes and the views that they concern. */
+
+import { shapesOfFindings } from '../../../diagram/anchors';
+import type { ViewName } from '../../../diagram/diagram';
+import { deviceId, ids, parseId } from '../../../diagram/ids';
+import type { Finding } from '../../../language/declaration';
+import type { Design } from '../../../model/design';
+import { miscabledPathsOf } from '../../../model/single-paths';
+import type { ShapeFinding } from '../../../protocol/diagram';
+import type { FindingRow, FindingsView } from '../../../protocol/overview';
+import type { Analysis } from '../../workspace/workspace';
+
+/** For each view. The Problems view lists all findings, and the editor offers all fixes. */
+const maxFindings = 10;
+const maxFixes = 4;
+
+const severities: readonly Finding['severity'][] = ['error', 'warning', 'info'];
+
+/** A finding concerns a view by its code, or by the kind of element that it is on. The Overview lists all. */
+const subjects = {
+  dependencies: {
+    codes: /^(?:dependency|configuration)\/|dependency|cycle|start-order|single-point-of-failure|^domain\/|^vm\/device/,
+    kinds: [],
+  },
+  storage: { codes: /^storage\/|storage-/, kinds: ['storage', 'disk'] },
+  network: { codes: /^network\/|switch-missing|single-path|mac-address/, kinds: ['network', 'switch', 'adapter'] },
+} as const satisfies Record<Exclude<ViewName, 'overview'>, { codes: RegExp; kinds: readonly string[] }>;
+
+/** Returns a finding as the panel shows it, with the preferred fix first; undefined if it has no place in the design. */
+export function shapeFindingOf({ documents }: Design, finding: Finding): ShapeFinding | undefined {
+  const { severity, code, message, place } = finding;
+  const range = documents.map((document) => document.rangeOf(place)).find((found) => found);
+  const fixes = finding.fixes
+    .filter(({ snippet }) => snippet !== true)
+    .toSorted((one, other) => Number(other.preferred === true) - Number(one.preferred === true))
+    .slice(0, maxFixes)
+    .map(({ title }) => title);
+  return range && { severity, code, message, fixes, uri: place.declaration.file, range };
+}
+
+/** Returns the most severe findings for each view, without hints. */
+export function summarizeFindings({ design, findings }: Analysis): FindingsView {
+  const all = severities.flatMap((severity) => findings.filter((finding) => finding.severity === severity));
+  if (all.length === 0) return { listed: [], count: 0 };
+  const { cluster } = design;
+  const [inOverview, inNetwork] = [
+    shapesOfFindings(cluster, 'overview', all),
+    shapesOfFindings(cluster, 'network', all),
+  ];
+  const switchOf = new Map(
+    miscabledPathsOf(cluster).map((one) => [deviceId(cluster, one.adapter), ids.switch(one.current.name)]),
+  );
+  const concerns = (view: ViewName, finding: Finding): boolean => {
+    if (view === 'overview' || subjects[view].codes.test(finding.code)) return true;
+    const { kind } = parseId((view === 'network' ? inNetwork : inOverview)(finding) ?? '');
+    return subjects[view].kinds.some((one) => one === kind);
+  };
+  const elementToFail = (finding: Finding): string | undefined => {
+    if (finding.code === 'design/single-point-of-failure') return inOverview(finding);
+    return finding.code.endsWith('/single-path') ? switchOf.get(inNetwork(finding) ?? '') : undefined;
+  };
+  const byView = (['overview', 'dependencies', 'storage', 'network'] as const).map((view) => ({
+    view,
+    shown: new Set(all.filter((finding) => concerns(view, finding)).slice(0, maxFindings)),
+  }));
+  const listed = all.flatMap((finding): readonly FindingRow[] => {
+    const views = byView.filter(({ shown }) => shown.has(finding)).map(({ view }) => view);
+    const row = views.length > 0 ? shapeFindingOf(design, finding) : undefined;
+    return row ? [{ ...row, elementToFail: elementToFail(finding) ?? null, views }] : [];
+  });
+  return { listed, count: all.length };
+}
