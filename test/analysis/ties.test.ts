@@ -110,7 +110,7 @@ describe('verdicts about a TPM or a device', () => {
   });
 
   it.each([
-    [[cad], '1 virtual machine stays down: no node that could host it has a free device for it'],
+    [[cad], '1 virtual machine stays down: no node that could run it has a free device for it'],
     [[desktop, machine('Two', 'owner = A', localTpm)], `2 virtual machines stay down: ${downReasonTexts.local_tpm}`],
     [
       [cad, desktop],

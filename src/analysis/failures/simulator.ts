@@ -10,6 +10,7 @@ import type { Outage, Run } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
 import { elementsFailedBy, faultAction, possibleFaults, type FailedElements, type Fault } from './faults';
+import { missingStorageOf } from './missing-storage';
 import { createExplainer, disksLostInRun, needsAnyDisk, type DownReason } from './reasons';
 import { exemptServices, findService, servicesOf, type Service } from './services';
 
@@ -17,6 +18,8 @@ import { exemptServices, findService, servicesOf, type Service } from './service
 export interface Loss {
   readonly service: Service;
   readonly why: DownReason;
+  /** With the reason `disk`: what it lacks, such as `disk LUN1`. */
+  readonly missing?: readonly string[];
 }
 
 /** A service with outages that all end without a repair and without an administrator. */
@@ -38,11 +41,13 @@ export interface FailureOutcome {
   readonly isClusterRunning: boolean;
   /** Returns why a service of `down` or `unprotected` stays down. The first call reads all events. */
   readonly whyDown: (service: Service) => DownReason;
+  /** Returns the same with the storage that the service lacks. */
+  readonly lossOf: (service: Service) => Loss;
 }
 
 /** Returns the services that stay down with their reasons, as data that does not keep the run in memory. */
-export function lossesOf({ down, whyDown }: FailureOutcome): readonly Loss[] {
-  return down.map((service) => ({ service, why: whyDown(service) }));
+export function lossesOf({ down, lossOf }: FailureOutcome): readonly Loss[] {
+  return down.map(lossOf);
 }
 
 /** Returns the longest interruption of an outcome in ms; 0 if there is none. */
@@ -169,6 +174,9 @@ export class FailureSimulator {
     const failed = elementsFailedBy(cluster, faults);
     const unprotected = new Set(this.#downWithTheirNodes(stopped, run, failed));
     let explain: FailureOutcome['whyDown'] | undefined;
+    let lostDisks: ReadonlySet<string> | undefined;
+    const whyDown = (service: Service): DownReason =>
+      (explain ??= createExplainer(cluster, run, failed.disks))(service);
     return {
       faults,
       run,
@@ -178,7 +186,13 @@ export class FailureSimulator {
       get isClusterRunning() {
         return isRunning(cluster, run);
       },
-      whyDown: (service) => (explain ??= createExplainer(cluster, run, failed.disks))(service),
+      whyDown,
+      lossOf: (service) => {
+        const why = whyDown(service);
+        if (why !== 'disk') return { service, why };
+        lostDisks ??= new Set([...failed.disks, ...disksLostInRun(cluster, run)]);
+        return { service, why, missing: missingStorageOf(cluster, service, lostDisks) };
+      },
     };
   }
 

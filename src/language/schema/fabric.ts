@@ -82,7 +82,7 @@ export const fabricBlocks = {
         doc: 'Physical memory of the node.',
       },
       memory_reserve: {
-        label: 'Kept for the host',
+        label: 'Memory reserve',
         position: 2,
         type: 'size',
         min: 0,

@@ -168,8 +168,8 @@ describe('the proof', () => {
 
 describe('single points of failure', () => {
   it.each([
-    [switchless, 'Switch Office is a single point of failure: if it fails, POS stays offline until it is repaired'],
-    [stretched, 'Archive stays offline until it is repaired or an administrator forces a failover'],
+    [switchless, 'Switch Office is a single point of failure: if it fails, POS stays down until it is repaired'],
+    [stretched, 'Archive stays down until it is repaired or an administrator forces a failover'],
   ])('case %# is found', (design, expected) => {
     const findings = runToEnd(simulationFindings(designOf(design), []));
     expect(findings.map(({ message }) => message).join('\n')).toContain(expected);

@@ -118,11 +118,11 @@ describe('the message names what goes down and what would help', () => {
   it.each([
     [
       '2022',
-      'Storage SAN is a single point of failure: if it fails, VM1 and VM2 stay offline until it is repaired. Mirror its data to a second storage, or use Storage Spaces Direct.',
+      'Storage SAN is a single point of failure: if it fails, VM1 and VM2 stay down until it is repaired. Mirror its data to a second storage, or use Storage Spaces Direct.',
     ],
     [
       '2008',
-      'Storage SAN is a single point of failure: if it fails, VM1 and VM2 stay offline until it is repaired. Mirror its data to a second storage.',
+      'Storage SAN is a single point of failure: if it fails, VM1 and VM2 stay down until it is repaired. Mirror its data to a second storage.',
     ],
   ])('for a storage, %s', (version, message) => {
     expect(pointsOf(designOf([headOf({ nodes: 2, version }), ...machines(2)].join('\n')))).toEqual([
@@ -133,7 +133,7 @@ describe('the message names what goes down and what would help', () => {
   it('for racks', () => {
     const [, rack] = pointsOf(designOf(placed('rack', ['A', 'A', 'B', 'B'], { memory: '9GB' })));
     expect(rack?.message).toBe(
-      'Rack A is a single point of failure: if it fails, VM5 and VM6 stay offline until it is repaired, because no node has enough free memory. Provide what they need outside A. The same applies to B.',
+      'Rack A is a single point of failure: if it fails, VM5 and VM6 stay down until it is repaired, because no node has enough free memory. Provide what they need outside A. The same applies to B.',
     );
   });
 });

@@ -9,7 +9,8 @@ import type { Design } from '../../../model/design';
 import { isShareHost, providersOfWitness } from '../../../model/needs/storage';
 import { startingMachines } from '../../../model/owners';
 import { tieOf } from '../../../model/ties';
-import { downReasonTexts, type DownReason } from '../../failures/reasons';
+import { describeReason } from '../../failures/losses';
+import type { DownReason } from '../../failures/reasons';
 import type { Service } from '../../failures/services';
 import type { Loss } from '../../failures/simulator';
 import type { Counterexample } from '../../tolerance/verify';
@@ -71,13 +72,14 @@ function findingOf(cluster: Cluster, code: 'quorum' | 'design', all: readonly Co
   const place = toleratesPlace(cluster);
   const why = first?.lost[0]?.why;
   if (!first || !why || !place) return [];
-  const services = first.lost.filter((loss) => loss.why === why).map(({ service }) => service);
+  const losses = first.lost.filter((loss) => loss.why === why);
+  const services = losses.map(({ service }) => service);
   const advice =
     (why === 'quorum' ? adviceOnWitness(cluster) : undefined) ??
     (why === 'no_device' ? adviceOnTiedRole(cluster, services) : undefined) ??
     adviceFor[why] ??
     'Simulate this failure to see what happens.';
-  const message = `${formatFailureCondition(first)}, ${formatSomeNames(services)} ${services.length === 1 ? 'stays' : 'stay'} down: ${downReasonTexts[why]}.${describeOtherCombinations(others.length, 'not be survived either')} ${advice}`;
+  const message = `${formatFailureCondition(first)}, ${formatSomeNames(services)} ${services.length === 1 ? 'stays' : 'stay'} down: ${describeReason(losses)}.${describeOtherCombinations(others.length, 'not be survived either')} ${advice}`;
   return [analysisFinding(`${code}/not-tolerant`, { message, place })];
 }
 

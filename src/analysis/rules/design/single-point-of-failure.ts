@@ -10,7 +10,8 @@ import { allLocations } from '../../../model/locations';
 import { failsWith } from '../../../model/needs/failures';
 import { capitalised, formatList } from '../../../util/text';
 import { faultKinds, type FaultKind } from '../../../model/kinds';
-import { downReasonTexts, type DownReason } from '../../failures/reasons';
+import { describeReason } from '../../failures/losses';
+import type { DownReason } from '../../failures/reasons';
 import type { FailureSimulator } from '../../failures/simulator';
 import type { Progress } from '../../progress';
 import { listSingleFaults, type SingleFault } from '../../tolerance/single-faults';
@@ -38,12 +39,12 @@ function waitsForFailover(lost: SingleFault['lost']): boolean {
   return lost.every(({ why }) => why === 'no_replica');
 }
 
-/** Returns `Site East is a single point of failure: if it fails, A and B stay offline until it is repaired`. */
+/** Returns `Site East is a single point of failure: if it fails, A and B stay down until it is repaired`. */
 function describePoint({ fault, lost }: SingleFault): string {
   const names = formatSomeNames(lost.map(({ service }) => service));
   // An import names its storage "Storage".
   const subject = fault.key === fault.kind ? fault.name : `${capitalised(fault.kind)} ${fault.name}`;
-  return `${subject} is a single point of failure: if it fails, ${names} ${lost.length === 1 ? 'stays' : 'stay'} offline until it is repaired${waitsForFailover(lost) ? ' or an administrator forces a failover' : ''}`;
+  return `${subject} is a single point of failure: if it fails, ${names} ${lost.length === 1 ? 'stays' : 'stay'} down until it is repaired${waitsForFailover(lost) ? ' or an administrator forces a failover' : ''}`;
 }
 
 const code = 'design/single-point-of-failure';
@@ -70,13 +71,12 @@ function storageFinding(cluster: Cluster, point: SingleFault): readonly Finding[
 
 function deviceFinding(cluster: Cluster, point: SingleFault): readonly Finding[] {
   const [device] = failsWith(cluster, point.fault).devices;
-  const why = point.lost[0]?.why;
-  if (!device || !why) return [];
+  if (!device || point.lost.length === 0) return [];
   const remedy =
     device.kind === 'switch'
       ? 'Connect its networks to a second switch.'
       : 'Provide what it serves on a second server.';
-  const message = `${describePoint(point)}, because ${downReasonTexts[why]}. ${remedy}`;
+  const message = `${describePoint(point)}, because ${describeReason(point.lost)}. ${remedy}`;
   return [singlePointFinding(message, blockHeaderOf(device))];
 }
 
@@ -92,7 +92,7 @@ function locationFinding(cluster: Cluster, why: DownReason, points: readonly Sin
         ? automaticReplicas
         : `Provide what they need outside ${element.name}.`;
   const more = others.length === 0 ? '' : ` The same applies to ${formatList(others.map(({ fault }) => fault.name))}.`;
-  const message = `${describePoint(worst)}, because ${downReasonTexts[why]}. ${remedy}${more}`;
+  const message = `${describePoint(worst)}, because ${describeReason(worst.lost)}. ${remedy}${more}`;
   return [singlePointFinding(message, blockHeaderOf(element))];
 }
 

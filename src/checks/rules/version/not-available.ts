@@ -7,6 +7,7 @@ import type { AtStatement, Attribute, Block } from '../../../language/tree';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
 import { diskFormatOf, diskFormats } from '../../../model/disk-formats';
+import { labelOfKind } from '../../../model/kinds';
 import { resolvePath } from '../../../model/paths';
 import { isSharePath } from '../../../model/quorum';
 import { concatenated, ofEach } from '../../../util/arrays';
@@ -148,12 +149,16 @@ function unsupportedValues(
   if (since !== undefined) {
     if (text === 'false') return [];
     const what = property === undefined ? name.text : `${name.text} (${property})`;
-    return [{ what, since, effect: `${withArticle(keyword)} cannot have it`, span: item.span, statement: item }];
+    return [
+      { what, since, effect: `${withArticle(labelOfKind(keyword))} cannot have it`, span: item.span, statement: item },
+    ];
   }
   const valueSince = values.get(text);
   if (valueSince === undefined) return [];
   const what = `${name.text} = ${text}`;
-  return [{ what, since: valueSince, effect: `the ${keyword} cannot be configured like this`, span: value.span }];
+  return [
+    { what, since: valueSince, effect: `the ${labelOfKind(keyword)} cannot be configured like this`, span: value.span },
+  ];
 }
 
 /** Returns actions in a scenario that the release does not support. */

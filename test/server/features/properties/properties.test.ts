@@ -48,7 +48,7 @@ describe('the form of a selection', () => {
     [machine, 'VM1', ['Name', 'Memory', 'Processors', 'Owner', 'Priority', 'Preferred owners']],
     [['group:VM1', ...machine], 'VM1', ['Name', 'Memory', 'Processors', 'Owner', 'Priority', 'Preferred owners']],
     [['resource:VM1 Configuration'], 'VM1', ['Name', 'Memory', 'Processors', 'Owner', 'Priority', 'Preferred owners']],
-    [['node:A', 'node:B'], '2 nodes', ['Memory', 'Kept for the host', 'Logical processors', 'Networks', 'Site']],
+    [['node:A', 'node:B'], '2 nodes', ['Memory', 'Memory reserve', 'Logical processors', 'Networks', 'Site']],
   ])('for %j is %s', async (elements, title, labels) => {
     const form = await (await FormUser.open(small)).select(elements).form();
     expect([form.title, form.fields.map(({ label }) => label)]).toEqual([title, labels]);

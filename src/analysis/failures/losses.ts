@@ -1,0 +1,34 @@
+/** The reason why services stay down, in words that fit their number and name the storage that they lack. */
+import { distinct } from '../../util/arrays';
+import { shortListOf } from '../../util/text';
+import { downReasonTexts, type DownReason } from './reasons';
+import type { Loss } from './simulator';
+
+/** The texts of {@link downReasonTexts} that differ for several services. */
+const pluralTexts: Readonly<Partial<Record<DownReason, string>>> = {
+  affinity: 'every node that could run them has a role of the same anti-affinity class',
+  local_tpm: 'the certificates of their virtual TPMs are only on their first owners',
+  tied_by_device: 'assigned devices tie them to their nodes before Windows Server 2025',
+  no_device: 'no node that could run them has a free device for them',
+  threshold: 'their roles have reached their failover thresholds',
+  already_tried: 'they failed on every node that could run them',
+  down: 'every node that could run them is down',
+  paused: 'the nodes that could run them are paused',
+  isolated: 'the nodes that could run them are isolated',
+  quarantined: 'the nodes that could run them are quarantined',
+  ranked_lower: 'the cluster found no node for them',
+  cut_off: 'clients cannot reach them: their nodes have lost the network',
+  dependency: 'resources they depend on do not come online',
+  no_auto_start: 'their priority is no_auto_start, so they are moved but not started',
+  not_clustered: 'they are not clustered, and their nodes are down',
+  too_few_hosts: 'too few of their virtual machines are available',
+};
+
+/** Returns the reason of the first loss, to follow the names of all: `disk LUN1 is unavailable`, `clients cannot reach them`. */
+export function describeReason(losses: readonly Loss[]): string {
+  const why = losses[0]?.why;
+  if (!why) return '';
+  const missing = why === 'disk' ? distinct(losses.flatMap((loss) => loss.missing ?? [])) : [];
+  if (missing.length > 0) return `${shortListOf(missing, 3)} ${missing.length === 1 ? 'is' : 'are'} unavailable`;
+  return (losses.length > 1 ? pluralTexts[why] : undefined) ?? downReasonTexts[why];
+}
