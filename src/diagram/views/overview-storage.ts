@@ -244,7 +244,7 @@ function serviceBlock(service: MachineCluster, width: number, input: ViewInput, 
     {
       scope: card.id,
       over: maxCards,
-      keyOf: ({ state }) => state ?? '',
+      keyOf: ({ state }) => state,
     },
   ).map((entry): Card => {
     const own = roleCard(entry, cluster);

@@ -32,7 +32,7 @@ export function shapeFindingOf({ documents }: Design, finding: Finding): ShapeFi
   const range = documents.map((document) => document.rangeOf(place)).find((found) => found);
   const fixes = finding.fixes
     .filter(({ snippet }) => snippet !== true)
-    .toSorted((one, other) => Number(other.preferred === true) - Number(one.preferred === true))
+    .toSorted((one, other) => Number(other.preferred) - Number(one.preferred))
     .slice(0, maxFixes)
     .map(({ title }) => title);
   return range && { severity, code, message, fixes, uri: place.declaration.file, range };
