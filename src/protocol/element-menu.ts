@@ -90,6 +90,7 @@ function actionsIn(state: string | undefined, actions: readonly ElementAction[])
   if (!actions.includes('fail')) return actions;
   switch (state) {
     case 'down':
+    case 'stays_down':
     case 'failed':
     case 'offline':
     case 'stopped':

@@ -58,7 +58,7 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
   const { dependents } = diagram;
   const details = state.details?.id === id ? state.details.details : undefined;
   const facts = [...(details?.facts ?? []).map(({ label, value }) => `${label}: ${value}`), ...(details?.notes ?? [])];
-  const action = shape.state === 'down' || shape.state === 'failed' ? undefined : faultOf(id);
+  const action = ['down', 'failed', 'stays_down'].includes(shape.state ?? '') ? undefined : faultOf(id);
   const otherView = diagram.view === 'dependencies' ? 'storage' : 'dependencies';
   return (
     <section class={isPicked ? 'selection picked' : 'selection'} aria-label={`Selected: ${shape.name}`}>

@@ -12,7 +12,7 @@ import type { Analysis } from '../../workspace/workspace';
 
 /** For each view. The Problems view lists all findings, and the editor offers all fixes. */
 const maxFindings = 10;
-const maxFixes = 4;
+const maxFixes = 3;
 
 const severities: readonly Finding['severity'][] = ['error', 'warning', 'info'];
 
