@@ -14,6 +14,8 @@ export interface Setting {
 const headlines: readonly (readonly [name: string, what: string])[] = [
   ['start of the server process, until the first diagnostics', 'open the design, until its findings appear'],
   ['keystroke anywhere, to published diagnostics', 'keystroke, until its findings appear'],
+  ['selection of a virtual machine, to its form', 'selection, until the server has sent its form'],
+  ['new memory in the form', 'change in a form, until the server has sent its edit'],
   ['keystroke to diagram, overview', 'keystroke, until the server has drawn the Overview'],
   ['keystroke to diagram, dependencies', 'keystroke, until the server has drawn Dependencies'],
   ['keystroke to diagram, storage', 'keystroke, until the server has drawn Storage'],

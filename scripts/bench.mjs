@@ -1,6 +1,6 @@
 // npm run bench [-- OPTIONS]: measures speed, prints tables and writes out/bench.json.
 //   --nodes 64 --vms 8000   size of the design; --generator SCRIPT prints it instead of bench/generate.ts
-//   --only core,server      some parts: core, server, simulation, commands, debug, timeline, diagrams, scram, rivals, fuzz
+//   --only core,server      some parts: core, server, properties, simulation, commands, debug, timeline, diagrams, scram, rivals, fuzz
 //   --fuzz 100000           number of damaged designs that are parsed and checked
 //   --page docs/speed.md    updates the page with the most important figures
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -56,7 +56,7 @@ describe('the Properties view', () => {
     await textbox('Name').fill('SQL01');
     await page.keyboard.press('Tab');
     await page.keyboard.type('12gb\t');
-    await treeRow(page, 'SQL01').waitFor();
+    await treeRow(page, 'SQL01').and(page.locator('.selected')).waitFor();
     await button('Rename the folder, too').click();
     await view().getByRole('combobox', { name: 'Priority' }).focus();
     for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key, { delay: 100 });

@@ -134,6 +134,8 @@ export function fieldWithValue(
   // A name can be written in another case than it was declared in.
   const declared = (name: string): FieldChoice | undefined =>
     choices?.find(({ label }) => label.toLowerCase() === name.toLowerCase());
+  // A dropdown has no room for the longer text.
+  const origin = schema.property === undefined || choices ? 'default' : 'Windows default';
   const isName = schema.type === 'reference' || schema.type === 'witness';
   return {
     ...emptyField,
@@ -144,7 +146,7 @@ export function fieldWithValue(
       value?.kind === 'list'
         ? 'none'
         : (usual ?? schema.defaultText ?? (schema.required ? 'required' : choices ? 'none' : '')),
-    note: value || usual === undefined ? '' : schema.property === undefined ? 'default' : 'Windows default',
+    note: value || usual === undefined ? '' : origin,
     isRequired: schema.required === true,
     help: helpFor(cluster, schema, usual),
     choices: choices ?? [],

@@ -1,5 +1,6 @@
 /** Puts together the form for a selection: the name, the first fields, and sections with fields and inner blocks. */
 
+import { isAddableKind } from '../../checks/edits/add-elements';
 import { statedAttribute, type FormAttribute, type FormBlock } from '../../checks/edits/properties/blocks';
 import { statementsOf, type StatementKind } from '../../checks/edits/properties/statements';
 import { editedText, commentsIn, removal } from '../../checks/edits/text';
@@ -73,7 +74,7 @@ export function nameField(cluster: Cluster, schema: BlockSchema, parent: string 
     key: 'name',
     label: labelsOfLabels[schema.label],
     value,
-    help: schema.doc,
+    help: schema.label === 'name' ? 'A new name is changed in all references, too.' : schema.doc,
   };
 }
 
@@ -198,7 +199,9 @@ class FormBuilder {
       .flatMap(([{ schema, parent }]) => (parent?.keyword === 'defaults' ? [] : (schema.blocks ?? [])))
       .flatMap((keyword) => {
         const schema = blockSchema(keyword);
-        return schema?.section === section ? [{ value: keyword, label: capitalised(schema.noun) }] : [];
+        return schema?.section === section && isAddableKind(keyword)
+          ? [{ value: keyword, label: capitalised(schema.noun) }]
+          : [];
       });
   }
 }

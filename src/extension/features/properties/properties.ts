@@ -52,11 +52,11 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
   /** The field that gets the keyboard when the form is shown next. */
   #focus: string | undefined;
   #files: readonly string[] = [];
-  /** Changes and updates run in order, so that each sees the text and the names that the one before has left. */
+  /** Actions run in order, so that each sees the text and the names that the one before has left. */
   #queue: Promise<unknown> = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  readonly #update = latestOnly(() => this.#enqueue(() => this.#postForm()));
+  readonly #update = latestOnly(() => guard(this.services.log, 'update the Properties view', () => this.#postForm()));
 
   constructor(private readonly services: Services) {
     super(services.log);
@@ -86,7 +86,7 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
     ];
     for (const listener of listeners) this.add(listener);
     this.handle(parseFromPropertiesPage, {
-      action: { task: 'change the design', run: (message) => this.#enqueue(() => this.#answer(message)) },
+      action: { task: 'update the Properties view', run: (message) => this.#answer(message) },
     });
   }
 
@@ -116,10 +116,6 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
     this.#isLoaded = true;
     this.#followDesign();
     this.#update();
-  }
-
-  #enqueue(work: () => Promise<void>): Promise<unknown> {
-    return (this.#queue = this.#queue.then(() => guard(this.services.log, 'update the Properties view', work)));
   }
 
   #isInDesign(uri: vscode.Uri): boolean {
@@ -173,10 +169,14 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
     }
   }
 
+  /** A form waits for the checks of the design, so it is requested outside the queue, and again if that has moved on. */
   async #postForm(): Promise<void> {
+    const queue = this.#queue;
+    await queue;
     const shown = this.#current;
     if (!shown || !this.#isLoaded || this.#view?.visible !== true) return;
     const answer = await this.#request(shown.target);
+    if (queue !== this.#queue) return this.#postForm();
     if (shown !== this.#current) return;
     if ('files' in answer) this.#files = answer.files;
     const { draft, steps } = shown.target;
@@ -203,15 +203,18 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
 
   async #answer({ id, request, action }: FromPropertiesPage): Promise<void> {
     const shown = [this.#current, this.#previous].find((one) => one?.id === id);
-    let refusal: FormRefusal | undefined = { refused: 'The change could not be made.' };
-    try {
-      refusal = shown ? await this.#perform(shown, action) : outdated;
-      if (refusal && shown !== this.#current)
-        void vscode.window.showWarningMessage(`Nothing was changed. ${refusal.refused}`);
-      await this.#postForm();
-    } finally {
-      this.post({ type: 'done', request, refusal });
-    }
+    const performed = this.#queue.then(() =>
+      guard(this.services.log, 'change the design', async () => ({
+        refusal: shown ? await this.#perform(shown, action) : outdated,
+      })),
+    );
+    this.#queue = performed;
+    const { refusal } = (await performed) ?? { refusal: { refused: 'The change could not be made.' } };
+    // The field that would show the reason is gone.
+    if (refusal && shown !== this.#current)
+      void vscode.window.showWarningMessage(`Nothing was changed. ${refusal.refused}`);
+    if (!refusal) await this.#postForm();
+    this.post({ type: 'done', request, refusal });
   }
 
   async #perform(shown: ShownForm, action: FormAction): Promise<FormRefusal | undefined> {

@@ -10,7 +10,7 @@ import { unknownName, withoutQuotes } from '../../../checks/edits/properties/typ
 import { changeWitness, witnessKindIn } from '../../../checks/edits/properties/witness';
 import type { BlockAt } from '../../../checks/edits/text';
 import { blockLabelOf, hasSyntaxErrors } from '../../../checks/queries/syntax';
-import type { Finding } from '../../../language/declaration';
+import type { Edit, Finding } from '../../../language/declaration';
 import { parseId } from '../../../diagram/ids';
 import type { Design } from '../../../model/design';
 import { fieldKeyOf } from '../../../presentation/properties/fields';
@@ -77,7 +77,10 @@ function renamedTarget(target: FormTarget, [main]: Subject, name: string): FormT
 
 function placed({ documents }: Design, change: FormEdit): Renaming {
   if ('refused' in change) return change;
-  const edits = placedEdits(change.edits, documents);
+  // Another spelling of the same value must not leave the file unsaved.
+  const differs = ({ place: { declaration, span }, newText }: Edit): boolean =>
+    declaration.text.slice(span.start, span.end) !== newText;
+  const edits = placedEdits(change.edits.filter(differs), documents);
   return edits ? { edits } : outdated;
 }
 
