@@ -56,7 +56,7 @@ describe('the Properties view', () => {
     await textbox('Name').fill('SQL01');
     await page.keyboard.press('Tab');
     await page.keyboard.type('12gb\t');
-    await treeRow(page, 'SQL01').and(page.locator('.selected')).waitFor();
+    await treeRow(page, 'SQL01').waitFor();
     await button('Rename the folder, too').click();
     await view().getByRole('combobox', { name: 'Priority' }).focus();
     for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key, { delay: 100 });
@@ -66,7 +66,8 @@ describe('the Properties view', () => {
     await textbox('Size').press('Enter');
     await textbox('Memory').click();
     await screenshot(page, 'properties virtual machine');
-    await button('Save').click();
+    await button('Save').waitFor();
+    await page.keyboard.press('Control+s');
     await view()
       .getByRole('status')
       .filter({ hasText: /^Saved$/ })

@@ -28,6 +28,11 @@ export function useForm(): FormServices {
   return services;
 }
 
+/** Checks for Ctrl or Cmd with a letter. AltGr is reported as Ctrl and Alt. */
+export function isShortcut({ key, ctrlKey, metaKey, altKey }: KeyboardEvent, letter: string): boolean {
+  return key === letter && (ctrlKey || metaKey) && !altKey;
+}
+
 const severityNames = { error: 'Error', warning: 'Warning', info: 'Note', hint: 'Hint' } as const;
 
 export function Findings({ findings }: { readonly findings: readonly FormFinding[] }): VNode {
@@ -106,6 +111,7 @@ export function Field({ field, row }: FieldProps): VNode {
       if (refused !== undefined) sent.current = undefined;
       void commit(draft).then((isAccepted) => isAccepted && submits && run({ type: 'submit' }));
     }
+    if (isShortcut(event, 's')) void commit(draft);
     if (event.key !== 'Escape' || draft === undefined) return;
     discard();
     event.stopPropagation();

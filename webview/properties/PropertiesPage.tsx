@@ -15,7 +15,7 @@ import { Button, IconButton, LinkButton } from '../shared/controls';
 import { KindIcon } from '../shared/drawing';
 import type { PageHost } from '../shared/host';
 import { Icon } from '../shared/icons';
-import { Field, Findings, FormContext, useForm, type FormServices } from './Field';
+import { Field, Findings, FormContext, isShortcut, useForm, type FormServices } from './Field';
 
 type Message<T> = Extract<ToPropertiesPage, { readonly type: T }>;
 
@@ -235,10 +235,12 @@ export function PropertiesPage({ host }: { readonly host: PageHost<ToPropertiesP
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Escape' && submits) run({ type: 'back' });
     const isTyping = event.target instanceof Element && event.target.closest('.typed') !== null;
-    if (event.key !== 'z' || event.altKey || !(event.ctrlKey || event.metaKey) || isTyping || submits) return;
+    const isUndo = isShortcut(event, 'z') && !isTyping && !submits;
+    // VS Code would apply these keys to the active editor, which need not be the text of the design.
+    if (!isUndo && !isShortcut(event, 's')) return;
     event.preventDefault();
     event.stopPropagation();
-    run({ type: 'undo' });
+    run({ type: isUndo ? 'undo' : 'save' });
   };
   // After a row was deleted, no element has the keyboard.
   useEffect(() => {

@@ -148,14 +148,15 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
   }
 
   async #open(opening: FormOpening): Promise<void> {
+    await vscode.commands.executeCommand(`${viewId}.focus`);
     if (opening.type === 'new') {
       const { uri, kind, parent } = opening;
       const draft = { kind, isNested: false, texts: {} };
-      this.#show({ uri: uri.toString(), elements: parent ? [parent] : [], steps: [], draft });
+      this.#show({ uri: uri.toString(), elements: parent ? [parent] : [], steps: [], draft }, 'name');
+    } else {
+      this.#focus = opening.field;
+      this.#update();
     }
-    await vscode.commands.executeCommand(`${viewId}.focus`);
-    this.#focus = opening.type === 'new' ? 'name' : opening.field;
-    this.#update();
   }
 
   async #request(target: FormTarget): Promise<FormAnswer> {
@@ -218,7 +219,7 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
   }
 
   async #perform(shown: ShownForm, action: FormAction): Promise<FormRefusal | undefined> {
-    const { uri, elements, steps, draft } = shown.target;
+    const { uri, elements, steps } = shown.target;
     switch (action.type) {
       case 'open':
         this.#show({ uri, elements, steps: [...steps, action.step] }, 'title');
@@ -226,15 +227,9 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
       case 'new':
         this.#show({ uri, elements, steps, draft: { kind: action.kind, isNested: true, texts: {} } }, 'name');
         return undefined;
-      case 'back': {
-        const selected = draft?.isNested === false ? this.services.selection.current : undefined;
-        const former = selected && this.#isInDesign(selected.uri) ? selected.elements : [];
-        this.#show(
-          { uri, elements: draft?.isNested === false ? former : elements, steps: draft ? steps : steps.slice(0, -1) },
-          'title',
-        );
+      case 'back':
+        this.#show(this.#targetBefore(shown.target), 'title');
         return undefined;
-      }
       case 'save':
         for (const document of this.#unsaved()) await vscode.workspace.save(document.uri);
         return undefined;
@@ -243,6 +238,14 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
       default:
         return this.#change(shown, action);
     }
+  }
+
+  /** Returns the form from which one was opened. That of a new element can also come from a menu, beside the selection. */
+  #targetBefore({ uri, elements, steps, draft }: FormTarget): FormTarget {
+    if (!draft) return { uri, elements, steps: steps.slice(0, -1) };
+    if (draft.isNested) return { uri, elements, steps };
+    const selected = this.services.selection.current;
+    return { uri, elements: selected && this.#isInDesign(selected.uri) ? selected.elements : [], steps: [] };
   }
 
   async #change(shown: ShownForm, change: FormChange): Promise<FormRefusal | undefined> {
