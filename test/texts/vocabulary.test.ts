@@ -52,8 +52,8 @@ function findingsOfRulePages(): readonly string[] {
       const findings = checkDesign(design);
       return [...findings, ...runToEnd(simulationFindings(design, findings))].flatMap(({ message, related, fixes }) => [
         message,
-        ...(related ?? []).map((one) => one.message),
-        ...(fixes ?? []).map(({ title }) => title),
+        ...related.map((one) => one.message),
+        ...fixes.map(({ title }) => title),
       ]);
     });
 }
