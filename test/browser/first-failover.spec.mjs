@@ -159,7 +159,7 @@ describe('the first failover of a new user', function () {
     await runCommand(page, 'HA Cluster: New Design…');
     await pick(page, 'File server cluster');
     await page.locator('.quick-input-widget').getByRole('button', { name: 'Back' }).click();
-    await answerNewDesign(page, ['', '', '3 x 96GB', '', '10']);
+    await answerNewDesign(page, ['hyperv', '', '3 x 96GB', 'csv', 'fc', '10', 'share', String.raw`\\DC1\Quorum`]);
     await page.locator(`.tab.active[data-resource-name="${fileName}"]`).waitFor();
     await shape(diagram(), 'node:HV-03').waitFor();
   });

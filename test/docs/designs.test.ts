@@ -50,8 +50,8 @@ describe('the design of docs/first-design.md', () => {
   });
 
   it.each<readonly [string, string, string, RegExp]>([
-    ['a virtual machine that is too large', 'memory     = 4GB', 'memory     = 60GB', /:31:\d+: error: .*\[capacity\//],
-    ['an expectation that is too strict', 'within 10m', 'within 4m', /expected VM-01 online within 4m/],
+    ['a virtual machine that is too large', 'memory     = 4GB', 'memory     = 60GB', /:39:\d+: error: .*\[capacity\//],
+    ['an expectation that is too strict', 'below 10m', 'below 4m', /expected outage of VM-01 below 4m/],
   ])('reports %s', async (name, before, after, output) => {
     const file = put(folder, `${name}.hacluster`, design.replace(before, after));
     const outcomes = [await run(['check', file]), await run(['test', file])];

@@ -1,19 +1,26 @@
 import { describe, expect, it } from 'vitest';
+import { assumptionsOf } from '../../src/analysis/failures/assumptions';
+import { possibleFaults } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { untestedAmong } from '../../src/analysis/failures/untested';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { verifyTolerance } from '../../src/analysis/tolerance/verify';
 import { checkDesign } from '../../src/checks/check';
 import {
+  connectionChoices,
   defaultAnswers,
+  isOnSan,
   maxMachinesThatFit,
   releases,
   storageChoices,
+  witnessChoices,
   type NewDesignAnswers,
   type Release,
 } from '../../src/extension/features/new-design/choices';
 import { newDesignText } from '../../src/extension/features/new-design/design-text';
 import { format } from '../../src/language/format/format';
 import { readDesign } from '../../src/model/design';
+import { faultKinds } from '../../src/model/kinds';
 import { inputOfScenario } from '../../src/run/input';
 import { simulate } from '../../src/simulation/simulate';
 import { runToEnd } from '../../src/util/slices';
@@ -35,6 +42,15 @@ function machineCounts(release: Release, nodes: NewDesignAnswers['nodes']): read
   return [0, 1, 5, ...(triesMax ? [max] : [])];
 }
 
+/** Returns the answers with each connection and witness that they allow. */
+function variantsOf(answers: NewDesignAnswers): readonly NewDesignAnswers[] {
+  const witnesses = witnessChoices(answers);
+  return (isOnSan(answers) ? connectionChoices(answers) : [answers.connection]).flatMap((connection) =>
+    (witnesses.length > 0 ? witnesses : [answers.witness]).map((witness) => ({ ...answers, connection, witness })),
+  );
+}
+
+/** The small clusters are tried with every connection and witness; the others take turns. */
 function answersFor(release: Release): readonly NewDesignAnswers[] {
   return sizes
     .filter(({ count }) => count <= release.maxNodes)
@@ -47,7 +63,20 @@ function answersFor(release: Release): readonly NewDesignAnswers[] {
           machineCounts(release, nodes).map((machines) => ({ ...common, storage, machines })),
         ),
       ];
+    })
+    .flatMap((answers, index) => {
+      const variants = variantsOf(answers);
+      const { nodes, machines, kind } = answers;
+      const isSmall = nodes.count <= 3 && nodes.memoryGb > 16 && (machines === 1 || kind === 'sql-server');
+      return isSmall ? variants : (variants[index % variants.length] ?? []);
     });
+}
+
+/** Returns the values in a nested result that are neither empty nor false. */
+function contentsOf(value: unknown): readonly unknown[] {
+  if (Array.isArray(value)) return value;
+  if (typeof value === 'object' && value !== null) return Object.values(value).flatMap(contentsOf);
+  return value === undefined || value === false ? [] : [value];
 }
 
 /** Returns what is wrong with the design for some answers. */
@@ -62,7 +91,11 @@ function problemsOf(answers: NewDesignAnswers): readonly string[] {
   const { counterexamples } = runToEnd(
     verifyTolerance(new FailureSimulator(design.cluster), { failures: 1, kinds: ['node', 'switch'], ordered: false }),
   );
+  const { cluster } = design;
+  const untested = untestedAmong(cluster, possibleFaults(cluster, faultKinds));
   return [
+    ...untested.map(({ missing }) => `Not tested: ${missing}`),
+    ...(contentsOf(assumptionsOf(cluster, faultKinds)).length === 0 ? [] : ['Something is assumed.']),
     ...findings.filter(({ severity }) => severity === 'error' || severity === 'warning').map(({ message }) => message),
     ...(format(document) === document.text() ? [] : ['It is not formatted.']),
     ...(verdicts.length > 0 && verdicts.every(({ passed }) => passed) ? [] : ['Its scenario does not pass.']),
@@ -70,13 +103,35 @@ function problemsOf(answers: NewDesignAnswers): readonly string[] {
   ];
 }
 
-describe('a new design has no errors or warnings, passes its scenario and survives the failure of any node or switch', () => {
-  it.each(releases)('$name', { timeout: 120_000 }, (release) => {
+describe('a new design has no errors or warnings, leaves nothing untested or assumed, passes its scenario and survives the failure of any node or switch', () => {
+  it.each(releases)('$name', { timeout: 300_000 }, (release) => {
     const problems = answersFor(release).flatMap((answers) =>
       problemsOf(answers).map((problem) => `${JSON.stringify({ ...answers, release: undefined })}: ${problem}`),
     );
     expect(problems).toEqual([]);
   });
+});
+
+it.each([
+  String.raw`\\10.0.0.9\Quorum$`,
+  String.raw`\\sofs.contoso.com\Our Witness`,
+  String.raw`\\SAN\W`,
+  String.raw`\\VMs\Zeugen-ü`,
+])('a typed share can be the witness or the storage: %s', (path) => {
+  const answers = { ...defaultAnswers, witness: 'share', witnessShare: path } as const;
+  const onShare = { ...answers, storage: 'smb' } as const;
+  const all = [answers, onShare, { ...onShare, storageShare: path.replace(/[^\\]+$/, 'Machines') }];
+  expect(all.flatMap(problemsOf)).toEqual([]);
+});
+
+it.each([
+  ['the storage fails too', defaultAnswers, 'at 0s fail storage SAN'],
+  ['the other node fails too', { ...defaultAnswers, kind: 'sql-server', storage: 'disks' }, 'at 0s fail node SQL-02'],
+  ['the witness fails too', { ...defaultAnswers, machines: 0 }, 'at 0s fail witness'],
+] as const)('the scenario of a new design fails if %s', (_, answers, action) => {
+  const { cluster } = readDesign([documentOf(newDesignText(answers).replace('  expect', `  ${action}\n  expect`))]);
+  const verdicts = cluster.scenarios.all.flatMap((one) => simulate(cluster, inputOfScenario(one)).verdicts);
+  expect(verdicts).toMatchObject([{ passed: false }]);
 });
 
 it.each(['hyper-v', 'sql-server', 'file-server'] as const)('the lines of a %s design fit half a window', (kind) => {

@@ -3,9 +3,12 @@ import { describe, expect, it } from 'vitest';
 import {
   commonNodes,
   exampleNames,
+  matchingChoices,
+  readCloudAccount,
   readClusterName,
   readMachineCount,
   readNodes,
+  readShare,
   releases,
   reserveGb,
 } from '../../src/extension/features/new-design/choices';
@@ -21,14 +24,22 @@ describe('the choices agree with the rest of the product', () => {
     const expected = versions.toReversed().map((version) => {
       const profile = profileFor(version);
       const hasPool = profile.maximumPoolServers !== undefined;
-      return [version, profile.maximumNodes, profile.maximumMachinesOnNode, profile.sharedVolumes, hasPool];
+      return [
+        version,
+        profile.maximumNodes,
+        profile.maximumMachinesOnNode,
+        profile.sharedVolumes,
+        hasPool,
+        profile.quorumModels.includes('node_and_cloud_majority'),
+      ];
     });
-    const found = releases.map(({ version, maxNodes, maxMachinesOnNode, storage }) => [
+    const found = releases.map(({ version, maxNodes, maxMachinesOnNode, storage, witnesses }) => [
       version,
       maxNodes,
       maxMachinesOnNode,
       storage.includes('csv'),
       storage.includes('direct'),
+      witnesses.includes('cloud'),
     ]);
     expect(found).toEqual(expected);
   });
@@ -58,19 +69,54 @@ describe('typed answers', () => {
     ['65 x 64GB', nodeCount],
     ['1 x 64GB', nodeCount],
     ['2 x 8GB', { problem: 'Type a memory of 16GB to 24TB for each node.' }],
-    ['264', nodeForm],
+    ['3 nodes', { value: { count: 3, memoryGb: 64 } }],
+    ['2 x 1.5TB', { value: { count: 2, memoryGb: 1536 } }],
+    ['264', nodeCount],
+    ['many', nodeForm],
   ])('nodes: %s', (text, expected) => {
     expect(readNodes(text, newest)).toEqual(expected);
   });
 
   it.each([
     [' 0 ', 2, 64, { value: 0 }],
+    ['6 VMs', 2, 64, { value: 6 }],
     ['21', 2, 16, { value: 21 }],
     ['22', 2, 16, { problem: 'Type a number from 0 to 21: more cannot run after one node has failed.' }],
     ['-1', 2, 16, { problem: 'Type a number from 0 to 21.' }],
     ['501', 64, 512, { problem: 'Type a number from 0 to 500.' }],
   ])('virtual machines: %s on %i nodes of %i GB', (text, count, memoryGb, expected) => {
     expect(readMachineCount(text, { release: newest, nodes: { count, memoryGb } })).toEqual(expected);
+  });
+
+  it.each([
+    [String.raw` "\\fs.contoso.com\Quorum$" `, String.raw`\\fs.contoso.com\Quorum$`],
+    ['//FS-01/Witness/', String.raw`\\FS-01\Witness`],
+    [String.raw`\\hv-02\Witness`, undefined],
+    [String.raw`\\VM-01.contoso.com\Witness`, undefined],
+    [String.raw`\\FS\a" } node X {`, undefined],
+    [String.raw`\\FS`, undefined],
+    [String.raw`D:\Witness`, undefined],
+  ])('share: %s', (text, path) => {
+    const result = readShare(text, { kind: 'hyper-v' });
+    expect('value' in result ? result.value : undefined).toBe(path);
+  });
+
+  it.each([
+    [' Contoso01 ', true],
+    ['my-account', false],
+    ['csv1', false],
+  ])('cloud account: %s is valid: %s', (text, isValid) => {
+    expect('value' in readCloudAccount(text)).toBe(isValid);
+  });
+
+  it.each([
+    ['2012', ['2012']],
+    ['2012 r2', ['2012R2']],
+    ['server 202', ['2025', '2022']],
+    ['2003', []],
+  ])('release: %s', (text, expected) => {
+    const found = matchingChoices(text, releases, ({ name, version }) => [name, version]);
+    expect(found.map(({ version }) => version)).toEqual(expected);
   });
 
   it.each([

@@ -4,30 +4,43 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
+  connectionChoices,
   defaultAnswers,
   exampleNames,
   releases,
   storageChoices,
+  witnessChoices,
   type NewDesignAnswers,
 } from '../../src/extension/features/new-design/choices';
 import { newDesignText } from '../../src/extension/features/new-design/design-text';
 import { buildScript } from '../../src/interchange/export/powershell/script';
 import { isAtLeast } from '../../src/language/schema/version';
+import { isShare } from '../../src/model/shares';
 import { designOf } from '../support/design';
 import { hardwareOf } from './lab';
 import { isInstalled, readText, runScript, writeFiles } from './powershell';
 
 /** Every release with every kind of cluster and storage. Three nodes change the witness and the resiliency; more only repeat steps. */
-const choices = releases.flatMap((release) =>
-  [2, 3].flatMap((count): readonly NewDesignAnswers[] => {
-    const common = { ...defaultAnswers, release, nodes: { count, memoryGb: 64 } };
-    const roles = count === 2 ? (['sql-server', 'file-server'] as const) : [];
-    return [
-      ...roles.map((kind): NewDesignAnswers => ({ ...common, kind, storage: 'disks', machines: 0 })),
-      ...storageChoices(common).map((storage) => ({ ...common, storage, machines: count === 2 ? 2 : 0 })),
-    ];
-  }),
-);
+const choices = releases
+  .flatMap((release) =>
+    [2, 3].flatMap((count): readonly NewDesignAnswers[] => {
+      const common = { ...defaultAnswers, release, nodes: { count, memoryGb: 64 } };
+      const roles = count === 2 ? (['sql-server', 'file-server'] as const) : [];
+      return [
+        ...roles.map((kind): NewDesignAnswers => ({ ...common, kind, storage: 'disks', machines: 0 })),
+        ...storageChoices(common).map((storage) => ({ ...common, storage, machines: count === 2 ? 2 : 0 })),
+      ];
+    }),
+  )
+  .map((answers, index): NewDesignAnswers => {
+    // Connections and witnesses take turns.
+    const [connections, witnesses] = [connectionChoices(answers), witnessChoices(answers)];
+    return {
+      ...answers,
+      connection: connections[index % connections.length] ?? answers.connection,
+      witness: witnesses[Math.floor(index / 2) % witnesses.length] ?? answers.witness,
+    };
+  });
 
 const cases = [
   ...exampleNames.map((name) => ({
@@ -94,7 +107,9 @@ describe.runIf(isInstalled)('in a new cluster', () => {
     expect(result).toMatchObject({ Error: null, Unused: [], Undefined: [] });
     expect(result.Second.at(-1)).toMatch(/^0 steps run/);
     expect(result.Resources).toEqual(
-      expect.arrayContaining(cluster.disks.all.flatMap((disk) => (disk.values.clustered ? disk.name : []))),
+      expect.arrayContaining(
+        cluster.disks.all.flatMap((disk) => (disk.values.clustered && !isShare(cluster, disk) ? disk.name : [])),
+      ),
     );
     for (const group of cluster.groups.all.filter((one) => !result.Groups.includes(one.name))) {
       const hasMachines = group.resources.some(({ kind }) => kind === 'virtual_machine');

@@ -20,8 +20,13 @@ export const exampleNames = [
 /** The workload of a new cluster. */
 export type ClusterKind = 'hyper-v' | 'sql-server' | 'file-server';
 
-/** Cluster Shared Volumes on a SAN, Storage Spaces Direct, or disks on a SAN that move with their role. */
-export type StorageKind = 'csv' | 'direct' | 'disks';
+/** Cluster Shared Volumes on a SAN, Storage Spaces Direct, a share of a file server, or disks on a SAN that move with their role. */
+export type StorageKind = 'csv' | 'direct' | 'smb' | 'disks';
+
+/** How the nodes reach a SAN, in the words of the language. */
+export type Connection = 'iscsi' | 'fibre_channel' | 'sas';
+
+export type WitnessKind = 'disk' | 'share' | 'cloud';
 
 /** A release with its limits (Microsoft's maximum scale limits) and supported storage, the most common first. */
 export interface Release {
@@ -30,6 +35,7 @@ export interface Release {
   readonly maxNodes: number;
   readonly maxMachinesOnNode: number;
   readonly storage: readonly StorageKind[];
+  readonly witnesses: readonly WitnessKind[];
 }
 
 /** The number of nodes, and the memory of each in GB. */
@@ -44,12 +50,26 @@ export interface NewDesignAnswers {
   readonly release: Release;
   readonly nodes: NodeSizing;
   readonly storage: StorageKind;
+  /** Only for storage on a SAN. */
+  readonly connection: Connection;
+  /** Only for storage of kind `smb`: the path of the share. */
+  readonly storageShare: string;
   readonly machines: number;
+  /** Only if the cluster needs a witness. */
+  readonly witness: WitnessKind;
+  readonly witnessShare: string;
+  readonly cloudAccount: string;
   readonly name: string;
 }
 
-const since2016 = { maxNodes: 64, maxMachinesOnNode: 1024, storage: ['csv', 'direct', 'disks'] } as const;
-const since2012 = { ...since2016, storage: ['csv', 'disks'] } as const;
+const since2016 = {
+  maxNodes: 64,
+  maxMachinesOnNode: 1024,
+  storage: ['csv', 'direct', 'smb', 'disks'],
+  witnesses: ['disk', 'share', 'cloud'],
+} as const;
+const since2012 = { ...since2016, storage: ['csv', 'smb', 'disks'], witnesses: ['disk', 'share'] } as const;
+const since2008 = { ...since2012, maxNodes: 16, maxMachinesOnNode: 192, storage: ['disks'] } as const;
 
 /** The Windows Server releases, newest first. */
 export const releases: readonly [Release, ...Release[]] = [
@@ -59,8 +79,14 @@ export const releases: readonly [Release, ...Release[]] = [
   { version: '2016', name: 'Windows Server 2016', ...since2016 },
   { version: '2012R2', name: 'Windows Server 2012 R2', ...since2012 },
   { version: '2012', name: 'Windows Server 2012', ...since2012 },
-  { version: '2008R2', name: 'Windows Server 2008 R2', ...since2012, maxNodes: 16, maxMachinesOnNode: 384 },
-  { version: '2008', name: 'Windows Server 2008', maxNodes: 16, maxMachinesOnNode: 192, storage: ['disks'] },
+  {
+    version: '2008R2',
+    name: 'Windows Server 2008 R2',
+    ...since2008,
+    maxMachinesOnNode: 384,
+    storage: ['csv', 'disks'],
+  },
+  { version: '2008', name: 'Windows Server 2008', ...since2008 },
 ];
 
 /** The start of the names of the nodes and of the proposed cluster name. */
@@ -76,7 +102,12 @@ export const defaultAnswers: NewDesignAnswers = {
   release: releases[0],
   nodes: { count: 2, memoryGb: 64 },
   storage: 'csv',
+  connection: 'iscsi',
+  storageShare: String.raw`\\SOFS\VMs`,
   machines: 2,
+  witness: 'disk',
+  witnessShare: String.raw`\\FILESERVER\Witness`,
+  cloudAccount: 'witnessaccount',
   name: 'HV-CLUSTER',
 };
 
@@ -102,6 +133,31 @@ const maxPoolNodes = 16;
 /** Returns the kinds of storage that a Hyper-V cluster of this release and size supports. */
 export function storageChoices({ release, nodes }: Hardware): readonly StorageKind[] {
   return release.storage.filter((kind) => kind !== 'direct' || nodes.count <= maxPoolNodes);
+}
+
+/** Whether the disks are on a SAN, which the nodes reach over a connection of their choice. */
+export function isOnSan({ storage }: Pick<NewDesignAnswers, 'storage'>): boolean {
+  return storage === 'csv' || storage === 'disks';
+}
+
+/** Every node needs two cables of its own to a SAS enclosure, which has few ports. */
+const maxSasNodes = 4;
+
+/** Returns the connections to a SAN that suit the number of nodes. */
+export function connectionChoices({ nodes }: Hardware): readonly Connection[] {
+  return nodes.count <= maxSasNodes ? ['iscsi', 'fibre_channel', 'sas'] : ['iscsi', 'fibre_channel'];
+}
+
+/** Whether the release is older than Windows Server 2012 R2. */
+export function isBefore2012R2({ release }: Hardware): boolean {
+  return ['2008', '2008R2', '2012'].includes(release.version);
+}
+
+/** Returns the kinds of witness that the cluster can have; none if a witness would make the number of votes even. */
+export function witnessChoices(answers: Hardware & Pick<NewDesignAnswers, 'storage'>): readonly WitnessKind[] {
+  // From 2012 R2 on, dynamic quorum removes the vote of the witness when it is not needed.
+  if (isBefore2012R2(answers) && answers.nodes.count % 2 === 1) return [];
+  return answers.release.witnesses.filter((kind) => kind !== 'disk' || isOnSan(answers));
 }
 
 /** Returns the `memory_reserve` of a node in GB. A test keeps it equal to `recommendedReserve` of the model. */
@@ -150,12 +206,15 @@ export function maxMachinesThatFit(hardware: Hardware): number {
 /** A typed answer, or the message that says what to type instead. */
 export type ParsedAnswer<T> = { readonly value: T } | { readonly problem: string };
 
-/** Reads a text such as `4 x 64GB` or `3 nodes with 1 TB`. */
+/** Reads a text such as `4 x 64GB`, `3 nodes with 1.5 TB`, or only the number of nodes. */
 export function readNodes(text: string, { name, maxNodes }: Release): ParsedAnswer<NodeSizing> {
-  const parts = /^(\d+)\s*(?:hosts?|nodes?)?\s*(?:[x×*,\s]|with|of)\s*(\d+)\s*(?:([GT])B?)?$/i.exec(text.trim());
+  const pattern =
+    /^(\d+)\s*(?:hosts?|nodes?)?(?:\s*(?:[x×*,\s]|with|of)\s*(\d+(?:\.\d+)?)\s*(?:([GT])B?)?(?: each)?)?$/i;
+  const parts = pattern.exec(text.trim());
   if (!parts) return { problem: 'Type the number of nodes and the memory of each, such as 5 x 384GB.' };
   const count = Number(parts[1]);
-  const memoryGb = Number(parts[2]) * (parts[3]?.toUpperCase() === 'T' ? 1024 : 1);
+  const size = Number(parts[2] ?? defaultAnswers.nodes.memoryGb);
+  const memoryGb = Math.round(size * (parts[3]?.toUpperCase() === 'T' ? 1024 : 1));
   if (count < 2 || count > maxNodes) return { problem: `A failover cluster of ${name} has 2 to ${maxNodes} nodes.` };
   if (memoryGb < 16 || memoryGb > 24 * 1024) return { problem: 'Type a memory of 16GB to 24TB for each node.' };
   return { value: { count, memoryGb } };
@@ -164,9 +223,9 @@ export function readNodes(text: string, { name, maxNodes }: Release): ParsedAnsw
 /** Reads the number of virtual machines. */
 export function readMachineCount(text: string, hardware: Hardware): ParsedAnswer<number> {
   const max = maxMachinesThatFit(hardware);
-  const isNumber = /^\d+$/.test(text.trim());
-  if (isNumber && Number(text) <= max) return { value: Number(text) };
-  const reason = isNumber && max < maxNewMachines ? ': more cannot run after one node has failed' : '';
+  const digits = /^(\d+)\s*(?:vms?|virtual machines?)?$/i.exec(text.trim())?.[1];
+  if (digits !== undefined && Number(digits) <= max) return { value: Number(digits) };
+  const reason = digits !== undefined && max < maxNewMachines ? ': more cannot run after one node has failed' : '';
   return { problem: `Type a number from 0 to ${max}${reason}.` };
 }
 
@@ -175,4 +234,57 @@ export function readClusterName(text: string): ParsedAnswer<string> {
   const name = text.trim();
   if (/^[a-z](?:[a-z0-9-]{0,13}[a-z0-9])?$/i.test(name)) return { value: name };
   return { problem: 'Type up to 15 letters, digits and hyphens, beginning with a letter.' };
+}
+
+/** The address and the name by which clients reach the role of a SQL Server or file server cluster. */
+export const roleAddress = '10.0.0.50';
+export const roleComputerNames = { 'sql-server': 'SQLDB', 'file-server': 'SHARES' } as const;
+
+/** Returns the computer in a path `\\server\share`: its address, or its name without the domain. */
+export function computerOfShare(path: string): string {
+  const computer = path.split('\\')[2] ?? '';
+  return /^[\d.]+$/.test(computer) ? computer : (computer.split('.')[0] ?? '');
+}
+
+/** Checks whether a computer is a node, virtual machine or role of the new design. */
+function isInCluster(computer: string, { kind }: Pick<NewDesignAnswers, 'kind'>): boolean {
+  const role = kind === 'hyper-v' ? String.raw`VM-\d{2,3}` : roleComputerNames[kind];
+  const isNamed = new RegExp(String.raw`^(?:${namePrefixes[kind]}-\d\d|${role})$`, 'i').test(computer);
+  return isNamed || (kind !== 'hyper-v' && computer === roleAddress);
+}
+
+/** Reads the path of a file share outside the cluster. `/` stands for `\`. */
+export function readShare(text: string, answers: Pick<NewDesignAnswers, 'kind'>): ParsedAnswer<string> {
+  const written = text.trim().replace(/^"(.*)"$/, '$1');
+  const parts = /^[\\/]{2}([a-z0-9][\w.-]*)[\\/]([\p{L}\p{N}_$][\p{L}\p{N}_$. -]*)(?<![. ])[\\/]?$/iu.exec(written);
+  if (!parts) return { problem: String.raw`Type the path of a share, such as \\FILES\Share.` };
+  const path = `\\\\${parts[1]}\\${parts[2]}`;
+  const computer = computerOfShare(path);
+  if (!isInCluster(computer, answers)) return { value: path };
+  return { problem: `${computer} is a name in this cluster. Type a share on another computer.` };
+}
+
+/** Reads the name of an Azure storage account. A witness with the name of a disk would be that disk. */
+export function readCloudAccount(text: string): ParsedAnswer<string> {
+  const name = text.trim().toLowerCase();
+  if (/^(?:data|logs|vms|csv\d+|lun\d+)$/.test(name))
+    return { problem: `${name} is the name of a disk in the design.` };
+  if (/^[a-z0-9]{3,24}$/.test(name)) return { value: name };
+  return { problem: 'Type the name of a storage account: 3 to 24 letters and digits.' };
+}
+
+/**
+ * Returns the choices for a typed text: those with exactly this name, or else those with a name that contains it.
+ * Case, spaces and punctuation are ignored.
+ */
+export function matchingChoices<T>(
+  text: string,
+  choices: readonly T[],
+  namesOf: (choice: T) => readonly string[],
+): readonly T[] {
+  const plain = (words: string): string => words.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
+  const typed = plain(text);
+  if (typed === '') return [];
+  const exact = choices.filter((choice) => namesOf(choice).some((name) => plain(name) === typed));
+  return exact.length > 0 ? exact : choices.filter((one) => namesOf(one).some((name) => plain(name).includes(typed)));
 }

@@ -1,11 +1,17 @@
 /** Writes the text of a new design: formatted, narrow enough for half a window, and with a scenario that passes. */
 import {
+  computerOfShare,
+  isBefore2012R2,
   machineMemoryMb,
   machineProcessors,
   namePrefixes,
   nodeProcessors,
   reserveGb,
+  roleAddress,
+  roleComputerNames,
+  witnessChoices,
   type NewDesignAnswers,
+  type WitnessKind,
 } from './choices';
 
 /** Lines of the text that belong together. Paragraphs are separated by an empty line. */
@@ -31,37 +37,104 @@ function numberedNames(prefix: string, count: number): readonly string[] {
   return Array.from({ length: count }, (_, index) => `${prefix}-${String(index + 1).padStart(digits, '0')}`);
 }
 
-function isBefore2012R2({ release }: NewDesignAnswers): boolean {
-  return ['2008', '2008R2', '2012'].includes(release.version);
+/** Puts a name that the user has typed in quotation marks, if it needs them. It contains none. */
+function nameOf(text: string): string {
+  return /^[a-z][\w-]*$/i.test(text) ? text : `"${text}"`;
 }
 
-/** Returns the value of `witness`; undefined if a witness would make the number of votes even. */
-function witnessOf(answers: NewDesignAnswers): string | undefined {
-  const { nodes, storage } = answers;
-  // From 2012 R2 on, dynamic quorum removes the vote of the witness when it is not needed.
-  if (isBefore2012R2(answers) && nodes.count % 2 === 1) return undefined;
-  return storage === 'direct' ? String.raw`"\\FILESERVER\Witness"` : 'Quorum';
+function witnessOf(answers: NewDesignAnswers): WitnessKind | undefined {
+  const choices = witnessChoices(answers);
+  return choices.includes(answers.witness) ? answers.witness : choices[0];
 }
 
 function clusterBlock(answers: NewDesignAnswers): Paragraph {
   const witness = witnessOf(answers);
+  const values = { disk: 'Quorum', share: `"${answers.witnessShare}"`, cloud: `"${answers.cloudAccount}"` };
   return block(
     `cluster "${answers.name}"`,
     { version: `"${answers.release.version}"`, tolerates: '1  # nodes that may fail' },
-    witness === undefined ? 'quorum { model = node_majority }' : `quorum { witness = ${witness} }`,
+    witness === undefined ? 'quorum { model = node_majority }' : `quorum { witness = ${values[witness]} }`,
   );
 }
 
-const networks: readonly Paragraph[] = [
-  block('network LAN', { subnet: '"10.0.0.0/24"', role: 'cluster_and_client' }),
-  block('network Heartbeat', { subnet: '"192.168.50.0/24"', role: 'cluster' }),
-  ['switch Switch1', 'switch Switch2'],
-];
+/** Returns the declaration of what holds the witness, so that its failure is tested too. */
+function witnessParagraphs(answers: NewDesignAnswers): readonly Paragraph[] {
+  const witness = witnessOf(answers);
+  if (witness === 'disk') return [['disk Quorum { storage = SAN  lun = 0  size = 1GB }']];
+  const computer = computerOfShare(answers.witnessShare);
+  const isStorage =
+    answers.storage === 'smb' && computerOfShare(answers.storageShare).toLowerCase() === computer.toLowerCase();
+  return witness === 'share' && !isStorage ? [[`server ${nameOf(computer)}`]] : [];
+}
 
-/** Each node has a cable to both switches, so the cluster survives the failure of either. */
-const adapters = [1, 2].flatMap((number) =>
-  block(`adapter NIC${number}`, { switch: `Switch${number}`, networks: '[LAN, Heartbeat]' }),
-);
+/** One of the two separate paths from a node to its storage. A SAS cable has no switch. */
+interface StoragePath {
+  readonly network: string;
+  readonly subnet: string | undefined;
+  readonly adapter: string;
+  readonly switch: string | undefined;
+}
+
+const connections = {
+  iscsi: { prefix: 'iSCSI', isEthernet: true },
+  smb: { prefix: 'SMB', isEthernet: true },
+  fibre_channel: { prefix: 'FC', isEthernet: false },
+  sas: { prefix: 'SAS', isEthernet: false },
+} as const;
+
+function connectionOf({ storage, connection }: NewDesignAnswers): keyof typeof connections {
+  return storage === 'smb' ? storage : connection;
+}
+
+function storagePaths(answers: NewDesignAnswers): readonly StoragePath[] {
+  if (answers.storage === 'direct') return [];
+  const connection = connectionOf(answers);
+  const { prefix, isEthernet } = connections[connection];
+  return ['A', 'B'].map((letter, index) => ({
+    network: `${prefix}-${letter}`,
+    subnet: isEthernet ? `"192.168.${61 + index}.0/24"` : undefined,
+    adapter: isEthernet ? `NIC${index + 3}` : `HBA${index + 1}`,
+    switch: connection === 'sas' ? undefined : `Switch${index + 3}`,
+  }));
+}
+
+/** A storage with shares has the name of their computer, by which paths lead to it. */
+function storageName({ storage, storageShare }: NewDesignAnswers): string {
+  return storage === 'smb' ? nameOf(computerOfShare(storageShare)) : 'SAN';
+}
+
+function storageBlock(answers: NewDesignAnswers): Paragraph {
+  if (answers.storage === 'direct') return ['storage Pool { kind = storage_spaces_direct }'];
+  const paths = storagePaths(answers);
+  const switches = paths.flatMap((path) => path.switch ?? []);
+  return block(`storage ${storageName(answers)}`, {
+    kind: connectionOf(answers),
+    networks: `[${paths.map(({ network }) => network).join(', ')}]`,
+    ...(switches.length > 0 && { switches: `[${switches.join(', ')}]` }),
+  });
+}
+
+function networksOf(answers: NewDesignAnswers): readonly Paragraph[] {
+  const paths = storagePaths(answers);
+  return [
+    block('network LAN', { subnet: '"10.0.0.0/24"', role: 'cluster_and_client' }),
+    block('network Heartbeat', { subnet: '"192.168.50.0/24"', role: 'cluster' }),
+    ...paths.map(({ network, subnet }) => block(`network ${network}`, { ...(subnet && { subnet }), role: 'none' })),
+    ['Switch1', 'Switch2', ...paths.flatMap((path) => path.switch ?? [])].map((name) => `switch ${name}`),
+  ];
+}
+
+/** Each node has two cables for clients and two to its storage, so the cluster survives the failure of any one. */
+function adaptersOf(answers: NewDesignAnswers): Paragraph {
+  return [
+    ...[1, 2].flatMap((number) =>
+      block(`adapter NIC${number}`, { switch: `Switch${number}`, networks: '[LAN, Heartbeat]' }),
+    ),
+    ...storagePaths(answers).flatMap((path) =>
+      block(`adapter ${path.adapter}`, { ...(path.switch && { switch: path.switch }), networks: `[${path.network}]` }),
+    ),
+  ];
+}
 
 function nodeDefaults(answers: NewDesignAnswers): Paragraph {
   const hardware = {
@@ -69,7 +142,10 @@ function nodeDefaults(answers: NewDesignAnswers): Paragraph {
     memory_reserve: `${reserveGb(answers.nodes)}GB  # for Windows itself`,
     processors: nodeProcessors(answers),
   };
-  return ['# All nodes have this hardware.', ...block('defaults', {}, ...block('node', hardware, ...adapters))];
+  return [
+    '# All nodes have this hardware.',
+    ...block('defaults', {}, ...block('node', hardware, ...adaptersOf(answers))),
+  ];
 }
 
 /** A disk, and the path of its volume. */
@@ -84,10 +160,21 @@ function diskOnSan(name: string, lun: number, size: string, volume: string): Par
 
 const vhdGb = 40;
 
+/** Returns the size of a volume for some virtual machines and one more, with a fifth left free. */
+function volumeSize(machines: number): string {
+  return `${Math.ceil(((machines + 1) * vhdGb * 1.25) / 1024)}TB`;
+}
+
+function fileShare(answers: NewDesignAnswers): readonly Disk[] {
+  const { storageShare: path, machines } = answers;
+  const attributes = { storage: storageName(answers), size: volumeSize(machines) };
+  return [{ path, lines: block('disk VMs', attributes, `volume "${path}"`) }];
+}
+
 /** Returns one Cluster Shared Volume for every 25 virtual machines, but not more than there are nodes. */
 function sharedVolumes({ nodes, machines, storage }: NewDesignAnswers): readonly Disk[] {
   const count = Math.max(1, Math.min(nodes.count, Math.ceil(machines / 25)));
-  const size = `${Math.ceil(((machines / count + 1) * vhdGb * 1.25) / 1024)}TB`;
+  const size = volumeSize(machines / count);
   return Array.from({ length: count }, (_, index) => {
     const path = `C:\\ClusterStorage\\Volume${index + 1}`;
     const place = storage === 'direct' ? { storage: 'Pool' } : { storage: 'SAN', lun: index + 1 };
@@ -114,7 +201,9 @@ function ownDisks({ machines }: NewDesignAnswers): readonly Disk[] {
 
 function virtualMachines(answers: NewDesignAnswers, nodes: readonly string[]): Workload {
   const names = numberedNames('VM', answers.machines);
-  const disks = answers.storage === 'disks' ? ownDisks(answers) : sharedVolumes(answers);
+  const disks = { csv: sharedVolumes, direct: sharedVolumes, smb: fileShare, disks: ownDisks }[answers.storage](
+    answers,
+  );
   const memoryMb = machineMemoryMb(answers);
   const memory = memoryMb >= 1024 ? `${memoryMb / 1024}GB` : `${memoryMb}MB`;
   const format = answers.release.version.startsWith('2008') ? 'vhd' : 'vhdx';
@@ -129,9 +218,6 @@ function virtualMachines(answers: NewDesignAnswers, nodes: readonly string[]): W
   return { disks: disks.map(({ lines }) => lines), groups, firstRole: names[0] };
 }
 
-/** The address by which clients reach a role. */
-const roleAddress = '"10.0.0.50"';
-
 /** The resources have the names that SQL Server Setup gives those of a default instance. */
 function sqlServer(owner: string): Workload {
   const [address, name] = ['"SQL IP Address 1 (SQLDB)"', '"SQL Network Name (SQLDB)"'];
@@ -141,8 +227,8 @@ function sqlServer(owner: string): Workload {
     '',
     'physical_disk Data',
     'physical_disk Logs',
-    ...block(`ip_address ${address}`, { address: roleAddress }),
-    ...block(`network_name ${name}`, { computer_name: '"SQLDB"', depends_on: address }),
+    ...block(`ip_address ${address}`, { address: `"${roleAddress}"` }),
+    ...block(`network_name ${name}`, { computer_name: `"${roleComputerNames['sql-server']}"`, depends_on: address }),
     '',
     ...block('resource "SQL Server"', { type: '"SQL Server"', depends_on: `${name} and\n      Data and Logs` }),
     ...block('resource "SQL Server Agent"', { type: '"SQL Server Agent"', depends_on: '"SQL Server"' }),
@@ -152,15 +238,16 @@ function sqlServer(owner: string): Workload {
 }
 
 function fileServer(owner: string): Workload {
+  const name = roleComputerNames['file-server'];
   const group = block(
     'group Files',
     { owner },
     '',
     'physical_disk Data',
-    `ip_address Address { address = ${roleAddress} }`,
-    'network_name SHARES { depends_on = Address }',
+    `ip_address Address { address = "${roleAddress}" }`,
+    `network_name ${name} { depends_on = Address }`,
     '',
-    ...block('file_server "File Server"', { depends_on: 'SHARES and Data' }),
+    ...block('file_server "File Server"', { depends_on: `${name} and Data` }),
     ...block('file_share Users', { path: String.raw`"F:\Users"`, depends_on: '"File Server"' }),
   );
   return { disks: [diskOnSan('Data', 1, '2TB', '"F:"')], groups: [group], firstRole: 'Files' };
@@ -172,7 +259,7 @@ function workloadOf(answers: NewDesignAnswers, nodes: readonly string[]): Worklo
 }
 
 function scenario(node: string, role: string | undefined): Paragraph {
-  const expected = role === undefined ? 'cluster running' : `${role} online within 10m`;
+  const expected = role === undefined ? 'cluster running' : `outage of ${role} below 10m`;
   return block(`scenario "${node} fails"`, {}, `at 0s fail node ${node}`, `expect ${expected}`);
 }
 
@@ -185,14 +272,10 @@ export function newDesignText(answers: NewDesignAnswers): string {
     nodeDefaults(answers),
     nodes.map((name) => `node ${name}`),
     ...groups,
-    [
-      answers.storage === 'direct'
-        ? 'storage Pool { kind = storage_spaces_direct }'
-        : 'storage SAN { kind = fibre_channel }',
-    ],
-    ...(witnessOf(answers) === 'Quorum' ? [['disk Quorum { storage = SAN  lun = 0  size = 1GB }']] : []),
+    storageBlock(answers),
+    ...witnessParagraphs(answers),
     ...disks,
-    ...networks,
+    ...networksOf(answers),
     scenario(nodes[0] ?? '', firstRole),
   ];
   return `${paragraphs.map((lines) => lines.join('\n')).join('\n\n')}\n`;

@@ -1,16 +1,24 @@
-/** Asks the questions of New Design… in one quick pick. Each is a list, so the mouse is enough; some also take typed answers. */
+/** Asks the questions of New Design… in one quick pick. Each is a list, so the mouse is enough, and takes a typed answer. */
 import * as vscode from 'vscode';
 import {
   commonMachineCounts,
   commonNodes,
+  connectionChoices,
   defaultAnswers,
+  isOnSan,
+  matchingChoices,
   maxMachinesThatFit,
   namePrefixes,
+  readCloudAccount,
   readClusterName,
   readMachineCount,
   readNodes,
+  readShare,
   releases,
   storageChoices,
+  witnessChoices,
+  type Connection,
+  type WitnessKind,
   type NewDesignAnswers,
   type ClusterKind,
   type NodeSizing,
@@ -26,21 +34,68 @@ interface Choice extends vscode.QuickPickItem {
 interface Question {
   readonly prompt: string;
   readonly choices: readonly Choice[];
-  /** Returns the row for a typed text. Without this function, typing filters the list. */
-  readonly typed?: (text: string) => Choice;
+  /** Returns the rows for a typed text. */
+  readonly typed: (text: string) => readonly Choice[];
 }
 
-const kindNames: readonly (readonly [ClusterKind, string, string])[] = [
-  ['hyper-v', '$(vm) Hyper-V cluster', 'Virtual machines that restart on another node'],
-  ['sql-server', '$(database) SQL Server cluster', 'A failover cluster instance with disks for data and logs'],
-  ['file-server', '$(folder) File server cluster', 'File shares on a disk that moves between the nodes'],
-];
+/** The texts of a row, and other words that can be typed for it. */
+interface Row extends vscode.QuickPickItem {
+  readonly words: readonly string[];
+}
 
-const storageNames: Readonly<Record<StorageKind, vscode.QuickPickItem>> = {
-  csv: { label: 'SAN with Cluster Shared Volumes', detail: 'Every node runs virtual machines from the same volumes' },
-  direct: { label: 'Storage Spaces Direct', detail: 'Pools the local drives of the nodes' },
-  disks: { label: 'SAN with a disk for each virtual machine', detail: 'Each disk moves with its virtual machine' },
+const kindRows: Readonly<Record<ClusterKind, Row>> = {
+  'hyper-v': {
+    label: '$(vm) Hyper-V cluster',
+    detail: 'Virtual machines that restart on another node',
+    words: ['virtual machines', 'vms'],
+  },
+  'sql-server': {
+    label: '$(database) SQL Server cluster',
+    detail: 'A failover cluster instance with disks for data and logs',
+    words: ['mssql', 'fci'],
+  },
+  'file-server': {
+    label: '$(folder) File server cluster',
+    detail: 'File shares on a disk that moves between the nodes',
+    words: ['files', 'shares', 'smb'],
+  },
 };
+
+const storageRows: Readonly<Record<StorageKind, Row>> = {
+  csv: {
+    label: 'SAN with Cluster Shared Volumes',
+    detail: 'Every node runs virtual machines from the same volumes',
+    words: ['csv'],
+  },
+  direct: { label: 'Storage Spaces Direct', detail: 'Pools the local drives of the nodes', words: ['s2d', 'hci'] },
+  smb: { label: 'SMB file share', detail: 'On a file server outside the cluster', words: ['smb3', 'sofs', 'nas'] },
+  disks: {
+    label: 'SAN with a disk for each virtual machine',
+    detail: 'Each disk moves with its virtual machine',
+    words: ['luns', 'disks'],
+  },
+};
+
+const connectionRows: Readonly<Record<Connection, Row>> = {
+  iscsi: { label: 'iSCSI', detail: 'Two Ethernet networks with a switch each', words: [] },
+  fibre_channel: { label: 'Fibre Channel', detail: 'Two fabrics with a switch each', words: ['fc', 'fiber channel'] },
+  sas: { label: 'SAS', detail: 'Two cables from each node to the storage', words: ['shared sas'] },
+};
+
+const witnessRows: Readonly<Record<WitnessKind, Row>> = {
+  disk: { label: 'Disk witness', detail: 'A small disk on the SAN', words: ['lun', 'quorum disk'] },
+  share: { label: 'File share witness', detail: 'A share on a computer outside the cluster', words: ['fsw', 'smb'] },
+  cloud: { label: 'Cloud witness', detail: 'A storage account in Azure', words: ['azure'] },
+};
+
+/** Creates a question with a fixed list. A typed text selects from it. */
+function closedQuestion(prompt: string, choices: readonly (Row & Choice)[]): Question {
+  const typed = (text: string): readonly Choice[] => {
+    const found = matchingChoices(text, choices, ({ label, words }) => [label, ...words]);
+    return found.length > 0 ? found : [{ label: '$(info) No choice fits this text. Delete it to see all.' }];
+  };
+  return { prompt, choices, typed };
+}
 
 /** Creates a question that lists some values and reads others from the typed text. */
 function openQuestion<T>(
@@ -49,29 +104,24 @@ function openQuestion<T>(
   choiceOf: (value: T) => Choice,
   read: (text: string) => ParsedAnswer<T>,
 ): Question {
-  const typed = (text: string): Choice => {
+  const typed = (text: string): readonly Choice[] => {
     const result = read(text);
-    return 'value' in result ? choiceOf(result.value) : { label: `$(info) ${result.problem}` };
+    return ['value' in result ? choiceOf(result.value) : { label: `$(info) ${result.problem}` }];
   };
   return { prompt, choices: values.map(choiceOf), typed };
 }
 
 function askKind(): Question {
-  return {
-    prompt: 'Select what the cluster runs',
-    choices: kindNames.map(([kind, label, detail]) => ({
-      label,
-      detail,
-      answer: kind === 'hyper-v' ? { kind } : { kind, storage: 'disks', machines: 0 },
-    })),
-  };
+  const choices = (['hyper-v', 'sql-server', 'file-server'] as const).map((kind): Row & Choice => ({
+    ...kindRows[kind],
+    answer: kind === 'hyper-v' ? { kind } : { kind, storage: 'disks', machines: 0 },
+  }));
+  return closedQuestion('Select what the cluster runs', choices);
 }
 
 function askRelease(): Question {
-  return {
-    prompt: 'Select the release of the nodes',
-    choices: releases.map((release) => ({ label: release.name, answer: { release } })),
-  };
+  const choices = releases.map((release) => ({ label: release.name, words: [release.version], answer: { release } }));
+  return closedQuestion('Select the release of the nodes', choices);
 }
 
 function askNodes({ release }: NewDesignAnswers): Question {
@@ -84,10 +134,39 @@ function askNodes({ release }: NewDesignAnswers): Question {
 }
 
 function askStorage(answers: NewDesignAnswers): Question {
-  return {
-    prompt: 'Select the storage of the virtual machines',
-    choices: storageChoices(answers).map((storage) => ({ ...storageNames[storage], answer: { storage } })),
-  };
+  const choices = storageChoices(answers).map((storage) => ({ ...storageRows[storage], answer: { storage } }));
+  return closedQuestion('Select the storage of the virtual machines', choices);
+}
+
+function askConnection(answers: NewDesignAnswers): Question {
+  const choices = connectionChoices(answers).map((connection) => ({
+    ...connectionRows[connection],
+    answer: { connection },
+  }));
+  return closedQuestion('Select how the nodes are connected to the SAN', choices);
+}
+
+function askStorageShare(answers: NewDesignAnswers): Question {
+  const choiceOf = (storageShare: string): Choice => ({ label: storageShare, answer: { storageShare } });
+  const prompt = 'Type the path of the share for the virtual machines, or select the example';
+  return openQuestion(prompt, [defaultAnswers.storageShare], choiceOf, (text) => readShare(text, answers));
+}
+
+function askWitness(answers: NewDesignAnswers): Question {
+  const choices = witnessChoices(answers).map((witness) => ({ ...witnessRows[witness], answer: { witness } }));
+  return closedQuestion('Select the witness, whose vote decides a tie between the nodes', choices);
+}
+
+function askWitnessShare(answers: NewDesignAnswers): Question {
+  const choiceOf = (witnessShare: string): Choice => ({ label: witnessShare, answer: { witnessShare } });
+  const prompt = 'Type the path of the share for the witness, or select the example';
+  return openQuestion(prompt, [defaultAnswers.witnessShare], choiceOf, (text) => readShare(text, answers));
+}
+
+function askCloudAccount(): Question {
+  const choiceOf = (cloudAccount: string): Choice => ({ label: cloudAccount, answer: { cloudAccount } });
+  const prompt = 'Type the name of the storage account, or select the example';
+  return openQuestion(prompt, [defaultAnswers.cloudAccount], choiceOf, readCloudAccount);
 }
 
 function askMachines(answers: NewDesignAnswers): Question {
@@ -106,8 +185,25 @@ function askName({ kind }: NewDesignAnswers): Question {
   return openQuestion(prompt, [`${namePrefixes[kind]}-CLUSTER`], choiceOf, readClusterName);
 }
 
-function questionsFor({ kind }: NewDesignAnswers): readonly ((answers: NewDesignAnswers) => Question)[] {
-  return [askKind, askRelease, askNodes, ...(kind === 'hyper-v' ? [askStorage, askMachines] : []), askName];
+type Ask = (answers: NewDesignAnswers) => Question;
+
+/** Returns the questions in their order. Which ones follow depends on the answers so far. */
+function questionsFor(answers: NewDesignAnswers): readonly Ask[] {
+  const { kind, storage, witness } = answers;
+  const hasWitness = witnessChoices(answers).length > 0;
+  return [
+    askKind,
+    askRelease,
+    askNodes,
+    kind === 'hyper-v' && askStorage,
+    isOnSan(answers) && askConnection,
+    storage === 'smb' && askStorageShare,
+    kind === 'hyper-v' && askMachines,
+    hasWitness && askWitness,
+    hasWitness && witness === 'share' && askWitnessShare,
+    hasWitness && witness === 'cloud' && askCloudAccount,
+    askName,
+  ].filter((ask) => ask !== false);
 }
 
 /** Asks for the answers of a new design. Undefined if the user cancels. */
@@ -121,8 +217,8 @@ export function askForDesign(): Promise<NewDesignAnswers | undefined> {
 
   const answers = (): NewDesignAnswers => chosen.reduce((all, { answer }) => ({ ...all, ...answer }), defaultAnswers);
   const showChoices = (): void => {
-    const typed = list.value.trim() === '' ? undefined : question.typed?.(list.value);
-    list.items = typed ? [{ ...typed, alwaysShow: true }] : question.choices;
+    const typed = list.value.trim() === '' ? undefined : question.typed(list.value);
+    list.items = typed?.map((choice) => ({ ...choice, alwaysShow: true })) ?? question.choices;
   };
   /** Shows the first question without an answer. Returns false if there is none. */
   const showNextQuestion = (): boolean => {

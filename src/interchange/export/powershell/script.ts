@@ -78,8 +78,14 @@ function nodePart(node: ClusterNode, cluster: Cluster): ScriptPart {
 }
 
 function networkParts({ cluster, missing }: ScriptContext): readonly ScriptPart[] {
+  // The cluster does not list Fibre Channel fabrics and SAS cables among its networks.
+  const fabrics = cluster.storages.all
+    .filter(({ values }) => values.kind === 'fibre_channel' || values.kind === 'sas')
+    .flatMap(({ values }) => values.networks ?? []);
   return cluster.networks.all.flatMap((network): readonly ScriptPart[] => {
     const address = network.values.subnet?.split('/')[0];
+    if (address === undefined && network.values.role === 'none' && fabrics.some(({ key }) => key === network.key))
+      return [];
     if (address === undefined) {
       missing.push(`Network ${network.name}: name it yourself, because its subnet is missing in the design.`);
       return [];
