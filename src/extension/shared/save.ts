@@ -7,12 +7,12 @@ import { showMarkdown } from './manual';
 import { columnOfPages } from './page-panel';
 import { writeWhole } from './write';
 
-/** Asks where to save a text that was made from a design, beside it at first, and saves it. Returns whether it was saved. */
+/** Asks where to save a text that was made from a design, beside it at first, and saves it. Returns the file; undefined if the user cancels. */
 export async function saveBeside(
   design: vscode.Uri,
   { label, suffix }: { readonly label: string; readonly suffix: string },
   text: string,
-): Promise<boolean> {
+): Promise<vscode.Uri | undefined> {
   const name = fileNameOfUri(design).replace(/\.hacluster$/i, '');
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
   const beside = design.scheme === 'untitled' ? folder : vscode.Uri.joinPath(design, '..');
@@ -21,7 +21,7 @@ export async function saveBeside(
     filters: { [label]: [suffix.split('.').at(-1) ?? ''] },
   });
   if (target) await writeWhole(vscode.workspace.fs, target, new TextEncoder().encode(text));
-  return target !== undefined;
+  return target;
 }
 
 const reportPanelType = 'hacluster.report';

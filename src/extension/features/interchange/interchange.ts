@@ -2,6 +2,7 @@
 
 import * as vscode from 'vscode';
 import { exportDesignRequest, interchangePanelTypes } from '../../../protocol/interchange';
+import { countOf } from '../../../util/text';
 import { createDisposables } from '../../shared/async';
 import { commands, registerCommand } from '../../shared/commands';
 import { UserError } from '../../shared/errors';
@@ -23,9 +24,12 @@ async function exportDesign({ server }: Services, uri: vscode.Uri): Promise<void
   await vscode.workspace.openTextDocument(uri);
   const result = await server.request(exportDesignRequest, { uri: uri.toString(), to: format.to });
   if ('refused' in result) throw new UserError(result.refused);
-  if (!(await saveBeside(uri, format, result.text))) return;
-  if (result.missing.length > 0)
-    void vscode.window.showInformationMessage(`The script does not do everything. ${result.missing.join(' ')}`);
+  const file = await saveBeside(uri, format, result.text);
+  if (!file) return;
+  await vscode.window.showTextDocument(file, { preview: false });
+  if (result.missing.length === 0) return;
+  const left = countOf(result.missing.length, 'task');
+  void vscode.window.showInformationMessage(`The script leaves ${left} to you. See the list at its top.`);
 }
 
 /** Import, comparison and export of designs. */
