@@ -31,6 +31,7 @@ function clientOver({ cluster }: Design, document: Document): Client {
       documents: [document],
       findings: [],
       blockingErrors: [],
+      scenarioErrors: () => [],
       locate: (place) => {
         const range = document.rangeOf(place);
         return range && { uri, range };

@@ -2,6 +2,7 @@
 
 import type { Finding, Severity } from '../language/declaration';
 import { nearest } from '../util/text';
+import { scenarioAt } from './queries/syntax';
 import type { Found } from './rule';
 import { allRules } from './rules';
 
@@ -74,6 +75,18 @@ export function nearestCode(text: string): string | undefined {
  */
 export function blocksSimulation(code: string): boolean {
   return code.startsWith('language/') && severities.get(code) === 'error';
+}
+
+/** Checks whether a finding prevents every simulation of a design. An error in a scenario only concerns that scenario. */
+export function blocksDesign({ code, place }: Finding): boolean {
+  return blocksSimulation(code) && scenarioAt(place) === undefined;
+}
+
+/** Checks whether a finding prevents a run of the scenario with this name. */
+export function blocksScenario(finding: Finding, name: string): boolean {
+  if (!blocksSimulation(finding.code)) return false;
+  const scenario = scenarioAt(finding.place);
+  return !scenario || scenario.label?.text.toLowerCase() === name.toLowerCase();
 }
 
 /** Checks whether some findings of the code come later than the others, from simulations. */

@@ -190,6 +190,10 @@ function isImprovement(
   after: readonly Finding[],
   candidates: readonly Candidate[],
 ): boolean {
+  // The content of an unknown block or attribute is not read. What its fix reveals is fixed in the next round.
+  const revealsContent = candidates.every(({ finding }) => finding.code.startsWith('language/unknown-'));
+  const isLeft = ({ code, fixes }: Finding): boolean => !syntaxCodes.has(code) || !fixes.some((fix) => fix.preferred);
+  if (revealsContent && !after.every(isLeft) && isImprovement(before, after.filter(isLeft), candidates)) return true;
   const fixed = countByCode(candidates.map(({ finding }) => finding));
   const old = countByCode(before);
   const left = countByCode(after);

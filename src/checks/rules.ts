@@ -99,6 +99,7 @@ import { osUnsupported } from './rules/guest/os-unsupported';
 import { witnessInside } from './rules/guest/witness-inside';
 import { guestWitnessMissing } from './rules/guest/witness-missing';
 import { unreachable } from './rules/scenario/unreachable';
+import { impossibleState } from './rules/scenario/impossible-state';
 import { noExpectation } from './rules/scenario/no-expectation';
 import { notInherited } from './rules/language/not-inherited';
 import { adaptersDiffer } from './rules/network/adapters-differ';
@@ -226,5 +227,6 @@ export const allRules: readonly Rule[] = [
   witnessInside,
   guestWitnessMissing,
   unreachable,
+  impossibleState,
   noExpectation,
 ];

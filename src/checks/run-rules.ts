@@ -8,6 +8,7 @@ import { factsIn, factTables, type FactTableRow } from './facts/facts';
 import type { FactTypes, Checked } from './facts/types';
 import type { CollectedFacts } from './incremental/fact-store';
 import type { DeclarationRule, DesignRule, Found, Rule } from './rule';
+import { withIntendedFixes } from './intended/fixes';
 import { checksFor, namedFacts, type ApplicableChecks, type NamedFact } from './rule-index';
 import { allRules } from './rules';
 
@@ -160,7 +161,7 @@ export function listFindings(
     const isFirst = rule.oncePerPlace === true ? oncePerPlace() : undefined;
     for (const one of found) if (isFirst?.(one.place) ?? true) list.push(one);
   }
-  return list;
+  return withIntendedFixes(design.cluster, list);
 }
 
 /** Creates a filter that accepts each place once. */

@@ -107,6 +107,8 @@ export interface SimulatedDesign {
   readonly findings: readonly Finding[];
   /** Messages about errors that prevent a simulation. */
   readonly blockingErrors: readonly string[];
+  /** Returns messages about the errors that prevent a run of one scenario. */
+  scenarioErrors(name: string): readonly string[];
   /** Returns the current position of a place; undefined if it was edited since the run started. */
   locate(place: Place): SourceLocation | undefined;
   /**

@@ -110,9 +110,12 @@ function refuseInvalid(blockingErrors: readonly string[]): void {
  * Starts the run that the launch settings describe. Throws a DebugUserError if the design has errors or the settings are
  * incomplete.
  */
-export function startRun({ cluster, blockingErrors }: SimulatedDesign, settings: LaunchSettings): RunSlices {
-  refuseInvalid(blockingErrors);
+export function startRun(design: SimulatedDesign, settings: LaunchSettings): RunSlices {
+  const { cluster } = design;
+  refuseInvalid(design.blockingErrors);
   const input = inputFor(cluster, settings);
+  if (settings.scenario !== undefined || settings.faults.length === 0)
+    refuseInvalid(design.scenarioErrors(input.scenario));
   refuseProblems(cluster, input);
   const until_ms = settings.until === undefined ? undefined : endOf(settings.until);
   return simulateInSlices(cluster, until_ms === undefined ? input : { ...input, until_ms });

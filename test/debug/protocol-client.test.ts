@@ -28,6 +28,7 @@ function serveSession(): Server {
         documents: [document],
         findings: [],
         blockingErrors: [],
+        scenarioErrors: () => [],
         locate: (place) => {
           const range = document.rangeOf(place);
           return range && { uri: program, range };

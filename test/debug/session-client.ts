@@ -83,6 +83,7 @@ function designOf(text: string, version: number, blockingErrors: readonly string
     documents: [document],
     findings: [],
     blockingErrors: blockingErrors,
+    scenarioErrors: () => [],
     locate: (place) => {
       const range = document.rangeOf(place);
       return range && { uri, range };

@@ -1,6 +1,6 @@
 /** The rules that need simulations. Their findings come later than the others. */
 import { checkDesign } from '../../checks/check';
-import { blocksSimulation } from '../../checks/codes';
+import { blocksDesign } from '../../checks/codes';
 import { shownSimulationFindings } from '../../checks/suppressions';
 import type { Finding } from '../../language/declaration';
 import type { Design } from '../../model/design';
@@ -24,7 +24,7 @@ export function* simulationFindings(
   found?: readonly Finding[],
 ): Generator<Progress, readonly Finding[], undefined> {
   const { cluster } = design;
-  if (!cluster.settings || found?.some(({ code }) => blocksSimulation(code))) return [];
+  if (!cluster.settings || found?.some(blocksDesign)) return [];
   yield { done: 0, total: 1 };
   const simulator = new FailureSimulator(cluster);
   const tolerance = yield* checkTolerance(simulator);

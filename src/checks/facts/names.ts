@@ -12,7 +12,7 @@ import { ofEach, concatenated } from '../../util/arrays';
 import { elementsIn, standaloneMachinesIn, resourcesIn } from '../queries/elements';
 import { filesIn } from '../queries/files';
 import { danglingIn, referencesIn, type Reference } from '../queries/names';
-import { brokenTextIn, unknownKeywordsIn, unknownLabelsIn } from '../queries/unparsed';
+import { brokenTextIn, unknownKeywordsIn, unknownLabelsIn, unreadWitnessesIn } from '../queries/unparsed';
 import { underAnyKey, noFacts, type FactTable } from './fact';
 import type { Checked, NameFacts } from './types';
 
@@ -50,6 +50,7 @@ export const nameFacts: FactTable<NameFacts> = {
   },
   brokenTexts: { collect: brokenTextIn },
   unknownLabels: { collect: (bound) => unknownLabelsIn(bound).map((label) => [label, true]) },
+  unreadWitnesses: { collect: (bound) => underAnyKey(unreadWitnessesIn(bound)) },
   unknownKeywords: { collect: (bound) => underAnyKey(unknownKeywordsIn(bound)) },
   undecodable: {
     collect: ({ declaration }) => (declaration.text.includes(lostBytes) ? [[declaration.file, declaration]] : []),

@@ -57,6 +57,8 @@ export interface NameFacts {
   readonly unknownLabels: true;
   /** By `anyKey`: unknown keywords of top-level blocks. */
   readonly unknownKeywords: string;
+  /** Lines with an error that may name a witness, under `anyKey`. */
+  readonly unreadWitnesses: string;
   /** By file: declarations with bytes that could not be decoded. */
   readonly undecodable: Declaration;
 }

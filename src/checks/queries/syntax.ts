@@ -1,7 +1,7 @@
 /** Finds the place in the text at which a finding about an element is shown. */
 
 import type { Declaration, Place } from '../../language/declaration';
-import { blockSchema } from '../../language/schema/schema';
+import { blockSchema, topKeywords } from '../../language/schema/schema';
 import type { Span } from '../../language/span';
 import type { Attribute, Block } from '../../language/tree';
 import { nearest } from '../../util/text';
@@ -27,6 +27,20 @@ export function blockLabelOf({ block, declaration }: Written): Place {
 export function writtenValueOf(element: Written, name: string): Place {
   const span = attributeIn(element.block, name)?.value?.span;
   return span ? { declaration: element.declaration, span } : blockHeaderOf(element);
+}
+
+/**
+ * Returns the scenario that contains a place, or that a stray `}` follows. Undefined if it may have taken in other
+ * declarations, because a brace or the end of a comment is missing.
+ */
+export function scenarioAt({ declaration, span }: Place): Block | undefined {
+  const { blocks, comments, text } = declaration;
+  const block = blocks.findLast((one) => one.span.start <= span.start);
+  if (block?.keyword.text !== 'scenario' || (span.start > block.span.end && text[span.start] !== '}')) return undefined;
+  const hidesOthers =
+    block.items.some((item) => item.kind === 'block' && topKeywords.has(item.keyword.text)) ||
+    comments.some((comment) => comment.text.startsWith('/*') && !comment.text.endsWith('*/'));
+  return hidesOthers ? undefined : block;
 }
 
 /** Checks whether a declaration has syntax errors. Elements or attributes that seem to be missing may then exist. */

@@ -5,18 +5,21 @@
 
 import type { Declaration } from '../../language/declaration';
 import { mayContain } from '../../language/schema/schema';
+import { endOfLine, startOfLine } from '../../language/span';
 import type { Block } from '../../language/tree';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import { suggestBlock } from '../../model/bind/suggestions';
 import { anyKey, noFacts } from '../facts/fact';
 import type { BrokenText, Checked } from '../facts/types';
-import { hasSyntaxErrors } from './syntax';
+import { scenarioAt } from './syntax';
 
 const words = /[a-z0-9_-]+/g;
 
 /** Returns the text of a declaration with syntax errors, by each of its words and by `anyKey`. */
 export function brokenTextIn({ declaration }: BoundDeclaration): readonly (readonly [string, BrokenText])[] {
-  if (!hasSyntaxErrors(declaration)) return noFacts;
+  // A scenario declares nothing.
+  if (declaration.problems.every(({ severity, span }) => severity !== 'error' || scenarioAt({ declaration, span })))
+    return noFacts;
   const broken = { declaration, text: declaration.text.toLowerCase() };
   return [anyKey, ...new Set(broken.text.match(words))].map((key) => [key, broken]);
 }
@@ -37,6 +40,7 @@ export function unknownLabelsIn({ declaration, findings }: BoundDeclaration): re
 
 function unknownLabels(block: Block, parent: string | undefined): readonly string[] {
   const keyword = block.keyword.text;
+  if (parent === 'scenario' && !mayContain(undefined, keyword)) return [];
   const own = mayContain(parent, keyword) || !block.label ? [] : [block.label.text.toLowerCase()];
   const inner = block.items.filter((item) => item.kind === 'block');
   return [...own, ...inner.flatMap((one) => unknownLabels(one, keyword))];
@@ -72,4 +76,19 @@ export function unknownKeywordsIn({ declaration, findings }: BoundDeclaration): 
 export function mayMissSome(design: Checked, keyword: string): boolean {
   const isMisspelt = design.facts.unknownKeywords(anyKey).some((one) => suggestBlock(one, undefined) === keyword);
   return isMisspelt || brokenTextsWith(design, keyword).some(({ text }) => mentions(text, keyword));
+}
+
+/** Returns the lines with an error that may name a witness, such as `witness = …` in the wrong block. */
+export function unreadWitnessesIn({ declaration, findings }: BoundDeclaration): readonly string[] {
+  if (findings.length === 0) return noFacts;
+  const { text } = declaration;
+  return findings
+    .filter(({ severity, place }) => severity === 'error' && !scenarioAt(place))
+    .map(({ place: { span } }) => text.slice(startOfLine(text, span.start), endOfLine(text, span.start)))
+    .filter((line) => /witness|quorum/i.test(line));
+}
+
+/** Checks whether the user may have written a witness that cannot be read yet. `bound`: declares its cluster. */
+export function mayMissWitness({ facts }: Checked, bound: BoundDeclaration): boolean {
+  return bound.findings.some(({ severity }) => severity === 'error') || facts.unreadWitnesses(anyKey).length > 0;
 }

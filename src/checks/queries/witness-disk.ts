@@ -52,10 +52,18 @@ function hasMountPoint({ cluster }: Checked, disk: Disk): boolean {
 /** Length of a drive such as `G:`. */
 const driveLength = 2;
 
-/** Returns the unused disks that can be the witness, the smallest first. */
+/** A larger disk is meant for data, even if the design has none on it yet. */
+const maxWitnessBytes = 10 * sizeUnits.GB;
+
+function isMeantAsWitness({ key, values }: Disk): boolean {
+  return /witness|quorum/.test(key) || (values.size !== undefined && values.size <= maxWitnessBytes);
+}
+
+/** Returns the unused disks that can be the witness and are not meant for data, the smallest first. */
 export function freeWitnessDisks(design: Checked): readonly Disk[] {
   const sizeOf = ({ values }: Disk): number => values.size ?? Infinity;
   return design.cluster.disks.all
+    .filter(isMeantAsWitness)
     .filter(({ key }) => design.facts.diskUses(key).length === 0)
     .filter((disk) => witnessObstaclesOf(design, disk).length === 0)
     .sort((one, other) => (sizeOf(one) === sizeOf(other) ? 0 : sizeOf(one) - sizeOf(other)));

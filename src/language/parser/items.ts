@@ -8,9 +8,8 @@ import type { Token } from '../tokens';
 import type { Block, Item, Word } from '../tree';
 import { parseAttribute, parseWithoutEquals } from './attribute';
 import { describeToken, indentationAt, isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
-import { parseExpect } from './expectations';
 import { belongsIn, foreignHeader, type ForeignHeader } from './header';
-import { isStatementWord, parseAt, skipStrayStatement } from './statements';
+import { parseStatement, startsStatement } from './statements';
 import { startsItem } from './values';
 
 /** Maximum nesting of blocks. The language itself needs five levels. */
@@ -42,6 +41,7 @@ export const topLevel: Surroundings = {
 /** Parses the items of a block up to its `}`, which is not read. At top level, parses to the end. */
 export function parseItems(cursor: Cursor, around: Surroundings): readonly Item[] {
   const items: Item[] = [];
+  const hasStatements = around.parent !== undefined && blockSchema(around.parent)?.statements === true;
   for (;;) {
     const token = cursor.peek();
     if (token.kind === 'end' || (token.kind === '}' && around.inBraces)) return trimmedToLength(items);
@@ -50,6 +50,7 @@ export function parseItems(cursor: Cursor, around: Surroundings): readonly Item[
     const header = token.kind === ';' ? undefined : foreignHeader(cursor, around.parent);
     if (header) items.push(parseForeign(cursor, around, header));
     else if (token.kind === ';') cursor.next();
+    else if (hasStatements && startsStatement(cursor)) items.push(parseStatement(cursor));
     else if (token.kind === 'name') {
       const item = parseItem(cursor, around);
       if (item) items.push(item);
@@ -111,14 +112,6 @@ function parseItem(cursor: Cursor, around: Surroundings): Item | undefined {
   const token = cursor.peek();
   const next = cursor.peek(1);
   const sameLine = onSameLine(next);
-  const statements = around.parent !== undefined && blockSchema(around.parent)?.statements === true;
-  if (statements && next.kind !== '=' && next.kind !== '{') {
-    if (isStatementWord(token.text)) return token.text === 'at' ? parseAt(cursor) : parseExpect(cursor);
-    if (token.startsLine && cursor.peek(2).kind !== '{') {
-      skipStrayStatement(cursor);
-      return undefined;
-    }
-  }
   if (isSign(next) && sameLine) return parseAttribute(cursor, around.parent, undefined);
   if (next.kind === '{') return parseBlock(cursor, around, undefined);
   if (sameLine && next.kind === 'number' && cursor.peek(2).kind === '{') {

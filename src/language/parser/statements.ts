@@ -1,12 +1,13 @@
-/** Parses the `at` statements of a scenario. */
+/** Parses the statements of a scenario. */
 
-import type { AtStatement } from '../tree';
+import type { AtStatement, ExpectStatement } from '../tree';
 import { parseActionPhrase } from './actions';
-import { spanOf, type Cursor } from './cursor';
+import { isWord, spanOf, type Cursor } from './cursor';
+import { parseExpect } from './expectations';
 import { finishLine, peekInLine, takeDuration, takeLine, takeWord } from './line';
 
 /** Parses `at TIME ACTION`, with the cursor at `at`. */
-export function parseAt(cursor: Cursor): AtStatement {
+function parseAt(cursor: Cursor): AtStatement {
   const start = cursor.next().start;
   const line = takeLine(cursor);
   const time = takeDuration(line, 'at');
@@ -18,23 +19,34 @@ export function parseAt(cursor: Cursor): AtStatement {
 /** Keywords at the beginning of a statement in a scenario. */
 const statementWords = ['at', 'expect'] as const;
 
-/** Checks whether a word begins a statement in a scenario. */
-export function isStatementWord(text: string): text is (typeof statementWords)[number] {
-  return (statementWords as readonly string[]).includes(text);
+/** Checks whether a statement comes next in a scenario, and not an attribute or a block with a body. */
+export function startsStatement(cursor: Cursor): boolean {
+  const [first, second] = [cursor.peek(), cursor.peek(1)];
+  if (!isWord(first) && first.kind !== 'number') return false;
+  if (second.kind === '{' || (second.kind === '=' && second.text === '=')) return false;
+  return cursor.peek(2).kind !== '{' || statementWords.some((word) => word === first.text);
 }
 
-/** Skips a statement that begins with another word, and reports it once. */
-export function skipStrayStatement(cursor: Cursor): void {
-  const word = spanOf(cursor.peek());
-  const written = cursor.peek().text;
-  const text = written.toLowerCase();
-  takeLine(cursor, true);
+/** Parses the statement that `startsStatement` has found. */
+export function parseStatement(cursor: Cursor): AtStatement | ExpectStatement {
+  const { kind, text } = cursor.peek();
+  if (kind === 'name' && text === 'at') return parseAt(cursor);
+  return kind === 'name' && text === 'expect' ? parseExpect(cursor) : parseStrayStatement(cursor);
+}
+
+/** Reports a statement that begins with another word. It becomes an action without content, so that it keeps its place. */
+function parseStrayStatement(cursor: Cursor): AtStatement {
+  const first = cursor.peek();
+  const word = spanOf(first);
+  const text = first.text.toLowerCase();
+  const { end } = takeLine(cursor, true);
   const meant = statementWords.find((one) => text.startsWith(one.slice(0, 2)) && text.length - one.length <= 2);
   cursor.report(
-    `Expected 'at' and a time, or 'expect', found '${written}'.`,
+    `Expected 'at' and a time, or 'expect', found '${first.text}'.`,
     word,
     meant && { title: `Change to '${meant}'`, span: word, newText: meant },
   );
+  return { kind: 'at', span: { start: word.start, end }, time: undefined, action: undefined };
 }
 
 /** Parses an action with an optional time (`0s fail node HostA`). `at` is also accepted. */

@@ -6,18 +6,20 @@ import { nearest } from '../../util/text';
 /** Other names for the words of the language, without case or separators. A name can stand for different words in different blocks. */
 type Synonyms = Readonly<Record<string, readonly string[]>>;
 
+const sharedVolumeWords = ['csv', 'datastore', 'sharedvolume', 'clustersharedvolume'];
+
 const blockSynonyms: Synonyms = {
   node: ['host', 'clusternode', 'hypervhost', 'hypervisor', 'vmhost'],
   group: ['role', 'clusterrole', 'clusteredrole', 'clustergroup', 'resourcegroup'],
   virtual_machine: ['vm', 'machine', 'guest'],
   storage: ['san', 'nas', 'array', 'pool', 'storagepool'],
-  disk: ['lun', 'csv', 'datastore', 'clusterdisk', 'clustersharedvolume'],
+  disk: ['lun', 'clusterdisk', ...sharedVolumeWords],
   physical_disk: ['disk', 'lun', 'clusterdisk'],
   vhd: ['disk', 'vhdx', 'vmdk', 'harddisk', 'harddrive', 'virtualdisk', 'virtualharddisk'],
   volume: ['drive', 'partition'],
   network: ['vlan', 'subnet', 'clusternetwork'],
   adapter: ['nic', 'hba', 'netadapter', 'networkadapter'],
-  quorum: ['witness'],
+  quorum: ['witness', 'filesharewitness', 'diskwitness', 'cloudwitness'],
   ip_address: ['ip', 'address'],
   network_name: ['listener', 'clientaccesspoint'],
   file_share: ['share', 'smbshare'],
@@ -61,6 +63,8 @@ const attributeSynonyms: Synonyms = {
   tolerates: ['tolerance', 'ftt', 'failurestotolerate'],
   shared_volume: ['csv', 'shared', 'clustersharedvolume'],
   storage: ['san', 'array', 'pool'],
+  witness: ['witnessshare', 'witnessdisk', 'filesharewitness', 'diskwitness', 'cloudwitness', 'quorumdisk'],
+  model: ['quorummodel', 'quorummode'],
   size: ['capacity'],
   address: ['ip', 'ipaddress'],
   kind: ['type'],
@@ -95,13 +99,22 @@ export function suggestBlock(keyword: string, parent: string | undefined): strin
   return named ?? (blockSchema(keyword) ? undefined : nearest(keyword, allowed));
 }
 
-/** Returns the attribute of a block that was probably meant. Attributes in `taken` are not suggested. */
-export function suggestAttribute(name: string, block: BlockSchema, taken?: ReadonlySet<string>): string | undefined {
+/** Returns the attribute of a block that has this name, Windows name or synonym. Attributes in `taken` are left out. */
+export function attributeNamed(name: string, block: BlockSchema, taken?: ReadonlySet<string>): string | undefined {
   const free = Object.entries(block.attributes).filter(([word]) => taken?.has(word) !== true);
   // PowerShell puts the unit in the name: MemoryStartupBytes, MemoryGB.
-  const withoutUnit = normalize(name).replace(/(?<=.)(?:bytes|[mgt]b)$/, '');
-  const words = free.map(([word]) => word);
-  return findByName(withoutUnit, free, attributeSynonyms) ?? nearest(name, words);
+  return findByName(normalize(name).replace(/(?<=.)(?:bytes|[mgt]b)$/, ''), free, attributeSynonyms);
+}
+
+/** Returns the attribute of a block that was probably meant. Attributes in `taken` are not suggested. */
+export function suggestAttribute(name: string, block: BlockSchema, taken?: ReadonlySet<string>): string | undefined {
+  const words = Object.keys(block.attributes).filter((word) => taken?.has(word) !== true);
+  return attributeNamed(name, block, taken) ?? nearest(name, words);
+}
+
+/** Checks whether a word for a disk says that it is a Cluster Shared Volume. */
+export function meansSharedVolume(keyword: string): boolean {
+  return sharedVolumeWords.includes(normalize(keyword));
 }
 
 /** Returns the keyword of the only block inside `block` that has this attribute. */

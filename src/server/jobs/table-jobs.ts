@@ -1,6 +1,6 @@
 /** Fills the tables of *Verify Moves* and *Verify Failure Tolerance…* in the background, and notices when they are outdated. */
 
-import { blocksSimulation } from '../../checks/codes';
+import { blocksDesign } from '../../checks/codes';
 import type { Declaration, Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { LineOf } from '../../presentation/links';
@@ -80,7 +80,7 @@ export function createTableJobs<T>(
     };
   const problemsOf = (open: OpenDesign, analysis: Analysis): readonly Refusal[] =>
     analysis.findings
-      .filter(({ code }) => blocksSimulation(code))
+      .filter(blocksDesign)
       .map(({ place, message }) => ({ message, place: linesOf(open.uri, analysis)(place) ?? null }));
   const forget = (id: number): void => {
     all.get(id)?.controller.abort();

@@ -3,7 +3,7 @@
  * arrive later, and then the severities from the user's settings.
  */
 
-import { blocksSimulation } from '../../checks/codes';
+import { blocksDesign } from '../../checks/codes';
 import { severitySettingsIn, withLaterFindings } from '../../checks/suppressions';
 import type { Finding } from '../../language/declaration';
 import { stackTraceOf, type Log } from '../errors';
@@ -62,7 +62,7 @@ class SimulationFindings {
     }
     if (signal.aborted) return;
     for (const analysis of new Set(workspace.all().flatMap((open) => workspace.analyses(open)))) {
-      if (this.completed.has(analysis) || analysis.findings.some(({ code }) => blocksSimulation(code))) continue;
+      if (this.completed.has(analysis) || analysis.findings.some(blocksDesign)) continue;
       const { id, design } = analysis;
       const found = await this.runner.run('findings', { design }, { signal });
       if (found === 'canceled') return;

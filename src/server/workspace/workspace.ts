@@ -1,7 +1,7 @@
 /** Tracks the files that are open in the editor, and the designs that they belong to. */
 
 import { TextDocuments, type TextDocumentContentChangeEvent } from 'vscode-languageserver';
-import { blocksSimulation } from '../../checks/codes';
+import { blocksDesign } from '../../checks/codes';
 import { createDocument, type Document } from '../../language/document';
 import { isBinary } from '../../language/file-problems';
 import {
@@ -252,7 +252,7 @@ export function firstFilesOf(
 
 /** Why a design cannot be simulated as a whole; undefined if it can. */
 export function simulationProblemOf({ design, findings }: Analysis): string | undefined {
-  const error = findings.find(({ code }) => blocksSimulation(code));
+  const error = findings.find(blocksDesign);
   if (error) return `The design has errors. Fix them first: ${error.message}`;
   return design.cluster.settings
     ? undefined

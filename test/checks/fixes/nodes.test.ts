@@ -85,6 +85,7 @@ const rows: readonly Row[] = [
   {
     code: 'quorum/model-unsuitable',
     what: 'removes the witness for an odd number of nodes',
+    title: 'Remove the witness',
     before:
       cluster('  quorum {\n    model   = node_and_disk_majority\n    witness = Small\n  }\n') + nodes(3) + witness,
     after: cluster('  quorum {\n    model   = node_majority\n  }\n') + nodes(3) + witness,

@@ -4,7 +4,7 @@ import type { Fix } from '../../../language/declaration';
 import { setQuorum } from '../../edits/quorum';
 import type { Checked } from '../../facts/types';
 import { modelPlace, quorumsIn, guestSplitOf, type QuorumScope } from '../../queries/quorum';
-import { mayMissSome } from '../../queries/unparsed';
+import { mayMissSome, mayMissWitness } from '../../queries/unparsed';
 import type { DeclarationRule } from '../../rule';
 import { quorumAdviceOf, type Advice } from './advice';
 import { useFreeDisk, useShare, useWritten } from './witness-fixes';
@@ -20,7 +20,8 @@ export const modelUnsuitable: DeclarationRule = {
     return quorums.flatMap((scope) => {
       const advice = quorumAdviceOf(scope);
       if (!advice || isGuestWithoutWitness(design, scope)) return [];
-      return { message: advice.message, place: modelPlace(scope), fixes: fixesFor(design, scope, advice) };
+      const fixes = mayMissWitness(design, bound) ? [] : fixesFor(design, scope, advice);
+      return { message: advice.message, place: modelPlace(scope), fixes };
     });
   },
 };
@@ -30,14 +31,11 @@ function isGuestWithoutWitness({ cluster }: Checked, { element }: QuorumScope): 
   return element.kind === 'guest_cluster' && guestSplitOf(cluster, element) !== undefined;
 }
 
-/**
- * Returns the fixes. They are preferred if the recommended model needs no witness, or if a suitable witness is
- * declared.
- */
+/** Returns the fixes. One is preferred if a suitable witness is declared, and none that takes a witness away. */
 function fixesFor(design: Checked, scope: QuorumScope, { witness }: Advice): readonly Fix[] {
   if (witness === undefined) {
     const edits = setQuorum(scope, 'node_majority', undefined);
-    return [{ title: 'Change the model to node_majority', preferred: true, edits }];
+    return [{ title: 'Remove the witness and use node_majority', preferred: false, edits }];
   }
   const written = scope.model === 'node_majority' ? useWritten(design, scope, true) : [];
   if (written.length > 0) return written;

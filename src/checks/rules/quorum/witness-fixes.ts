@@ -9,9 +9,15 @@ import type { QuorumScope } from '../../queries/quorum';
 import { freeWitnessDisks, witnessObstaclesOf } from '../../queries/witness-disk';
 import { modelFor } from './advice';
 
+/** A fix that takes a written witness away says so. */
+function witnessTitle({ quorum }: QuorumScope, witness: string): string {
+  const written = quorum?.values.witness?.text;
+  return written === undefined ? `Use ${witness} as the witness` : `Replace the witness ${written} with ${witness}`;
+}
+
 /**
  * Returns fixes that use an unused disk as the witness, the smallest first. None for guest clusters, whose disks are
- * not declared separately. A fix is only preferred if exactly one disk is known to be large enough.
+ * not declared separately. A fix is only preferred if exactly one disk is known to be large enough, and no witness is written.
  */
 export function useFreeDisk(design: Checked, scope: QuorumScope, mayBePreferred: boolean): readonly Fix[] {
   const free = scope.isHost ? freeWitnessDisks(design) : [];
@@ -21,8 +27,8 @@ export function useFreeDisk(design: Checked, scope: QuorumScope, mayBePreferred:
   const model = scope.model === 'disk_only' ? 'disk_only' : modelFor('disk');
   return [
     {
-      title: `Use disk ${disk.name} as the witness`,
-      preferred: mayBePreferred && isOnly,
+      title: witnessTitle(scope, `disk ${disk.name}`),
+      preferred: mayBePreferred && isOnly && !scope.quorum?.values.witness,
       edits: setQuorum(scope, model, writeName(disk.name)),
     },
   ];
@@ -32,7 +38,7 @@ export function useFreeDisk(design: Checked, scope: QuorumScope, mayBePreferred:
 export function useShare(scope: QuorumScope): Fix {
   const share = '"\\\\\\\\${1:server}\\\\${2:share}"';
   return {
-    title: 'Use a file share as the witness',
+    title: witnessTitle(scope, 'a file share'),
     preferred: false,
     snippet: true,
     edits: setQuorum(scope, modelFor('share'), share),

@@ -4,6 +4,7 @@ import { witnessKinds } from '../../../model/quorum';
 import { quorumsIn } from '../../queries/quorum';
 import type { DeclarationRule } from '../../rule';
 import { blockHeaderOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
+import { mayMissWitness } from '../../queries/unparsed';
 import { useFreeDisk, useShare } from './witness-fixes';
 
 const kinds = { disk: 'a disk', share: 'a file share', account: 'a cloud account' } as const;
@@ -26,10 +27,12 @@ export const witnessMissing: DeclarationRule = {
       return {
         message: `${model} requires ${kinds[kind]} as the witness of ${element.name}, but none is set: ${effect}.`,
         place: blockHeaderOf(quorum),
-        fixes: [
-          ...(kind === 'disk' ? useFreeDisk(design, scope, false) : []),
-          ...(model === 'disk_only' ? [] : [useShare(scope)]),
-        ],
+        fixes: mayMissWitness(design, bound)
+          ? []
+          : [
+              ...(kind === 'disk' ? useFreeDisk(design, scope, false) : []),
+              ...(model === 'disk_only' ? [] : [useShare(scope)]),
+            ],
       };
     }),
 };

@@ -1,5 +1,6 @@
 /** Answers the requests of the diagram panel. A diagram shows the design or, during a simulation, its current step. */
 
+import { blocksDesign } from '../../../checks/codes';
 import { placeOfShape, shapeAt } from '../../../diagram/anchors';
 import { drawDiagram } from '../../../diagram/draw';
 import { mermaidWarning, toDot, toMermaid } from '../../../diagram/formats/text';
@@ -44,9 +45,9 @@ export interface Diagrams {
   details(params: ShapeDetailsParams): ShapeDetailsResult;
 }
 
-/** Returns the first syntax error. A diagram of the readable part would lack elements that exist. */
+/** Returns the first syntax error outside the scenarios. A diagram of the readable part would lack elements that exist. */
 function firstUnreadable({ findings }: Analysis): Finding | undefined {
-  return findings.find(({ code, severity }) => code === 'language/syntax' && severity === 'error');
+  return findings.find((finding) => finding.code === 'language/syntax' && blocksDesign(finding));
 }
 
 /**

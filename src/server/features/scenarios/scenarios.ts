@@ -1,7 +1,7 @@
 /** Runs scenarios as tests for the Testing view, and remembers their results. */
 
 import { CodeLensRefreshRequest, type CancellationToken } from 'vscode-languageserver';
-import { blocksSimulation } from '../../../checks/codes';
+import { blocksScenario } from '../../../checks/codes';
 import type { Document } from '../../../language/document';
 import type { Design } from '../../../model/design';
 import {
@@ -25,9 +25,9 @@ import { declaredElements } from './test';
 const onlyAPart =
   'This file is only a part of a design. Open the file that declares the cluster and includes this file.';
 
-/** Returns the error that prevents all scenarios of a design from running, as in `hacluster test`. */
-function obstacleOf(open: OpenDesign, { design, findings }: Analysis): ScenarioRefusal | undefined {
-  const found = findings.find(({ code }) => blocksSimulation(code));
+/** Returns the error that prevents a scenario from running. */
+function obstacleOf(open: OpenDesign, { design, findings }: Analysis, name: string): ScenarioRefusal | undefined {
+  const found = findings.find((finding) => blocksScenario(finding, name));
   if (found) {
     const at = rangeIn(design.documents, found.place);
     const message = `Fix this error before you simulate the design: ${found.message}`;
@@ -90,7 +90,7 @@ export function serveScenarios(context: ServerContext, files: FileReader): Scena
       const analysis = workspace.analyse(open);
       const { design } = analysis;
       const result =
-        obstacleOf(open, analysis) ??
+        obstacleOf(open, analysis, name) ??
         (await runner.run('scenario', { design, name, coverage }, { signal: signalOf(token) }));
       if (result === undefined) return { kind: 'unknown' };
       if (result === 'canceled') return { kind: 'cancelled' };

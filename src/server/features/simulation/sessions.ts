@@ -1,8 +1,9 @@
 /** Keeps the debug sessions of the running simulations, and passes messages to them. */
 
-import { blocksSimulation } from '../../../checks/codes';
+import { blocksDesign, blocksScenario } from '../../../checks/codes';
 import type { PausedStep, SessionHost, SimulatedDesign } from '../../../debug/playback';
 import { SimulationSession } from '../../../debug/session';
+import type { Finding } from '../../../language/declaration';
 import type { Step } from '../../../protocol/diagram';
 import { isRecord } from '../../../protocol/parse';
 import type { DebugEndParams, DebugMessageParams, StepParams } from '../../../protocol/simulation';
@@ -42,14 +43,12 @@ export interface Simulations {
   dispose(): void;
 }
 
-/** Returns the errors that prevent a simulation. */
-function invalidParts({ document }: OpenDesign, analysis: ReturnType<Workspace['analyse']>): readonly string[] {
-  return analysis.findings
-    .filter(({ code }) => blocksSimulation(code))
-    .map(({ place, message }) => {
-      const line = document.rangeOf(place)?.start.line;
-      return `${line === undefined ? fileNameOf(place.declaration.file) : `Line ${line + 1}`}: ${message}`;
-    });
+/** Describes errors that prevent a simulation. */
+function invalidParts({ document }: OpenDesign, errors: readonly Finding[]): readonly string[] {
+  return errors.map(({ place, message }) => {
+    const line = document.rangeOf(place)?.start.line;
+    return `${line === undefined ? fileNameOf(place.declaration.file) : `Line ${line + 1}`}: ${message}`;
+  });
 }
 
 /**
@@ -65,7 +64,12 @@ function simulatedDesign(workspace: Workspace, open: OpenDesign): SimulatedDesig
     cluster: analysis.design.cluster,
     documents: analysis.design.documents,
     findings: analysis.findings,
-    blockingErrors: invalidParts(open, analysis),
+    blockingErrors: invalidParts(open, analysis.findings.filter(blocksDesign)),
+    scenarioErrors: (name) =>
+      invalidParts(
+        open,
+        analysis.findings.filter((one) => blocksScenario(one, name)),
+      ),
     locate: (place) => {
       for (const document of [...workspace.files(newest()), ...analysis.design.documents]) {
         const range = document.rangeOf(place);

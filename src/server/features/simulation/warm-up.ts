@@ -1,6 +1,6 @@
 /** Computes the initial state of open designs in the background, so that a simulation starts at once. */
 
-import { blocksSimulation } from '../../../checks/codes';
+import { blocksDesign } from '../../../checks/codes';
 import type { Cluster } from '../../../model/cluster';
 import { simulateInSlices } from '../../../simulation/simulate';
 import { inSlices } from '../../jobs/scheduling';
@@ -28,7 +28,7 @@ export function* warmUp({
   design,
   findings,
 }: Pick<Analysis, 'design' | 'findings'>): Generator<unknown, boolean, undefined> {
-  if (findings.some(({ code }) => blocksSimulation(code))) return false;
+  if (findings.some(blocksDesign)) return false;
   const nothing = { scenario: '', seed: 1, actions: [], expectations: [], until_ms: 0 };
   yield* simulateInSlices(design.cluster, nothing);
   return true;

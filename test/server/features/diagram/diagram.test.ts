@@ -46,6 +46,12 @@ describe('diagrams', () => {
     expect(idsOf(partial)).toContain('node:HostA');
   });
 
+  it('are drawn in spite of an error in a scenario', async () => {
+    client = await startClient();
+    client.open(uri, `${twoNodes}\nscenario Typed {\n  fail HostA\n}\n`);
+    expect(idsOf(await client.request(diagramRequest, { uri, width, view: 'storage' }))).toContain('node:HostA');
+  });
+
   it('are unknown for a document that is not open', async () => {
     client = await startClient();
     expect(await client.request(diagramRequest, { uri, width, view: 'storage' })).toEqual({ kind: 'unknown' });

@@ -1,0 +1,83 @@
+/** Finds the expectation that a loosely written line stands for, and the state that an element can really have. */
+
+import { expectedStates, isSubjectKind, subjectKinds } from '../../language/schema/actions';
+import type { LooseLine, Name } from './words';
+
+export type SubjectKind = (typeof subjectKinds)[number];
+
+const ofRoles = { up: 'online', down: 'offline' };
+const ofServices = { up: 'serving', online: 'serving' };
+
+/** For each kind: states that it never has, with its own word for the same. */
+const ownStates: Readonly<Record<SubjectKind, Readonly<Record<string, string>>>> = {
+  node: { online: 'up', serving: 'up', offline: 'down', failed: 'down' },
+  resource: ofRoles,
+  group: ofRoles,
+  virtual_machine: ofRoles,
+  disk: { up: 'online', down: 'failed' },
+  workload: ofServices,
+  guest_cluster: ofServices,
+  nlb_cluster: { ...ofServices, down: 'offline' },
+};
+
+/** Returns the word that a kind of element has for a state: a node is `up`, and a role `online`. */
+export function stateWordFor(kind: SubjectKind | undefined, state: string): string {
+  return (kind && ownStates[kind][state]) ?? state;
+}
+
+/** Checks whether a line is meant as an expectation rather than an action. */
+export function isExpectation({ keywords, times }: LooseLine, text: string): boolean {
+  return keywords.includes('expect') || (times.length > 0 && /\bwithin\b/i.test(text));
+}
+
+const clusterStates: Readonly<Record<string, string>> = {
+  up: 'running',
+  online: 'running',
+  down: 'stopped',
+  offline: 'stopped',
+};
+
+/** Words between a role and the node on which it is expected. */
+const leadingToNode: ReadonlySet<string> = new Set(['on', 'to', 'move', 'failover', 'node']);
+
+function stateTerm(subject: string, kind: SubjectKind | undefined, words: readonly string[], node?: Name) {
+  if (node && words.includes('owned') && words.every((word) => ['owned', 'by', 'node'].includes(word)))
+    return `${subject} owned by ${node.written}`;
+  const [state = node && 'online', ...others] = words.filter((word) => !(node && leadingToNode.has(word)));
+  if (state === undefined || others.length > 0 || !expectedStates.includes(state)) return undefined;
+  if (node && !words.some((word) => leadingToNode.has(word))) return undefined;
+  return `${subject} ${stateWordFor(kind, state)}${node ? ` on ${node.written}` : ''}`;
+}
+
+/** Returns the end of an expectation that says when it is checked; undefined if that is not clear. */
+function periodOf({ keywords, times: [time] }: LooseLine): string | undefined {
+  if (keywords.includes('always')) return time ? undefined : ' always';
+  if (!time) return '';
+  if (time.after === 'below' || time.after === 'for') return undefined;
+  return ` ${time.after === 'at' ? 'at' : 'within'} ${time.text}`;
+}
+
+/** Returns the expectation, without `expect`, that a line stands for. Undefined if a word of it has no place there. */
+export function intendedExpectation(line: LooseLine): string | undefined {
+  const [name, node, ...more] = line.names;
+  const [time] = line.times;
+  const period = periodOf(line);
+  const all = line.keywords.filter((word) => word !== 'expect' && word !== 'always');
+  if (more.length > 0) return undefined;
+  if (!name) {
+    const state = all.length === 2 && all[0] === 'cluster' ? clusterStates[all[1] ?? ''] : undefined;
+    return state === undefined || period === undefined ? undefined : `cluster ${state}${period}`;
+  }
+  const kindAt = all.findIndex((word) => isSubjectKind(word) && !(node && word === 'node'));
+  const written = subjectKinds.find((kind) => kind === all[kindAt]);
+  const words = all.filter((_, index) => index !== kindAt);
+  const subject = written ? `${written} ${name.written}` : name.written;
+  if (words.includes('outage')) {
+    const others = words.filter((word) => !['outage', 'of', 'for'].includes(word)).join(' ');
+    if (node) return undefined;
+    if (others === 'no' && !time) return `no outage of ${subject}`;
+    return others === '' && time?.after === 'below' ? `outage of ${subject} below ${time.text}` : undefined;
+  }
+  const term = stateTerm(subject, written ?? subjectKinds.find((kind) => name.kinds.includes(kind)), words, node);
+  return term === undefined || period === undefined ? undefined : term + period;
+}

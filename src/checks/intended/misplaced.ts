@@ -1,0 +1,138 @@
+/** Fixes that move an attribute or a witness to the block that it belongs in. */
+
+import type { Edit, Fix } from '../../language/declaration';
+import { quorumModels } from '../../language/schema/cluster';
+import { blockSchema, mayContain } from '../../language/schema/schema';
+import type { Span } from '../../language/span';
+import { writeName } from '../../language/tokens';
+import type { Attribute, Block } from '../../language/tree';
+import { attributeNamed } from '../../model/bind/suggestions';
+import type { Cluster } from '../../model/cluster';
+import { attributeIn, attributeText, insertStatements, removeStatement, type BlockAt } from '../edits/text';
+
+/** A block with those around it, the innermost first. */
+export type Nesting = readonly [BlockAt, ...BlockAt[]];
+
+function innerBlocks({ block, declaration }: BlockAt): readonly BlockAt[] {
+  return block.items.flatMap((item) =>
+    item.kind === 'block' && mayContain(block.keyword.text, item.keyword.text) ? { block: item, declaration } : [],
+  );
+}
+
+/** Returns the declarations that a block describes further: the storage of a disk, and the disk of a resource. */
+function relatedBlocks(cluster: Cluster, { block }: BlockAt): readonly BlockAt[] {
+  const disk = cluster.disks.get(block.label?.text.toLowerCase());
+  const isDisk = block.keyword.text === 'disk';
+  const related = isDisk ? cluster.storages.get(disk?.values.storage?.key) : disk;
+  return related && (isDisk || blockSchema(block.keyword.text)?.label === 'disk') ? [related] : [];
+}
+
+/** Returns the blocks that an attribute may have been meant for, the nearest first. Those in one list are equally near. */
+function neighbors(cluster: Cluster, [own, ...around]: Nesting): readonly (readonly BlockAt[])[] {
+  const inner = innerBlocks(own);
+  // In a guest cluster, the settings of the cluster around it are not meant.
+  const isGuest = (around.at(-1) ?? own).block.keyword.text === 'guest_cluster';
+  const settings = cluster.settings && !isGuest ? [cluster.settings] : [];
+  return [
+    inner,
+    ...around.flatMap((outer) => [[outer], innerBlocks(outer).filter(({ block }) => block !== own.block)]),
+    inner.flatMap(innerBlocks),
+    relatedBlocks(cluster, own),
+    settings,
+    settings.flatMap(innerBlocks),
+  ];
+}
+
+/** Where an attribute belongs: in a block, or in a `quorum` block that this one still lacks. */
+interface Target {
+  readonly at: BlockAt;
+  readonly name: string;
+  readonly isNewQuorum: boolean;
+}
+
+function targetIn(at: BlockAt, written: string): readonly Target[] {
+  const { keyword } = at.block;
+  const lacksQuorum = mayContain(keyword.text, 'quorum') && !innerBlocks(at).some(({ block }) => isQuorum(block));
+  return [keyword.text, ...(lacksQuorum ? ['quorum'] : [])].flatMap((kind, index) => {
+    const schema = blockSchema(kind);
+    const name = schema && attributeNamed(written, schema);
+    return name === undefined ? [] : { at, name, isNewQuorum: index > 0 };
+  });
+}
+
+function isQuorum({ keyword }: Block): boolean {
+  return keyword.text === 'quorum';
+}
+
+function describeTarget({ at: { block }, isNewQuorum }: Target): string {
+  if (isNewQuorum) return 'a quorum block';
+  return block.label ? `${block.keyword.text} ${writeName(block.label.text)}` : `the ${block.keyword.text} block`;
+}
+
+/** Text that is to become an attribute elsewhere. `rest`: what follows the name, such as `= 4GB`. */
+interface Misplaced {
+  readonly span: Span;
+  readonly name: string;
+  readonly rest: string;
+}
+
+function moveEdits({ declaration, block }: BlockAt, { span, rest }: Misplaced, target: Target): readonly Edit[] {
+  const { at, name, isNewQuorum } = target;
+  const newQuorum = `quorum { ${name} ${rest} }`;
+  if (isNewQuorum && at.block === block) return [{ place: { declaration, span }, newText: newQuorum }];
+  const last = at.block.items.findLast((item) => item.kind === 'attribute');
+  const text = isNewQuorum
+    ? newQuorum
+    : rest.startsWith('=')
+      ? attributeText(at, name, rest.slice(1).trim(), last)
+      : `${name} ${rest}`;
+  const separator = /^[ \t]*;/.exec(declaration.text.slice(span.end))?.[0] ?? '';
+  const removal = removeStatement(declaration, { start: span.start, end: span.end + separator.length });
+  return [removal, insertStatements(at, [text], last)];
+}
+
+const maxTargets = 5;
+
+/** A value that is there already is never replaced. If several blocks are equally near, no fix is preferred. */
+function moveFixes(cluster: Cluster, nesting: Nesting, misplaced: Misplaced): readonly Fix[] {
+  const [own] = nesting;
+  const nearest = [[own], ...neighbors(cluster, nesting)]
+    .map((blocks) => blocks.flatMap((at) => targetIn(at, misplaced.name)))
+    .find((targets) => targets.length > 0);
+  const free = (nearest ?? []).filter(({ at, name, isNewQuorum }) => isNewQuorum || !attributeIn(at.block, name));
+  return free.slice(0, maxTargets).map((target) => ({
+    title: `Move ${target.name} to ${describeTarget(target)}`,
+    preferred: free.length === 1,
+    edits: moveEdits(own, misplaced, target),
+  }));
+}
+
+/** `quorum = node_majority` names a model, and anything else after `quorum` a witness. */
+function asQuorumAttribute(span: Span, value: string): Misplaced {
+  return { span, name: quorumModels.some((model) => model === value) ? 'model' : 'witness', rest: `= ${value}` };
+}
+
+/** Returns the fixes for an attribute that its block does not have. None if it is only another word for one that it has. */
+export function attributeMoves(cluster: Cluster, nesting: Nesting, attribute: Attribute): readonly Fix[] {
+  const [{ block, declaration }] = nesting;
+  const { name, key, value, span } = attribute;
+  const schema = blockSchema(block.keyword.text);
+  if (!value || !schema || schema.statements || attributeNamed(name.text, schema) !== undefined) return [];
+  const textOf = ({ start, end }: Span): string => declaration.text.slice(start, end);
+  if (name.text.toLowerCase() === 'quorum')
+    return moveFixes(cluster, nesting, asQuorumAttribute(span, textOf(value.span)));
+  const rest = `${key ? `${textOf(key.span)} ` : ''}= ${textOf(value.span)}`;
+  return moveFixes(cluster, nesting, { span, name: name.text, rest });
+}
+
+/** Returns the fixes for `witness "\\FS\Witness"` or `quorum Disk1`, which have the form of a block. */
+export function witnessMoves(cluster: Cluster, [{ block, declaration }, ...around]: Nesting): readonly Fix[] {
+  const { label, span } = block;
+  if (!label || block.items.length > 0) return [];
+  const misplaced = asQuorumAttribute(span, declaration.text.slice(label.span.start, label.span.end));
+  const [parent, ...outer] = around;
+  if (!parent) return isQuorum(block) ? [] : moveFixes(cluster, [{ block, declaration }], misplaced);
+  // The block itself is not the quorum block that the witness goes to.
+  const items = parent.block.items.filter((item) => item !== block);
+  return moveFixes(cluster, [{ block: { ...parent.block, items }, declaration }, ...outer], misplaced);
+}

@@ -1,0 +1,90 @@
+/** Writes the lines of a scenario that have an error as they were probably meant. */
+
+import type { Declaration, Fix } from '../../language/declaration';
+import { parseAction } from '../../language/parser/parse';
+import { durationUnits, writeDuration } from '../../language/schema/units';
+import type { Block, Item } from '../../language/tree';
+import type { Cluster } from '../../model/cluster';
+import { containsComment } from '../edits/text';
+import { intendedActions } from './action';
+import { intendedExpectation, isExpectation } from './expectation';
+import { readLoosely, type LooseLine } from './words';
+
+/** Time until an action without a time that has to follow another. Most failovers have ended by then. */
+const usualPause_ms = 10 * durationUnits.m;
+
+/** What the lines above a line have done. An action without a time depends on it. */
+class EarlierLines {
+  private last_ms: number | undefined;
+  /** When the expectations since the last action end; undefined if there are none. */
+  private expected_ms: number | undefined;
+  private readonly actions = new Map<string, { readonly verb: string; readonly time_ms: number }>();
+
+  actionOn({ names }: LooseLine): { readonly verb: string; readonly time_ms: number } | undefined {
+    return this.actions.get(names[0]?.key ?? '');
+  }
+
+  /** Without a time, an action happens together with the one above, unless that must have its effect first. */
+  timeOf(line: LooseLine): { readonly ms: number; readonly text: string } {
+    const [time] = line.times;
+    const last = this.last_ms ?? 0;
+    const isRelative = time?.after === 'after' || time?.after === 'within';
+    if (time && (!isRelative || last === 0)) return time;
+    const together = this.actionOn(line)?.time_ms === last ? last + usualPause_ms : last;
+    const ms = time ? last + time.ms : this.last_ms === undefined ? 0 : (this.expected_ms ?? together);
+    return { ms, text: writeDuration(ms) };
+  }
+
+  addAction(line: LooseLine, verb: string, time_ms: number): void {
+    this.actions.set(line.names[0]?.key ?? '', { verb, time_ms });
+    this.last_ms = time_ms;
+    this.expected_ms = undefined;
+  }
+
+  addExpectation({ times: [time] }: LooseLine): void {
+    const end = time?.after === 'at' ? time.ms : (this.last_ms ?? 0) + (time?.ms ?? usualPause_ms);
+    this.expected_ms = Math.max(end, this.expected_ms ?? 0);
+  }
+}
+
+function intendedLines(line: LooseLine, text: string, earlier: EarlierLines): readonly string[] {
+  if (line.times.length > 1) return [];
+  if (isExpectation(line, text)) {
+    earlier.addExpectation(line);
+    const expectation = intendedExpectation(line);
+    return expectation === undefined ? [] : [`expect ${expectation}`];
+  }
+  // `for 5m` is a length, which no action has.
+  if (line.times[0]?.after === 'for' || line.times[0]?.after === 'below') return [];
+  const time = earlier.timeOf(line);
+  const actions = intendedActions(line, earlier.actionOn(line)?.verb);
+  earlier.addAction(line, parseAction(actions[0] ?? '').statement.action?.verb ?? '', time.ms);
+  return actions.map((action) => `at ${time.text} ${action}`);
+}
+
+/** Returns the fixes for each line of a scenario that would be written differently. Each replaces the whole line. */
+export function statementFixes(
+  cluster: Cluster,
+  declaration: Declaration,
+  scenario: Block,
+): ReadonlyMap<Item, readonly Fix[]> {
+  const earlier = new EarlierLines();
+  const fixes = new Map<Item, readonly Fix[]>();
+  for (const item of scenario.items) {
+    if (item.kind !== 'at' && item.kind !== 'expect') continue;
+    const text = declaration.text.slice(item.span.start, item.span.end);
+    const line = readLoosely(text, cluster);
+    const intended = line ? intendedLines(line, text, earlier) : [];
+    if (!line || intended.includes(text) || containsComment(declaration, item.span)) continue;
+    const isDeclared = line.names.every(({ kinds }) => kinds.length > 0);
+    fixes.set(
+      item,
+      intended.map((newText) => ({
+        title: `Change to ${newText}`,
+        preferred: intended.length === 1 && isDeclared,
+        edits: [{ place: { declaration, span: item.span }, newText }],
+      })),
+    );
+  }
+  return fixes;
+}

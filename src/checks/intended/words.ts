@@ -1,0 +1,151 @@
+/** Reads a line of a scenario loosely: as names, times and keywords, with the usual other words for these. */
+
+import { lex } from '../../language/lexer';
+import { actionForms, expectedStates, subjectKinds, wordingsOf } from '../../language/schema/actions';
+import { millisecondsOf, unitForSpelling } from '../../language/schema/units';
+import type { Token } from '../../language/tokens';
+import type { Cluster } from '../../model/cluster';
+import { namespaces, type Namespace } from '../../model/kinds';
+import { nearest } from '../../util/text';
+import { firstNamed } from '../queries/names';
+
+/** Other words for a keyword, or for a meaning that has no keyword. A word is in one row only. */
+const synonyms: Readonly<Record<string, string>> = {
+  expect: 'assert, check, verify, ensure, require, should, must',
+  within: 'in',
+  always: 'all the time',
+  below: 'under, less than, shorter than, <',
+  outage: 'downtime, interruption, outages',
+  owned: 'owner',
+  up: 'running, runs, run, available, alive, healthy, ok, started, back, back up, back online',
+  down: 'stopped, off, dead, unavailable',
+  fail: 'kill, lose, break, die, destroy, unplug, power off, turn off, poweroff, goes down',
+  repair: 'restore, recover, fix, revive, return, bring back, comes back',
+  start: 'boot, power on, turn on, poweron',
+  shutdown: 'shut down',
+  restart: 'reboot',
+  drain: 'evacuate',
+  pause: 'suspend',
+  resume: 'unpause',
+  connect: 'reconnect',
+  move: 'migrate',
+  failover: 'fail over, fails over',
+  node: 'host, hypervisor',
+  group: 'role',
+  virtual_machine: 'vm, virtual machine, machine',
+  storage: 'san, nas, array, pool',
+  disk: 'csv, lun, volume',
+  adapter: 'nic, hba',
+  site: 'datacenter',
+  workload: 'application, app',
+};
+
+/** Words that change no meaning. */
+const fillers: ReadonlySet<string> = new Set('the is be are that then again bring take comes , [ ]'.split(' '));
+
+/** The words of the language. Written exactly so, they are never the name of an element. */
+const keywords: ReadonlySet<string> = new Set([
+  ...actionForms.flatMap(({ pattern }) => wordingsOf(pattern).flat()).filter((word) => word !== word.toUpperCase()),
+  ...subjectKinds,
+  ...expectedStates,
+  ...'at expect within always outage below no owned by cluster'.split(' '),
+]);
+
+const meanings: ReadonlyMap<string, string> = new Map([
+  ...[...keywords, 'after', 'for'].map((word) => [word, word] as const),
+  ...Object.entries(synonyms).flatMap(([word, others]) => others.split(', ').map((other) => [other, word] as const)),
+]);
+
+/** A name in a line. `kinds`: of the elements that have it; empty if it is not declared. */
+export interface Name {
+  readonly written: string;
+  readonly key: string;
+  readonly kinds: readonly Namespace[];
+}
+
+/** A time in a line, and the keyword that introduces it. */
+export interface Time {
+  readonly ms: number;
+  /** As the language writes it, such as `5m`. */
+  readonly text: string;
+  readonly after: string | undefined;
+}
+
+/** The parts of a line, each in the order in which they are written. */
+export interface LooseLine {
+  readonly names: readonly Name[];
+  readonly times: readonly Time[];
+  readonly keywords: readonly string[];
+  /** The text without its times. */
+  readonly withoutTimes: string;
+}
+
+function timeUnitOf(word: string): string | undefined {
+  if (millisecondsOf(word) !== undefined) return word.toLowerCase();
+  const unit = /^hrs?$/i.test(word) ? 'h' : unitForSpelling(word);
+  return unit !== undefined && millisecondsOf(unit) !== undefined ? unit : undefined;
+}
+
+/** Reads `5m`, `5min` or `5 minutes`. Undefined if the unit is unknown; only 0 needs none. */
+function readTime(number: Token, next: Token | undefined): (Omit<Time, 'after'> & { length: number }) | undefined {
+  const [, digits, own = ''] = /^([0-9.]+)(.*)$/.exec(number.text) ?? [];
+  const apart = own === '' && next?.kind === 'name' ? timeUnitOf(next.text) : undefined;
+  const unit = apart ?? (own === '' && Number(digits) === 0 ? 's' : timeUnitOf(own));
+  const ms = Math.round(Number(digits) * (millisecondsOf(unit ?? '') ?? NaN));
+  return Number.isSafeInteger(ms) ? { ms, text: `${digits}${unit}`, length: apart === undefined ? 1 : 2 } : undefined;
+}
+
+/** Returns the keyword for a word, also for `fails`, `crashes` and a misspelling. */
+function meaningOf(word: string): string | undefined {
+  const stems = [word, word.replace(/s$/, ''), word.replace(/es$/, '')];
+  const known = stems.find((stem) => meanings.has(stem));
+  // A short word, or one with a digit, is rather a name.
+  return meanings.get(known ?? (/^[a-z_]{4,}$/.test(word) ? nearest(word, keywords) : undefined) ?? '');
+}
+
+const timeWords: ReadonlySet<string | undefined> = new Set(['at', 'after', 'within', 'below', 'for', 'by']);
+
+const maxPhraseWords = 3;
+
+/** Returns the keyword for several words such as `shut down`, and their number. */
+function readPhrase(tokens: readonly Token[]): { readonly keyword: string; readonly length: number } | undefined {
+  for (let length = tokens.length; length > 1; length -= 1) {
+    const words = tokens.slice(0, length).map(({ kind, text }) => (kind === 'name' ? text.toLowerCase() : '"'));
+    const keyword = meanings.get(words.join(' '));
+    if (keyword !== undefined) return { keyword, length };
+  }
+  return undefined;
+}
+
+/** Splits a line into its parts. Undefined if it has a number that is not a time. */
+export function readLoosely(text: string, cluster: Cluster): LooseLine | undefined {
+  const tokens = lex(text).tokens.filter(({ kind }) => kind !== 'end' && kind !== '=');
+  const [names, times, found]: [Name[], Time[], string[]] = [[], [], []];
+  const rest: string[] = [];
+  let afterKeyword = false;
+  for (let at = 0, token = tokens[0]; token; token = tokens[at]) {
+    if (token.kind === 'number') {
+      const time = readTime(token, tokens[at + 1]);
+      if (!time) return undefined;
+      const isIntroduced = afterKeyword && timeWords.has(found.at(-1));
+      if (isIntroduced) rest.pop();
+      times.push({ ms: time.ms, text: time.text, after: isIntroduced ? found.pop() : undefined });
+      at += time.length;
+      afterKeyword = false;
+      continue;
+    }
+    const phrase = readPhrase(tokens.slice(at, at + maxPhraseWords));
+    const key = token.text.toLowerCase();
+    const written = text.slice(token.start, (tokens[at + (phrase?.length ?? 1) - 1] ?? token).end);
+    const kinds = namespaces.filter((kind) => kind !== 'scenario' && firstNamed(cluster, kind, key));
+    const isName = token.kind === 'string' || (kinds.length > 0 && !keywords.has(token.text));
+    const isFiller = !phrase && !isName && fillers.has(key);
+    const keyword = phrase?.keyword ?? (isName || isFiller ? undefined : meaningOf(key));
+    if (keyword !== undefined) found.push(keyword);
+    else if (!isFiller) names.push({ written, key, kinds });
+    rest.push(text.slice(tokens[at - 1]?.end ?? token.start, token.start) + written);
+    afterKeyword = keyword !== undefined;
+    at += phrase?.length ?? 1;
+  }
+  return { names, times, keywords: found, withoutTimes: rest.join('').trim() };
+}

@@ -1,0 +1,56 @@
+// A design from typed answers, a scenario in the user's own words, and its script.
+import { notification, pick, runCommand } from './driver/commands.mjs';
+import { drawn, shape } from './driver/diagram.mjs';
+import { applyFix, line, squiggles } from './driver/editor.mjs';
+import { answerNewDesign } from './driver/new-design.mjs';
+import { screenshot } from './driver/screenshot.mjs';
+import { treeRow } from './driver/side-bar.mjs';
+import { until } from './driver/until.mjs';
+import { useWindow } from './driver/workbench.mjs';
+
+describe('typing', () => {
+  const window = useWindow({ own: { examples: false, isResized: true } });
+  before(() => window().page.setViewportSize({ width: 1440, height: 900 }));
+
+  it('answers every question of New Design', async () => {
+    const { page } = window();
+    await runCommand(page, 'HA Cluster: New Design…');
+    const share = String.raw`\\DC1\Quorum`;
+    await answerNewDesign(page, ['hyperv', '2022', '3', 'csv', 'fc', '6 VMs', 'share', share, 'Office']);
+    await line(page, share).waitFor();
+    await treeRow(page, 'Survives any one node').waitFor();
+    await shape(await drawn(page, 'overview'), 'node:HV-03').waitFor();
+    await screenshot(page, 'typing new design');
+  });
+
+  it('keeps diagram and verdicts while a scenario has an error, and fixes it', async () => {
+    const { page } = window();
+    await line(page, 'cluster').click();
+    await page.keyboard.press('Control+End');
+    await page.keyboard.insertText('node HV-04\nscenario Mine {\nkill HV-02\n}');
+    await squiggles(page, 'error').first().waitFor();
+    await shape(await drawn(page, 'overview'), 'node:HV-04').waitFor();
+    await treeRow(page, 'Survives any one node').waitFor();
+    await screenshot(page, 'typing scenario');
+    await page.keyboard.press('ArrowUp');
+    await page.keyboard.press('Home');
+    await applyFix(page, 'Change to at 0s fail node HV-02');
+    await squiggles(page, 'error').first().waitFor({ state: 'detached' });
+  });
+
+  it('opens the exported script, and counts what it leaves out', async () => {
+    const { page } = window();
+    await runCommand(page, 'HA Cluster: Export Design…');
+    await pick(page, 'PowerShell');
+    const field = page.locator('.quick-input-widget input.input');
+    await until(
+      'the name of the script',
+      () => field.inputValue(),
+      (name) => name.endsWith('Office.ps1'),
+    );
+    await page.keyboard.press('Enter');
+    await line(page, 'Not in this script').waitFor();
+    await notification(page, /The script leaves \d+ tasks/).waitFor();
+    await screenshot(page, 'typing script');
+  });
+});

@@ -1,0 +1,294 @@
+import { describe, expect, it } from 'vitest';
+import { blocksDesign, blocksScenario } from '../../../src/checks/codes';
+import type { Fix } from '../../../src/language/declaration';
+import { findingsOf, fixed, fixText } from '../support';
+
+/** Accepts one fix after the other, as a user does in the editor, until none is left. */
+function accept(text: string, choose: (fixes: readonly Fix[]) => Fix | undefined, fromEnd = false): string {
+  for (let round = 0; round < 100; round += 1) {
+    const { document, findings } = findingsOf(text);
+    const fix = (fromEnd ? findings.toReversed() : findings).flatMap(({ fixes }) => choose(fixes) ?? [])[0];
+    if (!fix) return text;
+    text = fixed(document, fix);
+  }
+  throw new Error(`The fixes do not end:\n${text}`);
+}
+
+const preferred = (fixes: readonly Fix[]): Fix | undefined => fixes.find((fix) => fix.preferred);
+
+/** The fixes give what was meant in any order, and also all at once. */
+function expectMeant(typed: string, meant: string): void {
+  expect(accept(typed, preferred)).toBe(meant);
+  expect(accept(typed, preferred, true)).toBe(meant);
+  expect(fixText(typed).text).toBe(meant);
+}
+
+const share = String.raw`"\\FS\Witness"`;
+const file = String.raw`vhd "C:\ClusterStorage\Volume1\sql.vhdx"`;
+const volume = String.raw`volume "C:\ClusterStorage\Volume1"`;
+
+const parts = {
+  cluster: `cluster Office { version = "2022"  quorum { witness = ${share} } }`,
+  nodes: 'node HV1 { memory = 128GB }\nnode HV2 { memory = 128GB }',
+  networks: 'network LAN { role = cluster_and_client }\nnetwork Heartbeat { role = cluster }',
+  storage: 'storage SAN { kind = iscsi }',
+  disk: `disk CSV1 { storage = SAN  size = 2TB  shared_volume = true  ${volume} }`,
+  role: `group SQL { owner = HV2  virtual_machine SQL { memory = 32GB  ${file} } }`,
+  more: '',
+};
+
+function design(changed: Partial<typeof parts>): string {
+  return `${Object.values({ ...parts, ...changed }).join('\n')}\n`;
+}
+
+function withScenario(lines: string): string {
+  return design({ more: `scenario Test {\n  ${lines.replaceAll(' / ', '\n  ')}\n}` });
+}
+
+describe('lines of a scenario', () => {
+  it.each([
+    ['fail HV2', 'at 0s fail node HV2'],
+    ['fail node HV2', 'at 0s fail node HV2'],
+    ['at 0s fail SAN', 'at 0s fail storage SAN'],
+    ['at 1m fail LAN', 'at 1m fail network LAN'],
+    ['Kill the host HV2', 'at 0s fail node HV2'],
+    ['at 0s fail server HV2', 'at 0s fail node HV2'],
+    ['crash HV2', 'at 0s fail node HV2'],
+    ['kill SQL', 'at 0s crash virtual_machine SQL'],
+    ['at 0s crash vm SQL', 'at 0s crash virtual_machine SQL'],
+    ['HV2 dies', 'at 0s fail node HV2'],
+    ['30s fial CSV1', 'at 30s fail disk CSV1'],
+    ['power off HV2 at 5 minutes', 'at 5m fail node HV2'],
+    ['at 5 min: shut down HV2', 'at 5m shutdown node HV2'],
+    ['at 2hrs reboot HV1', 'at 2h restart node HV1'],
+    ['migrate SQL to HV1 live', 'at 0s move group SQL to HV1 live'],
+    ['take SQL offline', 'at 0s offline group SQL'],
+    ['disconnect HV1 from SAN', 'at 0s disconnect node HV1 from storage SAN'],
+    ['kill witness', 'at 0s fail witness'],
+    ['force quorum on HV1', 'at 0s force quorum on node HV1'],
+    ['partition [HV1] from [HV2]', 'at 0s partition [HV1] from [HV2]'],
+    ['kill HV2  # the old one', 'at 0s fail node HV2  # the old one'],
+    ['fail HV1 / fail HV2', 'at 0s fail node HV1 / at 0s fail node HV2'],
+    ['kill HV2 / restore HV2', 'at 0s fail node HV2 / at 10m repair node HV2'],
+    ['at 1m kill HV2 / after 5 min power on HV2', 'at 1m fail node HV2 / at 6m repair node HV2'],
+    ['shutdown HV2 / at 1h restore HV2', 'at 0s shutdown node HV2 / at 1h start node HV2'],
+    [
+      'fail HV2 / expect SQL up in 20 min / restore HV2',
+      'at 0s fail node HV2 / expect SQL online within 20m / at 20m repair node HV2',
+    ],
+    ['expect SQL up in 5 min', 'expect SQL online within 5m'],
+    ['expect SQL up within 5m', 'expect SQL online within 5m'],
+    ['expect SQL is running on HV1 after 5 minutes', 'expect SQL online on HV1 within 5m'],
+    ['expect role SQL on HV1', 'expect group SQL online on HV1'],
+    ['SQL should be back within 90 seconds', 'expect SQL online within 90s'],
+    ['at 5m expect SQL running', 'expect SQL online at 5m'],
+    ['expcet HV1 running always', 'expect HV1 up always'],
+    ['expect HV2 offline', 'expect HV2 down'],
+    ['expect cluster up', 'expect cluster running'],
+    ['expect cluster running in 1 minute', 'expect cluster running within 1m'],
+    ['expect downtime of SQL less than 10 min', 'expect outage of SQL below 10m'],
+    ['expect outage of SQL < 10m', 'expect outage of SQL below 10m'],
+    ['expect no downtime for SQL', 'expect no outage of SQL'],
+  ])('%s', (typed, meant) => {
+    expectMeant(withScenario(typed), withScenario(meant));
+  });
+
+  it('are fixed in a scenario on one line', () => {
+    const meant = 'scenario T { at 0s fail node HV2; expect SQL online }';
+    expectMeant(design({ more: 'scenario T { fail HV2; expect SQL running }' }), design({ more: meant }));
+  });
+
+  it.each([
+    'fail HV9',
+    'at 30 fail HV2',
+    'fail HV2 for 5m',
+    'do not fail HV2',
+    'move SQL from HV2',
+    'expect SQL not running',
+    'expect SQL running for 5m',
+    'expect outage of SQL above 5m',
+    'wait 5m',
+  ])('are not guessed: %s', (typed) => {
+    expectMeant(withScenario(typed), withScenario(typed));
+  });
+
+  it('offer each kind of element that has the name', () => {
+    const { findings } = findingsOf(design({ more: 'network SAN { role = none }\nscenario T { fail SAN }' }));
+    const fixes = findings.filter(({ code }) => code === 'language/syntax').flatMap((finding) => finding.fixes);
+    expect(fixes).toMatchObject([
+      { title: 'Change to at 0s fail storage SAN', preferred: false },
+      { title: 'Change to at 0s fail network SAN', preferred: false },
+    ]);
+  });
+});
+
+describe('an error blocks', () => {
+  it.each([
+    ['scenario T { fail HV2 }', 'its scenario'],
+    ['scenario T { at 0s fail node HV9 }', 'its scenario'],
+    ['scenario T {\n  at 0s fail node HV2\n', 'its scenario'],
+    ['scenario T { at 0s fail node HV2 }\n}', 'its scenario'],
+    ['scenario T {\n  node HV3 { memory = 1GB }\n}', 'the design'],
+    ['scenario T { /* \n}\nnode HV3 { memory = 1GB }', 'the design'],
+    ['scenario T { fail HV9 }\ngroup G { owner = HV9 }', 'the design'],
+  ])('%j: %s', (more, blocked) => {
+    const { findings } = findingsOf(design({ more }));
+    const blocks = (name: string): boolean => findings.some((finding) => blocksScenario(finding, name));
+    const isDesign = blocked === 'the design';
+    expect([findings.some(blocksDesign), blocks('Other'), blocks('t')]).toEqual([isDesign, isDesign, true]);
+  });
+});
+
+describe('what is in the wrong block', () => {
+  const cluster = (inside: string): string => `cluster Office { version = "2022"${inside} }`;
+  const withoutWitness = cluster('');
+  const spare = 'disk Spare { storage = SAN  size = 1GB }';
+
+  it.each<[string, Partial<typeof parts>, Partial<typeof parts>]>([
+    ['witness in cluster', { cluster: cluster(`  witness = ${share}`), more: spare }, { more: spare }],
+    ['witness without =', { cluster: cluster(`  witness ${share}`), more: spare }, { more: spare }],
+    ['quorum as an attribute', { cluster: cluster(`  quorum = ${share}`), more: spare }, { more: spare }],
+    ['quorum with a name', { cluster: cluster(`  quorum ${share}`), more: spare }, { more: spare }],
+    ['another word for witness', { cluster: cluster(`  FileShareWitness = ${share}`) }, {}],
+    ['witness at the top', { cluster: withoutWitness, more: `witness ${share}\n${spare}` }, { more: spare }],
+    [
+      'quorum at the top',
+      { cluster: withoutWitness, more: `quorum { witness = ${share} }\n${spare}` },
+      { more: spare },
+    ],
+    [
+      'witness in a storage',
+      { cluster: withoutWitness, storage: `storage SAN { kind = iscsi  witness = ${share} }`, more: spare },
+      { more: spare },
+    ],
+    [
+      'witness beside its quorum block',
+      {
+        cluster: `cluster Office {\n  witness = ${share}\n  quorum {\n    model = node_and_file_share_majority\n  }\n}`,
+      },
+      {
+        cluster: `cluster Office {\n  quorum {\n    model = node_and_file_share_majority\n    witness = ${share}\n  }\n}`,
+      },
+    ],
+    ['version in quorum', { cluster: `cluster Office { quorum { witness = ${share}  version = "2022" } }` }, {}],
+    ['ram in a role', { role: `group SQL { owner = HV2  ram = 32 GB  virtual_machine SQL { ${file} } }` }, {}],
+    ['owner in a virtual machine', { role: `role SQL { vm SQL { memory = 32GB  owner = HV2  ${file} } }` }, {}],
+    [
+      'size of a disk in its volume',
+      { disk: `disk CSV1 { storage = SAN  ${volume} { size = 2TB } }` },
+      { disk: `disk CSV1 { storage = SAN  size = 2TB  ${volume} { } }` },
+    ],
+    [
+      'kind of a storage in its disk',
+      { storage: 'storage SAN', disk: parts.disk.replace('size', 'kind = iscsi  size') },
+      {},
+    ],
+    ['csv as a block', { disk: `csv CSV1 { storage = SAN  size = 2TB  ${volume} }` }, {}],
+    ['csv as a block and an attribute', { disk: `csv CSV1 { san = SAN  size = 2TB  shared = yes  ${volume} }` }, {}],
+  ])('%s', (_, typed, meant) => {
+    expectMeant(design(typed), design(meant));
+  });
+
+  it('keeps CR LF', () => {
+    const typed = 'group SQL {\n  memory = 32GB\n  virtual_machine SQL {\n    FILE\n  }\n}';
+    const meant = 'group SQL {\n  virtual_machine SQL {\n    memory = 32GB\n    FILE\n  }\n}';
+    const textOf = (role: string): string => design({ role: role.replace('FILE', file) }).replaceAll('\n', '\r\n');
+    expectMeant(textOf(typed), textOf(meant));
+  });
+
+  it.each([
+    ['a second witness', { cluster: cluster(`  witness = Other  quorum { witness = ${share} }`) }],
+    [
+      'memory beside two virtual machines',
+      { role: parts.role.replace(/ }$/, '  memory = 1GB  virtual_machine B { } }').replace('memory = 32GB', '') },
+    ],
+  ])('is not moved if that is a guess: %s', (_, typed) => {
+    const { findings } = findingsOf(design(typed));
+    const unknown = findings.filter(({ code }) => code === 'language/unknown-attribute');
+    expect(unknown.map(({ fixes }) => preferred(fixes))).toEqual([undefined]);
+  });
+});
+
+describe('the witness', () => {
+  const cluster = 'cluster Office { version = "2022" }';
+  const first = (fixes: readonly Fix[]): Fix | undefined => fixes.find(({ snippet }) => !snippet);
+
+  it.each([
+    'disk Data { storage = SAN  size = 2TB }',
+    'disk Data { storage = SAN }',
+    'csv Data { storage = SAN  size = 1GB }',
+  ])('never becomes %s', (more) => {
+    expect(accept(design({ cluster, more }), first)).not.toContain('witness');
+  });
+
+  it.each([
+    [
+      'although it is of no use',
+      { cluster: parts.cluster.replace('2022', '2012'), more: 'node HV3 { memory = 128GB }' },
+    ],
+    [
+      'although it cannot work',
+      {
+        cluster: 'cluster Office { quorum { model = node_majority  witness = CSV1 } }',
+        more: 'disk Spare { storage = SAN  size = 1GB }',
+      },
+    ],
+  ])('stays as it is written, %s', (_, typed) => {
+    expectMeant(design(typed), design(typed));
+  });
+});
+
+it('a whole design with the usual mistakes becomes what was meant', () => {
+  const typed = String.raw`cluster Office {
+  os = 2022
+  witness = \\FS\Witness
+}
+host HV1 { ram = 128 GB }
+host HV2 { ram = 128G }
+${parts.networks}
+san SAN { type = iSCSI }
+csv CSV1 {
+  storage = SAN
+  size = 2TB
+  ${volume}
+}
+role SQL {
+  vm SQL {
+    memory: 32GB
+    owner = HV2
+    ${file}
+  }
+}
+test "HV2 dies" {
+  kill HV2
+  expect SQL running in 10 minutes
+}
+`;
+  const meant = String.raw`cluster Office {
+  version = "2022"
+  quorum { witness = "\\FS\Witness" }
+}
+node HV1 { memory = 128GB }
+node HV2 { memory = 128GB }
+${parts.networks}
+storage SAN { kind = iscsi }
+disk CSV1 {
+  storage = SAN
+  size = 2TB
+  shared_volume = true
+  ${volume}
+}
+group SQL {
+  owner = HV2
+  virtual_machine SQL {
+    memory = 32GB
+    ${file}
+  }
+}
+scenario "HV2 dies" {
+  at 0s fail node HV2
+  expect SQL online within 10m
+}
+`;
+  expectMeant(typed, meant);
+});
