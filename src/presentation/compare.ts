@@ -11,6 +11,11 @@ export interface SideNames {
 /** Follows the number of settings that could not be compared. */
 export const mayDiffer = 'The cluster may differ in what is not in the snapshot.';
 
+/** Returns a kind of block as users call it: `virtual machine`, `role`. */
+export function kindText(kind: string): string {
+  return kind === 'group' ? 'role' : kind.replaceAll('_', ' ');
+}
+
 /** Services that are named in a sentence. */
 const maxNames = 3;
 

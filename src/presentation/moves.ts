@@ -1,10 +1,9 @@
 /** The table of planned moves: a row for each group, a column for each node, and the explanation of a cell. */
 
-import type { OfflineReason } from '../analysis/failures/reasons';
-import { movableGroups, planMoves, tryMove, type MovePlan } from '../analysis/moves/moves';
+import { movableGroups, planMoves, tryMove, type MoveFailure, type MovePlan } from '../analysis/moves/moves';
 import { writeName } from '../language/tokens';
 import type { Cluster } from '../model/cluster';
-import { formatDuration } from '../model/duration';
+import { formatRounded } from '../model/duration';
 import type { ClusterNode, Group, Resource } from '../model/elements';
 import { bytesPerMb, formatMemory } from '../model/memory';
 import { possibleOwners, startingMachines } from '../model/owners';
@@ -54,21 +53,21 @@ function startedText({ events, outages }: Run, { group }: MoveCell): string {
   const online = events.findLast(
     ({ subject, to }) => subject.kind === 'group' && subject.name === group.name && to === 'online',
   );
-  const when = online ? ` after ${formatDuration(online.time_ms)}` : '';
+  const when = online ? ` after ${formatRounded(online.time_ms)}` : '';
   // Only the virtual machines of this group count: others can be down because they cannot start, or start late.
   const machines = new Set(startingMachines(group).map(({ name }) => name));
   if (machines.size === 0) return `It is online there${when}.`;
   const own = outages.filter(({ subject: { kind, name } }) => kind === 'virtual_machine' && machines.has(name));
   const longest = Math.max(0, ...own.map(({ from_ms, to_ms }) => (to_ms ?? from_ms) - from_ms));
-  const out = longest === 0 ? 'without an outage' : `down for ${formatDuration(longest)} at most`;
-  return `It is online there${when}; ${out}.`;
+  const out = longest === 0 ? 'without an outage' : `interrupted for ${formatRounded(longest)} at most`;
+  return `It is online there${when}, ${out}.`;
 }
 
 /** Returns the details of a cell. The move is simulated, so that the details are about this move and not about a similar one. */
 export function moveDetails(cluster: Cluster, cell: MoveCell, lineOf: LineOf): MoveDetails {
   const { group, node, isHere } = cell;
   const own = [
-    [`group ${group.name}`, group],
+    [`role ${group.name}`, group],
     [`node ${node.name}`, node],
   ] as const;
   const title = `${group.name} is on ${node.name}`;
@@ -186,7 +185,7 @@ export function emptyMoveTable(cluster: Cluster, id: number): MoveTable {
 }
 
 /** The result of the move in a cell. */
-export type MoveResult = 'starts' | 'here' | 'barred' | OfflineReason;
+export type MoveResult = 'starts' | 'here' | 'barred' | MoveFailure;
 
 function fails(word: string, reason: string): MoveVerdict {
   return { tone: 'fails', word, sentence: `It does not start there: ${reason}.` };
@@ -224,6 +223,8 @@ const table: Readonly<Record<MoveResult, MoveVerdict>> = {
   cut_off: fails('cut off', 'clients cannot reach it there'),
   no_replica: fails('replica', 'a planned failover needs two synchronous replicas that are up to date'),
   no_domain: fails('no domain', 'no domain controller is available'),
+  other_processors: fails('processors', 'the node has processors of another manufacturer or generation'),
+  refused: fails('refused', 'the cluster refuses the live migration'),
 };
 
 const kinds: readonly string[] = Object.keys(table);

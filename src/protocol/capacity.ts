@@ -1,5 +1,6 @@
 /** The values, answers and buttons of the page *Capacity*. Memory is in GB. Its requests are in planning.ts. */
 
+import type { Assumption } from './assumptions';
 import type { PlanAnswer, PlanReason, Explained } from './pages';
 
 /** The values that the user has chosen. The server fills in the missing ones. */
@@ -36,13 +37,15 @@ export interface CapacityMore extends PlanAnswer {
   readonly more: number;
   /** The number with which the design no longer survives. */
   readonly tooMany: number;
+  /** The owners that they need; null if the cluster can place them. */
+  readonly placement: string | null;
   /** Whether the virtual machines that are stopped now could be started instead; null: everything runs. */
   readonly stopped: string | null;
   /** Whether the failure that prevents one more can be simulated in a copy of the design. */
   readonly canStepThrough: boolean;
   /** Virtual machines of different sizes, to choose one like them. */
   readonly like: readonly { readonly name: string; readonly memory: number }[];
-  /** `With 4 more, after the loss of HV-01` */
+  /** `Memory with 4 more VMs, after the failover from HV-01` */
   readonly title: string;
   readonly bars: readonly HostBar[];
   /** Nodes that are not among the bars. */
@@ -89,8 +92,11 @@ export interface CapacityHosts extends PlanAnswer {
   readonly title: string;
   readonly resources: readonly ResourceRow[];
   readonly pools: readonly PoolSteps[];
-  /** Further sentences: that smaller nodes would do, and what is not counted. */
-  readonly notes: string;
+  /** What the design lacks with its own nodes. */
+  readonly today: PlanReason | null;
+  /** That smaller nodes would do, or that the recommended reserve needs more. */
+  readonly note: string | null;
+  readonly assumptions: readonly Assumption[];
   /** The number of nodes for some sizes of memory. */
   readonly rows: readonly {
     readonly memory: number;

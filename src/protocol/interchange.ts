@@ -1,6 +1,11 @@
 /** The requests and page messages of *Import*, *Compare* and *Export Design*. */
 import { RequestType } from 'vscode-jsonrpc';
+import type { Assumption } from './assumptions';
 import type { WireRange } from './files';
+import type { PageVerdictView } from './pages';
+import type { FailingKind } from './tolerance';
+
+export type { PageVerdictView };
 
 /** A file that the user has chosen. `data` is its content in base64. */
 export interface ChosenFile {
@@ -37,13 +42,6 @@ export interface ImportReviewParams {
   readonly uri: string;
   readonly files: readonly ChosenFile[];
   readonly choices: ImportChoices;
-}
-
-/** A sentence, and the state whose glyph is shown beside it. */
-export interface PageVerdictView {
-  readonly state: 'online' | 'failed' | 'pending';
-  readonly title: string;
-  readonly detail: string;
 }
 
 export interface ImportReview {
@@ -119,6 +117,35 @@ export interface ComparedOutcome {
   readonly text: string;
 }
 
+/** A value in the table of two designs, with the state of its glyph; null for a plain fact. */
+export interface ComparedCell {
+  readonly state: PageVerdictView['state'] | 'unknown' | null;
+  readonly text: string;
+}
+
+export interface ComparedRow {
+  readonly label: string;
+  readonly a: ComparedCell;
+  readonly b: ComparedCell;
+}
+
+export interface DifferentFailureView {
+  readonly kind: FailingKind;
+  readonly name: string;
+  readonly state: PageVerdictView['state'];
+  readonly text: string;
+  /** The design in which it ends worse, and the actions that show it there, each with its time. */
+  readonly side: 'a' | 'b';
+  readonly actions: readonly string[];
+}
+
+/** The verdicts of two designs. */
+export interface DesignsView {
+  readonly rows: readonly ComparedRow[];
+  readonly failures: readonly DifferentFailureView[];
+  readonly assumptions: readonly Assumption[];
+}
+
 export interface ComparisonView {
   readonly cluster: string;
   /** Titles of the two sides: `As designed`, `As built`. */
@@ -129,6 +156,9 @@ export interface ComparisonView {
   readonly other: string;
   readonly others: readonly string[];
   readonly verdict: PageVerdictView;
+  /** Null for a real cluster, and if failures cannot be simulated. */
+  readonly designs: DesignsView | null;
+  /** The node failures that end differently in a real cluster. */
   readonly failures: readonly {
     readonly node: string;
     /** The failure as an action of a simulation. */
@@ -148,7 +178,7 @@ export interface ComparisonEdit {
   readonly newText: string;
 }
 
-/** `script`: the fixes of all settings as a PowerShell script. `edits`: those that the rows name. */
+/** `script`: the fixes of all settings of a real cluster as a PowerShell script. `edits`: those that the rows name. */
 export type CompareResult =
   | { readonly comparison: ComparisonView; readonly script: string; readonly edits: readonly ComparisonEdit[] }
   | RefusedInput;
@@ -203,7 +233,8 @@ export type FromComparePage =
   | { readonly type: 'copy'; readonly text: string }
   | { readonly type: 'saveFixes' }
   | { readonly type: 'edit'; readonly edit: number }
-  | { readonly type: 'simulate'; readonly action: string };
+  /** Simulates actions, each with its time, in one of the designs. */
+  | { readonly type: 'simulate'; readonly side: 'a' | 'b'; readonly name: string; readonly actions: readonly string[] };
 
 /** Messages from either page. */
 export type FromInterchangePage = FromImportPage | FromComparePage;

@@ -1,5 +1,6 @@
 /** The values, answer and buttons of the page *Maintenance*. Its requests are in planning.ts. */
 
+import type { Assumption } from './assumptions';
 import type { PlanAnswer, Explained } from './pages';
 
 /** The values that the user has chosen. The server fills in the missing ones. */
@@ -58,6 +59,11 @@ export interface MaintenanceStepView {
 export interface MaintenanceView extends PlanAnswer {
   readonly part: 'maintenance';
   readonly about: string;
+  /** Says which roles are on another node afterwards; null if none is. */
+  readonly displaced: string | null;
+  /** What the time after the return of a node is for: `repair` or `synchronization`. */
+  readonly catchUp: string;
+  readonly assumptions: readonly Assumption[];
   readonly updateMinutes: number;
   /** Null: the design has no networks. */
   readonly speed: number | null;

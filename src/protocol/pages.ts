@@ -1,6 +1,11 @@
 /** The messages and rows that all pages share. Pages import this file at run time, so it declares no requests. */
 
-import type { PageVerdictView } from './interchange';
+/** A sentence, and the state whose glyph is shown beside it. */
+export interface PageVerdictView {
+  readonly state: 'online' | 'failed' | 'pending';
+  readonly title: string;
+  readonly detail: string;
+}
 
 /** Any message between a page and the extension. */
 export interface PageMessage {

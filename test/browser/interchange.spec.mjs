@@ -7,6 +7,7 @@ import { designFile } from './driver/design.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
 import { screenshot } from './driver/screenshot.mjs';
+import { endSimulation, headline } from './driver/diagram.mjs';
 import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
@@ -16,12 +17,30 @@ const designed = 'designed.hacluster';
 const built = 'as-built.hacluster';
 // Windows Server 2008 has no cmdlets.
 const text = readFileSync(path.join(examplesFolder, 'two-nodes-2008.hacluster'), 'utf8').replace('"2008"', '"2012R2"');
-/** Another cluster: without a virtual machine, with an old role, and with other settings. */
-const rebuilt = 'rebuilt.hacluster';
-const other = text
-  .replace(/^group "VM1" \{.*?^\}$/ms, 'group "Old" { generic_service "Spooler" { } }')
-  .replace('= cluster_and_client', '= client')
-  .replace('= 32GB', '= 64GB');
+const smaller = 'smaller.hacluster';
+/** A design, and what the collector script finds in its cluster: an old role, and other settings. */
+const lab = 'wanted.hacluster';
+const labText = `cluster "LAB" { version = "2022" }
+node "HV01" { memory = 64GB }
+node "HV02" { memory = 64GB }
+network "LAN" { subnet = "10.0.0.0/24"  role = cluster_and_client }
+`;
+const collected = 'collected.json';
+const collectedText = JSON.stringify({
+  Schema: 'hacluster-collected/1',
+  Cluster: { Name: 'LAB' },
+  Nodes: [64, 32].map((gb, at) => ({
+    Name: `HV0${at + 1}`,
+    Id: String(at + 1),
+    Reached: true,
+    MemoryCapacity: gb * 1024 ** 3,
+    OsBuild: '20348',
+    State: 'Up',
+  })),
+  Networks: [{ Name: 'LAN', Role: 'Cluster', Address: '10.0.0.0', PrefixLength: 24 }],
+  Groups: [{ Name: 'Old', Id: 'old', GroupType: 'GenericService', OwnerNode: 'HV01', State: 'Online' }],
+  Resources: [{ Name: 'Spooler', ResourceType: 'Generic Service', OwnerGroup: 'Old', OwnerGroupId: 'old' }],
+});
 const changed = text.replace('preferred_owners = [HostA, HostB]', 'preferred_owners = [HostB, HostA]');
 
 describe('import and compare', () => {
@@ -30,7 +49,9 @@ describe('import and compare', () => {
       [inventory]: ['VM,Powerstate,CPUs,Memory,Cluster', ...machines, ''].join('\n'),
       [designed]: text,
       [built]: changed,
-      [rebuilt]: other,
+      [smaller]: text.replaceAll('= 32GB', '= 7GB'),
+      [lab]: labText,
+      [collected]: collectedText,
     },
   });
 
@@ -61,14 +82,47 @@ describe('import and compare', () => {
     await runCommand(page, 'HA Cluster: Compare with…');
     await pick(page, built);
     const frame = panel(page);
+    await frame.getByRole('heading', { name: 'Neither design is safer' }).waitFor();
+    await frame.getByText('Settings that differ').click();
     const row = frame.getByRole('row', { name: /^Preferred owners/ });
     await row.getByText('different').waitFor();
-    const command = "Get-ClusterGroup -Name 'VM1' | Set-ClusterOwnerNode -Owners @('HostA', 'HostB')";
+    const line = designFile(folder, designed).lineOf('preferred_owners = [HostA, HostB]');
+    await row.getByRole('button', { name: `line ${line}` }).click();
+    await page.locator('.tab.active', { hasText: designed }).waitFor();
+  });
+
+  it('takes over a setting of the other side', async () => {
+    const { page } = window();
+    await page.locator('.tab', { hasText: 'Compare' }).click();
+    const frame = panel(page);
+    const row = frame.getByRole('row', { name: /^Preferred owners/ });
+    // The page is folded again if it was reloaded.
+    await frame.getByText('Settings that differ').waitFor();
+    if (!(await row.isVisible())) await frame.getByText('Settings that differ').click();
+    await row.getByRole('button', { name: 'Update Design' }).click();
+    await frame.getByText('No setting differs.').waitFor();
+    await focusEditor(page, designed);
+    const changedLine = page.locator('.view-line', { hasText: 'preferred_owners = [HostB, HostA]' });
+    await changedLine.waitFor();
+    await page.keyboard.press('Control+Z');
+    await changedLine.waitFor({ state: 'detached' });
+  });
+
+  it('offers a command for each difference from a cluster, and warns before one that removes something', async () => {
+    const { page, folder } = window();
+    await openFile(page, lab);
+    await runCommand(page, 'HA Cluster: Compare with…');
+    await pick(page, collected);
+    const frame = panel(page);
+    const removal = frame.locator('tr.fix', { hasText: 'Remove-ClusterGroup' });
+    await removal.getByText(/^Only the cluster has this\. .* its applications stop/).waitFor();
+    await frame.getByText('This is the hardware of the node. Change it, or correct the design.').waitFor();
+    await screenshot(page, 'compare-steps');
+    const command = "(Get-ClusterNetwork -Name 'LAN').Role = 3";
     const fix = frame.getByRole('row').filter({ hasText: command });
     await fix.getByRole('button', { name: 'Copy PowerShell' }).click();
-    await screenshot(page, 'compare');
     // The dialog opens twice: first to paste what was copied, then to save the script.
-    const script = path.join(folder, 'designed-fixes.ps1');
+    const script = path.join(folder, 'wanted-fixes.ps1');
     const field = page.locator('.quick-input-widget input.input');
     const openDialog = async () => {
       await frame.getByRole('button', { name: 'Save fixes as a PowerShell script' }).click();
@@ -94,52 +148,22 @@ describe('import and compare', () => {
       () => (existsSync(script) ? readFileSync(script, 'utf8') : ''),
       (content) => content.includes(`\r\n    ${command}\r\n`),
     );
-    const line = designFile(folder, designed).lineOf('preferred_owners = [HostA, HostB]');
-    await row.getByRole('button', { name: `line ${line}` }).click();
-    await page.locator('.tab.active', { hasText: designed }).waitFor();
   });
 
-  it('takes over a setting of the other side', async () => {
-    const { page } = window();
-    await page.locator('.tab', { hasText: 'Compare' }).click();
-    const frame = panel(page);
-    const row = frame.getByRole('row', { name: /^Preferred owners/ });
-    await row.getByRole('button', { name: 'Update Design' }).click();
-    await frame.getByRole('heading', { name: 'No setting differs' }).waitFor();
-    await focusEditor(page, designed);
-    const changedLine = page.locator('.view-line', { hasText: 'preferred_owners = [HostB, HostA]' });
-    await changedLine.waitFor();
-    await page.keyboard.press('Control+Z');
-    await changedLine.waitFor({ state: 'detached' });
-  });
-
-  it('offers a command for each difference, and warns before one that removes something', async () => {
+  it('names the design that is less safe, and simulates the failure in it', async () => {
     const { page } = window();
     await openFile(page, designed);
     await runCommand(page, 'HA Cluster: Compare with…');
-    await pick(page, rebuilt);
+    await pick(page, smaller);
     const frame = panel(page);
-    const step = (title) => frame.getByRole('row', { name: title }).locator('xpath=following-sibling::tr[1]');
-    await frame.getByText('Old does not exist').waitFor();
-    const removal = step(/^Group/).filter({ hasText: 'Remove-ClusterGroup' });
-    await removal.getByText(/^Only the cluster has this\. .* its applications stop/).waitFor();
-    await removal
-      .getByText("Get-ClusterGroup -Name 'Old' | Remove-ClusterGroup -RemoveResources", { exact: true })
+    await frame.getByRole('heading', { name: 'smaller is less safe than designed' }).waitFor();
+    await screenshot(page, 'compare');
+    await frame.getByRole('button', { name: 'Simulate the failure of HostA in smaller' }).click();
+    await page
+      .locator('.tab', { hasText: /smaller/ })
+      .first()
       .waitFor();
-    await step(/^Group/)
-      .getByText(/Add-ClusterVirtualMachineRole/)
-      .waitFor();
-    await step(/^Role/).getByText("(Get-ClusterNetwork -Name 'LAN').Role = 3", { exact: true }).waitFor();
-    await step(/^Memory/)
-      .getByText('This is the hardware of the node. Change it, or correct the design.')
-      .waitFor();
-    const rows = frame.locator('.settings tr:has(th[scope=row])');
-    await until(
-      'a step below each line',
-      async () => [await rows.count(), await frame.locator('.settings tr.fix').count()],
-      ([lines, steps]) => lines > 3 && lines === steps,
-    );
-    await removal.scrollIntoViewIfNeeded();
-    await screenshot(page, 'compare-steps');
+    await headline(panel(page), 'HostA fails');
+    await endSimulation(panel(page));
   });
 });

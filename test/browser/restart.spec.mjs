@@ -56,9 +56,7 @@ describe('a restart', () => {
     await focusEditor(page, small);
     await runCommand(page, 'HA Cluster: Compare with…');
     await pick(page, built);
-    await panel(page)
-      .getByRole('row', { name: /^Preferred owners/ })
-      .waitFor();
+    await panel(page).getByText('Settings that differ').waitFor();
 
     // A design opens where the keyboard is: with the texts, not with the pages.
     await focusEditor(page, small);
@@ -103,8 +101,9 @@ describe('a restart', () => {
 
   it('compares the same designs again', async () => {
     const frame = await show('Compare');
+    await frame.getByText('Settings that differ').click({ timeout: restartMs });
     const row = frame.getByRole('row', { name: /^Preferred owners/ });
-    await row.getByRole('button', { name: /^line/ }).click({ timeout: restartMs });
+    await row.getByRole('button', { name: /^line/ }).click();
     await window().page.locator(`.tab.active[data-resource-name="${small}"]`).waitFor();
   });
 

@@ -156,7 +156,7 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
   it('links to the declaration, and steps through a move on a double click unless the role is already there', async () => {
     const page = await open();
     await select(page, 2, 3);
-    await page.getByRole('button', { name: 'group VM03, line 42' }).click();
+    await page.getByRole('button', { name: 'role VM03, line 42' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'place', uri: 'file:///moves.hacluster', line: 41 });
     await page.locator('#move-2-3').dblclick();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'simulate', row: 2, column: 3 });
@@ -191,7 +191,7 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     await page.getByRole('button', { name: 'Stop the verification' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'stop' });
     await send(page, { ...first, rows: [], progress, state: 'stopped' });
-    await page.getByText('20 of 68 moves verified. All of them succeed.').waitFor();
+    await page.getByText('20 of 68 moves verified.').waitFor();
     await send(page, { type: 'outdated' });
     await page.getByText('The design has changed since this verification.').waitFor();
     await page.getByRole('button', { name: 'Verify Again' }).click();

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import type { CapacityMore, CapacityReplaced } from '../../src/protocol/capacity';
 import type { PlanAnswer, PlanReason } from '../../src/protocol/pages';
 import { formatNumber } from '../../src/util/text';
+import { Assumptions } from '../shared/Assumptions';
 import { Button, LinkButton } from '../shared/controls';
 import { usePlan, type PlanHost } from '../shared/plan-state';
 import { NumberField, SelectField, ExplainedRow, PlanPage, WhyNot } from '../shared/planning';
@@ -78,6 +79,7 @@ function More({ part, values, change, act }: PartProps & { readonly part: Capaci
       chart={<Bars {...part} />}
     >
       <Reply answer={part} />
+      {part.placement !== null && <p>{part.placement}</p>}
       {part.stopped !== null && <p>{part.stopped}</p>}
       <div class="actions">
         {more > 0 && (
@@ -169,6 +171,7 @@ export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
       {hosts && <NeededNodes part={hosts} {...parts} />}
       {more && <More part={more} {...parts} />}
       {replaced && <Replaced part={replaced} {...parts} />}
+      {hosts && <Assumptions assumptions={hosts.assumptions} />}
       <p class="quiet">{more?.about}</p>
     </PlanPage>
   );

@@ -116,7 +116,7 @@ function OtherSizes({ part, values, change }: NeededProps): VNode {
             Nodes
           </th>
           <th scope="col" class="end">
-            Free memory
+            {part.failures > 0 ? 'Free after the failover' : 'Free memory'}
           </th>
         </tr>
       </thead>
@@ -181,8 +181,9 @@ export function NeededNodes(props: NeededProps): VNode {
       }
     >
       <Resources {...part} />
+      {part.today && <WhyNot why={part.today} />}
       {part.why && <WhyNot why={part.why} />}
-      {part.notes !== '' && <p>{part.notes}</p>}
+      {part.note !== null && <p>{part.note}</p>}
     </Question>
   );
 }

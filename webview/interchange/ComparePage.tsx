@@ -3,11 +3,13 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ComparisonView, ComparedOutcome, SettingGroup, SettingVerdict } from '../../src/protocol/interchange';
 import { formatNumber } from '../../src/util/text';
+import { Assumptions } from '../shared/Assumptions';
 import { StateGlyph } from '../shared/drawing';
 import { Button, FilterField, LinkButton, ToolButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { Notice, VerdictLine } from '../shared/parts';
+import { Fold, Notice, VerdictLine } from '../shared/parts';
 import { useContent, type PageProps, type SendFromPage } from './content';
+import { Designs } from './Designs';
 
 interface PartProps {
   readonly comparison: ComparisonView;
@@ -51,7 +53,14 @@ function Failures({ comparison, send }: PartProps): VNode | null {
             <td class="end">
               <Button
                 title={`Simulate the failure of ${failure.node} in the design`}
-                onClick={() => send({ type: 'simulate', action: failure.action })}
+                onClick={() =>
+                  send({
+                    type: 'simulate',
+                    side: 'a',
+                    name: `Failure of ${failure.node}`,
+                    actions: [`0s ${failure.action}`],
+                  })
+                }
               >
                 Step Through
               </Button>
@@ -106,55 +115,69 @@ function Fix({ text, send }: { readonly text: string; readonly send: SendFromPag
   );
 }
 
+/** Elements that are listed at a time. Two large designs can differ in thousands. */
+const pageSize = 100;
+
 function Rows({ groups, comparison, send }: PartProps & { readonly groups: readonly SettingGroup[] }): VNode {
+  const [count, setCount] = useState(pageSize);
   const words = wordsOf(comparison);
   return (
-    <table class="settings">
-      <thead>
-        <tr>
-          <th scope="col">Setting</th>
-          <th scope="col">{comparison.a}</th>
-          <th scope="col">{comparison.b}</th>
-          <th scope="col">Result</th>
-          <th scope="col" class="end">
-            Design
-          </th>
-        </tr>
-      </thead>
-      {groups.map(({ name, note, rows }) => (
-        <tbody key={`${note} ${name}`}>
-          <tr class="element">
-            <th scope="rowgroup" colSpan={5}>
-              {name} <span>{note}</span>
+    <>
+      <table class="settings">
+        <thead>
+          <tr>
+            <th scope="col">Setting</th>
+            <th scope="col">{comparison.a}</th>
+            <th scope="col">{comparison.b}</th>
+            <th scope="col">Result</th>
+            <th scope="col" class="end">
+              Design
             </th>
           </tr>
-          {rows.map(({ verdict, setting, a, b, place, fix, edit }) => [
-            <tr key={setting} class={fix === null ? undefined : 'fixed'}>
-              <th scope="row">{setting}</th>
-              <td data-side={comparison.a}>{a}</td>
-              <td data-side={comparison.b}>{b}</td>
-              <td>
-                <span class={`sign ${verdict}`}>
-                  <i aria-hidden="true">{signs[verdict]}</i>
-                  {words[verdict]}
-                </span>
-              </td>
-              <td class="end">
-                {place && (
-                  <LinkButton onClick={() => send({ type: 'place', ...place })}>{`line ${place.line + 1}`}</LinkButton>
-                )}
-                {edit !== null && (
-                  <LinkButton onClick={() => send({ type: 'edit', edit })}>
-                    {place ? 'Update Design' : 'Add to Design'}
-                  </LinkButton>
-                )}
-              </td>
-            </tr>,
-            fix !== null && <Fix key={`${setting} fix`} text={fix} send={send} />,
-          ])}
-        </tbody>
-      ))}
-    </table>
+        </thead>
+        {groups.slice(0, count).map(({ name, note, rows }) => (
+          <tbody key={`${note} ${name}`}>
+            <tr class="element">
+              <th scope="rowgroup" colSpan={5}>
+                {name} <span>{note}</span>
+              </th>
+            </tr>
+            {rows.map(({ verdict, setting, a, b, place, fix, edit }) => [
+              <tr key={setting} class={fix === null ? undefined : 'fixed'}>
+                <th scope="row">{setting}</th>
+                <td data-side={comparison.a}>{a}</td>
+                <td data-side={comparison.b}>{b}</td>
+                <td>
+                  <span class={`sign ${verdict}`}>
+                    <i aria-hidden="true">{signs[verdict]}</i>
+                    {words[verdict]}
+                  </span>
+                </td>
+                <td class="end">
+                  {place && (
+                    <LinkButton
+                      onClick={() => send({ type: 'place', ...place })}
+                    >{`line ${place.line + 1}`}</LinkButton>
+                  )}
+                  {edit !== null && (
+                    <LinkButton onClick={() => send({ type: 'edit', edit })}>
+                      {place ? 'Update Design' : 'Add to Design'}
+                    </LinkButton>
+                  )}
+                </td>
+              </tr>,
+              fix !== null && <Fix key={`${setting} fix`} text={fix} send={send} />,
+            ])}
+          </tbody>
+        ))}
+      </table>
+      {groups.length > count && (
+        <p>
+          <LinkButton onClick={() => setCount(count + pageSize)}>Show More</LinkButton>{' '}
+          <span class="quiet">{`${formatNumber(count)} of ${formatNumber(groups.length)} elements are listed`}</span>
+        </p>
+      )}
+    </>
   );
 }
 
@@ -182,7 +205,7 @@ function Settings({ comparison, send }: PartProps): VNode {
   return (
     <>
       <div class="filters">
-        <h3>Settings</h3>
+        {!comparison.designs && <h3>Settings</h3>}
         {verdicts.map((verdict) => (
           <button key={verdict} type="button" aria-pressed={!hidden.has(verdict)} onClick={() => toggle(verdict)}>
             <span class={`sign ${verdict}`}>
@@ -208,11 +231,45 @@ function Settings({ comparison, send }: PartProps): VNode {
       {state.length > 0 && (
         <>
           <h3 class="moment">
-            At the moment <span>where roles are now, not how they are set</span>
+            {comparison.isImport ? 'At the moment' : 'Placement and state'}{' '}
+            <span>where roles are, not how they are set</span>
           </h3>
           <Rows groups={state} comparison={comparison} send={send} />
         </>
       )}
+    </>
+  );
+}
+
+function countOfRows(groups: readonly SettingGroup[]): number {
+  return groups.reduce((count, { rows }) => count + rows.length, 0);
+}
+
+/** Two designs are compared by their verdicts, so their settings are folded. */
+function Content(props: PartProps): VNode {
+  const { designs, settings, state } = props.comparison;
+  if (!designs)
+    return (
+      <>
+        <Failures {...props} />
+        <Settings {...props} />
+      </>
+    );
+  const [differing, placed] = [countOfRows(settings), countOfRows(state)];
+  return (
+    <>
+      <Designs {...props} designs={designs} />
+      {differing + placed > 0 ? (
+        <Fold
+          title="Settings that differ"
+          count={`${formatNumber(differing)}${placed > 0 ? `, and ${formatNumber(placed)} in placement or state` : ''}`}
+        >
+          <Settings {...props} />
+        </Fold>
+      ) : (
+        <p class="quiet">No setting differs.</p>
+      )}
+      <Assumptions assumptions={designs.assumptions} />
     </>
   );
 }
@@ -226,7 +283,10 @@ export function ComparePage(props: PageProps): VNode {
     <div class="panel" aria-busy={isWorking}>
       <div class="toolbar" role="toolbar" aria-label="Compare">
         <h1>Compare</h1>
-        <span class="subtitle">{content && `${content.comparison.cluster} with ${content.file}`}</span>
+        <span class="subtitle">
+          {content &&
+            `${content.comparison.isImport ? content.comparison.cluster : content.comparison.a} with ${content.file}`}
+        </span>
         {comparison && comparison.others.length > 1 && (
           <select
             aria-label="Cluster in the files"
@@ -240,10 +300,10 @@ export function ComparePage(props: PageProps): VNode {
             ))}
           </select>
         )}
-        <LinkButton onClick={() => send({ type: 'files' })}>Other Files…</LinkButton>
         <span class="space" />
         {isOutdated && !isWorking && <span class="subtitle">The design has changed</span>}
         {isWorking && <span class="subtitle">Comparing…</span>}
+        <LinkButton onClick={() => send({ type: 'files' })}>Other Files…</LinkButton>
         <ToolButton
           title="Compare the current design"
           icon={<Icon name="again" />}
@@ -267,8 +327,7 @@ export function ComparePage(props: PageProps): VNode {
         {refused === undefined && comparison && (
           <div class="sheet">
             <VerdictLine verdict={comparison.verdict} />
-            <Failures comparison={comparison} send={send} />
-            <Settings comparison={comparison} send={send} />
+            <Content comparison={comparison} send={send} />
             {comparison.isImport && (
               <p class="quiet">
                 Settings that the files do not contain are simulated as in the design, but without its switches, servers

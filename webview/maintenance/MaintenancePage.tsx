@@ -5,6 +5,7 @@ import type { MaintenanceStepView, MaintenanceView, NameList } from '../../src/p
 import type { PlanAction, PlanValues } from '../../src/protocol/planning';
 import { formatNumber } from '../../src/util/text';
 import { InputField } from '../shared/Field';
+import { Assumptions } from '../shared/Assumptions';
 import { Button, IconButton, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { NumberField, ExplainedValue, PlanPage, WhyNot } from '../shared/planning';
@@ -69,7 +70,7 @@ const phases = [
   ['draining', 'drains'],
   ['away', 'updates and restart'],
   ['returning', 'roles return'],
-  ['repairing', 'storage repair'],
+  ['repairing', 'data is brought up to date'],
 ] as const;
 
 /** A label of a time further right than this share of the line would be cut off. */
@@ -134,7 +135,7 @@ function TimeLine({ steps, ticks, shown }: MaintenanceView & { readonly shown: n
           ))}
         {steps.some(({ risk }) => risk !== null) && (
           <span>
-            <i class="unsafe" /> no reserve for a second failure
+            <i class="unsafe" /> no other node may fail
           </span>
         )}
       </p>
@@ -164,11 +165,12 @@ interface StepProps {
   readonly index: number;
   readonly order: readonly string[];
   readonly returns: boolean;
+  readonly catchUp: string;
   readonly act: Act;
   readonly change: (values: PlanValues) => void;
 }
 
-function Step({ step, index, order, returns, act, change }: StepProps): VNode {
+function Step({ step, index, order, returns, catchUp, act, change }: StepProps): VNode {
   const { host, when, load, drain, update, back, repair, targets, risk } = step;
   const others = order.filter((name) => name !== host);
   const isAlone = others.length === 0;
@@ -237,9 +239,9 @@ function Step({ step, index, order, returns, act, change }: StepProps): VNode {
           </dd>,
         ]}
         {repair !== null && [
-          <dt key="storage">Storage</dt>,
+          <dt key="storage">Data</dt>,
           <dd key="storage time">
-            repair, before the next node
+            {`${catchUp}, before the next node`}
             <ExplainedValue {...repair} />
           </dd>,
         ]}
@@ -321,11 +323,14 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
             change={change}
             act={act}
             returns={plan.returns}
+            catchUp={plan.catchUp}
           />
         ))}
       </ol>
       {length}
+      {plan.displaced !== null && <p>{plan.displaced}</p>}
       <Interrupted {...plan} act={act} />
+      <Assumptions assumptions={plan.assumptions} />
       <p class="quiet">{plan.about}</p>
     </>
   );

@@ -116,10 +116,12 @@ export function movesVerdict({ progress, work, table }: MovesState): PageVerdict
   if (typeof work === 'object') return { state: 'failed', title: 'Could not verify the moves', detail: work.problem };
   const { done, total, failed, failedRows } = progress;
   const roles = formatCount(table?.rows.length ?? 0, 'role');
-  const verified = `${formatNumber(done)} of ${formatCount(total, 'move')} verified.`;
-  const detail = `${verified} ${failed === 0 ? 'All of them succeed.' : `${formatCount(failed, 'move fails', 'moves fail')}.`}`;
-  if (work === 'working')
-    return { state: 'queued', title: 'Verifying moves…', detail: failed === 0 ? verified : detail };
+  const fail = failed === 1 ? 'fails' : 'fail';
+  const verified = `${formatNumber(done)} of ${formatCount(total, 'move')} verified`;
+  const whole = failed === 0 ? `${verified}.` : `${formatNumber(failed)} of ${formatCount(total, 'move')} ${fail}.`;
+  const part = failed === 0 ? `${verified}.` : `${verified}, of which ${formatNumber(failed)} ${fail}.`;
+  const detail = done < total ? part : whole;
+  if (work === 'working') return { state: 'queued', title: 'Verifying moves…', detail };
   if (work === 'stopped') return { state: 'paused', title: 'Stopped before the end', detail };
   if (total === 0)
     return { state: 'offline', title: 'No move to verify', detail: 'No role has another possible owner.' };

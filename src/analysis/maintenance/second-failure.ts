@@ -6,7 +6,7 @@ import { balancing } from '../../simulation/rules';
 import { faultAction, possibleFaults, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
 import type { DownReason } from '../failures/reasons';
-import type { Service } from '../failures/services';
+import type { Service, ServiceKind } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
 import { ownerIn } from '../placement/snapshot';
 import { withOwners } from '../placement/with-owners';
@@ -14,8 +14,8 @@ import type { HostUpdate } from './update-host';
 
 /** The services that stay down for one reason. */
 export interface LossByReason {
-  readonly machines: number;
-  readonly groups: number;
+  /** The kind of each. */
+  readonly kinds: readonly ServiceKind[];
   readonly why: DownReason;
 }
 
@@ -89,7 +89,7 @@ interface StepSearch {
 /** A node that must not fail. */
 type Critical = Omit<SecondFailureRisk, 'others' | 'until_ms'>;
 
-function countByKind(services: readonly Service[]): Omit<LossByReason, 'why'> {
+function countByKind(services: readonly Service[]): Pick<SecondFailureRisk, 'machines' | 'groups'> {
   const machines = services.filter(({ machine }) => machine).length;
   return { machines, groups: services.length - machines };
 }
@@ -195,7 +195,7 @@ export class SecondFailures {
       const { whyDown } = simulator.evaluate(run, [...own, fault]);
       const whys = lost.map(whyDown);
       const reasons = [...new Set(whys)].map((why) => ({
-        ...countByKind(lost.filter((_, index) => whys[index] === why)),
+        kinds: lost.filter((_, index) => whys[index] === why).map(({ kind }) => kind),
         why,
       }));
       found.push({ host: fault.name, ...countByKind(lost), why: whyDown(lost[0]), reasons });

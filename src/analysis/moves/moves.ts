@@ -2,6 +2,7 @@
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { antiAffinityClassesOf, machinesOf, possibleOwners, shouldRun, startingMachines } from '../../model/owners';
+import { processorDifference } from '../../model/processors';
 import { availabilityGroupOf } from '../../model/replicas';
 import { hasTies } from '../../model/ties';
 import type { TimedAction } from '../../run/input';
@@ -17,12 +18,15 @@ import { groupMemoryMb, isMachineRunning, ownerIn, placementSnapshot } from '../
 import type { Progress } from '../progress';
 import { nodeShape, groupShapes } from './shapes';
 
+/** Why a move fails. `refused`: the cluster does not begin it, for a reason that only its event names. */
+export type MoveFailure = OfflineReason | 'other_processors' | 'refused';
+
 /** A planned move of a group to a node that may own it, and whether it starts there. */
 export interface MoveTest {
   readonly group: Group;
   readonly to: ClusterNode;
   /** Undefined: it starts there. */
-  readonly why: OfflineReason | undefined;
+  readonly why: MoveFailure | undefined;
 }
 
 interface Move {
@@ -89,13 +93,27 @@ function homesIn(cluster: Cluster, state: ClusterState): ReadonlyMap<string, str
 }
 
 /** Why the cluster refuses a move: why it rejects the named node, or the file that is not available there. */
-function refusalIn(run: Run, { group, to }: Pick<Move, 'group' | 'to'>): OfflineReason | undefined {
+function refusalIn(run: Run, { group, to }: Pick<Move, 'group' | 'to'>): MoveFailure | undefined {
   const lacking = run.events.map(({ details }) => details?.['lacks_file']).find((name) => typeof name === 'string');
   if (lacking !== undefined) return whyAfterFailure(group, { resource: lacking, why: 'disk' });
   if (availabilityGroupOf(group) && run.events.some(({ details }) => details?.['refused'])) return 'no_replica';
   const decisions = run.events.filter(({ kind, subject }) => kind === 'placement' && subject.name === group.name);
   return decisions.flatMap((event) => candidatesOf(event)).find(({ node, chosen }) => node === to.name && !chosen)
     ?.rejected_by;
+}
+
+/** Returns why a live migration is refused although the node could take the group. */
+function whyNotLive(
+  cluster: Cluster,
+  { initial, events }: Run,
+  { group, to }: Pick<Move, 'group' | 'to'>,
+): MoveFailure | undefined {
+  if (!events.some(({ details }) => details?.['refused'])) return undefined;
+  const from = cluster.nodes.get(ownerIn(initial, group));
+  const difference = from && processorDifference(from, to);
+  const areCompatible = startingMachines(group).every(({ values }) => values.processor_compatibility);
+  if (difference === 'manufacturer' || (difference && !areCompatible)) return 'other_processors';
+  return groupRuns(endState({ initial, events }), group) ? 'refused' : undefined;
 }
 
 /** The question is whether the group starts on its target. The load balancer might move it away again, which is not a fault. */
@@ -114,15 +132,17 @@ function runMove(cluster: Cluster, { group, to }: Pick<Move, 'group' | 'to'>): R
 }
 
 /** Returns why a group does not run on its target node at the end of the run; undefined if it does. */
-function outcomeIn(cluster: Cluster, run: Run, move: Pick<Move, 'group' | 'to'>): OfflineReason | undefined {
+function outcomeIn(cluster: Cluster, run: Run, move: Pick<Move, 'group' | 'to'>): MoveFailure | undefined {
   const { group, to } = move;
   const state = endState(run);
   const isThere = state.get('group', group.name, 'owner') === to.name;
   if (isThere && groupRuns(state, group)) return undefined;
+  if (run.events.some(({ node, details }) => node === to.name && details?.['reason'] === 'processor'))
+    return 'other_processors';
   const history = groupHistories(cluster, run).get(group.key);
   return history?.failure
     ? whyOffline(state, group, { ...history, placement: undefined })
-    : (refusalIn(run, move) ?? whyOffline(state, group, history));
+    : (refusalIn(run, move) ?? whyNotLive(cluster, run, move) ?? whyOffline(state, group, history));
 }
 
 /** Tries one move from the start of a run; returns the run and its result. */
@@ -183,7 +203,7 @@ export function planMoves(cluster: Cluster, reuseEquivalent = true): MovePlan {
     total: moves.length,
     homes,
     each: function* () {
-      const known = new Map<string, { readonly why: OfflineReason | undefined }>();
+      const known = new Map<string, { readonly why: MoveFailure | undefined }>();
       for (const [position, move] of moves.entries()) {
         const signature = reuseEquivalent ? signatureOf(move) : String(position);
         const before = known.get(signature);

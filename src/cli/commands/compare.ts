@@ -8,9 +8,11 @@ import {
   type Consequence,
   type ServiceOutage,
 } from '../../analysis/tolerance/compare';
+import { compareSafety, type CompareOptions, type SafetyComparison } from '../../analysis/tolerance/safer';
 import {
   compareSettings,
   designSide,
+  differsOnlyInPlacement,
   fixScript,
   importedSide,
   type ComparedSide,
@@ -21,7 +23,11 @@ import {
 } from '../../interchange/compare';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import { importBlocks } from '../../interchange/import';
-import { describeConsequence, mayDiffer, type SideNames } from '../../presentation/compare';
+import type { Cluster } from '../../model/cluster';
+import { assumptionLines } from '../../presentation/assumptions';
+import { describeConsequence, kindText, mayDiffer, type SideNames } from '../../presentation/compare';
+import { designNames, designsVerdict, designsView } from '../../presentation/compare-designs';
+import type { Assumption } from '../../protocol/assumptions';
 import { countOf, formatSome } from '../../util/text';
 import {
   printedOutcome,
@@ -69,7 +75,7 @@ function byFault(
     .filter(({ a, b }) => a.length + b.length > 0);
 }
 
-/** `hacluster compare`: the settings that differ, the node failures that end differently because of them, and a script that fixes the settings. */
+/** `hacluster compare`: which side is safer, the failures that end differently, the settings that differ, and a script that fixes the settings. */
 export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   if (call.files.every((name) => name === standardInput))
     throw new UsageError('standard input can be only one of the two designs. Name a file for the other one.');
@@ -106,16 +112,35 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
       ? printedOutcome(content, isSame)
       : { ...printedOutcome('', isSame), writes: [{ file: call.output, bytes: new TextEncoder().encode(content) }] };
   if (call.format === 'powershell') return { ...write(fixScript(a, b, comparison, call.files)), isFileText: true };
-  const clusters = [a.simulated(b.cluster), b.simulated(a.cluster)];
-  const incomplete = [...new Set(clusters.flatMap(withoutMemory))];
-  const [failuresOfA = [], failuresOfB = []] =
-    incomplete.length > 0
-      ? []
-      : clusters.map((cluster) => runWithProgress(nodeFailures(cluster), 'node failures simulated', onProgress));
-  const consequences = consequencesOf(failuresOfA, failuresOfB);
-  if (call.format === 'text') return write(compareText(call.files, [a, b], comparison, consequences, incomplete));
+  const [first, second] = [a.simulated(b.cluster), b.simulated(a.cluster)];
+  const incomplete = [...new Set([first, second].flatMap(withoutMemory))];
+  const areDesigns = !a.snapshot && !b.snapshot;
+  const findConsequences = (): readonly Consequence[] => {
+    if (incomplete.length > 0) return [];
+    const simulate = (cluster: Cluster) =>
+      runWithProgress(nodeFailures(cluster), 'node failures simulated', onProgress);
+    return consequencesOf(simulate(first), simulate(second));
+  };
+  const findSafety = (): SafetyComparison | undefined => {
+    if (incomplete.length > 0) return undefined;
+    // The files of a real cluster describe too little for any other kind.
+    const options: CompareOptions = areDesigns
+      ? { differsOnlyInPlacement: differsOnlyInPlacement(comparison) }
+      : { kinds: ['node'] };
+    return runWithProgress(compareSafety(first, second, options), 'failures simulated', onProgress);
+  };
+  if (call.format === 'text') {
+    const names = namesOf(call.files, [a, b]);
+    const safety = areDesigns ? findSafety() : undefined;
+    const outcome = safety
+      ? designsText(safety, names)
+      : consequencesText(findConsequences(), sidesOf(names, [a, b]), incomplete);
+    return write(compareText(names, [a, b], comparison, outcome));
+  }
+  const consequences = findConsequences();
   const report = {
     version: 1,
+    safer: findSafety()?.safer ?? null,
     same: comparison.same,
     complete: comparison.differences.every(({ verdict }) => verdict !== 'unknown'),
     differences: comparison.differences.map(differenceJson),
@@ -127,8 +152,8 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
   return write(formatJson(report));
 }
 
-/** Maximum number of lines in a section, and of names in a line. */
-const maxShown = { lines: 50, names: 5 } as const;
+/** Maximum number of lines in a section, of failures, and of names in a line. */
+const maxShown = { lines: 50, failures: 20, names: 5 } as const;
 
 function isAsBuilt([a, b]: readonly [ComparedSide, ComparedSide]): boolean {
   return a.snapshot === undefined && b.snapshot !== undefined;
@@ -140,9 +165,10 @@ function valueText(value: ShownValue): string {
 }
 
 /** Names the element of a difference. Names that can repeat, such as those of drives, come with their parent. */
-function elementText({ subject, part }: SettingDifference): string {
+function elementText({ subject, part, setting }: SettingDifference): string {
   if (!part) return subject.kind === 'cluster' ? 'the cluster' : subject.name;
   if (part.name === '') return subject.kind === 'cluster' ? `the ${part.kind}` : `the ${part.kind} of ${subject.name}`;
+  if (part.kind === 'replica' && setting !== undefined) return `replica ${part.name} in ${subject.name}`;
   return part.name === subject.name || part.name.includes(subject.name) ? part.name : `${part.name} in ${subject.name}`;
 }
 
@@ -159,7 +185,7 @@ function namesText(all: readonly string[]): string {
 function linesOf(differences: readonly SettingDifference[], isImportFirst: boolean): readonly string[] {
   const lines = new Map<string, { readonly names: string[]; readonly describe: (names: string) => string }>();
   for (const one of differences) {
-    const kind = (one.part ?? one.subject).kind.replaceAll('_', ' ');
+    const kind = kindText((one.part ?? one.subject).kind);
     const describe =
       one.setting === undefined
         ? (names: string): string => `${kind} ${names}`
@@ -176,16 +202,62 @@ function linesOf(differences: readonly SettingDifference[], isImportFirst: boole
     : texts;
 }
 
-/** Formats a comparison: consequences first, then the settings by verdict, then differences of the current state. */
+/** Two designs are called as their clusters; otherwise, and if these have one name, as their files. */
+function namesOf(files: readonly string[], sides: readonly [ComparedSide, ComparedSide]): SideNames {
+  const [a = '', b = ''] = files.map((file) => (file === standardInput ? 'standard input' : file));
+  const ofFiles = { a: path.basename(a), b: path.basename(b) };
+  const ofClusters = { a: sides[0].cluster.name, b: sides[1].cluster.name };
+  return designNames(sides.some(({ snapshot }) => snapshot) ? ofFiles : ofClusters, ofFiles, { a, b });
+}
+
+function sidesOf({ a, b }: SideNames, sides: readonly [ComparedSide, ComparedSide]): SideNames {
+  return isAsBuilt(sides) ? { a: 'as designed', b: 'as built' } : { a: `in ${a}`, b: `in ${b}` };
+}
+
+/** The lines about failures, which come before the settings, and what they assume, which comes last. */
+interface OutcomeText {
+  readonly lines: readonly string[];
+  readonly assumptions: readonly Assumption[];
+}
+
+function consequencesText(
+  consequences: readonly Consequence[],
+  names: SideNames,
+  withoutMemory: readonly string[],
+): OutcomeText {
+  const lines =
+    withoutMemory.length > 0
+      ? [`Node failures are not simulated, because the memory of ${namesText(withoutMemory)} is missing.`]
+      : consequences.map((one) => describeConsequence(one, names));
+  return { lines, assumptions: [] };
+}
+
+function designsText(safety: SafetyComparison, names: SideNames): OutcomeText {
+  const { title, detail } = designsVerdict(safety, names);
+  const { rows, failures, assumptions } = designsView(safety, names);
+  const table = [['', names.a, names.b], ...rows.map(({ label, a, b }) => [label, a.text, b.text])];
+  const width = (column: number): number => Math.max(...table.map((cells) => cells[column]?.length ?? 0));
+  const different = failures.map(({ kind, name, text }) => `  ${kind} ${name}: ${text}`);
+  const rest = different.length - maxShown.failures;
+  const lines = [
+    `${title}.`,
+    detail,
+    '',
+    ...table.map((cells) => `  ${cells.map((cell, column) => cell.padEnd(width(column))).join('   ')}`.trimEnd()),
+    ...(different.length > 0 ? ['', 'Failures that end differently:', ...different.slice(0, maxShown.failures)] : []),
+    ...(rest > 0 ? [`  … and ${rest} more.`] : []),
+  ];
+  return { lines, assumptions };
+}
+
+/** Formats a comparison: the failures first, then the settings by verdict, then differences of the current state. */
 function compareText(
-  files: readonly string[],
+  sideNames: SideNames,
   sides: readonly [ComparedSide, ComparedSide],
   { same, differences, state }: Comparison,
-  consequences: readonly Consequence[],
-  withoutMemory: readonly string[],
+  { lines, assumptions }: OutcomeText,
 ): string {
-  const [a = '', b = ''] = files.map((file) => (file === '-' ? 'standard input' : path.basename(file)));
-  const names: SideNames = isAsBuilt(sides) ? { a: 'as designed', b: 'as built' } : { a: `in ${a}`, b: `in ${b}` };
+  const names = sidesOf(sideNames, sides);
   const headings: readonly (readonly [DifferenceKind, string])[] = [
     ['different', `Different (${names.a} → ${names.b})`],
     ['only_a', isAsBuilt(sides) ? 'Only designed' : `Only ${names.a}`],
@@ -202,19 +274,19 @@ function compareText(
     ...(unknown > 0 ? [`${unknown} not compared`] : []),
   ];
   return [
-    ...consequences.map((one) => describeConsequence(one, names)),
-    ...(withoutMemory.length > 0
-      ? [`Node failures are not simulated, because the memory of ${namesText(withoutMemory)} is missing.`]
-      : []),
-    ...(consequences.length + withoutMemory.length > 0 ? [''] : []),
+    ...(lines.length > 0 ? [...lines, ''] : []),
     ...headings.flatMap(([verdict, heading]) =>
       section(
         heading,
         differences.filter((one) => one.verdict === verdict),
       ),
     ),
-    ...section(`At the moment (${names.a} → ${names.b})`, state),
+    ...section(
+      `${sides.some(({ snapshot }) => snapshot) ? 'At the moment' : 'Placement and state'} (${names.a} → ${names.b})`,
+      state,
+    ),
     `Settings: ${counts.join(', ')}.${unknown > 0 ? ` ${mayDiffer}` : ''}`,
+    ...assumptionLines(assumptions),
     '',
   ].join('\n');
 }

@@ -56,6 +56,11 @@ export interface Comparison {
   readonly state: readonly SettingDifference[];
 }
 
+/** Checks whether nothing differs but the nodes that the roles are on. */
+export function differsOnlyInPlacement({ differences, state }: Comparison): boolean {
+  return differences.length === 0 && state.every(({ setting }) => setting === 'owner' || setting === 'host');
+}
+
 function placeOf(element: ComparedElement | undefined, attribute: string | undefined): Place | undefined {
   if (!element?.source) return undefined;
   const { declaration, block } = element.source;

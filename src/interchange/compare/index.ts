@@ -8,7 +8,7 @@ import type { ComparisonSide } from './compare';
 import { writeCompletedImport } from './completed';
 import { importSnapshot, withoutMadeUp } from './snapshot';
 
-export { compareSettings } from './compare';
+export { compareSettings, differsOnlyInPlacement } from './compare';
 export type { Comparison, SettingDifference, DifferenceKind } from './compare';
 export { fixScript } from './fix-script';
 export type { ShownValue } from './setting';

@@ -10,7 +10,8 @@ import { bytesPerMb, formatMemory, mbPerGb, nodeMb } from '../../model/memory';
 import type { CapacityHosts, CapacityMore, CapacityReplaced, HostBar } from '../../protocol/capacity';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { PlanReason } from '../../protocol/pages';
-import { formatCount, formatList, formatNumber } from '../../util/text';
+import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
+import { assumed } from '../assumptions';
 import { describeUncountedMemory } from '../verdict';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import {
@@ -19,13 +20,14 @@ import {
   describePlacement,
   describeRecommendedReserve,
   describeSmaller,
-  describeSurvival,
   describeWhyNotMore,
   formatMachineSize,
   paragraph,
-  describeWhyNotFewer,
+  formatSurvives,
+  whyNotFewer,
+  whyNotToday,
 } from './sentences';
-import { sizingVerdict } from './verdict';
+import { describeNodeAssumptions, sizingVerdict } from './verdict';
 
 const bytesPerGb = mbPerGb * bytesPerMb;
 
@@ -41,11 +43,17 @@ function whyNotMore(found: Capacity, request: CapacityRequest): PlanReason {
 
 function moreVerdict(cluster: Cluster, found: Capacity, request: CapacityRequest): PageVerdictView {
   const { survives, more, limit } = found;
-  if (!survives && limit) return { state: 'failed', title: 'No more VMs', detail: `${describeFailure(limit)}.` };
+  if (!survives && limit)
+    return { state: 'failed', title: 'No more VMs', detail: `${capitalised(describeFailure(limit))}.` };
   const size = formatMachineSize(request);
-  const survival = describeSurvival(cluster, request.failures);
-  if (more === 0) return { state: 'pending', title: 'No more VMs', detail: `Not one of ${size} fits. ${survival}` };
-  const detail = paragraph(`With ${size} each.`, survival, describePlacement(found));
+  const survival = formatSurvives(cluster, request.failures);
+  if (more === 0)
+    return {
+      state: 'pending',
+      title: 'No more VMs',
+      detail: `The design ${survival}, but not one more VM of ${size} fits.`,
+    };
+  const detail = `With ${size} each, the design still ${survival}.`;
   return { state: 'online', title: formatCount(more, 'more VM'), detail };
 }
 
@@ -102,7 +110,7 @@ export function moreMachinesView(cluster: Cluster, answer: MoreAnswer): Capacity
     .slice(0, maxShown.bars)
     .toSorted((one, other) => one.node.id - other.node.id);
   const lost = limit?.after.map(({ name }) => name) ?? [];
-  const when = lost.length === 0 ? 'without a failure' : `after the loss of ${formatList(lost)}`;
+  const when = lost.length === 0 ? 'without a failure' : `after the failover from ${formatList(lost)}`;
   return {
     part: 'more',
     about: `${cluster.name}, ${formatCount(cluster.nodes.all.length, 'node')}, ${formatCount(cluster.virtualMachines.all.length, 'VM')}`,
@@ -111,10 +119,11 @@ export function moreMachinesView(cluster: Cluster, answer: MoreAnswer): Capacity
     vmMemory: request.vmMemory / bytesPerGb,
     more,
     tooMany: tooManyOf(found),
+    placement: describePlacement(found) ?? null,
     stopped: started ? describeAllStarted(started, 'VM') : null,
     canStepThrough,
     like: sizesIn(cluster),
-    title: more === 0 ? `Memory of the nodes ${when}` : `With ${formatNumber(more)} more, ${when}`,
+    title: `Memory ${more === 0 ? 'of the nodes' : `with ${formatCount(more, 'more VM')},`} ${when}`,
     bars: fullest.map((use) => barOf(use, today)),
     others: afterLoss.length - fullest.length,
   };
@@ -135,7 +144,7 @@ function replacedVerdict({ request, now, replaced: { node, found } }: ReplacedAn
     return {
       state: 'failed',
       title: 'No more VMs',
-      detail: `${describeFailure(found.limit)}, with the new node${now.survives ? '' : ' either'}.`,
+      detail: `${now.survives ? 'With' : 'Even with'} the new node, ${describeFailure(found.limit)}.`,
     };
   if (!now.survives)
     return {
@@ -192,17 +201,16 @@ export function hostsNeededView(
   return {
     part: 'hosts',
     verdict: sizingVerdict(cluster, sizing),
-    why: describeWhyNotFewer(sizing) ?? null,
+    why: whyNotFewer(needed) ?? null,
+    today: whyNotToday(sizing) ?? null,
     failures: needed.failures,
     newMemory: needed.node.memory / bytesPerGb,
     newProcessors: needed.node.processors ?? 0,
     title: resourcesTitle(needed),
     resources: resourceRows(needed),
     pools: poolSteps(needed),
-    notes: paragraph(
-      describeRecommendedReserve(needed, recommended) ?? describeSmaller(needed, smallestMb),
-      ...describeUncountedMemory(cluster),
-    ),
+    note: describeRecommendedReserve(needed, recommended) ?? describeSmaller(needed, smallestMb) ?? null,
+    assumptions: [...describeNodeAssumptions(cluster, needed), ...describeUncountedMemory(cluster)].map(assumed),
     rows: sizes.map(hostsRow),
   };
 }

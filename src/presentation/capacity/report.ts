@@ -10,8 +10,8 @@ import { bytesPerMb, formatMemory, machineMb, machineOverheadMb, nodeMb } from '
 import { sectionTitles, type ReportFigure, type ReportSection } from '../report/document';
 import { describeUncountedMemory, formatServiceCount, formatServiceNames } from '../verdict';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
-import { paragraph, describeWhyNotFewer } from './sentences';
-import { describeLimiting, describeNeed, sizingVerdict } from './verdict';
+import { paragraph, describeLimiting, reasonLines } from './sentences';
+import { describeNeed, describeNodeAssumptions, sizingVerdict } from './verdict';
 
 /** The memory today, or after the failure of a node. */
 interface MemoryCase {
@@ -57,7 +57,6 @@ export function sizingSentences(cluster: Cluster, sizing: Sizing | undefined): r
 export function sizingSections(cluster: Cluster, sizing: Sizing | undefined): readonly ReportSection[] {
   if (!sizing || servicesOf(cluster).length === 0) return [];
   const { needed } = sizing;
-  const why = describeWhyNotFewer(sizing);
   const { title, detail } = sizingVerdict(cluster, sizing);
   const resources = {
     head: [resourcesTitle(needed), 'Needed', 'Available', 'Basis'],
@@ -69,7 +68,7 @@ export function sizingSections(cluster: Cluster, sizing: Sizing | undefined): re
     numbers: [1],
     rows: pool.steps.map(({ name, size, why }) => [name, size, why]),
   }));
-  const list = why ? [`${why.question} ${why.text}`] : [];
+  const list = [...reasonLines(sizing), ...describeNodeAssumptions(cluster, needed)];
   return [{ title: 'What is needed', lead: `${title}. ${detail}`, tables: [resources, ...pools], list }];
 }
 

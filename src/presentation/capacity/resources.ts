@@ -9,7 +9,7 @@ import { isPool } from '../../model/pools';
 import { processorRatio } from '../../model/processors';
 import type { PoolSteps, ResourceRow } from '../../protocol/capacity';
 import { formatCount, formatNumber, formatSome } from '../../util/text';
-import { paragraph } from './sentences';
+import { limitingDevices, paragraph } from './sentences';
 
 type Row = Omit<ResourceRow, 'isLimit'>;
 
@@ -103,7 +103,7 @@ function storageRow({ totals, built }: HostsNeeded): Row {
 
 /** Returns memory, processors and storage of the cluster that is needed or, if no number is enough, of as many nodes as the design has. */
 export function resourceRows(needed: HostsNeeded): readonly ResourceRow[] {
-  const limiting = limitingFactorOf(needed);
+  const limiting = limitingDevices(needed).length > 0 ? undefined : limitingFactorOf(needed);
   return [
     { ...memoryRow(needed), isLimit: limiting === 'memory' },
     { ...processorsRow(needed), isLimit: limiting === 'processors' },

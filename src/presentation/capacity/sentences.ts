@@ -1,7 +1,12 @@
 /** The sentences about capacity that the command line, the page and the review of an import share. */
 import type { NodeSize } from '../../analysis/capacity/equal-nodes';
 import type { MachineSize } from '../../analysis/capacity/extra-machines';
-import type { HostsNeeded, NodeShortage } from '../../analysis/capacity/hosts-needed';
+import {
+  isLimitedByQuorum,
+  limitingFactorOf,
+  type HostsNeeded,
+  type NodeShortage,
+} from '../../analysis/capacity/hosts-needed';
 import type { CapacityLimit } from '../../analysis/capacity/limit';
 import {
   countsByNode,
@@ -15,8 +20,10 @@ import type { AllStartedResult } from '../../analysis/capacity/answers';
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import { exemptServices, servicesOf } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
-import { bytesPerMb, formatMemory, machineOverheadMb } from '../../model/memory';
+import { bytesPerMb, formatMemory, machineOverheadMb, mbPerGb } from '../../model/memory';
 import { formatSpace } from '../../model/pool-space';
+import type { PlanReason } from '../../protocol/pages';
+import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import { afterSettling, describeUnprotected, serviceNouns } from '../verdict';
 
@@ -28,15 +35,17 @@ export function paragraph(...sentences: readonly (string | false | undefined)[])
   return sentences.filter(Boolean).join(' ');
 }
 
-/** Returns `the loss of any one node`. */
-function formatLoss(failures: number): string {
-  return `the loss of any ${failures === 1 ? 'one node' : `${failures} nodes`}`;
+const numberWords = ['no', 'one', 'two', 'three', 'four'];
+
+/** Returns `any one node` or `any two nodes`. */
+export function formatAnyNodes(count: number): string {
+  return `any ${numberWords[count] ?? count} ${count === 1 ? 'node' : 'nodes'}`;
 }
 
-/** Returns `survives the loss of any one node`, with the services that this leaves out. */
+/** Returns `survives any one node`, with the services that this leaves out. */
 export function formatSurvives(cluster: Cluster, failures: number): string {
   if (failures === 0) return 'runs while no node fails';
-  return `survives ${formatLoss(failures)}${describeUnprotected(exemptServices(cluster))}`;
+  return `survives ${formatAnyNodes(failures)}${describeUnprotected(exemptServices(cluster))}`;
 }
 
 /** Says that a design survives. */
@@ -45,10 +54,10 @@ export function describeSurvival(cluster: Cluster, failures: number): string {
   return `The design ${formatSurvives(cluster, failures)}.`;
 }
 
-/** Says that a design does not survive; `describeLimit` says why. */
+/** Says that a design does not survive, as a part of a sentence; `describeLimit` says why. */
 export function describeFailure({ after }: CapacityLimit): string {
-  if (after.length === 0) return 'Not everything in the design can run';
-  return `The design does not survive every loss of ${after.length === 1 ? 'one node' : `${after.length} nodes`}`;
+  if (after.length === 0) return 'the design does not run even without a failure';
+  return `the design does not survive the loss of ${formatList(after.map(({ name }) => name))}`;
 }
 
 /** Says which service stays down after which loss, and why. */
@@ -65,14 +74,17 @@ export function describeLimit(limit: CapacityLimit): string {
   const name = service.kind === 'virtual_machine' ? service.name : `${serviceNouns[service.kind]} ${service.name}`;
   const more = others > 0 && `${formatCount(others, 'other role')} would stay down too.`;
   if (why !== 'memory' || nodes?.length === 0 || largestFreeMb >= needsMb)
-    return paragraph(`${when}, ${name} would not run: ${downReasonTexts[why]}.`, more);
+    return paragraph(
+      `${when}, ${name} would ${after.length === 0 ? 'not run' : 'stay down'}: ${downReasonTexts[why]}.`,
+      more,
+    );
   const needs = `${name} would need ${formatMemory(needsMb - machineOverheadMb)}, and ${formatMemory(machineOverheadMb)} for Hyper-V`;
   const free = formatMemory(largestFreeMb);
   const available =
     nodes?.length === 1
       ? `${nodes[0]?.name ?? ''}, the only node that could take it, has ${free} free`
       : `the most free memory on ${nodes ? 'a node that could take it' : 'one node'} is ${free}`;
-  return paragraph(`${when}, ${needs}; ${available}.`, more);
+  return paragraph(`${when}, ${needs}; ${after.length > 0 ? 'after the failover, ' : ''}${available}.`, more);
 }
 
 /** Says why not one more virtual machine fits. */
@@ -145,11 +157,11 @@ export function describeResourceShortage(shortage: ResourceShortage, failures: n
 }
 
 /** Says why a number of nodes is not enough. */
-function describeShortage(shortage: NodeShortage, { failures, usableMb }: HostsNeeded): string {
+function describeShortage(shortage: NodeShortage, { failures }: HostsNeeded): string {
   const remaining = formatRemaining(shortage.count - failures, failures);
   switch (shortage.kind) {
     case 'memory':
-      return `${remaining} would have ${formatMemory(shortage.haveMb)} for virtual machines, and ${formatMemory(shortage.needsMb)} have to run there. A node has ${formatMemory(usableMb)} beside its reserve.`;
+      return `${remaining} would have ${formatMemory(shortage.haveMb)} for virtual machines, and ${formatMemory(shortage.needsMb)} have to run there.`;
     case 'processors':
     case 'pool':
       return describeResourceShortage(shortage, failures);
@@ -166,10 +178,14 @@ function describeShortage(shortage: NodeShortage, { failures, usableMb }: HostsN
   }
 }
 
+/** No server is bought with less memory, MB. */
+const leastAdvisedMb = 32 * mbPerGb;
+
 /** Says that smaller nodes would do; undefined if they would not. */
 export function describeSmaller({ count, node }: HostsNeeded, smallestMb: number | undefined): string | undefined {
-  if (count === undefined || smallestMb === undefined || smallestMb >= node.memory / bytesPerMb) return undefined;
-  return `${formatMemory(smallestMb)} in each node would be enough too, with little to spare.`;
+  if (count === undefined || smallestMb === undefined) return undefined;
+  if (smallestMb >= node.memory / bytesPerMb || smallestMb < leastAdvisedMb) return undefined;
+  return `${formatCount(count, 'node')} of ${formatMemory(smallestMb)} would be enough too, with little to spare.`;
 }
 
 /** Warns that new nodes with the recommended reserve need more than the answer says; undefined if they do not. */
@@ -189,25 +205,57 @@ export function withoutGrowth({ growth }: Pick<HostsNeeded, 'growth'>, text: str
   return growth > 0 ? `Without growth, ${text.charAt(0).toLowerCase()}${text.slice(1)}` : text;
 }
 
-/**
- * Says why one node fewer is not enough, without repeating the sentence about the design as it is; undefined if nothing
- * is left to say.
- */
-export function describeWhyNotFewer({
-  needed,
-  limit,
-  shortages,
-}: Sizing): { readonly question: string; readonly text: string } | undefined {
-  const { shortage, count, failures } = needed;
+const limits = {
+  memory: 'Memory is the limit.',
+  processors: 'Processors are the limit.',
+  storage: 'The volumes in the pool are the limit.',
+  design: undefined,
+} as const;
+
+/** Returns the devices of the virtual machine that decides the number of nodes. More nodes without them are of no use to it. */
+export function limitingDevices({ shortage, built }: HostsNeeded): readonly string[] {
+  const limit = shortage?.kind === 'failure' ? shortage.limit : undefined;
+  const lacksNode = limit?.why === 'no_device' || (limit?.why === 'memory' && limit.nodes !== undefined);
+  const machine = lacksNode ? built.virtualMachines.get(limit.service.name.toLowerCase()) : undefined;
+  return distinct(machine?.values.assigned_devices ?? []);
+}
+
+/** Names what decides the number of nodes; undefined if no resource does. */
+export function describeLimiting(needed: HostsNeeded): string | undefined {
+  const devices = limitingDevices(needed);
+  if (devices.length > 0) return `Nodes with ${formatList(devices)} are the limit.`;
+  return isLimitedByQuorum(needed) ? 'Quorum is the limit.' : limits[limitingFactorOf(needed) ?? 'design'];
+}
+
+/** Names the volume that allows no further node, if no number is enough. */
+function describeNested({ count, built }: HostsNeeded): string | undefined {
+  const disk = built.disks.all.find(({ values }) => values.resiliency?.startsWith('nested'));
+  return count === undefined && disk
+    ? `${disk.name} is a ${disk.values.resiliency ?? ''}, which allows only two nodes.`
+    : undefined;
+}
+
+/** Says why one node fewer is not enough; undefined if no smaller cluster tolerates the failures at all. */
+export function whyNotFewer(needed: HostsNeeded): PlanReason | undefined {
+  const { shortage, count } = needed;
   if (!shortage) return undefined;
+  return {
+    question: `Why not ${count === undefined ? 'even ' : ''}${shortage.count}?`,
+    text: paragraph(describeLimiting(needed), describeShortage(shortage, needed), describeNested(needed)),
+  };
+}
+
+/** Says what the design lacks with its own nodes; undefined if nothing, or if `whyNotFewer` says the same. */
+export function whyNotToday({ needed, limit, shortages }: Sizing): PlanReason | undefined {
+  const said = whyNotFewer(needed)?.text ?? '';
   const sentences = [
     ...(limit ? [describeLimit(limit)] : []),
-    ...shortages.map((one) => describeResourceShortage(one, failures)),
-  ];
-  const text = sentences
-    .reduce((rest, sentence) => rest.replace(sentence, ''), describeShortage(shortage, needed))
-    .trim();
-  return text === ''
-    ? undefined
-    : { question: `Why not ${count === undefined ? 'even ' : ''}${shortage.count}?`, text };
+    ...shortages.map((one) => describeResourceShortage(one, needed.failures)),
+  ].filter((sentence) => !said.includes(sentence));
+  return sentences.length > 0 ? { question: 'What is missing today?', text: paragraph(...sentences) } : undefined;
+}
+
+/** Returns the reasons for the answer as lines of text. */
+export function reasonLines(sizing: Sizing): readonly string[] {
+  return [whyNotToday(sizing), whyNotFewer(sizing.needed)].flatMap((why) => (why ? `${why.question} ${why.text}` : []));
 }

@@ -7,6 +7,7 @@ import { servicesOf } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, formatMemory } from '../../model/memory';
 import { formatCount, formatNumber } from '../../util/text';
+import { assumed, assumptionLines } from '../assumptions';
 import { describeDynamicMemory } from '../verdict';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import {
@@ -20,10 +21,11 @@ import {
   formatMachineSize,
   formatSurvives,
   paragraph,
-  describeWhyNotFewer,
+  reasonLines,
+  whyNotToday,
   withoutGrowth,
 } from './sentences';
-import { sizingVerdict } from './verdict';
+import { describeNodeAssumptions, sizingVerdict } from './verdict';
 
 /** The topic that is printed first. */
 export type CapacityTopic = 'hosts' | 'more' | 'replaced';
@@ -31,8 +33,8 @@ export type CapacityTopic = 'hosts' | 'more' | 'replaced';
 function moreText(cluster: Cluster, found: Capacity, request: CapacityRequest): string {
   const { more, survives, limit } = found;
   const size = formatMachineSize(request);
-  if (!survives && limit) return `No more virtual machines fit. ${describeFailure(limit)}. ${describeLimit(limit)}`;
-  if (more === 0) return `No more virtual machines of ${size} fit. ${describeWhyNotMore(found, request)}`;
+  if (!survives && limit) return `No more virtual machines fit: ${describeFailure(limit)}.\n${describeLimit(limit)}`;
+  if (more === 0) return `No more virtual machines of ${size} fit.\n${describeWhyNotMore(found, request)}`;
   const fit = `${formatCount(more, 'more virtual machine')} of ${size} ${more === 1 ? 'fits' : 'fit'}`;
   const answer = paragraph(
     `${fit}: the design still ${formatSurvives(cluster, request.failures)}.`,
@@ -69,17 +71,14 @@ function tables(needed: HostsNeeded): readonly string[] {
 function hostsText(cluster: Cluster, { sizing, started, smallestMb, recommended }: SizingAnswers): readonly string[] {
   const { needed } = sizing;
   const { title, detail } = sizingVerdict(cluster, sizing);
-  const why = describeWhyNotFewer(sizing);
-  const hasServices = servicesOf(cluster).length > 0;
-  const lines = [
-    `${title}.`,
-    describeRecommendedReserve(needed, recommended),
-    detail,
-    hasServices && why && `${why.question} ${why.text}`,
-    paragraph(!recommended && describeSmaller(needed, smallestMb), ...describeDynamicMemory(cluster)),
+  const verdict = `${title}.\n${detail}`;
+  if (servicesOf(cluster).length === 0) return [verdict, whyNotToday(sizing)?.text ?? ''];
+  const reasons = [describeRecommendedReserve(needed, recommended), ...reasonLines(sizing)];
+  const notes = [
+    !recommended && describeSmaller(needed, smallestMb),
     started && describeAllStarted(started, 'virtual machine'),
   ];
-  return [lines.filter(Boolean).join('\n'), ...(hasServices ? tables(needed) : [])];
+  return [verdict, reasons.filter(Boolean).join('\n'), ...tables(needed), notes.filter(Boolean).join('\n')];
 }
 
 function moreTexts(
@@ -91,8 +90,7 @@ function moreTexts(
     replaced &&
     `With ${formatMemory(replaced.memory / bytesPerMb)} in ${replaced.host}: ${moreText(cluster, replaced.capacity, request)}`;
   return {
-    ...(first === 'more' && { more: 'No more virtual machines fit.' }),
-    ...(now.survives && { more: moreText(cluster, now, request) }),
+    ...((now.survives || first === 'more') && { more: moreText(cluster, now, request) }),
     ...(withNewNode && { replaced: withNewNode }),
   };
 }
@@ -114,5 +112,6 @@ export function capacityText(
     const isAfterOthers = topic === 'more' && first === 'hosts' && needed.node.memory !== nodeSizeOf(cluster).memory;
     return isAfterOthers ? `With the nodes that you have: ${text}` : withoutGrowth(needed, text);
   });
-  return `${paragraphs.join('\n\n')}\n`;
+  const assumptions = [...describeNodeAssumptions(cluster, needed), ...describeDynamicMemory(cluster)].map(assumed);
+  return [paragraphs.filter(Boolean).join('\n\n'), ...assumptionLines(assumptions), ''].join('\n');
 }

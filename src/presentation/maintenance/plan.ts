@@ -9,8 +9,9 @@ import type { MaintenanceStepView, MaintenanceView, NameList } from '../../proto
 import { countOf, formatList } from '../../util/text';
 import { paragraph } from '../capacity/sentences';
 import {
+  catchUpLabel,
   describeDisplaced,
-  describeInterruptions,
+  describeOutcome,
   describeObstacles,
   describeOrder,
   describeMaintenanceTimes,
@@ -21,6 +22,7 @@ import {
   formatSeconds,
   groupInterruptions,
   hasReplicatedData,
+  maintenanceAssumptions,
   megabitsPerGigabit,
   migrationSpeed,
   savedRate,
@@ -116,7 +118,10 @@ function riskOf(
   if (broken.length > 0) return { until_ms: to_ms, text: paragraph(...broken) };
   if (!risk) return null;
   const { until_ms } = risk;
-  return { until_ms, text: `No reserve for ${formatSeconds(until_ms - from_ms)}: ${describeRisk(risk, 'VM')}.` };
+  return {
+    until_ms,
+    text: `No other node may fail for ${formatSeconds(until_ms - from_ms)}. ${describeRisk(risk, 'VM')}.`,
+  };
 }
 
 function stepView(cluster: Cluster, plan: Maintenance, start: string, step: MaintenanceStep): MaintenanceStepView {
@@ -139,7 +144,7 @@ function stepView(cluster: Cluster, plan: Maintenance, start: string, step: Main
     when: span(start, from_ms, to_ms),
     load: load.join(', ') || 'nothing moves',
     ...stepTimes(cluster, step),
-    targets: movesByTarget(moves, roleMoves).map(({ host: target, services }) => ({
+    targets: movesByTarget(plan, moves, roleMoves).map(({ host: target, services }) => ({
       host: target,
       machines: services.slice(0, maxShown.names).map(({ name, mode }) => ({ name, isInterrupted: mode !== 'live' })),
       others: Math.max(0, services.length - maxShown.names),
@@ -168,20 +173,24 @@ function maintenanceVerdict(plan: Maintenance, start: string): PageVerdictView {
     return {
       state: 'failed',
       title: 'Not possible without an outage',
-      detail: `${describeObstacles(plan).join('. ')}.`,
+      detail: `${describeObstacles(plan)[0] ?? ''}.`,
     };
   const nodes =
     steps.length === 1 ? 'The node is' : steps.length === 2 ? 'Both nodes are' : `All ${steps.length} nodes are`;
-  const without_ms = timeWithoutReserve(plan);
-  const reserve =
-    without_ms === 0
-      ? 'A second node can fail while one is off.'
-      : `For ${formatSeconds(without_ms)} in all, the cluster has no reserve for a second failure.`;
   return {
-    state: interrupted.length === 0 && without_ms === 0 ? 'online' : 'pending',
+    state: interrupted.length === 0 && timeWithoutReserve(plan) === 0 ? 'online' : 'pending',
     title: `${nodes} updated by ${clock(start, steps.at(-1)?.to_ms ?? 0)}`,
-    detail: paragraph(describeInterruptions(plan, 'VM'), reserve, describeDisplaced(plan)),
+    detail: describeOutcome(plan, 'VM'),
   };
+}
+
+function reasonOf(cluster: Cluster, plan: Maintenance): MaintenanceView['why'] {
+  if (plan.isPossible)
+    return plan.steps.length > 0
+      ? { question: 'Why not earlier?', text: describeMaintenanceTimes(cluster, plan) }
+      : null;
+  const [, ...others] = describeObstacles(plan);
+  return others.length > 0 ? { question: 'What else is in the way?', text: `${others.join('. ')}.` } : null;
 }
 
 function interruptionRow(interruption: PlannedOutage): MaintenanceView['interrupted'][number]['machines'][number] {
@@ -205,10 +214,10 @@ export function maintenanceView(
     part: 'maintenance',
     about: `${cluster.name}, ${countOf(steps.length, 'node')}`,
     verdict: maintenanceVerdict(plan, start),
-    why:
-      plan.isPossible && steps.length > 0
-        ? { question: 'Why not earlier?', text: describeMaintenanceTimes(cluster, plan) }
-        : null,
+    why: reasonOf(cluster, plan),
+    displaced: describeDisplaced(plan) ?? null,
+    catchUp: catchUpLabel(cluster, 'repair'),
+    assumptions: maintenanceAssumptions(cluster, plan),
     updateMinutes,
     speed: cluster.networks.all.length === 0 ? null : migrationSpeed(cluster) / megabitsPerGigabit,
     start,

@@ -1,29 +1,32 @@
 /** The sentences about a maintenance plan that the command line, the page and the script share. */
 import { downReasonTexts } from '../../analysis/failures/reasons';
-import type { Service } from '../../analysis/failures/services';
+import type { Service, ServiceKind } from '../../analysis/failures/services';
 import type { PlannedOutage, InterruptionReason } from '../../analysis/maintenance/interruptions';
-import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
+import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import type { SecondFailureRisk } from '../../analysis/maintenance/second-failure';
 import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { fabricBlocks } from '../../language/schema/fabric';
 import type { Cluster } from '../../model/cluster';
-import { formatDuration } from '../../model/duration';
+import { formatRounded } from '../../model/duration';
 import { bytesPerMb, mbPerGb, formatMemory } from '../../model/memory';
 import { carriesHeartbeats } from '../../model/networks';
 import { startingMachines } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { availabilityGroupOf } from '../../model/replicas';
 import { hasDevices, tieOf } from '../../model/ties';
+import type { Assumption } from '../../protocol/assumptions';
+import { groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import { timings } from '../../simulation/rules';
+import { assumed } from '../assumptions';
 import type { MachineWord } from '../capacity/sentences';
-import { serviceNoun } from '../verdict';
+import { serviceNouns } from '../verdict';
 
 export const megabitsPerGigabit = 1000;
 
-/** Formats a duration in whole seconds: fractions come from calculated migration times. */
+/** Formats a duration without fractions of a second: fractions come from calculated migration times. */
 export function formatSeconds(ms: number): string {
-  return formatDuration(Math.round(ms / 1000) * 1000);
+  return formatRounded(Math.round(ms / 1000) * 1000);
 }
 
 /** A statement about some names, in the singular and in the plural. */
@@ -138,19 +141,27 @@ function explanationOf(cluster: Cluster, interruption: PlannedOutage): string {
   return describePriority(service.group?.values.priority ?? 'low');
 }
 
-/** Groups the interruptions of a plan by their explanation, the gravest first. Of a service that stays down, only that is listed. */
+/** Adds the lesser interruptions of a service to its gravest one. */
+function combined([gravest, ...others]: readonly [PlannedOutage, ...PlannedOutage[]]): PlannedOutage {
+  if (gravest.staysDown) return gravest;
+  const all = [gravest, ...others];
+  const sum = (parts: readonly { readonly ms: number }[]): number => parts.reduce((total, { ms }) => total + ms, 0);
+  const byHost = groupBy(
+    all.flatMap(({ during }) => during),
+    ({ host }) => host,
+  );
+  return { ...gravest, ms: sum(all), during: [...byHost].map(([host, parts]) => ({ host, ms: sum(parts) })) };
+}
+
+/** Groups the interruptions of a plan by their explanation, the gravest first. Each service is listed once. */
 export function groupInterruptions(cluster: Cluster, { interrupted }: Maintenance): readonly InterruptionGroup[] {
   const order = Object.keys(explanations);
   const rank = ({ why, staysDown }: PlannedOutage): number => (staysDown ? -1 : order.indexOf(why));
-  const groups = new Map<string, PlannedOutage[]>();
-  const down = new Set(interrupted.filter(({ staysDown }) => staysDown).map(({ service }) => service));
-  const listed = interrupted.filter(({ service, staysDown }) => staysDown !== undefined || !down.has(service));
-  for (const one of listed.toSorted((left, right) => rank(left) - rank(right))) {
-    const explanation = explanationOf(cluster, one);
-    const group = groups.get(explanation) ?? [];
-    group.push(one);
-    groups.set(explanation, group);
-  }
+  const byService = groupBy(
+    interrupted.toSorted((left, right) => rank(left) - rank(right)),
+    ({ service }) => service,
+  );
+  const groups = groupBy([...byService.values()].map(combined), (one) => explanationOf(cluster, one));
   return [...groups].map(([explanation, interruptions]) => ({
     explanation,
     hasLowPriority: explanation === describePriority('low'),
@@ -163,35 +174,46 @@ export function formatInterruption({ ms, staysDown }: PlannedOutage): string {
   return staysDown ? 'stays down' : formatSeconds(ms);
 }
 
-function countServices(machines: number, others: number, machine: MachineWord, other: string): string {
-  return formatList([
-    ...(machines > 0 ? [formatCount(machines, machine)] : []),
-    ...(others > 0 ? [formatCount(others, machines > 0 ? `other ${other}` : other)] : []),
-  ]);
+/** Returns `2 VMs, 1 other role and 1 guest cluster`. */
+function countServices(kinds: readonly ServiceKind[], machine: MachineWord): string {
+  const hasMachines = kinds.includes('virtual_machine');
+  const nouns = { ...serviceNouns, virtual_machine: machine, group: hasMachines ? 'other role' : 'role' };
+  return formatList(
+    Object.entries(nouns).flatMap(([kind, noun]) => {
+      const count = kinds.filter((one) => one === kind).length;
+      return count > 0 ? formatCount(count, noun) : [];
+    }),
+  );
 }
 
-/** Says how many services are interrupted, and for how long at most. */
-export function describeInterruptions({ interrupted }: Maintenance, machine: MachineWord): string {
+/** Says in one sentence how many services a possible plan interrupts, and for how long no second node may fail. */
+export function describeOutcome(plan: Maintenance, machine: MachineWord): string {
   const sums = new Map<Service, number>();
-  for (const { service, ms } of interrupted) sums.set(service, (sums.get(service) ?? 0) + ms);
-  if (sums.size === 0) return 'No role is interrupted.';
-  const others = [...sums.keys()].filter((service) => !service.machine);
-  const longest = [...sums.values()].reduce((one, other) => Math.max(one, other));
-  return `${countServices(sums.size - others.length, others.length, machine, serviceNoun(others))} ${sums.size === 1 ? 'is' : 'are'} interrupted, for ${formatSeconds(longest)} at most.`;
+  for (const { service, ms } of plan.interrupted) sums.set(service, (sums.get(service) ?? 0) + ms);
+  const exposed_ms = timeWithoutReserve(plan);
+  const risk = `for ${formatSeconds(exposed_ms)} a second failure would keep roles down`;
+  if (sums.size === 0) return `No role is interrupted${exposed_ms > 0 ? `, but ${risk}` : ''}.`;
+  const services = countServices(
+    [...sums.keys()].map(({ kind }) => kind),
+    machine,
+  );
+  const longest = formatSeconds([...sums.values()].reduce((one, other) => Math.max(one, other)));
+  const length = sums.size === 1 ? `is interrupted for ${longest}` : `are interrupted for up to ${longest}`;
+  return `${services} ${length}${exposed_ms > 0 ? `, and ${risk}` : ''}.`;
 }
 
 /** Maximum number of other critical nodes to name. */
 const maxNamed = 3;
 
-/** Says what happens if a second node fails during the maintenance of the first, and why: the end of a sentence. */
+/** Says what happens if a second node fails during the maintenance of the first, and why, without a period. */
 export function describeRisk({ host, others, reasons }: SecondFailureRisk, machine: MachineWord): string {
-  const losses = reasons.map(({ machines, groups, why }) => {
-    const stay = machines + groups === 1 ? 'stays' : 'stay';
-    return `${countServices(machines, groups, machine, 'role')} ${stay} down: ${downReasonTexts[why]}`;
-  });
+  const losses = reasons.map(
+    ({ kinds, why }) =>
+      `${countServices(kinds, machine)} ${kinds.length === 1 ? 'stays' : 'stay'} down: ${downReasonTexts[why]}`,
+  );
   const more =
     others.length > 0 ? `; ${others.length > maxNamed ? 'other nodes' : formatList(others)} must not fail either` : '';
-  return `if ${host} fails meanwhile, ${losses.join('; ')}${more}`;
+  return `If ${host} fails meanwhile, ${losses.join('; ')}${more}`;
 }
 
 /** Returns the speed of the fastest network for live migrations, Mbit/s. */
@@ -211,6 +233,19 @@ export function formatLiveRate(cluster: Cluster): string {
 
 export const savedRate = `Saving and restoring take ${formatRate(timings.saveRate / 2)}, unless offline_action or offline_time is set.`;
 
+/** Lists the rates behind the times of a plan, as far as it uses them. */
+export function maintenanceAssumptions(cluster: Cluster, { steps }: Maintenance): readonly Assumption[] {
+  const modes = new Set(steps.flatMap(({ moves, atShutdown }) => [...moves, ...atShutdown]).map(({ mode }) => mode));
+  const live = {
+    ...assumed(
+      `Live migrations share a network of ${migrationSpeed(cluster) / megabitsPerGigabit} Gbit/s and take ${formatLiveRate(cluster)}.`,
+    ),
+    advice: 'Set speed in a network block to change this.',
+  };
+  const isSaved = modes.has('saved') || steps.some(({ stuck }) => stuck.length > 0);
+  return [...(modes.has('live') ? [live] : []), ...(isSaved ? [assumed(savedRate)] : [])];
+}
+
 /** Returns how much memory these moves transfer. */
 export function formatMoved({ virtualMachines }: Cluster, moves: readonly MaintenanceMove[]): string {
   const machines = moves.flatMap(({ machine }) => virtualMachines.get(machine.toLowerCase()) ?? []);
@@ -223,14 +258,20 @@ export interface DrainTarget {
   readonly services: readonly { readonly name: string; readonly mode: MaintenanceMove['mode'] | 'offline' }[];
 }
 
-/** Groups the moves of virtual machines and roles by their target. */
+/** Groups the moves of virtual machines and roles by their target. A role that clients can still use meanwhile counts as live. */
 export function movesByTarget(
+  { interrupted }: Maintenance,
   moves: readonly MaintenanceMove[],
   roles: MaintenanceStep['roleMoves'],
 ): readonly DrainTarget[] {
+  const isInterrupted = (name: string): boolean => interrupted.some(({ service }) => service.group?.name === name);
   const all = [
     ...moves.map(({ machine, to, mode }) => ({ name: machine, to, mode })),
-    ...roles.map(({ group, to }) => ({ name: group, to, mode: 'offline' as const })),
+    ...roles.map(({ group, to }) => ({
+      name: group,
+      to,
+      mode: isInterrupted(group) ? ('offline' as const) : ('live' as const),
+    })),
   ];
   return [...new Set(all.map(({ to }) => to))].map((host) => ({ host, services: all.filter(({ to }) => to === host) }));
 }

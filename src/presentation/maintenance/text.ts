@@ -1,25 +1,23 @@
 /** The text of `hacluster maintenance`: the verdict, the steps, the interruptions and the assumptions. */
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import { machineNames, type MaintenanceMove } from '../../analysis/maintenance/update-host';
-import { writeSpeed } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { capitalised, formatCount, formatList } from '../../util/text';
+import { assumptionLines } from '../assumptions';
 import {
   catchUpLabel,
   describeDisplaced,
-  describeImpossible,
-  describeInterruptions,
+  describeObstacles,
+  describeOutcome,
   describeLeftOut,
   describeOrder,
   describeMaintenanceTimes,
   describeRisk,
   formatInterruption,
-  formatLiveRate,
   formatMoved,
   formatSeconds,
   groupInterruptions,
-  migrationSpeed,
-  savedRate,
+  maintenanceAssumptions,
   movesByTarget,
   type InterruptionGroup,
   type DrainTarget,
@@ -33,8 +31,8 @@ function targetLine({ host, services }: DrainTarget, when = ''): string {
   return `    to ${host}${when}: ${services.map(({ name, mode }) => (mode === 'live' ? name : `${name} (${mode})`)).join(', ')}`;
 }
 
-function warning(risk: MaintenanceStep['risk']): string {
-  return risk ? `. No reserve: ${describeRisk(risk, 'virtual machine')}` : '';
+function riskLine(risk: MaintenanceStep['risk']): Line {
+  return risk && `    ${describeRisk(risk, 'virtual machine')}.`;
 }
 
 /** Returns the memory behind the time of a drain: ` (152 GB live, 8 GB saved)`. */
@@ -50,59 +48,72 @@ type Line = string | false | undefined;
 
 /** Returns what a drain moves: `2 virtual machines (8 GB live) and 1 other role`. */
 function drainText(cluster: Cluster, { moves, roleMoves }: MaintenanceStep): string {
-  if (cluster.virtualMachines.all.length === 0) return formatCount(roleMoves.length, 'role');
-  const roles = roleMoves.length > 0 ? ` and ${formatCount(roleMoves.length, 'other role')}` : '';
-  return `${formatCount(moves.length, 'virtual machine')}${loadText(cluster, moves)}${roles}`;
+  const machines =
+    moves.length > 0 ? [`${formatCount(moves.length, 'virtual machine')}${loadText(cluster, moves)}`] : [];
+  const roles = roleMoves.length > 0 ? [formatCount(roleMoves.length, moves.length > 0 ? 'other role' : 'role')] : [];
+  return formatList([...machines, ...roles]) || 'nothing moves';
 }
 
-function stepLines(cluster: Cluster, { breakdowns }: Maintenance, step: MaintenanceStep): readonly Line[] {
+function stepLines(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): readonly Line[] {
   const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, moves, roleMoves, off } = step;
   const [stoppedFirst, preempted] = [step.stoppedFirst.map(({ name }) => name), machineNames(step.preempted)];
-  const broken = breakdowns.filter((one) => one.host === host);
+  const broken = plan.breakdowns.filter((one) => one.host === host);
   const returns = (cluster.profile.drains && step.failsBack) || step.movedFirst.length > 0;
   return [
     `${host}: from ${formatSeconds(from_ms)} to ${formatSeconds(to_ms)}`,
     `  Drain, ${formatSeconds(drained_ms - from_ms)}: ${drainText(cluster, step)}`,
     stoppedFirst.length > 0 && `    Stop first, to free memory: ${formatList(stoppedFirst)}`,
     ...step.failovers.map(({ group, to }) => `    Fail over ${group} to ${to} first, in SQL Server`),
-    ...movesByTarget(moves, roleMoves).map((target) => targetLine(target)),
-    ...movesByTarget(step.atShutdown, []).map((target) => targetLine(target, ` when ${host} shuts down`)),
+    ...movesByTarget(plan, moves, roleMoves).map((target) => targetLine(target)),
+    ...movesByTarget(plan, step.atShutdown, []).map((target) => targetLine(target, ` when ${host} shuts down`)),
     preempted.length > 0 && `    Stopped to free memory for that: ${formatList(preempted)}`,
     off.length > 0 && `    No other node can run ${formatList(off)}: off while ${host} restarts.`,
-    `  Update and restart, ${formatSeconds(resumed_ms - drained_ms)}${broken.length > 0 ? '' : warning(step.risk)}`,
+    `  Update and restart, ${formatSeconds(resumed_ms - drained_ms)}`,
+    broken.length === 0 && riskLine(step.risk),
     ...broken.map(({ text }) => `    ${text}.`),
     returned_ms > resumed_ms &&
       `  ${returns ? 'Return of the roles' : 'Return to the cluster'}, ${formatSeconds(returned_ms - resumed_ms)}`,
     to_ms > returned_ms &&
-      `  ${capitalised(catchUpLabel(cluster, 'storage repair'))}, ${formatSeconds(to_ms - returned_ms)}: no other node can restart before its end${warning(step.repairRisk)}`,
+      `  ${capitalised(catchUpLabel(cluster, 'storage repair'))}, ${formatSeconds(to_ms - returned_ms)}: no other node can restart before its end`,
+    to_ms > returned_ms && riskLine(step.repairRisk),
   ];
 }
 
 function interruptedLines({ explanation, interruptions }: InterruptionGroup): readonly string[] {
-  const names = interruptions.slice(0, maxListed).map((one) => `${one.service.name} (${formatInterruption(one)})`);
+  const names = interruptions
+    .slice(0, maxListed)
+    .map((one) => (one.staysDown ? one.service.name : `${one.service.name} (${formatInterruption(one)})`));
   const rest = interruptions.length - names.length;
   return [
-    `Interrupted: ${formatList(rest > 0 ? [...names, `${rest} more (--format json lists all)`] : names)}.`,
+    `${interruptions[0]?.staysDown ? 'Stays down' : 'Interrupted'}: ${formatList(rest > 0 ? [...names, `${rest} more (--format json lists all)`] : names)}.`,
     `  ${explanation}`,
   ];
 }
 
-function verdictLine(plan: Maintenance): string {
+function verdictLines(plan: Maintenance): readonly Line[] {
   const { steps, isPossible } = plan;
-  if (!isPossible) return describeImpossible(plan);
-  if (steps.length === 0) return 'No node is up, so there is nothing to plan.';
+  const [obstacle = '', ...others] = describeObstacles(plan);
+  if (!isPossible)
+    return [
+      'This plan is not possible without an outage.',
+      `${obstacle}.`,
+      ...(others.length > 0 ? ['', 'Also:', ...others.map((one) => `  ${one}.`)] : []),
+    ];
+  if (steps.length === 0) return ['No node is up, so there is nothing to plan.'];
   const nodes =
     steps.length === 1 ? 'The node is' : steps.length === 2 ? 'Both nodes are' : `All ${steps.length} nodes are`;
-  return `${nodes} updated after ${formatSeconds(steps.at(-1)?.to_ms ?? 0)}. ${describeInterruptions(plan, 'virtual machine')}`;
+  return [
+    `${nodes} updated after ${formatSeconds(steps.at(-1)?.to_ms ?? 0)}.`,
+    describeOutcome(plan, 'virtual machine'),
+  ];
 }
 
 /** Formats a maintenance plan. */
 export function maintenanceText(cluster: Cluster, plan: Maintenance): string {
   const { steps } = plan;
   const order = describeOrder(plan);
-  const isSaved = steps.some(({ moves, stuck }) => stuck.length > 0 || moves.some(({ mode }) => mode === 'saved'));
   const lines: readonly Line[] = [
-    verdictLine(plan),
+    ...verdictLines(plan),
     '',
     ...steps.flatMap((step) => stepLines(cluster, plan, step)),
     '',
@@ -111,10 +122,11 @@ export function maintenanceText(cluster: Cluster, plan: Maintenance): string {
     describeLeftOut(cluster, plan),
     steps.length > 1 && describeMaintenanceTimes(cluster, plan),
     order && `${order} Use --order to change this.`,
-    cluster.virtualMachines.all.length > 0 &&
-      `Assumed: live migrations share a network of ${writeSpeed(migrationSpeed(cluster))} and take ${formatLiveRate(cluster)}. Set speed in a network block to change this.`,
-    isSaved && savedRate,
-    '',
+    ...assumptionLines(maintenanceAssumptions(cluster, plan)),
   ];
-  return lines.filter((line) => typeof line === 'string').join('\n');
+  return `${lines
+    .filter((line) => typeof line === 'string')
+    .join('\n')
+    .replaceAll('\n\n\n', '\n\n')
+    .trimEnd()}\n`;
 }

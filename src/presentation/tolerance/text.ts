@@ -1,7 +1,7 @@
 /** The result of `hacluster verify` as text: the verdict first, then each counterexample with the command that shows it. */
-import { downReasonTexts, type DownReason } from '../../analysis/failures/reasons';
+import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
-import type { MoveTest } from '../../analysis/moves/moves';
+import type { MoveFailure, MoveTest } from '../../analysis/moves/moves';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import type { Counterexample, Verification } from '../../analysis/tolerance/verify';
 import { formatCount, formatList, formatNumber } from '../../util/text';
@@ -16,8 +16,11 @@ import {
   formatFault,
 } from '../verdict';
 
-/** Reasons why a group does not start on the node it is moved to, if they differ from `downReasonTexts`. */
-const reasonsOfMove: Partial<Record<DownReason, string>> = {
+/** Reasons why a group does not start on the node it is moved to. */
+const reasonsOfMove: Readonly<Record<MoveFailure, string>> = {
+  ...downReasonTexts,
+  other_processors: 'the node has processors of another manufacturer or generation',
+  refused: 'the cluster refuses the live migration',
   memory: 'the node has too little free memory',
   affinity: 'a role of the same anti-affinity class runs there',
   no_path: 'the node has no path to the disk',
@@ -80,7 +83,7 @@ function counterexampleLines(
 
 function moveLines(moves: readonly MoveTest[]): readonly string[] {
   const lines = moves.flatMap(({ group, to, why }) =>
-    why ? [`  ${group.name} on ${to.name}: ${reasonsOfMove[why] ?? downReasonTexts[why]}`] : [],
+    why ? [`  ${group.name} on ${to.name}: ${reasonsOfMove[why]}`] : [],
   );
   const sum = `${formatCount(moves.length, 'move')} tested, ${formatNumber(lines.length)} failed.`;
   return ['', ...lines.slice(0, maxShown), ...describeRest(lines, 'move'), sum];

@@ -28,10 +28,8 @@ const jobs = {
     const { reviewImport } = await import('../features/interchange/import');
     return inOneStep(() => reviewImport(params));
   },
-  compare: async ({ design, ...params }: OfDesign & CompareParams) => {
-    const { compareDesign } = await import('../features/interchange/compare');
-    return inOneStep(() => compareDesign(design.cluster, design.documents, params));
-  },
+  compare: async ({ design, ...params }: OfDesign & CompareParams) =>
+    (await import('../features/interchange/compare')).compareDesign(design.cluster, design.documents, params),
 };
 
 function* inOneStep<R>(work: () => R): Generator<undefined, R, undefined> {

@@ -229,7 +229,7 @@ group FS { owner = HV-01  physical_disk D { possible_owners = [HV-01, HV-02] }  
     const cluster = clusterOf([headOf({ nodes: 3, version: '2022' }), ...machines].join('\n'));
     const [step] = runToEnd(planMaintenance(cluster, { order: ['HV-01'], update_ms })).steps;
     expect(step?.risk && describeRisk(step.risk, 'VM')).toBe(
-      'if HV-03 fails meanwhile, 2 VMs stay down: no node has enough free memory; HV-02 must not fail either',
+      'If HV-03 fails meanwhile, 2 VMs stay down: no node has enough free memory; HV-02 must not fail either',
     );
   });
 

@@ -28,6 +28,15 @@ describe('moves of every group to every node that may own it', () => {
       ['VM1 to HV-02: dependency', 'VM1 to HV-03: dependency'],
     ],
     [
+      'processors of another manufacturer, for a live migration and a saved state',
+      `cluster C { version = "2022" }
+node A { memory = 32GB  processor_vendor = intel }
+node B { memory = 32GB  processor_vendor = amd }
+group Live { owner = A  virtual_machine Live { memory = 2GB } }
+group Saved { owner = A  virtual_machine Saved { memory = 2GB }  generic_service Agent { } }`,
+      ['Live to B: other_processors', 'Saved to B: other_processors'],
+    ],
+    [
       'no room',
       [
         headOf({ nodes: 2, version: '2022' }),

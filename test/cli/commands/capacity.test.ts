@@ -100,7 +100,7 @@ describe('hacluster capacity', () => {
       'that processors are short although the design survives',
       sized.replace('processor_ratio = 2', 'processor_ratio = 1').replaceAll('processors = 6', 'processors = 8'),
       [],
-      /^You need 5 nodes .*\nProcessors are the limit\. You have 4 nodes\. The design survives .* enough for 24 virtual ones at 1 for each, but 32 are needed\.[^]*^No more virtual machines of 4 GB and 8 processors fit\. Processors/m,
+      /^You need 5 nodes .*\nYou have 4 nodes, with too few processors\.\n\nWhy not 4\? Processors are the limit\. .* enough for 24 virtual ones at 1 for each, but 32 are needed\.[^]*^No more virtual machines of 4 GB and 8 processors fit\.\nProcessors/m,
     ],
     [
       'each step from the drives to the usable space',
@@ -113,13 +113,13 @@ describe('hacluster capacity', () => {
       'first what was asked: more virtual machines',
       soundDesign,
       ['--vm-memory', '512MB'],
-      /^3 more virtual machines of 512 MB fit: the design still survives the loss of any one node\.\nWhy not 4\? /,
+      /^3 more virtual machines of 512 MB fit: the design still survives any one node\.\nWhy not 4\? /,
     ],
     [
       'first what was asked: other nodes',
       soundDesign,
       ['--host-memory', '16GB'],
-      /^You need 2 nodes of 16 GB, and 80 GB of storage\.\nYou have 2 nodes of 8 GB\./,
+      /^You need 2 nodes of 16 GB, and 80 GB of storage\.\nYou have 2 nodes of 8 GB, /,
     ],
     [
       'the placement that they need, and the number without it',
@@ -131,19 +131,19 @@ describe('hacluster capacity', () => {
       'first whether the nodes are enough',
       `${soundDesign}\nnode "HostC" { memory = 8GB }`,
       [],
-      /^You need 2 nodes of 8 GB, .*\nYou have 3 nodes\. The design survives the loss of any one node\.\n/,
+      /^You need 2 nodes of 8 GB, .*\nYou have 3 nodes, and the design survives any one node\.\n/,
     ],
     [
       'how many are needed as the cluster places the groups, and a better packing as a remark',
       smallDesign(3, ['24', '24', '40']),
       [],
-      /^You need 4 nodes of 64 GB\.\nMemory is the limit\. You have 3 nodes\. The design does not survive [^]*^Why not 3\? .* could hold all virtual machines, but the cluster does not place them that way\.$/m,
+      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes, and the design does not survive the loss of H3\.\n\nWhy not 3\? Memory is the limit\. .* could hold all virtual machines, but the cluster does not place them that way\.$/m,
     ],
     [
       'that the nodes are only enough with these owners',
       smallDesign(3, ['24@H1', '24@H1', '40@H2']),
       [],
-      /^You need 4 nodes of 64 GB\.\n.* You have 3 nodes: enough, but only as the roles are placed now/,
+      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes, and the design survives any one node, but only as the roles are placed now/,
     ],
     [
       'which services are not protected',
@@ -161,7 +161,7 @@ describe('hacluster capacity', () => {
       'that a role needs quorum',
       smallDesign(2, [], 'group FS { owner = H1  file_server Files { } }').replace(/quorum \{.*?\}/, ''),
       [],
-      /^You need 3 nodes of 64 GB\.\nQuorum is the limit\. .* role FS would not run: the cluster has lost quorum\.\n\n/,
+      /^You need 3 nodes of 64 GB\.\n.*\n\nWhy not 2\? Quorum is the limit\. .* role FS would stay down: the cluster has lost quorum\.\n\n/,
     ],
     [
       'that what is off would fit',
@@ -185,25 +185,25 @@ describe('hacluster capacity', () => {
       'that new nodes with the recommended reserve need one more',
       smallDesign(3, ['60', '60', '60', '60']),
       ['--host-memory', '128GB'],
-      /^You need 3 nodes of 128 GB\.\nThis counts a memory_reserve of 2 GB, .* recommended 11 GB, .* you need 5 nodes\.$/m,
+      /^You need 3 nodes of 128 GB\.\n.*\n\nThis counts a memory_reserve of 2 GB, .* recommended 11 GB, .* you need 5 nodes\.$/m,
     ],
     [
       'how many are needed with another reserve',
       smallDesign(3, ['60', '60', '60', '60']),
       ['--host-memory', '128GB', '--host-reserve', '11GB'],
-      /^You need 5 nodes of 128 GB\.\nMemory is the limit/,
+      /^You need 5 nodes of 128 GB\.\n[^]*\nWhy not 4\? Memory is the limit/,
     ],
     [
       'that direct cables of further nodes are not checked',
       smallDesign(2, ['40', '40']).replaceAll('64GB', '64GB  adapter NIC { networks = [LAN, HB] }'),
       [],
-      /^You need 3 nodes .*\n.* The cabling of the further nodes is not checked/,
+      /^You need 3 nodes [^]*\nWhat this assumes:\n {2}- The cabling of the further nodes is not checked/,
     ],
     [
       'the size of the volumes if they decide the number of nodes',
       sized.replace('size = 4TB', 'size = 12TB'),
       [],
-      /^You need 6 nodes .*, and 12 TB of storage for the volumes\.\nStorage is the limit/,
+      /^You need 6 nodes .*, and 4 TB of storage\.\n[^]*Why not 5\? The volumes in the pool are the limit[^]*the volumes have 12 TB/,
     ],
     [
       'what two nodes lack if a nested volume allows no more',
@@ -212,7 +212,7 @@ describe('hacluster capacity', () => {
         .replace('ratio = 2', 'ratio = 4')
         .replace('4TB  resiliency = three', '2TB  resiliency = nested_two'),
       ['--growth', '100'],
-      /^Why not even 2\? With 2 nodes, pool POOL has 12 TB beside its reserve, but .* need 16 TB\.$/m,
+      /^Why not even 2\? .* With 2 nodes, pool POOL has 12 TB beside its reserve, but .* need 16 TB\. V is a nested_two_way_mirror, which allows only two nodes\.$/m,
     ],
     ['grown storage without an error of rounding', sized, ['--growth', '20'], /, and 4\.8 TB of storage\./],
     [
@@ -225,13 +225,24 @@ describe('hacluster capacity', () => {
       'how many nodes a volume needs',
       pooled,
       [],
-      /^You need 4 nodes .*\n.*\nWhy not 3\? Disk V cannot be a dual_parity: it requires at least 4 servers\.$/m,
+      /^You need 4 nodes .*\n.*\n\nWhy not 3\? Disk V cannot be a dual_parity: it requires at least 4 servers\.$/m,
+    ],
+    [
+      'that nodes with a device are missing, not memory',
+      `cluster C { version = "2025"  quorum { witness = "\\\\FILES\\Witness" } }
+node G1 { memory = 64GB  devices = ["GPU", "GPU"] }
+node G2 { memory = 64GB  devices = ["GPU", "GPU"] }
+node P { memory = 64GB }
+group CAD { owner = G1  virtual_machine CAD { memory = 40GB  assigned_devices = ["GPU"] } }
+group CAM { owner = G2  virtual_machine CAM { memory = 40GB  assigned_devices = ["GPU"] } }`,
+      [],
+      /Why not even 64\? Nodes with GPU are the limit\.[^]*counts on 2 nodes with 2 × GPU/,
     ],
     [
       'which possible owner lacks memory',
       owned,
       [],
-      /After the loss of A, VM-A would need 30 GB, and 64 MB for Hyper-V; B, the only node that could take it, has 11\.9 GB free\.$/m,
+      /After the loss of A, VM-A would need 30 GB, and 64 MB for Hyper-V; after the failover, B, the only node that could take it, has 11\.9 GB free\.$/m,
     ],
   ])('says %s', async (_, text, args, expected) => {
     const { stdout, status } = await run(['capacity', put(folder, 'text.hacluster', text), ...args]);

@@ -11,10 +11,20 @@ const changed = put(folder, 'new.hacluster', soundDesign.replace('virtual_machin
 const snapshot = put(folder, 'cluster.json', JSON.stringify(collected()));
 
 describe('hacluster compare', () => {
-  it('starts with the failures that the difference causes', async () => {
+  it('starts with the design that is less safe', async () => {
     const { status, stdout } = await run(['compare', design, changed]);
     expect(status).toBe(1);
-    expect(stdout).toBe(`In new.hacluster, the failure of HostB stops VM2; in old.hacluster, it does not.
+    expect(stdout).toBe(`new.hacluster is less safe than old.hacluster.
+In it, 1 VM is not protected; in old.hacluster, all are.
+
+                              old.hacluster           new.hacluster
+  Any one node                back after 1 min 27 s   survived, but 1 VM is not protected
+  Single points of failure    1: SAN                  1: SAN
+  Nodes                       2 of 8 GB               2 of 8 GB
+  Memory after a node fails   1.9 GB free             1.9 GB free
+
+Failures that end differently:
+  node HostB: 1 VM stays down in new.hacluster only
 
 Different (in old.hacluster → in new.hacluster):
   possible_owners of VM2: every node → HostB
@@ -23,10 +33,23 @@ Settings: 25 the same, 1 different.
 `);
   });
 
+  it.each([
+    ['with another owner', soundDesign.replace(/(owner\s+= )HostB/, '$1HostA'), /^Neither design is safer\./],
+    [
+      'of another cluster',
+      readFileSync(changed, 'utf8').replace(/^cluster \S+/m, 'cluster NEW'),
+      /^NEW is less safe than \w/,
+    ],
+  ])('judges a copy %s', async (_, text, headline) => {
+    expect(text).not.toBe(soundDesign);
+    expect((await run(['compare', design, put(folder, 'copy.hacluster', text)])).stdout).toMatch(headline);
+  });
+
   it('prints JSON', async () => {
     const { stdout } = await run(['compare', design, changed, '--format', 'json']);
     expect(JSON.parse(stdout)).toEqual({
       version: 1,
+      safer: 'a',
       same: 25,
       complete: true,
       differences: [
@@ -103,7 +126,7 @@ Settings: N the same, 4 not compared. The cluster may differ in what is not in t
       soundDesign.replace(/(virtual_machine "VM2" \{\s+memory\s+= )\w+/, '$1900GB'),
     );
     expect((await run(['compare', design, large])).stdout).toMatch(
-      /^In large\.hacluster, VM2 does not run even without a failure; in old\.hacluster, it does\.\n/,
+      /^large\.hacluster is less safe than old\.hacluster\.\nIn it, VM2 does not run even without a failure;/,
     );
   });
 

@@ -40,7 +40,7 @@ describe('hacluster maintenance', () => {
 
   it.each<readonly [string, string, string]>([
     ['the time of a drain', design, 'Drain, 50 s: 1 virtual machine (4 GB live)'],
-    ['the speed of live migrations', design, 'a network of 1Gbps and take 12.3 s for each GB.'],
+    ['the speed of live migrations', design, 'a network of 1 Gbit/s and take 12.3 s for each GB.'],
     [
       'an interruption',
       design.replace('owner', 'priority = low  owner'),
@@ -64,7 +64,7 @@ describe('hacluster maintenance', () => {
     const third = 'node "C" { memory = 32GB }\n';
     const { stdout } = await run(['maintenance', put(folder, 'full.hacluster', full + other + third)]);
     expect(stdout).toMatch(
-      /if B fails meanwhile, 1 virtual machine stays down: no node has enough free memory; C must not fail either$/m,
+      /If B fails meanwhile, 1 virtual machine stays down: no node has enough free memory; C must not fail either\.$/m,
     );
   });
 
@@ -73,9 +73,7 @@ describe('hacluster maintenance', () => {
       'storage S { kind = storage_spaces_direct }\ndisk D { storage = S  shared_volume = true  volume "C:\\ClusterStorage\\D" }\n';
     const onPool = design.replace('4GB', '4GB  vhd "C:\\ClusterStorage\\D\\vm.vhdx"') + pool;
     const { stdout } = await run(['maintenance', put(folder, 'pool.hacluster', onPool)]);
-    expect(stdout).toMatch(
-      /Storage repair, .*\. No reserve: if B fails meanwhile, 1 virtual machine stays down: a necessary/,
-    );
+    expect(stdout).toMatch(/Storage repair, .*\n +If B fails meanwhile, 1 virtual machine stays down: a necessary/);
     expect(stdout).toMatch(/^One node at a time: .* and 59 min 10 s for storage repairs\.$/m);
   });
 
@@ -97,7 +95,7 @@ describe('hacluster maintenance', () => {
     const old = put(folder, 'r2.hacluster', design.replace('"2022"', witness));
     const { stdout } = await run(['maintenance', old]);
     expect(stdout).toContain('    to B: VM\n');
-    expect(stdout).toMatch(/^Both nodes are updated after .*\. No role is interrupted\.\n/);
+    expect(stdout).toMatch(/^Both nodes are updated after .*\.\nNo role is interrupted, but /);
     expect(stdout).not.toContain('Afterwards');
   });
 
@@ -114,7 +112,7 @@ group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depen
 `;
     const { stdout, status } = await run(['maintenance', put(folder, 'files.hacluster', design + files)]);
     expect(stdout).toMatch(/^Interrupted: FS \(\d+ s\)\.\n {2}Roles without virtual machines cannot move live/m);
-    expect(stdout).toContain('if B fails meanwhile, 1 virtual machine and 1 other role stay down: ');
+    expect(stdout).toContain('If B fails meanwhile, 1 virtual machine and 1 other role stay down: ');
     expect(status).toBe(0);
   });
 
@@ -125,7 +123,7 @@ group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depen
       await run(['maintenance', fixed]),
       await run(['maintenance', fixed, '--format', 'powershell']),
     ];
-    expect(text.stdout.split('\n')[0]).toBe(`This plan is not possible without an outage. ${why}`);
+    expect(text.stdout.split('\n', 2)).toEqual(['This plan is not possible without an outage.', why]);
     expect(text.stdout).not.toContain('priority = low');
     expect(script.stdout).toContain(`# WARNING: this plan is not possible without an outage.\r\n# ${why}\r\n`);
     expect([text.status, script.status]).toEqual([1, 1]);
@@ -152,7 +150,7 @@ group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depen
   it('updates asynchronous replicas, then synchronous ones, then the primary', async () => {
     const { stdout } = await run(['maintenance', 'examples/availability-group.hacluster']);
     expect(stdout.match(/^\w+(?=: from)/gm)).toEqual(['DR', 'DB2', 'DB1']);
-    expect(stdout).toContain('1 role is interrupted, for 16 s at most.');
+    expect(stdout).toContain('1 role is interrupted for 16 s, and for 1 h 40 min a second failure');
     expect(stdout).toContain('Move availability groups only in SQL Server.');
     expect(stdout).not.toMatch(/0 virtual machines|live migration/);
   });
@@ -226,7 +224,7 @@ disk D { storage = S  volume "S:" }
 disk CSV { storage = S  shared_volume = true  volume "C:\\ClusterStorage\\V" }
 group R { owner = A  physical_disk D }
 group V { owner = A  virtual_machine V { memory = 8GB  depends_on = VC  configuration = VC  vhd "S:\\v.vhdx" }  virtual_machine_configuration VC { path = "C:\\ClusterStorage\\V\\v" } }`,
-      /Interrupted: V \(stays down\)/,
+      /Stays down: V\./,
       /\bV \(\d/,
     ],
   ])('describes %s', async (_, text, right, wrong) => {

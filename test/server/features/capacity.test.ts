@@ -29,13 +29,18 @@ describe('the answers of Plan Capacity', () => {
   });
 
   it.each<readonly [PlanValues, title: string, state: string, notes: RegExp]>([
-    [{}, 'You need 3 nodes of 32 GB', 'online', /^27 GB in each node would be enough/],
-    [{ newMemory: 64, newProcessors: 16 }, 'You need 2 nodes of 64 GB and 16 processors', 'online', /^39 GB/],
-    [{ growth: 50 }, 'With 50% growth, you need 4 nodes of 32 GB', 'pending', /^21 GB/],
+    [{}, 'You need 3 nodes of 32 GB', 'online', /^$/],
+    [
+      { newMemory: 64, newProcessors: 16 },
+      'You need 2 nodes of 64 GB and 16 processors',
+      'online',
+      /^2 nodes of 39 GB would be enough/,
+    ],
+    [{ growth: 50 }, 'With 50% growth, you need 4 nodes of 32 GB', 'pending', /^$/],
     [{ newMemory: 8 }, 'No number of nodes of 8 GB is enough', 'pending', /^$/],
   ])('counts the nodes that are needed for %o', (values, title, state, notes) => {
     const found = runToEnd(new CapacityPlanner(designWith([12, 12, 12])).hosts(values));
     expect(found.verdict).toMatchObject({ title, state });
-    expect(found.notes).toMatch(notes);
+    expect(found.note ?? '').toMatch(notes);
   });
 });

@@ -2,12 +2,15 @@ import { describe, expect, it } from 'vitest';
 import {
   noChoices,
   type ChosenFile,
+  type CompareParams,
+  type CompareResult,
   type HostChoice,
   type ImportChoices,
   type ImportReviewResult,
 } from '../../../src/protocol/interchange';
 import { compareDesign } from '../../../src/server/features/interchange/compare';
 import { decodeImportedText, reviewImport } from '../../../src/server/features/interchange/import';
+import { runToEnd } from '../../../src/util/slices';
 import { collected, group, machineResources } from '../../interchange/import/collected';
 import { designOf } from '../../support/design';
 
@@ -112,11 +115,34 @@ group "SQL" {
 }
 `);
 
+  const compare = (compared: Pick<CompareParams, 'files' | 'other'>): CompareResult =>
+    runToEnd(compareDesign(cluster, documents, compared));
+
+  it('compares two designs by their verdicts, and offers no commands', () => {
+    const weaker = (documents[0]?.text() ?? '').replace('"HV02" { memory = 64GB', '"HV02" { memory = 3GB');
+    const result = compare({ files: [fileOf('small.hacluster', weaker)], other: null });
+    expect(result).toMatchObject({
+      comparison: {
+        verdict: { state: 'failed', title: 'small is less safe than test' },
+        designs: { failures: [{ name: 'HV01', side: 'b' }] },
+        settings: [{ name: 'HV02', rows: [{ setting: 'Memory', fix: null }] }],
+      },
+      script: '',
+    });
+  });
+
+  it.each([
+    ['an error', 'cluster C { }\nnode A { memory = 1GB  site = Nowhere }', 'Fix the errors in other.hacluster first'],
+    ['included files', 'cluster C { }\ninclude "nodes.hacluster"', 'other.hacluster includes other files'],
+  ])('gives no verdict on another design with %s', (_, text, message) => {
+    expect(compare({ files: [fileOf('other.hacluster', text)], other: null })).toEqual({
+      refused: expect.stringContaining(message) as string,
+    });
+  });
+
   it('lists the failure with a worse outcome first, and links to the setting', () => {
     const tables = collected({ Resources: machineResources('SQL', { PossibleOwners: ['HV01'] }) });
-    expect(
-      compareDesign(cluster, documents, { files: [fileOf('real.json', JSON.stringify(tables))], other: null }),
-    ).toMatchObject({
+    expect(compare({ files: [fileOf('real.json', JSON.stringify(tables))], other: null })).toMatchObject({
       comparison: {
         verdict: {
           state: 'failed',
@@ -147,7 +173,7 @@ group "SQL" {
   });
 
   it('is not green if settings are not in the snapshot', () => {
-    const result = compareDesign(cluster, documents, {
+    const result = compare({
       files: [fileOf('real.json', JSON.stringify(collected()))],
       other: null,
     });
@@ -163,7 +189,7 @@ group "SQL" {
 
   it('says yes and no for settings, and which side has an element', () => {
     const tables = collected({ Groups: [group('SQL', { AutoFailbackType: 1 }), group('WEB')] });
-    const result = compareDesign(cluster, documents, {
+    const result = compare({
       files: [fileOf('real.json', JSON.stringify(tables))],
       other: null,
     });
@@ -171,7 +197,7 @@ group "SQL" {
     expect(rows.map(({ setting, a, b }) => [setting, a, b])).toEqual(
       expect.arrayContaining([
         ['Auto failback', 'no', 'yes'],
-        ['Group', '–', 'exists'],
+        ['Role', '–', 'exists'],
       ]),
     );
   });
@@ -180,15 +206,14 @@ group "SQL" {
     const clusters = ['OTHER', 'HVCL'].map((name) =>
       fileOf(`${name}.json`, JSON.stringify(collected({ Cluster: { Name: name, SameSubnetThreshold: 10 } }))),
     );
-    const compareWith = (other: string | null): unknown =>
-      compareDesign(cluster, documents, { files: clusters, other });
+    const compareWith = (other: string | null): unknown => compare({ files: clusters, other });
     expect(compareWith(null)).toMatchObject({ comparison: { other: 'HVCL', others: ['OTHER', 'HVCL'] } });
     expect(compareWith('OTHER')).toMatchObject({ comparison: { other: 'OTHER' } });
   });
 
   it('offers edits of the design', () => {
     const tables = collected({ Groups: [group('SQL', { AutoFailbackType: 1 })] });
-    const result = compareDesign(cluster, documents, {
+    const result = compare({
       files: [fileOf('real.json', JSON.stringify(tables))],
       other: null,
     });
@@ -198,7 +223,7 @@ group "SQL" {
   });
 
   it('refuses a file that is only a part of a design', () => {
-    const result = compareDesign(cluster, documents, {
+    const result = compare({
       files: [fileOf('part.hacluster', 'node "A" { memory = 1GB }')],
       other: null,
     });

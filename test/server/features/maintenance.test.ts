@@ -10,13 +10,7 @@ describe('the answers of Plan Maintenance', () => {
   const viewOf = (design: Design, values: PlanValues) => runToEnd(new MaintenancePlanner(design).view(values));
 
   it.each<readonly [string, Design, PlanValues, string, RegExp]>([
-    [
-      'nothing is interrupted',
-      designWith([4]),
-      {},
-      'All 3 nodes are updated by 23:00',
-      /^No role is interrupted\. A second/,
-    ],
+    ['nothing is interrupted', designWith([4]), {}, 'All 3 nodes are updated by 23:00', /^No role is interrupted\.$/],
     ['after midnight', designWith([4]), { start: '23:30' }, 'All 3 nodes are updated by 0:30 (+1 day)', /./],
     ['one host', designWith([4]), { order: ['HV-03'] }, 'The node is updated by 22:20', /./],
     [
@@ -31,7 +25,7 @@ describe('the answers of Plan Maintenance', () => {
       designWith([4], '', 'group "FS" { owner = HV-02  file_server "Files" { } }'),
       {},
       'All 3 nodes are updated by 23:00',
-      /^1 role is interrupted, for /,
+      /^1 role is interrupted for /,
     ],
     [
       'no other host',

@@ -97,7 +97,7 @@ describe('the table of moves', () => {
           'Role Big cannot be moved: HV-02 cannot run the role because it does not have enough free memory. It needs 20.1 GB; HV-02 has 9.9 GB free.',
         action: 'move group Big to HV-02',
       },
-      ['group Big', 'node HV-02'],
+      ['role Big', 'node HV-02'],
     ],
     [
       'what bars a node',
@@ -108,15 +108,15 @@ describe('the table of moves', () => {
         sentence: 'Tied can only be owned by HV-01 and HV-03. This move was not simulated.',
         action: null,
       },
-      ['Tied', 'group Tied', 'node HV-02'],
+      ['Tied', 'role Tied', 'node HV-02'],
     ],
-    ['where it is now', 0, 0, { title: 'Big is on HV-01', action: null }, ['group Big', 'node HV-01']],
+    ['where it is now', 0, 0, { title: 'Big is on HV-01', action: null }, ['role Big', 'node HV-01']],
     [
       'how long a move takes',
       2,
       2,
       { title: 'Tied starts on HV-03', action: 'move group Tied to HV-03' },
-      ['group Tied', 'node HV-03'],
+      ['role Tied', 'node HV-03'],
     ],
   ])('explains a cell %s', async (_, row, column, details, links) => {
     const { id } = await begin();
@@ -145,7 +145,7 @@ describe('the table of moves', () => {
     const [group, node] = [cluster.groups.get('tied'), cluster.nodes.get('hv-03')];
     if (!group || !node) throw new Error('The design has lost its group or its node.');
     const { sentence } = moveDetails(cluster, { group, node, isHere: false }, () => undefined);
-    expect(sentence).toMatch(/; without an outage\.$/);
+    expect(sentence).toMatch(/, without an outage\.$/);
   });
 
   it('reports the first failure on the node with its resource', async () => {
@@ -153,7 +153,7 @@ describe('the table of moves', () => {
     const found = await client.request(moveDetailsRequest, { id, row: 0, column: 1 });
     expect(found?.title).toBe('Lost does not start on HV-02');
     expect(found?.sentence).toMatch(/^Conf fails on HV-02: HV-02 does not have volume/);
-    expect(found?.links.map(({ label }) => label)).toEqual(['Conf', 'group Lost', 'node HV-02']);
+    expect(found?.links.map(({ label }) => label)).toEqual(['Conf', 'role Lost', 'node HV-02']);
   });
 
   it('can be stopped before or after the work has begun, and is then discarded', async () => {
@@ -193,7 +193,7 @@ describe('the table of moves', () => {
     const found = await client.request(moveDetailsRequest, { id, row: 0, column: 1 });
     expect(outdated).toEqual([{ id }]);
     const line = design.split('\n').findIndex((one) => one.includes('group "Big"')) + 4;
-    expect(found?.links[0]).toMatchObject({ label: 'group Big', line });
+    expect(found?.links[0]).toMatchObject({ label: 'role Big', line });
   });
 
   it('is refused for a design with errors, each with its line', async () => {

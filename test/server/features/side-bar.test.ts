@@ -100,7 +100,7 @@ describe('the verdicts', () => {
   it('list the single points of failure, and the results of the scenarios', async () => {
     client.open(uri, lab);
     expect((await settled()).map(({ page }) => page).slice(0, 3)).toEqual(['tolerance', 'singlePoints', 'capacity']);
-    expect((await lines()).slice(1, 3)).toEqual(['1 single point of failure | SAN', 'Needs 2 of 2 nodes | ']);
+    expect((await lines()).slice(1, 3)).toEqual(['1 single point of failure | SAN', '2 nodes are enough | ']);
     expect(await lines('singlePoints')).toEqual(['SAN | 3 roles down']);
     expect((await rows('Scenarios')).map(({ tone }) => tone)).toEqual(['good', 'bad']);
   });

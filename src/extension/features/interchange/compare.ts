@@ -8,7 +8,7 @@ import {
   type ComparisonEdit,
   type InterchangeState,
 } from '../../../protocol/interchange';
-import { isPosition } from '../../../protocol/parse';
+import { isPosition, isStringList } from '../../../protocol/parse';
 import { commands } from '../../shared/commands';
 import { isDesign, sameUri } from '../../shared/designs';
 import { UserError } from '../../shared/errors';
@@ -28,7 +28,7 @@ async function apply({ uri, range: { start, end }, newText }: ComparisonEdit): P
 }
 
 const parseFromCompare: PageParser<FromComparePage> = (message) => {
-  const { type, name, action, text, edit } = message;
+  const { type, name, side, actions, text, edit } = message;
   switch (type) {
     case 'cluster':
       return typeof name === 'string' ? { type, name } : undefined;
@@ -41,7 +41,9 @@ const parseFromCompare: PageParser<FromComparePage> = (message) => {
     case 'copy':
       return typeof text === 'string' ? { type, text } : undefined;
     case 'simulate':
-      return typeof action === 'string' ? { type, action } : undefined;
+      return (side === 'a' || side === 'b') && typeof name === 'string' && isStringList(actions)
+        ? { type, side, name, actions }
+        : undefined;
     case 'edit':
       return isPosition(edit) ? { type, edit } : undefined;
     default:
@@ -104,7 +106,11 @@ export async function showComparison(
     },
     simulate: {
       task: 'simulate the failure',
-      run: ({ action }) => vscode.commands.executeCommand(commands.simulateFailover, uri, [action]),
+      run: async ({ side, name, actions }) => {
+        const design = side === 'a' ? uri : vscode.Uri.parse(state.files[0] ?? '');
+        await vscode.workspace.openTextDocument(design);
+        await vscode.commands.executeCommand(commands.simulateFailover, design, actions, name);
+      },
     },
   });
   page.add(
@@ -112,7 +118,7 @@ export async function showComparison(
       if (contentChanges.length === 0 || !isDesign(document)) return;
       textChanges += 1;
       edits = [];
-      if (sameUri(document.uri, uri)) page.post({ type: 'outdated' });
+      if ([uri, ...state.files].some((one) => sameUri(document.uri, one))) page.post({ type: 'outdated' });
     }),
   );
   await compare();

@@ -1,5 +1,6 @@
 /** Compares a design with a real cluster or another design, and builds the content of the page *Compare*. */
 
+import type { Progress } from '../../../analysis/progress';
 import {
   consequencesOf,
   nodeFailures,
@@ -9,9 +10,13 @@ import {
   type NodeFailure,
   type ServiceOutage,
 } from '../../../analysis/tolerance/compare';
+import { compareSafety } from '../../../analysis/tolerance/safer';
+import { checkDesign } from '../../../checks/check';
+import { blocksSimulation } from '../../../checks/codes';
 import {
   compareSettings,
   designSide,
+  differsOnlyInPlacement,
   fixScript,
   importedSide,
   type ComparedSide,
@@ -23,8 +28,10 @@ import { createDocument, type Document } from '../../../language/document';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import { readDesign } from '../../../model/design';
-import { formatDuration } from '../../../model/duration';
-import { describeConsequence, mayDiffer } from '../../../presentation/compare';
+import { formatRounded } from '../../../model/duration';
+import { includesOf } from '../../../model/includes';
+import { describeConsequence, kindText, mayDiffer, type SideNames } from '../../../presentation/compare';
+import { asSentence, designNames, designsVerdict, designsView } from '../../../presentation/compare-designs';
 import type {
   CompareParams,
   CompareResult,
@@ -36,9 +43,9 @@ import type {
   SettingVerdict,
   PageVerdictView,
 } from '../../../protocol/interchange';
-import { runToEnd } from '../../../util/slices';
 import { capitalised, countOf } from '../../../util/text';
 import { placedEdits, rangeIn } from '../../lsp/edits';
+import { fileNameOf } from '../../workspace/includes';
 import { decodeImportedText, importChosen, inputFiles, refusalOf, type ChosenImport } from './import';
 
 type Compared = Pick<CompareParams, 'files' | 'other'>;
@@ -53,9 +60,17 @@ function otherSide({ files, other }: Compared, { name }: Cluster): ChosenImport<
       other,
       name,
     );
-  const { cluster } = readDesign([createDocument(first.name, decodeImportedText(first.bytes))]);
-  if (!cluster.settings) throw new ImportError(`${first.name} has no cluster block, so it is not a complete design.`);
-  return { imported: designSide(cluster), clusters: [], chosen: undefined };
+  const document = createDocument(first.name, decodeImportedText(first.bytes));
+  const design = readDesign([document]);
+  if (!design.cluster.settings)
+    throw new ImportError(`${first.name} has no cluster block, so it is not a complete design.`);
+  if (includesOf(document).length > 0)
+    throw new ImportError(
+      `${first.name} includes other files, which this page does not read. Open it and compare it with this design, or use hacluster compare.`,
+    );
+  const error = checkDesign(design).find(({ code }) => blocksSimulation(code) && code !== 'language/missing-attribute');
+  if (error) throw new ImportError(`Fix the errors in ${first.name} first: ${error.message}`);
+  return { imported: designSide(design.cluster), clusters: [], chosen: undefined };
 }
 
 function valueText(value: ShownValue): string {
@@ -82,12 +97,13 @@ function groupsOf(
   for (const { subject, part, setting, a, b, verdict, places, fix, adoption } of differences) {
     const { kind, name } = subject;
     const key = `${kind} ${name}`;
-    const note = isCause(name) ? 'causes an outage' : kind.replaceAll('_', ' ');
+    const note = isCause(name) ? 'causes an outage' : kindText(kind);
     const group = groups.get(key) ?? { name: kind === 'cluster' ? 'Cluster' : name, note, rows: [] };
     groups.set(key, group);
     const element = part ?? subject;
     const isOwn = !part || part.name === name || part.name === '';
-    const label = setting === undefined ? `${labelOf(element.kind)} ${part?.name ?? ''}`.trim() : labelOf(setting);
+    const label =
+      setting === undefined ? `${capitalised(kindText(element.kind))} ${part?.name ?? ''}`.trim() : labelOf(setting);
     const at = places.a && rangeIn(documents, places.a);
     const [edit] = (adoption && placedEdits([adoption], documents)) ?? [];
     if (edit) edits.push(edit);
@@ -114,7 +130,7 @@ function outcomeOf({ service }: ServiceOutage, failure: NodeFailure | undefined)
   const outage = failure.outages.get(serviceKey(service));
   if (!outage) return { state: 'online', text: `${name} keeps running` };
   if (outage.duration_ms === undefined) return { state: 'failed', text: `${name} stays down` };
-  return { state: 'pending', text: `${name} back after ${formatDuration(outage.duration_ms)}` };
+  return { state: 'pending', text: `${name} back after ${formatRounded(outage.duration_ms)}` };
 }
 
 function failuresView(
@@ -138,23 +154,24 @@ function failuresView(
 
 const sameOutcome = 'After the failure of any one node, the same roles are interrupted or stay down.';
 
-function verdictOf(
-  consequences: readonly Consequence[],
-  count: number,
-  names: { readonly a: string; readonly b: string },
-  incomplete: readonly string[],
-  hasSameNodes: boolean,
-): PageVerdictView {
-  const settings = countOf(count, 'setting');
+function describeCount(count: number): string {
+  return count > 0 ? `${countOf(count, 'setting')} ${count === 1 ? 'differs' : 'differ'}` : 'No setting differs';
+}
+
+function notSimulated(count: number, withoutMemory: string): PageVerdictView {
+  return {
+    state: 'pending',
+    title: describeCount(count),
+    detail: `Failures cannot be compared: the memory of ${withoutMemory} is missing.`,
+  };
+}
+
+const asBuilt: SideNames = { a: 'as designed', b: 'as built' };
+
+function verdictOf(consequences: readonly Consequence[], count: number, hasSameNodes: boolean): PageVerdictView {
   const [worst] = consequences;
-  if (incomplete.length > 0)
-    return {
-      state: count > 0 ? 'pending' : 'online',
-      title: count > 0 ? `${settings} ${count === 1 ? 'differs' : 'differ'}` : 'No setting differs',
-      detail: `Failures cannot be compared: the memory of ${incomplete[0] ?? ''} is missing.`,
-    };
   if (worst) {
-    const [title = '', rest = ''] = describeConsequence(worst, names).replace(/\.$/, '').split('; ');
+    const [title = '', rest = ''] = describeConsequence(worst, asBuilt).replace(/\.$/, '').split('; ');
     const count = consequences.filter(({ node }) => node !== '').length;
     const more = count > 1 ? ` ${count} node failures end differently.` : '';
     return { state: worst.b.length > 0 ? 'failed' : 'pending', title, detail: `${capitalised(rest)}.${more}` };
@@ -162,16 +179,12 @@ function verdictOf(
   if (!hasSameNodes)
     return {
       state: 'pending',
-      title: `${settings} ${count === 1 ? 'differs' : 'differ'}, and so do the nodes`,
+      title: `${describeCount(count)}, and so do the nodes`,
       detail:
         'No failure of a node keeps more roles down on one side. Only the nodes that both have can be compared in full.',
     };
-  if (count === 0) return { state: 'online', title: 'No setting differs', detail: sameOutcome };
-  return {
-    state: 'pending',
-    title: `${settings} ${count === 1 ? 'differs' : 'differ'}, with the same outcome`,
-    detail: sameOutcome,
-  };
+  if (count === 0) return { state: 'online', title: describeCount(count), detail: sameOutcome };
+  return { state: 'pending', title: `${describeCount(count)}, with the same outcome`, detail: sameOutcome };
 }
 
 /** A comparison that has not seen everything is never green. */
@@ -182,53 +195,87 @@ function withUnknown(verdict: PageVerdictView, unknown: number): PageVerdictView
   return { state: 'pending', title: notCompared, detail: `No other setting differs. ${mayDiffer}` };
 }
 
+/** What the failures say about two sides. `causes`: the keys of the elements whose settings make a difference. */
+type Outcome = Pick<ComparisonView, 'verdict' | 'failures' | 'designs'> & { readonly causes: ReadonlySet<string> };
+
+const noOutcome = { failures: [], designs: null, causes: new Set<string>() } as const;
+
+function* outcomeAsBuilt(cluster: Cluster, real: Cluster, count: number): Generator<Progress, Outcome, undefined> {
+  const [all, others] = [yield* nodeFailures(cluster), yield* nodeFailures(real)];
+  const consequences = consequencesOf(all, others);
+  const affected = new Set(
+    consequences.flatMap((one) => [...one.a, ...one.b]).map(({ service }) => service.name.toLowerCase()),
+  );
+  const members = [...cluster.guestClusters.all, ...cluster.nlbClusters.all]
+    .filter(({ key }) => affected.has(key))
+    .flatMap(({ values }) => (values.members ?? []).map(({ key }) => key));
+  const hasSameNodes =
+    cluster.nodes.all.length === real.nodes.all.length && cluster.nodes.all.every(({ key }) => real.nodes.get(key));
+  return {
+    verdict: verdictOf(consequences, count, hasSameNodes),
+    failures: failuresView(consequences, all, others),
+    designs: null,
+    causes: new Set([...affected, ...members]),
+  };
+}
+
+function namesOfDesigns(
+  cluster: Cluster,
+  other: Cluster,
+  [first]: readonly Document[],
+  { files }: Compared,
+): SideNames {
+  const stem = (file = ''): string => fileNameOf(file).replace(/\.hacluster$/i, '');
+  return designNames(
+    { a: cluster.name, b: other.name },
+    { a: stem(first?.file), b: stem(files[0]?.name) },
+    { a: 'this design', b: 'the other design' },
+  );
+}
+
 /** Compares a design with chosen files, for the page *Compare*. */
-export function compareDesign(cluster: Cluster, documents: readonly Document[], compared: Compared): CompareResult {
+export function* compareDesign(
+  cluster: Cluster,
+  documents: readonly Document[],
+  compared: Compared,
+): Generator<Progress, CompareResult, undefined> {
   try {
     const { imported: b, clusters: available, chosen } = otherSide(compared, cluster);
     const a = designSide(cluster);
-    const edits: ComparisonEdit[] = [];
-    const result = compareSettings(a, b);
-    const { same, differences, state } = result;
-    const clusters = [cluster, b.simulated(cluster)] as const;
-    const incomplete = clusters.flatMap(withoutMemory);
-    const [all = [], others = []] = incomplete.length > 0 ? [] : clusters.map((one) => runToEnd(nodeFailures(one)));
-    const consequences = consequencesOf(all, others);
-    const isImport = b.snapshot !== undefined;
-    const names = isImport
-      ? { a: 'as designed', b: 'as built' }
-      : { a: 'in this design', b: `in ${compared.files[0]?.name ?? ''}` };
-    const affected = new Set(
-      consequences.flatMap((one) => [...one.a, ...one.b]).map(({ service }) => service.name.toLowerCase()),
-    );
-    const members = new Set(
-      [...cluster.guestClusters.all, ...cluster.nlbClusters.all]
-        .filter(({ key }) => affected.has(key))
-        .flatMap(({ values }) => (values.members ?? []).map(({ key }) => key)),
-    );
-    const isCause = (name: string): boolean => affected.has(name.toLowerCase()) || members.has(name.toLowerCase());
+    const settings = compareSettings(a, b);
+    const { same, differences, state } = settings;
     const count = differences.filter(({ verdict }) => verdict !== 'unknown').length;
-    const [nodesOfA, nodesOfB] = clusters.map(({ nodes }) =>
-      nodes.all
-        .map(({ key }) => key)
-        .sort()
-        .join('\n'),
-    );
-    const hasSameNodes = nodesOfA === nodesOfB;
+    const isImport = b.snapshot !== undefined;
+    const names = isImport ? asBuilt : namesOfDesigns(cluster, b.cluster, documents, compared);
+    const other = b.simulated(cluster);
+    const [incomplete] = [cluster, other].flatMap(withoutMemory);
+    let outcome: Outcome;
+    if (incomplete !== undefined) outcome = { ...noOutcome, verdict: notSimulated(count, incomplete) };
+    else if (isImport) outcome = yield* outcomeAsBuilt(cluster, other, count);
+    else {
+      const safety = yield* compareSafety(cluster, other, { differsOnlyInPlacement: differsOnlyInPlacement(settings) });
+      outcome = { ...noOutcome, verdict: designsVerdict(safety, names), designs: designsView(safety, names) };
+    }
+    const { verdict, failures, designs, causes } = outcome;
+    const edits: ComparisonEdit[] = [];
+    // Another design is no cluster that commands could change.
+    const shown = (all: readonly SettingDifference[]): readonly SettingDifference[] =>
+      isImport ? all : all.map((one) => ({ ...one, fix: undefined }));
     const comparison: ComparisonView = {
       cluster: cluster.name,
-      a: capitalised(names.a),
-      b: capitalised(names.b),
+      a: isImport ? capitalised(names.a) : asSentence(names.a),
+      b: isImport ? capitalised(names.b) : asSentence(names.b),
       isImport,
       other: chosen ?? b.cluster.name,
       others: available,
-      verdict: withUnknown(verdictOf(consequences, count, names, incomplete, hasSameNodes), differences.length - count),
-      failures: failuresView(consequences, all, others),
-      settings: groupsOf(differences, documents, isCause, edits),
-      state: groupsOf(state, documents, () => false, edits),
+      verdict: withUnknown(verdict, differences.length - count),
+      designs,
+      failures,
+      settings: groupsOf(shown(differences), documents, (name) => causes.has(name.toLowerCase()), edits),
+      state: groupsOf(shown(state), documents, () => false, edits),
       same,
     };
-    return { comparison, script: fixScript(a, b, result), edits };
+    return { comparison, script: isImport ? fixScript(a, b, settings) : '', edits };
   } catch (error) {
     return refusalOf(error);
   }

@@ -1,0 +1,164 @@
+/** The verdicts of one design on every kind of failure, in the form in which two designs are compared. */
+import type { Cluster } from '../../model/cluster';
+import { faultKinds, type FaultKind } from '../../model/kinds';
+import { machineMb, nodeMb } from '../../model/memory';
+import { storageKeysOf } from '../../model/needs/storage';
+import { quorumSetup } from '../../model/quorum';
+import { replicatedElements } from '../../model/replicas';
+import type { TimedAction } from '../../run/input';
+import { isCabledNetwork, possibleFaults, type Fault } from '../failures/faults';
+import type { Service } from '../failures/services';
+import { FailureSimulator, longestInterruption } from '../failures/simulator';
+import type { Progress } from '../progress';
+import { checkNodeFailures } from './node-failures';
+import { listSingleFaults, singlePointsAmong, type SingleFault, type SingleFaults } from './single-faults';
+
+/**
+ * `none`: the design has no such element, and needs none. `undeclared`: it has some, but does not describe them.
+ * `cabled`: its switches and adapters are tested in place of its networks.
+ */
+export type KindResult = 'survived' | 'not_survived' | 'not_tested' | 'none' | 'undeclared' | 'cabled';
+
+/** Elements that fail together, and all services that then stay down, protected or not. */
+export interface SimulatedFailure {
+  readonly faults: readonly Fault[];
+  readonly actions: readonly TimedAction[];
+  readonly down: readonly Service[];
+  readonly result: Extract<KindResult, 'survived' | 'not_survived' | 'not_tested'>;
+}
+
+/** The verdict on the failure of any `count` elements of a kind. */
+export interface KindVerdict {
+  readonly kind: FaultKind;
+  readonly count: number;
+  readonly result: KindResult;
+  /** Every single failure; for several nodes, one set that is not survived. */
+  readonly failures: readonly SimulatedFailure[];
+  /** The longest interruption of a single failure. */
+  readonly outage_ms: number;
+}
+
+/** What one design survives. */
+export interface Safety {
+  readonly cluster: Cluster;
+  readonly services: readonly Service[];
+  /** If there are any, no failure is simulated. */
+  readonly downAtRest: readonly Service[];
+  readonly unprotected: readonly Service[];
+  readonly verdicts: readonly KindVerdict[];
+  readonly single: SingleFaults;
+  readonly singlePoints: readonly Fault[];
+  readonly replicas: { readonly synchronous: number; readonly asynchronous: number };
+  /** Whether a failure keeps a service down until an administrator forces a replica to take over. */
+  readonly needsForcedFailover: boolean;
+  /** The least memory that the other nodes have left after the failure of one, MB; negative if they lack some. */
+  readonly freeMb: number | undefined;
+}
+
+/** The kinds that a design is usually built to survive. They come first. */
+export const mainKinds: readonly FaultKind[] = ['node', 'site', 'rack', 'switch'];
+
+function resultWithoutElements({ cluster, services }: FailureSimulator, kind: FaultKind): KindResult {
+  if (kind === 'witness') return 'none';
+  if (possibleFaults(cluster, [kind]).some((fault) => isCabledNetwork(cluster, fault))) return 'cabled';
+  const holdsFiles = kind === 'storage' || kind === 'disk' || kind === 'server';
+  const hasUnknownFiles = ({ machine, group }: Service): boolean =>
+    !!machine && !!group && storageKeysOf(cluster, group).size === 0;
+  return holdsFiles && !services.some(hasUnknownFiles) ? 'none' : 'undeclared';
+}
+
+function simulatedFailure({ fault, action, lost, unprotected, untested }: SingleFault): SimulatedFailure {
+  return {
+    faults: [fault],
+    actions: [action],
+    down: [...lost.map(({ service }) => service), ...unprotected],
+    result: lost.length > 0 ? 'not_survived' : untested ? 'not_tested' : 'survived',
+  };
+}
+
+function singleVerdict(simulator: FailureSimulator, single: SingleFaults, kind: FaultKind): KindVerdict {
+  const witnessDisk = kind === 'witness' ? quorumSetup(simulator.cluster).disk : undefined;
+  const isOfKind = (fault: Fault): boolean =>
+    fault.kind === kind || (fault.kind === 'disk' && fault.key === witnessDisk);
+  const results = single.results.filter(({ fault }) => isOfKind(fault));
+  const failures = results.map(simulatedFailure);
+  const has = (result: KindResult): boolean => failures.some((one) => one.result === result);
+  const resultOf = (): KindResult => {
+    if (has('not_survived')) return 'not_survived';
+    if (has('not_tested') || single.skipped.includes(kind)) return 'not_tested';
+    return has('survived') || single.redundant.some(isOfKind) ? 'survived' : resultWithoutElements(simulator, kind);
+  };
+  return { kind, count: 1, result: resultOf(), failures, outage_ms: Math.max(0, ...results.map(longestInterruption)) };
+}
+
+/** Returns the verdicts on two to `nodes` nodes at once. */
+function* severalNodes(
+  simulator: FailureSimulator,
+  one: KindVerdict,
+  nodes: number,
+): Generator<Progress, readonly KindVerdict[], undefined> {
+  const counts = Array.from({ length: nodes - 1 }, (_, index) => index + 2);
+  if (nodes < 2 || one.result !== 'survived') return counts.map((count) => ({ ...one, count, failures: [] }));
+  const { counterexamples, isComplete } = yield* checkNodeFailures(simulator, nodes, 1);
+  const failures = counterexamples.map(({ faults, actions, lost }): SimulatedFailure => ({
+    faults,
+    actions,
+    down: lost.map(({ service }) => service),
+    result: 'not_survived',
+  }));
+  const smallest = failures[0]?.faults.length ?? Infinity;
+  return counts.map((count) => ({
+    ...one,
+    count,
+    result: count >= smallest ? 'not_survived' : isComplete ? 'survived' : 'not_tested',
+    failures: count === smallest ? failures : [],
+  }));
+}
+
+function leastFreeMb({ cluster, services }: FailureSimulator, { results }: SingleFaults): number | undefined {
+  const memoryOf = (some: readonly Service[]): number =>
+    some.reduce((mb, { machine }) => mb + (machine ? machineMb(machine) : 0), 0);
+  const demandMb = memoryOf(services);
+  const up = cluster.nodes.all.filter(({ values }) => values.state !== 'down');
+  const free = results
+    .filter(({ fault }) => fault.kind === 'node')
+    .map(
+      ({ fault, unprotected }) =>
+        up.reduce((mb, node) => mb + (node.key === fault.key ? 0 : nodeMb(node)), 0) - demandMb + memoryOf(unprotected),
+    );
+  return demandMb > 0 && free.length > 0 ? Math.min(...free) : undefined;
+}
+
+/** Simulates each single failure of some kinds, and up to `nodes` nodes at once. */
+export function* assessSafety(
+  cluster: Cluster,
+  nodes: number,
+  kinds: readonly FaultKind[] = faultKinds,
+): Generator<Progress, Safety, undefined> {
+  const simulator = new FailureSimulator(cluster);
+  const { services, atRest } = simulator;
+  const tested =
+    atRest.down.length > 0 ? [] : [...new Set([...mainKinds, ...kinds])].filter((one) => kinds.includes(one));
+  const single = yield* listSingleFaults(simulator, tested);
+  const verdicts: KindVerdict[] = [];
+  for (const kind of tested) {
+    const verdict = singleVerdict(simulator, single, kind);
+    verdicts.push(verdict, ...(kind === 'node' ? yield* severalNodes(simulator, verdict, nodes) : []));
+  }
+  const replicas = replicatedElements(cluster).flatMap((one) =>
+    one.kind === 'disk' ? (one.replica ?? []) : one.replicas,
+  );
+  const synchronous = replicas.filter(({ isSynchronous }) => isSynchronous).length;
+  return {
+    cluster,
+    services,
+    downAtRest: atRest.down,
+    unprotected: services.filter(({ unprotected }) => unprotected !== undefined),
+    verdicts,
+    single,
+    singlePoints: singlePointsAmong(cluster, single.results).map(({ fault }) => fault),
+    replicas: { synchronous, asynchronous: replicas.length - synchronous },
+    needsForcedFailover: single.results.some(({ lost }) => lost.some(({ why }) => why === 'no_replica')),
+    freeMb: leastFreeMb(simulator, single),
+  };
+}

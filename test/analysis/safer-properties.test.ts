@@ -1,0 +1,117 @@
+/** Holds the comparison of two designs against plain `verify`, for a random design and a changed copy. */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { isCabledNetwork, isRedundant, possibleFaults } from '../../src/analysis/failures/faults';
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { compareAssessed, nodesToCompare, otherSide } from '../../src/analysis/tolerance/safer';
+import { assessSafety } from '../../src/analysis/tolerance/safety';
+import { verifyTolerance } from '../../src/analysis/tolerance/verify';
+import { checkDesign } from '../../src/checks/check';
+import { blocksSimulation } from '../../src/checks/codes';
+import type { Cluster } from '../../src/model/cluster';
+import { faultKinds, type FaultKind } from '../../src/model/kinds';
+import { designsVerdict, designsView } from '../../src/presentation/compare-designs';
+import { runToEnd } from '../../src/util/slices';
+import { designOf } from '../support/design';
+import { propertyRuns } from '../support/property-runs';
+import { anyDesign } from './any-design';
+
+const renaming = 'other names';
+
+const changes: Readonly<Record<string, (text: string) => string>> = {
+  [renaming]: (text) => text.replace(/\b(?:[HV]\d+|CSV\d|East|West|R\d|NIC\d)\b/g, 'X$&'),
+  'smaller nodes': (text) =>
+    text.replace(
+      /(node H\d \{ memory = )(\d+)/g,
+      (_, start: string, gb: string) => `${start}${Math.ceil(Number(gb) * 0.6)}`,
+    ),
+  'larger nodes': (text) => text.replace(/(node H\d \{ memory = \d+)/g, '$10'),
+  'one more node': (text) => text.replace(/^node H2 (.*)$/m, '$&\nnode H9 $1'),
+  'no witness': (text) => text.replace(/quorum \{ witness = \S+ \}/, ''),
+  'two nodes to tolerate': (text) => text.replace(/tolerates = \d/, '').replace('cluster C {', '$& tolerates = 2'),
+  'other owners': (text) => text.replaceAll('{ owner = H1', '{ owner = H2'),
+  'a virtual machine outside the cluster': (text) => `${text}\nvirtual_machine Local { host = H1  memory = 1GB }`,
+  'one shared volume': (text) => text.replace(/Volume2(?=\\)/g, 'Volume1'),
+  'one switch': (text) => text.replaceAll('switch = B', 'switch = A'),
+  'asynchronous replicas': (text) => text.replace(/(replica \w+) \{[^}]*\}/g, '$1 { mode = asynchronous }'),
+  'no sites or racks': (text) => text.replace(/^(?:site|rack) \w+ \{ \}$|\b(?:witness_site|site|rack) = \w+/gm, ''),
+};
+
+/** Each design gets one of the changes that apply to it. */
+const anyPair = fc.tuple(anyDesign, fc.nat()).map(([text, choice]) => {
+  const copies = Object.entries(changes).map(([change, apply]) => ({ text, change, copy: apply(text) }));
+  const changed = copies.filter(({ copy }) => copy !== text);
+  return changed[choice % changed.length] ?? { text, change: renaming, copy: text };
+});
+
+/** What `verify` says about each kind. Undefined: the design has no such element, or not every one is tested. */
+function verified(
+  cluster: Cluster,
+  nodes: number,
+): { readonly down: number; readonly survives: readonly (boolean | undefined)[] } {
+  const simulator = new FailureSimulator(cluster);
+  const survives = (kind: FaultKind, failures = 1): boolean | undefined => {
+    const { counterexamples, untested } = runToEnd(
+      verifyTolerance(simulator, { failures, kinds: [kind], ordered: false }),
+    );
+    // No single failure takes mirrored data, or a network with adapters.
+    const counts = counterexamples.some(({ faults }) =>
+      faults.every((one) => !isRedundant(cluster, one) && !isCabledNetwork(cluster, one)),
+    );
+    const faults = possibleFaults(cluster, [kind]).filter((one) => !isCabledNetwork(cluster, one));
+    return counts ? false : (faults.length > 0 && untested.length === 0) || undefined;
+  };
+  return {
+    down: simulator.atRest.down.length,
+    survives: [...faultKinds.map((kind) => survives(kind)), ...(nodes > 1 ? [survives('node', nodes)] : [])],
+  };
+}
+
+it('the safer of two designs is the one that verify finds safer', () => {
+  const seen = new Set<string | undefined>();
+  const property = fc.property(anyPair, ({ text, change, copy }) => {
+    const changed = designOf(copy);
+    fc.pre(!checkDesign(changed).some(({ code }) => blocksSimulation(code)));
+    const clusters = { a: designOf(text).cluster, b: changed.cluster };
+    const nodes = nodesToCompare(clusters.a, clusters.b);
+    const [a, b] = [runToEnd(assessSafety(clusters.a, nodes)), runToEnd(assessSafety(clusters.b, nodes))];
+    const comparison = compareAssessed(a, b);
+    const { safer } = comparison;
+    seen.add(safer);
+    expect(compareAssessed(b, a).safer).toBe(safer && otherSide[safer]);
+    expect(compareAssessed(a, a)).toMatchObject({ safer: undefined, weaknesses: [], failures: [] });
+    if (change === renaming) expect(comparison.weaknesses).toEqual([]);
+
+    const found = { a: verified(clusters.a, nodes), b: verified(clusters.b, nodes) };
+    const runs = found.a.down + found.b.down === 0;
+    for (const side of ['a', 'b'] as const) {
+      const [own, other] = [found[side], found[otherSide[side]]];
+      const isBetter = runs
+        ? own.survives.some((one, at) => one === true && other.survives[at] === false)
+        : own.down < other.down;
+      if (isBetter) expect(safer).not.toBe(otherSide[side]);
+      // Only protection, or a kind that one design lacks, can outweigh that.
+      const hasNoOtherGap =
+        a.unprotected.length === b.unprotected.length &&
+        own.survives.every((one, at) => one === true || one === other.survives[at] || other.survives[at] === false);
+      if (isBetter && (!runs || hasNoOtherGap)) expect(safer).toBe(side);
+    }
+    if (!runs && found.a.down === found.b.down) expect(safer).toBeUndefined();
+
+    const names = { a: 'A', b: 'B' };
+    const { state, title } = designsVerdict(comparison, names);
+    expect(/^([AB]) (?:is|may be) less safe/.exec(title)?.[1]).toBe(safer && names[otherSide[safer]]);
+    if (state === 'online') expect([runs, ...found.a.survives, ...found.b.survives]).not.toContain(false);
+    for (const { side, own } of comparison.failures.slice(0, 1)) {
+      const simulator = new FailureSimulator(clusters[side]);
+      const { down, unprotected } = simulator.evaluate(simulator.run(own.actions), own.faults);
+      expect([...down, ...unprotected].map(({ name }) => name)).toEqual(
+        expect.arrayContaining(own.down.map(({ name }) => name)),
+      );
+    }
+    expect(designsView(comparison, names).rows.length).toBeGreaterThan(0);
+  });
+  const numRuns = propertyRuns(60);
+  fc.assert(property, { numRuns });
+  if (numRuns >= 60) expect(seen.size).toBeGreaterThan(1);
+});

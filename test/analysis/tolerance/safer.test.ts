@@ -1,0 +1,156 @@
+import { describe, expect, it } from 'vitest';
+import { compareSafety, type SafetyComparison } from '../../../src/analysis/tolerance/safer';
+import { designsVerdict, designsView } from '../../../src/presentation/compare-designs';
+import { runToEnd } from '../../../src/util/slices';
+import { clusterOf } from '../../support/design';
+
+const machine = (name: string, owner: string, more = ''): string =>
+  `group ${name} { owner = ${owner}  virtual_machine ${name} { memory = 30GB  ${more}  vhd "C:\\ClusterStorage\\Volume1\\${name}.vhdx" } }`;
+
+const base = `cluster HV { version = "2025"  auto_balancer = disabled  quorum { witness = "\\\\FILES\\Witness" } }
+node N1 { memory = 64GB }
+node N2 { memory = 64GB }
+node N3 { memory = 64GB }
+storage SAN { kind = fibre_channel }
+disk CSV1 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volume1" }
+${machine('V1', 'N1')}
+${machine('V2', 'N2')}
+${machine('V3', 'N3')}
+`;
+
+const small = (memory: string): string => base.replaceAll('64GB', memory);
+const large = small('128GB');
+const cabled = (second: string, text = base): string =>
+  `${text.replace(/(node N\d \{)/g, `$1 adapter A { switch = S1  networks = [LAN] }  adapter B { switch = ${second}  networks = [LAN] }`)}
+network LAN { role = cluster_and_client }\nswitch S1\nswitch S2`;
+const fourNodes = `${large}node N4 { memory = 128GB }\n`;
+const stretched = (replica: string): string =>
+  `${fourNodes
+    .replace(/node N[12] \{/g, '$& site = East')
+    .replace(/node N[34] \{/g, '$& site = West')
+    .replace('storage SAN {', '$& site = East')
+    .replace('shared_volume = true', `$&  replica Copy { ${replica} }`)}
+site East\nsite West\nstorage Copy { kind = fibre_channel  site = West }`;
+
+function compare(a: string, b: string): SafetyComparison {
+  return runToEnd(compareSafety(clusterOf(a), clusterOf(b)));
+}
+
+const names = { a: 'A', b: 'B' };
+
+describe('the safer of two designs', () => {
+  it.each<readonly [what: string, safer: string, other: string, detail: string]>([
+    ['too little memory', base, small('40GB'), 'It survives no node failure; A survives any one node.'],
+    [
+      'a virtual machine that never starts',
+      small('40GB'),
+      base + machine('V4', 'N1').replace('30GB', '90GB'),
+      'In it, V4 does not run even without a failure; in A, everything runs.',
+    ],
+    [
+      'a virtual machine with one owner',
+      base,
+      base.replace('memory = 30GB', '$&  possible_owners = [N1]'),
+      'In it, 1 VM is not protected; in A, all are.',
+    ],
+    [
+      'both cables on one switch',
+      cabled('S2'),
+      cabled('S1'),
+      'It does not survive the loss of S1; A survives any one switch.',
+    ],
+    [
+      'an asynchronous replica',
+      stretched(''),
+      stretched('mode = asynchronous'),
+      'It does not survive the loss of East; A survives any one site.',
+    ],
+    [
+      'an asynchronous replica, if both need an administrator',
+      stretched('failover_mode = manual'),
+      stretched('mode = asynchronous'),
+      'In it, a forced failover to an asynchronous replica can lose data; A has more synchronous ones.',
+    ],
+    ['no sites', stretched(''), fourNodes, 'It declares no sites; A survives any one site.'],
+    [
+      'fewer nodes than the other tolerates',
+      fourNodes.replace('cluster HV {', '$& tolerates = 2'),
+      large,
+      'It does not survive the loss of N1 and N2 at once; A survives any two nodes.',
+    ],
+    [
+      'no switches, although they may be redundant',
+      cabled('S2'),
+      `${base}network LAN { role = cluster_and_client }`,
+      'It declares no switches; A survives any one switch.',
+    ],
+    [
+      'too little memory, although it says more about its switches',
+      base,
+      cabled('S2', small('40GB')),
+      'It survives no node failure; A survives any one node.',
+    ],
+    [
+      'more that stay down',
+      small('40GB'),
+      `${small('40GB')
+        .replace(/node N3.*/, '')
+        .replace(/group V3.*/, '')
+        .replace('30GB', '15GB')}${machine('V3', 'N1').replace('30GB', '15GB')}`,
+      'In it, up to 2 VMs stay down after the loss of one node; in A, up to 1.',
+    ],
+  ])('is not the one with %s', (_, safer, other, detail) => {
+    const comparison = compare(safer, other);
+    expect([comparison.safer, compare(other, safer).safer]).toEqual(['a', 'b']);
+    expect(designsVerdict(comparison, names)).toMatchObject({
+      title: expect.stringMatching(/^B (is|may be) less safe than A$/) as string,
+      detail,
+    });
+  });
+
+  it.each<readonly [what: string, a: string, b: string]>([
+    ['virtual machines on other nodes', base, base.replace('owner = N1', 'owner = N2')],
+    ['other names', small('40GB'), small('40GB').replace(/\b[NV]\d\b|SAN|CSV1/g, 'New$&')],
+    ['one more virtual machine on the only storage', large, large + machine('V4', 'N1')],
+  ])('is neither with %s', (_, a, b) => {
+    const comparison = compare(a, b);
+    expect([comparison.safer, comparison.failures]).toEqual([undefined, []]);
+    expect(designsVerdict(comparison, names).title).toBe('Neither design is safer');
+  });
+
+  it('is not the one that leaves out what the other does not survive', () => {
+    expect(compare(cabled('S1'), `${base}network LAN { role = cluster_and_client }`).safer).not.toBe('b');
+  });
+
+  it('is neither if each is better in something', () => {
+    const comparison = compare(cabled('S1'), cabled('S2', small('40GB')));
+    expect([comparison.safer, designsVerdict(comparison, names)]).toEqual([
+      undefined,
+      {
+        state: 'pending',
+        title: 'Each design is safer in something',
+        detail: 'A does not survive the loss of S1; B survives no node failure.',
+      },
+    ]);
+  });
+
+  it('is not green if neither survives a node', () => {
+    expect(designsVerdict(compare(small('40GB'), small('41GB')), names)).toMatchObject({
+      state: 'failed',
+      detail: 'Neither survives any one node.',
+    });
+  });
+
+  it('lists the failures with the design and the actions that show them', () => {
+    expect(designsView(compare(cabled('S2'), cabled('S1')), names).failures).toEqual([
+      {
+        kind: 'switch',
+        name: 'S1',
+        state: 'failed',
+        text: '3 VMs stay down in B only',
+        side: 'b',
+        actions: ['0s fail switch S1'],
+      },
+    ]);
+  });
+});
