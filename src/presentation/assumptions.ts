@@ -1,5 +1,6 @@
 /** What a verdict assumes and which failures it leaves out: a short sentence for each, with its fix. */
 import { assumptionsOf } from '../analysis/failures/assumptions';
+import { isRedundant, type Fault } from '../analysis/failures/faults';
 import type { UntestedFaults } from '../analysis/failures/untested';
 import type { Cluster } from '../model/cluster';
 import { elementKinds, type FaultKind, type Namespace } from '../model/kinds';
@@ -157,6 +158,20 @@ export function untestedFailures(untested: readonly UntestedFaults[]): readonly 
       fix: goTo({ kind: gaps[missing].kind, name: elements[0] ?? '' }),
     };
   });
+}
+
+/** Says that the data of some of these storages and disks is in several places. */
+export function redundantData(cluster: Cluster, faults: readonly Fault[]): readonly Assumption[] {
+  const names = formatSome(faults.filter((fault) => isRedundant(cluster, fault)).map(formatFault));
+  return names === ''
+    ? []
+    : [assumed(`The data of ${names} is in several places, so no single failure takes all of it.`)];
+}
+
+/** Says that the failures of some kinds were not simulated. */
+export function skippedKinds(kinds: readonly FaultKind[], why: string): readonly Assumption[] {
+  const names = formatList(kinds.map((kind) => elementKinds[kind].plural));
+  return kinds.length === 0 ? [] : [assumed(`Failures of ${names} are left out: ${why}.`)];
 }
 
 /** Returns an assumption as a line of a report or a terminal. */

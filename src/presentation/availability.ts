@@ -6,20 +6,62 @@ import {
   type ExpectedDowntime,
 } from '../analysis/availability/availability';
 import type { CutSets } from '../analysis/availability/cut-sets';
-import { isAssumedMirrored, isRedundant, type Fault } from '../analysis/failures/faults';
+import { possibleFaults, type Fault } from '../analysis/failures/faults';
 import type { Cluster } from '../model/cluster';
-import { formatDuration } from '../model/duration';
-import type { FaultKind } from '../model/kinds';
-import { countOf, formatCount, formatList, formatSome } from '../util/text';
-import { describeAssumptions, describeUntested, formatFault } from './verdict';
+import { formatDuration, formatRounded } from '../model/duration';
+import { elementKinds, type FaultKind } from '../model/kinds';
+import type { Assumption } from '../protocol/assumptions';
+import { groupBy } from '../util/arrays';
+import { capitalised, formatCount, formatList } from '../util/text';
+import { assumed, assumptionLines, designAssumptions, redundantData, untestedFailures } from './assumptions';
+import { designVerdict } from './tolerance/design-verdict';
+import { describeChecked } from './tolerance/verdict';
+import { formatFault } from './verdict';
 
-const { year_ms, administrator_ms } = availabilityAssumptions;
+const { year_ms, administrator_ms, mttr_ms } = availabilityAssumptions;
 
-/** Causes listed for each subject, and elements without `mtbf`; `--format json` lists all. */
-const maxShown = { causes: 5, unrated: 20 } as const;
+/** Causes listed for each subject; `--format json` lists all. */
+const maxCauses = 5;
 
-function formatSeconds(ms: number): string {
-  return formatDuration(Math.round(ms / 1000) * 1000);
+/** Returns an expected downtime. An estimate has no fractions of a second. */
+export function formatDowntime(ms: number): string {
+  return ms > 0 && ms < 1000 ? 'less than 1 s' : formatRounded(Math.round(ms / 1000) * 1000);
+}
+
+/** Returns the share of a year without downtime, rounded down, so that only no downtime is `100 %`. */
+function formatAvailability(downtime_ms: number): string {
+  return `${Math.floor((1 - downtime_ms / year_ms) * 1_000_000) / 10_000} %`;
+}
+
+/** Returns the headline and the sentence of an estimate, from the subject that is down longest. */
+export function availabilityVerdict({ subject, downtime_ms }: ExpectedDowntime): {
+  readonly title: string;
+  readonly detail: string;
+} {
+  if (downtime_ms === 0)
+    return { title: 'No downtime is expected', detail: 'No element with a failure rate takes a role down.' };
+  return {
+    title: `Estimated availability: ${formatAvailability(downtime_ms)} or more`,
+    detail: `${subject.name} is down longest: ${formatDowntime(downtime_ms)} a year.`,
+  };
+}
+
+/** Lists what an estimate assumes. Elements without `mtbf` are counted by their kind. */
+export function estimateAssumptions(
+  cluster: Cluster,
+  { unrated, ratedKinds, untested }: Pick<Availability, 'unrated' | 'ratedKinds' | 'untested'>,
+): readonly Assumption[] {
+  const names = [...groupBy(unrated, ({ kind }) => kind)].map(([kind, all]) =>
+    all.length === 1 ? formatFault(all[0]) : formatCount(all.length, kind, elementKinds[kind].plural),
+  );
+  const verb = unrated.length === 1 ? 'has no mtbf, so it counts' : 'have no mtbf, so they count';
+  return [
+    assumed('Failures are independent, and at most two exist at the same time.'),
+    assumed(`A repair takes ${formatDuration(mttr_ms)} where no mttr is set.`),
+    ...designAssumptions(cluster, ratedKinds),
+    ...untestedFailures(untested),
+    ...(unrated.length > 0 ? [assumed(`${capitalised(formatList(names))} ${verb} as never failing.`)] : []),
+  ];
 }
 
 function formatFrequency(times: number): string {
@@ -34,90 +76,69 @@ function formatFrequency(times: number): string {
  * lasts.
  */
 export function describeContribution({ faults, downtime_ms, times, needsAdministrator }: DowntimeContribution): string {
-  if (faults.length === 0) return `${formatSeconds(downtime_ms)} from the start: it does not come online`;
+  if (faults.length === 0) return `${formatDowntime(downtime_ms)} from the start: it does not come online`;
   const wait = needsAdministrator
     ? `, with an assumed ${formatDuration(administrator_ms)} until an administrator starts it`
     : '';
-  return `${formatSeconds(downtime_ms)} from ${formatList(faults.map(formatFault))} (${formatFrequency(times)}, ${formatSeconds(downtime_ms / times)} each${wait})`;
+  return `${formatDowntime(downtime_ms)} from ${formatList(faults.map(formatFault))} (${formatFrequency(times)}, ${formatDowntime(downtime_ms / times)} each${wait})`;
 }
 
-function downtimeLines({ subject, downtime_ms, contributions }: ExpectedDowntime): readonly string[] {
-  const share = ((1 - downtime_ms / year_ms) * 100).toFixed(4);
-  const rest = contributions.length - maxShown.causes;
+/** Describes the causes of a downtime that add a second or more to it. */
+export function describeCauses({ contributions }: ExpectedDowntime): readonly string[] {
+  return contributions.filter(({ downtime_ms }) => downtime_ms >= 1000).map(describeContribution);
+}
+
+function downtimeLines(downtime: ExpectedDowntime): readonly string[] {
+  const { subject, downtime_ms } = downtime;
+  if (downtime_ms === 0) return [`${subject.name}: no downtime`];
+  const causes = describeCauses(downtime);
+  const rest = causes.length - maxCauses;
   return [
-    `${subject.name}: ${share} %, down ${formatSeconds(downtime_ms)} a year`,
-    ...contributions.slice(0, maxShown.causes).map((one) => `  ${describeContribution(one)}`),
+    `${subject.name}: ${formatAvailability(downtime_ms)}, down ${formatDowntime(downtime_ms)} a year`,
+    ...causes.slice(0, maxCauses).map((cause) => `  ${cause}`),
     ...(rest > 0 ? [`  … and ${rest} more. --format json lists all.`] : []),
   ];
 }
 
-/** Formats expected downtimes with their assumptions. Without any `mtbf` there is nothing to estimate. */
-export function availabilityText(
-  cluster: Cluster,
-  { subjects, unrated, rated, ratedKinds, untested }: Availability,
-): string {
-  if (subjects.length === 0) return 'The design runs no virtual machine or role.\n';
-  if (rated === 0) {
+/** Formats expected downtimes, the longest first. Without any `mtbf` there is nothing to estimate. */
+export function availabilityText(cluster: Cluster, availability: Availability): string {
+  const subjects = availability.subjects.toSorted((one, other) => other.downtime_ms - one.downtime_ms);
+  const [worst] = subjects;
+  if (!worst) return 'The design runs no virtual machine or role.\n';
+  if (availability.rated === 0) {
     const down = subjects.filter(({ downtime_ms }) => downtime_ms > 0);
     const advice = 'Add for example mtbf = 500d  mttr = 4h to the node blocks.';
-    return [...down.flatMap(downtimeLines), `No element has mtbf, so no failure can be estimated. ${advice}`, ''].join(
+    return [`No element has mtbf, so no failure can be estimated. ${advice}`, ...down.flatMap(downtimeLines), ''].join(
       '\n',
     );
   }
-  const names = formatSome(unrated.map(formatFault), maxShown.unrated);
-  const caveats = [
-    ...(unrated.length > 0 ? [`Elements without mtbf are assumed never to fail: ${names}.`] : []),
-    ...describeUntested(untested),
-    ...describeAssumptions(cluster, ratedKinds),
-  ];
-  return [
-    ...caveats,
-    ...(caveats.length > 0 ? [''] : []),
-    ...subjects.flatMap(downtimeLines),
-    '',
-    'Assumptions: faults are independent, and at most two exist at the same time.',
-    '',
-  ].join('\n');
+  const { title, detail } = availabilityVerdict(worst);
+  const assumptions = assumptionLines(estimateAssumptions(cluster, availability));
+  return [`${title}.`, detail, '', ...subjects.flatMap(downtimeLines), ...assumptions, ''].join('\n');
 }
 
-/** Says that the data of some storages and disks is in several places, and whether the design states that or leaves it to an assumption. */
-export function describeRedundant(cluster: Cluster, faults: readonly Fault[]): readonly string[] {
-  const isAssumed = ({ kind, key }: Fault): boolean => {
-    const storage = cluster.storages.get(kind === 'disk' ? cluster.disks.get(key)?.values.storage?.key : key);
-    return storage !== undefined && isAssumedMirrored(cluster, storage);
-  };
-  const describe = (some: readonly Fault[], where: string): readonly string[] =>
-    some.length > 0 ? [`The data of ${formatSome(some.map(formatFault))} ${where}.`] : [];
-  return [
-    ...describe(
-      faults.filter((fault) => !isAssumed(fault)),
-      'is on several nodes: no single failure takes all of it',
-    ),
-    ...describe(faults.filter(isAssumed), 'counts as being in several sites'),
-  ];
-}
-
-/** Formats cut sets, one on each line. */
+/** Formats the verdict on one element, and its cut sets, one on each line. */
 export function cutSetsText(
   cluster: Cluster,
   { of, order, sets, checked, untested }: CutSets,
   kinds: readonly FaultKind[],
 ): string {
-  if (sets[0]?.length === 0) return `${of.name} is unavailable even without a fault.\n`;
-  const alone = sets.flatMap((set) => (set.length === 1 ? set : []));
-  const tested = untested.length > 0 ? ' that could be tested' : '';
+  if (sets[0]?.length === 0) return `${of.name} does not run even without a failure.\n`;
+  const faults = possibleFaults(cluster, kinds);
+  if (faults.length === 0) return `The design has no ${formatList(kinds, 'or')} that can fail.\n`;
+  const fatal = sets.map((set) => ({ faults: set, lost: [], isAfterSettling: false }));
+  const { predicate } = designVerdict(cluster, { faults, failures: order, fatal, untested, unprotected: [] });
+  const lines = sets.map((set) => `  ${formatList(set.map(({ kind, name }) => `${kind} ${name}`))}`);
+  const alone = sets.flatMap((set): readonly Fault[] => (set.length === 1 ? set : []));
   return [
-    sets.length === 0
-      ? `${of.name} survives every combination of up to ${countOf(order, 'fault')}${tested}.`
-      : `${of.name} becomes unavailable after the loss of:`,
-    ...sets.map((set) => `  ${formatList(set.map(({ kind, name }) => `${kind} ${name}`))}`),
-    ...describeRedundant(
-      cluster,
-      alone.filter((fault) => isRedundant(cluster, fault)),
-    ),
-    ...describeAssumptions(cluster, kinds),
-    ...describeUntested(untested),
-    `${formatCount(checked, 'combination')} of up to ${countOf(order, 'fault')} checked.`,
+    `${of.name} ${predicate}.`,
+    ...(lines.length > 0 ? ['', 'It stays down after the loss of:', ...lines, ''] : []),
+    `${describeChecked(checked, order, faults)}.`,
+    ...assumptionLines([
+      ...designAssumptions(cluster, kinds),
+      ...redundantData(cluster, alone),
+      ...untestedFailures(untested),
+    ]),
     '',
   ].join('\n');
 }

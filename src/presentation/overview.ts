@@ -1,29 +1,12 @@
 /** The list *If it fails* below the Overview: each single fault with its outcome. */
 
-import { faultKinds } from '../model/kinds';
 import { FailureSimulator } from '../analysis/failures/simulator';
-import { listSingleFaults, type SingleFaults } from '../analysis/tolerance/single-faults';
+import { designFailures } from '../analysis/tolerance/single-faults';
 import type { Cluster } from '../model/cluster';
 import type { SingleFaultsView } from '../protocol/overview';
 import type { VerdictRow } from '../protocol/side-bar';
-import { formatList, formatSome } from '../util/text';
 import { failureVerdicts } from './side-bar/verdicts';
-import { presentSingleFaults } from './tolerance/single-faults';
-import { pluralOfKind } from './tolerance/verdict';
-import { describeAssumptions } from './verdict';
-
-function notesOf(cluster: Cluster, { results, redundant, skipped }: SingleFaults): readonly string[] {
-  const names = formatSome(redundant.map(({ name }) => name));
-  const kinds = formatList(skipped.map(pluralOfKind));
-  return [
-    ...describeAssumptions(
-      cluster,
-      results.map(({ fault }) => fault.kind),
-    ),
-    ...(redundant.length > 0 ? [`Not listed, because the data is in several places: ${names}.`] : []),
-    ...(skipped.length > 0 ? [`Not simulated, because the design has too many: ${kinds}.`] : []),
-  ];
-}
+import { assumptionsOfFailures, singleFaultRows, verdictOnFailures } from './tolerance/single-faults';
 
 /** The Overview and the side bar use the same runs, so they cannot disagree. */
 export interface SingleFaultsAnswers {
@@ -33,11 +16,15 @@ export interface SingleFaultsAnswers {
 
 /** The background job: simulates each single fault. */
 export function* simulateSingleFaults(cluster: Cluster): Generator<unknown, SingleFaultsAnswers, undefined> {
-  const found = yield* listSingleFaults(new FailureSimulator(cluster), faultKinds);
-  const { verdict, rows } = presentSingleFaults(cluster, found);
-  const labeled = rows.map((row) => (row.faults.length > 1 ? { ...row, label: `Any of ${row.label}` } : row));
+  const found = yield* designFailures(new FailureSimulator(cluster));
+  const verdict = verdictOnFailures(cluster, found);
+  const rows = singleFaultRows(cluster, found).map((row) =>
+    row.faults.length > 1 ? { ...row, label: `Any of ${row.label}` } : row,
+  );
+  // A failure that is not tested has its own row.
+  const notes = assumptionsOfFailures(cluster, found).flatMap(({ text, untested }) => (untested > 0 ? [] : [text]));
   return {
-    overview: { verdict: `The cluster ${verdict.text}.`, rows: labeled, notes: notesOf(cluster, found) },
-    sideBar: failureVerdicts(cluster, found),
+    overview: { verdict: `The cluster ${verdict.predicate}.`, rows, notes },
+    sideBar: failureVerdicts(cluster, found, verdict),
   };
 }

@@ -1,5 +1,4 @@
 /** Phrases that every verdict shares: how services are named and counted, and what a verdict leaves out or assumes. */
-import { assumptionsOf } from '../analysis/failures/assumptions';
 import type { Fault } from '../analysis/failures/faults';
 import {
   initiallyRunningMachines,
@@ -11,11 +10,9 @@ import type { UntestedFaults } from '../analysis/failures/untested';
 import { writeDuration } from '../language/schema/units';
 import type { Cluster } from '../model/cluster';
 import type { VirtualMachine } from '../model/elements';
-import type { FaultKind } from '../model/kinds';
 import { bytesPerMb, formatMemory, machineMb } from '../model/memory';
 import type { TimedAction } from '../run/input';
-import { groupBy } from '../util/arrays';
-import { formatCount, formatList, formatNumber, formatSome } from '../util/text';
+import { formatCount, formatNumber, formatSome } from '../util/text';
 
 /** What each kind of service is called. */
 export const serviceNouns: Readonly<Record<ServiceKind, string>> = {
@@ -86,73 +83,6 @@ const whyUntested: Readonly<Record<UntestedFaults['missing'], (names: string, is
 /** Says why some faults cannot be judged, and what to do about it. */
 export function describeWhyUntested({ missing, elements }: UntestedFaults): string {
   return whyUntested[missing](formatSome(elements), elements.length === 1);
-}
-
-/** Returns the sentences about faults that were not tested, two for each reason. */
-export function describeUntested(untested: readonly UntestedFaults[]): readonly string[] {
-  return [...groupBy(untested, describeWhyUntested)].map(([why, [first, ...others]]) => {
-    const [one, ...more] = [first, ...others].map(({ faults }) => formatList(faults.map(formatFault)));
-    const named = more.slice(0, maxUntested - 1).map((faults) => `, or of ${faults}`);
-    const rest = more.length > named.length ? `, and ${formatCount(more.length - named.length, 'other failure')}` : '';
-    return `Not tested: the loss of ${one ?? ''}${named.join('')}${rest}. ${why}`;
-  });
-}
-
-const maxUntested = 3;
-
-/** Says what a verdict about some kinds of faults assumes in place of what the design leaves out. */
-export function describeAssumptions(cluster: Cluster, kinds: readonly FaultKind[]): readonly string[] {
-  const {
-    sites,
-    withoutRack,
-    undeclaredComputers,
-    withoutOwner,
-    withoutSwitches,
-    dependsOnWitnessOwner,
-    takingDomain,
-    nodeWithoutVote,
-  } = assumptionsOf(cluster, kinds);
-  const about = (
-    elements: readonly { readonly name: string }[],
-    describe: (names: string, isOne: boolean) => string,
-  ) => (elements.length === 0 ? undefined : describe(formatServiceNames(elements), elements.length === 1));
-  const unplaced = (kind: string) => (names: string, isOne: boolean) =>
-    `No ${kind} is set for ${names}, so this assumes that no failure of a ${kind} affects ${isOne ? 'it' : 'them'}.`;
-  return [
-    about(
-      sites.storages,
-      (names, isOne) =>
-        `Storage ${names} ${isOne ? 'has' : 'have'} no site, so this assumes that ${isOne ? 'it is' : 'they are'} mirrored between the sites.`,
-    ),
-    sites.witness && 'The cluster has no witness_site, so this assumes that the witness is in a third place.',
-    about(sites.devices, unplaced('site')),
-    about(withoutRack, unplaced('rack')),
-    about(
-      undeclaredComputers.map((name) => ({ name })),
-      (names, isOne) =>
-        `No server is declared for the shares of ${names}, so this assumes that no failure of a site or rack affects ${isOne ? 'that computer' : 'these computers'}.`,
-    ),
-    about(
-      withoutOwner,
-      (names, isOne) =>
-        `Others need ${names}, for which no owner is set, so this assumes that ${isOne ? 'it starts' : 'they start'} where the simulation places ${isOne ? 'it' : 'them'}.`,
-    ),
-    about(
-      withoutSwitches,
-      (names, isOne) =>
-        `No switches are set for storage ${names}, so this assumes that ${isOne ? 'it is' : 'they are'} connected to every switch that carries ${isOne ? 'its' : 'their'} networks.`,
-    ),
-    about(
-      takingDomain,
-      (names) =>
-        `Without ${names}, no domain controller is left. This assumes that open connections continue; new ones can fail.`,
-    ),
-    nodeWithoutVote &&
-      `Without a witness, one node has no vote. This assumes that it is ${nodeWithoutVote}, but the cluster can choose another.`,
-    dependsOnWitnessOwner
-      ? 'A node that takes over the witness needs a domain controller, and any node can own the witness. This assumes one that fails together with a controller; in a guest cluster, the first member.'
-      : undefined,
-  ].filter((sentence) => sentence !== undefined);
 }
 
 /**

@@ -37,7 +37,7 @@ export interface SingleFaultRow {
 }
 
 export interface SingleFaultsView {
-  /** Whether the cluster survives the loss of a node, as a sentence; empty if that is not known. */
+  /** The verdict on the design, as a sentence; empty if it is not known. */
   readonly verdict: string;
   readonly rows: readonly SingleFaultRow[];
   /** Sentences about what the rows assume or leave out. */

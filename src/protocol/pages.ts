@@ -45,7 +45,7 @@ export interface Explained {
 }
 
 /** What the button beside an assumption can do. */
-export const assumptionActions = ['setSite', 'goToText'] as const;
+export const assumptionActions = ['setSite', 'addFailureRates', 'goToText'] as const;
 
 /** The button beside an assumption, and the element that it is for. */
 export interface AssumptionFix {

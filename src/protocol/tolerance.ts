@@ -3,8 +3,9 @@
  * server sends the whole table again; in large designs it combines rows and columns that are alike, so that it stays short.
  */
 import { NotificationType, RequestType } from 'vscode-jsonrpc';
+import type { Assumption } from './assumptions';
 import type { OutdatedParams, StopParams, Refusal } from './jobs';
-import type { PlaceMessage } from './pages';
+import type { AssumptionFix, PlaceMessage } from './pages';
 
 /** Elements that can fail, as `hacluster verify --kinds` names them. The compiler holds this to `FaultKind` of the model. */
 export type FailingKind =
@@ -18,15 +19,17 @@ export interface ToleranceChoice {
   readonly kinds: readonly string[] | undefined;
 }
 
-/** The effect of a failure on services: they come back, stay down with their node by design, wait for a node, or stay down. */
-export type ToleranceTone = 'restarts' | 'unprotected' | 'waits' | 'down';
+/** The effect of a failure on services: they come back, stay down with their node by design, or stay down. */
+export type ToleranceTone = 'restarts' | 'unprotected' | 'down';
 
 export interface ToleranceCell {
   /** Position of its column. */
   readonly column: number;
   readonly tone: ToleranceTone;
-  /** `5:31`, `waits`, `12 VMs · down` */
-  readonly word: string;
+  /** The number of services with this tone, and their longest interruption, also as text. */
+  readonly services: number;
+  readonly outage_ms: number;
+  readonly outage: string;
   /** `12 VMs stay down` */
   readonly sentence: string;
 }
@@ -44,8 +47,8 @@ export interface ToleranceColumn {
 /** A failure, or several that are alike. */
 export interface ToleranceRow {
   readonly id: string;
-  /** Heading of the part of the table that it is in: `Storage`. */
-  readonly section: string;
+  /** The number of failures that share the row. */
+  readonly failures: number;
   readonly name: string;
   readonly detail: string;
   /** Number of services that stay down; for several failures the highest. Null: its effect was not tested. */
@@ -76,6 +79,9 @@ export interface ToleranceVerdict {
 /** The view of the single points of failure, or of the expected downtimes. */
 export interface ToleranceList {
   readonly verdict: ToleranceVerdict;
+  readonly assumptions: readonly Assumption[];
+  /** The edit that an empty list offers. */
+  readonly fix: AssumptionFix | null;
   readonly facts: readonly ToleranceFact[];
   readonly notes: readonly string[];
 }
@@ -88,14 +94,16 @@ export interface ToleranceTable {
   /** Kinds of elements in the design, and whether they are simulated. */
   readonly kinds: readonly { readonly kind: FailingKind; readonly count: number; readonly isChosen: boolean }[];
   readonly verdict: ToleranceVerdict;
+  readonly assumptions: readonly Assumption[];
   readonly done: number;
   readonly total: number;
   readonly isWorking: boolean;
+  /** Of columns and rows, those with services that stay down come first. */
   readonly columns: readonly ToleranceColumn[];
   readonly rows: readonly ToleranceRow[];
   readonly singlePoints: ToleranceList;
   readonly downtimes: ToleranceList;
-  /** Sentences about results that the table combines or leaves out. */
+  /** Sentences about results that the table leaves out. */
   readonly notes: readonly string[];
 }
 
@@ -121,10 +129,10 @@ export interface ToleranceDetailsParams {
   readonly column: string;
 }
 export interface ToleranceDetails {
-  /** `HV-01 fails: ERP1 waits for memory` */
+  /** `HV-01 fails: ERP1 stays down` */
   readonly title: string;
   readonly sentences: readonly string[];
-  /** The events of the outage, and their time since it began, `4:10`. */
+  /** The events of the outage, and their time since it began, `4 min 10 s`. */
   readonly steps: readonly { readonly time: string; readonly text: string }[];
   /** Actions that simulate it, with their times, and a name for that simulation. */
   readonly actions: readonly string[];

@@ -5,7 +5,7 @@ import { estimateAvailability } from '../../src/analysis/availability/availabili
 import { findCutSets } from '../../src/analysis/availability/cut-sets';
 import { faultCombinations, someSubset } from '../../src/analysis/failures/combinations';
 import { faultKinds, type FaultKind } from '../../src/model/kinds';
-import { isCabledNetwork, possibleFaults, type Fault } from '../../src/analysis/failures/faults';
+import { isCabledNetwork, isRedundant, possibleFaults, type Fault } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { nodeFailures } from '../../src/analysis/tolerance/compare';
@@ -77,8 +77,10 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     const expected = minimal(upToTwo(faults), (set) => !oracle.survives(set));
     const { counterexamples } = runToEnd(verifyTolerance(simulator, { ...request, ordered: false }));
     expect(counterexamples.map((one) => names(one.faults))).toEqual(expected);
-    // The table fails the switches and adapters of a network in its place.
-    const inTable = faults.filter((fault) => !isCabledNetwork(simulator.cluster, fault));
+    // The table fails the switches and adapters of a network in its place, and no data that is in several places.
+    const inTable = faults.filter(
+      (fault) => !isCabledNetwork(simulator.cluster, fault) && !isRedundant(simulator.cluster, fault),
+    );
     const failing = [...failureEffects(simulator, request)].flatMap(({ found }) =>
       found && servicesDown(found).length > 0 ? [found.faults.flatMap((position) => inTable[position] ?? [])] : [],
     );
@@ -161,7 +163,8 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     else expect(problems).not.toEqual([]);
 
     const report = clusterReport(cluster, runToEnd(reportedFailures(simulator)), []);
-    expect(report.isSound).toBe(tolerates(1));
+    expect(report.mark === 'red').toBe(!tolerates(cluster.tolerates));
+    if (report.mark === 'green') expect(tolerates(1)).toBe(true);
     const isSaid = report.sentences.some((sentence) => sentence.startsWith('Any two nodes'));
     expect(isSaid).toBe(tolerates(2) && cluster.nodes.all.length > 2 && simulator.services.length > 0);
 

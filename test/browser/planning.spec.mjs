@@ -42,9 +42,9 @@ describe('the planning pages of a design', () => {
   const window = useWindow();
 
   for (const [command, view, verdict] of [
-    ['Verify Failure Tolerance', 'Tolerance', /^Survives the loss of each node/],
+    ['Verify Failure Tolerance', 'Tolerance', /^Survives any one node, but not/],
     ['Find Single Points of Failure', 'Single Points', /^1 single point of failure/],
-    ['Estimate Availability', 'Availability', /^Expected availability|^No element has a failure rate/],
+    ['Estimate Availability', 'Availability', /^Estimated availability|^No element has a failure rate/],
     ['Verify Moves', 'Moves', /^Every role starts/],
     ['Plan Maintenance', 'Maintenance', /^All 3 nodes are updated/],
   ]) {

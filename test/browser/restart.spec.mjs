@@ -71,8 +71,9 @@ describe('a restart', () => {
     await noMemory(panel(page)).first().waitFor();
     await focusEditor(page, reserve);
     await runCommand(page, 'HA Cluster: Verify Failure Tolerance');
+    await panel(page).getByText('Options and search').click();
     await panel(page).getByRole('button', { name: '2', exact: true }).click();
-    await panel(page).getByText('Two failures at once').waitFor();
+    await panel(page).getByText('2 failures at once').waitFor();
 
     await reloadKeeping(page, [
       /fail network Heartbeat/,
@@ -85,7 +86,7 @@ describe('a restart', () => {
 
   it('keeps the number of failures whose tolerance was verified', async () => {
     const frame = await show('Planning: node-in-reserve');
-    await frame.getByText('Two failures at once').waitFor({ timeout: restartMs });
+    await frame.getByText('2 failures at once').waitFor({ timeout: restartMs });
   });
 
   it('verifies moves again', async () => {

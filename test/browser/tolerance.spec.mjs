@@ -37,7 +37,7 @@ describe('finding single points of failure', () => {
     await frame.getByRole('heading', { name: '1 single point of failure: SAN1' }).waitFor();
     await frame.getByText(/^After the loss of storage SAN1, .* is down: a necessary disk/).waitFor();
     await frame.getByRole('button', { name: 'Tolerance' }).click();
-    await cellOf(frame, 'WARD-1', '1:').first().click();
+    await cellOf(frame, 'WARD-1', '1 min').first().click();
     await frame.getByRole('list', { name: 'Why so long' }).getByText('has booted').waitFor();
     await screenshot(page, 'tolerance outage');
   });
@@ -55,17 +55,17 @@ describe('verifying the failure tolerance', () => {
     await runCommand(page, 'HA Cluster: Verify Failure Tolerance');
     await page.locator('.tab', { hasText: 'Planning: node-in-reserve' }).waitFor();
     frame = panel(page);
-    await cellOf(frame, 'WARD-1', 'waits').first().waitFor();
-    await frame.getByRole('heading', { name: 'Does not survive the loss of 3 of 4 nodes' }).waitFor();
+    await cellOf(frame, 'WARD-1', 'down').first().waitFor();
+    await frame.getByRole('heading', { name: 'Does not survive the loss of WARD-1, WARD-2 or WARD-3' }).waitFor();
     await frame.locator('progress').waitFor({ state: 'detached' });
     await screenshot(page, 'tolerance');
   });
 
   it('says why a virtual machine does not run', async () => {
     const { page } = window();
-    await cellOf(frame, 'WARD-2', 'waits').first().click();
+    await cellOf(frame, 'WARD-2', 'down').first().click();
     const details = frame.getByRole('region', { name: 'Selected cell' });
-    await details.getByRole('heading', { name: /^WARD-2 fails: IMAGING-01 waits/ }).waitFor();
+    await details.getByRole('heading', { name: /^WARD-2 fails: IMAGING-01 stays down/ }).waitFor();
     await details.getByText(/^It needs .* Free memory: RESERVE/).waitFor();
     await screenshot(page, 'tolerance reason');
   });
@@ -87,8 +87,8 @@ describe('verifying the failure tolerance', () => {
     const { page } = window();
     await page.locator('.tab', { hasText: 'Planning: node-in-reserve' }).click();
     frame = panel(page);
-    await cellOf(frame, 'WARD-2', 'waits').first().click();
-    await frame.getByRole('heading', { name: /^WARD-2 fails: IMAGING-01 waits/ }).waitFor();
+    await cellOf(frame, 'WARD-2', 'down').first().click();
+    await frame.getByRole('heading', { name: /^WARD-2 fails: IMAGING-01 stays down/ }).waitFor();
     await frame.getByRole('button', { name: 'Add Scenario' }).click();
     const lines = page.locator('.editor-instance .view-line', { hasText: 'scenario "Loss of WARD-2: IMAGING-01"' });
     await lines.first().waitFor();

@@ -37,25 +37,25 @@ function rowsOf({ sections }: ReportDocument, title: string): readonly (readonly
 }
 
 describe('the report of a design', () => {
-  it.each<readonly [string, string, string, boolean]>([
-    ['enough memory', designOf(3, ['4GB', '4GB']), 'C survives the loss of any one node', true],
-    ['too little memory', designOf(2, ['20GB', '20GB']), 'C does not survive the loss of any node', false],
+  it.each<readonly [string, string, string, ReportDocument['mark']]>([
+    ['enough memory', designOf(3, ['4GB', '4GB']), 'C survives any one node, but not the loss of SAN', 'amber'],
+    ['too little memory', designOf(2, ['20GB', '20GB']), 'C does not survive the loss of HV-01 or HV-02', 'red'],
     [
       'too large to run at all',
       designOf(2, ['40GB']),
       'C is not fully online: VM1 does not run even without a failure',
-      false,
+      'red',
     ],
-    ['no node', 'cluster "C" { version = "2022" }', 'C has no nodes', false],
+    ['no node', 'cluster "C" { version = "2022" }', 'C has no nodes', 'amber'],
     [
       'one outside the cluster',
       `${designOf(2, ['4GB'])}\n${localMachine}`,
-      'C survives the loss of any one node, except 1 virtual machine that is not protected: PRINT',
-      true,
+      'C survives any one node except for 1 VM, but not the loss of SAN',
+      'amber',
     ],
-    ['one node', designOf(1, ['4GB']), 'C does not survive the loss of HV-01', false],
-  ])('gives a verdict: %s', (_, design, verdict, isSound) => {
-    expect(reported(design)).toMatchObject({ verdict, isSound });
+    ['one node', designOf(1, ['4GB']), 'C does not survive the loss of HV-01', 'amber'],
+  ])('gives a verdict: %s', (_, design, verdict, mark) => {
+    expect(reported(design)).toMatchObject({ verdict, mark });
   });
 
   it.each<readonly [string, string, readonly string[]]>([
@@ -185,7 +185,7 @@ describe('the report of a design', () => {
 
   it.each([
     ['hyper-converged', ['network Management']],
-    ['stretched-sites', ['network Management']],
+    ['stretched-sites', ['network Management', 'storage Mirror']],
     ['node-in-reserve', ['network Clinic', 'storage SAN1']],
   ])('has the same single points of failure in both tables: %s', (name, points) => {
     const report = reported(readFileSync(`examples/${name}.hacluster`, 'utf8'));
@@ -211,7 +211,7 @@ describe('the report of a design', () => {
 disk Data { storage = SAN  volume "E:" { } }
 group Files { owner = HV-01  physical_disk Data { possible_owners = [HV-01] }  generic_service Share { depends_on = Data } }`;
     const report = reported(design.replace('owner = HV-02', 'owner = HV-02  priority = no_auto_start'));
-    expect(report.verdict).toBe('C survives the loss of any one node, except 1 role that is not protected: Files');
+    expect(report.verdict).toBe('C survives any one node except for 1 role, but not the loss of SAN');
     expect(rowsOf(report, 'What was tested')).toContainEqual([
       'node HV-01',
       '2',
@@ -232,7 +232,7 @@ group Files { owner = HV-01  physical_disk Data { possible_owners = [HV-01] }  g
 
   it('lists a network as not tested if no virtual machine names its switch', () => {
     const report = reported(`${designOf(2, ['4GB'])}\nnetwork LAN { }\nnetwork Heartbeat { role = cluster }`);
-    expect(rowsOf(report, 'What was tested')).toContainEqual(['network LAN', '', 'not tested', 'see below']);
+    expect(rowsOf(report, 'What was tested')).toContainEqual(['network LAN', '', 'not tested', 'see Assumptions']);
   });
 
   it.each<readonly [string, string, string, string]>([

@@ -75,7 +75,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
   };
   /** Selects the first cell with a virtual machine that stays down, and answers as the server would. */
   const select = async (page: Page): Promise<{ readonly row: string; readonly column: string }> => {
-    await page.locator('td.down, td.waits').first().click();
+    await page.locator('td.down').first().click();
     await expect.poll(async () => (await lastSent(page))?.type).toBe('details');
     const asked = await lastSent(page);
     if (asked?.type !== 'details') throw new Error('No cell is selected.');
@@ -109,17 +109,31 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     expect(await overflowOf(page)).toBe(0);
   });
 
-  it('keeps the headings of the rows in view when the table is scrolled sideways', async () => {
-    const page = await open(large, 'light', 320);
-    const hidden = await page.locator('.grid .heading span').evaluateAll(
-      (all) =>
-        all.filter((heading) => {
-          const scroller = heading.closest('table')?.parentElement;
-          scroller?.scrollTo({ left: 1000 });
-          return heading.getBoundingClientRect().left < (scroller?.getBoundingClientRect().left ?? 0);
-        }).length,
-    );
-    expect(hidden).toBe(0);
+  it.each([
+    [460, ['VM01', '4 others']],
+    [540, ['VM01', 'VM04', '3 others']],
+  ])('shows the head, and what stays down, without scrolling at %i px', async (width, names) => {
+    const page = await open(table, 'light', width);
+    await expect
+      .poll(() => page.locator('.grid thead th').evaluateAll((all) => all.map((one) => one.textContent)))
+      .toEqual(['If it fails', ...names]);
+    const overflows = await page
+      .locator('.grid-scroll, .tabs')
+      .evaluateAll((all) => all.map((one) => one.scrollWidth - one.clientWidth));
+    expect(overflows).toEqual([0, 0]);
+  });
+
+  it('sends the fix of an assumption, and offers starting values without an mtbf', async () => {
+    const fix = { action: 'setSite', kind: 'storage', name: 'SAN' } as const;
+    const assumptions = [{ text: 'SAN has no site.', advice: '', untested: 0, fix }];
+    const page = await open({ ...toleranceTable(1, { ...results, downtimes: 'no mtbf' }).table, assumptions });
+    await page.getByText('What this assumes 1 assumption').click();
+    await page.getByRole('button', { name: 'Set Site…' }).click();
+    await page.getByRole('button', { name: 'Availability' }).click();
+    await page.getByRole('button', { name: 'Add Starting Values' }).click();
+    await expect
+      .poll(async () => (await sentByTab(page)).flatMap((one) => (one.type === 'fix' ? one.fix.action : [])))
+      .toEqual(['setSite', 'addFailureRates']);
   });
 
   it('steps through a failure, and saves it as a scenario', async () => {
@@ -137,6 +151,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     ['the same again', 'Repeat the verification', { type: 'again' }],
   ])('verifies %s', async (_, name, message) => {
     const page = await open();
+    await page.getByText('Options and search').click();
     await page.getByRole('button', { name, exact: true }).click();
     await expect.poll(() => lastSent(page)).toEqual(message);
   });
@@ -166,6 +181,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     const page = await open();
     await select(page);
     const selected = await page.locator('td[aria-selected=true]').getAttribute('id');
+    await page.getByText('Options and search').click();
     await page.locator('.filter-field').click();
     await page.keyboard.type('VM');
     await page.getByRole('button', { name: 'Maintenance' }).click();
@@ -175,11 +191,6 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     await page.getByText(table.verdict.title).waitFor();
     expect(await page.locator('td[aria-selected=true]').getAttribute('id')).toBe(selected);
     expect(await page.locator('.filter-field').getAttribute('current-value')).toBe('VM');
-  });
-
-  it('fits all tabs into the panel beside the editor', async () => {
-    const page = await open();
-    expect(await page.locator('.tabs').evaluate((tabs) => tabs.scrollWidth - tabs.clientWidth)).toBe(0);
   });
 
   it('shows its progress, stops, and says when the design has changed', async () => {

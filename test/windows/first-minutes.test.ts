@@ -48,7 +48,7 @@ describe('the command line', () => {
     [['check', 'Büro.hacluster'], 2, 'Büro.hacluster'],
     [['test', `${project}\\${lab}`], 0, 'scenarios passed, 0 failed'],
     [['simulate', lab, '--at', '0s fail node LAB-01'], 0, 'virtual machine WEB-01: 5 min'],
-    [['verify', lab], 0, 'survives every single node failure'],
+    [['verify', lab], 0, 'survives any one node'],
   ])('%j ends with %i', async (args, code, text) => {
     expect(await hacluster(...args)).toEqual({ code, output: expect.stringContaining(text) as string });
   });

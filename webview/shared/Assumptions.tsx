@@ -11,7 +11,27 @@ import { Fold } from './parts';
 /** Sends a fix to the extension. The planning tab provides it; other pages show no buttons. */
 export const FixAssumption = createContext<((fix: AssumptionFix) => void) | undefined>(undefined);
 
-const labels: Readonly<Record<AssumptionFix['action'], string>> = { setSite: 'Set Site…', goToText: 'Go to Text' };
+const labels: Readonly<Record<AssumptionFix['action'], string>> = {
+  setSite: 'Set Site…',
+  addFailureRates: 'Add Starting Values',
+  goToText: 'Go to Text',
+};
+
+interface FixButtonProps {
+  readonly fix: AssumptionFix;
+  readonly title?: string;
+  readonly primary?: boolean;
+}
+
+export function FixButton({ fix, ...look }: FixButtonProps): VNode | null {
+  const send = useContext(FixAssumption);
+  if (!send) return null;
+  return (
+    <Button {...look} onClick={() => send(fix)}>
+      {labels[fix.action]}
+    </Button>
+  );
+}
 
 function summaryOf(assumptions: readonly Assumption[]): string {
   const assumed = assumptions.filter(({ untested }) => untested === 0).length;
@@ -23,19 +43,14 @@ function summaryOf(assumptions: readonly Assumption[]): string {
 }
 
 function Row({ assumption: { text, advice, fix } }: { readonly assumption: Assumption }): VNode {
-  const send = useContext(FixAssumption);
-  const isEdit = send && fix && fix.action !== 'goToText';
+  const isEdit = useContext(FixAssumption) && fix && fix.action !== 'goToText';
   return (
     <li>
       <Icon name="information" />
       <span>
         {text} {!isEdit && <span class="quiet">{advice}</span>}
       </span>
-      {send && fix && (
-        <Button title={advice} onClick={() => send(fix)}>
-          {labels[fix.action]}
-        </Button>
-      )}
+      {fix && <FixButton fix={fix} title={advice} />}
     </li>
   );
 }

@@ -1,9 +1,10 @@
 /** The views *Single Points* and *Availability*: a verdict, and the list that it follows from. */
 import type { VNode } from 'preact';
 import type { ToleranceFact, ToleranceList } from '../../src/protocol/tolerance';
+import { Assumptions, FixButton } from '../shared/Assumptions';
 import { LinkButton } from '../shared/controls';
 import { VerdictLine } from '../shared/parts';
-import { FailingKinds, type TableProps } from './Options';
+import { FailingKinds, OptionsFold, type TableProps } from './Options';
 
 /** Entries that show their causes at first. */
 const maxOpen = 3;
@@ -45,7 +46,14 @@ export function FactList({ list, table, send }: TableProps & { readonly list: To
     <main>
       <div class="sheet narrow">
         <VerdictLine verdict={list.verdict} />
-        <FailingKinds table={table} send={send} />
+        <Assumptions assumptions={list.assumptions} />
+        {list.fix ? (
+          <FixButton fix={list.fix} primary />
+        ) : (
+          <OptionsFold title="Options" table={table}>
+            <FailingKinds table={table} send={send} />
+          </OptionsFold>
+        )}
         <div class="facts">
           {list.facts.map((fact, index) => (
             <Fact key={`${index} ${fact.name}`} fact={fact} isOpen={index < maxOpen} send={send} />

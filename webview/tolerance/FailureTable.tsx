@@ -1,170 +1,162 @@
 /** The view *Tolerance*: a table with a row for each failure and a column for each role. */
 import type { ComponentChildren, VNode } from 'preact';
-import { useMemo } from 'preact/hooks';
-import type { ToleranceCellAt, ToleranceTable, ToleranceTone } from '../../src/protocol/tolerance';
+import { useRef, useState } from 'preact/hooks';
+import type { ToleranceCellAt, ToleranceRow, ToleranceTone } from '../../src/protocol/tolerance';
+import { formatCount } from '../../src/util/text';
+import { Assumptions } from '../shared/Assumptions';
 import { FilterField, LinkButton } from '../shared/controls';
+import { StateGlyph } from '../shared/drawing';
 import { Grid, type CellAt, type GridCell } from '../shared/Grid';
 import { Icon } from '../shared/icons';
+import { useViewport } from '../shared/measure';
 import { VerdictLine } from '../shared/parts';
-import { StateGlyph } from '../shared/drawing';
-import { FailingKinds, FailureCount, type TableProps } from './Options';
+import { FailingKinds, FailureCount, OptionsFold, type TableProps } from './Options';
 import { ToleranceSide } from './Side';
-import { cellAt, isFailure, linesOf, type ToleranceAction, type ToleranceState } from './state';
+import { isFailure, type ToleranceAction, type ToleranceState } from './state';
+import { foldOf, visibleCell, visibleColumns, type VisibleCell } from './visible';
 
 /** The glyph for each outcome of a role. */
-const glyphs: Readonly<Record<ToleranceTone, string>> = {
-  restarts: 'pending',
-  unprotected: 'offline',
-  waits: 'queued',
-  down: 'failed',
-};
+const glyphs: Readonly<Record<ToleranceTone, string>> = { restarts: 'online', unprotected: 'offline', down: 'failed' };
 
-const legend: readonly (readonly [ToleranceTone, string])[] = [
-  ['restarts', 'runs again after this time'],
-  ['unprotected', 'not protected'],
-  ['waits', 'waits for a node'],
-  ['down', 'stays down'],
-];
-
-function contentOf(table: ToleranceTable, at: CellAt): GridCell {
-  const cell = cellAt(table, at);
-  if (!cell && table.rows[at.row]?.down === null)
-    return {
-      tone: 'calm',
-      title: 'Not tested',
-      content: (
-        <span class="quiet" aria-label="not tested">
-          ?
-        </span>
-      ),
-    };
+function contentOf(row: ToleranceRow | undefined, cell: VisibleCell | undefined): GridCell {
+  if (row?.down === null) return { tone: 'calm', content: <span class="quiet">not tested</span> };
   if (!cell) {
     const content = (
-      <span class="untouched">
-        <span class="unseen">not affected</span>
+      <span class="quiet">
+        <span aria-hidden="true">–</span>
+        <span class="unseen">keeps running</span>
       </span>
     );
-    return { tone: 'calm', content };
+    return { tone: 'calm', title: 'Keeps running', content };
   }
+  const { tone, sentence } = cell.worst;
   const content = (
     <span class="verdict">
-      <StateGlyph state={glyphs[cell.tone]} size={12} />
-      {cell.word}
+      <StateGlyph state={glyphs[tone]} />
+      {cell.text}
     </span>
   );
-  return { tone: cell.tone, title: cell.sentence, content };
+  return { tone, title: sentence, content };
 }
 
-function headOf(
-  { rows }: ToleranceTable,
-  row: number,
-): { readonly title: string; readonly content: ComponentChildren } {
-  const { name = '', detail = '', down = 0 } = rows[row] ?? {};
-  const count = down?.toLocaleString('en') ?? '?';
-  const label = down === null ? 'not tested' : `${count} ${down === 1 ? 'role' : 'roles'} down`;
-  const content = (
-    <span class="failure">
-      <span class="name">{name}</span>
-      <span class="quiet">{detail}</span>
-      <span class="space" />
-      <span class={down ? 'count' : 'count quiet'} aria-label={label}>
-        {count}
-      </span>
-    </span>
-  );
-  return { title: `${name}, ${detail}, ${label}`, content };
+function headOf(row: ToleranceRow | undefined): { readonly title: string; readonly content: ComponentChildren } {
+  const { name = '', detail = '', down = 0 } = row ?? {};
+  const outcome = down === null ? 'not tested' : `${formatCount(down, 'role')} down`;
+  return { title: [name, detail, outcome].filter((part) => part !== '').join(', '), content: name };
 }
 
-/** Widths of the columns, px: a time fits, or a number of roles and a time. */
-const narrowColumn = { column: 112, name: 264, narrowName: 176, head: 48 } as const;
-const wideColumn = { ...narrowColumn, column: 176 } as const;
-const scrollBar = 16;
-const rowHeight = 32;
+/** Sizes in px. The narrowest column holds `not protected`, or `1,000 stay down` if services share it. */
+const sizes = {
+  name: 116,
+  wideName: 200,
+  column: 112,
+  sharedColumn: 132,
+  wideColumn: 160,
+  row: 32,
+  scrollBar: 12,
+} as const;
+
+/** A longer table scrolls. */
+const maxRows = 12;
 
 interface FailureTableProps extends TableProps {
   readonly state: ToleranceState;
   readonly dispatch: (action: ToleranceAction) => void;
 }
 
-function Legend({ table }: Pick<TableProps, 'table'>): VNode {
-  const used = legend.filter(([tone]) => table.rows.some(({ cells }) => cells.some((cell) => cell.tone === tone)));
+function Failures({ state: { selected, words }, table, send, dispatch }: FailureTableProps): VNode {
+  const { rows } = table;
+  const frame = useRef<HTMLDivElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  const fold = foldOf(rows);
+  const isFolded = fold.title !== '' && words === '';
+  const lines = rows.slice(0, isFolded && !isOpen ? fold.shown : rows.length).map((_, row) => row);
+
+  const width = useViewport(frame).width - (lines.length > maxRows ? sizes.scrollBar : 0);
+  const narrowest = table.columns.some(({ services }) => services > 1) ? sizes.sharedColumn : sizes.column;
+  const columns = visibleColumns(table.columns, Math.max(2, Math.floor((width - sizes.name) / narrowest)));
+  const name = Math.max(sizes.name, Math.min(sizes.wideName, width - columns.length * sizes.sharedColumn));
+  const column = Math.max(narrowest, Math.floor((width - name) / Math.max(1, columns.length)));
+
+  const cellAt = (at: CellAt): VisibleCell | undefined => {
+    const [row, visible] = [rows[at.row], columns[at.column]];
+    return row && visible && visibleCell(row, visible);
+  };
+  const idsOf = (at: CellAt): ToleranceCellAt => ({
+    row: rows[at.row]?.id ?? '',
+    column: table.columns[cellAt(at)?.worst.column ?? columns[at.column]?.first ?? -1]?.id ?? '',
+  });
+  const selectedColumn = table.columns.findIndex(({ id }) => id === selected?.column);
+  const position = {
+    row: rows.findIndex(({ id }) => id === selected?.row),
+    column: Math.min(selectedColumn, columns.length - 1),
+  };
+  const height = sizes.row * (1 + Math.min(lines.length, maxRows));
+
   return (
-    <div class="foot">
-      {used.map(([tone, text]) => (
-        <span key={tone} class="legend">
-          <StateGlyph state={glyphs[tone]} size={12} />
-          {text}
-        </span>
+    <div ref={frame} class="failures">
+      {lines.length > 0 && columns.length > 0 && (
+        <div style={{ height: `${height}px` }}>
+          <Grid
+            id="failure"
+            label="A row for each failure, a column for each role"
+            corner="If it fails"
+            size={{ column, name, narrowName: name, head: sizes.row }}
+            lines={lines}
+            columns={columns}
+            headOf={(row) => headOf(rows[row])}
+            cellOf={(at) => contentOf(rows[at.row], cellAt(at))}
+            selected={lines.includes(position.row) && position.column >= 0 ? position : undefined}
+            isFailure={(at) => isFailure(cellAt(at)?.worst)}
+            onSelect={(at) => dispatch({ type: 'select', cell: idsOf(at) })}
+            onOpen={(at) => send({ type: 'simulate', ...idsOf(at) })}
+          />
+        </div>
+      )}
+      {isFolded && (
+        <button type="button" class="more-rows" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          <Icon name={isOpen ? 'up' : 'right'} />
+          {fold.title}
+        </button>
+      )}
+      {table.notes.map((note) => (
+        <p key={note} class="quiet">
+          {note}
+        </p>
       ))}
-      <span>{table.notes.join(' ')}</span>
-      <span class="space" />
-      <span class="keys">Arrow keys cell · F next problem · Enter step through</span>
     </div>
   );
 }
 
-/** Shows the verdict, the options, the table and the details of its selected cell. */
-export function FailureTable({ state, table, send, dispatch }: FailureTableProps): VNode {
-  const { selected, words } = state;
+/** Shows the verdict, what it assumes, the options, the table and the details of its selected cell. */
+export function FailureTable(props: FailureTableProps): VNode {
+  const { state, table, send, dispatch } = props;
+  const { words } = state;
   const { rows, columns } = table;
-  const lines = useMemo(() => linesOf(rows), [rows]);
-  const idsOf = ({ row, column }: CellAt): ToleranceCellAt => ({
-    row: rows[row]?.id ?? '',
-    column: columns[column]?.id ?? '',
-  });
-  const position = useMemo(() => {
-    const row = rows.findIndex(({ id }) => id === selected?.row);
-    const column = columns.findIndex(({ id }) => id === selected?.column);
-    return row < 0 || column < 0 ? undefined : { row, column };
-  }, [table, selected]);
   const find = (text: string): void => {
     dispatch({ type: 'find', words: text });
     send({ type: 'find', words: text });
   };
-  const size = columns.some(({ services }) => services > 1) ? wideColumn : narrowColumn;
-  const width = size.name + size.column * columns.length + scrollBar;
-  const height = size.head + rowHeight * lines.length + scrollBar;
-
+  const width = sizes.wideName + sizes.wideColumn * Math.max(2, columns.length);
   return (
-    <>
-      <main class="tolerance" style={{ '--table-width': `${width}px`, '--table-height': `${height}px` }}>
+    <main class="tolerance" style={{ '--table-width': `${width}px` }}>
+      <div class="opening">
         <VerdictLine verdict={table.verdict} />
-        <div class="options">
+        <Assumptions assumptions={table.assumptions} />
+        <OptionsFold title="Options and search" table={table}>
           <FailureCount table={table} send={send} />
           <FilterField value={words} placeholder="Find by name" onInput={find} icon={<Icon name="find" size={14} />} />
           <FailingKinds table={table} send={send} />
-        </div>
-        <div class="failures">
-          <Grid
-            id="failure"
-            label="A row for each failure, a column for each role"
-            corner={
-              <span class="failure">
-                Failure
-                <span class="space" />
-                Down
-              </span>
-            }
-            size={size}
-            lines={lines}
-            columns={columns}
-            headOf={(row) => headOf(table, row)}
-            cellOf={(cell) => contentOf(table, cell)}
-            selected={position}
-            isFailure={(cell) => isFailure(cellAt(table, cell))}
-            onSelect={(cell) => dispatch({ type: 'select', cell: idsOf(cell) })}
-            onOpen={(cell) => send({ type: 'simulate', ...idsOf(cell) })}
-          />
-          {rows.length === 0 && words !== '' && (
-            <div class="nothing">
-              <p>{`No match for “${words}”.`}</p>
-              <LinkButton onClick={() => find('')}>Show All</LinkButton>
-            </div>
-          )}
-        </div>
-        <ToleranceSide state={state} table={table} send={send} />
-      </main>
-      <Legend table={table} />
-    </>
+        </OptionsFold>
+        {rows.length === 0 && words !== '' && (
+          <p>
+            {`No match for “${words}”. `}
+            <LinkButton onClick={() => find('')}>Show All</LinkButton>
+          </p>
+        )}
+      </div>
+      <Failures {...props} />
+      {rows.length > 0 && columns.length > 0 && <ToleranceSide state={state} table={table} send={send} />}
+    </main>
   );
 }

@@ -1,8 +1,9 @@
 /** The controls that select which failures are simulated. */
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import type { FromTolerancePage, ToleranceTable } from '../../src/protocol/tolerance';
 import { formatNumber } from '../../src/util/text';
 import { Icon } from '../shared/icons';
+import { Fold } from '../shared/parts';
 
 /** The results, and the function that sends a message to the extension. */
 export interface TableProps {
@@ -20,6 +21,25 @@ function chosenKinds({ kinds }: ToleranceTable): readonly string[] {
 /** Simulates the same kinds of elements again, with another number of simultaneous failures. */
 export function verifyFailures({ table, send }: TableProps, failures: number): void {
   send({ type: 'verify', failures, kinds: chosenKinds(table) });
+}
+
+interface OptionsFoldProps extends Pick<TableProps, 'table'> {
+  readonly title: string;
+  readonly children: ComponentChildren;
+}
+
+/** Keeps the controls out of the way. Its title says how they differ from the usual choice. */
+export function OptionsFold({ title, table, children }: OptionsFoldProps): VNode {
+  const chosen = chosenKinds(table).length;
+  const choices = [
+    ...(table.failures > 1 ? [`${table.failures} failures at once`] : []),
+    ...(chosen < table.kinds.length ? [`${chosen} of ${table.kinds.length} kinds of elements`] : []),
+  ];
+  return (
+    <Fold title={title} count={choices.join(', ')}>
+      <div class="options">{children}</div>
+    </Fold>
+  );
 }
 
 /** Selects how many elements fail at once. */

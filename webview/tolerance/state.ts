@@ -4,11 +4,9 @@ import type {
   ToleranceCell,
   ToleranceCellAt,
   ToleranceDetails,
-  ToleranceRow,
   ToleranceTable,
 } from '../../src/protocol/tolerance';
 import type { Refusal } from '../../src/protocol/jobs';
-import type { CellAt } from '../shared/Grid';
 
 /** The results, and the selection and search of the user. */
 export interface ToleranceState {
@@ -44,7 +42,7 @@ function hasCell({ rows, columns }: ToleranceTable, cell: ToleranceCellAt | unde
 
 /** Checks whether a cell fails the design. */
 export function isFailure(cell: ToleranceCell | undefined): boolean {
-  return cell?.tone === 'down' || cell?.tone === 'waits';
+  return cell?.tone === 'down';
 }
 
 /** Returns the first cell with a role that stays down. It is selected when the work ends. */
@@ -86,14 +84,4 @@ export function reduceTolerance(state: ToleranceState, action: ToleranceAction):
     case 'find':
       return { ...state, words: action.words };
   }
-}
-
-/** Returns the indexes of the rows, with a heading before each section. */
-export function linesOf(rows: readonly ToleranceRow[]): readonly (number | string)[] {
-  return rows.flatMap(({ section }, index) => (section === rows[index - 1]?.section ? [index] : [section, index]));
-}
-
-/** Returns a cell; undefined if the failure does not affect the roles of its column. */
-export function cellAt({ rows }: ToleranceTable, { row, column }: CellAt): ToleranceCell | undefined {
-  return rows[row]?.cells.find((cell) => cell.column === column);
 }

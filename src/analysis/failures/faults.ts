@@ -114,13 +114,20 @@ export function isAssumedMirrored(cluster: Cluster, storage: Storage): boolean {
   return new Set(nodes.flatMap((node) => siteOf(cluster, node) ?? [])).size > 1;
 }
 
-/** Checks whether a fault is the loss of a storage or disk whose data is in several places, so that no one failure causes it. */
-export function isRedundant(cluster: Cluster, { kind, key }: Fault): boolean {
-  if (kind !== 'disk' && kind !== 'storage') return false;
-  const disk = kind === 'disk' ? cluster.disks.get(key) : undefined;
+/** Returns the storage that a fault takes, or of which it takes a disk. */
+export function storageOfFault({ disks, storages }: Cluster, { kind, key }: Fault): Storage | undefined {
+  return storages.get(kind === 'disk' ? disks.get(key)?.values.storage?.key : kind === 'storage' ? key : undefined);
+}
+
+/**
+ * Checks whether a fault is the loss of a storage or disk whose data the design keeps in several places, so that no one
+ * failure causes it. A storage that merely counts as mirrored can fail as a whole.
+ */
+export function isRedundant(cluster: Cluster, fault: Fault): boolean {
+  const disk = fault.kind === 'disk' ? cluster.disks.get(fault.key) : undefined;
   if (disk && usableReplicaOf(cluster, disk)) return true;
-  const storage = cluster.storages.get(kind === 'disk' ? disk?.values.storage?.key : key);
-  return storage !== undefined && (isPool(storage) || isAssumedMirrored(cluster, storage));
+  const storage = storageOfFault(cluster, fault);
+  return storage !== undefined && isPool(storage);
 }
 
 /** Checks whether a fault is the loss of a network that has adapters. Its switches and adapters are tested in its place. */

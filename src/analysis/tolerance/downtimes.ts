@@ -1,5 +1,6 @@
 /** The work behind the page of failure tolerance: the effects of the faults, then the downtime that they cause in a year. */
 import type { Cluster } from '../../model/cluster';
+import { faultKinds } from '../../model/kinds';
 import { estimateAvailability, ratedFaults, type ExpectedDowntime } from '../availability/availability';
 import { possibleFaults } from '../failures/faults';
 import { FailureSimulator } from '../failures/simulator';
@@ -18,10 +19,9 @@ const maxRated = 100;
 export function* toleranceSteps(cluster: Cluster, request: EffectsRequest): Generator<ToleranceStep, void, undefined> {
   const simulator = new FailureSimulator(cluster);
   yield* failureEffects(simulator, request);
-  // The table may offer adapters in place of all networks. The `mtbf` of such a network still counts.
-  const isOffered = planEffects(cluster, { failures: 1, kinds: ['network'] }).faults.length > 0;
-  const kinds =
-    !isOffered && request.kinds.includes('adapter') ? [...request.kinds, 'network' as const] : request.kinds;
+  // The table leaves out networks that adapters carry, and pools. Their `mtbf` still counts.
+  const offered = new Set(planEffects(cluster, { failures: 1, kinds: faultKinds }).faults.map(({ kind }) => kind));
+  const kinds = faultKinds.filter((kind) => request.kinds.includes(kind) || !offered.has(kind));
   const rated = ratedFaults(cluster, possibleFaults(cluster, kinds)).length;
   if (rated === 0 || rated > maxRated) {
     yield { downtimes: rated === 0 ? 'no mtbf' : 'too many combinations' };

@@ -2,11 +2,12 @@
 import type { Cluster } from '../../model/cluster';
 import { countOfSets, faultCombinations, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../../model/kinds';
-import { possibleFaults, isCabledNetwork, type Fault } from '../failures/faults';
+import { possibleFaults, isCabledNetwork, isRedundant, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
 import type { DownReason } from '../failures/reasons';
 import { servicesOf, type Service } from '../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
+import { findNotTolerated } from './single-faults';
 
 /** What some faults do to one service, from the start that is worse for it. */
 export interface Effect {
@@ -60,11 +61,13 @@ function countCombinations(count: number, failures: number): number {
 }
 
 /**
- * Lists what will be simulated, without the networks that adapters carry. If there are too many combinations, the kinds
- * with the most elements only fail alone.
+ * Lists what will be simulated, without the networks that adapters carry and the data that is in several places. If there
+ * are too many combinations, the kinds with the most elements only fail alone.
  */
 export function planEffects(cluster: Cluster, { failures, kinds }: EffectsRequest): EffectsPlan {
-  const faults = possibleFaults(cluster, kinds).filter((fault) => !isCabledNetwork(cluster, fault));
+  const faults = possibleFaults(cluster, kinds).filter(
+    (fault) => !isCabledNetwork(cluster, fault) && !isRedundant(cluster, fault),
+  );
   const together = kinds
     .map((kind) => ({ kind, count: faults.filter((one) => one.kind === kind).length }))
     .sort((one, other) => one.count - other.count);
@@ -105,7 +108,7 @@ export function servicesDown({ effects }: Pick<FailureEffects, 'effects'>): read
 
 /**
  * Simulates faults, fewer at a time first, and yields after each combination. All single faults are reported; a combination only if it keeps
- * a service down that survives every part of it.
+ * a service down that survives every part of it. If the design should tolerate more nodes than the request, they are tried last.
  */
 export function* failureEffects(
   simulator: FailureSimulator,
@@ -135,6 +138,13 @@ export function* failureEffects(
   for (let size = 1; size <= request.failures; size += 1)
     for (const set of faultCombinations(size === 1 ? [...faults.keys()] : combined, size))
       yield { done: (done += 1), found: report(set) };
+  if (request.failures >= simulator.cluster.tolerates || !request.kinds.includes('node')) return;
+  const search = findNotTolerated(simulator);
+  let step = search.next();
+  for (; !step.done; step = search.next()) yield { done, found: undefined };
+  const nodes = step.value?.faults ?? [];
+  const positions = nodes.map(({ key }) => faults.findIndex((one) => one.kind === 'node' && one.key === key));
+  if (nodes.length > request.failures) yield { done, found: report(positions) };
 }
 
 /** Returns the smallest combinations that keep a service down, those with the fewest faults first. */

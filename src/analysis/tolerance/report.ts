@@ -3,13 +3,12 @@ import type { VirtualMachine } from '../../model/elements';
 import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { assumptionsIn, type Assumption } from '../../simulation/rules';
-import { faultKinds } from '../../model/kinds';
 import type { Fault } from '../failures/faults';
 import { longestInterruption, stateAtStart, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
 import { freeMemoryIn, machineHostKey, isMachineRunning, type FreeMemory } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { checkNodeFailures, type NodeTolerance } from './node-failures';
-import { listSingleFaults, type SingleFault, type SingleFaults } from './single-faults';
+import { designFailures, type DesignFailures, type SingleFault } from './single-faults';
 
 /** The failure of one node. */
 export interface NodeLoss extends SingleFault {
@@ -20,7 +19,7 @@ export interface NodeLoss extends SingleFault {
 }
 
 /** Everything that a report says about failures. */
-export interface ReportedFailures extends SingleFaults {
+export interface ReportedFailures extends DesignFailures {
   readonly nodes: readonly NodeLoss[];
   /** Undefined if the cluster has fewer than three nodes, or does not even survive the failure of one. */
   readonly pairs: NodeTolerance | undefined;
@@ -49,7 +48,7 @@ export function* reportedFailures(simulator: FailureSimulator): Generator<Progre
   const assumptions = new Map(assumptionsIn(atRest.run.events).map((one) => [one.text, one]));
   const details = new Map<Fault, Pick<NodeLoss, 'waited_ms' | 'free'>>();
   let longest: FailureOutcome | undefined;
-  const single = yield* listSingleFaults(simulator, faultKinds, (outcome) => {
+  const single = yield* designFailures(simulator, (outcome) => {
     const {
       run,
       faults: [fault],

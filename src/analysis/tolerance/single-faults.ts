@@ -1,7 +1,7 @@
 /** Simulates each fault alone, and finds the single points of failure. */
 import type { Cluster } from '../../model/cluster';
 import type { TimedAction } from '../../run/input';
-import type { FaultKind } from '../../model/kinds';
+import { faultKinds, type FaultKind } from '../../model/kinds';
 import { elementsFailedBy, possibleFaults, isCabledNetwork, isRedundant, type Fault } from '../failures/faults';
 import type { Service } from '../failures/services';
 import {
@@ -13,6 +13,8 @@ import {
 } from '../failures/simulator';
 import { untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
+import { checkNodeFailures } from './node-failures';
+import type { Counterexample } from './verify';
 
 /** The worst outcome of one fault, without its run and without the services that are down anyway. */
 export interface SingleFault {
@@ -67,20 +69,61 @@ export function* listSingleFaults(
   return { lostAtRest: lossesOf(atRest), results, redundant: [...redundant], skipped };
 }
 
-/**
- * Returns the single points of failure: faults that keep a service down alone. An element is left out if it fails with a larger one that is
- * such a point too, as a disk does with its storage.
- */
-export function singlePointsAmong<T extends { readonly fault: Fault; readonly lost: readonly unknown[] }>(
-  cluster: Cluster,
-  results: readonly T[],
-): readonly T[] {
-  const points = results.filter(
+/** The failures that the verdict on a design rests on. */
+export interface DesignFailures extends SingleFaults {
+  /** Several nodes whose failure at once the design should tolerate, but does not survive. */
+  readonly notTolerated: Counterexample | undefined;
+}
+
+/** Looks for several nodes whose failure at once a design should tolerate, but does not survive. */
+export function* findNotTolerated(
+  simulator: FailureSimulator,
+): Generator<Progress, Counterexample | undefined, undefined> {
+  const { cluster, atRest } = simulator;
+  if (cluster.tolerates < 2 || atRest.down.length > 0) return undefined;
+  const [first] = (yield* checkNodeFailures(simulator, cluster.tolerates, 1)).counterexamples;
+  return first && first.faults.length > 1 ? first : undefined;
+}
+
+/** Simulates each fault alone, and as many nodes at once as the design should tolerate. */
+export function* designFailures(
+  simulator: FailureSimulator,
+  onOutcome?: (outcome: FailureOutcome) => void,
+): Generator<Progress, DesignFailures, undefined> {
+  const single = yield* listSingleFaults(simulator, faultKinds, onOutcome);
+  return { ...single, notTolerated: yield* findNotTolerated(simulator) };
+}
+
+interface FaultResult {
+  readonly fault: Fault;
+  readonly lost: readonly unknown[];
+}
+
+function fatalAmong<T extends FaultResult>(cluster: Cluster, results: readonly T[]): readonly T[] {
+  return results.filter(
     ({ fault, lost }) => lost.length > 0 && !isRedundant(cluster, fault) && !isCabledNetwork(cluster, fault),
   );
-  const larger = points.map(({ fault }) => fault).filter(({ kind }) => kind !== 'node' && kind !== 'disk');
-  const failed = larger.map((fault) => elementsFailedBy(cluster, [fault]));
-  return points.filter(({ fault: { kind, key } }) =>
-    failed.every(({ nodes, disks }) => !(kind === 'node' && nodes.has(key)) && !(kind === 'disk' && disks.has(key))),
+}
+
+/** Returns the single point of failure that each smaller one fails with, as a disk does with its storage. */
+export function partsOfPoints(cluster: Cluster, results: readonly FaultResult[]): ReadonlyMap<Fault, Fault> {
+  const faults = fatalAmong(cluster, results).map(({ fault }) => fault);
+  const larger = faults
+    .filter(({ kind }) => kind !== 'node' && kind !== 'disk')
+    .map((whole) => ({ whole, ...elementsFailedBy(cluster, [whole]) }));
+  return new Map(
+    faults.flatMap((fault) => {
+      const { kind, key } = fault;
+      const found = larger.find(({ nodes, disks }) =>
+        kind === 'node' ? nodes.has(key) : kind === 'disk' && disks.has(key),
+      );
+      return found ? [[fault, found.whole] as const] : [];
+    }),
   );
+}
+
+/** Returns the single points of failure: faults that keep a service down alone, and are not part of a larger one. */
+export function singlePointsAmong<T extends FaultResult>(cluster: Cluster, results: readonly T[]): readonly T[] {
+  const parts = partsOfPoints(cluster, results);
+  return fatalAmong(cluster, results).filter(({ fault }) => !parts.has(fault));
 }

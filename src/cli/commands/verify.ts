@@ -5,8 +5,9 @@ import { tryMoves, type MoveTest } from '../../analysis/moves/moves';
 import { checkReserve } from '../../analysis/tolerance/reserve';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { verifyTolerance as verifyDesign, type Verification } from '../../analysis/tolerance/verify';
+import { designAssumptions } from '../../presentation/assumptions';
 import { verificationText } from '../../presentation/tolerance/text';
-import { describeAssumptions, formatAction } from '../../presentation/verdict';
+import { formatAction } from '../../presentation/verdict';
 import { printedOutcome, formatJson, type CommandOutcome, type OnProgress, type VerifyCall } from '../call';
 import { readSource, readToRun } from '../io/read';
 import { namedJson, notRunOutcome, runWithProgress, untestedJson } from './common';
@@ -36,7 +37,7 @@ function verificationJson(
     services: services.length,
     unprotected: unprotected.map((service) => ({ ...namedJson(service), why: service.unprotected })),
     not_tested: untested.map(untestedJson),
-    assumptions: describeAssumptions(cluster, kinds),
+    assumptions: designAssumptions(cluster, kinds).map(({ text }) => text),
     reserve: checkReserve(cluster, atRest.run.initial, failures),
     ...(moves && {
       moves: moves.map(({ group, to, why }) => ({

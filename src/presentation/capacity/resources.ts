@@ -56,7 +56,7 @@ function processorsRow(needed: HostsNeeded): Row {
     ...row,
     available: formatNumber(supply.virtual),
     share: shareOf(totals.processors, supply.virtual),
-    why: `${formatNumber(supply.logical)} logical processors, at ${supply.ratio} virtual ones for each (processor_ratio).`,
+    why: `${formatNumber(supply.logical)} logical processors, at ${supply.ratio} virtual ones for each.`,
   };
 }
 

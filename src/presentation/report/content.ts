@@ -4,16 +4,17 @@ import { stoppedMachines } from '../../analysis/failures/services';
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import { formatBytes } from '../../diagram/labels';
 import type { Diagnostic } from '../../interchange/diagnostics';
-import { adaptersOf } from '../../model/cabling';
+import { adaptersOf, hasAdapters } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { isOtherRole, type Adapter, type Server, type Switch } from '../../model/elements';
 import { isConnected } from '../../model/networks';
 import { disksOfMachine } from '../../model/owners';
 import { availabilityGroupOf } from '../../model/replicas';
 import { countOf, formatList, formatNumber } from '../../util/text';
+import { describeAssumption } from '../assumptions';
 import { capacitySection, memoryFigure, reserveFigure, sizingSections, sizingSentences } from '../capacity/report';
 import { describeFailures, longestFailoverSections, singlePointsSection, testsSection } from '../tolerance/report';
-import { nodeVerdict } from '../tolerance/single-faults';
+import { assumptionsOfFailures, verdictOnFailures } from '../tolerance/single-faults';
 import { formatNumberRange, formatServiceNames } from '../verdict';
 import { sectionTitles, type ReportDocument, type ReportFigure, type ReportSection } from './document';
 
@@ -77,16 +78,11 @@ function placementSection({ nodes }: Cluster, { hosts }: ReportedFailures): Repo
 }
 
 function findingsSection(diagnostics: readonly Diagnostic[]): ReportSection {
-  const rows = diagnostics.map(({ severity, message, code, file, range }) => [
-    severity,
-    message,
-    `${file ? `${file}, ` : ''}line ${range.start.line + 1}`,
-    code,
-  ]);
+  const rows = diagnostics.map(({ severity, message, code }) => [severity, message, code]);
   return {
     title: sectionTitles.findings,
     lead: rows.length > 0 ? 'What the rules found in the design.' : 'The rules found nothing.',
-    tables: rows.length > 0 ? [{ head: ['Severity', 'Finding', 'Place', 'Rule'], numbers: [], rows }] : [],
+    tables: rows.length > 0 ? [{ head: ['Severity', 'Finding', 'Rule'], numbers: [], rows }] : [],
     list: [],
   };
 }
@@ -160,10 +156,11 @@ function inventorySection(cluster: Cluster, { hosts }: ReportedFailures): Report
   return { title: 'Inventory', lead: '', tables: tables.filter(({ rows }) => rows.length > 0), list: [] };
 }
 
-function assumptionsSection({ assumptions }: ReportedFailures): ReportSection {
+function assumptionsSection(cluster: Cluster, failures: ReportedFailures): ReportSection {
   const list = [
-    ...assumptions.map(({ text }) => text),
-    'Processor load, storage performance and the network of the clients are not part of the design.',
+    ...assumptionsOfFailures(cluster, failures).map(describeAssumption),
+    ...failures.assumptions.map(({ text }) => text),
+    `Processor load, storage performance and ${hasAdapters(cluster) ? 'the network beyond its switches' : 'switches and cables'} are not part of the design.`,
     'Failures are simulated, not provoked on a real cluster.',
   ];
   return { title: 'Assumptions', lead: '', tables: [], list };
@@ -176,13 +173,13 @@ export function clusterReport(
   diagnostics: readonly Diagnostic[],
   sizing?: Sizing,
 ): ReportDocument {
-  const { survives, text } = nodeVerdict(cluster, failures);
+  const { mark, predicate } = verdictOnFailures(cluster, failures);
   return {
     kind: 'failover cluster report',
     name: cluster.name,
     subtitle: `Windows Server ${cluster.version}, ${countOf(cluster.nodes.all.length, 'node')}`,
-    isSound: survives,
-    verdict: `${cluster.name} ${text}`,
+    mark: mark === 'none' ? 'amber' : mark,
+    verdict: `${cluster.name} ${predicate}`,
     sentences: [
       ...sizingSentences(cluster, sizing),
       ...describeFailures(cluster, failures),
@@ -198,12 +195,12 @@ export function clusterReport(
       ...sizingSections(cluster, sizing),
       placementSection(cluster, failures),
       capacitySection(cluster, failures),
-      testsSection(cluster, failures),
+      testsSection(failures),
       ...longestFailoverSections(failures),
       singlePointsSection(cluster, failures),
       findingsSection(diagnostics),
       inventorySection(cluster, failures),
-      assumptionsSection(failures),
+      assumptionsSection(cluster, failures),
     ],
   };
 }

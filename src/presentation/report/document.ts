@@ -30,7 +30,7 @@ export interface ReportFigure {
 
 /** The first lines of a report. */
 export interface ReportSummary {
-  readonly isSound: boolean;
+  readonly mark: 'green' | 'amber' | 'red';
   readonly verdict: string;
   readonly sentences: readonly string[];
   readonly figures: readonly ReportFigure[];

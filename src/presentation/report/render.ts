@@ -5,9 +5,9 @@ import { capitalised } from '../../util/text';
 import type { ReportDocument, ReportFigure, ReportSection, ReportTable } from './document';
 
 const lightColors =
-  '--text: #3b3b3b; --muted: #616161; --page: #fff; --desk: #f8f8f8; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --bad: #cd3131; --accent: #005fb8;';
+  '--text: #3b3b3b; --muted: #616161; --page: #fff; --desk: #f8f8f8; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --warning: #bf8803; --bad: #cd3131; --accent: #005fb8;';
 const darkColors =
-  '--text: #ccc; --muted: #9d9d9d; --page: #1f1f1f; --desk: #181818; --line: #3a3a3a; --rule: #2e2e2e; --good: #89d185; --bad: #f14c4c; --accent: #4daafc;';
+  '--text: #ccc; --muted: #9d9d9d; --page: #1f1f1f; --desk: #181818; --line: #3a3a3a; --rule: #2e2e2e; --good: #89d185; --warning: #cca700; --bad: #f14c4c; --accent: #4daafc;';
 
 /** The style sheet of an HTML report: light or dark as the reader's system or editor, always light on paper. */
 const reportStyle = `
@@ -27,7 +27,8 @@ main { min-width: 0; padding: 48px; border: 1px solid var(--line); border-radius
 header { display: flex; justify-content: space-between; gap: 24px; padding-bottom: 12px; border-bottom: 1px solid var(--line); color: var(--muted); font-size: 12px; }
 header b { color: var(--text); font-size: 16px; }
 h1 { margin: 24px 0 8px; padding-left: 14px; border-left: 4px solid var(--good); font-size: 24px; line-height: 30px; font-weight: 600; overflow-wrap: break-word; }
-h1.unsound { border-color: var(--bad); }
+h1.amber { border-color: var(--warning); }
+h1.red { border-color: var(--bad); }
 h2 { margin: 32px 0 8px; font-size: 16px; line-height: 24px; font-weight: 600; break-after: avoid; }
 p { margin: 0 0 12px; }
 .lead, footer { color: var(--muted); font-size: 12px; line-height: 18px; }
@@ -67,7 +68,7 @@ ul { margin: 0 0 12px; padding-left: 18px; font-size: 12px; line-height: 18px; }
 }
 @page { size: A4; margin: 14mm; @bottom-right { content: counter(page) " / " counter(pages); color: #616161; font: 10px system-ui, sans-serif; } }
 @media print {
-  :root { color-scheme: light; --text: #3b3b3b; --muted: #616161; --page: #fff; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --bad: #cd3131; --accent: #005fb8; }
+  :root { color-scheme: light; --text: #3b3b3b; --muted: #616161; --page: #fff; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --warning: #bf8803; --bad: #cd3131; --accent: #005fb8; }
   body { background: none; }
   .layout { display: block; padding: 0; }
   nav { display: none; }
@@ -145,7 +146,7 @@ function figureTree({ value, label, why, section }: ReportFigure, sections: read
  * the report was made of and when.
  */
 export function htmlReport(report: ReportDocument, diagrams: readonly Tree[], origin: string): string {
-  const { kind, name, subtitle, isSound, verdict, sentences, figures, sections } = report;
+  const { kind, name, subtitle, mark, verdict, sentences, figures, sections } = report;
   const body = h('div', { class: 'layout' }, [
     h('nav', { 'aria-label': 'Contents' }, [
       ...sections.map(({ title }, index) => h('a', { href: `#s${index + 1}` }, [title])),
@@ -153,7 +154,7 @@ export function htmlReport(report: ReportDocument, diagrams: readonly Tree[], or
     ]),
     h('main', {}, [
       h('header', {}, [h('div', {}, [`${capitalised(kind)} `, h('b', {}, [name])]), h('div', {}, [subtitle])]),
-      h('h1', { class: isSound ? undefined : 'unsound' }, [verdict]),
+      h('h1', { class: mark }, [verdict]),
       h('p', {}, [sentences.join(' ')]),
       h(
         'div',

@@ -59,9 +59,7 @@ export async function writeReport(
   format: ReportFormat,
   layout: LayoutEngine,
 ): Promise<string> {
-  const diagnostics = files.flatMap(({ file, diagnostics: own }) =>
-    own.map((one) => (files.length > 1 ? { file, ...one } : one)),
-  );
+  const diagnostics = files.flatMap((file) => file.diagnostics);
   const report = clusterReport(cluster, failures, diagnostics, sizing);
   if (format === 'markdown') return markdownReport(report, origin);
   const source = sourceAtStart(cluster);

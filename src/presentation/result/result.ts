@@ -275,7 +275,7 @@ export function resultReport(
     kind: 'simulation report',
     name: scenario,
     subtitle,
-    isSound: verdict.good,
+    mark: verdict.good ? 'green' : 'red',
     verdict: verdict.title,
     sentences: [verdict.sentence],
     figures,

@@ -106,7 +106,7 @@ function linksOf(
   const own: Subject = service.group ? { kind: 'group', name: service.group.name } : service;
   const elements = [...faults, own].flatMap(({ kind, name }) => {
     const element = kind === 'witness' ? undefined : declaredSubjects[kind](cluster).get(name.toLowerCase());
-    return element ? [[`${kind} ${name}`, element] as const] : [];
+    return element ? [[`${kind === 'group' ? 'role' : kind} ${name}`, element] as const] : [];
   });
   return linksTo(lineOf, elements);
 }

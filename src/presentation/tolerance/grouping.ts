@@ -15,12 +15,9 @@ export interface TableGrouping {
   readonly columns: readonly (readonly number[])[];
 }
 
-/**
- * Returns the color of an effect in the table. A service waits if some nodes could run it, but none can take it now.
- */
-export function effectTone({ outcome, why }: Effect): ToleranceTone {
-  if (outcome !== 'down') return outcome === 'interrupted' ? 'restarts' : 'unprotected';
-  return why === 'memory' || why === 'affinity' ? 'waits' : 'down';
+/** Returns the look of an effect in the table. */
+export function effectTone({ outcome }: Effect): ToleranceTone {
+  return outcome === 'interrupted' ? 'restarts' : outcome;
 }
 
 /** Puts items with the same key together, in the order of the first ones. */

@@ -1,16 +1,17 @@
 /** The views *Single Points* and *Availability*: each has a verdict and a list, from the results of failure tolerance. */
-import { availabilityAssumptions } from '../../analysis/availability/availability';
-import type { Fault } from '../../analysis/failures/faults';
+import { ratedFaults } from '../../analysis/availability/availability';
+import { possibleFaults, type Fault } from '../../analysis/failures/faults';
 import { downReasonTexts } from '../../analysis/failures/reasons';
+import { untestedAmong } from '../../analysis/failures/untested';
 import { servicesDown, type Effect, type FailureEffects } from '../../analysis/tolerance/effects';
 import { singlePointsAmong } from '../../analysis/tolerance/single-faults';
-import { formatDuration } from '../../model/duration';
 import type { ToleranceFact, ToleranceList, ToleranceVerdict } from '../../protocol/tolerance';
+import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../util/text';
-import { describeContribution } from '../availability';
-import { describeUntested, formatFault, formatServiceCount } from '../verdict';
+import { availabilityVerdict, describeCauses, estimateAssumptions, formatDowntime } from '../availability';
+import { formatFault, formatServiceCount } from '../verdict';
 import type { TableGrouping } from './grouping';
-import { faultsIn, pluralOfKind, untestedIn, type ToleranceResults } from './verdict';
+import { faultsIn, toleranceAssumptions, unselectedKinds, untestedIn, type ToleranceResults } from './verdict';
 
 const maxShown = { facts: 50, names: 3, causes: 8 } as const;
 
@@ -30,15 +31,6 @@ export function singlePointsIn({ cluster, plan, found }: ToleranceResults): read
     return fault && others.length === 0 ? [{ fault, failure, lost }] : [];
   });
   return singlePointsAmong(cluster, singles).toSorted((one, other) => other.lost.length - one.lost.length);
-}
-
-/** Says which failures a list leaves out. */
-function describeLeftOut(results: ToleranceResults): readonly string[] {
-  const kinds = results.kinds.filter(({ isChosen }) => !isChosen).map(({ kind }) => pluralOfKind(kind));
-  return [
-    ...(kinds.length > 0 ? [`Not simulated: failures of ${formatList(kinds)}.`] : []),
-    ...describeUntested(untestedIn({ ...results, failures: 1 })),
-  ];
 }
 
 function pointFact({ plan }: ToleranceResults, { columns }: TableGrouping, point: SinglePoint): ToleranceFact {
@@ -66,25 +58,23 @@ function pointsVerdict(
   points: readonly SinglePoint[],
   overall: ToleranceVerdict,
 ): ToleranceVerdict {
-  const { plan, found, done, state } = results;
-  if (typeof state === 'object' || done < plan.total || overall.state === 'offline') return overall;
-  const leftOut = describeLeftOut(results);
+  const { found, state } = results;
+  if (typeof state === 'object' || !['online', 'pending', 'failed'].includes(overall.state)) return overall;
   if (points.length > 0) {
     const names = points.length > maxShown.names ? '' : `: ${formatList(points.map(({ fault }) => fault.name))}`;
-    const subject = points.length === 1 ? 'It' : 'Each';
     return {
-      state: 'failed',
-      title: `${points.length === 1 ? '1 single point' : `${formatNumber(points.length)} single points`} of failure${names}`,
-      detail: [`${subject} alone keeps roles down until it is repaired.`, ...leftOut].join(' '),
+      state: overall.state,
+      title: `${formatCount(points.length, 'single point of failure', 'single points of failure')}${names}`,
+      detail: `${overall.title}.`,
     };
   }
-  if (found.some((failure) => failure.faults.length <= 1 && servicesDown(failure).length > 0)) {
-    const detail = 'The table under Tolerance shows why.';
-    return { state: 'failed', title: overall.title, detail: [detail, ...leftOut].join(' ') };
-  }
-  return leftOut.length > 0
-    ? { state: 'pending', title: 'No single point of failure among those tested', detail: leftOut.join(' ') }
-    : { state: 'online', title: 'No single point of failure', detail: `${overall.title}.` };
+  if (found.some((failure) => failure.faults.length <= 1 && servicesDown(failure).length > 0)) return overall;
+  const isPartial = unselectedKinds(results).length + untestedIn({ ...results, failures: 1 }).length > 0;
+  return {
+    state: isPartial && overall.state === 'online' ? 'information' : overall.state,
+    title: `No single point of failure${isPartial ? ' among those tested' : ''}`,
+    detail: `${overall.title}.`,
+  };
 }
 
 /** Returns the view of the single points of failure. */
@@ -97,28 +87,23 @@ export function singlePointList(
   const more = points.length - maxShown.facts;
   return {
     verdict: pointsVerdict(results, points, overall),
+    assumptions: toleranceAssumptions({ ...results, failures: 1 }),
+    fix: null,
     facts: points.slice(0, maxShown.facts).map((point) => pointFact(results, grouping, point)),
     notes: more > 0 ? [`The table under Tolerance has the other ${formatNumber(more)}.`] : [],
   };
-}
-
-/** Returns a downtime in whole minutes, or in seconds if it is short. */
-function formatDowntime(ms: number): string {
-  const unit = ms < 60_000 ? 1000 : 60_000;
-  return formatDuration(Math.round(ms / unit) * unit);
-}
-
-/** Returns the share of a year without downtime, rounded down: `99.995 %`. */
-function formatAvailability(downtime_ms: number): string {
-  return `${Math.floor((1 - downtime_ms / availabilityAssumptions.year_ms) * 100_000) / 1000} %`;
 }
 
 const noEstimate = {
   'no mtbf': {
     state: 'information',
     title: 'No element has a failure rate yet',
-    detail:
-      'Add mtbf (mean time between failures) and mttr (time to repair) to nodes, disks, storages or networks, for example: mtbf = 500d mttr = 4h.',
+    detail: 'The estimate needs mtbf, the mean time between two failures of an element.',
+  },
+  unselected: {
+    state: 'information',
+    title: 'No selected element has a failure rate',
+    detail: 'Select other kinds of elements.',
   },
   'too many combinations': {
     state: 'information',
@@ -131,16 +116,39 @@ const noEstimate = {
 
 /** Returns the view of the expected downtime of each role in a year. */
 export function downtimeList(results: ToleranceResults, overall: ToleranceVerdict): ToleranceList {
-  const { downtimes, state } = results;
-  const without = (verdict: ToleranceVerdict): ToleranceList => ({ verdict, facts: [], notes: [] });
-  if (typeof state === 'object' || overall.state === 'offline') return without(overall);
+  const { cluster, kinds, downtimes, state } = results;
+  const without = (verdict: ToleranceVerdict): ToleranceList => ({
+    verdict,
+    assumptions: [],
+    fix: null,
+    facts: [],
+    notes: [],
+  });
+  if (typeof state === 'object' || results.plan.services.length === 0) return without(overall);
   if (downtimes === undefined) return without(noEstimate[state === 'working' ? state : 'stopped']);
+  const faultsOf = (some: typeof kinds): readonly Fault[] =>
+    possibleFaults(
+      cluster,
+      some.map(({ kind }) => kind),
+    );
+  if (downtimes === 'no mtbf') {
+    if (ratedFaults(cluster, faultsOf(kinds)).length > 0) return without(noEstimate.unselected);
+    return {
+      ...without(noEstimate[downtimes]),
+      fix: { action: 'addFailureRates', kind: 'cluster', name: cluster.name },
+      notes: [
+        'The starting values for nodes and switches are estimates from large data centers. They are written into the design with their sources; none is known for storage arrays.',
+      ],
+    };
+  }
   if (typeof downtimes === 'string') return without(noEstimate[downtimes]);
   const [worst] = downtimes;
   if (!worst) return without(overall);
-  const facts = downtimes.slice(0, maxShown.facts).map(({ subject, downtime_ms, contributions }) => {
-    const more = contributions.length - maxShown.causes;
-    const causes = contributions.slice(0, maxShown.causes).map(describeContribution);
+  const facts = downtimes.slice(0, maxShown.facts).map((downtime) => {
+    const { subject, downtime_ms } = downtime;
+    const all = describeCauses(downtime);
+    const more = all.length - maxShown.causes;
+    const causes = all.slice(0, maxShown.causes);
     return {
       name: subject.name,
       text: `${formatDowntime(downtime_ms)} a year`,
@@ -150,23 +158,23 @@ export function downtimeList(results: ToleranceResults, overall: ToleranceVerdic
           ? [...causes, formatCount(more, 'more cause')]
           : causes.length > 0
             ? causes
-            : ['No failure takes it down.'],
+            : ['No failure adds a second or more.'],
       cell: null,
     };
   });
-  const detail = `${worst.subject.name} is down longest: about ${formatDowntime(worst.downtime_ms)} a year. Elements without mtbf are assumed never to fail.`;
+  const faults = faultsOf(kinds.filter(({ isChosen }) => isChosen));
+  const rated = new Set(ratedFaults(cluster, faults).map(({ fault }) => fault));
+  const basis = {
+    unrated: faults.filter((fault) => !rated.has(fault)),
+    ratedKinds: distinct([...rated].map(({ kind }) => kind)),
+    untested: untestedAmong(cluster, [...rated]),
+  };
+  const more = downtimes.length - facts.length;
   return {
-    verdict: {
-      state: 'information',
-      title: `Expected availability: ${formatAvailability(worst.downtime_ms)} or more`,
-      detail: [detail, ...describeLeftOut(results)].join(' '),
-    },
+    verdict: { state: 'information', ...availabilityVerdict(worst) },
+    assumptions: [...estimateAssumptions(cluster, basis), ...unselectedKinds(results)],
+    fix: null,
     facts,
-    notes: [
-      ...(downtimes.length > facts.length
-        ? [`${formatNumber(downtimes.length - facts.length)} more are down for less time.`]
-        : []),
-      'The estimate assumes that failures are independent, and that at most two exist at the same time.',
-    ],
+    notes: more > 0 ? [`${formatNumber(more)} more are down for less time.`] : [],
   };
 }

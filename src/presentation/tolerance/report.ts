@@ -7,13 +7,10 @@ import { singlePointsAmong, type SingleFault } from '../../analysis/tolerance/si
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
-import { describeRedundant } from '../availability';
 import { outageSteps } from '../outage-steps';
 import { sectionTitles, type ReportSection } from '../report/document';
 import {
   afterSettling,
-  describeAssumptions,
-  describeUntested,
   formatFault,
   formatNumberRange,
   formatServiceCount,
@@ -100,10 +97,6 @@ export function describeFailures(cluster: Cluster, failures: ReportedFailures): 
     describeOneNode(failures),
     ...describeTwoNodes(cluster, failures),
     ...describePoints(singlePointsAmong(cluster, failures.results)),
-    ...describeAssumptions(
-      cluster,
-      failures.results.map(({ fault }) => fault.kind),
-    ),
   ];
 }
 
@@ -133,7 +126,7 @@ function testRow(name: string, results: readonly SingleFault[], failures: Report
   const [worst] = results.toSorted(compare);
   const affected = formatNumberRange(results.map((one) => downAfter(one).length + one.interrupted.length));
   if (!worst) return [];
-  if (worst.untested) return [name, '', 'not tested', 'see below'];
+  if (worst.untested) return [name, '', 'not tested', 'see Assumptions'];
   const down = downAfter(worst);
   if (down.length + worst.interrupted.length === 0) return [name, affected, 'no outage', ''];
   const which = results.some((one) => compare(worst, one) !== 0) ? [`worst is ${worst.fault.name}`] : [];
@@ -167,8 +160,8 @@ function pairRows({ pairs }: ReportedFailures): readonly (readonly string[])[] {
 }
 
 /** Returns the section *What was tested*. Nodes, switches and servers have a row each while there are few; other kinds share one. */
-export function testsSection(cluster: Cluster, failures: ReportedFailures): ReportSection {
-  const { results, redundant, skipped, isBalanced } = failures;
+export function testsSection(failures: ReportedFailures): ReportSection {
+  const { results, isBalanced } = failures;
   const rows = [...new Set(results.map(({ fault }) => fault.kind))].flatMap((kind) => {
     const own = results.filter(({ fault }) => fault.kind === kind);
     const isFew = own.length <= maxNodeRows && (kind === 'node' || kind === 'switch' || kind === 'server');
@@ -188,11 +181,7 @@ export function testsSection(cluster: Cluster, failures: ReportedFailures): Repo
         rows: [...rows, ...pairRows(failures)],
       },
     ],
-    list: [
-      ...describeUntested(results.flatMap(({ untested }) => untested ?? [])),
-      ...describeRedundant(cluster, redundant).map((sentence) => `${sentence} Its loss as a whole was not tested.`),
-      ...skipped.map((kind) => `Not tested one by one, because there are too many: each ${kind}.`),
-    ],
+    list: [],
   };
 }
 
@@ -206,8 +195,7 @@ export function longestFailoverSections({ longest, nodes }: ReportedFailures): r
   const loss = nodes.find(({ fault }) => fault === faults[0]);
   if (!outage || !loss) return [];
   const rows = outageSteps(run, outage).map(({ after_ms, text }) => [formatRounded(after_ms), text]);
-  const wait =
-    'Windows waits for the node to return, because it may only have lost its network (resiliency_default_period).';
+  const wait = 'Windows waits for the node to return, because it may only have lost its network.';
   return [
     {
       title: 'Longest failover',

@@ -1,63 +1,64 @@
-/** Single faults in a few words: the verdict on the failure of one node, and a row for each fault or for those that end alike. */
+/** Single faults in a few words: the verdict on the design, and a row for each fault or for those that end alike. */
 import { exemptServices, servicesOf, type Service } from '../../analysis/failures/services';
 import { longestInterruption } from '../../analysis/failures/simulator';
-import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
+import {
+  partsOfPoints,
+  type DesignFailures,
+  type SingleFault,
+  type SingleFaults,
+} from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
+import type { Assumption } from '../../protocol/assumptions';
 import type { SingleFaultRow } from '../../protocol/overview';
-import { formatCount, formatList, formatNumber } from '../../util/text';
-import {
-  afterSettling,
-  describeDownAtRest,
-  describeUnprotected,
-  describeWhyUntested,
-  formatAction,
-  formatServiceCount,
-  formatServiceNames,
-} from '../verdict';
+import { distinct } from '../../util/arrays';
+import { formatCount } from '../../util/text';
+import { designAssumptions, redundantData, skippedKinds, untestedFailures } from '../assumptions';
+import { afterSettling, describeWhyUntested, formatAction, formatServiceCount, formatServiceNames } from '../verdict';
+import { designVerdict, type DesignVerdict, type TestedFailures } from './design-verdict';
 import { pluralOfKind } from './verdict';
-
-/** Whether a design survives the failure of any one node. */
-export interface NodeVerdict {
-  readonly survives: boolean;
-  /** `survives the loss of any one node` or another phrase that can follow the name of the cluster. */
-  readonly text: string;
-}
 
 /** More faults of one kind with the same outcome share a row. */
 const maxRowsAlike = 4;
 
-/** Returns the verdict on node failures. `found` has to include them. */
-export function nodeVerdict(
+/** Returns the verdict on a design. */
+export function verdictOnFailures(
   cluster: Cluster,
-  { lostAtRest, results }: SingleFaults,
-  machineNoun?: string,
-): NodeVerdict {
-  const nodes = results.filter(({ fault }) => fault.kind === 'node');
-  const failing = nodes.filter(({ lost }) => lost.length > 0);
-  if (nodes.length === 0) return { survives: false, text: 'has no nodes' };
-  if (lostAtRest.length > 0)
-    return {
-      survives: false,
-      text: `is not fully online: ${describeDownAtRest(lostAtRest.map(({ service }) => service))}`,
-    };
-  if (servicesOf(cluster).length === 0)
-    return { survives: true, text: 'runs no virtual machine or role, so it has nothing to lose' };
-  if (failing.length === 0)
-    return {
-      survives: true,
-      text: `survives the loss of any one node${describeUnprotected(exemptServices(cluster), machineNoun)}`,
-    };
-  const some =
-    failing.length > maxRowsAlike
-      ? `${formatNumber(failing.length)} of its ${formatNumber(nodes.length)} nodes`
-      : formatList(
-          failing.map(({ fault }) => fault.name),
-          'or',
-        );
-  const when = failing.every(({ action }) => action.time_ms > 0) ? ` ${afterSettling}` : '';
-  const which = failing.length === nodes.length && nodes.length > 1 ? 'any node' : some;
-  return { survives: false, text: `does not survive the loss of ${which}${when}` };
+  { lostAtRest, results, notTolerated }: DesignFailures,
+): DesignVerdict {
+  const singles = results.map(({ fault, lost, action }) => ({
+    faults: [fault],
+    lost,
+    isAfterSettling: action.time_ms > 0,
+  }));
+  const longest = results
+    .flatMap(({ fault, interrupted }) => interrupted.map((one) => ({ ...one, faults: [fault] })))
+    .reduce<TestedFailures['longest']>((one, other) => (other.outage_ms > (one?.outage_ms ?? 0) ? other : one), null);
+  return designVerdict(cluster, {
+    faults: results.map(({ fault }) => fault),
+    failures: 1,
+    fatal: [
+      { faults: [], lost: lostAtRest, isAfterSettling: false },
+      ...singles,
+      ...(notTolerated ? [notTolerated] : []),
+    ].filter(({ lost }) => lost.length > 0),
+    untested: results.flatMap(({ untested }) => untested ?? []),
+    unprotected: exemptServices(cluster),
+    longest,
+  });
+}
+
+/** Lists what the verdict on a design assumes and leaves out. */
+export function assumptionsOfFailures(
+  cluster: Cluster,
+  { results, redundant, skipped }: SingleFaults,
+): readonly Assumption[] {
+  return [
+    ...designAssumptions(cluster, distinct(results.map(({ fault }) => fault.kind))),
+    ...redundantData(cluster, redundant),
+    ...skippedKinds(skipped, 'the design has too many'),
+    ...untestedFailures(results.flatMap(({ untested }) => untested ?? [])),
+  ];
 }
 
 function outcomeOf({ lost, unprotected, untested, interrupted }: SingleFault): SingleFaultRow['outcome'] {
@@ -118,20 +119,20 @@ function isMerged(alike: readonly SingleFault[]): boolean {
   return alike.length > maxRowsAlike || alike.every(isSpare);
 }
 
-/** Returns the verdict on node failures and the rows of *If it fails*. */
-export function presentSingleFaults(
-  cluster: Cluster,
-  found: SingleFaults,
-): { readonly verdict: NodeVerdict; readonly rows: readonly SingleFaultRow[] } {
+/** Returns the rows of *If it fails*. A part of a single point of failure says so, because it is not counted as one. */
+export function singleFaultRows(cluster: Cluster, found: SingleFaults): readonly SingleFaultRow[] {
+  const parts = partsOfPoints(cluster, found.results);
   const alike = new Map<string, SingleFault[]>();
   for (const result of found.results) {
     const key = `${result.fault.kind} ${outcomeOf(result)} ${result.lost.length > 0 ? 'fails' : ''}`;
     alike.set(key, [...(alike.get(key) ?? []), result]);
   }
   const merged = new Map([...alike.values()].flatMap((all) => (isMerged(all) ? all.map((one) => [one, all]) : [])));
-  const rows = found.results.flatMap((result) => {
+  return found.results.flatMap((result) => {
     const all = merged.get(result) ?? [result];
-    return all[0] === result ? [rowOf(all, servicesOf(cluster).length)] : [];
+    if (all[0] !== result) return [];
+    const row = rowOf(all, servicesOf(cluster).length);
+    const [whole, ...others] = distinct(all.map(({ fault }) => parts.get(fault)));
+    return [whole && others.length === 0 ? { ...row, text: `${row.text} (part of ${whole.name})` } : row];
   });
-  return { verdict: nodeVerdict(cluster, found, 'VM'), rows };
 }

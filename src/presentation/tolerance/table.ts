@@ -2,7 +2,7 @@
 import type { Fault } from '../../analysis/failures/faults';
 import type { Service } from '../../analysis/failures/services';
 import { includesAll } from '../../analysis/failures/untested';
-import type { Effect, EffectsPlan, FailureEffects } from '../../analysis/tolerance/effects';
+import { servicesDown, type Effect, type EffectsPlan, type FailureEffects } from '../../analysis/tolerance/effects';
 import { formatRounded } from '../../model/duration';
 import { bytesPerMb, formatMemory } from '../../model/memory';
 import type {
@@ -12,37 +12,30 @@ import type {
   ToleranceTable,
   ToleranceTone,
 } from '../../protocol/tolerance';
-import { capitalised, formatNumber } from '../../util/text';
+import { formatNumber } from '../../util/text';
 import { afterSettling, formatServiceCount, serviceNouns } from '../verdict';
 import { groupTable, effectTone, type TableGrouping } from './grouping';
 import { downtimeList, singlePointList, singlePointsIn } from './lists';
-import { describeEffect, faultsIn, pluralOfKind, toleranceVerdict, untestedIn, type ToleranceResults } from './verdict';
+import {
+  describeEffect,
+  faultsIn,
+  pluralOfKind,
+  toleranceAssumptions,
+  toleranceVerdict,
+  untestedIn,
+  type ToleranceResults,
+} from './verdict';
 
 const maxRows = 500;
 
-const sections: Readonly<Record<Fault['kind'], string>> = {
-  node: 'Nodes',
-  rack: 'Nodes',
-  site: 'Nodes',
-  storage: 'Storage',
-  disk: 'Storage',
-  network: 'Networks and quorum',
-  switch: 'Networks and quorum',
-  adapter: 'Networks and quorum',
-  server: 'Networks and quorum',
-  witness: 'Networks and quorum',
-};
-const sectionOfSize = ['Without a failure', '', 'Two failures at once', 'Three failures at once'];
-const sectionOrder = [sectionOfSize[0], ...new Set(Object.values(sections)), ...sectionOfSize.slice(2)];
-
-const worstFirst: readonly ToleranceTone[] = ['down', 'waits', 'unprotected', 'restarts'];
+const worstFirst: readonly ToleranceTone[] = ['down', 'unprotected', 'restarts'];
 
 function servicesAt({ services }: EffectsPlan, positions: readonly number[]): readonly Service[] {
   return positions.flatMap((position) => services[position] ?? []);
 }
 
 /** A cell shows the worst of the effects on the services of its column. */
-function cellOf(plan: EffectsPlan, isMerged: boolean, column: number, effects: readonly Effect[]): ToleranceCell {
+function cellOf(plan: EffectsPlan, column: number, effects: readonly Effect[]): ToleranceCell {
   const tone = worstFirst.find((one) => effects.some((effect) => effectTone(effect) === one)) ?? 'down';
   const worst = effects.filter((effect) => effectTone(effect) === tone);
   const services = servicesAt(
@@ -50,24 +43,58 @@ function cellOf(plan: EffectsPlan, isMerged: boolean, column: number, effects: r
     worst.map(({ service }) => service),
   );
   const outage_ms = worst.reduce((longest, effect) => Math.max(longest, effect.outage_ms), 0);
-  const word = tone === 'restarts' ? formatRounded(outage_ms) : tone === 'waits' ? 'waits' : 'down';
   return {
     column,
     tone,
-    word: isMerged ? `${formatServiceCount(services, 'VM')} · ${word}` : word,
+    services: services.length,
+    outage_ms,
+    outage: formatRounded(outage_ms),
     sentence:
       describeEffect(services, tone, outage_ms) +
       (worst.every(({ start_ms }) => start_ms > 0) ? `, ${afterSettling}` : ''),
   };
 }
 
+/**
+ * Returns the place of a row in the table: the failures that keep services down, those of nodes first; then those that
+ * interrupt some, sites and racks first; then those without an outage, and those that were not tested.
+ */
+function rankOf(faults: readonly Fault[], { effects }: FailureEffects, isUntested: boolean): number {
+  const isOfNodes = faults.every(({ kind }) => kind === 'node');
+  const isLocation = faults.some(({ kind }) => kind === 'site' || kind === 'rack');
+  const isDown = servicesDown({ effects }).length > 0;
+  return [
+    isDown && isOfNodes && faults.length <= 1,
+    isDown && faults.length === 1,
+    isDown,
+    effects.some(({ outcome }) => outcome === 'unprotected'),
+    !isUntested && isLocation && effects.length > 0,
+    !isUntested && effects.length > 0,
+    !isUntested,
+    true,
+  ].indexOf(true);
+}
+
 function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): readonly ToleranceRow[] {
   const { plan } = results;
   const columnOf = new Map(columns.flatMap((column, position) => column.map((service) => [service, position])));
   const untested = untestedIn(results);
-  return rows.slice(0, maxRows).map((alike) => {
+  const ranked = rows.map((alike) => {
     // Of equivalent failures, the one that affects the most services is shown.
     const first = alike.reduce((one, other) => (other.effects.length > one.effects.length ? other : one));
+    const faults = faultsIn(plan, first);
+    const isUntested = untested.some((one) => includesAll(faults, one));
+    return {
+      alike,
+      first,
+      faults,
+      isUntested,
+      rank: rankOf(faults, first, isUntested),
+      down: servicesDown(first).length,
+    };
+  });
+  ranked.sort((one, other) => one.rank - other.rank || other.down - one.down);
+  return ranked.slice(0, maxRows).map(({ alike, first, faults, isUntested }) => {
     const byColumn = new Map<number, Effect[]>();
     for (const effect of first.effects) {
       const column = columnOf.get(effect.service);
@@ -76,20 +103,16 @@ function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): re
       effects.push(effect);
       byColumn.set(column, effects);
     }
-    const faults = faultsIn(plan, first);
     const kind = faults.length === 1 ? faults[0]?.kind : undefined;
-    const names = faults.map(({ name }) => name).join(' + ');
-    const isUntested = untested.some((one) => includesAll(faults, one));
+    const names = faults.map((one) => (one.kind === 'witness' ? 'Witness' : one.name)).join(' + ');
     const count = `${formatNumber(alike.length)} ${kind ? pluralOfKind(kind) : 'combinations'}`;
     return {
       id: first.faults.join('+'),
-      section: (kind ? sections[kind] : sectionOfSize[faults.length]) ?? '',
+      failures: alike.length,
       name: alike.length > 1 ? count : names || 'No failure',
-      detail: alike.length > 1 ? `such as ${names}` : isUntested ? 'not tested' : (kind ?? ''),
+      detail: alike.length > 1 ? `such as ${names}` : (kind ?? ''),
       down: isUntested ? null : first.effects.filter(({ outcome }) => outcome !== 'interrupted').length,
-      cells: [...byColumn].map(([column, effects]) =>
-        cellOf(plan, (columns[column]?.length ?? 0) > 1, column, effects),
-      ),
+      cells: [...byColumn].map(([column, effects]) => cellOf(plan, column, effects)),
     };
   });
 }
@@ -137,17 +160,20 @@ function searched(results: ToleranceResults): {
   return { found: reduced.filter(({ effects }) => effects.length > 0), services: named };
 }
 
-function notesOf({ plan, words }: ToleranceResults, { rows, columns }: TableGrouping): readonly string[] {
-  const isMerged = [...columns, ...rows].some(({ length }) => length > 1);
-  return [
-    ...(isMerged && words.trim() === ''
-      ? ['Roles with the same outcome share a column. Search for a name to see its own.']
-      : []),
-    ...(rows.length > maxRows
-      ? [`The first ${maxRows} of ${formatNumber(rows.length)} rows are shown. Search for a name to see others.`]
-      : []),
-    ...plan.alone.map((kind) => `${capitalised(pluralOfKind(kind))} only fail alone: there are too many combinations.`),
-  ];
+/** Puts the columns first whose services stay down after the loss of nodes, then after other failures. */
+function downFirst({ plan, found }: ToleranceResults, { rows, columns }: TableGrouping): TableGrouping {
+  const isOfNodes = (failure: FailureEffects): boolean => faultsIn(plan, failure).every(({ kind }) => kind === 'node');
+  const sets = [found.filter(isOfNodes), found].map((some) => new Set(some.flatMap(servicesDown)));
+  const ranks = new Map(
+    columns.map((column) => [column, sets.filter((set) => column.some((one) => set.has(one))).length]),
+  );
+  return { rows, columns: columns.toSorted((one, other) => (ranks.get(other) ?? 0) - (ranks.get(one) ?? 0)) };
+}
+
+function notesOf({ rows }: TableGrouping): readonly string[] {
+  return rows.length > maxRows
+    ? [`The first ${maxRows} of ${formatNumber(rows.length)} rows are shown. Search for a name to see others.`]
+    : [];
 }
 
 /** Returns the table of the results so far, short enough to be read whatever the size of the design. */
@@ -161,13 +187,9 @@ export function toleranceTable(
     faultsIn(plan, failure)
       .map(({ kind }) => kind)
       .join('+');
-  const grouping = groupTable(shown.found, kindOf, shown.services);
+  const grouping = downFirst(results, groupTable(shown.found, kindOf, shown.services));
   const points = singlePointsIn(results);
-  const verdict = toleranceVerdict(
-    results,
-    points.map(({ fault }) => fault),
-  );
-  const sectionOf = ({ section }: ToleranceRow): number => sectionOrder.indexOf(section);
+  const verdict = toleranceVerdict(results);
   const table = {
     id,
     cluster: cluster.name,
@@ -176,12 +198,13 @@ export function toleranceTable(
     done,
     total: plan.total,
     verdict,
+    assumptions: toleranceAssumptions(results),
     isWorking: state === 'working',
     columns: grouping.columns.map((column) => columnOf(plan, column)),
-    rows: rowsOf(results, grouping).toSorted((one, other) => sectionOf(one) - sectionOf(other)),
+    rows: rowsOf(results, grouping),
     singlePoints: singlePointList(results, grouping, points, verdict),
     downtimes: downtimeList(results, verdict),
-    notes: notesOf(results, grouping),
+    notes: notesOf(grouping),
   };
   return { table, grouping };
 }

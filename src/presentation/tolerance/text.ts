@@ -4,17 +4,20 @@ import type { FailureSimulator } from '../../analysis/failures/simulator';
 import type { MoveFailure, MoveTest } from '../../analysis/moves/moves';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import type { Counterexample, Verification } from '../../analysis/tolerance/verify';
+import { possibleFaults } from '../../analysis/failures/faults';
+import { groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../util/text';
+import { assumed, assumptionLines, designAssumptions, redundantData, untestedFailures } from '../assumptions';
 import {
   afterSettling,
-  describeDownAtRest,
-  describeAssumptions,
   describeUncountedMemory,
   describeUnprotected,
-  describeUntested,
   formatAction,
   formatFault,
+  formatServiceNames,
 } from '../verdict';
+import { designVerdict } from './design-verdict';
+import { describeChecked } from './verdict';
 
 /** Reasons why a group does not start on the node it is moved to. */
 const reasonsOfMove: Readonly<Record<MoveFailure, string>> = {
@@ -34,8 +37,9 @@ const reasonsOfMove: Readonly<Record<MoveFailure, string>> = {
   quarantined: 'the node is quarantined',
 };
 
-/** Maximum number of counterexamples, services or moves in a list. */
+/** Maximum number of counterexamples or moves in a list, and of services that are named for one reason. */
 const maxShown = 50;
+const maxNames = 12;
 
 function describeRest({ length }: readonly unknown[], noun: string): readonly string[] {
   return length > maxShown ? [`… and ${formatCount(length - maxShown, noun)} more. --format json lists all.`] : [];
@@ -68,13 +72,19 @@ function counterexampleLines(
 ): readonly string[] {
   const faults = one.faults.map(formatFault);
   const loss = `After the loss of ${ordered ? faults.join(', then ') : formatList(faults)}`;
-  const heading = faults.length === 0 ? 'Without any fault' : one.isAfterSettling ? `${loss}, ${afterSettling}` : loss;
-  const lost = one.lost.map(({ service, why }) => `${service.name}: ${downReasonTexts[why]}`);
+  const heading =
+    faults.length === 0 ? 'Without any failure' : one.isAfterSettling ? `${loss}, ${afterSettling}` : loss;
+  const lost = [...groupBy(one.lost, ({ why }) => why)].map(
+    ([why, all]) =>
+      `${formatServiceNames(
+        all.map(({ service }) => service),
+        maxNames,
+      )}: ${downReasonTexts[why]}`,
+  );
   const actions = one.actions.map(formatAction);
   const command = ['hacluster simulate', quoted(file), ...actions.map((action) => `--at ${quoted(action)}`)].join(' ');
   const details = [
-    ...lost.slice(0, maxShown),
-    ...describeRest(lost, 'role'),
+    ...lost,
     ...describePlacement(simulator, one),
     ...(actions.length > 0 ? [`To see it: ${command}`] : []),
   ];
@@ -86,25 +96,26 @@ function moveLines(moves: readonly MoveTest[]): readonly string[] {
     why ? [`  ${group.name} on ${to.name}: ${reasonsOfMove[why]}`] : [],
   );
   const sum = `${formatCount(moves.length, 'move')} tested, ${formatNumber(lines.length)} failed.`;
-  return ['', ...lines.slice(0, maxShown), ...describeRest(lines, 'move'), sum];
+  const failed = ['', 'Moves that fail:', ...lines.slice(0, maxShown), ...describeRest(lines, 'move')];
+  return [...(lines.length > 0 ? failed : []), sum];
 }
 
-function describeVerdict({ cluster, services }: FailureSimulator, verification: Verification): string {
-  const { tolerates, failures, checked, kinds, ordered, counterexamples, untested, unprotected } = verification;
-  const [first] = counterexamples;
-  if (cluster.nodes.all.length === 0 && cluster.virtualMachines.all.length > 0)
-    return 'The design has no nodes, so no virtual machine can run. Add node blocks.';
-  if (services.length === 0) return `${cluster.name} runs no virtual machine or role, so it has nothing to lose.`;
-  if (first?.faults.length === 0) return `${describeDownAtRest(first.lost.map(({ service }) => service))}.`;
-  if (failures === 0) return 'No faults were simulated. Use --failures 1 to simulate each single fault.';
-  if (checked === 0) return `The design has no ${formatList(kinds, 'or')} that can fail.`;
-  const noun = kinds.length === 1 ? `${kinds.join()} failure` : 'fault';
-  const sets = (count: number): string =>
-    count === 1 ? `single ${noun}` : `${ordered ? 'sequence' : 'combination'} of ${count} ${noun}s`;
-  const survives = `${cluster.name} survives every ${sets(tolerates)}${untested.length > 0 ? ' that could be tested' : ''}`;
-  if (!first) return `${survives}${describeUnprotected(unprotected)}.`;
-  const verdict = `${cluster.name} does not survive every ${sets(first.faults.length)}.`;
-  return tolerates === 0 ? verdict : `${verdict} ${survives}${describeUnprotected(unprotected)}.`;
+/** The answer comes first, so an output that ends with status 1 never begins with what is survived. */
+function verdictLines({ cluster, services }: FailureSimulator, verification: Verification): readonly string[] {
+  const { failures, ordered, checked, kinds, counterexamples, untested, unprotected } = verification;
+  const faults = possibleFaults(cluster, kinds);
+  const verdict = designVerdict(cluster, { faults, failures, ordered, fatal: counterexamples, untested, unprotected });
+  const { mark, predicate, survived, notSurvived } = verdict;
+  if (notSurvived !== undefined) {
+    const rest =
+      survived === undefined ? [] : [`It does survive ${survived}${describeUnprotected(unprotected, 'VM')}.`];
+    return [`${cluster.name} does not survive ${notSurvived}.`, ...rest];
+  }
+  if (mark !== 'red' && services.length > 0) {
+    if (failures === 0) return ['No failures were simulated. Use --failures 1 to simulate each single failure.'];
+    if (checked === 0) return [`The design has no ${formatList(kinds, 'or')} that can fail.`];
+  }
+  return [`${cluster.name} ${predicate}.`, ...(cluster.nodes.all.length === 0 ? [verdict.sentence] : [])];
 }
 
 /** Formats a verification. `file` is the name of the design, for the commands that show the counterexamples. */
@@ -119,18 +130,32 @@ export function verificationText(
   const shown = counterexamples.slice(0, maxShown).flatMap((one) => counterexampleLines(simulator, one, ordered, file));
   const isBlamedOnBalancer = counterexamples.some(({ isAfterSettling }) => isAfterSettling) && simulator.isBalanced;
   const isChecked = checked > 0 && counterexamples[0]?.faults.length !== 0;
-  const sum = `${formatCount(checked, ordered ? 'sequence' : 'combination')} of up to ${formatCount(failures, 'fault')} (${kinds.join(', ')}) checked, ${formatNumber(survived)} survived.`;
+  const failedMoves = (moves ?? []).filter(({ why }) => why !== undefined).length;
+  const ofMoves = `${formatNumber(failedMoves)} of ${formatCount(moves?.length ?? 0, 'move')} in ${cluster.name} ${failedMoves === 1 ? 'fails' : 'fail'}.`;
+  const sum = `${describeChecked(checked, failures, possibleFaults(cluster, kinds), ordered)}: ${formatNumber(survived)} survived.`;
   return [
-    describeVerdict(simulator, verification),
-    ...describeAssumptions(cluster, kinds),
-    ...describeUntested(untested),
-    ...(shown.length > 0 ? ['Not survived:', ...shown, ...describeRest(counterexamples, 'counterexample')] : []),
-    ...(isBlamedOnBalancer
-      ? ['The load balancer moves virtual machines off full nodes every 30 minutes (auto_balancer_mode).']
+    ...(failedMoves > 0 && counterexamples.length === 0 ? [ofMoves] : []),
+    ...verdictLines(simulator, verification),
+    ...(shown.length > 0
+      ? ['', 'What stays down:', ...shown, ...describeRest(counterexamples, 'counterexample'), '']
       : []),
     ...(isChecked ? [sum] : []),
-    ...describeUncountedMemory(cluster),
     ...(moves ? moveLines(moves) : []),
-    '',
-  ].join('\n');
+    ...assumptionLines([
+      ...designAssumptions(cluster, kinds),
+      ...redundantData(
+        cluster,
+        counterexamples.flatMap(({ faults }) => (faults.length === 1 ? faults : [])),
+      ),
+      ...(isBlamedOnBalancer
+        ? [assumed('The load balancer moves virtual machines off full nodes every 30 minutes (auto_balancer_mode).')]
+        : []),
+      ...describeUncountedMemory(cluster).map(assumed),
+      ...untestedFailures(untested),
+    ]),
+  ]
+    .join('\n')
+    .replaceAll('\n\n\n', '\n\n')
+    .trimEnd()
+    .concat('\n');
 }

@@ -1,8 +1,9 @@
 /** Answers the buttons beside assumptions with the quick fixes of the checks, or with the place to edit. */
 import { siteFixes } from '../../analysis/rules/design/site-missing';
+import { addFailureRates } from '../../checks/edits/failure-rates';
 import { blockHeaderOf } from '../../checks/queries/syntax';
 import type { Fix, Place } from '../../language/declaration';
-import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
 import { collectionOfKind } from '../../model/kinds';
 import { assumptionEditsRequest } from '../../protocol/assumptions';
 import type { AssumptionFix } from '../../protocol/pages';
@@ -17,7 +18,11 @@ interface Offer {
 
 const kinds = ['storage', 'switch', 'server', 'virtual_machine', 'network'] as const;
 
-function offerOf(cluster: Cluster, { action, kind, name }: AssumptionFix): Offer | undefined {
+function offerOf({ cluster, documents }: Design, { action, kind, name }: AssumptionFix): Offer | undefined {
+  if (action === 'addFailureRates') {
+    const edits = addFailureRates(documents);
+    return edits[0] && { question: '', fixes: [{ title: 'Add mtbf', preferred: false, edits }], place: edits[0].place };
+  }
   const known = kinds.find((one) => one === kind);
   const element = known ? collectionOfKind(cluster, known).get(name.toLowerCase()) : cluster.settings;
   if (!element) return undefined;
@@ -30,8 +35,9 @@ export function serveAssumptions({ requests, workspace }: ServerContext): void {
     await workspace.ready(uri);
     const open = workspace.get(uri);
     if (!open) return null;
-    const { cluster, documents } = workspace.analyse(open).design;
-    const offer = offerOf(cluster, fix);
+    const { design } = workspace.analyse(open);
+    const { documents } = design;
+    const offer = offerOf(design, fix);
     const at = offer && rangeIn(documents, offer.place);
     if (!offer || !at) return null;
     const choices = offer.fixes.flatMap(({ title, edits }) => {

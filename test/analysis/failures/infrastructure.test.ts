@@ -9,8 +9,8 @@ import { planMoves } from '../../../src/analysis/moves/moves';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { listSingleFaults } from '../../../src/analysis/tolerance/single-faults';
 import { verifyTolerance, type Verification } from '../../../src/analysis/tolerance/verify';
-import { presentSingleFaults } from '../../../src/presentation/tolerance/single-faults';
-import { describeAssumptions } from '../../../src/presentation/verdict';
+import { singleFaultRows } from '../../../src/presentation/tolerance/single-faults';
+import { designAssumptions } from '../../../src/presentation/assumptions';
 import { runToEnd } from '../../../src/util/slices';
 import {
   converged,
@@ -131,10 +131,10 @@ group VM { owner = A  virtual_machine VM { memory = 4GB } }`;
 
 describe('what the design leaves open', () => {
   it.each([
-    ['switch Core', ['No site is set for Core, so this assumes that no failure of a site affects it.']],
+    ['switch Core', ['Core has no site, so no failure of a site affects it.']],
     ['switch Core { site = North }', []],
   ])('a verdict about sites with "%s" says %j', (line, expected) => {
-    expect(describeAssumptions(clusterOf(`${stretched}${line}`), ['site'])).toEqual(expected);
+    expect(designAssumptions(clusterOf(`${stretched}${line}`), ['site']).map(({ text }) => text)).toEqual(expected);
   });
 });
 
@@ -180,7 +180,7 @@ describe('the list of single faults', () => {
   it('has the switches and adapters of a network in its place, in one row for each kind if they cause no outage', () => {
     const simulator = new FailureSimulator(clusterOf(switchless));
     const found = runToEnd(listSingleFaults(simulator, ['network', 'switch', 'adapter']));
-    expect(presentSingleFaults(simulator.cluster, found).rows.map(({ label, outcome }) => [label, outcome])).toEqual([
+    expect(singleFaultRows(simulator.cluster, found).map(({ label, outcome }) => [label, outcome])).toEqual([
       ['Office', 'staysDown'],
       ['NIC1 on A', 'interrupted'],
       ['5 adapters', 'keepsRunning'],

@@ -6,7 +6,7 @@ import { planMoves } from '../../../src/analysis/moves/moves';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { shareNeeds } from '../../../src/analysis/rules/storage/share-needs';
 import type { FaultKind } from '../../../src/model/kinds';
-import { describeAssumptions, describeUntested } from '../../../src/presentation/verdict';
+import { describeAssumption, designAssumptions, untestedFailures } from '../../../src/presentation/assumptions';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import {
@@ -70,8 +70,12 @@ describe('what is not tested', () => {
   });
 
   it('is said once for each reason', () => {
-    expect(describeUntested(untested(cabled('Fabric { role = none }', onStorage('')), ['switch', 'adapter']))).toEqual([
-      'Not tested: the loss of adapter NIC3 on A, or of switch Third. The design does not say which network leads to the storage Array. Set networks in the storage.',
+    expect(
+      untestedFailures(untested(cabled('Fabric { role = none }', onStorage('')), ['switch', 'adapter'])).map(
+        describeAssumption,
+      ),
+    ).toEqual([
+      'The loss of adapter NIC3 on A or of switch Third is not tested: Array names no network. Set networks in the storage.',
     ]);
   });
 });
@@ -81,20 +85,20 @@ describe('what a verdict assumes', () => {
 
   // prettier-ignore
   it.each<[kind: FaultKind, design: string, beginnings: readonly string[]]>([
-    ['switch', cabledArray('networks = [iSCSI]'), ['No switches are set for storage Array']],
+    ['switch', cabledArray('networks = [iSCSI]'), ['Array counts as connected to every switch']],
     ['switch', cabledArray('networks = [iSCSI]  site = North'), []],
     ['switch', cabledArray('networks = [iSCSI]  switches = [SanNorth]'), []],
-    ['rack', inRack, ['No rack is set for Array, SanNorth and SanSouth']],
-    ['rack', inRack.replace('"account"', '"\\\\NAS\\Witness"'), ['No rack is set', 'No server is declared for the shares of NAS']],
-    ['site', `${guests(orders)}site East`, ['No server is declared for the shares of NAS']],
-    ['node', guests(orders).replace('owner = B', ''), ['Others need SQL2, for which no owner is set']],
-    ['node', twoArrays.replace('quorum { witness = "account" }', ''), ['Without a witness, one node has no vote. This assumes that it is B']],
+    ['rack', inRack, ['Array, SanNorth and SanSouth have no rack']],
+    ['rack', inRack.replace('"account"', '"\\\\NAS\\Witness"'), ['Array, SanNorth and SanSouth have no rack', 'No failure of a site or rack affects the shares of NAS']],
+    ['site', `${guests(orders)}site East`, ['No failure of a site or rack affects the shares of NAS']],
+    ['node', guests(orders).replace('owner = B', ''), ['Others need SQL2, which starts where']],
+    ['node', twoArrays.replace('quorum { witness = "account" }', ''), ['Without a witness, one node has no vote: here B']],
     ['node', inRack, []],
-    ['server', `${twoArrays.replace('"2022"', '"2022"  domain_controllers = [DC]')}server DC`, ['Without DC, no domain controller is left', 'A node that takes over']],
-    ['node', controllerOn('B'), ['A node that takes over the witness needs a domain controller']],
+    ['server', `${twoArrays.replace('"2022"', '"2022"  domain_controllers = [DC]')}server DC`, ['Without DC, no domain controller is left', 'Taking over the witness']],
+    ['node', controllerOn('B'), ['Taking over the witness needs a domain controller']],
     ['node', controllerOn('B', 'local_account = true'), []],
   ])('about each %s (%#)', (kind, design, beginnings) => {
-    const sentences = describeAssumptions(clusterOf(design), [kind]);
+    const sentences = designAssumptions(clusterOf(design), [kind]).map(describeAssumption);
     expect(sentences.map((sentence, at) => sentence.slice(0, beginnings[at]?.length))).toEqual(beginnings);
   });
 

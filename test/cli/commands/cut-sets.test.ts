@@ -55,14 +55,14 @@ describe('hacluster cutsets', () => {
   it('prints text', async () => {
     const { stdout } = await run(['cutsets', sound, '--of', 'VM1', '--kinds', 'node,storage']);
     expect(stdout).toBe(
-      'VM1 becomes unavailable after the loss of:\n  storage SAN\n  node HostA and node HostB\n6 combinations of up to 2 faults checked.\n',
+      'VM1 survives any one node, but not the loss of SAN.\n\nIt stays down after the loss of:\n  storage SAN\n  node HostA and node HostB\n\nChecked 6 combinations of up to 2 failures of nodes and storages.\n',
     );
   });
 
   it('says when no single failure takes all data of a storage', async () => {
     const args = ['--of', 'DESKTOPS-01', '--order', '1', '--kinds', 'storage'];
     const { stdout } = await run(['cutsets', 'examples/hyper-converged.hacluster', ...args]);
-    expect(stdout).toMatch(/The data of storage \S+ is on several nodes: no single failure takes all of it\./);
+    expect(stdout).toMatch(/The data of storage \S+ is in several places, so no single failure takes all of it\./);
   });
 
   it.each([

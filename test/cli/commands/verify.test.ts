@@ -60,23 +60,26 @@ describe('hacluster verify', () => {
 
   it('prints text', async () => {
     expect((await run(['verify', sound, '--moves'])).stdout).toBe(
-      'C survives every single node failure.\n2 combinations of up to 1 fault (node) checked, 2 survived.\n\n2 moves tested, 0 failed.\n',
+      'C survives any one node.\nChecked 2 single failures of nodes: 2 survived.\n2 moves tested, 0 failed.\n',
     );
     expect((await run(['verify', sound, '--failures', '0'])).stdout).toBe(
-      'No faults were simulated. Use --failures 1 to simulate each single fault.\n',
+      'No failures were simulated. Use --failures 1 to simulate each single failure.\n',
     );
     expect((await run(['verify', tight, '--moves'])).stdout).toBe(
       [
-        'C does not survive every single node failure.',
-        'Not survived:',
+        'C does not survive the loss of HostA or HostB.',
+        '',
+        'What stays down:',
         '  After the loss of node HostA:',
         '    VM1: no node has enough free memory',
         `    To see it: hacluster simulate ${tight} --at "0s fail node HostA"`,
         '  After the loss of node HostB:',
         '    VM2: no node has enough free memory',
         `    To see it: hacluster simulate ${tight} --at "0s fail node HostB"`,
-        '2 combinations of up to 1 fault (node) checked, 0 survived.',
         '',
+        'Checked 2 single failures of nodes: 0 survived.',
+        '',
+        'Moves that fail:',
         '  VM1 on HostB: the node has too little free memory',
         '  VM2 on HostA: the node has too little free memory',
         '2 moves tested, 2 failed.',
@@ -91,17 +94,26 @@ describe('hacluster verify', () => {
       'virtual_machine "VM1" {\n    possible_owners = [HostA]',
     );
     expect((await run(['verify', put(folder, 'bound.hacluster', bound)])).stdout).toBe(
-      'C survives every single node failure, except 1 virtual machine that is not protected: VM1.\n2 combinations of up to 1 fault (node) checked, 2 survived.\n',
+      'C survives any one node, except 1 VM that is not protected: VM1.\nChecked 2 single failures of nodes: 2 survived.\n',
     );
     expect((await run(['verify', sound, '--kinds', 'site,rack'])).stdout).toBe(
       'The design has no site or rack that can fail.\n',
     );
   });
 
+  it.each<readonly [readonly string[], string]>([
+    [[sound, '--kinds', 'node,storage'], 'C does not survive the loss of SAN.\nIt does survive any one node.\n'],
+    [[sound, '--failures', '2', '--ordered'], 'C does not survive the loss of HostA, then HostB.\n'],
+    [[tight, '--failures', '0', '--moves'], '2 of 2 moves in C fail.\n'],
+  ])('begins with what fails if the exit status is 1 (%#)', async (args, opening) => {
+    const { stdout, status } = await run(['verify', ...args]);
+    expect([status, stdout.slice(0, opening.length)]).toEqual([1, opening]);
+  });
+
   it('says which memory is not counted', async () => {
     const growing = soundDesign.replace('memory        = 2GB', 'memory = 2GB  maximum_memory = 6GB');
     expect((await run(['verify', put(folder, 'growing.hacluster', growing)])).stdout).toMatch(
-      /\n1 virtual machine has dynamic memory and counts with its startup memory; up to 4 GB more can be in use\.\n$/,
+      /\nWhat this assumes:\n {2}- 1 virtual machine has dynamic memory and counts with its startup memory; up to 4 GB more can be in use\.\n$/,
     );
   });
 

@@ -15,7 +15,10 @@ beforeEach(async () => {
 describe('the single faults of a design', () => {
   it('have a verdict, and an action that shows each outcome', async () => {
     const answer = await client.request(singleFaultsRequest, { uri });
-    expect(answer).toMatchObject({ version: 1, faults: { verdict: 'The cluster survives the loss of any one node.' } });
+    expect(answer).toMatchObject({
+      version: 1,
+      faults: { verdict: 'The cluster survives any one node, but not the loss of SAN1.' },
+    });
     expect(answer?.faults.rows.map(({ action, outcome }) => `${action}: ${outcome}`)).toEqual(
       expect.arrayContaining(['0s fail node HostA: interrupted', '0s fail storage SAN1: staysDown']),
     );

@@ -67,13 +67,13 @@ async function simulate(...faults: readonly string[]): Promise<void> {
 
 describe('the verdicts', () => {
   it.each([
-    ['enough memory', lab, 'good: Survives any one node'],
-    ['too little memory', lab.replace('16GB', '24GB'), 'bad: Does not survive a node failure'],
+    ['enough memory', lab, 'warning: Survives any one node'],
+    ['too little memory', lab.replace('16GB', '24GB'), 'bad: Does not survive'],
     ['a machine that fits nowhere', lab.replace('16GB', '64GB'), 'bad: 1 VM cannot run'],
     [
       'an unclustered machine',
       `${lab}virtual_machine Lone { host = A  memory = 1GB }`,
-      'warning: Survives one node, except 1 VM',
+      'warning: Survives any one node',
     ],
     ['no roles', 'cluster C { }\nnode A { memory = 8GB }', 'off: No roles yet'],
     ['an undeclared name', lab.replace('owner = A', 'owner = Nobody'), 'bad: No verdicts'],
@@ -85,7 +85,9 @@ describe('the verdicts', () => {
 
   it('have no tick if the design requires more failures than it survives', async () => {
     client.open(uri, lab.replace('quorum', 'tolerates = 2  quorum'));
-    await expect.poll(async () => (await rows())[0]?.label, { timeout: 60_000 }).toBe('Survives one node, but not 2');
+    await expect
+      .poll(async () => (await rows())[0]?.description, { timeout: 60_000 })
+      .toMatch(/^the loss of .* together$/);
   });
 
   it('are withdrawn by an edit until they are calculated again', async () => {
@@ -93,7 +95,7 @@ describe('the verdicts', () => {
     await settled();
     client.change(uri, 2, [{ text: lab.replace('16GB', '24GB') }]);
     expect((await lines()).slice(0, 3)).toEqual(
-      ['Node failures', 'Single points of failure', 'Capacity'].map((title) => `${title} | calculating…`),
+      ['Failure tolerance', 'Single points of failure', 'Capacity'].map((title) => `${title} | calculating…`),
     );
   });
 

@@ -53,7 +53,7 @@ async function verified(choice: Partial<VerifyToleranceParams> = {}, text = desi
   return last;
 }
 
-/** Rows as lines: `HV-01: Big waits`. */
+/** Rows as lines: `HV-01: Big down`. */
 function linesOf({ rows, columns }: ToleranceTable): readonly string[] {
   return rows.map(
     ({ name, cells }) =>
@@ -80,15 +80,15 @@ describe('the table of failures', () => {
     const table = await verified();
     expect(table.kinds.map(({ kind }) => kind)).toEqual(['node', 'disk', 'storage']);
     expect(linesOf(table)).toEqual([
-      'HV-01: Big waits',
-      'HV-02: Second restarts',
-      'HV-03: Third restarts, Tied unprotected',
+      'HV-01: Big down',
       'SAN: Big down, Second down, Third down, Tied down',
-      'Witness: ',
       'Big disk: Big down',
       'Second disk: Second down',
       'Third disk: Third down',
       'Tied disk: Tied down',
+      'HV-03: Third restarts, Tied unprotected',
+      'HV-02: Second restarts',
+      'Witness: ',
     ]);
     expect(table.verdict.title).toBe('Does not survive the loss of HV-01');
     expect(table.verdict.state).toBe('failed');
@@ -101,17 +101,19 @@ describe('the table of failures', () => {
       'After the loss of node HV-01, Big is down: no node has enough free memory.',
     ]);
     expect(table.downtimes.facts.map(({ name }) => name)).toContain('Big');
-    expect(table.verdict.detail).toContain('Not protected, and down with its own node: Tied.');
+    expect(table.verdict.detail).toBe(
+      'If HV-01 fails, Big stays down because no node has enough free memory; Tied is not protected.',
+    );
   });
 
   it('explains a cell: reason, memory, declarations and the smallest sets', async () => {
     const details = await detailsOf(await verified(), 'HV-01', 'Big');
-    expect(details.title).toBe('HV-01 fails: Big waits for a node that can take it');
+    expect(details.title).toBe('HV-01 fails: Big stays down');
     expect(details.sentences).toEqual([
       'Reason: no node has enough free memory.',
       expect.stringMatching(/^It needs 24\.1 GB\. Free memory: HV-02 .* GB and HV-03 .* GB\.$/),
     ]);
-    expect(details.links.map(({ label }) => label)).toEqual(['node HV-01', 'group Big']);
+    expect(details.links.map(({ label }) => label)).toEqual(['node HV-01', 'role Big']);
     expect(details.sets).toEqual(['HV-01', 'SAN', 'Big disk']);
   });
 
@@ -146,22 +148,22 @@ describe('the table of failures', () => {
     await client.connection.sendNotification(findToleranceNotification, { id, words: 'hv-01' });
     await expect
       .poll(() => linesOf(tables.at(-1) ?? ({ rows: [], columns: [] } as never)))
-      .toEqual(['HV-01: Big waits']);
+      .toEqual(['HV-01: Big down']);
   });
 
   it('simulates the kinds and the number of failures that are selected', async () => {
     const table = await verified({ failures: 2, kinds: ['node'] });
     expect(table.total).toBe(6);
-    expect(table.rows.at(-1)?.section).toBe('Two failures at once');
+    expect(table.rows.map(({ name }) => name)).toContain('HV-02 + HV-03');
   });
 
   it.each<readonly [string, Partial<VerifyToleranceParams>, string]>([
     ['the default', {}, 'pending'],
     ['nodes only', { kinds: ['node'] }, 'online'],
-    ['the storage only', { kinds: ['storage'] }, 'failed'],
-    ['two failures at once', { failures: 2, kinds: ['node', 'storage'] }, 'failed'],
+    ['the storage only', { kinds: ['storage'] }, 'pending'],
+    ['two failures at once', { failures: 2, kinds: ['node', 'storage'] }, 'pending'],
   ])('warns of the storage if any one node is survived: %s', async (_, choice, state) => {
-    const small = design.replace('24GB', '4GB');
+    const small = design.replace('24GB', '4GB').replace('possible_owners = [HV-03]', '');
     expect((await verified(choice, small)).verdict.state).toBe(state);
   });
 

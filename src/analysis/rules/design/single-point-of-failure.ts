@@ -10,6 +10,7 @@ import { allLocations } from '../../../model/locations';
 import { failsWith } from '../../../model/needs/failures';
 import { capitalised, formatList } from '../../../util/text';
 import { faultKinds, type FaultKind } from '../../../model/kinds';
+import { isAssumedMirrored } from '../../failures/faults';
 import { describeReason } from '../../failures/losses';
 import type { DownReason } from '../../failures/reasons';
 import type { FailureSimulator } from '../../failures/simulator';
@@ -62,7 +63,8 @@ const automaticReplicas = 'Only a synchronous replica with failover_mode = autom
 
 function storageFinding(cluster: Cluster, point: SingleFault): readonly Finding[] {
   const storage = cluster.storages.get(point.fault.key);
-  if (!storage || point.lost.length === 0) return [];
+  // `storage/site-missing` asks about a storage that counts as mirrored.
+  if (!storage || point.lost.length === 0 || isAssumedMirrored(cluster, storage)) return [];
   const direct = cluster.profile.maximumPoolServers === undefined ? '' : ', or use Storage Spaces Direct';
   const remedy = waitsForFailover(point.lost) ? automaticReplicas : `Mirror its data to a second storage${direct}.`;
   const message = `${describePoint(point)}. ${remedy}`;

@@ -3,7 +3,7 @@
 import type { DiagramSource } from '../../../diagram/views/input';
 import { sideBarSections } from '../../../presentation/side-bar/sections';
 import { pathTo, rowsAt, verdictEntry, type TreeEntry } from '../../../presentation/side-bar/tree';
-import { blockedVerdict, withRequiredFailures } from '../../../presentation/side-bar/verdicts';
+import { blockedVerdict } from '../../../presentation/side-bar/verdicts';
 import {
   designChangeRequest,
   elementActionRequest,
@@ -48,7 +48,7 @@ export function serveSideBar(context: ServerContext, simulations: Simulations, s
     verdicts = undefined;
   };
   const verdictRows = (uri: string, analysis: Analysis): readonly VerdictRow[] => {
-    const { design, findings } = analysis;
+    const { design } = analysis;
     const problem = simulationProblemOf(analysis);
     if (problem !== undefined || verdicts?.cluster !== design.cluster || verdicts.isCanceled) cancelVerdicts();
     if (problem !== undefined) return [blockedVerdict(problem)];
@@ -57,7 +57,7 @@ export function serveSideBar(context: ServerContext, simulations: Simulations, s
       onChange: () => requests.notify(sideBarChangedNotification, { uri }),
       onError: (error) => log.error(`The verdicts of the side bar for ${uri}: ${stackTraceOf(error)}`),
     });
-    return [...verdicts.failures.map((row) => withRequiredFailures(row, design.cluster, findings)), verdicts.capacity];
+    return [...verdicts.failures, verdicts.capacity];
   };
   const sectionsFor = (uri: string, analysis: Analysis): readonly TreeEntry[] => {
     const running = simulations.presentationOf(uri);

@@ -1,0 +1,86 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { failureEffects, planEffects } from '../../src/analysis/tolerance/effects';
+import { designFailures } from '../../src/analysis/tolerance/single-faults';
+import { faultKinds } from '../../src/model/kinds';
+import { failureVerdicts } from '../../src/presentation/side-bar/verdicts';
+import { verdictOnFailures } from '../../src/presentation/tolerance/single-faults';
+import { toleranceTable } from '../../src/presentation/tolerance/table';
+import { runToEnd } from '../../src/util/slices';
+import { clusterOf } from '../support/design';
+
+interface Parts {
+  readonly settings?: string;
+  /** What each node has beside its memory. */
+  readonly nodes?: readonly string[];
+  readonly memory?: string;
+  readonly rest?: string;
+}
+
+function designWith({ settings = '', nodes = ['', '', ''], memory = '4GB', rest = '' }: Parts): string {
+  return [
+    `cluster C { version = "2022"  ${settings}  quorum { witness = "account" } }`,
+    ...nodes.map((more, index) => `node N${index + 1} { memory = 32GB  ${more} }`),
+    `group A { owner = N1  virtual_machine A { memory = ${memory} } }`,
+    `group B { owner = N2  virtual_machine B { memory = ${memory} } }`,
+    rest,
+  ].join('\n');
+}
+
+const onArray = String.raw`storage SAN
+disk CSV { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
+group D { virtual_machine D { memory = 1GB  vhd "C:\ClusterStorage\Volume1\d.vhdx" } }`;
+const sites = 'site North\nsite South';
+const [north, south] = ['site = North', 'site = South'];
+
+// prettier-ignore
+const cases: readonly (readonly [name: string, design: string, mark: string, headline: string, sentence: RegExp])[] = [
+  ['enough of everything', designWith({}), 'green', 'Survives any one node', /^The longest interruption takes 5 min \d+ s: A after the loss of N1\.$/],
+  ['one array', designWith({ rest: onArray }), 'amber', 'Survives any one node, but not the loss of SAN', /^D needs its data\.$/],
+  ['too little memory', designWith({ nodes: ['', ''], memory: '20GB' }), 'red', 'Does not survive the loss of N1 or N2', /^If N1 fails, A stays down because no node has enough free memory\.$/],
+  ['a node that need not be tolerated', designWith({ settings: 'tolerates = 0', nodes: ['', ''], memory: '20GB' }), 'amber', 'Does not survive the loss of N1 or N2', /^If N1/],
+  ['fewer nodes than promised', designWith({ settings: 'tolerates = 2', memory: '20GB' }), 'red', 'Does not survive the loss of N1 and N2 together', /^If N1 and N2 fail/],
+  ['two even sites', designWith({ nodes: [north, south], rest: sites }), 'green', 'Survives any one node or site', /^The longest/],
+  ['two uneven sites', designWith({ nodes: [north, north, south], rest: sites }), 'amber', 'Survives any one node, but not the loss of site North', /^If site North fails, 2 VMs stay down because the cluster has lost quorum\.$/],
+  ['a machine outside the cluster', designWith({ rest: 'virtual_machine L { host = N3  memory = 1GB }' }), 'amber', 'Survives any one node, except 1 VM that is not protected: L', /^The longest/],
+  ['machines that never start', designWith({ memory: '40GB' }), 'red', 'A and B do not run even without a failure', /^A is down because/],
+];
+
+function verdictsOf(design: string) {
+  const cluster = clusterOf(design);
+  const failures = runToEnd(designFailures(new FailureSimulator(cluster)));
+  const verdict = verdictOnFailures(cluster, failures);
+  const request = { failures: 1, kinds: faultKinds };
+  const plan = planEffects(cluster, request);
+  const found = [...failureEffects(new FailureSimulator(cluster), request)].flatMap((one) => one.found ?? []);
+  const results = { cluster, failures: 1, kinds: [], plan, found, done: plan.total, words: '' };
+  const { table } = toleranceTable(1, { ...results, downtimes: 'no mtbf', state: 'done' });
+  return { verdict, table, sideBar: failureVerdicts(cluster, failures, verdict) };
+}
+
+const examples = readdirSync('examples')
+  .filter((name) => name.endsWith('.hacluster'))
+  .map((name) => [name, readFileSync(`examples/${name}`, 'utf8')] as const)
+  .filter(([, text]) => !/^include /m.test(text));
+
+describe('the verdict on a design', () => {
+  it.each(cases)('%s', (_, design, mark, headline, sentence) => {
+    const { verdict } = verdictsOf(design);
+    expect(verdict).toMatchObject({ mark, headline });
+    expect(verdict.sentence).toMatch(sentence);
+  });
+
+  it.each([...cases.map(([name, design]) => [name, design] as const), ...examples])(
+    'is the same on the pages and in the side bar: %s',
+    (_, design) => {
+      const { verdict, table, sideBar } = verdictsOf(design);
+      const looks = { green: ['online', 'good'], amber: ['pending', 'warning'], red: ['failed', 'bad'], none: [] };
+      const [state, tone] = looks[verdict.mark];
+      expect([table.verdict.title, table.verdict.state, sideBar[0]?.tone]).toEqual([verdict.headline, state, tone]);
+      if (table.singlePoints.facts.length > 0)
+        expect([table.singlePoints.verdict.state, sideBar[1]?.tone]).toEqual([state, tone]);
+      expect(sideBar[1]?.rows?.length ?? 0).toBe(table.singlePoints.facts.length);
+    },
+  );
+});

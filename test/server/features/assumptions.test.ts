@@ -1,0 +1,74 @@
+import { describe, expect, it } from 'vitest';
+import { checkDesign } from '../../../src/checks/check';
+import { createDocument } from '../../../src/language/document';
+import { assumptionEditsRequest, type AssumptionEdits } from '../../../src/protocol/assumptions';
+import type { PlannedFile } from '../../../src/protocol/files';
+import type { AssumptionFix } from '../../../src/protocol/pages';
+import { clusterOf, designOf } from '../../support/design';
+import { startClient } from '../client';
+
+const uri = 'file:///designs/assumptions.hacluster';
+
+const design = String.raw`cluster C { version = "2022"  quorum { witness = "\\FS\W" } }
+site North
+site South
+node A { memory = 32GB  site = North }
+node B { memory = 32GB  site = South }
+storage Mirror
+switch Core
+`;
+
+async function editsOf(text: string, fix: AssumptionFix): Promise<AssumptionEdits | null> {
+  const client = await startClient();
+  client.open(uri, text);
+  return client.request(assumptionEditsRequest, { uri, fix });
+}
+
+function applied(text: string, files: readonly PlannedFile[] = []): string {
+  return files
+    .flatMap(({ edits }) => edits)
+    .toSorted(
+      ({ range: { start: one } }, { range: { start: other } }) =>
+        one.line - other.line || one.character - other.character,
+    )
+    .reduceRight((document, { range, newText }) => document.change(range, newText), createDocument(uri, text))
+    .text();
+}
+
+describe('the fix of an assumption', () => {
+  it.each<readonly [AssumptionFix, number, readonly string[]]>([
+    [{ action: 'setSite', kind: 'storage', name: 'Mirror' }, 5, ['Mirror { site = North }', 'Mirror { site = South }']],
+    [{ action: 'setSite', kind: 'cluster', name: 'C' }, 0, ['witness_site = North', 'witness_site = South']],
+    [{ action: 'goToText', kind: 'switch', name: 'Core' }, 6, []],
+  ])('%j', async (fix, line, written) => {
+    const edits = await editsOf(design, fix);
+    expect(edits?.place).toEqual({ uri, line });
+    expect(edits?.choices.map(({ files }) => applied(design, files))).toEqual(
+      written.map((text): unknown => expect.stringContaining(text)),
+    );
+  });
+
+  it('is not offered for an element that is gone', async () => {
+    expect(await editsOf(design, { action: 'setSite', kind: 'storage', name: 'Old' })).toBeNull();
+  });
+});
+
+describe('starting values for mtbf', () => {
+  it.each([
+    ['no defaults', design],
+    ['CR LF', design.replaceAll('\n', '\r\n')],
+    ['defaults for something else', `${design}defaults { virtual_machine { memory = 2GB } }`],
+    ['defaults for nodes on one line', `${design}defaults { node { processors = 8 } } # all alike`],
+    ['defaults for both', `${design}defaults {\n  node { mtbf = 0s }\n}\ndefaults {\n  switch { mttr = 1h }\n}\n`],
+  ])('reach every node and switch of a design with %s', async (_, text) => {
+    const edits = await editsOf(text, { action: 'addFailureRates', kind: 'cluster', name: 'C' });
+    const changed = applied(text, edits?.choices[0]?.files);
+    const { nodes, switches } = clusterOf(changed);
+    const days = [...nodes.all, ...switches.all].map(({ values }) => (values.mtbf ?? 0) / 86_400_000);
+    expect(days).toEqual([660, 660, 4600]);
+    expect(changed).toMatch(/# mtbf: estimates.*\(Google, 2008\).*\(Singh, 2021\)/s);
+    expect(/(?<!\r)\n/.test(changed)).toBe(!text.includes('\r'));
+    const codesOf = (one: string): readonly string[] => checkDesign(designOf(one)).map(({ code }) => code);
+    expect(codesOf(changed)).toEqual(codesOf(text));
+  });
+});

@@ -1,0 +1,62 @@
+/** The part of the table of failures that is shown: as many columns as fit, and the failures that matter most. */
+import type { ToleranceCell, ToleranceColumn, ToleranceRow, ToleranceTone } from '../../src/protocol/tolerance';
+import { formatCount, formatNumber } from '../../src/util/text';
+
+/** A column on the page. The last one stands for all columns of the table that do not fit. */
+export interface VisibleColumn {
+  readonly name: string;
+  /** Positions in the columns of the table. */
+  readonly first: number;
+  readonly last: number;
+  readonly services: number;
+}
+
+export function visibleColumns(columns: readonly ToleranceColumn[], max: number): readonly VisibleColumn[] {
+  const own = columns.length <= max ? columns : columns.slice(0, max - 1);
+  const visible = own.map(({ name, services }, position) => ({ name, first: position, last: position, services }));
+  if (own === columns) return visible;
+  const services = columns.slice(own.length).reduce((sum, column) => sum + column.services, 0);
+  return [...visible, { name: formatCount(services, 'other'), first: own.length, last: columns.length - 1, services }];
+}
+
+const severity: Readonly<Record<ToleranceTone, number>> = { restarts: 0, unprotected: 1, down: 2 };
+
+/** The worst of the cells that a column stands for, and its text. */
+export interface VisibleCell {
+  readonly worst: ToleranceCell;
+  readonly text: string;
+}
+
+/** Returns undefined if the failure affects no service of the column. */
+export function visibleCell(
+  { cells }: ToleranceRow,
+  { first, last, services }: VisibleColumn,
+): VisibleCell | undefined {
+  const own = cells.filter(({ column }) => first <= column && column <= last);
+  const [worst] = own.toSorted(
+    (one, other) => severity[other.tone] - severity[one.tone] || other.outage_ms - one.outage_ms,
+  );
+  if (!worst) return undefined;
+  if (worst.tone === 'restarts') return { worst, text: worst.outage };
+  const down = own.reduce((sum, cell) => sum + (cell.tone === 'restarts' ? 0 : cell.services), 0);
+  if (services > 1) return { worst, text: `${formatNumber(down)} ${down === 1 ? 'stays' : 'stay'} down` };
+  return { worst, text: worst.tone === 'down' ? 'stays down' : 'not protected' };
+}
+
+/** Failures that are survived and still shown, as examples of how long it takes. */
+const examples = 3;
+
+/** Returns the number of rows before the fold, and its title; that is empty if nothing is folded. */
+export function foldOf(rows: readonly ToleranceRow[]): { readonly shown: number; readonly title: string } {
+  const shown = rows.findLastIndex(({ down }) => (down ?? 0) > 0) + 1 + examples;
+  const rest = rows.slice(shown);
+  if (rest.length < 2) return { shown: rows.length, title: '' };
+  const count = (some: readonly ToleranceRow[]): number => some.reduce((sum, { failures }) => sum + failures, 0);
+  const untested = count(rest.filter(({ down }) => down === null));
+  const survived = count(rest) - untested;
+  const title = [
+    ...(survived > 0 ? [`${formatCount(survived, 'more failure is', 'more failures are')} survived`] : []),
+    ...(untested > 0 ? [`${formatCount(untested, 'is', 'are')} not tested`] : []),
+  ].join(', ');
+  return { shown, title };
+}
