@@ -2,10 +2,11 @@
 
 import { createDocument } from '../../../language/document';
 import type { AtStatement, Block, ExpectStatement } from '../../../language/tree';
-import { bindDeclaration } from '../../../model/bind/declaration';
+import { bindDeclaration, type BoundDeclaration } from '../../../model/bind/declaration';
 import type { Design } from '../../../model/design';
+import { withIntendedFixes } from '../../intended/fixes';
 import { danglingIn, spellingsOf } from '../../queries/names';
-import { insertStatements } from '../text';
+import { editedText, insertStatements } from '../text';
 import { removeKeepingComments, replaceKeepingComments, type FormEdit } from './attributes';
 import type { FormBlock } from './blocks';
 import { unknownName } from './typed-values';
@@ -23,16 +24,34 @@ function completed(text: string, kind: StatementKind): string {
   return kind === 'at' && !/^\d/.test(text) ? `at 0s ${text}` : `${kind} ${text}`;
 }
 
+const opening = 'scenario S {\n  ';
+
+/** Parses a line as the only one of a scenario. Undefined if it begins another declaration. */
+function bindLine({ defaults }: FormBlock, line: string): BoundDeclaration | undefined {
+  const [declaration, further] = createDocument('', `${opening}${line}\n}\n`).declarations;
+  return declaration && !further ? bindDeclaration(declaration, defaults) : undefined;
+}
+
+/** Returns what a loosely typed line such as `fail HV2` stands for, if that is certain. */
+function intendedLine({ cluster }: Design, scenario: FormBlock, line: string): string | undefined {
+  const bound = bindLine(scenario, line);
+  const [error] = bound ? withIntendedFixes(cluster, bound.findings) : [];
+  const fix = error?.fixes.find(({ preferred, snippet }) => preferred && !snippet);
+  return (
+    bound &&
+    fix &&
+    editedText(bound.declaration, { start: opening.length, end: opening.length + line.length }, fix.edits)
+  );
+}
+
 /** Returns why a line cannot be a statement of the design; undefined if it can. */
 function problemOf(design: Design, scenario: FormBlock, line: string): string | undefined {
-  const opening = 'scenario S {\n  ';
-  const [declaration, further] = createDocument('', `${opening}${line}\n}\n`).declarations;
+  const bound = bindLine(scenario, line);
   const notOne = 'Type one action or expectation, without a comment.';
-  if (!declaration || further) return notOne;
-  const bound = bindDeclaration(declaration, scenario.defaults);
+  if (!bound) return notOne;
   const [error] = bound.findings;
   if (error) return error.message;
-  const [item] = declaration.blocks[0]?.items ?? [];
+  const [item] = bound.declaration.blocks[0]?.items ?? [];
   if (item?.span.end !== opening.length + line.length) return notOne;
   const [unknown] = danglingIn(bound, design);
   const names = unknown?.namespaces.flatMap((namespace) => spellingsOf(design.cluster, namespace)) ?? [];
@@ -53,7 +72,8 @@ export function changeStatement(
   const statements = statementsOf(block, kind);
   const old = statements[index];
   if (text.trim() === '') return { edits: old ? [removeKeepingComments(declaration, old.span)] : [] };
-  const line = completed(text.trim(), kind);
+  const typed = completed(text.trim(), kind);
+  const line = intendedLine(design, scenario, typed) ?? typed;
   const refused = problemOf(design, scenario, line);
   if (refused !== undefined) return { refused };
   if (old) return { edits: [replaceKeepingComments(declaration, old.span, line)] };

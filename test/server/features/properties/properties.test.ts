@@ -107,6 +107,8 @@ describe('a change in a form', () => {
       ['-  at 0s fail node A # power', '+  at 0s fail storage SAN # power'],
     ],
     [['scenario:Loss'], 'at.1', '5m repair node A', ['+  at 5m repair node A']],
+    [['scenario:Loss'], 'at.1', 'fail B', ['+  at 0s fail node B']],
+    [['scenario:Loss'], 'expect.1', 'VM1 up in 5 min', ['+  expect VM1 online within 5m']],
     [['scenario:Loss'], 'expect.1', 'no outage of VM1', ['+  expect no outage of VM1']],
     [['scenario:Loss'], 'expect.0', '', ['-  expect VM1 online within 10m']],
   ])('for %j of %s to “%s” is a small edit', async (elements, field, text, lines) => {
