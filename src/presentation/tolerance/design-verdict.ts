@@ -1,6 +1,6 @@
 /** The one verdict on a design. Pages, side bar, commands and the report show it, and add no judgement of their own. */
 import type { Fault } from '../../analysis/failures/faults';
-import { downReasonTexts } from '../../analysis/failures/reasons';
+import { describeReason } from '../../analysis/failures/losses';
 import { servicesOf, type Service } from '../../analysis/failures/services';
 import type { Loss } from '../../analysis/failures/simulator';
 import type { UntestedFaults } from '../../analysis/failures/untested';
@@ -136,8 +136,7 @@ function describeFatal(cluster: Cluster, { faults, lost, isAfterSettling }: Fata
   const [first] = lost;
   if (!first) return '';
   const services = lost.map(({ service }) => service);
-  const reason = downReasonTexts[first.why];
-  if (faults.length === 0) return `${first.service.name} is down because ${reason}`;
+  if (faults.length === 0) return `${first.service.name} is down because ${describeReason([first])}`;
   const isOne = lost.length === 1;
   const all = lost.length > 2 && lost.length === servicesOf(cluster).length ? 'all ' : '';
   const who = isOne ? first.service.name : all + formatServiceCount(services, 'VM');
@@ -145,8 +144,8 @@ function describeFatal(cluster: Cluster, { faults, lost, isAfterSettling }: Fata
   const isStorage = faults.length === 1 && faults.every(({ kind }) => kind === 'storage' || kind === 'disk');
   if (isOnly && isStorage && isSame && first.why === 'disk')
     return `${isOne ? who : capitalised(who)} ${isOne ? 'needs' : 'need'} its data`;
-  // Some reasons speak of a single service.
-  const example = isOne || (isSame && !/\bits?\b/.test(reason)) ? '' : `, ${first.service.name} for example`;
+  const example = isSame ? '' : `, ${first.service.name} for example`;
+  const reason = describeReason(isSame ? lost : [first]);
   const when = isAfterSettling ? ` ${afterSettling}` : '';
   const names = formatList(faults.map(nameOf));
   return `If ${names} ${faults.length === 1 ? 'fails' : 'fail'}${when}, ${who} ${isOne ? 'stays' : 'stay'} down${example} because ${reason}`;

@@ -1,4 +1,5 @@
 /** The result of `hacluster verify` as text: the verdict first, then each counterexample with the command that shows it. */
+import { describeReason } from '../../analysis/failures/losses';
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
 import type { MoveFailure, MoveTest } from '../../analysis/moves/moves';
@@ -75,11 +76,11 @@ function counterexampleLines(
   const heading =
     faults.length === 0 ? 'Without any failure' : one.isAfterSettling ? `${loss}, ${afterSettling}` : loss;
   const lost = [...groupBy(one.lost, ({ why }) => why)].map(
-    ([why, all]) =>
+    ([, all]) =>
       `${formatServiceNames(
         all.map(({ service }) => service),
         maxNames,
-      )}: ${downReasonTexts[why]}`,
+      )}: ${describeReason(all)}`,
   );
   const actions = one.actions.map(formatAction);
   const command = ['hacluster simulate', quoted(file), ...actions.map((action) => `--at ${quoted(action)}`)].join(' ');
