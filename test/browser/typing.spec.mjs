@@ -14,7 +14,8 @@ describe('typing', () => {
 
   it('answers every question of New Design', async () => {
     const { page } = window();
-    await runCommand(page, 'HA Cluster: New Design…');
+    await page.locator('.activitybar').getByRole('tab', { name: 'HA Cluster' }).click();
+    await page.locator('.sidebar').getByRole('button', { name: 'New Design…' }).click();
     const share = String.raw`\\DC1\Quorum`;
     await answerNewDesign(page, ['hyperv', '2022', '3', 'csv', 'fc', '6 VMs', 'share', share, 'Office']);
     await line(page, share).waitFor();
@@ -40,7 +41,7 @@ describe('typing', () => {
 
   it('opens the exported script, and counts what it leaves out', async () => {
     const { page } = window();
-    await runCommand(page, 'HA Cluster: Export Design…');
+    await runCommand(page, 'HA Cluster: Export as PowerShell or JSON…');
     await pick(page, 'PowerShell');
     const field = page.locator('.quick-input-widget input.input');
     await until(
@@ -49,7 +50,7 @@ describe('typing', () => {
       (name) => name.endsWith('Office.ps1'),
     );
     await page.keyboard.press('Enter');
-    await line(page, 'Not in this script').waitFor();
+    await line(page, 'Builds the failover cluster Office').waitFor();
     await notification(page, /The script leaves \d+ tasks/).waitFor();
     await screenshot(page, 'typing script');
   });
