@@ -21,7 +21,7 @@ import type {
   PageVerdictView,
 } from '../protocol/interchange';
 import { groupBy } from '../util/arrays';
-import { capitalised, formatCount, formatList, formatNumber } from '../util/text';
+import { capitalised, formatCount, formatList, formatNumber, withArticle } from '../util/text';
 import { assumed, designAssumptions, untestedFailures } from './assumptions';
 import { formatAnyNodes } from './capacity/sentences';
 import type { SideNames } from './compare';
@@ -134,7 +134,12 @@ function equalVerdict({ a, b, differsOnlyInPlacement, failures }: SafetyComparis
   const both = `Both survive any one node${isProtected ? '' : ', except for what is not protected'}`;
   // A disk fails with its storage, which is the better name for it.
   const lost = lostByBoth.find(({ kind }) => kind !== 'disk') ?? lostByBoth[0];
-  if (lost) return { state: 'pending', title, detail: `${both}, but not the loss of every ${lost.kind}.` };
+  if (lost)
+    return {
+      state: 'pending',
+      title,
+      detail: `${both}, but in each, ${withArticle(lost.kind)} is a single point of failure.`,
+    };
   const all = [...a.verdicts, ...b.verdicts];
   const open = all.find(({ result }) => result === 'not_survived' || result === 'not_tested');
   if (open)

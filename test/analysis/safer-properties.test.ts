@@ -1,7 +1,7 @@
 /** Holds the comparison of two designs against plain `verify`, for a random design and a changed copy. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { isCabledNetwork, isRedundant, possibleFaults } from '../../src/analysis/failures/faults';
+import { isCabledNetwork, isRedundant, possibleFaults, type Fault } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { compareAssessed, nodesToCompare, otherSide } from '../../src/analysis/tolerance/safer';
 import { assessSafety } from '../../src/analysis/tolerance/safety';
@@ -10,6 +10,7 @@ import { checkDesign } from '../../src/checks/check';
 import { blocksSimulation } from '../../src/checks/codes';
 import type { Cluster } from '../../src/model/cluster';
 import { faultKinds, type FaultKind } from '../../src/model/kinds';
+import { quorumSetup } from '../../src/model/quorum';
 import { designsVerdict, designsView } from '../../src/presentation/compare-designs';
 import { runToEnd } from '../../src/util/slices';
 import { designOf } from '../support/design';
@@ -50,13 +51,15 @@ function verified(
   nodes: number,
 ): { readonly down: number; readonly survives: readonly (boolean | undefined)[] } {
   const simulator = new FailureSimulator(cluster);
+  const { disk } = quorumSetup(cluster);
+  const asDisk = (one: Fault): Fault => (one.kind === 'witness' && disk ? { ...one, kind: 'disk', key: disk } : one);
   const survives = (kind: FaultKind, failures = 1): boolean | undefined => {
     const { counterexamples, untested } = runToEnd(
       verifyTolerance(simulator, { failures, kinds: [kind], ordered: false }),
     );
     // No single failure takes mirrored data, or a network with adapters.
     const counts = counterexamples.some(({ faults }) =>
-      faults.every((one) => !isRedundant(cluster, one) && !isCabledNetwork(cluster, one)),
+      faults.every((one) => !isRedundant(cluster, asDisk(one)) && !isCabledNetwork(cluster, one)),
     );
     const faults = possibleFaults(cluster, [kind]).filter((one) => !isCabledNetwork(cluster, one));
     return counts ? false : (faults.length > 0 && untested.length === 0) || undefined;
