@@ -42,7 +42,7 @@ describe('typing', () => {
   it('opens the exported script, and counts what it leaves out', async () => {
     const { page } = window();
     await runCommand(page, 'HA Cluster: Export as PowerShell or JSON…');
-    await pick(page, 'PowerShell');
+    await pick(page, 'a script that builds the cluster');
     const field = page.locator('.quick-input-widget input.input');
     await until(
       'the name of the script',
