@@ -41,8 +41,8 @@ export function availabilityVerdict({ subject, downtime_ms }: ExpectedDowntime):
   if (downtime_ms === 0)
     return { title: 'No downtime is expected', detail: 'No element with a failure rate takes a role down.' };
   return {
-    title: `Estimated availability: ${formatAvailability(downtime_ms)} or more`,
-    detail: `${subject.name} is down longest: ${formatDowntime(downtime_ms)} a year.`,
+    title: `Estimated availability: ${formatAvailability(downtime_ms)}`,
+    detail: `${subject.name} is down longest: ${formatDowntime(downtime_ms)} a year, from the elements that have an mtbf.`,
   };
 }
 

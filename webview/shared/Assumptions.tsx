@@ -59,7 +59,7 @@ function Row({ assumption: { text, advice, fix } }: { readonly assumption: Assum
 export function Assumptions({ assumptions }: { readonly assumptions: readonly Assumption[] }): VNode | null {
   if (assumptions.length === 0) return null;
   return (
-    <Fold class="assumptions" title="What this assumes" count={summaryOf(assumptions)}>
+    <Fold class="assumed" title="What this assumes" count={summaryOf(assumptions)}>
       <ul>
         {assumptions.map((one) => (
           <Row key={one.text} assumption={one} />

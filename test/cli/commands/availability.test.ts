@@ -16,7 +16,7 @@ describe('hacluster availability', () => {
     [
       'some elements have none',
       withNode('HostA', 'mtbf = 876h'),
-      /^Estimated availability: 99\.99\d\d % or more\.\nVM1 is down longest[^]*- Node HostB, .* have no mtbf, so they count as never failing\.\n$/,
+      /^Estimated availability: 99\.99\d\d %\.\nVM1 is down longest[^]*- Node HostB, .* have no mtbf, so they count as never failing\.\n$/,
     ],
     [
       'a downtime of seconds',
