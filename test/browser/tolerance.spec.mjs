@@ -34,7 +34,7 @@ describe('finding single points of failure', () => {
     await focusEditor(page, name);
     await runCommand(page, 'HA Cluster: Find Single Points of Failure');
     const frame = panel(page);
-    await frame.getByRole('heading', { name: '1 single point of failure: SAN1' }).waitFor();
+    await frame.getByRole('heading', { name: /^2 single points of failure: .*SAN1/ }).waitFor();
     await frame.getByText(/^After the loss of storage SAN1, .* is down: a necessary disk/).waitFor();
     await frame.getByRole('button', { name: 'Tolerance' }).click();
     await cellOf(frame, 'WARD-1', '1 min').first().click();

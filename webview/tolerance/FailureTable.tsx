@@ -69,7 +69,7 @@ function Failures({ state: { selected, words }, table, send, dispatch }: Failure
   const frame = useRef<HTMLDivElement>(null);
   const [isOpen, setOpen] = useState(false);
   const fold = foldOf(rows);
-  const isFolded = fold.title !== '' && words === '';
+  const isFolded = fold.title !== '' && words === '' && table.columns.length > 0;
   const lines = rows.slice(0, isFolded && !isOpen ? fold.shown : rows.length).map((_, row) => row);
 
   const width = useViewport(frame).width - (lines.length > maxRows ? sizes.scrollBar : 0);
