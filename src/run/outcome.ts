@@ -3,10 +3,12 @@
 import type { Place } from '../language/declaration';
 import type { ExpectTerm, ExpectTime } from '../language/tree';
 import type { Cluster } from '../model/cluster';
-import { durationOf, formatDuration } from '../model/duration';
+import { durationOf, formatRounded } from '../model/duration';
+import { machinesOf } from '../model/owners';
 import { formatState } from '../util/text';
-import type { TimedExpectation } from './input';
-import { createBackdater, kindsWithOutages, outagesOf, type RunRecord } from './outages';
+import type { RunInput, TimedExpectation } from './input';
+import { observedState } from './observed';
+import { createBackdater, isAvailable, kindsWithOutages, outageReasons, outagesOf, type RunRecord } from './outages';
 import type { ClusterState } from './state';
 import {
   findSubject,
@@ -19,7 +21,7 @@ import {
   roleState,
   stateOf,
 } from './subjects';
-import type { StateValue, Subject } from './trace';
+import { subjectOf, type StateValue, type Subject } from './trace';
 
 /** Returns the periods in which `serves` was false, for subjects without outages. */
 function gapsOf(
@@ -47,14 +49,14 @@ export interface ExpectationVerdict {
   readonly detail: string;
   /** Simulated time in ms from which the verdict could not change any more. */
   readonly settled_ms: number;
-  /** It held at the beginning of its period, and no longer at the end: a fault was detected in between. */
+  /** It held for a time, but did not last until the end of its period. */
   readonly lapsed?: true;
 }
 
 /** A condition on a state, and a description of what was found. */
 interface Claim {
-  readonly holds: (state: ClusterState) => boolean;
-  readonly describe: (state: ClusterState) => string;
+  readonly holds: (state: ClusterState, time_ms: number) => boolean;
+  readonly describe: (state: ClusterState, time_ms: number) => string;
 }
 
 type Judgement = Pick<ExpectationVerdict, 'passed' | 'detail' | 'settled_ms' | 'lapsed'>;
@@ -114,12 +116,16 @@ function windowOf(time: ExpectTime | undefined, since: number, end: number): Win
 function look(run: RunRecord, { holds, describe }: Claim, window: Window, wanted: boolean): Judgement | undefined {
   for (const { from_ms, to_ms, state } of run.log.periods(run.initial)) {
     if (to_ms <= window.from_ms) continue;
-    const isFound = holds(state) === wanted;
+    const isFound = holds(state, from_ms) === wanted;
     // The first period with the wanted value decides, or else the last one of the window.
     if (!isFound && to_ms <= window.to_ms) continue;
     const until = Math.min(window.to_ms, Math.max(run.end_ms, window.from_ms));
     const settled_ms = isFound ? Math.max(from_ms, window.from_ms) : until;
-    return { passed: isFound === wanted, detail: `${describe(state)} at ${formatDuration(settled_ms)}`, settled_ms };
+    return {
+      passed: isFound === wanted,
+      detail: `${describe(state, from_ms)} at ${formatRounded(settled_ms)}`,
+      settled_ms,
+    };
   }
   return undefined;
 }
@@ -164,47 +170,114 @@ function checkOutage(run: RunRecord, term: ExpectTerm, window: Window, cut: bool
   const total = gaps.reduce((sum, { length }) => sum + length, 0);
   const bound = term.kind === 'no_outage' ? 0 : (durationOf(term.below) ?? 0);
   const passed = term.kind === 'no_outage' ? total === 0 : total < bound;
-  const detail =
-    total === Infinity ? 'out of service until the end of the run' : `out of service for ${formatDuration(total)}`;
+  const detail = total === Infinity ? 'stays down' : `down for ${formatRounded(total)}`;
   const settled_ms = passed ? window.to_ms : timeReached(gaps, bound);
   return { passed, detail: total === 0 ? 'no outage' : detail, settled_ms };
 }
 
-/**
- * Checks a condition `within` a time. Most faults are detected with a delay, so a condition that holds at once proves
- * little: its state at the end of the period is reported too.
- */
-function checkWithin(run: RunRecord, claim: Claim, window: Window): Judgement | undefined {
-  const first = look(run, claim, window, true);
-  if (!first?.passed || first.settled_ms > window.from_ms) return first;
-  const last = look(run, claim, { from_ms: window.to_ms, to_ms: window.to_ms }, false);
-  return last?.passed === false ? { ...first, detail: `${first.detail}, but ${last.detail}`, lapsed: true } : first;
+/** Returns the claim that a subject is online or serving for its clients too, whatever the cluster still reports. */
+function claimInService({ cluster, stalls }: RunRecord, subject: Subject, claim: Claim): Claim {
+  const group = subject.kind === 'group' ? cluster.groups.get(subject.name.toLowerCase()) : undefined;
+  const machines = group
+    ? machinesOf(group)
+        .filter(({ values }) => values.state === 'running')
+        .map(({ name }) => subjectOf('virtual_machine', name))
+    : [machineSubject(cluster, subject) ?? []].flat();
+  const own = stalls.filter(({ subjects }) =>
+    subjects.some((one) => [subject, ...machines].some(({ kind, name }) => kind === one.kind && name === one.name)),
+  );
+  const problemIn = (state: ClusterState, time_ms: number): string | undefined => {
+    const states = [
+      observedState(cluster, state, subject),
+      ...machines.map(({ kind, name }) => state.get(kind, name, 'state')),
+    ];
+    if (states.includes('down') || states.includes('stopped')) return 'down';
+    if (states.includes('cut_off') || isOutOfReach(cluster, state, subject)) return outageReasons.cut_off;
+    return own.some(({ from_ms, to_ms }) => from_ms <= time_ms && time_ms < to_ms) ? outageReasons.disk : undefined;
+  };
+  return {
+    holds: (state, time_ms) => claim.holds(state, time_ms) && problemIn(state, time_ms) === undefined,
+    describe: (state, time_ms) => {
+      const problem = claim.holds(state, time_ms) ? problemIn(state, time_ms) : undefined;
+      const reported = claim.describe(state, time_ms);
+      return problem === undefined ? reported : `${problem}, although reported as ${reported}`;
+    },
+  };
+}
+
+/** Checks whether a condition holds just before the actions that begin a period, or just after them. */
+function holdsAtStart({ log, initial }: RunRecord, { holds }: Claim, start_ms: number): boolean {
+  if (start_ms === 0 && holds(initial, 0)) return true;
+  for (const { from_ms, to_ms, state } of log.periods(initial)) {
+    if (from_ms > start_ms) break;
+    if (to_ms >= start_ms && holds(state, from_ms)) return true;
+  }
+  return false;
+}
+
+/** Checks that a condition holds from some time in the window until its end, or until the next action after that time. */
+function checkLasting(
+  run: RunRecord,
+  claim: Claim,
+  window: Window,
+  { actions, until_ms = Infinity }: RunInput,
+): Judgement | undefined {
+  const end_ms = Math.min(window.to_ms, Math.max(run.end_ms, window.from_ms));
+  let held: string | undefined;
+  let first: string | undefined;
+  for (const { from_ms, to_ms, state } of run.log.periods(run.initial)) {
+    if (to_ms <= window.from_ms) continue;
+    if (held !== undefined && actions.some(({ time_ms }) => time_ms === from_ms))
+      return { passed: true, detail: held, settled_ms: from_ms };
+    const found = (time_ms: number): string => `${claim.describe(state, from_ms)} at ${formatRounded(time_ms)}`;
+    held = claim.holds(state, from_ms) ? (held ?? found(Math.max(from_ms, window.from_ms))) : undefined;
+    first ??= held;
+    if (to_ms <= window.to_ms) continue;
+    if (held !== undefined) return { passed: true, detail: held, settled_ms: end_ms };
+    const last = found(Math.min(window.to_ms, until_ms));
+    if (first === undefined) return { passed: false, detail: last, settled_ms: end_ms };
+    return { passed: false, detail: `${first}, but ${last}`, settled_ms: end_ms, lapsed: true };
+  }
+  return undefined;
+}
+
+/** Most failures take effect with a delay, so a condition that holds already when the period begins has to last. */
+function checkWithin(
+  run: RunRecord,
+  term: ExpectTerm,
+  reported: Claim,
+  window: Window,
+  input: RunInput,
+): Judgement | undefined {
+  const isAboutService = term.kind === 'state' && isAvailable(term.state.text);
+  const subject = isAboutService ? findSubject(run.cluster, term.subject) : undefined;
+  const claim = subject ? claimInService(run, subject, reported) : reported;
+  if (!holdsAtStart(run, reported, window.from_ms)) return look(run, claim, window, true);
+  return checkLasting(run, claim, window, input);
 }
 
 function checkTerm(
   run: RunRecord,
   term: ExpectTerm,
   expectation: TimedExpectation,
-  cut: boolean,
+  input: RunInput,
 ): Judgement | undefined {
   const { since_ms, statement } = expectation;
   const window = windowOf(statement.time, since_ms, run.end_ms);
   const claim = claimOf(run.cluster, term);
-  // Its state at the end is unknown if the run was cut off earlier.
-  const isWhole = !cut || run.end_ms >= window.to_ms;
-  if (claim && isWhole && statement.time?.kind === 'within') return checkWithin(run, claim, window);
+  if (claim && statement.time?.kind === 'within') return checkWithin(run, term, claim, window, input);
   if (claim) return look(run, claim, window, statement.time?.kind !== 'always');
   const timed = statement.time !== undefined && statement.time.kind !== 'always';
-  return checkOutage(run, term, window, cut || timed);
+  return checkOutage(run, term, window, input.until_ms !== undefined || timed);
 }
 
 /**
- * Checks an expectation: within a time, at a time, always, or at the end. `cut` is true if the run ended at a given
- * time: an open outage then counts up to it, and not indefinitely.
+ * Checks an expectation: within a time, at a time, always, or at the end. If the run was ended at a given
+ * time, an open outage counts up to it, and not indefinitely.
  */
-export function checkExpectations(run: RunRecord, expectation: TimedExpectation, cut: boolean): ExpectationVerdict {
+export function checkExpectations(run: RunRecord, expectation: TimedExpectation, input: RunInput): ExpectationVerdict {
   const { statement, text, place, since_ms } = expectation;
-  const judgement = statement.term && checkTerm(run, statement.term, expectation, cut);
+  const judgement = statement.term && checkTerm(run, statement.term, expectation, input);
   const unknown: Judgement = { passed: false, detail: 'the design has no such element', settled_ms: since_ms };
   return { text, place, ...(judgement ?? unknown) };
 }

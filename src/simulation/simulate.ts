@@ -88,9 +88,7 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
   let final: ClusterState | undefined;
   let outages: readonly Outage[] | undefined;
   end();
-  const verdicts = input.expectations.map((expectation) =>
-    checkExpectations(recorded, expectation, input.until_ms !== undefined),
-  );
+  const verdicts = input.expectations.map((expectation) => checkExpectations(recorded, expectation, input));
   return {
     input,
     // Created when they are first read: many callers only need the end of the run.
