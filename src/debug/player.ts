@@ -15,7 +15,7 @@ import { createConsole, describeConsequences, firstConsequence, injectedEvent } 
 import { breakpointEvent, stoppedEvent, textChanged, type StopInfo } from './events';
 import { parseLaunch, DebugUserError } from './launch';
 import { playbackAt, recordingOf, type Playback, type SessionHost } from './playback';
-import { createRunMaker, launchedBy, runWith, type Launched, type RunCallback } from './runs';
+import { createRunMaker, currentDesign, launchedBy, repeatRun, runWith, type Launched, type RunCallback } from './runs';
 import { isBackwards, stepsBeforeActions, stepTarget, type Movement } from './stepping';
 
 /** Plays a run for one debug session. Debugger buttons, console and panel all control the run through it. */
@@ -28,6 +28,8 @@ export interface Player {
   launch(given: unknown, done: RunCallback<void>): void;
   /** Starts again with the current design. `given`: new launch settings, if any. */
   restart(given: unknown, done: RunCallback<void>): void;
+  /** Repeats the run, with its added actions, in the current design, and goes to its end. */
+  repeat(done: RunCallback<void>): void;
   /** Goes to the first stop. */
   begin(): void;
   move(movement: Movement): void;
@@ -126,6 +128,17 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
           console.forgetAfter(0);
           isOutdated = false;
         });
+      });
+    },
+    repeat: (done) => {
+      const { settings, recording } = requireLoaded().playback;
+      const design = currentDesign(host, settings);
+      make(repeatRun(design, recording.run), done, (run) => {
+        load({ recording: recordingOf(design, run), settings }, run.events.length);
+        console.forgetAfter(0);
+        isOutdated = false;
+        const { playback } = requireLoaded();
+        pauseAt(playback, stopInfoAt(playback, undefined));
       });
     },
     begin: () => {

@@ -121,6 +121,13 @@ export function startRun(design: SimulatedDesign, settings: LaunchSettings): Run
   return simulateInSlices(cluster, until_ms === undefined ? input : { ...input, until_ms });
 }
 
+/** Starts a run again in another version of its design, with all the actions that were added to it. */
+export function repeatRun({ cluster, blockingErrors }: SimulatedDesign, { input }: Run): RunSlices {
+  refuseInvalid(blockingErrors);
+  refuseProblems(cluster, input);
+  return simulateInSlices(cluster, input);
+}
+
 /** An action that was added to a run, and the new run with it. */
 export interface Injected {
   readonly action: TimedAction;
@@ -220,6 +227,12 @@ export interface Launched {
   readonly settings: LaunchSettings;
 }
 
+export function currentDesign(host: SessionHost, { program }: LaunchSettings): SimulatedDesign {
+  const design = host.open(program);
+  if (!design) throw new DebugUserError('The design is not open. Open it in an editor and start again.');
+  return design;
+}
+
 function ofTrace(host: SessionHost, design: SimulatedDesign, trace: string): Recording {
   const saved = host.savedRun?.(trace, design);
   if (!saved) throw new DebugUserError('The saved trace is not open. Open it with “HA Cluster: Open Trace…”.');
@@ -253,8 +266,7 @@ export function launchedBy(
     done(() => launched);
     return;
   }
-  const design = host.open(settings.program);
-  if (!design) throw new DebugUserError('The design is not open. Open it in an editor and start again.');
+  const design = currentDesign(host, settings);
   if (settings.trace !== undefined) {
     const recording = ofTrace(host, design, settings.trace);
     done(() => ({ recording, settings }));

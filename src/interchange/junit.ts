@@ -1,7 +1,7 @@
 /** The results of `hacluster test`: as JSON, and as JUnit XML for CI servers. */
 
 import { element, notInXml, type Attributes, type Tree } from '../diagram/paint/tree';
-import { formatDuration } from '../model/duration';
+import { formatRounded } from '../model/duration';
 import type { Diagnostic, Location } from './diagnostics';
 import type { ScenarioResult } from './run-json';
 
@@ -43,8 +43,13 @@ function combineProblems(type: string, messages: readonly string[], lines: reado
 export type TestTimes = ReadonlyMap<ScenarioResult, number>;
 
 function caseOf(result: ScenarioResult, times: TestTimes): TestCase {
-  const { name, duration_ms, expectations } = result;
-  const output = `Simulated time: ${formatDuration(duration_ms)}`;
+  const {
+    name,
+    duration_ms,
+    expectations,
+    result: { headline },
+  } = result;
+  const output = `${headline}. Simulated time: ${formatRounded(duration_ms)}`;
   const ran = { name, took_ms: times.get(result) ?? 0, output };
   const failed = expectations.filter(({ passed }) => !passed);
   if (failed.length === 0) return ran;

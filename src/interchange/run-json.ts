@@ -1,5 +1,6 @@
 /** Converts a simulated run to the JSON that `simulate` and `test` print. */
 
+import type { Mark, RunResult } from '../analysis/result/result';
 import type { Place } from '../language/declaration';
 import type { Range } from '../language/span';
 import type { Cluster } from '../model/cluster';
@@ -161,7 +162,7 @@ export interface ExpectationResult {
   readonly range: Range;
   readonly passed: boolean;
   readonly detail: string;
-  /** Set if the expectation was met at first, but no longer at the end of its period. */
+  /** Set if the expectation was met for a time, but did not last. */
   readonly lapsed?: true;
 }
 
@@ -176,12 +177,24 @@ interface RunReport {
   readonly expectations: readonly ExpectationResult[];
 }
 
+/** The result of a run in the outputs of `simulate` and `test`. */
+interface ResultJson {
+  readonly mark: Mark;
+  readonly headline: string;
+  readonly stays_down: readonly string[];
+}
+
+export function resultToJson({ mark, down }: RunResult, headline: string): ResultJson {
+  return { mark, headline, stays_down: down.map(({ subject }) => subject.name) };
+}
+
 /** The result of one scenario in the output of `test`; `duration_ms` is simulated time. */
 export interface ScenarioResult {
   readonly name: string;
   readonly passed: boolean;
   readonly expectations: readonly ExpectationResult[];
   readonly duration_ms: number;
+  readonly result: ResultJson;
 }
 
 function judged({ text, place, passed, detail, lapsed }: ExpectationVerdict, locate: Locate): ExpectationResult {
@@ -220,11 +233,12 @@ export function runToJson(cluster: Cluster, run: Run, locate: Locate): RunReport
 }
 
 /** Returns the result of one scenario in the output of `test`. */
-export function scenarioResult(run: Run, locate: Locate): ScenarioResult {
+export function scenarioResult(run: Run, result: ResultJson, locate: Locate): ScenarioResult {
   return {
     name: run.input.scenario,
     passed: run.verdicts.every(({ passed }) => passed),
     expectations: run.verdicts.map((verdict) => judged(verdict, locate)),
     duration_ms: run.end_ms,
+    result,
   };
 }

@@ -75,6 +75,7 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
     case 'result':
     case 'remedies':
     case 'report':
+    case 'addScenario':
       return { type };
     case 'options': {
       const options = parseOptions(value['options']);
@@ -118,6 +119,8 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
       const known = oneOf(sessionActions, action);
       return known && { type, action: known };
     }
+    case 'applyRemedy':
+      return isPosition(value['remedy']) ? { type, remedy: value['remedy'] } : undefined;
     case 'showRemedy': {
       const { remedy } = value;
       return isPosition(remedy) && typeof title === 'string' ? { type, remedy, title } : undefined;

@@ -5,48 +5,21 @@
 import { RequestType } from 'vscode-jsonrpc';
 import type { Assumption } from '../simulation/rules';
 import type { RunParams, CandidateRow, ExpectationRow } from './common';
+import type { PlannedFile } from './files';
 
-/** An outage. `to_ms` is null if it lasts until the end of the run. */
-export interface ResultBar {
-  readonly from_ms: number;
-  readonly to_ms: number | null;
-  /** Whether the virtual machine was waiting for a node with enough memory. Otherwise it was failing over. */
-  readonly waiting: boolean;
+/** Something that must be known about a run, beside its headline. */
+export interface ResultNote {
+  readonly mark: 'amber' | 'red';
+  readonly text: string;
 }
 
-/** One row of the table of outages. */
-export interface ResultOutage {
-  readonly kind: 'virtual_machine' | 'group' | 'workload' | 'guest_cluster' | 'nlb_cluster';
-  readonly name: string;
-  /** Memory of a virtual machine; empty for other elements. */
-  readonly memory: string;
-  readonly bars: readonly ResultBar[];
-  /** Total duration, for example `1 min 30.5 s`, `to the end` or `none`. */
-  readonly total: string;
-  /** The reason or the outcome, for example `moved to HV-04`. */
-  readonly why: string;
-}
-
+/** What the panel shows below the last phase, which has the headline. */
 export interface ResultView {
   readonly run: string;
   readonly session: string;
-  readonly scenario: string;
-  /** For example `PROD-HV, simulated to 31 min 21.5 s, 63 events`. */
-  readonly subtitle: string;
-  readonly verdict: { readonly good: boolean; readonly title: string; readonly sentence: string };
-  readonly metrics: readonly { readonly value: string; readonly label: string; readonly why: string }[];
-  readonly end_ms: number;
-  /** Pairs of times. Nothing happens between them for so long that the axis omits the interval. */
-  readonly folds: readonly number[];
-  /**
-   * Elements with an outage come first. `unharmed` counts the virtual machines without an outage that are not listed,
-   * `unlisted` those with one.
-   */
-  readonly outages: readonly ResultOutage[];
-  readonly unharmed: number;
-  readonly unlisted: number;
+  readonly notes: readonly ResultNote[];
   readonly expectations: readonly ExpectationRow[];
-  /** The nodes that were rejected for the virtual machine that waited longest; null if none waited. */
+  /** The nodes that were rejected for the role that stays down or waited longest; null if there is none. */
   readonly wait: { readonly title: string; readonly candidates: readonly CandidateRow[] } | null;
   /** Assumptions that influenced the run, each with its section of the manual. */
   readonly assumptions: readonly Assumption[];
@@ -59,7 +32,7 @@ export interface RemedyRow {
   readonly line: string | null;
   /** For example `no cost` or `new hardware`. */
   readonly cost: string;
-  /** The result with this change, for example `ERP1 down for 1 min 31.5 s, 5 of 5 pass`. */
+  /** The result with this change, for example `ERP1 still stays down`. */
   readonly outcome: string;
 }
 
@@ -85,6 +58,10 @@ export interface RemedyEditParams extends RunParams {
 }
 export type RemedyEditResult = readonly { readonly uri: string; readonly text: string }[] | null;
 
+/** Edits for the current text, or why there are none. */
+export type ResultEdits =
+  { readonly files: readonly PlannedFile[]; readonly summary: string } | { readonly refused: string } | null;
+
 export type ReportFormat = 'html' | 'markdown';
 
 /** How a report is written. */
@@ -108,8 +85,14 @@ export const resultRequest = new RequestType<ResultParams, ResultResult, void>('
 /** Returns the changes that would have shortened the outages of a run. */
 export const remediesRequest = new RequestType<RemediesParams, RemediesResult, void>('hacluster/savings');
 
-/** Returns the edit for one of these changes. */
+/** Returns the files with one of these changes. */
 export const remedyEditRequest = new RequestType<RemedyEditParams, RemedyEditResult, void>('hacluster/savingChange');
+
+/** Returns the edits that make one of these changes. */
+export const applyRemedyRequest = new RequestType<RemedyEditParams, ResultEdits, void>('hacluster/applyRemedy');
+
+/** Returns the edits that add a run to its design as a scenario. */
+export const addScenarioRequest = new RequestType<RunParams, ResultEdits, void>('hacluster/addScenario');
 
 /** Writes the report of a run. */
 export const resultReportRequest = new RequestType<ResultReportParams, ResultReportResult, void>(

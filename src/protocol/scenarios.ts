@@ -73,6 +73,9 @@ export interface TestedScenario {
   readonly duration_ms: number;
   /** The same as text, for example `4 min 30 s`. */
   readonly simulated: string;
+  /** The result of its run, which can be red although the scenario has passed. */
+  readonly mark: 'green' | 'amber' | 'red';
+  readonly headline: string;
   readonly expectations: readonly ScenarioVerdict[];
   /** Indexes in the answer to `hacluster/declared`; empty if `coverage` was not requested. */
   readonly exercised: readonly number[];

@@ -55,7 +55,7 @@ export interface PhaseView {
   /** For example `Fails over` and `4 min 10 s`. */
   readonly label: string;
   readonly when: string;
-  /** The state whose glyph is shown beside the headline. */
+  /** The state whose glyph is shown beside the headline, or `warning`. */
   readonly state: string;
   readonly headline: string;
   readonly sentence: string;
@@ -188,6 +188,10 @@ export type RunFromPanel =
   | { readonly type: 'remedies' }
   /** Show the text changes of a suggestion. `title` is its title in the page. */
   | { readonly type: 'showRemedy'; readonly remedy: number; readonly title: string }
+  /** Make a suggested change, and run the simulation again. */
+  | { readonly type: 'applyRemedy'; readonly remedy: number }
+  /** Write the run into the design as a scenario. */
+  | { readonly type: 'addScenario' }
   /** Open the result as a document. */
   | { readonly type: 'report' }
   /** Open a section of the manual, such as `simulation.md#placement`. */

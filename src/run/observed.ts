@@ -9,7 +9,7 @@ import { isVirtualMachine, type Group, type VirtualMachine } from '../model/elem
 import { findGroup, guestOf } from '../model/guest-clusters';
 import { shouldRun } from '../model/owners';
 import type { ClusterState } from './state';
-import { roleState } from './subjects';
+import { holderOfReplica, roleState } from './subjects';
 import type { StateProperty, StateValue, Subject, SubjectKind } from './trace';
 
 function read(state: ClusterState, kind: SubjectKind, name: string, property: StateProperty): string | undefined {
@@ -101,6 +101,13 @@ function diskState(cluster: Cluster, state: ClusterState, name: string): string 
   return own !== 'failed' && resource && resourceState(cluster, state, resource.name) === 'down' ? 'down' : own;
 }
 
+/** A replica is down with the storage, node or virtual machine that holds it. */
+function replicaState(cluster: Cluster, state: ClusterState, name: string): string | undefined {
+  const holder = holderOfReplica(cluster, name);
+  const held = holder && observedState(cluster, state, holder);
+  return held === 'down' || held === 'failed' ? 'down' : read(state, 'replica', name, 'state');
+}
+
 /** A guest cluster that runs is only partially online while one of its roles is not online. */
 const guestClusterStates: Readonly<Record<string, string>> = {
   serving: 'online',
@@ -126,6 +133,8 @@ export function observedState(cluster: Cluster, state: ClusterState, { kind, nam
       return workloadState(cluster, state, name);
     case 'disk':
       return diskState(cluster, state, name);
+    case 'replica':
+      return replicaState(cluster, state, name);
     case 'guest_cluster':
       return guestClusterStates[recorded ?? 'stopped'];
     case 'nlb_cluster':

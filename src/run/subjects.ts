@@ -132,6 +132,16 @@ export function replicatedSubject(cluster: Cluster, name: string): Subject | und
   return resource && isAvailabilityGroup(resource) ? subjectOf('resource', resource.name) : undefined;
 }
 
+/** Returns the storage, node or virtual machine that holds a replica. Names can contain ` on ` themselves. */
+export function holderOfReplica(cluster: Cluster, replica: string): Subject | undefined {
+  for (const { index, 0: joint } of replica.matchAll(/ on /g)) {
+    const replicated = replicatedSubject(cluster, replica.slice(0, index));
+    const find = (kind: SubjectKind) => declaredSubject(cluster, kind, replica.slice(index + joint.length));
+    if (replicated) return replicated.kind === 'disk' ? find('storage') : (find('node') ?? find('virtual_machine'));
+  }
+  return undefined;
+}
+
 /** Returns the virtual machine of a subject: the subject itself, or that of a resource. */
 export function machineSubject(cluster: Cluster, { kind, name }: Subject): Subject | undefined {
   if (kind !== 'resource' && kind !== 'virtual_machine') return undefined;

@@ -1,6 +1,5 @@
 /** Every verdict knows what ties a virtual machine to a node. */
 import { sizingVerdict } from '../../src/presentation/capacity/verdict';
-import { outageTable } from '../../src/presentation/result/outages';
 import { runOf } from '../simulation/support';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -17,6 +16,7 @@ import { maintenanceText } from '../../src/presentation/maintenance/text';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf } from '../support/design';
 import { propertyRuns } from '../support/property-runs';
+import { reasonsIn } from '../support/result';
 import { cad, desktop, gpu, localTpm, machine, outside, render, withGpus } from '../support/ties';
 import { anyPlainDesign } from './any-design';
 
@@ -52,16 +52,16 @@ describe('verdicts about a TPM or a device', () => {
 
   it.each([
     [withGpus([desktop]), [], 'the certificates of its virtual TPM are only on its first owner'],
+    [withGpus([desktop]), ['1h repair node A'], 'waited for the node with its TPM certificates until “repair node A”'],
     [
-      withGpus([desktop]),
-      ['1h repair node A'],
-      'waited for the node with its TPM certificates, then restarted on the same node',
+      withGpus([cad, render]),
+      ['1h offline group Render'],
+      'waited for a node with a free device until “offline group Render”, then moved to B',
     ],
-    [withGpus([cad, render]), ['1h offline group Render'], 'waited for a node with its device, then moved to B'],
   ])('the table of outages does not blame memory (%#)', (design, actions, why) => {
     const cluster = clusterOf(design);
-    const { rows } = outageTable(cluster, runOf(cluster, ['0s fail node A', ...actions]));
-    expect(rows.find(({ name }) => name !== 'Render')?.why).toBe(why);
+    const reasons = reasonsIn(cluster, runOf(cluster, ['0s fail node A', ...actions]));
+    expect(Object.entries(reasons).find(([name]) => name !== 'Render')?.[1]).toBe(why);
   });
 
   it('gives equivalent moves the results of their own runs', () => {

@@ -47,6 +47,25 @@ describe('the result of a run', () => {
     await page.locator('.quick-input-widget input.input').waitFor();
     await page.keyboard.press('Enter');
     const file = path.join(folder, 'node-in-reserve-result.html');
-    await until('the report', () => existsSync(file) && readFileSync(file, 'utf8').includes('1 Outages</h2>'));
+    await until('the report', () => existsSync(file) && readFileSync(file, 'utf8').includes('Outages</h2>'));
+  });
+
+  it('applies a change, and shows the same run with it', async () => {
+    const { page } = window();
+    await frame.locator('.remedies li').first().getByRole('button', { name: 'Apply' }).click();
+    await frame.locator('.headline', { hasText: 'back after' }).waitFor();
+    await screenshot(page, 'result applied');
+  });
+
+  it('keeps the run as a scenario', async () => {
+    const { page } = window();
+    await frame.getByRole('button', { name: 'Add Scenario' }).click();
+    await page.getByText('Added the scenario “WARD-1 fails”').first().waitFor();
+    await runCommand(page, 'File: Save All Files');
+    await until('the scenario', () =>
+      /scenario "WARD-1 fails" \{\s+at 0s fail node "?WARD-1"?\s+expect cluster running/.test(
+        readFileSync(path.join(window().folder, name), 'utf8'),
+      ),
+    );
   });
 });

@@ -64,7 +64,7 @@ const calls: readonly (readonly [readonly string[], number, RegExp, RegExp?])[] 
   [
     ['simulate', sound, '--scenario', 'hosta FAILS'],
     0,
-    /^HostA fails\n +0 s +1 {2}fail node HostA\n[^]*\(because of 1\)[^]*held: VM1 online/,
+    /^HostA fails\n +0 s +1 {2}fail node HostA\n[^]*\(because of 1\)[^]*passed: VM1 online/,
   ],
   [
     ['simulate', sound, '--at', '0s fail node HostA'],
@@ -95,8 +95,8 @@ const calls: readonly (readonly [readonly string[], number, RegExp, RegExp?])[] 
   ],
   [
     ['test', unnoticed],
-    0,
-    /^passed: LAN fails\n.*:\d+:\d+: note: FILES online within 1m only held at first: .*, but failed on .* at 1 min\. /,
+    1,
+    /^FAILED: LAN fails\n.*:\d+:\d+: expected FILES online within 1m: .*failed on .* at 1 min\n {2}result: .*stays? down/,
   ],
   [['test', unreadable], 1, /language\/syntax\]\n[^]*not simulated\.\n0 scenarios passed, 0 failed/],
   [
@@ -112,7 +112,7 @@ const calls: readonly (readonly [readonly string[], number, RegExp, RegExp?])[] 
   [
     ['test', lost],
     2,
-    /passed: HostA fails\npassed: HostB fails\nNOT RUN: Too much\n {2}.*lost\.hacluster:\d+:23: .*'V2'.*\n2 scenarios passed, 0 failed, 1 not run\.\n$/,
+    /passed: HostA fails\n {2}result: SQL and .* down\.\n[^]*NOT RUN: Too much\n {2}.*lost\.hacluster:\d+:23: .*'V2'.*\nSomething stays down in .*\n2 scenarios passed, 0 failed, 1 not run\.\n$/,
     /^hacluster: scenario 'Too much' in .*lost\.hacluster cannot be simulated: .*'V2'[^\n]*\n$/,
   ],
   [['test', lost, '--format', 'json'], 2, /"refused":\[\{"name":"Too much","message":"/, /Too much/],

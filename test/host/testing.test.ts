@@ -269,7 +269,17 @@ describe('the items of the Test Explorer', () => {
 
 describe('coverage', () => {
   const result = (design: number, exercised: readonly number[]): RunScenarioResult => {
-    return { kind: 'judged', design, passed: true, duration_ms: 0, simulated: '0 s', expectations: [], exercised };
+    return {
+      kind: 'judged',
+      design,
+      passed: true,
+      duration_ms: 0,
+      mark: 'green',
+      headline: 'No outage',
+      simulated: '0 s',
+      expectations: [],
+      exercised,
+    };
   };
   const elements = [
     { name: 'node HostA', uri: file.toString(), range: range(1) },

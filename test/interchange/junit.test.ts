@@ -11,15 +11,18 @@ const expectation = (text: string, passed: boolean): FileResult['scenarios'][num
   detail: 'offline at 3 min',
 });
 
+const result = { mark: 'red', headline: 'V stays down', stays_down: ['V'] } as const;
+
 const ran: FileResult = {
   file: 'a.hacluster',
   scenarios: [
-    { name: 'Holds', passed: true, expectations: [expectation('V online', true)], duration_ms: 1500 },
+    { name: 'Holds', passed: true, expectations: [expectation('V online', true)], duration_ms: 1500, result },
     {
       name: 'Falls short\u0000',
       passed: false,
       expectations: [expectation('V online', false), expectation('W online', false), expectation('X online', true)],
       duration_ms: 500,
+      result,
     },
   ],
   refused: [{ name: 'Not run', message: "There is no node 'Z'.", file: 'a.hacluster', range }],
@@ -61,7 +64,7 @@ describe('the JUnit report', () => {
         {
           name: 'failure',
           attributes: {
-            message: 'expect V online: offline at 3 min (and 1 more). Simulated time: 0.5 s',
+            message: 'expect V online: offline at 3 min (and 1 more). V stays down. Simulated time: 0.5 s',
             type: 'expectation',
           },
           text: 'a.hacluster:7:3: expect V online: offline at 3 min\na.hacluster:7:3: expect W online: offline at 3 min',
@@ -94,7 +97,7 @@ describe('the JUnit report', () => {
   });
 
   it('shows the real time of a case, and the simulated time as its output', () => {
-    expect(xml).toMatch(/name="Holds" time="0\.015">\s*<system-out>Simulated time: 1\.5 s</);
+    expect(xml).toMatch(/name="Holds" time="0\.015">\s*<system-out>V stays down\. Simulated time: 1\.5 s</);
   });
 
   it.each([

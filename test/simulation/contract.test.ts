@@ -94,7 +94,7 @@ describe('the output of simulate and test', () => {
   });
 
   it('reports the actual result of each expectation', () => {
-    const { name, passed, expectations } = scenarioResult(run, locate);
+    const { name, passed, expectations } = scenarioResult(run, { mark: 'green', headline: '', stays_down: [] }, locate);
     expect([name, passed]).toEqual(['One', false]);
     expect(expectations.map((one) => [one.text, one.passed, one.detail])).toEqual([
       ['S online on HV-02 within 1m', true, 'online on HV-02 at 6 s'],

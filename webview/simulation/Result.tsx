@@ -6,6 +6,7 @@ import type { RemedyRow } from '../../src/protocol/result';
 import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
 import { Button, LinkButton } from '../shared/controls';
+import { StateGlyph } from '../shared/drawing';
 import { Icon } from '../shared/icons';
 import { Assumptions, CandidateList, Disclosure, Expectations } from './parts';
 
@@ -24,7 +25,7 @@ function Remedies({ remedies, isDown, send }: RemediesProps): VNode | null {
         {isDown ? 'What would have helped ' : 'What would have shortened it '}
         <span>{remedies ? 'each was simulated again' : 'simulating changes…'}</span>
       </h2>
-      {remedies?.length === 0 && <p class="quiet">No single change of the design prevents this outage.</p>}
+      {remedies?.length === 0 && <p class="quiet">None of the changes that were tried keeps fewer roles down.</p>}
       <ul class="rows">
         {remedies?.map(({ title, line, cost, outcome }, remedy) => (
           <li key={title}>
@@ -34,10 +35,12 @@ function Remedies({ remedies, isDown, send }: RemediesProps): VNode | null {
               <p class="quiet">
                 {`Then: ${outcome} · `}
                 {line === null ? cost : <code>{line}</code>}
+                {' · '}
+                <LinkButton onClick={() => send({ type: 'showRemedy', remedy, title })}>Show Change</LinkButton>
               </p>
             </div>
-            <Button title={`Show the change: ${title}`} onClick={() => send({ type: 'showRemedy', remedy, title })}>
-              Show Change
+            <Button title={`Apply and run again: ${title}`} onClick={() => send({ type: 'applyRemedy', remedy })}>
+              Apply
             </Button>
           </li>
         ))}
@@ -60,15 +63,19 @@ export function Result({ run: { currentStep, view, result, remedies }, send, mor
     if (!result) send({ type: 'result' });
     if (hasOutages && !remedies) send({ type: 'remedies' });
   }, [currentStep.run, hasOutages]);
-  const { expectations = [], assumptions = [], wait } = result ?? {};
+  const { notes = [], expectations = [], assumptions = [], wait } = result ?? {};
   const passed = expectations.filter(({ state }) => state === 'passed').length;
   return (
     <div class="result">
-      {view?.bounded && (
-        <p class="notice">
-          <Icon name="warning" />
-          The run was stopped at the maximum number of events. More would have happened.
-        </p>
+      {notes.length > 0 && (
+        <ul class="rows notes">
+          {notes.map(({ mark, text }) => (
+            <li key={text}>
+              {mark === 'red' ? <StateGlyph state="failed" /> : <Icon name="warning" />}
+              <span>{text}</span>
+            </li>
+          ))}
+        </ul>
       )}
       {expectations.length > 0 && (
         <section>
@@ -88,6 +95,9 @@ export function Result({ run: { currentStep, view, result, remedies }, send, mor
       <div class="actions">
         <Button primary onClick={() => send({ type: 'report' })}>
           Save Report…
+        </Button>
+        <Button title="Keep this simulation in the design, as a test" onClick={() => send({ type: 'addScenario' })}>
+          Add Scenario
         </Button>
         <LinkButton onClick={() => send({ type: 'session', action: 'runAgain' })}>Run Again</LinkButton>
         {more}

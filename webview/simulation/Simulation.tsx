@@ -64,7 +64,11 @@ export function Headline({ run, send }: { readonly run: RunState; readonly send:
         role="status"
         data-step={step}
       >
-        <StateGlyph state={reached?.state} size={20} />
+        {reached?.state === 'warning' ? (
+          <Icon name="warning" size={20} />
+        ) : (
+          <StateGlyph state={reached?.state} size={20} />
+        )}
         {run.view && (
           <div>
             <h1>{reached?.headline ?? text}</h1>

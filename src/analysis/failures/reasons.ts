@@ -2,13 +2,13 @@
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, isDiskResource, type Group } from '../../model/elements';
 import { isOnShare, storageKeysOf } from '../../model/needs/storage';
-import { nodesLackingProcessors, nodesThatCanTake, possibleOwners, shouldRun } from '../../model/owners';
+import { machinesOf, nodesLackingProcessors, nodesThatCanTake, possibleOwners, shouldRun } from '../../model/owners';
 import { lacksProcessors } from '../../model/processors';
 import { availabilityGroupOf } from '../../model/replicas';
 import { candidatesOf } from '../../run/placements';
 import { endState, type ClusterState } from '../../run/state';
 import { replicaSubject } from '../../run/subjects';
-import type { Rejection, Run, TraceEvent } from '../../run/trace';
+import type { Candidate, Rejection, Run, TraceEvent } from '../../run/trace';
 import { structureOf } from '../../simulation/structure/structure';
 import { storageUserOf, type Service } from './services';
 import { lacksDevice, whyTied } from './ties';
@@ -127,7 +127,12 @@ function rejectionIn({ placement, failure }: GroupHistory): Rejection | undefine
   const all = placement ? candidatesOf(placement) : [];
   if (all.some(({ chosen }) => chosen)) return undefined;
   const open = all.filter(({ rejected_by, node }) => rejected_by !== 'threshold' || !failure?.nodes.has(node));
-  return rejections.find((word) => open.some(({ rejected_by }) => rejected_by === word));
+  return mostInformative(open);
+}
+
+/** Returns the reason that says most about why some nodes were rejected. */
+export function mostInformative(candidates: readonly Candidate[]): Rejection | undefined {
+  return rejections.find((word) => candidates.some(({ rejected_by }) => rejected_by === word));
 }
 
 /** Returns why a group is offline after a resource has failed. A virtual machine depends on its configuration. */
@@ -139,12 +144,18 @@ export function whyAfterFailure(
   return failed && isConfiguration(failed) ? 'dependency' : why;
 }
 
+/** Returns why a role waits although a node is up and no placement says more. Only virtual machines need memory. */
+function whyQueued(group: Group): OfflineReason {
+  if (machinesOf(group).length > 0) return 'memory';
+  return availabilityGroupOf(group) ? 'no_replica' : 'ranked_lower';
+}
+
 function whyByState(state: ClusterState, group: Group): OfflineReason {
   const status = state.get('group', group.name, 'status');
   if (status === 'anti_affinity_conflict') return 'affinity';
   const owner = state.get('group', group.name, 'owner');
   if (typeof owner !== 'string' || state.get('node', owner, 'state') === 'down') return 'down';
-  if (status === 'queued') return 'memory';
+  if (status === 'queued') return whyQueued(group);
   const isLeftOff = group.values.priority === 'no_auto_start' && state.get('group', group.name, 'state') === 'offline';
   return isLeftOff ? 'no_auto_start' : 'dependency';
 }
@@ -164,7 +175,7 @@ function whyNeverPlaced(cluster: Cluster, state: ClusterState, group: Group): Of
   const owners = possibleOwners(cluster, group);
   if (owners.length === 0) return 'not_possible_owner';
   if (states.length === 0) return nodesLackingProcessors(owners, group).length > 0 ? 'too_few_processors' : 'no_path';
-  return states.includes('up') ? 'memory' : states.includes('paused') ? 'paused' : 'down';
+  return states.includes('up') ? whyQueued(group) : states.includes('paused') ? 'paused' : 'down';
 }
 
 /** Checks whether a service needs one of some disks or other providers of storage, by their keys. */

@@ -19,7 +19,7 @@ export interface Loss {
   readonly service: Service;
   readonly why: DownReason;
   /** With the reason `disk`: what it lacks, such as `disk LUN1`. */
-  readonly missing?: readonly string[];
+  readonly missing?: readonly string[] | undefined;
 }
 
 /** A service with outages that all end without a repair and without an administrator. */
@@ -212,7 +212,8 @@ export class FailureSimulator {
   }
 }
 
-function nodesLostIn(cluster: Cluster, run: Run): readonly Fault[] {
+/** Returns the nodes that went down in a run and have not come back. */
+export function nodesLostIn(cluster: Cluster, run: Run): readonly Fault[] {
   const isDown = (state: ClusterState, name: string): boolean => state.get('node', name, 'state') === 'down';
   return possibleFaults(cluster, ['node']).filter(
     ({ name }) => isDown(endState(run), name) && !isDown(run.initial, name),

@@ -1,18 +1,25 @@
 /** Remedies for missing memory: larger nodes, smaller virtual machines, or another node. */
 import { addNode } from '../../checks/edits/add-elements';
-import { addToList, attributeIn, setAttribute } from '../../checks/edits/text';
+import { addToList, attributeIn, setAttribute, type BlockAt } from '../../checks/edits/text';
 import type { Edit } from '../../language/declaration';
-import { writeSize } from '../../language/schema/units';
+import { sizeUnits, writeSize } from '../../language/schema/units';
 import { writeName } from '../../language/tokens';
 import type { Design } from '../../model/design';
-import type { Resource } from '../../model/elements';
-import { bytesPerMb, machineOverheadMb, mbPerGb, formatMemory } from '../../model/memory';
+import type { ClusterNode, Resource } from '../../model/elements';
+import {
+  bytesPerMb,
+  formatMemory,
+  machineOverheadMb,
+  mbPerGb,
+  recommendedReserve,
+  serverMemoryGb,
+} from '../../model/memory';
 import { machinesOf } from '../../model/owners';
 import type { Candidate } from '../../run/trace';
 import type { Remedy, RemedyKind, AffectedGroup } from './remedy';
 
-/** Maximum number of nodes for which more memory is tried, starting with the smallest shortage. */
-const maxNodes = 4;
+/** Number of larger sizes that are tried for the nodes. */
+const maxLargerSizes = 4;
 
 /** A virtual machine keeps at least this share of its memory. */
 const minShareKept = 0.5;
@@ -33,26 +40,40 @@ export function shortagesOf({ candidates }: AffectedGroup): readonly MemoryShort
   return candidates.flatMap(short).toSorted((one, other) => one.lacksMb - other.lacksMb);
 }
 
-/** Gives a node the memory that it lacked, in whole GB. */
-export const largerNodes: RemedyKind = ({ cluster, affected }) =>
-  affected.flatMap((affectedGroup) =>
-    shortagesOf(affectedGroup)
-      .slice(0, maxNodes)
-      .flatMap(({ node: name, lacksMb }): readonly Remedy[] => {
-        const node = cluster.nodes.get(name.toLowerCase());
-        if (node?.values.memory === undefined) return [];
-        const bytes = Math.ceil((node.values.memory / bytesPerMb + lacksMb) / mbPerGb) * mbPerGb * bytesPerMb;
-        const written = writeSize(bytes);
-        return [
-          {
-            title: `${node.name}: ${formatMemory(bytes / bytesPerMb)} of memory instead of ${formatMemory(node.values.memory / bytesPerMb)}`,
-            line: `memory = ${written}`,
-            cost: 'hardware',
-            edits: [setAttribute(node, 'memory', written)],
-          },
-        ];
-      }),
-  );
+/** Returns the block that sets an attribute of a node: its own, or the one in `defaults`. */
+function blockWith({ bound }: Design, node: ClusterNode, attribute: string): BlockAt {
+  const defaults = bound.find(({ declaration }) => declaration === node.declaration)?.defaults.blocks.get('node');
+  return !attributeIn(node.block, attribute) && defaults && attributeIn(defaults.block, attribute) ? defaults : node;
+}
+
+/** Returns the edits that set the memory of some nodes. A reserve that follows the recommendation grows with it. */
+function withMemory(design: Design, nodes: readonly ClusterNode[], memory: number): readonly Edit[] {
+  const set = (some: readonly ClusterNode[], attribute: string, bytes: number): readonly Edit[] =>
+    [...new Set(some.map((node) => blockWith(design, node, attribute)))].map((at) =>
+      setAttribute(at, attribute, writeSize(bytes)),
+    );
+  const recommended = nodes.filter(({ values }) => values.memory_reserve === recommendedReserve(values.memory ?? 0));
+  return [...set(nodes, 'memory', memory), ...set(recommended, 'memory_reserve', recommendedReserve(memory))];
+}
+
+/** Returns the changes that raise the smaller nodes to the size of the largest, and to the next usual sizes of servers. */
+export function largerNodeSizes(design: Design): readonly Remedy[] {
+  const nodes = design.cluster.nodes.all;
+  const largest = Math.max(...nodes.map(({ values }) => values.memory ?? 0));
+  const larger = serverMemoryGb.map((gb) => gb * sizeUnits.GB).filter((size) => size > largest);
+  return [largest, ...larger.slice(0, maxLargerSizes)].flatMap((size): readonly Remedy[] => {
+    const smaller = nodes.filter(({ values }) => (values.memory ?? 0) < size);
+    if (smaller.length === 0) return [];
+    const [title, line] = [`Give all nodes ${formatMemory(size / bytesPerMb)}`, `memory = ${writeSize(size)}`];
+    return [{ title, line, cost: 'hardware', series: 'memory', edits: withMemory(design, smaller, size) }];
+  });
+}
+
+/** Gives all nodes more memory, if one lacked it. */
+export const largerNodes: RemedyKind = ({ cluster, documents, affected }) =>
+  affected.some((one) => shortagesOf(one).length > 0)
+    ? largerNodeSizes({ cluster, documents, bound: cluster.bound })
+    : [];
 
 /** Reduces the memory of a virtual machine to the largest amount that was free on one node. */
 export const smallerMachines: RemedyKind = ({ affected }) =>

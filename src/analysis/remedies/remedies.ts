@@ -1,14 +1,16 @@
 /** Finds changes of a design that would have prevented or shortened the outages of a run. The run is repeated with each. */
+import { checkDesign } from '../../checks/check';
 import { editedDocument } from '../../checks/fix';
 import type { Finding } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader } from '../../model/design';
-import type { Outage, Run } from '../../run/trace';
+import { problemsOfInput } from '../../run/input';
+import type { Run } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
-import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
 import { placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
+import { runResult, subjectKey, type RunResult } from '../result/result';
 import { anotherNode, largerNodes, smallerMachines } from './capacity';
 import { affectedGroupsOf, type Remedy, type RemedyKind } from './remedy';
 import {
@@ -33,9 +35,10 @@ export interface CheckedDesign {
 /** A change, and the result of the same run with it. */
 export interface TestedRemedy {
   readonly remedy: Remedy;
-  /** The longest remaining outage of the services that the change is meant to help. */
-  readonly longest_ms: number;
-  readonly passed: number;
+  readonly result: RunResult;
+  /** The longest of the outages that the change shortens; undefined if it keeps something from staying down. */
+  readonly shortened: { readonly name: string; readonly before_ms: number; readonly after_ms: number } | undefined;
+  /** Number of expectations of the run. */
   readonly expectations: number;
 }
 
@@ -53,77 +56,76 @@ const kinds: readonly RemedyKind[] = [
   anotherNode,
 ];
 
-/** Returns a function that repeats a run with a change of the design. */
-function createRepeater(documents: readonly Document[], { input }: Run): (remedy: Remedy) => FailureOutcome {
-  const reader = createDesignReader();
-  return ({ edits }) => {
-    const { cluster } = reader.read(documents.map((document) => editedDocument(document, edits)));
-    return new FailureSimulator(cluster).evaluate(simulate(cluster, input));
-  };
+/** Maximum number of changes that are offered. */
+const maxRemedies = 6;
+
+/** A shorter outage is only worth a change if it saves this many ms. */
+const minSaving_ms = 1000;
+
+/** Returns the longest outage that has become shorter; undefined if there is none, or if the outages as a whole have not. */
+function shortenedOutage(before: RunResult, after: RunResult): TestedRemedy['shortened'] {
+  const totalOf = ({ affected }: RunResult): number => affected.reduce((sum, { outage_ms }) => sum + outage_ms, 0);
+  const longestOf = ({ affected }: RunResult): number => affected[0]?.outage_ms ?? 0;
+  if (totalOf(after) >= totalOf(before) || longestOf(after) > longestOf(before)) return undefined;
+  const lengths = new Map(after.affected.map(({ subject, outage_ms }) => [subjectKey(subject), outage_ms]));
+  return before.affected
+    .map(({ subject, outage_ms }) => ({
+      name: subject.name,
+      before_ms: outage_ms,
+      after_ms: lengths.get(subjectKey(subject)) ?? 0,
+    }))
+    .find(({ before_ms, after_ms }) => before_ms - after_ms >= minSaving_ms);
 }
 
-/** Returns the longest of some outages in ms; Infinity if one does not end. */
-function longestOf(outages: readonly Outage[]): number {
-  return outages.reduce((longest, { from_ms, to_ms }) => Math.max(longest, (to_ms ?? Infinity) - from_ms), 0);
+/** A change must not help by removing a service, or by leaving an action undone. */
+function hasDrawback(before: RunResult, after: RunResult): boolean {
+  return (
+    after.services.length < before.services.length ||
+    after.refused.length > before.refused.length ||
+    after.dataLoss.length > before.dataLoss.length ||
+    (before.isClusterRunning && !after.isClusterRunning) ||
+    (after.untested !== undefined && before.untested === undefined)
+  );
 }
 
-function passedIn({ verdicts }: Run): number {
-  return verdicts.filter(({ passed }) => passed).length;
+function candidatesFor(design: CheckedDesign, run: Run, result: RunResult): readonly Remedy[] {
+  const { cluster } = design;
+  const shortening = [...shorterPeriod(cluster, run), ...guestWitnesses(cluster, run)];
+  if (result.mark !== 'red' && result.failedExpectations === 0) return shortening;
+  const affected = affectedGroupsOf(cluster, run, result);
+  const context = { ...design, run, snapshot: placementSnapshot(cluster, run.initial), affected };
+  const all = [...kinds.flatMap((kind) => kind(context)), ...shortening];
+  return [...new Map(all.map((remedy) => [remedy.title, remedy])).values()];
 }
 
-function isFine({ run, down, isClusterRunning }: FailureOutcome): boolean {
-  return isClusterRunning && down.length === 0 && passedIn(run) === run.verdicts.length;
-}
-
-/** Returns the changes with which no service stays down and every expectation passes, the cheapest first. */
+/**
+ * Returns the changes with which fewer services stay down or, if none does, an outage is shorter. Those that leave the
+ * fewest down come first, and among them the cheapest.
+ */
 export function* findRemedies(
   design: CheckedDesign,
   run: Run,
 ): Generator<Progress, readonly TestedRemedy[], undefined> {
   const { documents, cluster, findings } = design;
-  const before = new FailureSimulator(cluster).evaluate(run);
-  if (isFine(before)) return [];
-  const affected = affectedGroupsOf(cluster, run, before.down);
-  const context = { documents, cluster, findings, run, snapshot: placementSnapshot(cluster, run.initial), affected };
-  const remedies = [...new Map(kinds.flatMap((kind) => kind(context)).map((one) => [one.title, one])).values()];
-  const names = new Set(affected.flatMap(({ group }) => [group, ...group.resources].map(({ name }) => name)));
-  const repeat = createRepeater(documents, run);
+  const before = runResult(cluster, run);
+  const remedies = candidatesFor(design, run, before);
+  const reader = createDesignReader();
+  const knownErrors = new Set(findings.filter(({ severity }) => severity === 'error').map(({ code }) => code));
   const found: TestedRemedy[] = [];
   for (const [done, remedy] of remedies.entries()) {
     yield { done, total: remedies.length };
-    const after = repeat(remedy);
-    if (!isFine(after)) continue;
-    const longest_ms = longestOf(after.run.outages.filter(({ subject }) => names.has(subject.name)));
-    found.push({ remedy, longest_ms, passed: passedIn(after.run), expectations: after.run.verdicts.length });
+    const smaller = found.findLast((one) => remedy.series !== undefined && one.remedy.series === remedy.series);
+    const toBeat = (smaller?.result ?? before).down.length;
+    if (smaller && toBeat === 0) continue;
+    const changed = reader.read(documents.map((document) => editedDocument(document, remedy.edits)));
+    if (problemsOfInput(changed.cluster, run.input).length > 0) continue;
+    const result = runResult(changed.cluster, simulate(changed.cluster, run.input));
+    const shortened = before.down.length === 0 ? shortenedOutage(before, result) : undefined;
+    const restoresCluster = result.down.length === 0 && result.isClusterRunning && !before.isClusterRunning;
+    if (!(result.down.length < toBeat || shortened || restoresCluster) || hasDrawback(before, result)) continue;
+    if (checkDesign(changed).some(({ severity, code }) => severity === 'error' && !knownErrors.has(code))) continue;
+    if (smaller) found.splice(found.indexOf(smaller), 1);
+    found.push({ remedy, result, shortened, expectations: run.verdicts.length });
   }
-  return found;
-}
-
-/**
- * Returns the changes with which a service comes back sooner and nothing else gets worse. This also applies to a run in
- * which all services came back.
- */
-export function* shorterOutages(
-  { documents, cluster }: Pick<CheckedDesign, 'documents' | 'cluster'>,
-  run: Run,
-): Generator<Progress, readonly TestedRemedy[], undefined> {
-  const all = [...shorterPeriod(cluster, run), ...guestWitnesses(cluster, run)];
-  if (all.length === 0) return [];
-  const before = new FailureSimulator(cluster).evaluate(run);
-  const repeat = createRepeater(documents, run);
-  const found: TestedRemedy[] = [];
-  for (const [done, { remedy, kind, names }] of all.entries()) {
-    yield { done, total: all.length };
-    const after = repeat(remedy);
-    const longestIn = ({ outages }: Run): number =>
-      longestOf(outages.filter(({ subject }) => subject.kind === kind && names.has(subject.name)));
-    const [longest_ms, passed] = [longestIn(after.run), passedIn(after.run)];
-    const isWorse =
-      after.down.length > before.down.length ||
-      passed < passedIn(run) ||
-      (before.isClusterRunning && !after.isClusterRunning);
-    if (!isWorse && longest_ms < longestIn(run))
-      found.push({ remedy, longest_ms, passed, expectations: after.run.verdicts.length });
-  }
-  return found;
+  return found.toSorted((one, other) => one.result.down.length - other.result.down.length).slice(0, maxRemedies);
 }

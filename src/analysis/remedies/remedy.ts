@@ -8,9 +8,9 @@ import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
 import { candidatesOf } from '../../run/placements';
 import { findSubject } from '../../run/subjects';
-import type { Candidate, Outage, Run } from '../../run/trace';
-import type { Service } from '../failures/services';
+import type { Candidate, Run } from '../../run/trace';
 import type { PlacementSnapshot } from '../placement/snapshot';
+import type { Affected, RunResult } from '../result/result';
 
 /** The cost of a change, by category. */
 export type RemedyCost = 'none' | 'setting' | 'hardware' | 'smaller_guest';
@@ -21,6 +21,8 @@ export interface Remedy {
   /** The new line, if the change is a single line: `memory = 48GB`. */
   readonly line: string | undefined;
   readonly cost: RemedyCost;
+  /** Changes of one series follow each other, the smallest first. Only the smallest that helps most is offered. */
+  readonly series?: string;
   readonly edits: readonly Edit[];
 }
 
@@ -36,14 +38,6 @@ export interface RemedyContext {
 
 /** Returns all changes of one kind that are worth trying, the most promising first. */
 export type RemedyKind = (context: RemedyContext) => readonly Remedy[];
-
-/** A change that may shorten outages. */
-export interface OutageRemedy {
-  readonly remedy: Remedy;
-  /** Kind and names of the elements whose outages it may shorten. */
-  readonly kind: Outage['subject']['kind'];
-  readonly names: ReadonlySet<string>;
-}
 
 /** A group with an outage or a failed expectation. */
 export interface AffectedGroup {
@@ -72,14 +66,6 @@ function withFailedExpectations(cluster: Cluster, { input, verdicts }: Run): rea
   });
 }
 
-/** Returns the groups with an outage, the longest first. An outage that does not end counts as the longest. */
-function interrupted(cluster: Cluster, { outages }: Run): readonly (Group | undefined)[] {
-  const lasting = ({ from_ms, to_ms }: Run['outages'][number]): number => (to_ms ?? Infinity) - from_ms;
-  return outages
-    .toSorted((one, other) => (lasting(one) === lasting(other) ? 0 : lasting(other) - lasting(one)))
-    .map(({ subject }) => groupAt(cluster, subject.kind, subject.name));
-}
-
 function rejectedNodes({ events }: Run, { name }: Group): readonly Candidate[] {
   const last = events.findLast((event) => {
     if (event.kind !== 'placement' || event.subject.name !== name) return false;
@@ -89,11 +75,10 @@ function rejectedNodes({ events }: Run, { name }: Group): readonly Candidate[] {
 }
 
 /** Returns the groups to find remedies for: those that stay down, then those of failed expectations, then those with the longest outages. */
-export function affectedGroupsOf(cluster: Cluster, run: Run, down: readonly Service[]): readonly AffectedGroup[] {
-  const all = [
-    ...down.map(({ group }) => group),
-    ...withFailedExpectations(cluster, run),
-    ...interrupted(cluster, run),
-  ].filter((group) => group !== undefined);
+export function affectedGroupsOf(cluster: Cluster, run: Run, { down, affected }: RunResult): readonly AffectedGroup[] {
+  const groupOf = ({ subject }: Affected): Group | undefined => groupAt(cluster, subject.kind, subject.name);
+  const all = [...down.map(groupOf), ...withFailedExpectations(cluster, run), ...affected.map(groupOf)].filter(
+    (group) => group !== undefined,
+  );
   return [...new Set(all)].slice(0, maxGroups).map((group) => ({ group, candidates: rejectedNodes(run, group) }));
 }

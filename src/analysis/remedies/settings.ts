@@ -7,13 +7,13 @@ import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { ClusterNode, Group } from '../../model/elements';
-import { machinesOf, possibleOwners } from '../../model/owners';
+import { possibleOwners } from '../../model/owners';
 import { hasTies } from '../../model/ties';
 import type { Run } from '../../run/trace';
 import { countOf, formatList } from '../../util/text';
 import { groupMemoryMb } from '../placement/snapshot';
 import { shortagesOf } from './capacity';
-import type { AffectedGroup, Remedy, RemedyContext, RemedyKind, OutageRemedy } from './remedy';
+import type { AffectedGroup, Remedy, RemedyContext, RemedyKind } from './remedy';
 
 /** Maximum number of changes of one kind that are tried for one group. */
 const maxTries = 3;
@@ -148,7 +148,7 @@ const shortPeriod = 10_000;
 const maxNames = 3;
 
 function namesOf(groups: readonly Group[]): string {
-  return groups.length > maxNames ? countOf(groups.length, 'group') : formatList(groups.map(({ name }) => name));
+  return groups.length > maxNames ? countOf(groups.length, 'role') : formatList(groups.map(({ name }) => name));
 }
 
 /** Returns the groups that were unmonitored for a time, because their node was isolated. */
@@ -164,27 +164,15 @@ function unmonitoredIn(cluster: Cluster, { events }: Run): readonly Group[] {
 
 /**
  * Shortens the resiliency period, so that the virtual machines of a lost host start elsewhere after 10 s instead of 4
- * minutes. Groups with a longer period of their own get the same. Groups that never come back are left out, since no
- * period helps them.
+ * minutes. Groups with a longer period of their own get the same.
  */
-export function shorterPeriod(cluster: Cluster, run: Run): readonly OutageRemedy[] {
+export function shorterPeriod(cluster: Cluster, run: Run): readonly Remedy[] {
   const { settings } = cluster;
   if (!settings) return [];
-  const lost = new Set(
-    run.outages
-      .filter(({ subject, to_ms }) => subject.kind !== 'group' && to_ms === null)
-      .map(({ subject }) => subject.name),
-  );
   const period = settings.values.resiliency_default_period;
   const periodOf = ({ values }: Group): number => values.resiliency_period ?? period;
   const waited = unmonitoredIn(cluster, run).filter((group) => periodOf(group) > shortPeriod);
-  const names = new Set(
-    waited
-      .flatMap(machinesOf)
-      .map(({ name }) => name)
-      .filter((name) => !lost.has(name)),
-  );
-  if (names.size === 0) return [];
+  if (waited.length === 0) return [];
   const written = writeDuration(shortPeriod);
   const own = waited.filter(({ values }) => values.resiliency_period !== undefined);
   const isDefault = period > shortPeriod;
@@ -192,17 +180,13 @@ export function shorterPeriod(cluster: Cluster, run: Run): readonly OutageRemedy
   const whose = own.length === 0 ? '' : `${isDefault ? ', also' : ''} for ${namesOf(own)}`;
   return [
     {
-      remedy: {
-        title: `Resiliency period of ${formatDuration(shortPeriod)} instead of ${before}${whose}`,
-        line: `${isDefault ? 'resiliency_default_period' : 'resiliency_period'} = ${written}`,
-        cost: 'setting',
-        edits: [
-          ...(isDefault ? [setAttribute(settings, 'resiliency_default_period', written)] : []),
-          ...own.map((group) => setAttribute(group, 'resiliency_period', written)),
-        ],
-      },
-      kind: 'virtual_machine',
-      names,
+      title: `Resiliency period of ${formatDuration(shortPeriod)} instead of ${before}${whose}`,
+      line: `${isDefault ? 'resiliency_default_period' : 'resiliency_period'} = ${written}`,
+      cost: 'setting',
+      edits: [
+        ...(isDefault ? [setAttribute(settings, 'resiliency_default_period', written)] : []),
+        ...own.map((group) => setAttribute(group, 'resiliency_period', written)),
+      ],
     },
   ];
 }
@@ -225,11 +209,11 @@ export const shareWitness: RemedyKind = ({ cluster: { settings, quorum, profile 
 };
 
 /** Adds a file share witness to each guest cluster that lost its majority when one host failed. */
-export function guestWitnesses(cluster: Cluster, { outages }: Run): readonly OutageRemedy[] {
+export function guestWitnesses(cluster: Cluster, { outages }: Run): readonly Remedy[] {
   const harmed = new Set(
     outages.filter(({ subject }) => subject.kind === 'guest_cluster').map(({ subject }) => subject.name),
   );
-  return cluster.guestClusters.all.flatMap((guest): readonly OutageRemedy[] => {
+  return cluster.guestClusters.all.flatMap((guest): readonly Remedy[] => {
     const split = harmed.has(guest.name) ? guestSplitOf(cluster, guest) : undefined;
     if (!split) return [];
     const remedy: Remedy = {
@@ -238,6 +222,6 @@ export function guestWitnesses(cluster: Cluster, { outages }: Run): readonly Out
       cost: 'setting',
       edits: setQuorum(split.scope, 'node_and_file_share_majority', share),
     };
-    return [{ remedy, kind: 'guest_cluster', names: new Set([guest.name]) }];
+    return [remedy];
   });
 }

@@ -6,7 +6,7 @@ import { possibleFaults, isCabledNetwork, isRedundant, type Fault } from '../fai
 import { SurvivalProof } from '../failures/proof';
 import type { DownReason } from '../failures/reasons';
 import { servicesOf, type Service } from '../failures/services';
-import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
+import type { FailureOutcome, FailureSimulator, Loss } from '../failures/simulator';
 import { findNotTolerated } from './single-faults';
 
 /** What some faults do to one service, from the start that is worse for it. */
@@ -17,6 +17,8 @@ export interface Effect {
   readonly outcome: 'interrupted' | 'unprotected' | 'down';
   /** Why it stays down. */
   readonly why: DownReason | undefined;
+  /** The storage that it lacks. */
+  readonly missing: Loss['missing'];
   /** How long it is interrupted. */
   readonly outage_ms: number;
   /** When the faults happen: one of the starts of the simulator. */
@@ -86,13 +88,13 @@ const severity: Readonly<Record<Effect['outcome'], number>> = { interrupted: 0, 
 /** Returns the worst effect on each service among the outcomes of the same faults from each start. */
 function effectsOf(outcomes: readonly FailureOutcome[]): readonly Effect[] {
   const worst = new Map<Service, Effect>();
-  for (const { run, interrupted, unprotected, down, whyDown } of outcomes) {
+  for (const { run, interrupted, unprotected, down, lossOf } of outcomes) {
     const start_ms = run.input.actions[0]?.time_ms ?? 0;
     const add = (service: Service, outcome: Effect['outcome'], outage_ms = 0): void => {
       const known = worst.get(service);
       if (known && (severity[outcome] - severity[known.outcome] || outage_ms - known.outage_ms) <= 0) return;
-      const why = outcome === 'interrupted' ? undefined : whyDown(service);
-      worst.set(service, { service: service.position, outcome, why, outage_ms, start_ms });
+      const { why, missing } = outcome === 'interrupted' ? { why: undefined, missing: undefined } : lossOf(service);
+      worst.set(service, { service: service.position, outcome, why, missing, outage_ms, start_ms });
     };
     for (const { service, outage_ms } of interrupted) add(service, 'interrupted', outage_ms);
     for (const service of unprotected) add(service, 'unprotected');

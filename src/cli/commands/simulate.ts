@@ -1,14 +1,17 @@
 /** `hacluster simulate`: prints one run as text or as JSON. */
 
+import { runResult, type Affected } from '../../analysis/result/result';
 import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
-import { runToJson } from '../../interchange/run-json';
+import { resultToJson, runToJson, type Locate } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
-import { formatDuration } from '../../model/duration';
+import { formatDuration, formatRounded } from '../../model/duration';
+import { describeResult } from '../../presentation/result/headline';
+import { describeOutageReason, formatOutageTotal } from '../../presentation/result/reasons';
 import type { RunInput } from '../../run/input';
-import { outageReasons } from '../../run/outages';
-import type { Outage, Run, TraceEvent } from '../../run/trace';
+import type { Run, TraceEvent } from '../../run/trace';
 import { assumptionsIn } from '../../simulation/rules';
 import { simulate as run } from '../../simulation/simulate';
+import { formatSome } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type SimulateCall } from '../call';
 import { readSource, readToRun } from '../io/read';
 import { inputOfActions, inputOfName, refuseProblems } from './common';
@@ -44,8 +47,17 @@ export function simulateCommand(call: SimulateCall, stdin: Uint8Array): CommandO
   refuseProblems(cluster, input, file);
   const result = run(cluster, { ...input, seed: seed ?? input.seed, until_ms: until });
   const isSuccess = result.verdicts.every(({ passed }) => passed);
-  if (format === 'json') return printedOutcome(formatJson(runToJson(cluster, result, locatorOf(documents))), isSuccess);
-  return printedOutcome(runText(result), isSuccess);
+  const text = format === 'json' ? runJson(cluster, result, locatorOf(documents)) : runText(cluster, result);
+  return printedOutcome(text, isSuccess);
+}
+
+function runJson(cluster: Cluster, run: Run, locate: Locate): string {
+  const result = runResult(cluster, run);
+  return formatJson({
+    ...runToJson(cluster, run, locate),
+    result: resultToJson(result, describeResult(cluster, run).headline),
+    data_loss: [...new Set(result.dataLoss.map(({ subject }) => subject.name))],
+  });
 }
 
 function eventLines(events: readonly TraceEvent[]): readonly string[] {
@@ -58,27 +70,37 @@ function eventLines(events: readonly TraceEvent[]): readonly string[] {
   });
 }
 
-function outageLine({ subject, from_ms, to_ms, reason }: Outage): string {
-  const name = `${subject.kind.replaceAll('_', ' ')} ${subject.name}${reason ? `, ${outageReasons[reason]}` : ''}`;
-  if (to_ms === null) return `  ${name}: from ${formatDuration(from_ms)} to the end`;
-  return `  ${name}: ${formatDuration(to_ms - from_ms)}, from ${formatDuration(from_ms)} to ${formatDuration(to_ms)}`;
+function outageLine({ subject, outages, outage_ms }: Affected, reason: string): string {
+  const periods = outages.map(
+    ({ from_ms, to_ms }) => `from ${formatRounded(from_ms)}${to_ms === null ? '' : ` to ${formatRounded(to_ms)}`}`,
+  );
+  return `  ${subject.name}: ${formatOutageTotal(outage_ms)}, ${formatSome(periods)}; ${reason}`;
 }
 
 function section(title: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : ['', title, ...lines];
 }
 
-/** Formats a run as text: the events, each with its number and that of its cause, then outages, expectations and assumptions. */
-function runText(run: Run): string {
-  const { input, events, outages, verdicts, waiting, end_ms, bounded } = run;
+/** Formats a run as text: the events, each with its number and that of its cause, then the result, outages, expectations and assumptions. */
+function runText(cluster: Cluster, run: Run): string {
+  const { input, events, verdicts, waiting, end_ms, bounded } = run;
+  const { headline, sentence, notes } = describeResult(cluster, run);
+  const { affected, reasonOf } = runResult(cluster, run);
   const verdictLines = verdicts.map(
-    ({ passed, text, detail }) => `  ${passed ? 'held' : 'FAILED'}: ${text} (${detail})`,
+    ({ passed, text, detail }) => `  ${passed ? 'passed' : 'FAILED'}: ${text} (${detail})`,
   );
   return [
     input.scenario,
     ...eventLines(events),
     `${formatDuration(end_ms)}: ${bounded ? 'stopped after too many events' : 'the run ends'}.`,
-    ...section('Outages:', outages.map(outageLine)),
+    ...section(
+      `${headline}.`,
+      [sentence, ...notes.map(({ text }) => text)].map((text) => `  ${text}`),
+    ),
+    ...section(
+      'Outages:',
+      affected.map((one) => outageLine(one, describeOutageReason(cluster, run, one, reasonOf(one)))),
+    ),
     ...section(
       'Repeats indefinitely:',
       waiting.map((text) => `  ${text}`),

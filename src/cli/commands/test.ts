@@ -1,5 +1,6 @@
 /** `hacluster test`: runs the scenarios of designs and checks their expectations. */
 
+import { runResult } from '../../analysis/result/result';
 import { runScenario } from '../../analysis/scenarios';
 import { locatorOf } from '../../interchange/diagnostics';
 import {
@@ -10,7 +11,8 @@ import {
   type TestReport,
   type TestTimes,
 } from '../../interchange/junit';
-import { scenarioResult, type ExpectationResult, type ScenarioResult } from '../../interchange/run-json';
+import { resultToJson, scenarioResult, type ExpectationResult, type ScenarioResult } from '../../interchange/run-json';
+import { describeResult } from '../../presentation/result/headline';
 import { countOf } from '../../util/text';
 import { printedOutcome, formatJson, usageErrorOutcome, type CommandOutcome, type TestCall } from '../call';
 import { readSource, readToRun, type SourceFile } from '../io/read';
@@ -28,7 +30,9 @@ function resultOf(source: SourceFile, times: Map<ScenarioResult, number>): FileR
     const start = performance.now();
     const scenarioRun = runScenario(cluster, scenario);
     if ('run' in scenarioRun) {
-      const result = scenarioResult(scenarioRun.run, locate);
+      const { run } = scenarioRun;
+      const json = resultToJson(runResult(cluster, run), describeResult(cluster, run).headline);
+      const result = scenarioResult(run, json, locate);
       times.set(result, performance.now() - start);
       scenarios.push(result);
     } else refused.push({ name: scenario.name, message: scenarioRun.refused, ...locate(scenarioRun.place) });
@@ -59,16 +63,17 @@ export function testCommand({ files, format }: TestCall, stdin: Uint8Array): Com
   return refused.length === 0 ? outcome : { ...usageErrorOutcome(reportRefused(refused)), stdout: outcome.stdout };
 }
 
-function expectationLine({ file, range, text, detail, lapsed }: ExpectationResult): string {
-  const place = `  ${file}:${range.start.line + 1}:${range.start.character + 1}`;
-  return lapsed
-    ? `${place}: note: ${text} only held at first: ${detail}. To check the end, use 'at'.`
-    : `${place}: expected ${text}: ${detail}`;
+function expectationLine({ file, range, text, detail }: ExpectationResult): string {
+  return `  ${file}:${range.start.line + 1}:${range.start.character + 1}: expected ${text}: ${detail}`;
 }
 
-function scenarioLines({ name, passed, expectations }: ScenarioResult): readonly string[] {
-  const outcome = expectations.filter((expectation) => !expectation.passed || expectation.lapsed);
-  return [`${passed ? 'passed' : 'FAILED'}: ${name}`, ...outcome.map(expectationLine)];
+/** A scenario can pass although something stays down, so a result that says more follows it. */
+function scenarioLines({ name, passed, expectations, result }: ScenarioResult): readonly string[] {
+  return [
+    `${passed ? 'passed' : 'FAILED'}: ${name}`,
+    ...expectations.filter((one) => !one.passed).map(expectationLine),
+    ...(result.mark === 'red' || (passed && result.mark === 'amber') ? [`  result: ${result.headline}.`] : []),
+  ];
 }
 
 function refusedLines({ name, file, range, message }: RefusedScenarioResult): readonly string[] {
@@ -84,5 +89,7 @@ function fileLines({ file, scenarios, errors = [], refused = [] }: FileResult): 
 function testText({ files, passed, failed }: TestReport): string {
   const refused = files.reduce((sum, file) => sum + (file.refused?.length ?? 0), 0);
   const sum = `${countOf(passed, 'scenario')} passed, ${failed} failed${refused > 0 ? `, ${refused} not run` : ''}.`;
-  return [...files.flatMap(fileLines), sum, ''].join('\n');
+  const down = files.flatMap(({ scenarios }) => scenarios).filter((one) => one.passed && one.result.mark === 'red');
+  const remark = down.length > 0 ? [`Something stays down in ${countOf(down.length, 'passed scenario')}.`] : [];
+  return [...files.flatMap(fileLines), ...remark, sum, ''].join('\n');
 }

@@ -93,6 +93,14 @@ export function lifecycleHandlers(context: RequestContext): Handlers {
           });
         });
       },
+      repeat: (_, reply) => {
+        player.repeat((ready) => {
+          reply(() => {
+            ready();
+            return {};
+          });
+        });
+      },
       restart: (fields, reply) => {
         player.restart(fields['arguments'], (ready) => {
           reply(() => {

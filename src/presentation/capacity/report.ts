@@ -1,7 +1,7 @@
 /** Capacity in the report of a design: what is needed, and the memory of each node today and after the loss of one node. */
 import type { Sizing } from '../../analysis/capacity/sizing';
+import { describeReason } from '../../analysis/failures/losses';
 import { servicesOf } from '../../analysis/failures/services';
-import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { FreeMemory } from '../../analysis/placement/snapshot';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
 import type { Cluster } from '../../model/cluster';
@@ -151,13 +151,12 @@ export function memoryFigure(cluster: Cluster, failures: ReportedFailures): Repo
  */
 export function reserveFigure({ nodes: losses }: ReportedFailures): ReportFigure {
   const [worst] = losses.toSorted((one, other) => other.lost.length - one.lost.length);
-  const [first] = worst?.lost ?? [];
-  if (worst && first) {
+  if (worst?.lost[0]) {
     const services = worst.lost.map(({ service }) => service);
     return {
       value: formatServiceCount(services, 'VM'),
       label: 'down with one node lost',
-      why: `Worst case: without ${worst.fault.name}, ${formatServiceNames(services, 2)} ${services.length === 1 ? 'stays' : 'stay'} down: ${downReasonTexts[first.why]}.`,
+      why: `Worst case: without ${worst.fault.name}, ${formatServiceNames(services, 2)} ${services.length === 1 ? 'stays' : 'stay'} down: ${describeReason(worst.lost)}.`,
       section: sectionTitles.tests,
     };
   }

@@ -1,101 +1,93 @@
-/** The result of a simulation: its verdict, key figures and suggested changes, for the page and for a report. */
+/** The result of a simulation below its headline: key figures, outages and suggested changes, for the page and for a report. */
 
-import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { TestedRemedy } from '../../analysis/remedies/remedies';
+import { runResult, type Affected, type RunResult } from '../../analysis/result/result';
 import type { Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
-import { formatDuration, formatTime } from '../../model/duration';
+import { formatRounded } from '../../model/duration';
+import { bytesPerMb, formatMemory } from '../../model/memory';
 import type { ExpectationRow } from '../../protocol/common';
-import type { RemedyRow, ReportOptions, ResultOutage, ResultView } from '../../protocol/result';
+import type { RemedyRow, ReportOptions, ResultView } from '../../protocol/result';
 import { candidatesOf } from '../../run/placements';
-import { endState } from '../../run/state';
 import { causesOf, type Run, type TraceEvent } from '../../run/trace';
 import { assumptionsIn } from '../../simulation/rules';
-import { countOf, formatList, formatNumber } from '../../util/text';
-import type { ReportDocument, ReportSection, ReportTable } from '../report/document';
+import { countOf, formatNumber } from '../../util/text';
+import type { ReportDocument, ReportFigure, ReportSection, ReportTable } from '../report/document';
 import { htmlReport, markdownReport } from '../report/render';
 import { candidateRows, expectationsAt } from '../timeline/event-details';
-import { omittedIntervals } from '../timeline/view';
+import { describeRun } from '../timeline/story';
 import { formatServiceCount, formatServiceNames, serviceNoun } from '../verdict';
-import { outageTable, type OutageTable } from './outages';
+import { describeResult, formatAffected } from './headline';
+import { describeOutageReason, formatOutageTotal } from './reasons';
+
+/** Maximum number of outages in a report. The rest is only counted. */
+const maxRows = 200;
 
 /** Kinds of events that show that the cluster reacts to a failure. */
 const reactions: ReadonlySet<TraceEvent['kind']> = new Set(['membership', 'quorum', 'placement']);
 
-/** Guest clusters and NLB clusters have heartbeats of their own. */
-function isInGuests({ subject }: TraceEvent): boolean {
-  return subject.cluster !== undefined || subject.kind === 'guest_cluster' || subject.kind === 'nlb_cluster';
-}
-
-/** The time from the first action to the first reaction of the host cluster or, if it has none, of a cluster in its virtual machines. */
-function reactionFigure({ events }: Run): ResultView['metrics'][number] {
+/** The time from the action before the longest outage to the first reaction to it. Guest clusters have heartbeats of their own. */
+function reactionFigure({ events }: Run, { affected: [longest] }: RunResult): ReportFigure {
   const label = 'until the failure was detected';
-  const action = events.find(({ kind }) => kind === 'action');
+  const actions = events.filter(({ kind }) => kind === 'action');
+  const from_ms = longest?.outages[0]?.from_ms ?? -1;
+  const action = actions.findLast(({ time_ms }) => time_ms <= from_ms) ?? actions[0];
   if (!action) return { value: '–', label, why: 'The scenario has no action.' };
-  const all = events.filter(({ kind, id }) => id > action.id && reactions.has(kind));
-  const isOfHosts = (event: TraceEvent): boolean =>
-    !isInGuests(event) && causesOf(events, event).at(-1)?.time_ms === action.time_ms;
-  const first = all.find(isOfHosts) ?? all[0];
+  const all = events.filter(
+    (event) => reactions.has(event.kind) && causesOf(events, event).at(-1)?.time_ms === action.time_ms,
+  );
+  const first =
+    all.find(({ subject }) => subject.cluster === undefined && !subject.kind.endsWith('_cluster')) ?? all[0];
   if (!first) return { value: '–', label, why: 'No membership changed, and no role was placed.' };
-  return { value: formatTime(first.time_ms - action.time_ms), label, why: `${first.text}.` };
+  return { value: formatRounded(first.time_ms - action.time_ms), label, why: `${first.text}.` };
 }
 
-function figuresOf(cluster: Cluster, run: Run, table: OutageTable): ResultView['metrics'] {
-  const [longest] = table.rows;
-  const simulator = new FailureSimulator(cluster);
-  const { down, unprotected, interrupted } = simulator.evaluate(run);
-  const stopped = [...down, ...unprotected];
-  const affected = [
-    ...stopped,
-    ...interrupted.toSorted((one, other) => other.outage_ms - one.outage_ms).map(({ service }) => service),
-  ];
-  const noun = serviceNoun(simulator.services, 'VM');
-  const exempt = unprotected.length > 0 ? ` Not protected: ${formatServiceNames(unprotected)}.` : '';
+function figuresOf(cluster: Cluster, run: Run, result: RunResult): readonly ReportFigure[] {
+  const { services, affected, down, reasonOf } = result;
+  const [longest] = affected;
+  const servicesIn = (some: readonly Affected[]) => some.flatMap(({ service }) => service ?? []);
+  const [withOutage, stopped] = [servicesIn(affected), servicesIn(down)];
+  const noun = serviceNoun(services, 'VM');
   return [
     {
-      value: formatNumber(affected.length),
-      label: `of ${formatServiceCount(simulator.services, 'VM')} had an outage`,
-      why: affected.length > 0 ? `${formatServiceNames(affected)}.` : `No running ${noun} was interrupted.`,
+      value: formatNumber(withOutage.length),
+      label: `of ${formatServiceCount(services, 'VM')} had an outage`,
+      why: withOutage.length > 0 ? `${formatServiceNames(withOutage)}.` : `No running ${noun} was interrupted.`,
     },
     {
-      value: longest?.total ?? 'none',
-      label: longest ? `longest, ${longest.name}` : 'longest outage',
-      why: longest ? `${longest.name}: ${longest.why || 'not available to clients'}.` : 'Nothing was interrupted.',
+      value: formatOutageTotal(longest?.outage_ms ?? 0),
+      label: longest ? `longest outage, ${longest.subject.name}` : 'longest outage',
+      why: longest
+        ? `${longest.subject.name}: ${describeOutageReason(cluster, run, longest, reasonOf(longest))}.`
+        : 'Nothing was interrupted.',
     },
-    reactionFigure(run),
+    reactionFigure(run, result),
     {
       value: formatNumber(stopped.length),
       label: `${noun}s down at the end`,
-      why:
-        stopped.length > 0 ? `${formatServiceNames(stopped)}.${exempt}` : `Every ${noun} that should run is running.`,
+      why: stopped.length > 0 ? `${formatServiceNames(stopped)}.` : `Every ${noun} that should run is running.`,
     },
   ];
 }
 
-/**
- * Returns the last decision that found no node for a group in the table. The group with the longest outage is
- * preferred.
- */
-function waitOf(cluster: Cluster, run: Run, { rows }: OutageTable): ResultView['wait'] {
-  for (const { kind, name, bars } of rows) {
-    if (kind !== 'virtual_machine' || !bars.some(({ waiting, to_ms }) => waiting || to_ms === null)) continue;
-    const group = cluster.groups.get(cluster.virtualMachines.get(name.toLowerCase())?.group ?? '')?.name;
-    const decision = run.events.findLast(
-      (event) =>
-        event.kind === 'placement' &&
-        event.subject.name === group &&
-        candidatesOf(event).every(({ chosen }) => !chosen),
-    );
+/** Returns the last decision that found no node for the role with the longest outage that has such a decision as its reason. */
+function rejectedNodes(cluster: Cluster, run: Run, { affected, reasonOf }: RunResult): ResultView['wait'] {
+  const decisions = new Map(
+    run.events.filter(({ kind }) => kind === 'placement').map((event) => [event.subject.name, event] as const),
+  );
+  const isUnplaced = (event: TraceEvent): boolean => candidatesOf(event).every(({ chosen }) => !chosen);
+  for (const one of affected.slice(0, maxRows)) {
+    const [reason, role] = [reasonOf(one), one.service?.group?.name ?? ''];
+    const last = decisions.get(role);
+    const hasWaited = reason.kind === 'interrupted' && reason.rejection !== undefined;
+    const decision = hasWaited
+      ? run.events.findLast((event) => event.kind === 'placement' && event.subject.name === role && isUnplaced(event))
+      : reason.kind === 'down' && reason.loss?.why !== 'disk' && last && isUnplaced(last) && last;
     if (!decision) continue;
-    const isDown = bars.some(({ to_ms }) => to_ms === null);
-    const title = isDown ? `Rejected nodes for ${name}` : `Initially rejected nodes for ${name}`;
+    const title = `Nodes rejected for ${one.subject.name} at ${formatRounded(decision.time_ms)}`;
     return { title, candidates: candidateRows(cluster, decision) };
   }
   return null;
-}
-
-function isRunningAtEnd(cluster: Cluster, run: Run): boolean {
-  return endState(run).get('cluster', cluster.name, 'state') === 'running';
 }
 
 /** Returns the content of the result page. Takes time proportional to the number of events and changes. */
@@ -105,106 +97,12 @@ export function resultView(
   identity: Pick<ResultView, 'run' | 'session'>,
   where: (place: Place) => ExpectationRow['place'],
 ): ResultView {
-  const { events, end_ms, input } = run;
-  const table = outageTable(cluster, run);
   return {
     ...identity,
-    scenario: input.scenario,
-    subtitle: `${cluster.name}, simulated to ${formatTime(end_ms)}, ${countOf(events.length, 'event')}`,
-    verdict: runVerdict(run, table, isRunningAtEnd(cluster, run)),
-    metrics: figuresOf(cluster, run, table),
-    end_ms,
-    folds: omittedIntervals(
-      events.map(({ time_ms }) => time_ms),
-      end_ms,
-    ),
-    outages: table.rows,
-    unharmed: table.unharmed,
-    unlisted: table.unlisted,
-    expectations: expectationsAt(run, events.length, where),
-    wait: waitOf(cluster, run, table),
-    assumptions: assumptionsIn(events),
-  };
-}
-
-/** Maximum number of names in a sentence. More elements are only counted. */
-const maxNames = 3;
-
-/** Titles for one or two expectations that all passed. */
-const met: Readonly<Partial<Record<number, string>>> = {
-  1: 'The expectation passed',
-  2: 'Both expectations passed',
-};
-
-const nouns: Readonly<Record<ResultOutage['kind'], string>> = {
-  virtual_machine: 'virtual machine',
-  group: 'group',
-  guest_cluster: 'guest cluster',
-  nlb_cluster: 'NLB cluster',
-  workload: 'workload',
-};
-
-type Elements = readonly Pick<ResultOutage, 'kind' | 'name'>[];
-
-/** For example `2 virtual machines and 1 guest cluster`. */
-function countsOf(elements: Elements): string {
-  const counts = Object.entries(nouns).map(
-    ([kind, noun]) => [elements.filter((one) => one.kind === kind).length, noun] as const,
-  );
-  return formatList(counts.filter(([count]) => count > 0).map(([count, noun]) => countOf(count, noun)));
-}
-
-function namesOrCounts(elements: Elements): string {
-  return elements.length <= maxNames ? formatList(elements.map(({ name }) => name)) : countsOf(elements);
-}
-
-/**
- * Describes the outages of virtual machines, for a sentence that reports the outage of a guest cluster or NLB cluster.
- */
-function machinesOf({ rows, harmed }: OutageTable): string {
-  const longest = rows.find(({ kind }) => kind === 'virtual_machine');
-  if (!longest) return '';
-  return harmed === 1
-    ? ` and ${longest.name} for ${longest.total}`
-    : ` and ${harmed} virtual machines for up to ${longest.total}`;
-}
-
-function sentenceOf(table: OutageTable): string {
-  const { rows, down, services } = table;
-  if (down.length > 0) return `${namesOrCounts(down)} ${down.length === 1 ? 'is' : 'are'} down at the end of the run.`;
-  const longest = services[0] ?? rows[0];
-  if (!longest) return 'There were no outages.';
-  const why = longest.why === '' ? '' : ` (${longest.why})`;
-  const others = services.length > 0 ? machinesOf(table) : '';
-  return `${longest.name} was down for ${longest.total}${why}${others}. Everything is available again at the end.`;
-}
-
-function titleOf({ verdicts }: Run, table: OutageTable, isRunning: boolean): string {
-  const { down, rows, services } = table;
-  const failed = verdicts.filter(({ passed }) => !passed).length;
-  if (failed > 0) {
-    return verdicts.length === 1 ? 'The expectation failed' : `${failed} of ${verdicts.length} expectations failed`;
-  }
-  if (!isRunning) return 'The cluster stopped';
-  if (verdicts.length > 0) return met[verdicts.length] ?? `All ${verdicts.length} expectations passed`;
-  if (down.length > 0) return `${countsOf(down)} down at the end`;
-  if (table.hasStopped) return `${namesOrCounts(services)} ${services.length === 1 ? 'was' : 'were'} unavailable`;
-  if (services.length > 0) return `${namesOrCounts(services)} failed over`;
-  return rows.length > 0 ? 'Everything recovered' : 'No outages';
-}
-
-/**
- * Summarizes a run in a title and a sentence. The results of expectations take precedence over outages. A guest cluster
- * or NLB cluster that stopped counts as a failure even if it came back, because it exists to survive the loss of a
- * virtual machine.
- */
-function runVerdict(run: Run, table: OutageTable, isRunning: boolean): ResultView['verdict'] {
-  const isMet = run.verdicts.every(({ passed }) => passed);
-  const isWhole = isRunning && table.down.length === 0 && !table.hasStopped;
-  return {
-    good: run.verdicts.length > 0 ? isMet : isWhole,
-    title: titleOf(run, table, isRunning),
-    sentence: sentenceOf(table),
+    notes: describeResult(cluster, run).notes,
+    expectations: expectationsAt(run, run.events.length, where),
+    wait: rejectedNodes(cluster, run, runResult(cluster, run)),
+    assumptions: assumptionsIn(run.events),
   };
 }
 
@@ -212,19 +110,31 @@ const costs: Readonly<Record<TestedRemedy['remedy']['cost'], string>> = {
   none: 'no cost',
   setting: 'a setting',
   hardware: 'new hardware',
-  smaller_guest: 'smaller guest',
+  smaller_guest: 'a smaller VM',
 };
 
-/** Describes the cost of a change. */
-function describeCost({ cost }: Pick<TestedRemedy['remedy'], 'cost'>): string {
-  return costs[cost];
+/** Says what the run would have been with a change. */
+function describeWithRemedy({ result, shortened, expectations }: TestedRemedy): string {
+  const { down, affected, failedExpectations } = result;
+  const failed =
+    failedExpectations > 0 ? `; ${failedExpectations} of ${countOf(expectations, 'expectation')} failed` : '';
+  const loss = result.dataLoss.length > 0 ? '; data may be lost' : '';
+  const [longest] = affected;
+  const outcome = (): string => {
+    if (down.length > 0) return `${formatAffected(down)} still ${down.length === 1 ? 'stays' : 'stay'} down`;
+    if (!longest) return 'no outage';
+    if (!shortened) return `all roles are back after ${formatRounded(longest.outage_ms)}`;
+    const { name, before_ms, after_ms } = shortened;
+    const length = after_ms === 0 ? 'has no outage' : `is back after ${formatRounded(after_ms)}`;
+    return `${name} ${length} instead of ${formatRounded(before_ms)}`;
+  };
+  return outcome() + loss + failed;
 }
 
 /** Converts a suggested change to a row of the result page. */
-export function remedyRow({ remedy, longest_ms, passed, expectations }: TestedRemedy): RemedyRow {
-  const out = longest_ms === 0 ? 'no outage' : `down for ${formatDuration(longest_ms)}`;
-  const met = expectations === 0 ? '' : `, ${passed} of ${expectations} pass`;
-  return { title: remedy.title, line: remedy.line ?? null, cost: describeCost(remedy), outcome: out + met };
+export function remedyRow(tested: TestedRemedy): RemedyRow {
+  const { title, line, cost } = tested.remedy;
+  return { title, line: line ?? null, cost: costs[cost], outcome: describeWithRemedy(tested) };
 }
 
 /** A section with one table; none if it has no rows. */
@@ -232,17 +142,29 @@ function section(title: string, table: ReportTable, list: readonly string[] = []
   return table.rows.length > 0 ? [{ title, lead: '', tables: [table], list }] : [];
 }
 
-function sectionsOf(result: ResultView, remedies: readonly RemedyRow[]): readonly ReportSection[] {
-  const { outages, unlisted, expectations, wait, assumptions } = result;
+function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]): readonly ReportSection[] {
+  const { affected, reasonOf } = runResult(cluster, run);
+  const { expectations, wait, assumptions } = resultView(cluster, run, { run: '', session: '' }, () => null);
   const assumed = assumptions.map(({ text, page }) => `${text} (manual: ${page})`);
+  const outages = affected.slice(0, maxRows).map((one) => {
+    const memory = one.service?.machine?.values.memory;
+    return [
+      one.subject.name,
+      memory === undefined ? '' : formatMemory(memory / bytesPerMb),
+      formatOutageTotal(one.outage_ms),
+      describeOutageReason(cluster, run, one, reasonOf(one)),
+    ];
+  });
+  const unlisted = affected.length - outages.length;
   return [
+    ...section('What was simulated', {
+      head: ['At', 'Action'],
+      numbers: [0],
+      rows: run.input.actions.map(({ time_ms, text }) => [formatRounded(time_ms), text]),
+    }),
     ...section(
       'Outages',
-      {
-        head: ['Name', 'Memory', 'Outage', 'Result'],
-        numbers: [1, 2],
-        rows: outages.map(({ name, memory, total, why }) => [name, memory, total, why]),
-      },
+      { head: ['Name', 'Memory', 'Outage', 'Reason'], numbers: [1, 2], rows: outages },
       unlisted > 0 ? [`Not listed: ${unlisted} more with an outage.`] : [],
     ),
     ...section('Expectations', {
@@ -255,31 +177,32 @@ function sectionsOf(result: ResultView, remedies: readonly RemedyRow[]): readonl
       numbers: [2],
       rows: wait?.candidates.map(({ node, rule, free }) => [node, rule, free ?? '–']) ?? [],
     }),
-    ...section('Changes that prevent the outage', {
-      head: ['Change', 'Line', 'Cost', 'Outcome'],
+    ...section('What would have helped', {
+      head: ['Change', 'Cost', 'Then'],
       numbers: [],
-      rows: remedies.map(({ title, line, cost, outcome }) => [title, line ?? '', cost, outcome]),
+      rows: remedies.map(({ title, cost, outcome }) => [title, cost, outcome]),
     }),
     ...(assumed.length > 0 ? [{ title: 'Assumptions', lead: '', tables: [], list: assumed }] : []),
   ];
 }
 
-/** Writes the result of a run like the report of a design. `remedies` is undefined if no suggestions were computed. */
+/** Writes the result of a run like the report of a design. */
 export function resultReport(
-  result: ResultView,
-  remedies: readonly RemedyRow[] | undefined,
+  cluster: Cluster,
+  run: Run,
+  remedies: readonly RemedyRow[],
   { format, origin }: ReportOptions,
 ): string {
-  const { scenario, subtitle, verdict, metrics: figures } = result;
+  const { mark, headline, sentence, notes } = describeResult(cluster, run);
   const report: ReportDocument = {
     kind: 'simulation report',
-    name: scenario,
-    subtitle,
-    mark: verdict.good ? 'green' : 'red',
-    verdict: verdict.title,
-    sentences: [verdict.sentence],
-    figures,
-    sections: sectionsOf(result, remedies ?? []),
+    name: describeRun(cluster, run),
+    subtitle: `${cluster.name}, simulated for ${formatRounded(run.end_ms)}`,
+    mark,
+    verdict: headline,
+    sentences: [sentence, ...notes.map(({ text }) => text)],
+    figures: figuresOf(cluster, run, runResult(cluster, run)),
+    sections: sectionsOf(cluster, run, remedies),
   };
   return format === 'markdown' ? markdownReport(report, origin) : htmlReport(report, [], origin);
 }

@@ -128,13 +128,19 @@ export function capacityVerdict({ state, title, detail }: PageVerdictView): Verd
 export interface ScenarioOutcome {
   readonly expectations: number;
   readonly failed: readonly string[];
+  /** The headline of its run, unless that is green. */
+  readonly remark?: string;
 }
 
 /** Returns the mark and the words for a scenario; `undefined`: it has not run. */
 export function scenarioVerdict(outcome: ScenarioOutcome | undefined): Omit<SideBarRow, 'key' | 'label'> {
   if (!outcome) return { ...marks.open, description: 'not run' };
-  const { expectations, failed } = outcome;
+  const { expectations, failed, remark } = outcome;
   if (failed.length > 0) return { ...marks.bad, description: 'failed', detail: failed.join('\n') };
+  if (remark !== undefined) {
+    const description = `${expectations === 0 ? 'no expectations' : 'passed'} · ${remark}`;
+    return { ...marks.warning, description, detail: `${remark}.` };
+  }
   if (expectations === 0) return { icon: 'beaker', tone: 'normal', description: 'no expectations' };
   return { ...marks.good, description: '', detail: `Passed: ${formatCount(expectations, 'expectation')}.` };
 }

@@ -5,6 +5,7 @@ import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import { isDiskResource, type Group } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
+import { labelOfKind } from '../../model/kinds';
 import { formatMemory } from '../../model/memory';
 import type { CandidateRow, ExpectationRow } from '../../protocol/common';
 import type { EventDetails, EventLink } from '../../protocol/timeline';
@@ -186,7 +187,7 @@ export function describeChanges(changes: readonly Change[]): Pick<EventDetails, 
   const lines = new Map<string, EventDetails['changes'][number]>();
   for (const { subject, property, before, after } of changes) {
     const key = `${subject.name} ${property}`;
-    const name = shared.has(key) ? `${formatState(subject.kind)} ${key}` : key;
+    const name = shared.has(key) ? `${labelOfKind(subject.kind)} ${key}` : key;
     lines.set(name, { name, before: formatValue(before), after: formatValue(after) });
   }
   const all = [...lines.values()];

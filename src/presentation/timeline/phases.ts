@@ -110,11 +110,15 @@ function phasesOfEpisode(run: Run, episode: Range): readonly Phase[] {
     outcomeStart(events, episode.last === run.events.length),
     action ? action.id - episode.first + 1 : 0,
   );
+  const hostMove = events.find(({ kind, subject }) => kind === 'placement' && subject.cluster === undefined)?.id ?? 0;
   const parts = kinds.map((): TraceEvent[] => []);
   let rank = 0;
   events.forEach((event, index) => {
     const isReaction = event.id > (action?.id ?? 0);
-    const kind = isReaction ? earliestKind(event, events[index - 1], action?.time_ms ?? 0) : 'action';
+    const earliest = isReaction ? earliestKind(event, events[index - 1], action?.time_ms ?? 0) : 'action';
+    // A guest cluster fails over long before the cluster of its hosts does.
+    const kind =
+      earliest !== 'action' && event.subject.cluster !== undefined && event.id < hostMove ? 'detected' : earliest;
     rank = Math.max(rank, kinds.indexOf(index >= outcome ? 'outcome' : kind));
     parts[rank]?.push(event);
   });

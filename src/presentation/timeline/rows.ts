@@ -3,33 +3,25 @@
  * rows that end alike are merged.
  */
 
+import { runResult, subjectKey } from '../../analysis/result/result';
+import { stateLook } from '../../diagram/paint/states';
 import type { Cluster } from '../../model/cluster';
-import { formatRounded } from '../../model/duration';
 import { isVirtualMachine, type Group } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
 import type { TimelineBar, TimelineRow } from '../../protocol/timeline';
 import { historyOf, type History } from '../../run/history';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
-import { declaredSubjects } from '../../run/subjects';
+import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { subjectOf, type Run, type Subject } from '../../run/trace';
 import { countOf, formatState } from '../../util/text';
-import { outageTotals } from './outcome';
+import { formatOutageTotal } from '../result/reasons';
 
 /** More rows of a kind than this are merged. */
 const maxRows = { node: 3, device: 2, replica: 2, role: 6, workload: 3 } as const;
 
 /** Number of roles to read before other requests can run. */
 const rolesInSlice = 500;
-
-/** Texts on bars that differ from the name of their state. */
-const barTexts: Readonly<Record<string, string>> = {
-  unmonitored: 'waits',
-  starting: 'boots',
-  cut_off: 'cut off',
-  partial_online: 'partially online',
-  anti_affinity_conflict: 'waits: anti-affinity',
-};
 
 type Reading = Omit<TimelineBar, 'step'>;
 
@@ -52,6 +44,8 @@ function barsOf(history: History, steps: readonly number[], read: (state: Cluste
 /** Returns the steps at which the observed state of a virtual machine or role can change. */
 function stepsOf(cluster: Cluster, history: History, { kind, name }: Subject): readonly number[] {
   const own = history.changesOf({ kind, name });
+  const holder = kind === 'replica' ? holderOfReplica(cluster, name) : undefined;
+  if (holder) return [...own, ...stepsOf(cluster, history, holder)];
   if (kind === 'workload' || kind === 'virtual_machine') {
     const key = kind === 'workload' ? cluster.workloads.get(name.toLowerCase())?.machine : name.toLowerCase();
     const machine = cluster.virtualMachines.get(key);
@@ -75,11 +69,25 @@ function stepsOf(cluster: Cluster, history: History, { kind, name }: Subject): r
   return [...own, ...machines, ...[...owners].flatMap(ofOwner)];
 }
 
+/** Returns how long bars are not online, in ms. The result counts a guest cluster as a whole, not each of its roles. */
+function timeNotOnline({ events }: Run, bars: readonly TimelineBar[]): number {
+  const timeOf = (bar: TimelineBar | undefined): number => (bar ? (events[bar.step - 1]?.time_ms ?? 0) : Infinity);
+  const since = bars.findIndex(({ state }) => state === 'online');
+  return bars.reduce(
+    (sum, bar, at) =>
+      since < 0 || at < since || bar.state === 'online' ? sum : sum + timeOf(bars[at + 1]) - timeOf(bar),
+    0,
+  );
+}
+
 function quorumRow(cluster: Cluster, history: History): Row {
   const bars = barsOf(history, history.changesOf(subjectOf('cluster', cluster.name)), (state) => {
-    const count = (property: 'present' | 'votes'): number => Number(state.get('cluster', cluster.name, property));
+    const count = (property: 'present' | 'votes' | 'needed'): number =>
+      Number(state.get('cluster', cluster.name, property));
     const isRunning = state.get('cluster', cluster.name, 'state') !== 'stopped';
-    return { state: isRunning ? 'online' : 'down', text: `${count('present')} of ${countOf(count('votes'), 'vote')}` };
+    const isForced = isRunning && count('present') < count('needed');
+    const text = `${isForced ? 'forced, ' : ''}${count('present')} of ${countOf(count('votes'), 'vote')}`;
+    return { state: isForced ? 'partial_online' : isRunning ? 'online' : 'down', text };
   });
   return { kind: 'quorum', name: 'Quorum', bars, outage_ms: undefined };
 }
@@ -109,19 +117,22 @@ function merged(rows: readonly Row[], max: number, noun: string, plural?: string
 
 function withOutage({ outage_ms, ...row }: Row): TimelineRow {
   if (outage_ms === undefined) return { ...row, outage: '' };
-  if (outage_ms === Infinity) return { ...row, outage: 'stays down' };
-  return { ...row, outage: outage_ms === 0 ? 'none' : formatRounded(outage_ms) };
+  // A role that never gets a node does not wait: it is down.
+  const isLost = (bar: TimelineBar): boolean =>
+    outage_ms === Infinity && bar === row.bars.at(-1) && stateLook(bar.state)?.glyph === 'queued';
+  const bars = row.bars.map((bar) => (isLost(bar) ? { ...bar, state: 'stays_down', text: 'stays down' } : bar));
+  return { ...row, bars, outage: formatOutageTotal(outage_ms) };
 }
 
 /** Computes the rows in slices. Takes time proportional to the size of the design and the number of changes. */
 export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, readonly TimelineRow[], undefined> {
   const history = historyOf(run);
-  const totals = outageTotals(run.outages);
-  const totalOf = ({ kind, name }: Subject): number => totals.get(`${kind} ${name}`) ?? 0;
+  const totals = new Map(runResult(cluster, run).affected.map((one) => [subjectKey(one.subject), one.outage_ms]));
+  const totalOf = (subject: Subject): number => totals.get(subjectKey(subject)) ?? 0;
   const rowOf = (kind: Row['kind'], subject: Subject, outage_ms: number | undefined): Row => {
     const bars = barsOf(history, stepsOf(cluster, history, subject), (at) => {
       const state = observedState(cluster, at, subject) ?? 'offline';
-      return { state, text: barTexts[state] ?? formatState(state) };
+      return { state, text: stateLook(state)?.word ?? formatState(state) };
     });
     return { kind, name: subject.name, bars, outage_ms };
   };
@@ -130,9 +141,12 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   const roleRow = ({ name, resources, guestCluster }: Group): Row => {
     const subject = subjectOf('group', name);
     const machines = resources.filter(isVirtualMachine).map((one) => subjectOf('virtual_machine', one.name));
-    // The outages of a guest cluster are counted for the cluster as a whole.
-    const outage_ms = guestCluster === undefined ? Math.max(...[subject, ...machines].map(totalOf)) : undefined;
-    return rowOf(machines.length > 0 ? 'virtual_machine' : 'group', subject, outage_ms);
+    const row = rowOf(
+      machines.length > 0 ? 'virtual_machine' : 'group',
+      subject,
+      Math.max(...[subject, ...machines].map(totalOf)),
+    );
+    return guestCluster === undefined ? row : { ...row, outage_ms: timeNotOnline(run, row.bars) };
   };
 
   const roles: Row[] = [];
@@ -144,11 +158,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   const nodes = cluster.nodes.all.map(({ name }) => rowOf('node', subjectOf('node', name), undefined));
   const quorum = quorumRow(cluster, history);
   const clusters = [...cluster.guestClusters.all, ...cluster.nlbClusters.all];
-  // An application has a row only if it was down for longer than its virtual machine.
-  const workloads = cluster.workloads.all.filter(({ name, machine }) => {
-    const host = subjectOf('virtual_machine', cluster.virtualMachines.get(machine)?.name ?? '');
-    return totalOf(subjectOf('workload', name)) > totalOf(host);
-  });
+  const workloads = cluster.workloads.all.filter(({ name }) => totalOf(subjectOf('workload', name)) > 0);
   const others = roles.filter((row) => !isAffected(row) && row.bars[0]?.state === 'online');
   const affectedRows = (kind: 'switch' | 'adapter' | 'server' | 'replica'): readonly Row[] =>
     declaredSubjects[kind](cluster)

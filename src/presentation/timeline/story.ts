@@ -1,5 +1,6 @@
 /** Puts the phases of a run into words: a label for the stepper, a headline and one sentence. */
 
+import { runResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { PhaseView } from '../../protocol/timeline';
@@ -7,7 +8,7 @@ import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outages';
 import type { Run, Subject, TraceEvent } from '../../run/trace';
 import { capitalised, countOf, formatList, formatSome } from '../../util/text';
-import { describeOutcome, serviceNames, withVerb, type PhaseWords } from './outcome';
+import { describeEnd, describeOutcome, serviceNames, withVerb, type PhaseWords } from './outcome';
 import { isClusterStop, isNewPrimary, isOwnerChange, phasesOf, type Phase, type PhaseKind } from './phases';
 
 /** By the first word of an action: what happens to its subject, and the state whose glyph is shown. */
@@ -43,6 +44,7 @@ function describeAction(action: TraceEvent): string {
   const { subject, text } = action;
   const verb = verbOf(action);
   if (verb) return `${subjectName(subject)} ${verb[0]}`;
+  if (/^force\s+quorum\b/i.test(text)) return `Quorum is forced on ${subject.name}`;
   if (/^force\s+failover\b/i.test(text)) return `${subject.name} is forced to fail over`;
   return /^partition\b/i.test(text) ? 'The cluster is partitioned' : capitalised(text);
 }
@@ -55,11 +57,16 @@ function describeAll(actions: readonly TraceEvent[]): string {
   return `${formatSome(names, 2)} ${verb}`;
 }
 
+/** Says what the actions of a run do: `HostA fails and SAN is repaired`. */
+export function describeActions({ events }: Run): string {
+  return describeAll(events.filter(({ kind }) => kind === 'action'));
+}
+
 /** Returns the title of a run: the name of its scenario, or what its actions do. */
-export function describeRun(cluster: Cluster, { input, events }: Run): string {
-  const actions = events.filter(({ kind }) => kind === 'action');
-  const isNamed = actions.length === 0 || cluster.scenarios.get(input.scenario.toLowerCase()) !== undefined;
-  return isNamed ? input.scenario : describeAll(actions);
+export function describeRun(cluster: Cluster, run: Run): string {
+  const { scenario, actions } = run.input;
+  const isNamed = actions.length === 0 || cluster.scenarios.get(scenario.toLowerCase()) !== undefined;
+  return isNamed ? scenario : describeActions(run);
 }
 
 interface Context {
@@ -99,11 +106,19 @@ function describeLosses({ cluster, run, phase }: Context): string | undefined {
   return isCutOff ? `${withVerb(names, 'is', 'are')} cut off from clients.` : `${withVerb(names, 'stops', 'stop')}.`;
 }
 
-function describeActions(context: Context): PhaseWords {
-  const { events, isSingle } = context;
+function describeActionPhase(context: Context): PhaseWords {
+  const { cluster, run, events, isSingle } = context;
   const actions = events.filter(({ kind }) => kind === 'action');
   const [action] = actions;
   if (!action) return { label: 'Start', state: 'pending', headline: 'The cluster starts', sentence: '' };
+  const refused = runResult(cluster, run).refused.find((one) => actions.includes(one.action));
+  if (refused && actions.length === 1)
+    return {
+      label: 'Refused',
+      state: 'warning',
+      headline: `“${action.text}” is refused`,
+      sentence: `${refused.refusal.text}.`,
+    };
   const state = verbOf(action)?.[1] ?? 'pending';
   const effect = actions.length > 1 ? undefined : events.find(({ cause }) => cause === action.id);
   const headline = describeAll(actions);
@@ -112,7 +127,9 @@ function describeActions(context: Context): PhaseWords {
     label: isSingle && state === 'failed' ? 'Fails' : label,
     state,
     headline,
-    sentence: [effect && `${effect.text}.`, describeLosses(context)].filter((part) => part !== undefined).join(' '),
+    sentence: [effect && `${effect.text}.`, refused && `${refused.refusal.text}.`, describeLosses(context)]
+      .filter((part) => part !== undefined)
+      .join(' '),
   };
 }
 
@@ -125,11 +142,19 @@ function describeDetection(context: Context): PhaseWords {
   const { votes, present } = (quorum?.to === 'stopped' ? undefined : quorum?.details) ?? {};
   const owners = events.filter(({ kind, node, to }) => kind === 'disk' && node !== undefined && to === undefined);
   const first = events.find(({ kind }) => kind !== 'action');
+  const after = historyOf(context.run).at(context.phase.stop);
+  const [votesNow, presentNow] = (['votes', 'present'] as const).map((one) =>
+    after.get('cluster', context.cluster.name, one),
+  );
+  const adjusted =
+    votesNow === votes ? '' : `; dynamic quorum then counts ${String(presentNow)} of ${String(votesNow)}`;
+  const inGuests = newOwners(events);
   const parts = [
     removed.length === 0 && first ? `${first.text}.` : undefined,
     typeof votes === 'number' && typeof present === 'number'
-      ? `Quorum holds with ${present} of ${countOf(votes, 'vote')}.`
+      ? `Quorum holds with ${present} of ${countOf(votes, 'vote')}${adjusted}.`
       : undefined,
+    inGuests.size > 0 ? `In the guests, ${describeOwners(inGuests, ['fails over', 'fail over'])}.` : undefined,
     owners.length > 0 && owners.length <= 2
       ? `${formatList(owners.map(({ node = '', subject }) => `${node} takes ${subject.name}`))}.`
       : undefined,
@@ -176,6 +201,12 @@ function describeWait({ run, phase, events }: Context): PhaseWords {
   };
 }
 
+/** Returns the last owner that some events give each role, by its name. */
+function newOwners(events: readonly TraceEvent[]): ReadonlyMap<string, string> {
+  const ownerIn = ({ changes }: TraceEvent) => String(changes.find(({ property }) => property === 'owner')?.after);
+  return new Map(events.filter(isOwnerChange).map((event) => [event.subject.name, ownerIn(event)]));
+}
+
 function describeOwners(owners: ReadonlyMap<string, string>, verb: readonly [string, string]): string {
   const targets = [...new Set(owners.values())];
   const [one, other] = [...owners];
@@ -187,10 +218,7 @@ function describeOwners(owners: ReadonlyMap<string, string>, verb: readonly [str
 }
 
 function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
-  const owners = new Map<string, string>();
-  for (const { subject, changes } of rest.filter(isOwnerChange)) {
-    owners.set(subject.name, String(changes.find(({ property }) => property === 'owner')?.after));
-  }
+  const owners = newOwners(rest);
   const decisions = events.filter(({ kind }) => kind === 'placement');
   const unplaced = [...new Set(decisions.map(({ subject }) => subject.name))].filter((name) => !owners.has(name));
   const first = events.find(({ kind }) => kind !== 'action');
@@ -198,7 +226,7 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
     const starting = events.filter(({ to }) => to === 'online_pending').map(({ subject }) => subject.name);
     const isRestart = starting.length > 0;
     return {
-      label: isRestart ? 'Starts' : 'No node',
+      label: isRestart ? 'Starts' : 'No failover',
       state: isRestart ? 'pending' : 'failed',
       headline: isRestart
         ? `The cluster starts ${formatSome([...new Set(starting)], 2)}`
@@ -224,12 +252,23 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
 }
 
 const describers: Readonly<Record<PhaseKind, (context: Context) => PhaseWords>> = {
-  action: describeActions,
+  action: describeActionPhase,
   detected: describeDetection,
   waits: describeWait,
   moves: describeMoves,
   outcome: ({ cluster, run, phase }) => describeOutcome(cluster, run, phase.episode.first, phase.last),
 };
+
+/** What follows the end of the last outage, such as a replica that catches up, does not delay the phase _Available_. */
+function timeOfPhase({ run, phase }: Context, { label }: PhaseWords): number {
+  const [start_ms, stop_ms] = [timeOf(run, phase.first - 1), timeOf(run, phase.stop)];
+  if (label !== 'Available') return stop_ms;
+  const back_ms = run.outages.reduce(
+    (last, { to_ms }) => (to_ms !== null && to_ms <= stop_ms ? Math.max(last, to_ms) : last),
+    0,
+  );
+  return Math.max(back_ms, start_ms);
+}
 
 /** Returns the phases of a run in words. The last one is the result of the whole run. */
 export function describePhases(cluster: Cluster, run: Run): readonly Omit<PhaseView, 'decisions'>[] {
@@ -239,10 +278,10 @@ export function describePhases(cluster: Cluster, run: Run): readonly Omit<PhaseV
     const { kind, first, last, stop, episode } = phase;
     const [events, rest] = [run.events.slice(first - 1, last), run.events.slice(first - 1, episode.last)];
     const context = { cluster, run, phase, events, rest, previous: phases[index - 1], isSingle };
-    const result = index === phases.length - 1 ? describeOutcome(cluster, run, 1, last) : undefined;
+    const result = index === phases.length - 1 ? describeEnd(cluster, run) : undefined;
     // A last phase that is not an outcome keeps its label, such as that of its action.
     const own = result && kind === 'outcome' ? result : describers[kind](context);
-    const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : formatRounded(timeOf(run, stop));
+    const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : formatRounded(timeOfPhase(context, own));
     return { ...(result ?? own), label: own.label, when, first, last, stop };
   });
 }

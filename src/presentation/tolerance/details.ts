@@ -1,6 +1,6 @@
 /** The explanation of one cell of the table of failure tolerance. Its faults are simulated again for that. */
 import type { Fault } from '../../analysis/failures/faults';
-import { downReasonTexts } from '../../analysis/failures/reasons';
+import { describeReason } from '../../analysis/failures/losses';
 import type { Service } from '../../analysis/failures/services';
 import { FailureSimulator, type FailureOutcome } from '../../analysis/failures/simulator';
 import { includesAll } from '../../analysis/failures/untested';
@@ -47,15 +47,16 @@ function describeOutcome(
   service: Service,
   isAfterSettling: boolean,
 ): readonly string[] {
-  const { run, faults, down, unprotected, whyDown } = outcome;
+  const { run, faults, down, unprotected, lossOf } = outcome;
   const others = [...down, ...unprotected].filter((one) => one !== service);
   if (others.length === down.length + unprotected.length) {
     const owner = service.group && endState(run).get('group', service.group.name, 'owner');
     return typeof owner === 'string' ? [`It runs on ${owner} afterwards.`] : [];
   }
-  const why = whyDown(service);
+  const loss = lossOf(service);
+  const { why } = loss;
   return [
-    `Reason: ${downReasonTexts[why]}.`,
+    `Reason: ${describeReason([loss])}.`,
     ...(why === 'memory' ? describeMemory(run, service) : []),
     ...(why === 'memory' && hasPlacement(simulator, { faults, isAfterSettling }) === true
       ? ['The remaining nodes have enough memory for all, but the placement policy of the cluster does not find it.']

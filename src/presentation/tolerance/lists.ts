@@ -1,7 +1,7 @@
 /** The views *Single Points* and *Availability*: each has a verdict and a list, from the results of failure tolerance. */
 import { ratedFaults } from '../../analysis/availability/availability';
 import { possibleFaults, type Fault } from '../../analysis/failures/faults';
-import { downReasonTexts } from '../../analysis/failures/reasons';
+import { describeReason } from '../../analysis/failures/losses';
 import { untestedAmong } from '../../analysis/failures/untested';
 import { servicesDown, type Effect, type FailureEffects } from '../../analysis/tolerance/effects';
 import { singlePointsAmong } from '../../analysis/tolerance/single-faults';
@@ -39,15 +39,18 @@ function pointFact({ plan }: ToleranceResults, { columns }: TableGrouping, point
   const count = formatServiceCount(services, 'VM');
   const names = services.length > maxShown.names ? count : formatList(services.map(({ name }) => name));
   const isAll = services.length === plan.services.length && services.length > 1;
-  const [first] = lost;
+  const [[first], [service]] = [lost, services];
   const column = first && columns.find((one) => one.includes(first.service));
   return {
     name: fault.name,
     text: `${isAll ? `all ${count}` : names} down`,
     share: null,
-    causes: first?.why
-      ? [`After the loss of ${formatFault(fault)}, ${services[0]?.name ?? ''} is down: ${downReasonTexts[first.why]}.`]
-      : [],
+    causes:
+      first?.why && service
+        ? [
+            `After the loss of ${formatFault(fault)}, ${service.name} is down: ${describeReason([{ service, why: first.why, missing: first.missing }])}.`,
+          ]
+        : [],
     cell: column ? { row: failure.faults.join('+'), column: `${column[0] ?? ''}` } : null,
   };
 }

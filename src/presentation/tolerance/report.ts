@@ -1,5 +1,5 @@
 /** Failures in the report of a design: the sentences of its summary, what was tested, the longest failover and the single points of failure. */
-import { downReasonTexts } from '../../analysis/failures/reasons';
+import { describeReason } from '../../analysis/failures/losses';
 import { exemptServices, type Service } from '../../analysis/failures/services';
 import { longestInterruption } from '../../analysis/failures/simulator';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
@@ -91,7 +91,7 @@ function describePoints(points: readonly SingleFault[]): readonly string[] {
 /** Returns the sentences that follow the verdict. If a service is down even without a failure, they only say why. */
 export function describeFailures(cluster: Cluster, failures: ReportedFailures): readonly string[] {
   const [atRest] = failures.lostAtRest;
-  if (atRest) return [`${atRest.service.name} is down because ${downReasonTexts[atRest.why]}.`];
+  if (atRest) return [`${atRest.service.name} is down because ${describeReason([atRest])}.`];
   if (failures.nodes.length === 0) return [];
   return [
     describeOneNode(failures),
@@ -105,7 +105,7 @@ function describeCause(result: SingleFault, { nodes }: ReportedFailures): string
   const { fault, action, lost, unprotected } = result;
   const waited_ms = waitIn(nodes.find((one) => one.fault === fault));
   const when = action.time_ms > 0 ? ` (${afterSettling})` : '';
-  if (lost[0]) return downReasonTexts[lost[0].why] + when;
+  if (lost[0]) return describeReason(lost) + when;
   if (unprotected.length > 0) return 'not protected';
   return (
     (waited_ms > 0 ? `waits ${formatRounded(waited_ms)} for the node, then starts elsewhere` : 'starts elsewhere') +
@@ -144,15 +144,14 @@ function testRow(name: string, results: readonly SingleFault[], failures: Report
 
 function pairRows({ pairs }: ReportedFailures): readonly (readonly string[])[] {
   const [first] = pairs?.counterexamples ?? [];
-  const why = first?.lost[0]?.why;
-  if (first && why) {
+  if (first?.lost[0]) {
     const names = formatList(first.faults.map(({ name }) => name));
     return [
       [
         `two nodes at once, such as ${names}`,
         '',
         'until repair',
-        `${stayDown(first.lost.map(({ service }) => service))}: ${downReasonTexts[why]}`,
+        `${stayDown(first.lost.map(({ service }) => service))}: ${describeReason(first.lost)}`,
       ],
     ];
   }

@@ -64,9 +64,9 @@ function testedIn(results: ToleranceResults): TestedFailures {
   const { cluster, plan, found, failures } = results;
   const fatal = found.map((failure) => {
     const down = failure.effects.filter(({ outcome }) => outcome === 'down');
-    const lost = down.flatMap(({ service: position, why }) => {
+    const lost = down.flatMap(({ service: position, why, missing }) => {
       const service = plan.services[position];
-      return service && why ? [{ service, why }] : [];
+      return service && why ? [{ service, why, missing }] : [];
     });
     return { faults: faultsIn(plan, failure), lost, isAfterSettling: down.every(({ start_ms }) => start_ms > 0) };
   });

@@ -1,9 +1,11 @@
 /** Compares two runs of a design, for the page that shows them side by side. */
 
+import { runResult, subjectKey, totalDuration } from '../../analysis/result/result';
+import type { PausedStep } from '../../debug/playback';
 import type { Cluster } from '../../model/cluster';
-import { formatDuration } from '../../model/duration';
 import { allGroups } from '../../model/guest-clusters';
-import { totalDuration } from '../../presentation/result/outages';
+import { describeResult, formatAffected } from '../../presentation/result/headline';
+import { formatOutageTotal } from '../../presentation/result/reasons';
 import {
   differenceRequest,
   type ComparedMetric,
@@ -18,7 +20,8 @@ import { countWhile } from '../../run/columns';
 import { sharedSteps } from '../../run/history';
 import type { ClusterState } from '../../run/state';
 import type { Outage, Run } from '../../run/trace';
-import { countOf, formatState } from '../../util/text';
+import { groupBy } from '../../util/arrays';
+import { formatState } from '../../util/text';
 import type { ServerContext } from '../requests';
 import { stepOf, type RunningSimulation, type Simulations } from './simulation/sessions';
 
@@ -119,7 +122,7 @@ export function compareRuns(simulations: Simulations, { session, other, lead }: 
     rows: rows.slice(0, limits.rows),
     unlisted: Math.max(0, rows.length - limits.rows),
     same: elements.length - rows.length,
-    metrics: metricsOf(run, otherRun),
+    metrics: metricsOf(first.presentation, second.presentation),
     outages: outages.slice(0, limits.outages),
     unlistedOutages: Math.max(0, outages.length - limits.outages),
     end_ms: Math.max(run.end_ms, otherRun.end_ms),
@@ -135,38 +138,12 @@ const known = new WeakMap<Run, Outages>();
 function outagesOf(run: Run): Outages {
   const before = known.get(run);
   if (before) return before;
-  const elements = new Map<string, Outage[]>();
-  for (const outage of run.outages) {
-    const key = `${outage.subject.kind} ${outage.subject.name}`;
-    const list = elements.get(key);
-    if (list) list.push(outage);
-    else elements.set(key, [outage]);
-  }
+  const elements = groupBy(run.outages, ({ subject }) => subjectKey(subject));
   known.set(run, elements);
   return elements;
 }
 
 const none: readonly Outage[] = [];
-
-function totalOf(outages: readonly Outage[]): string {
-  const lasting = totalDuration(outages);
-  if (outages.length === 0) return 'none';
-  return lasting === Infinity ? 'to the end' : formatDuration(lasting);
-}
-
-function machinesIn(outages: Outages): readonly (readonly Outage[])[] {
-  return [...outages.values()].filter(([first]) => first?.subject.kind === 'virtual_machine');
-}
-
-function isDown(outages: readonly Outage[]): boolean {
-  return outages.some(({ to_ms }) => to_ms === null);
-}
-
-function longestIn(machines: readonly (readonly Outage[])[]): string {
-  const longest = machines.reduce((limits, one) => (totalDuration(one) > totalDuration(limits) ? one : limits), none);
-  const name = longest[0]?.subject.name;
-  return name === undefined ? 'none' : `${totalOf(longest)}, ${name}`;
-}
 
 function expectationsIn({ verdicts }: Run): string {
   return verdicts.length === 0
@@ -174,25 +151,37 @@ function expectationsIn({ verdicts }: Run): string {
     : `${verdicts.filter(({ passed }) => passed).length} of ${verdicts.length} passed`;
 }
 
-/** Compares the key numbers of two complete runs. */
-function metricsOf(own: Run, other: Run): readonly ComparedMetric[] {
-  const [ownMachines, otherMachines] = [machinesIn(outagesOf(own)), machinesIn(outagesOf(other))];
-  const down = (machines: readonly (readonly Outage[])[]): string => String(machines.filter(isDown).length);
-  const ends = (run: Run): string => `${formatDuration(run.end_ms)}, ${countOf(run.events.length, 'event')}`;
-  const metrics: readonly ComparedMetric[] = [
-    { label: 'VMs with an outage', own: String(ownMachines.length), other: String(otherMachines.length) },
-    { label: 'Longest outage', own: longestIn(ownMachines), other: longestIn(otherMachines) },
-    { label: 'VMs down at the end', own: down(ownMachines), other: down(otherMachines) },
-    { label: 'Expectations', own: expectationsIn(own), other: expectationsIn(other) },
-    { label: 'Runs to', own: ends(own), other: ends(other) },
-  ];
-  return own.verdicts.length + other.verdicts.length > 0
+/** Returns the key figures of a complete run, by their labels. */
+function figuresOf({ design: { cluster }, run }: PausedStep): Readonly<Record<string, string>> {
+  const { affected, down } = runResult(cluster, run);
+  const [longest] = affected;
+  return {
+    Result: describeResult(cluster, run).headline,
+    'With an outage': affected.length > 0 ? formatAffected(affected) : 'none',
+    'Longest outage': longest ? `${formatOutageTotal(longest.outage_ms)}, ${longest.subject.name}` : 'none',
+    'Stays down': down.length > 0 ? formatAffected(down) : 'none',
+    Expectations: expectationsIn(run),
+  };
+}
+
+/** Compares the key figures of two complete runs. */
+function metricsOf(own: PausedStep, other: PausedStep): readonly ComparedMetric[] {
+  const theirs = figuresOf(other);
+  const metrics = Object.entries(figuresOf(own)).map(([label, value]) => ({
+    label,
+    own: value,
+    other: theirs[label] ?? '',
+  }));
+  return own.run.verdicts.length + other.run.verdicts.length > 0
     ? metrics
     : metrics.filter(({ label }) => label !== 'Expectations');
 }
 
 function barsOf(outages: readonly Outage[]): ComparedOutage['own'] {
-  return { total: totalOf(outages), bars: outages.map(({ from_ms, to_ms }) => ({ from_ms, to_ms })) };
+  return {
+    total: formatOutageTotal(totalDuration(outages)),
+    bars: outages.map(({ from_ms, to_ms }) => ({ from_ms, to_ms })),
+  };
 }
 
 function isSame(one: readonly Outage[], other: readonly Outage[]): boolean {

@@ -1,6 +1,7 @@
 /** The state of each element at the end of its line, during a simulation. */
 
 import { declaredKeys, coverableElements, type CoverableElement } from '../../analysis/scenarios';
+import { stateLook } from '../../diagram/paint/states';
 import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
@@ -128,7 +129,7 @@ async function lineStates(
   if (!running) return null;
   const { design, run, history, state, step, event } = running.presentation;
   const placed = visible(open.document, workspace.analyse(open).design.cluster, params);
-  const wordsOf = stateWords(design.cluster, state);
+  const wordsOf = stateWords(design.cluster, state, step === run.events.length && run.input.until_ms === undefined);
   const changed = event ? changedBy(event) : new Set<string>();
   return placed.flatMap(({ line, declared }): LineState[] => {
     const words = wordsOf(declared);
@@ -163,7 +164,11 @@ const tones: Readonly<Record<string, StateTone>> = {
  * Returns a function that describes the state of an element. It returns undefined if the run has no state for the
  * element. Free memory is only computed if a node is requested.
  */
-function stateWords(cluster: Cluster, state: ClusterState): (one: CoverableElement) => StateWords | undefined {
+function stateWords(
+  cluster: Cluster,
+  state: ClusterState,
+  hasEnded: boolean,
+): (one: CoverableElement) => StateWords | undefined {
   let free: ReadonlyMap<string, number> | undefined;
   return ({ subject }) => {
     const { kind, name } = subject;
@@ -171,17 +176,21 @@ function stateWords(cluster: Cluster, state: ClusterState): (one: CoverableEleme
       const value = state.get(kind, name, property);
       return value === null || value === '' ? undefined : String(value);
     };
-    const now = observedState(cluster, state, subject);
-    if (now === undefined) return undefined;
+    const observed = observedState(cluster, state, subject);
+    if (observed === undefined) return undefined;
+    // A role that still waits for a node when the run has ended never gets one.
+    const now = hasEnded && stateLook(observed)?.glyph === 'queued' ? 'stays_down' : observed;
     const place = kind === 'resource' ? word('on') : word('owner');
     const votes = kind === 'cluster' || kind === 'guest_cluster' ? word('present') : undefined;
     if (kind === 'node') free ??= freeMemory(cluster, state);
     const node = kind === 'node' && now !== 'down' ? cluster.nodes.get(name.toLowerCase()) : undefined;
     const left = node?.values.memory === undefined ? undefined : free?.get(node.key);
+    const count = `${votes ?? '0'} of ${word('votes') ?? '0'} votes`;
+    const isForced = now === 'running' && Number(votes) < Number(word('needed'));
     const parts = [
       place === undefined ? formatState(now) : `${formatState(now)} on ${place}`,
-      word('status') === now ? undefined : word('status'),
-      votes === undefined ? undefined : `${votes} of ${word('votes') ?? '0'} votes, ${word('needed') ?? '0'} needed`,
+      word('status') === observed ? undefined : word('status'),
+      votes === undefined ? undefined : isForced ? `forced: ${count}` : `${count}, ${word('needed') ?? '0'} needed`,
       left === undefined ? undefined : describeFreeMemory(left),
     ];
     return { text: parts.flatMap((part) => (part ? [formatState(part)] : [])).join(' · '), tone: tones[now] ?? 'out' };

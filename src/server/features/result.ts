@@ -1,28 +1,36 @@
 /** Answers the requests about the result of a run: outages, remedies and report. */
 
-import { findRemedies, shorterOutages, type CheckedDesign, type TestedRemedy } from '../../analysis/remedies/remedies';
-import type { Place } from '../../language/declaration';
+import { findRemedies, type TestedRemedy } from '../../analysis/remedies/remedies';
+import { addScenario, scenarioStatements } from '../../analysis/result/scenario';
+import type { Edit, Place } from '../../language/declaration';
+import type { Design } from '../../model/design';
 import { remedyRow, resultView, resultReport } from '../../presentation/result/result';
+import { describeActions } from '../../presentation/timeline/story';
 import type { ExpectationRow, RunParams } from '../../protocol/common';
 import {
-  resultRequest,
+  addScenarioRequest,
+  applyRemedyRequest,
   remediesRequest,
   remedyEditRequest,
   resultReportRequest,
+  resultRequest,
   type RemediesParams,
   type RemediesResult,
   type RemedyEditParams,
   type RemedyEditResult,
+  type ResultEdits,
   type ResultParams,
   type ResultReportParams,
   type ResultReportResult,
   type ResultResult,
   type ResultView,
 } from '../../protocol/result';
+import { problemsOfInput } from '../../run/input';
 import type { Run } from '../../run/trace';
 import { inSlices } from '../jobs/scheduling';
-import { changedFiles } from '../lsp/edits';
+import { changedFiles, placedEdits, plannedFiles } from '../lsp/edits';
 import type { ServerContext } from '../requests';
+import type { Workspace } from '../workspace/workspace';
 import type { RunningSimulation, Simulations } from './simulation/sessions';
 
 /** Answers the requests of the result page. The answer is null if the run is no longer shown. */
@@ -31,16 +39,14 @@ export interface Results {
   remedies(params: RemediesParams): Promise<RemediesResult>;
   report(params: ResultReportParams): Promise<ResultReportResult>;
   change(params: RemedyEditParams): Promise<RemedyEditResult>;
+  apply(params: RemedyEditParams): Promise<ResultEdits>;
+  addScenario(params: RunParams): ResultEdits;
 }
 
-/** Returns changes that would have prevented the outages, then changes that would have shortened them. */
-function* helpfulChanges(design: CheckedDesign, run: Run): Generator<unknown, readonly TestedRemedy[], undefined> {
-  const saved = yield* findRemedies(design, run);
-  return [...saved, ...(yield* shorterOutages(design, run))];
-}
+const changedSince = 'The design has changed since this run started. Select Run Again first.';
 
 /** Creates the service for the running simulations. Suggestions are computed once for each run. */
-function createResults(simulations: Simulations): Results {
+function createResults(workspace: Workspace, simulations: Simulations): Results {
   const known = new WeakMap<Run, Promise<readonly TestedRemedy[] | undefined>>();
   const shown = ({ uri, run }: RunParams): RunningSimulation | undefined => {
     const running = simulations.presentationOf(uri);
@@ -52,7 +58,7 @@ function createResults(simulations: Simulations): Results {
   }: RunningSimulation): Promise<readonly TestedRemedy[] | undefined> => {
     const { run, design } = presentation;
     const isWanted = (): boolean => simulations.presentationIn(session)?.presentation.run === run;
-    const work = known.get(run) ?? inSlices(() => helpfulChanges(design, run), isWanted);
+    const work = known.get(run) ?? inSlices(() => findRemedies(design, run), isWanted);
     known.set(run, work);
     const found = await work;
     // The work was canceled. The next request starts it again.
@@ -67,7 +73,34 @@ function createResults(simulations: Simulations): Results {
     };
     return resultView(design.cluster, run, { run: id, session }, where);
   };
+  const currentDesign = (uri: string): Design | undefined => {
+    const open = workspace.get(uri);
+    return open && workspace.analyse(open).design;
+  };
+  const planned = ({ documents }: Design, edits: readonly Edit[], summary: string): ResultEdits => {
+    const placed = placedEdits(edits, documents);
+    if (!placed) return { refused: changedSince };
+    return { files: plannedFiles(placed, (file) => workspace.get(file)?.version ?? null), summary };
+  };
   return {
+    apply: async (params) => {
+      const running = shown(params);
+      const remedy = running && (await remediesOf(running))?.[params.remedy]?.remedy;
+      const design = currentDesign(params.uri);
+      return remedy && design ? planned(design, remedy.edits, `${remedy.title}.`) : null;
+    },
+    addScenario: (params) => {
+      const [running, design] = [shown(params), currentDesign(params.uri)];
+      if (!running || !design) return null;
+      const { run, design: simulated } = running.presentation;
+      if (problemsOfInput(design.cluster, run.input).length > 0) return { refused: changedSince };
+      const { name, edits } = addScenario(design, describeActions(run), scenarioStatements(simulated.cluster, run));
+      return planned(
+        design,
+        edits,
+        `Added the scenario “${name}”. Its expectations state what this simulation showed.`,
+      );
+    },
     result: (params) => {
       const running = shown(params);
       return running ? viewOf(running) : null;
@@ -76,7 +109,8 @@ function createResults(simulations: Simulations): Results {
       const running = shown(params);
       if (!running) return null;
       const found = await remediesOf(running);
-      return resultReport(viewOf(running), found?.map(remedyRow), params);
+      const { design, run } = running.presentation;
+      return resultReport(design.cluster, run, found?.map(remedyRow) ?? [], params);
     },
     remedies: async (params) => {
       const running = shown(params);
@@ -92,10 +126,12 @@ function createResults(simulations: Simulations): Results {
   };
 }
 
-export function serveResult({ requests }: ServerContext, simulations: Simulations): void {
-  const results = createResults(simulations);
+export function serveResult({ requests, workspace }: ServerContext, simulations: Simulations): void {
+  const results = createResults(workspace, simulations);
   requests.handle(resultRequest, 'The result of the run', (params) => results.result(params));
   requests.handle(remediesRequest, 'The remedies', (params) => results.remedies(params));
   requests.handle(remedyEditRequest, 'A change of the design', (params) => results.change(params));
+  requests.handle(applyRemedyRequest, 'A change of the design', (params) => results.apply(params));
+  requests.handle(addScenarioRequest, 'The scenario', (params) => results.addScenario(params));
   requests.handle(resultReportRequest, 'The report of the run', (params) => results.report(params));
 }

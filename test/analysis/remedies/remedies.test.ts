@@ -42,8 +42,7 @@ describe('remedies for the outages of a run', () => {
       [
         'Move FILE to HV-03 before the failure',
         'Move MAIL to HV-02 before the failure',
-        'HV-02: 39 GB of memory instead of 32 GB',
-        'HV-03: 39 GB of memory instead of 32 GB',
+        'Give all nodes 64 GB',
         'ERP: 17 GB instead of 24 GB',
         'Add node HV-04',
       ],
@@ -64,7 +63,7 @@ describe('remedies for the outages of a run', () => {
         machineGroup({ name: 'ERP', group: 'owner = HV-01' }),
         'scenario "S" { at 0s fail node HV-01  expect ERP online within 10m }',
       ].join('\n'),
-      ['Use a file share witness on another server', 'Add node HV-03'],
+      ['Use disk Witness as the witness', 'Use a file share witness on another server', 'Add node HV-03'],
     ],
     [
       'a machine that is not restarted when it fails',
@@ -87,7 +86,7 @@ describe('remedies for the outages of a run', () => {
       const [scenario] = cluster.scenarios.all;
       const run = scenario && simulate(cluster, inputOfScenario(scenario));
       expect(run?.verdicts.every(({ passed }) => passed)).toBe(true);
-      expect(found[index]?.longest_ms).toBeLessThan(600_000);
+      expect(found[index]?.result.affected[0]?.outage_ms).toBeLessThan(600_000);
     }
   });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { shorterOutages } from '../../../src/analysis/remedies/remedies';
+import { findRemedies } from '../../../src/analysis/remedies/remedies';
 import { editedDocument } from '../../../src/checks/fix';
 import { runToEnd } from '../../../src/util/slices';
 import { inputOfScenario } from '../../../src/run/input';
@@ -21,7 +21,7 @@ function triedIn(text: string): Tried {
   const [scenario] = cluster.scenarios.all;
   if (!scenario) throw new Error('The design of the test has no scenario.');
   const run = simulate(cluster, inputOfScenario(scenario));
-  const tried = runToEnd(shorterOutages({ documents, cluster }, run));
+  const tried = runToEnd(findRemedies({ documents, cluster, findings: [] }, run));
   return {
     rows: tried.map(remedyRow).map(({ title, line, outcome }) => [title, line, outcome]),
     texts: tried.map(({ remedy }) => documents.map((one) => editedDocument(one, remedy.edits).text()).join('\n')),
@@ -51,33 +51,38 @@ function sites({ version = '2022', cluster = '', group = '', scenario }: Plan): 
 
 const instead = 'Resiliency period of 10 s instead of';
 const byDefault = 'resiliency_default_period = 10s';
+const shorter = 'V is back after 1 min 52 s instead of 5 min 42 s';
 const lost = 'at 0s fail node HV-01';
 
 describe('a shorter resiliency period', () => {
   it.each<readonly [string, Plan, Tried['rows']]>([
-    ['as installed', { scenario: lost }, [[`${instead} 4 min`, byDefault, 'down for 1 min 51.5 s']]],
+    ['as installed', { scenario: lost }, [[`${instead} 4 min`, byDefault, shorter]]],
     [
       'a group has a longer one of its own',
       { group: 'resiliency_period = 6m', scenario: lost },
-      [[`${instead} 6 min, also for V`, byDefault, 'down for 1 min 51.5 s']],
+      [[`${instead} 6 min, also for V`, byDefault, 'V is back after 1 min 52 s instead of 7 min 42 s']],
     ],
     ...[
       // Nodes in different sites can miss 20 heartbeats, others 10.
-      ['fail rack R1', '1 min 51.5 s'],
-      ['fail site North', '1 min 51.5 s'],
-      ['isolate node HV-01', '1 min 31.5 s'],
-    ].flatMap(([action = '', outage = '']): (readonly [string, Plan, Tried['rows']])[] => [
-      [action, { scenario: `at 0s ${action}` }, [[`${instead} 4 min`, byDefault, `down for ${outage}`]]],
+      ['fail rack R1', '1 min 52 s', '42 s'],
+      ['fail site North', '1 min 52 s', '42 s'],
+      ['isolate node HV-01', '1 min 32 s', '22 s'],
+    ].flatMap(([action = '', outage = '', seconds = '']): (readonly [string, Plan, Tried['rows']])[] => [
+      [
+        action,
+        { scenario: `at 0s ${action}` },
+        [[`${instead} 4 min`, byDefault, `V is back after ${outage} instead of 5 min ${seconds}`]],
+      ],
       [
         `${action}, a group has a longer one of its own`,
         { group: 'resiliency_period = 6m', scenario: `at 0s ${action}` },
-        [[`${instead} 6 min, also for V`, byDefault, `down for ${outage}`]],
+        [[`${instead} 6 min, also for V`, byDefault, `V is back after ${outage} instead of 7 min ${seconds}`]],
       ],
     ]),
     [
       'only a group has a long one',
       { cluster: 'resiliency_default_period = 5s', group: 'resiliency_period = 6m', scenario: lost },
-      [[`${instead} 6 min for V`, 'resiliency_period = 10s', 'down for 1 min 51.5 s']],
+      [[`${instead} 6 min for V`, 'resiliency_period = 10s', 'V is back after 1 min 52 s instead of 7 min 42 s']],
     ],
     ['it is short already', { cluster: byDefault, scenario: lost }, []],
     ['releases without one', { version: '2012R2', scenario: lost }, []],
@@ -85,7 +90,7 @@ describe('a shorter resiliency period', () => {
     [
       'an expectation comes true with it',
       { scenario: `${lost}\n  expect V online on HV-02 within 2m` },
-      [[`${instead} 4 min`, byDefault, 'down for 1 min 51.5 s, 1 of 1 pass']],
+      [[`${instead} 4 min`, byDefault, shorter]],
     ],
   ])('%s', (_, plan, rows) => {
     expect(triedIn(sites(plan)).rows).toEqual(rows);
@@ -111,7 +116,13 @@ describe('a witness for a guest cluster', () => {
     [
       'it has none',
       '',
-      [['Use a file share witness on another server for SQL', 'witness = "\\\\fileserver\\witness"', 'down for 13 s']],
+      [
+        [
+          'Use a file share witness on another server for SQL',
+          'witness = "\\\\fileserver\\witness"',
+          'SQL is back after 13 s instead of 1 min 40 s',
+        ],
+      ],
     ],
     ['it has one', 'quorum { witness = "\\\\DC\\SQL" }', []],
   ])('%s', (_, quorum, rows) => {

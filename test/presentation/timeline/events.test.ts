@@ -119,8 +119,8 @@ describe('the details of an event', () => {
     [24, 'LUN2 owned by HostB within 3m', 'passed', 'owned by HostB at 5 s'],
     [36, 'VM2 online on HostB within 3m', 'passed', 'online on HostB at 26.5 s'],
     [60, 'cluster running', 'open', ''],
-    [61, 'cluster running', 'passed', 'the cluster is running at 1 h 1 min 47.4 s'],
-    [61, 'outage of VM2 below 5m', 'passed', 'out of service for 3 min 13.9 s'],
+    [61, 'cluster running', 'passed', 'the cluster is running at 1 h 2 min'],
+    [61, 'outage of VM2 below 5m', 'passed', 'down for 3 min 14 s'],
   ];
   it.each(expectations)('after %d events “%s” is %s', (step, text, state, detail) => {
     expect(detailsAt(twoNodes, step).expectations.find((one) => one.text === text)).toMatchObject({ state, detail });

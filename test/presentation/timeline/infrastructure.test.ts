@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { outageTable } from '../../../src/presentation/result/outages';
 import { timelineRows } from '../../../src/presentation/timeline/rows';
 import { describePhases } from '../../../src/presentation/timeline/story';
 import { runToEnd } from '../../../src/util/slices';
 import { sql, stretched, switchless, twoPaths, virtualDomain } from '../../simulation/infrastructure-designs';
 import { runOf } from '../../simulation/support';
 import { clusterOf } from '../../support/design';
+import { reasonsIn } from '../../support/result';
 
 const powerLoss = ['0s fail node H1', '0s fail node H2', '10m repair node H1', '10m repair node H2'];
 
@@ -33,7 +33,7 @@ describe('the time line of runs with switches, paths, replicas and domain contro
   it.each([
     [switchless, ['0s restart switch Office'], 'Office', ['up', 'down', 'up']],
     [twoPaths, ['1m fail disk CSV1', '5m repair disk CSV1'], 'Files', ['online', 'down', 'online']],
-    [sql, ['0s fail node DB2', '1h repair node DB2'], 'AG on DB2', ['secondary', 'outdated', 'secondary']],
+    [sql, ['0s fail node DB2', '1h repair node DB2'], 'AG on DB2', ['secondary', 'down', 'outdated', 'secondary']],
   ])('case %# has a row for the device, role or replica', (design, actions, name, states) => {
     const cluster = clusterOf(design);
     const rows = runToEnd(timelineRows(cluster, runOf(cluster, actions)));
@@ -43,11 +43,10 @@ describe('the time line of runs with switches, paths, replicas and domain contro
 
 describe('the outage of a scale-out file server', () => {
   it.each([
-    ['1m fail disk CSV1', 'without its storage'],
-    ['1m fail switch LAN1', 'cut off from clients'],
+    ['1m fail disk CSV1', 'disk CSV1 is unavailable'],
+    ['1m fail switch LAN1', 'clients cannot reach it: its node has lost the network'],
   ])('after "%s" is labeled "%s"', (action, expected) => {
     const cluster = clusterOf(twoPaths);
-    const { rows } = outageTable(cluster, runOf(cluster, [action]));
-    expect(rows.find(({ name }) => name === 'Files')?.why).toBe(expected);
+    expect(reasonsIn(cluster, runOf(cluster, [action]))['Files']).toBe(expected);
   });
 });

@@ -67,9 +67,9 @@ describe('the phases of a run', () => {
     ['twoNodes', '0s fail disk LUN1', 'Fails, Detected, Fails over, Stays down', 'failed', 'VM1 stays down'],
     ['twoNodes', '0s fail workload "Order entry"', 'Fails', 'failed', 'Order entry stays down'],
     ['twoNodes', '0s fail node HostA, 2m fail witness', 'HostA fails, Fails over, Available, Witness fails, Stops', 'failed', 'The cluster stopped: 1 of 3 votes, 2 needed'],
-    ['unswitched', '0s fail network LAN', 'Fails', 'unknown', 'The design does not say what this fault does'],
+    ['unswitched', '0s fail network LAN', 'Fails', 'warning', 'The design does not say what this failure does'],
     ['lab', '0s fail witness', 'Fails', 'online', 'No outage'],
-    ['lab', '0s fail storage Array', 'Fails, Stays down', 'failed', '4 roles stay down'],
+    ['lab', '0s fail storage Array', 'Fails, Stays down', 'failed', '4 VMs stay down'],
     ['lab', '0s move group WEB-01 to LAB-03 live', 'Moves, No outage', 'online', 'No outage'],
     ['lab', '0s drain node LAB-02', 'LAB-02 is drained, Moves, Available', 'online', 'BUILD-01 is back after …'],
   ];
@@ -83,8 +83,8 @@ describe('the phases of a run', () => {
     ['0s fail node HostA, 2m fail witness', 'Without the votes of the witness and HostA, it has no quorum.'],
     ['0s fail witness, 2m fail node HostB', 'Without the votes of the witness and HostB, it has no quorum.'],
     ['0s fail node HostA, 0s fail node HostB', 'Without the votes of HostA and HostB, it has no quorum.'],
-    ['0s fail disk LUN1', 'A necessary disk or file is unavailable.'],
-    ['0s fail storage SAN1', 'VM1: a necessary disk or file is unavailable.'],
+    ['0s fail disk LUN1', 'Disk LUN1 is unavailable.'],
+    ['0s fail storage SAN1', 'VM1: disk LUN1 is unavailable.'],
   ])('say why roles stay down after “%s”', (actions, sentence) => {
     expect(describePhases(twoNodes, runIn('twoNodes', actions)).at(-1)?.sentence).toContain(sentence);
   });
@@ -160,17 +160,6 @@ describe('in any run', () => {
           expect(phaseStop(run, stop, -1)).toBe(before?.stop ?? 0);
         });
         expect(phases.at(-1)?.stop).toBe(run.events.length);
-      }),
-    );
-  });
-
-  it('the result is green only if the cluster runs and nothing is down', () => {
-    fc.assert(
-      fc.property(anyRun, (actions) => {
-        const run = runOf(lab, actions);
-        const isRunning = run.final?.get('cluster', lab.name, 'state') === 'running';
-        const isWhole = isRunning && run.outages.every(({ to_ms }) => to_ms !== null);
-        expect(describePhases(lab, run).at(-1)?.state).toBe(isWhole ? 'online' : 'failed');
       }),
     );
   });

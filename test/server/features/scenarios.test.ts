@@ -160,13 +160,14 @@ describe('a scenario that is run', () => {
     };
     expect(report.files[0].scenarios.length).toBeGreaterThan(1);
     for (const { name, ...expected } of report.files[0].scenarios) {
-      const { kind, passed, duration_ms, expectations } = tested(
+      const { kind, passed, duration_ms, expectations, mark, headline } = tested(
         await one.request(runScenarioRequest, { uri, name: name.toUpperCase() }),
       );
       const plain = expectations.map(({ text, range, passed: hasPassed, detail }) => {
         return { text, file: '<stdin>', range, passed: hasPassed, detail };
       });
-      expect({ kind, passed, expectations: plain, duration_ms }).toEqual({ kind: 'judged', ...expected });
+      expect(kind).toBe('judged');
+      expect(expected).toMatchObject({ passed, expectations: plain, duration_ms, result: { mark, headline } });
     }
   });
 
@@ -264,10 +265,11 @@ describe('a scenario that is run', () => {
       );
       return lenses.flatMap(({ command }) => command?.title ?? []);
     };
-    expect(await titles()).toEqual(['$(pass) Passed', '$(error) Failed: 1 of 2', '$(error) Could not be run']);
+    const passed = '$(warning) Passed · SQL and L1 stay down';
+    expect(await titles()).toEqual([passed, '$(error) Failed: 1 of 2', '$(error) Could not be run']);
     const top = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
     one.change(uri, 2, [{ range: top, text: '# changed\n' }]);
-    expect((await titles())[0]).toBe('$(pass) Passed, before the last change');
+    expect((await titles())[0]).toBe(`${passed}, before the last change`);
   });
 
   it('is canceled with its request', async () => {

@@ -3,36 +3,26 @@
  * keep the cluster available. Each fix is simulated before it is offered.
  */
 import { checkDesign } from '../../../checks/check';
-import { setAttribute, attributeIn, type BlockAt } from '../../../checks/edits/text';
+import { setAttribute } from '../../../checks/edits/text';
 import { editedDocument } from '../../../checks/fix';
 import { writtenValueOf } from '../../../checks/queries/syntax';
 import { shownSimulationFindings } from '../../../checks/suppressions';
 import type { Edit, Finding, Fix } from '../../../language/declaration';
-import { sizeUnits, writeSize } from '../../../language/schema/units';
+import { sizeUnits } from '../../../language/schema/units';
 import { createDesignReader, type Design } from '../../../model/design';
-import type { ClusterNode, VirtualMachine } from '../../../model/elements';
-import {
-  bytesPerMb,
-  machineMb,
-  memoryAttribute,
-  recommendedReserve,
-  formatMemory,
-  serverMemoryGb,
-} from '../../../model/memory';
+import type { VirtualMachine } from '../../../model/elements';
+import { machineMb, memoryAttribute, formatMemory } from '../../../model/memory';
 import { findBoundary } from '../../capacity/search';
 import { initiallyRunningMachines } from '../../failures/services';
 import { FailureSimulator } from '../../failures/simulator';
 import type { Progress } from '../../progress';
-import { addOwnerNode } from '../../remedies/capacity';
+import { addOwnerNode, largerNodeSizes } from '../../remedies/capacity';
 import { checkTolerance } from '../tolerance';
 
 type Work<T> = Generator<Progress, T, undefined>;
 
 /** Finding the fixes takes about 15 verifications. With more virtual machines, the finding would come too late. */
 const maxMachines = 1000;
-
-/** Number of larger sizes that are tried for the nodes. */
-const maxLargerSizes = 4;
 
 /** Tries changes of one design. */
 class ChangeTester {
@@ -82,32 +72,10 @@ function* smallerMachine(tester: ChangeTester, machine: VirtualMachine): Work<re
   return yield* tester.verified(`Reduce ${machine.name} to ${value} GB`, edits(value));
 }
 
-/** Returns the block that sets an attribute of a node: its own, or the one in `defaults`. */
-function blockWith({ bound }: Design, node: ClusterNode, attribute: string): BlockAt {
-  const defaults = bound.find(({ declaration }) => declaration === node.declaration)?.defaults.blocks.get('node');
-  return !attributeIn(node.block, attribute) && defaults && attributeIn(defaults.block, attribute) ? defaults : node;
-}
-
-/** Returns the edits that set the memory of some nodes. A reserve that follows the recommendation grows with it. */
-function withMemory(design: Design, nodes: readonly ClusterNode[], memory: number): readonly Edit[] {
-  const set = (some: readonly ClusterNode[], attribute: string, bytes: number): readonly Edit[] =>
-    [...new Set(some.map((node) => blockWith(design, node, attribute)))].map((at) =>
-      setAttribute(at, attribute, writeSize(bytes)),
-    );
-  const recommended = nodes.filter(({ values }) => values.memory_reserve === recommendedReserve(values.memory ?? 0));
-  return [...set(nodes, 'memory', memory), ...set(recommended, 'memory_reserve', recommendedReserve(memory))];
-}
-
 /** Raises the smaller nodes to the first usual size of a server with which the design survives. */
 function* largerNodes(tester: ChangeTester): Work<readonly Fix[]> {
-  const nodes = tester.design.cluster.nodes.all;
-  const sizes = nodes.map(({ values }) => values.memory ?? 0);
-  const largest = Math.max(...sizes);
-  const larger = serverMemoryGb.map((gb) => gb * sizeUnits.GB).filter((size) => size > largest);
-  for (const size of [largest, ...larger.slice(0, maxLargerSizes)]) {
-    const smaller = nodes.filter(({ values }) => (values.memory ?? 0) < size);
-    const title = `Give all nodes ${formatMemory(size / bytesPerMb)}`;
-    const fixes = yield* tester.verified(title, withMemory(tester.design, smaller, size));
+  for (const { title, edits } of largerNodeSizes(tester.design)) {
+    const fixes = yield* tester.verified(title, edits);
     if (fixes.length > 0) return fixes;
   }
   return [];

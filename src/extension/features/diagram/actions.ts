@@ -3,13 +3,19 @@
 import * as vscode from 'vscode';
 import type { FromPanel } from '../../../protocol/diagram-panel';
 import type { WireRange } from '../../../protocol/files';
-import { remedyEditRequest, resultReportRequest } from '../../../protocol/result';
+import {
+  addScenarioRequest,
+  applyRemedyRequest,
+  remedyEditRequest,
+  resultReportRequest,
+  type ResultEdits,
+} from '../../../protocol/result';
 import { languageId } from '../../../protocol/server';
 import { clusterThread } from '../../../protocol/simulation';
 import type { SessionAction } from '../../../protocol/timeline';
 import type { Disposable } from '../../shared/async';
 import { commands } from '../../shared/commands';
-import { editorOf, revealLine, revealRange } from '../../shared/designs';
+import { applyFiles, editorOf, revealLine, revealRange } from '../../shared/designs';
 import { errorMessageOf, UserError } from '../../shared/errors';
 import { askForReportFile, reportOptions, saveReportFile } from '../../shared/save';
 import type { Services } from '../../shared/services';
@@ -68,10 +74,14 @@ export async function performPanelAction(
 /** URI scheme of the read-only documents that show a suggested change. */
 const scheme = 'hacluster-change';
 
-/** Opens documents from the result page of a panel. */
+/** Acts on the result of a run. */
 export interface ResultDocuments {
   /** Shows the design with a suggested change next to the current text. Nothing is changed. */
   showRemedy(uri: vscode.Uri, run: string, remedy: number, title: string): Promise<void>;
+  /** Makes a suggested change in the design. */
+  applyRemedy(uri: vscode.Uri, run: string, remedy: number): Promise<void>;
+  /** Writes the run into the design as a scenario. */
+  addScenario(uri: vscode.Uri, run: string): Promise<void>;
   /** Saves the result as a report. */
   report(uri: vscode.Uri, run: string): Promise<void>;
   dispose(): void;
@@ -79,7 +89,14 @@ export interface ResultDocuments {
 
 const endedMessage = 'This simulation is over. Run it again to see its result.';
 
-/** Creates the provider of these documents. */
+async function applyEdits(edits: ResultEdits): Promise<string> {
+  if (!edits) throw new UserError(endedMessage);
+  if ('refused' in edits) throw new UserError(edits.refused);
+  if (!(await applyFiles(edits.files))) throw new UserError('The design has just changed. Try again.');
+  return edits.summary;
+}
+
+/** Creates the actions, and the provider of the documents that they open. */
 export function createResultDocuments({ server, version }: Pick<Services, 'server' | 'version'>): ResultDocuments {
   const texts = new Map<string, string>();
   const provider = vscode.workspace.registerTextDocumentContentProvider(scheme, {
@@ -99,7 +116,8 @@ export function createResultDocuments({ server, version }: Pick<Services, 'serve
     for (const file of files) {
       const before = vscode.Uri.parse(file.uri);
       number += 1;
-      const after = before.with({ scheme, query: String(number) });
+      // As a design, it would have findings of its own and take over the side bar.
+      const after = before.with({ scheme, path: `${before.path}.txt`, query: String(number) });
       texts.set(after.toString(), file.text);
       await vscode.commands.executeCommand('vscode.diff', before, after, title, { preview: true, viewColumn });
     }
@@ -109,6 +127,13 @@ export function createResultDocuments({ server, version }: Pick<Services, 'serve
       const files = await server.request(remedyEditRequest, { uri: uri.toString(), run, remedy });
       if (!files) throw new UserError(endedMessage);
       await compare(uri, title, files);
+    },
+    applyRemedy: async (uri, run, remedy) => {
+      await applyEdits(await server.request(applyRemedyRequest, { uri: uri.toString(), run, remedy }));
+    },
+    addScenario: async (uri, run) => {
+      const summary = await applyEdits(await server.request(addScenarioRequest, { uri: uri.toString(), run }));
+      void vscode.window.showInformationMessage(summary);
     },
     report: async (uri, run) => {
       const target = await askForReportFile(uri, 'result');
@@ -134,6 +159,8 @@ export interface RunControl extends Disposable {
   goToStep(session: string | undefined, step: number): Promise<void>;
   /** Performs the action of a button in the panel. `uri`: the design of the panel. */
   act(session: string | undefined, action: SessionAction, uri: vscode.Uri): Promise<void>;
+  /** Repeats the run of a session in the current design, and goes to its result. */
+  repeat(session: string | undefined): Promise<void>;
   /** Adds an action at the current time of a session. */
   inject(session: string | undefined, action: string): Promise<void>;
 }
@@ -193,6 +220,9 @@ export function createRunControl(): RunControl {
         case 'branchHere':
           await vscode.commands.executeCommand(commands.branchHere, uri, session.id);
       }
+    },
+    repeat: async (id) => {
+      await sessionOf(id).customRequest('repeat');
     },
     inject: async (id, action) => {
       const session = sessionOf(id);

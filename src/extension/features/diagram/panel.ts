@@ -144,6 +144,11 @@ export function createDiagramPanel(
         return runs.act(run.session, message.action, uri);
       case 'showRemedy':
         return results.showRemedy(uri, run.run ?? '', message.remedy, message.title);
+      case 'applyRemedy':
+        await results.applyRemedy(uri, run.run ?? '', message.remedy);
+        return runs.repeat(run.session);
+      case 'addScenario':
+        return results.addScenario(uri, run.run ?? '');
       case 'report':
         return results.report(uri, run.run ?? '');
       case 'events':
@@ -255,7 +260,14 @@ type MessageType = FromPanel['type'];
 const runRequests: ReadonlySet<MessageType> = new Set(['events', 'event', 'result', 'remedies']);
 
 /** Actions of the user on a run. */
-const runActions: ReadonlySet<MessageType> = new Set(['goToStep', 'session', 'showRemedy', 'report']);
+const runActions: ReadonlySet<MessageType> = new Set([
+  'goToStep',
+  'session',
+  'showRemedy',
+  'applyRemedy',
+  'addScenario',
+  'report',
+]);
 
 /**
  * Checks whether a message is about another run or version than the current one; undefined if it is not. Other

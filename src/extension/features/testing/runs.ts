@@ -183,7 +183,7 @@ function refusal({ message, uri, range }: ScenarioRefusal): vscode.TestMessage {
 function reportVerdict(run: vscode.TestRun, item: vscode.TestItem | undefined, verdict: ScenarioVerdict): void {
   const { text, detail, passed, uri, range } = verdict;
   const place = new vscode.Location(vscode.Uri.parse(uri), toEditorRange(range));
-  run.appendOutput(`  ${passed ? 'held' : 'FAILED'}: ${text} (${detail})${newLine}`, place, item);
+  run.appendOutput(`  ${passed ? 'passed' : 'FAILED'}: ${text} (${detail})${newLine}`, place, item);
   if (!item) return;
   if (passed) run.passed(item);
   else run.failed(item, messageFor(verdict));
@@ -212,8 +212,9 @@ function reportResult(
     run.errored(item, refusal(result));
     return;
   }
-  const { passed, expectations, simulated } = result;
-  const time = `Simulated time: ${simulated}`;
+  const { passed, expectations, simulated, mark, headline } = result;
+  const time = `${headline}. Simulated time: ${simulated}`;
+  item.description = mark === 'green' ? '' : headline;
   run.appendOutput(`${passed ? 'passed' : 'FAILED'}: ${name}. ${time}${newLine}`, undefined, item);
   expectations.forEach((verdict, index) => {
     reportVerdict(run, item.children.get(`expect ${index}`), verdict);

@@ -155,8 +155,8 @@ interface Kept {
 
 function titleFor(result: TestedScenario | ScenarioRefusal): string {
   if (result.kind === 'refused') return '$(error) Could not be run';
-  const { passed, expectations } = result;
-  if (passed) return '$(pass) Passed';
+  const { passed, expectations, mark, headline } = result;
+  if (passed) return mark === 'green' ? '$(pass) Passed' : `$(warning) Passed · ${headline}`;
   const failed = expectations.filter((one) => !one.passed).length;
   return `$(error) Failed: ${failed} of ${expectations.length}`;
 }

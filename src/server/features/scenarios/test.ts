@@ -1,5 +1,6 @@
 /** The background job that runs one scenario and checks its expectations. */
 
+import { runResult } from '../../../analysis/result/result';
 import {
   causesOfVerdict,
   declaredKeys,
@@ -11,7 +12,9 @@ import { actionPlaces } from '../../../debug/playback';
 import type { Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
-import { formatDuration, formatTime } from '../../../model/duration';
+import { formatRounded, formatTime } from '../../../model/duration';
+import { labelOfKind } from '../../../model/kinds';
+import { describeResult } from '../../../presentation/result/headline';
 import type {
   DeclaredElementName,
   TestedScenario,
@@ -21,7 +24,6 @@ import type {
 } from '../../../protocol/scenarios';
 import type { ExpectationVerdict } from '../../../run/outcome';
 import type { TraceEvent, Run } from '../../../run/trace';
-import { formatState } from '../../../util/text';
 import { rangeIn } from '../../lsp/edits';
 
 /** A request to run one scenario of a design. */
@@ -71,7 +73,9 @@ function describeRun({ design, coverage }: ScenarioTestRequest, run: Run): Teste
     kind: 'judged',
     passed: run.verdicts.every(({ passed }) => passed),
     duration_ms: run.end_ms,
-    simulated: formatDuration(run.end_ms),
+    simulated: formatRounded(run.end_ms),
+    headline: describeResult(cluster, run).headline,
+    mark: runResult(cluster, run).mark,
     expectations: run.verdicts.map(expectationOf),
     exercised: coverage ? coveredElements(cluster, run) : [],
   };
@@ -93,7 +97,7 @@ export function* testScenario(request: ScenarioTestRequest): Generator<unknown, 
 export function declaredElements({ cluster, documents }: Design): readonly DeclaredElementName[] {
   return coverableElements(cluster).map(({ subject, declaration, block }) => {
     const at = rangeIn(documents, { declaration, span: block.header });
-    const name = `${formatState(subject.kind)} ${subject.name}`;
+    const name = `${labelOfKind(subject.kind)} ${subject.name}`;
     return { name, uri: at?.uri ?? declaration.file, range: at?.range ?? nowhere };
   });
 }

@@ -4,6 +4,7 @@ import { runScenarioInSlices } from '../../../analysis/scenarios';
 import type { Cluster } from '../../../model/cluster';
 import type { Scenario } from '../../../model/elements';
 import { capacitySummary } from '../../../presentation/capacity/verdict';
+import { describeResult } from '../../../presentation/result/headline';
 import {
   calculatingVerdict,
   capacityVerdict,
@@ -20,7 +21,9 @@ function* outcomeOf(cluster: Cluster, scenario: Scenario): Generator<unknown, Sc
   const result = yield* runScenarioInSlices(cluster, scenario);
   if ('refused' in result) return { expectations: 0, failed: [result.refused] };
   const { verdicts } = result.run;
+  const { mark, headline } = describeResult(cluster, result.run);
   return {
+    ...(mark !== 'green' && { remark: headline }),
     expectations: verdicts.length,
     failed: verdicts.filter(({ passed }) => !passed).map(({ text, detail }) => `Expected ${text}: ${detail}`),
   };

@@ -100,10 +100,13 @@ describe('two sessions of one design', () => {
       })),
     ]);
     expect(found?.fork?.step).toBeGreaterThanOrEqual(3);
-    expect(found?.metrics.find(({ label }) => label === 'VMs down at the end')).toMatchObject({ own: '0', other: '2' });
+    expect(found?.metrics.find(({ label }) => label === 'Stays down')).toMatchObject({
+      own: 'none',
+      other: 'VM1 and VM2',
+    });
     expect(found?.outages.map(({ name, other }) => [name, other.total]).toSorted()).toEqual([
-      ['VM1', 'to the end'],
-      ['VM2', 'to the end'],
+      ['VM1', 'stays down'],
+      ['VM2', 'stays down'],
     ]);
   });
 });

@@ -1,0 +1,165 @@
+/** The reason of each outage of a run, taken from its events. */
+
+import { isAvailable } from '../../run/outages';
+import { candidatesOf } from '../../run/placements';
+import { causesOf, type Outage, type Rejection, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { mostInformative, type DownReason } from '../failures/reasons';
+import type { Service } from '../failures/services';
+import type { FailureOutcome, Loss } from '../failures/simulator';
+
+/** Why something stays down, or how its longest outage ended. */
+export type OutageReason =
+  /** `loss` is undefined for an application. */
+  | { readonly kind: 'down'; readonly loss: Loss | undefined }
+  /** An action has stopped it, or made it fail, and it stays down for no other reason. */
+  | { readonly kind: 'stopped'; readonly action: TraceEvent }
+  /** The run ends before the outage does, and more would have happened. */
+  | { readonly kind: 'open' }
+  | {
+      readonly kind: 'interrupted';
+      /** It kept running, but clients could not use it. */
+      readonly unreachable: Outage['reason'];
+      /** The later action that ended the outage, such as a repair. */
+      readonly awaitedAction: TraceEvent | undefined;
+      /** Why no node took its role at first. */
+      readonly rejection: Rejection | undefined;
+      readonly wasUnmonitored: boolean;
+      /** It is a guest cluster, and had stopped. */
+      readonly lostQuorum: boolean;
+      /** Its new owner; undefined if it stayed on its node. */
+      readonly movedTo: string | undefined;
+    };
+
+/** Returns the id of the action that an event records, such as `fail node`; undefined for other events. */
+export function formOf({ input }: Run, { kind, text }: TraceEvent): string | undefined {
+  return kind === 'action' ? input.actions.find((action) => action.text === text)?.phrase.form : undefined;
+}
+
+/** The cluster does not start again what one of these actions has stopped. */
+const stoppingForms: ReadonlySet<unknown> = new Set([
+  'offline group',
+  'offline resource',
+  'stop virtual_machine',
+  'save virtual_machine',
+  'drain nlb_host',
+]);
+
+export const startingForms: ReadonlySet<unknown> = new Set([
+  'online group',
+  'online resource',
+  'start virtual_machine',
+]);
+
+/** Failures inside a role or virtual machine. The reasons of verdicts do not know them, because these are about hardware. */
+const failingForms: ReadonlySet<unknown> = new Set(['fail resource', 'crash virtual_machine', 'fail workload']);
+
+/** The reasons that are given for want of a better one. */
+const vagueReasons: ReadonlySet<DownReason> = new Set<DownReason>(['dependency', 'already_tried']);
+
+/** Returns the events that place or change each subject, by its kind and name. */
+function eventsBySubject({ events }: Run): ReadonlyMap<string, readonly TraceEvent[]> {
+  const found = new Map<string, TraceEvent[]>();
+  const add = ({ kind, name }: Subject, event: TraceEvent): void => {
+    const own = found.get(`${kind} ${name}`);
+    if (!own) found.set(`${kind} ${name}`, [event]);
+    else if (own.at(-1) !== event) own.push(event);
+  };
+  for (const event of events) {
+    if (event.kind === 'placement') add(event.subject, event);
+    for (const { subject } of event.changes) add(subject, event);
+  }
+  return found;
+}
+
+function changeIn({ changes }: TraceEvent, { kind, name }: Subject, property: string) {
+  return changes.find((one) => one.property === property && one.subject.kind === kind && one.subject.name === name);
+}
+
+interface Explained {
+  readonly subject: Subject;
+  readonly service: Service | undefined;
+  readonly outages: readonly Outage[];
+}
+
+export interface ReasonFinder {
+  readonly reasonOf: (affected: Explained) => OutageReason;
+  /** Checks whether an action has ended an outage that no administrator had ordered. */
+  readonly endsOutageOfFailure: (action: TraceEvent) => boolean;
+}
+
+/** The first question reads all events. */
+export function createReasonFinder({ run, lossOf }: FailureOutcome): ReasonFinder {
+  let bySubject: ReadonlyMap<string, readonly TraceEvent[]> | undefined;
+  const during = ({ kind, name }: Subject, { from_ms, to_ms }: Outage): readonly TraceEvent[] =>
+    ((bySubject ??= eventsBySubject(run)).get(`${kind} ${name}`) ?? []).filter(
+      ({ time_ms }) => from_ms <= time_ms && time_ms <= (to_ms ?? Infinity),
+    );
+  const actionBehind = (event: TraceEvent | undefined): TraceEvent | undefined =>
+    event && causesOf(run.events, event).find(({ kind }) => kind === 'action');
+  const beginningOf = (outage: Outage): TraceEvent | undefined =>
+    during(outage.subject, outage).find((event) => {
+      const change = changeIn(event, outage.subject, 'state');
+      return change ? !isAvailable(change.after) : changeIn(event, outage.subject, 'reachable')?.after === false;
+    });
+  const endOf = (outage: Outage): TraceEvent | undefined =>
+    during(outage.subject, outage).findLast(
+      (event) =>
+        event.time_ms === outage.to_ms &&
+        (changeIn(event, outage.subject, 'state') ?? changeIn(event, outage.subject, 'reachable')),
+    );
+
+  const whyStaysDown = (service: Service | undefined, outage: Outage): OutageReason => {
+    if (run.bounded || run.input.until_ms !== undefined) return { kind: 'open' };
+    const action = actionBehind(beginningOf(outage));
+    const form = action && formOf(run, action);
+    const loss = service && lossOf(service);
+    const why = loss?.why ?? 'dependency';
+    const isVague = vagueReasons.has(why) || (why === 'memory' && !service?.group);
+    const names = [outage.subject.name, service?.group?.name, action?.subject.name];
+    const isStartedAgain = (event: TraceEvent): boolean =>
+      event.id > (action?.id ?? 0) && startingForms.has(formOf(run, event)) && names.includes(event.subject.name);
+    const isStopped = stoppingForms.has(form) && !run.events.some(isStartedAgain);
+    if (action && (isStopped || (failingForms.has(form) && isVague))) return { kind: 'stopped', action };
+    return { kind: 'down', loss };
+  };
+
+  const howItEnded = (service: Service | undefined, outage: Outage): OutageReason => {
+    const role: Subject | undefined = service?.group && { kind: 'group', name: service.group.name };
+    const events = role ? during(role, outage) : [];
+    const changes = (property: string) => events.flatMap((event) => (role && changeIn(event, role, property)) ?? []);
+    const rejected = events.findLast(
+      (event) => event.kind === 'placement' && !candidatesOf(event).some(({ chosen }) => chosen),
+    );
+    const statuses = changes('status').map(({ after }) => after);
+    const hasWaited = statuses.includes('queued') || statuses.includes('anti_affinity_conflict');
+    const owners = changes('owner');
+    const [before, after] = [owners[0]?.before, owners.at(-1)?.after];
+    const action = actionBehind(endOf(outage));
+    const isLater = action && action.time_ms > outage.from_ms && action !== actionBehind(beginningOf(outage));
+    return {
+      kind: 'interrupted',
+      unreachable: outage.reason,
+      awaitedAction: isLater ? action : undefined,
+      rejection: rejected && hasWaited ? mostInformative(candidatesOf(rejected)) : undefined,
+      wasUnmonitored: statuses.includes('unmonitored'),
+      lostQuorum:
+        outage.subject.kind === 'guest_cluster' &&
+        during(outage.subject, outage).some((event) => changeIn(event, outage.subject, 'state')?.after === 'stopped'),
+      movedTo: typeof after === 'string' && after !== before ? after : undefined,
+    };
+  };
+
+  const lengthOf = ({ from_ms, to_ms }: Outage): number => (to_ms ?? Infinity) - from_ms;
+  return {
+    reasonOf: ({ service, outages }) => {
+      const longest = outages.reduce((one, other) => (lengthOf(other) > lengthOf(one) ? other : one));
+      return longest.to_ms === null ? whyStaysDown(service, longest) : howItEnded(service, longest);
+    },
+    endsOutageOfFailure: (action) =>
+      run.outages.some((outage) => {
+        if (actionBehind(endOf(outage)) !== action) return false;
+        const cause = actionBehind(beginningOf(outage));
+        return !cause || !stoppingForms.has(formOf(run, cause));
+      }),
+  };
+}

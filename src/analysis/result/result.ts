@@ -1,0 +1,181 @@
+/**
+ * The result of a run (docs/stepping.md): its mark, its outages, and what keeps it from being green. Every screen,
+ * command and report shows this result and adds no judgement of its own.
+ */
+
+import type { Cluster } from '../../model/cluster';
+import { historyOf } from '../../run/history';
+import { candidatesOf } from '../../run/placements';
+import { endState } from '../../run/state';
+import { eventOf, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { groupBy } from '../../util/arrays';
+import { possibleFaults, type Fault } from '../failures/faults';
+import type { Service } from '../failures/services';
+import { FailureSimulator, nodesLostIn } from '../failures/simulator';
+import { untestedAmong, type UntestedFaults } from '../failures/untested';
+import { createReasonFinder, formOf, startingForms, type OutageReason } from './reasons';
+
+/**
+ * `red`: something stays down. `amber`: everything runs, but data may be lost, an administrator had to step in, an action
+ * was refused, an expectation failed, or the run does not show everything. Otherwise `green`.
+ */
+export type Mark = 'green' | 'amber' | 'red';
+
+/** A service with outages, or an application that was down for longer than its virtual machine. */
+export interface Affected {
+  readonly subject: Subject;
+  /** Undefined for an application. */
+  readonly service: Service | undefined;
+  readonly outages: readonly Outage[];
+  /** Their total length; Infinity if it stays down. */
+  readonly outage_ms: number;
+  /** It stays down with its own node, because the design does not protect it. */
+  readonly isUnprotected: boolean;
+}
+
+/** An action that the cluster did not carry out, and the event that says why. */
+export interface RefusedAction {
+  readonly action: TraceEvent;
+  readonly refusal: TraceEvent;
+}
+
+export interface RunResult {
+  readonly mark: Mark;
+  readonly services: readonly Service[];
+  /** The longest outage first. */
+  readonly affected: readonly Affected[];
+  /** Those of `affected` that stay down. */
+  readonly down: readonly Affected[];
+  readonly reasonOf: (affected: Affected) => OutageReason;
+  readonly isClusterRunning: boolean;
+  /** The forced failovers to a replica that may lack data. */
+  readonly dataLoss: readonly TraceEvent[];
+  /** The actions by which an administrator brought back what the cluster did not. */
+  readonly recoverySteps: readonly TraceEvent[];
+  readonly refused: readonly RefusedAction[];
+  readonly failedExpectations: number;
+  /** Failures whose effect the design does not describe. */
+  readonly untested: UntestedFaults | undefined;
+}
+
+export function subjectKey({ kind, name }: Subject): string {
+  return `${kind} ${name}`;
+}
+
+/** Returns the total duration of some outages in ms; Infinity if one lasts until the end. */
+export function totalDuration(outages: readonly Outage[]): number {
+  return outages.reduce((sum, { from_ms, to_ms }) => sum + (to_ms ?? Infinity) - from_ms, 0);
+}
+
+function refusedActions(run: Run): readonly RefusedAction[] {
+  const { events } = run;
+  const actionOf = (event: TraceEvent): TraceEvent | undefined => {
+    const { kind, cause, subject, details } = event;
+    if (details?.['drain'] === 'failed') {
+      const isDrain = (one: TraceEvent) => formOf(run, one) === 'drain node' && one.subject.name === subject.name;
+      return events.slice(0, event.id).findLast(isDrain);
+    }
+    const action = eventOf(events, cause ?? 0);
+    if (action?.kind !== 'action') return undefined;
+    const isOrderedMove = kind === 'placement' && ['move group', 'force failover'].includes(formOf(run, action) ?? '');
+    const isRefused = isOrderedMove ? !candidatesOf(event).some(({ chosen }) => chosen) : details?.['refused'] === true;
+    return isRefused ? action : undefined;
+  };
+  return events.flatMap((refusal) => {
+    const action = actionOf(refusal);
+    return action ? [{ action, refusal }] : [];
+  });
+}
+
+/** Checks whether an action forces quorum or a failover, ends a quarantine, or starts what a failure has stopped. */
+function isRecoveryStep(run: Run, action: TraceEvent, wasStoppedByFailure: (action: TraceEvent) => boolean): boolean {
+  const form = formOf(run, action);
+  if (form === 'force quorum' || form === 'force failover') return true;
+  if (form !== 'start node') return startingForms.has(form) && wasStoppedByFailure(action);
+  return historyOf(run).at(action.id).get('node', action.subject.name, 'state') === 'quarantined';
+}
+
+function untestedAtEnd(cluster: Cluster, run: Run): UntestedFaults | undefined {
+  const state = endState(run);
+  const failed = possibleFaults(cluster, ['network', 'switch', 'adapter']).filter(
+    ({ kind, name }) => state.get(kind, name, 'state') === 'down',
+  );
+  return untestedAmong(cluster, failed)[0];
+}
+
+/** Returns the storages, servers and disks that have failed by the end of a run. A disk can also be unavailable for want of a path. */
+function storageLostIn(cluster: Cluster, run: Run): readonly Fault[] {
+  const state = endState(run);
+  const lastActions = new Map(
+    run.events.filter(({ kind }) => kind === 'action').map((one) => [subjectKey(one.subject), one]),
+  );
+  return possibleFaults(cluster, ['storage', 'server', 'disk']).filter(({ kind, name }) => {
+    const action = kind === 'disk' ? lastActions.get(subjectKey({ kind, name })) : undefined;
+    if (kind === 'disk') return action !== undefined && formOf(run, action) === 'fail disk';
+    return state.get(kind, name, 'state') === (kind === 'server' ? 'down' : 'failed');
+  });
+}
+
+const simulators = new WeakMap<Cluster, FailureSimulator>();
+
+function computeResult(cluster: Cluster, run: Run): RunResult {
+  const simulator = simulators.get(cluster) ?? new FailureSimulator(cluster);
+  simulators.set(cluster, simulator);
+  const outcome = simulator.evaluate(run, [...nodesLostIn(cluster, run), ...storageLostIn(cluster, run)]);
+  const outages = groupBy(run.outages, ({ subject }) => subjectKey(subject));
+  const ofService = (service: Service, outage_ms: number, isUnprotected = false): Affected => {
+    const subject = { kind: service.kind, name: service.name };
+    return { subject, service, outages: outages.get(subjectKey(subject)) ?? [], outage_ms, isUnprotected };
+  };
+  const applications = cluster.workloads.all.flatMap(({ name, machine }): readonly Affected[] => {
+    const subject: Subject = { kind: 'workload', name };
+    const own = outages.get(subjectKey(subject)) ?? [];
+    const ofMachine = outages.get(`virtual_machine ${cluster.virtualMachines.get(machine)?.name ?? ''}`) ?? [];
+    const outage_ms = totalDuration(own);
+    const isLonger = outage_ms > totalDuration(ofMachine);
+    return isLonger ? [{ subject, service: undefined, outages: own, outage_ms, isUnprotected: false }] : [];
+  });
+  const affected = [
+    ...outcome.down.map((service) => ofService(service, Infinity)),
+    ...outcome.unprotected.map((service) => ofService(service, Infinity, true)),
+    ...outcome.interrupted.map(({ service, outage_ms }) => ofService(service, outage_ms)),
+    ...applications,
+  ].sort((one, other) => (one.outage_ms === other.outage_ms ? 0 : other.outage_ms - one.outage_ms));
+  const down = affected.filter(({ outage_ms }) => outage_ms === Infinity);
+  const reasons = createReasonFinder(outcome);
+  const refused = refusedActions(run);
+  const recoverySteps = run.events.filter(
+    (event) =>
+      event.kind === 'action' &&
+      !refused.some(({ action }) => action === event) &&
+      isRecoveryStep(run, event, reasons.endsOutageOfFailure),
+  );
+  const dataLoss = run.events.filter(({ details }) => details?.['may_lose_data'] === true);
+  const failedExpectations = run.verdicts.filter(({ passed }) => !passed).length;
+  const untested = untestedAtEnd(cluster, run);
+  const { isClusterRunning } = outcome;
+  const isClean = dataLoss.length + recoverySteps.length + refused.length + failedExpectations === 0;
+  const isComplete = !untested && !run.bounded;
+  return {
+    mark: down.length > 0 || !isClusterRunning ? 'red' : isClean && isComplete ? 'green' : 'amber',
+    services: simulator.services,
+    affected,
+    down,
+    reasonOf: reasons.reasonOf,
+    isClusterRunning,
+    dataLoss,
+    recoverySteps,
+    refused,
+    failedExpectations,
+    untested,
+  };
+}
+
+const known = new WeakMap<Run, RunResult>();
+
+/** Returns the result of a run of this cluster. It is computed once. */
+export function runResult(cluster: Cluster, run: Run): RunResult {
+  const result = known.get(run) ?? computeResult(cluster, run);
+  known.set(run, result);
+  return result;
+}

@@ -1,0 +1,84 @@
+/** Turns a run into the lines of a scenario, with expectations that state what it showed. */
+
+import { addBlocks, inLineBreaksOf } from '../../checks/edits/new-blocks';
+import type { Edit } from '../../language/declaration';
+import { expectedStates, subjectKinds } from '../../language/schema/actions';
+import { writeDuration } from '../../language/schema/units';
+import { writeName } from '../../language/tokens';
+import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
+import type { TimedAction } from '../../run/input';
+import { isAvailable } from '../../run/outages';
+import { endState } from '../../run/state';
+import { declaredSubject, locationOfSubject, stateOf } from '../../run/subjects';
+import type { Run, Subject } from '../../run/trace';
+import { simulate } from '../../simulation/simulate';
+import { runResult, subjectKey, totalDuration, type Affected } from './result';
+
+/** Maximum number of services with and without an outage that get an expectation. */
+const maxExpected = { affected: 8, unaffected: 2 } as const;
+
+/** Returns a name as an expectation takes it: with its kind if an element of another kind is found first. */
+function writeSubject(cluster: Cluster, { kind, name }: Subject): string {
+  const first = subjectKinds.find((one) => declaredSubject(cluster, one, name));
+  const isSame = first === kind || (first === 'resource' && kind === 'virtual_machine');
+  return isSame ? writeName(name) : `${kind} ${writeName(name)}`;
+}
+
+/** Returns the next multiple of 10 s, or of a minute if the outage is longer than that. */
+function boundAbove(outage_ms: number): number {
+  const step = outage_ms < 60_000 ? 10_000 : 60_000;
+  return (Math.floor(outage_ms / step) + 1) * step;
+}
+
+function expectationsOf(cluster: Cluster, run: Run, { subject, outages, outage_ms }: Affected): readonly string[] {
+  const name = writeSubject(cluster, subject);
+  const state = stateOf(cluster, endState(run), subject);
+  if (outage_ms === Infinity) {
+    // No state of the language says that clients cannot use something that is online.
+    const canBeStated = !isAvailable(state) && expectedStates.includes(String(state));
+    return [canBeStated ? `expect ${name} ${String(state)}` : `# ${name} stays down.`];
+  }
+  const node = state === 'online' ? locationOfSubject(cluster, endState(run), subject) : null;
+  return [
+    ...(typeof node === 'string' ? [`expect ${name} online on ${writeName(node)}`] : []),
+    `expect outage of ${name} below ${writeDuration(boundAbove(totalDuration(outages)))}`,
+  ];
+}
+
+/** A scenario carries out the actions of one time together, so one that the user added afterwards is written a second later. */
+function asWritten(actions: readonly TimedAction[]): readonly TimedAction[] {
+  const written: TimedAction[] = [];
+  for (const { apart, ...action } of actions.toSorted((one, other) => one.time_ms - other.time_ms)) {
+    const before_ms = written.at(-1)?.time_ms ?? -Infinity;
+    const time_ms = Math.max(action.time_ms, apart ? before_ms + 1000 : before_ms);
+    written.push({ ...action, time_ms: apart ? Math.ceil(time_ms / 1000) * 1000 : time_ms });
+  }
+  return written;
+}
+
+/** Returns the statements of a scenario that repeats a run. Its expectations pass as long as the design behaves as it does now. */
+export function scenarioStatements(cluster: Cluster, { input }: Run): readonly string[] {
+  const actions = asWritten(input.actions);
+  const run = simulate(cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined });
+  const { services, affected, isClusterRunning } = runResult(cluster, run);
+  const withOutage = new Set(run.outages.map(({ subject }) => subjectKey(subject)));
+  const unaffected = services.filter((service) => !withOutage.has(subjectKey(service)));
+  return [
+    ...actions.map(({ time_ms, text }) => `at ${writeDuration(time_ms)} ${text}`),
+    `expect cluster ${isClusterRunning ? 'running' : 'stopped'}`,
+    ...affected.slice(0, maxExpected.affected).flatMap((one) => expectationsOf(cluster, run, one)),
+    ...unaffected.slice(0, maxExpected.unaffected).map((one) => `expect no outage of ${writeSubject(cluster, one)}`),
+  ];
+}
+
+/** Returns the edits that add a scenario, and its name: the title, with a number if another scenario has that name. */
+export function addScenario(
+  design: Design,
+  title: string,
+  statements: readonly string[],
+): { readonly name: string; readonly edits: readonly Edit[] } {
+  let name = title || 'No failure';
+  for (let number = 2; design.cluster.scenarios.get(name.toLowerCase()); number += 1) name = `${title} (${number})`;
+  return { name, edits: inLineBreaksOf(design, addBlocks(design, [{ keyword: 'scenario', label: name, statements }])) };
+}

@@ -1,0 +1,218 @@
+/** The result of a run in words: a headline, one sentence, and a list of what else must be known. */
+
+import { downReasonTexts } from '../../analysis/failures/reasons';
+import { formOf } from '../../analysis/result/reasons';
+import { runResult, type Affected, type Mark, type RunResult } from '../../analysis/result/result';
+import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
+import type { ResultNote } from '../../protocol/result';
+import { historyOf } from '../../run/history';
+import type { Run, TraceEvent } from '../../run/trace';
+import type { RuleId } from '../../simulation/rules';
+import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
+import { isClusterStop } from '../timeline/phases';
+import { describeWhyUntested, formatServiceCount } from '../verdict';
+import { describeOutageReason, reasonsOfDown } from './reasons';
+
+export interface ResultWords {
+  readonly mark: Mark;
+  /** One or two words, for the last phase. */
+  readonly label: string;
+  readonly headline: string;
+  readonly sentence: string;
+  /** What the headline and the sentence have no space for. */
+  readonly notes: readonly ResultNote[];
+}
+
+type Words = Pick<ResultWords, 'label' | 'headline' | 'sentence'>;
+
+/** Maximum number of notes of one kind. */
+const maxNotes = 5;
+
+/** Returns `A`, `A and B`, `12 VMs` or `3 roles and 1 application`. */
+export function formatAffected(affected: readonly Affected[]): string {
+  if (affected.length <= 2) return formatList(affected.map(({ subject }) => subject.name));
+  const services = affected.flatMap(({ service }) => service ?? []);
+  const applications = affected.length - services.length;
+  return formatList([
+    ...(services.length > 0 ? [formatServiceCount(services, 'VM')] : []),
+    ...(applications > 0 ? [formatCount(applications, 'application')] : []),
+  ]);
+}
+
+/** Returns `A stays down` or `12 VMs stay down`. */
+export function describeDown(down: readonly Affected[]): string {
+  return `${formatAffected(down)} ${down.length === 1 ? 'stays' : 'stay'} down`;
+}
+
+function namesOf(affected: readonly Affected[]): string {
+  return formatSome(affected.map(({ subject }) => subject.name));
+}
+
+/** Returns the nodes and the witness whose votes the cluster lacked when it stopped. */
+function missingVotes(cluster: Cluster, run: Run, stop: TraceEvent): readonly string[] {
+  const state = historyOf(run).at(stop.id - 1);
+  const isGone = (name: string): boolean =>
+    state.get('node', name, 'state') === 'down' || state.get('node', name, 'present') === false;
+  const nodes = cluster.nodes.all.filter(({ name, values }) => values.node_weight !== 0 && isGone(name));
+  const witness = cluster.quorum?.values.witness?.text;
+  const isWitnessGone = witness !== undefined && state.get('witness', witness, 'state') === 'failed';
+  return [...(isWitnessGone ? ['the witness'] : []), ...nodes.map(({ name }) => name)];
+}
+
+const domainRules: ReadonlySet<unknown> = new Set<RuleId>(['needs-domain', 'witness-needs-domain']);
+
+/** Describes the event at which the cluster lost quorum. `down` says what is down with it; it can be empty. */
+export function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down: string): Words {
+  const { votes, present, needed } = stop.details ?? {};
+  const isCounted = typeof votes === 'number' && typeof present === 'number' && typeof needed === 'number';
+  const missing = missingVotes(cluster, run, stop);
+  const lacksDomain = run.events.some(
+    ({ id, kind, details }) => id > stop.id && kind === 'node' && domainRules.has(details?.['rule']),
+  );
+  const sentences = [
+    missing.length > 0
+      ? `Without the ${missing.length === 1 ? 'vote' : 'votes'} of ${formatSome(missing)}, it has no quorum`
+      : 'The nodes cannot communicate, and no partition has enough votes',
+    ...(lacksDomain ? ['It cannot form again without a domain controller'] : []),
+    ...(down === '' ? [] : [down]),
+  ];
+  return {
+    label: 'Stops',
+    headline: isCounted ? `The cluster stopped: ${present} of ${countOf(votes, 'vote')}, ${needed} needed` : stop.text,
+    sentence: `${sentences.join('. ')}.`,
+  };
+}
+
+/** Something that keeps a result from being green: `brief` ends a headline, `text` is a sentence. */
+interface Caution {
+  readonly brief: string;
+  readonly text: string;
+}
+
+/** Returns the cautions about the events from `first` to `last`, the most serious first. */
+export function cautionsIn(run: Run, result: RunResult, first = 1, last = Infinity): readonly Caution[] {
+  const isIn = ({ id }: TraceEvent): boolean => first <= id && id <= last;
+  const losses = [...new Set(result.dataLoss.filter(isIn).map(({ subject }) => subject.name))];
+  const refused = result.refused.filter(({ action }) => isIn(action));
+  const steps = result.recoverySteps.filter(isIn);
+  const isForced = steps.some((step) => formOf(run, step) === 'force quorum');
+  return [
+    ...(losses.length === 0
+      ? []
+      : [
+          {
+            brief: 'data may be lost',
+            text: `${formatSome(losses)} ${losses.length === 1 ? 'was' : 'were'} forced to fail over to a replica that may lack data.`,
+          },
+        ]),
+    ...refused.slice(0, maxNotes).map(({ action, refusal }) => ({
+      brief: `${refused.length === 1 ? 'an action was' : `${refused.length} actions were`} refused`,
+      text: `“${action.text}” was refused. ${refusal.text}.`,
+    })),
+    ...(steps.length === 0
+      ? []
+      : [
+          {
+            brief: isForced ? 'quorum had to be forced' : 'an administrator had to step in',
+            text: `An administrator stepped in with ${formatSome(steps.map(({ text }) => `“${text}”`))}.`,
+          },
+        ]),
+  ];
+}
+
+function cautionsOfRun(run: Run, result: RunResult): readonly Caution[] {
+  const { untested, failedExpectations } = result;
+  const failed = run.verdicts.find(({ passed }) => !passed);
+  const count =
+    run.verdicts.length === 1 ? 'the expectation' : `${failedExpectations} of ${run.verdicts.length} expectations`;
+  return [
+    ...cautionsIn(run, result),
+    ...(untested ? [{ brief: 'a failure is not tested', text: describeWhyUntested(untested) }] : []),
+    ...(run.bounded
+      ? [{ brief: 'the run is incomplete', text: 'The run was stopped at the maximum number of events.' }]
+      : []),
+    ...(failed ? [{ brief: `${count} failed`, text: `Expected ${failed.text}, but found: ${failed.detail}.` }] : []),
+  ];
+}
+
+/** Says why services stay down: one sentence for each reason. */
+function whyDown(cluster: Cluster, run: Run, result: RunResult): readonly string[] {
+  const byReason = reasonsOfDown(cluster, run, result);
+  const isNamed = byReason.length === 1 && result.down.length <= 2;
+  return byReason.map(([why, some]) => (isNamed ? `${capitalised(why)}.` : `${namesOf(some)}: ${why}.`));
+}
+
+/** Returns the headline for outages that have all ended. `longest_ms` is the longest total of one service. */
+export function describeBack(names: readonly string[], longest_ms: number, isRepeated: boolean): string {
+  const [only, other] = names;
+  if (only === undefined) return 'No outage';
+  const who = other === undefined ? `${only} is` : 'All roles are';
+  return `${who} back after ${formatRounded(longest_ms)}${isRepeated ? ' in total' : ''}`;
+}
+
+/** Explains outages that have all ended: the resiliency period if that is most of the longest, or else how it ended. */
+function whyInterrupted(cluster: Cluster, run: Run, { affected, reasonOf }: RunResult): string {
+  const [longest] = affected;
+  if (!longest) return 'Every role kept running.';
+  const reason = reasonOf(longest);
+  const period = run.events.find(
+    ({ time_ms, details }) =>
+      details?.['resiliency_period_ms'] !== undefined &&
+      longest.outages.some(
+        ({ from_ms, to_ms }) => from_ms <= time_ms && time_ms + Number(details['resiliency_period_ms']) <= (to_ms ?? 0),
+      ),
+  );
+  const waited_ms = Number(period?.details?.['resiliency_period_ms']);
+  if (period && reason.kind === 'interrupted' && reason.wasUnmonitored && 2 * waited_ms > longest.outage_ms)
+    return `For ${formatRounded(waited_ms)} of that, the cluster waited in case ${period.subject.name} came back.`;
+  const who = affected.length === 1 ? 'It' : `${longest.subject.name}, which took longest,`;
+  return `${who} ${describeOutageReason(cluster, run, longest, reason)}.`;
+}
+
+function describeRed(cluster: Cluster, run: Run, result: RunResult): Words & { readonly more: readonly string[] } {
+  const { down, isClusterRunning } = result;
+  const stop = isClusterRunning ? undefined : run.events.findLast(isClusterStop);
+  const isOpen = down.some((one) => result.reasonOf(one).kind === 'open');
+  const headline = isOpen
+    ? `${formatAffected(down)} ${down.length === 1 ? 'is' : 'are'} still down at ${formatRounded(run.end_ms)}`
+    : describeDown(down);
+  if (stop) return { ...describeStop(cluster, run, stop, down.length > 0 ? headline : ''), more: [] };
+  if (down.length === 0) {
+    const sentence = `${capitalised(downReasonTexts.quorum)}.`;
+    return { label: 'Stops', headline: 'The cluster is not running', sentence, more: [] };
+  }
+  const [sentence = '', ...others] = whyDown(cluster, run, result);
+  const unprotected = down.filter(({ isUnprotected }) => isUnprotected);
+  const more = [
+    ...others.slice(0, maxNotes),
+    ...(unprotected.length > 0 ? [`Not protected: ${namesOf(unprotected)}.`] : []),
+  ];
+  return { label: isOpen ? 'Down' : 'Stays down', headline, sentence, more };
+}
+
+/** Puts the result of a run into words. */
+export function describeResult(cluster: Cluster, run: Run): ResultWords {
+  const result = runResult(cluster, run);
+  const { mark, affected, untested } = result;
+  const cautions = cautionsOfRun(run, result);
+  const notesOf = (some: readonly Caution[]) => some.map(({ text }): ResultNote => ({ mark: 'amber', text }));
+  if (mark === 'red') {
+    const { more, headline, ...words } = describeRed(cluster, run, result);
+    const also = result.dataLoss.length > 0 ? ', and data may be lost' : '';
+    const notes = [...more.map((text): ResultNote => ({ mark, text })), ...notesOf(cautions)];
+    return { ...words, mark, headline: headline + also, notes };
+  }
+  const [first, ...others] = cautions;
+  const back = describeBack(
+    affected.map(({ subject }) => subject.name),
+    affected[0]?.outage_ms ?? 0,
+    (affected[0]?.outages.length ?? 0) > 1,
+  );
+  const label = affected.length > 0 ? 'Available' : 'No outage';
+  if (!first) return { mark, label, headline: back, sentence: whyInterrupted(cluster, run, result), notes: [] };
+  const words = { mark, sentence: first.text, notes: notesOf(others) };
+  if (untested && first.text === describeWhyUntested(untested))
+    return { ...words, label: 'Not tested', headline: 'The design does not say what this failure does' };
+  return { ...words, label, headline: `${back}, but ${first.brief}` };
+}

@@ -1,0 +1,98 @@
+/** The reason of an outage in words: why something stays down, or how it came back. */
+
+import { describeReason } from '../../analysis/failures/losses';
+import { downReasonTexts, needsAnyDisk } from '../../analysis/failures/reasons';
+import type { Service } from '../../analysis/failures/services';
+import type { Loss } from '../../analysis/failures/simulator';
+import type { OutageReason } from '../../analysis/result/reasons';
+import type { Affected, RunResult } from '../../analysis/result/result';
+import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
+import { availabilityGroupOf } from '../../model/replicas';
+import { outageReasons } from '../../run/outages';
+import type { Rejection, Run } from '../../run/trace';
+import { groupBy } from '../../util/arrays';
+
+type Reason<Kind> = Extract<OutageReason, { readonly kind: Kind }>;
+
+/** Returns what the run says about the replicas that did not take over for a service, such as that one is outdated. */
+function whyNoReplica(cluster: Cluster, { events }: Run, service: Service): string | undefined {
+  const { group } = service;
+  const isDatabase = group !== undefined && availabilityGroupOf(group) !== undefined;
+  const event = events.findLast(({ kind, subject, details }) =>
+    isDatabase
+      ? kind === 'placement' && subject.name === group.name
+      : details?.['waits_for_failover'] === true &&
+        needsAnyDisk(cluster, service, new Set([subject.name.toLowerCase()])),
+  );
+  const detail = event?.text.slice(event.text.lastIndexOf(': ') + 2);
+  return detail && `${downReasonTexts.no_replica}: ${detail}`;
+}
+
+function whyDown(cluster: Cluster, run: Run, losses: readonly Loss[]): string {
+  const [first] = losses;
+  if (!first) return 'the application does not start again';
+  return (first.why === 'no_replica' ? whyNoReplica(cluster, run, first.service) : undefined) ?? describeReason(losses);
+}
+
+/** What a role waits for while the nodes are rejected for a reason. */
+const awaited: Readonly<Partial<Record<Rejection, string>>> = {
+  memory: 'memory',
+  affinity: 'a node without a role of its anti-affinity class',
+  no_path: 'a node with a path to its disk',
+  no_network: 'a node with its network',
+  local_tpm: 'the node with its TPM certificates',
+  tied_by_device: 'the node with its device',
+  no_device: 'a node with a free device',
+};
+
+function howItEnded({ unreachable, awaitedAction, rejection, wasUnmonitored, movedTo }: Reason<'interrupted'>): string {
+  const until = awaitedAction && `“${awaitedAction.text}”`;
+  const lacking = rejection && (awaited[rejection] ?? (until ? undefined : 'a node that could take it'));
+  const wait = lacking && `waited for ${lacking}`;
+  const state = unreachable
+    ? `was ${outageReasons[unreachable]}`
+    : wasUnmonitored && !until
+      ? 'was unmonitored'
+      : undefined;
+  const before = wait ?? state;
+  const first = until ? `${before ?? 'was down'} until ${until}` : before;
+  if (movedTo === undefined) return first ?? 'came back without moving';
+  return first ? `${first}, then moved to ${movedTo}` : `moved to ${movedTo}`;
+}
+
+/** Returns a clause for what stays down, such as `no node has enough free memory`; otherwise what follows its name, such as `moved to HV-02`. */
+export function describeOutageReason(cluster: Cluster, run: Run, { service }: Affected, reason: OutageReason): string {
+  switch (reason.kind) {
+    case 'down':
+      return whyDown(cluster, run, reason.loss ? [reason.loss] : []);
+    case 'stopped':
+      return `nothing is started again after “${reason.action.text}”`;
+    case 'open':
+      return 'the run ends before the outage does';
+    case 'interrupted':
+      if (service?.kind === 'nlb_cluster' && !reason.awaitedAction) return 'had too few hosts for a time';
+      if (service?.kind === 'guest_cluster' && !reason.awaitedAction)
+        return reason.lostQuorum ? 'had lost quorum' : 'had a role that clients could not use';
+      return howItEnded(reason);
+  }
+}
+
+/** Returns what stays down by its reason, in words that fit their number. */
+export function reasonsOfDown(
+  cluster: Cluster,
+  run: Run,
+  { down, reasonOf }: RunResult,
+): readonly (readonly [why: string, down: readonly Affected[]])[] {
+  const lossOf = (reason: OutageReason) => (reason.kind === 'down' && reason.loss ? [reason.loss] : []);
+  return [...groupBy(down, (one) => describeOutageReason(cluster, run, one, reasonOf(one)))].map(([why, some]) => {
+    const losses = some.map(reasonOf).flatMap(lossOf);
+    return [losses.length > 1 ? whyDown(cluster, run, losses) : why, some];
+  });
+}
+
+/** Returns the total length of some outages, `none` or `stays down`. */
+export function formatOutageTotal(outage_ms: number): string {
+  if (outage_ms === Infinity) return 'stays down';
+  return outage_ms === 0 ? 'none' : formatRounded(outage_ms);
+}

@@ -1,0 +1,224 @@
+/** Holds what is said about a run against the run itself, for random designs and scenarios. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { servicesOf, type Service } from '../../src/analysis/failures/services';
+import { findRemedies } from '../../src/analysis/remedies/remedies';
+import { runResult } from '../../src/analysis/result/result';
+import { scenarioStatements } from '../../src/analysis/result/scenario';
+import { checkDesign } from '../../src/checks/check';
+import { editedDocument } from '../../src/checks/fix';
+import type { Cluster } from '../../src/model/cluster';
+import { formatRounded } from '../../src/model/duration';
+import { describeResult } from '../../src/presentation/result/headline';
+import { remedyRow } from '../../src/presentation/result/result';
+import { runViewOf } from '../../src/presentation/timeline/view';
+import { historyOf } from '../../src/run/history';
+import { inputOfScenario } from '../../src/run/input';
+import { observedState } from '../../src/run/observed';
+import { isAvailable } from '../../src/run/outages';
+import { candidatesOf } from '../../src/run/placements';
+import { endState, type ClusterState } from '../../src/run/state';
+import type { Outage, Run } from '../../src/run/trace';
+import { simulate } from '../../src/simulation/simulate';
+import { runToEnd } from '../../src/util/slices';
+import { clusterOf, designOf } from '../support/design';
+import { propertyRuns } from '../support/property-runs';
+import { reasonsIn } from '../support/result';
+import { anyDesign, anyDesignWithInfrastructure } from './any-design';
+import { anyActions } from './any-scenario';
+
+interface Simulated {
+  readonly cluster: Cluster;
+  readonly run: Run;
+}
+
+const withScenario = (text: string, lines: readonly string[]): string =>
+  `${text}\nscenario S {\n${lines.join('\n')}\n}`;
+
+function simulated(text: string): Simulated {
+  const cluster = clusterOf(text);
+  const scenario = cluster.scenarios.get('s');
+  if (!scenario) throw new Error('The design of the test has no scenario.');
+  return { cluster, run: simulate(cluster, inputOfScenario(scenario)) };
+}
+
+const cases = fc
+  .tuple(fc.oneof(anyDesign, anyDesignWithInfrastructure), anyActions)
+  .map(([text, actionsFor]) => ({ text, actions: actionsFor(clusterOf(text)) }));
+
+function outagesOf({ outages }: Run, { kind, name }: Pick<Service, 'kind' | 'name'>): readonly Outage[] {
+  return outages.filter(({ subject }) => subject.kind === kind && subject.name === name);
+}
+
+function staysDown(run: Run, service: Service): boolean {
+  return outagesOf(run, service).some(({ to_ms }) => to_ms === null);
+}
+
+function downIn({ cluster, run }: Simulated): readonly Service[] {
+  return servicesOf(cluster).filter((service) => staysDown(run, service));
+}
+
+function stateAt(run: Run, time_ms: number): ClusterState {
+  return historyOf(run).at(run.events.findLastIndex((event) => event.time_ms <= time_ms) + 1);
+}
+
+/** Checks whether the run bears out a reason. Each row is a part of its words, and what must then be true. */
+function isBorneOut({ cluster, run }: Simulated, service: Service, words: string): boolean {
+  const end = endState(run);
+  const role = service.group?.name ?? '';
+  const outages = outagesOf(run, service);
+  const guestRoles = cluster.guestClusters.get(service.name.toLowerCase())?.groups.map(({ name }) => name) ?? [];
+  const wasRejected = (why: string): boolean =>
+    run.events.some(
+      (event) =>
+        event.details?.['reason'] === why ||
+        ([role, ...guestRoles].includes(event.subject.name) &&
+          candidatesOf(event).some(({ rejected_by }) => rejected_by === why)),
+    );
+  const lacksFromTheStart =
+    outages[0]?.from_ms === 0 && staysDown(simulate(cluster, { ...run.input, actions: [] }), service);
+  const wasPreempted = run.events.some(({ details }) => details?.['rule'] === 'preempt-lowest-first');
+  const timesOf = (text: string) => run.input.actions.filter((one) => one.text === text).map(({ time_ms }) => time_ms);
+  const facts: readonly (readonly [RegExp, (found: string) => boolean])[] = [
+    [/memory/, () => wasRejected('memory') || wasPreempted || lacksFromTheStart],
+    [/anti-affinity/, () => wasRejected('affinity') || lacksFromTheStart],
+    [/failover threshold/, () => wasRejected('threshold')],
+    [/^the cluster has lost quorum/, () => end.get('cluster', cluster.name, 'state') === 'stopped'],
+    [/guest cluster has lost quorum/, () => end.get('guest_cluster', service.name, 'state') === 'stopped'],
+    [/^disk (\S+) is unavailable/, (disk) => end.get('disk', disk, 'state') === 'failed'],
+    [/its node is down/, () => end.get('node', service.machine?.values.host?.name ?? '', 'state') === 'down'],
+    [/nodes that could host it are (\w+)/, (state) => wasRejected(state) || lacksFromTheStart],
+    [/was unmonitored/, () => run.events.some(({ changes }) => changes.some(({ after }) => after === 'unmonitored'))],
+    [
+      /moved to (\S+)/,
+      (node) => outages.some(({ to_ms }) => to_ms !== null && stateAt(run, to_ms).get('group', role, 'owner') === node),
+    ],
+    [
+      /without moving/,
+      () =>
+        outages.some(({ from_ms, to_ms }) => {
+          const [before, after] = [from_ms - 1, to_ms ?? 0].map((ms) => stateAt(run, ms).get('group', role, 'owner'));
+          return before === after;
+        }),
+    ],
+    [
+      /until “(.+)”/,
+      (text) => timesOf(text).some((ms) => outages.some(({ from_ms, to_ms }) => from_ms < ms && ms <= (to_ms ?? 0))),
+    ],
+    [/after “(.+)”/, (text) => timesOf(text).some((ms) => ms <= (outages.at(-1)?.from_ms ?? -1))],
+  ];
+  return facts.every(([pattern, holds]) => {
+    const found = pattern.exec(words);
+    return !found || holds(found[1] ?? '');
+  });
+}
+
+function holds(property: Parameters<typeof fc.assert>[0], usual: number): void {
+  void fc.assert(property, { numRuns: propertyRuns(usual) });
+}
+
+describe('what is said about a run', () => {
+  it('has the mark, the counts and the reasons that the run shows', () => {
+    const property = fc.property(cases, ({ text, actions }) => {
+      const one = simulated(withScenario(text, actions));
+      const { cluster, run } = one;
+      const { mark, headline, sentence } = describeResult(cluster, run);
+      const down = downIn(one);
+      const isStopped = endState(run).get('cluster', cluster.name, 'state') === 'stopped';
+      const isApplicationDown = run.outages.some(({ subject, to_ms }) => subject.kind === 'workload' && to_ms === null);
+      expect(mark === 'red').toBe(down.length > 0 || isStopped || isApplicationDown);
+
+      const isOfAction = (cause: number | null): boolean => run.events[(cause ?? 0) - 1]?.kind === 'action';
+      const mayLoseData = run.events.some(({ text }) => text.includes('data may be lost'));
+      const isRefused = run.events.some(
+        ({ cause, text, details }) =>
+          isOfAction(cause) && (details?.['refused'] === true || text.includes('cannot be moved')),
+      );
+      expect(headline.includes('data may be lost')).toBe(mayLoseData);
+      if (mark === 'green') {
+        expect([isRefused, actions.filter((line) => line.includes(' force '))]).toEqual([false, []]);
+        for (const service of servicesOf(cluster))
+          expect(observedState(cluster, endState(run), service)).toBe('online');
+      }
+
+      const said = /(?:^|\. )([^.]+) stays? down/.exec(`${headline}. ${sentence}`)?.[1] ?? '';
+      if (down.length > 2) expect(parseInt(said)).toBe(down.length);
+      else if (!said.includes('application')) for (const { name } of down) expect(said.split(' and ')).toContain(name);
+
+      const { phases, rows } = runViewOf(cluster, run, { run: '', session: '' });
+      expect([phases.at(-1)?.headline, phases.at(-1)?.state === 'online']).toEqual([headline, mark === 'green']);
+      for (const { bars, outage } of rows)
+        if (outage === 'stays down') expect(bars.at(-1)?.state).not.toMatch(/^(online|queued)$/);
+      const longest = /back after (.+?)(?: in total|, but|$)/.exec(headline)?.[1];
+      if (longest !== undefined) expect(rows.map(({ outage }) => outage)).toContain(longest);
+
+      const reasons = reasonsIn(cluster, run);
+      const unfounded = servicesOf(cluster).filter((service) => !isBorneOut(one, service, reasons[service.name] ?? ''));
+      expect(unfounded.map(({ name }) => `${name}: ${reasons[name] ?? ''}`)).toEqual([]);
+    });
+    holds(property, 150);
+  });
+
+  it('only suggests changes that help as they say, once they are in the text', () => {
+    const property = fc.property(cases, ({ text, actions }) => {
+      const design = designOf(withScenario(text, actions));
+      const before = simulated(withScenario(text, actions));
+      const run = simulate(design.cluster, before.run.input);
+      const found = runToEnd(findRemedies({ ...design, findings: checkDesign(design) }, run));
+      const totalOf = ({ outages }: Run) =>
+        outages.reduce((sum, { from_ms, to_ms }) => sum + (to_ms ?? Infinity) - from_ms, 0);
+      const stillDown = found.map((tested) => {
+        const [changed = ''] = design.documents.map((document) => editedDocument(document, tested.remedy.edits).text());
+        const after = simulated(changed);
+        const { outcome } = remedyRow(tested);
+        const { down, affected } = runResult(after.cluster, after.run);
+        if (downIn(before).length > 0) expect(downIn(after).length).toBeLessThan(downIn(before).length);
+        else if (totalOf(run) > 0 && totalOf(run) < Infinity) expect(totalOf(after.run)).toBeLessThan(totalOf(run));
+        expect(/still stays? down/.test(outcome)).toBe(totalOf(after.run) === Infinity);
+        const length = /back after (.+?)(?: instead|;|$)/.exec(outcome)?.[1];
+        if (length !== undefined) expect(affected.map(({ outage_ms }) => formatRounded(outage_ms))).toContain(length);
+        return down.length;
+      });
+      expect(stillDown).toEqual(stillDown.toSorted((one, other) => one - other));
+    });
+    holds(property, 40);
+  });
+
+  it('passes "online within" if a service has no outage, and not if it is down from some time to the end of the period', () => {
+    const property = fc.property(cases, fc.constantFrom(10, 60, 600), ({ text, actions }, period_s) => {
+      const services = servicesOf(clusterOf(text));
+      const lines = services.map(({ kind, name }) => {
+        const state = kind.endsWith('cluster') ? 'serving' : 'online';
+        return `expect ${kind} "${name}" ${state} within ${period_s}s`;
+      });
+      const { run } = simulated(withScenario(text, [...actions, ...lines]));
+      const start_ms = run.input.actions.at(-1)?.time_ms ?? 0;
+      const end_ms = start_ms + period_s * 1000;
+      services.forEach((service, index) => {
+        const during = outagesOf(run, service).filter(
+          ({ from_ms, to_ms }) => from_ms <= end_ms && (to_ms ?? Infinity) > start_ms,
+        );
+        const wasUp = during.every(({ from_ms }) => from_ms >= start_ms);
+        const isBooting = stateAt(run, end_ms).get('virtual_machine', service.name, 'state') === 'starting';
+        const isDownAtEnd = during.some(({ to_ms }) => (to_ms ?? Infinity) > end_ms) && !isBooting;
+        const { text, passed } = run.verdicts[index] ?? {};
+        if (during.length === 0 && service.kind !== 'group') expect([text, passed]).toEqual([text, true]);
+        const hasRun = start_ms > 0 || isAvailable(run.initial.get(service.kind, service.name, 'state'));
+        if (wasUp && hasRun && isDownAtEnd) expect([text, passed]).toEqual([text, false]);
+      });
+    });
+    holds(property, 100);
+  });
+
+  it('becomes a scenario that passes', () => {
+    const property = fc.property(cases, ({ text, actions }) => {
+      const { cluster, run } = simulated(withScenario(text, actions));
+      const statements = scenarioStatements(cluster, run);
+      const { verdicts } = simulated(withScenario(text, statements)).run;
+      expect(verdicts.filter(({ passed }) => passed).map(({ text }) => `expect ${text}`)).toEqual(
+        statements.filter((line) => line.startsWith('expect')),
+      );
+    });
+    holds(property, 60);
+  });
+});

@@ -1,0 +1,217 @@
+import { describe, expect, it } from 'vitest';
+import type { Cluster } from '../../src/model/cluster';
+import { describeResult } from '../../src/presentation/result/headline';
+import { resultView, resultReport } from '../../src/presentation/result/result';
+import type { ReportFormat } from '../../src/protocol/result';
+import { inputOfScenario } from '../../src/run/input';
+import type { Run } from '../../src/run/trace';
+import { simulate } from '../../src/simulation/simulate';
+import { headOf, machineGroup } from '../simulation/support';
+import { clusterOf } from '../support/design';
+import { reasonsIn } from '../support/result';
+
+/** Simulates a design with one scenario. Its statements are separated by semicolons. */
+function runOf(design: string, statements: string, name = 'S'): readonly [Cluster, Run] {
+  const cluster = clusterOf(`${design}\nscenario "${name}" {\n${statements.replaceAll(';', '\n')}\n}`);
+  const [scenario] = cluster.scenarios.all;
+  if (!scenario) throw new Error('The design of the test has no scenario.');
+  return [cluster, simulate(cluster, inputOfScenario(scenario))];
+}
+
+function reportOf(simulated: readonly [Cluster, Run], format: ReportFormat = 'markdown'): string {
+  return resultReport(...simulated, [], { format, origin: '' });
+}
+
+const one = `${headOf({ nodes: 2 })}\n${machineGroup({ name: 'VM1', group: 'owner = HV-01' })}`;
+const crowded = [
+  headOf({ nodes: 2, version: '2012R2' }),
+  machineGroup({ name: 'ERP', group: 'owner = HV-01', memory: '24GB' }),
+  machineGroup({ name: 'FILE', group: 'owner = HV-02', memory: '12GB' }),
+].join('\n');
+
+/** Two hosts with one virtual machine each, and a guest cluster of both virtual machines. */
+const pair = (inside: string): string =>
+  [
+    headOf({ nodes: 2, version: '2012R2' }),
+    machineGroup({ name: 'A', group: 'owner = HV-01' }),
+    machineGroup({ name: 'B', group: 'owner = HV-02', machine: 'workload App { }' }),
+    inside,
+  ].join('\n');
+const database = (quorum: string): string =>
+  `guest_cluster SQL { members = [A, B]  ${quorum}  group DB { owner = A  generic_service Engine } }`;
+const witness = 'quorum { witness = "\\\\DC\\SQL" }';
+
+const resilient = `${headOf({ nodes: 3, version: '2022' })}\n${machineGroup({ name: 'VM1', group: 'owner = HV-01' })}`;
+const sales = `cluster SQL { version = "2022"  quorum { witness = "cloudaccount" } }
+site London
+site Leeds
+node DB1 { memory = 64GB  site = London }
+node DB2 { memory = 64GB  site = London }
+node DR { memory = 64GB  site = Leeds  node_weight = 0 }
+group Sales { owner = DB1  availability_group AG { replica DB1  replica DB2  replica DR { mode = asynchronous } } }`;
+const siteLost = 'at 0s fail site London';
+const forced = `${siteLost}; at 5m force quorum on node DR; at 10m force failover of AG to DR`;
+
+describe('the result of a run', () => {
+  it.each<readonly [design: string, statements: string, ...words: string[]]>([
+    [one, 'at 0s pause node HV-02', 'green', 'No outage', 'Every role kept running.'],
+    [one, 'at 0s fail node HV-01', 'green', 'VM1 is back after 1 min 27 s', 'It moved to HV-02.'],
+    [
+      resilient,
+      'at 0s fail node HV-01',
+      'green',
+      'VM1 is back after 5 min 42 s',
+      'For 4 min of that, the cluster waited in case HV-01 came back.',
+    ],
+    [
+      pair(database('')),
+      'at 0s fail node HV-01',
+      'green',
+      'All roles are back after 1 min 40 s',
+      'SQL, which took longest, had lost quorum.',
+    ],
+    [
+      pair(database(witness)),
+      'at 0s fail node HV-01',
+      'green',
+      'All roles are back after 1 min 38 s',
+      'A, which took longest, moved to HV-02.',
+    ],
+    [
+      pair('nlb_cluster Web { members = [A, B]  minimum = 2 }'),
+      'at 0s fail node HV-01',
+      'green',
+      'All roles are back after 1 min 43 s',
+      'Web, which took longest, had too few hosts for a time.',
+    ],
+    [
+      sales,
+      forced,
+      'amber',
+      'Sales is back after 10 min 10 s, but data may be lost',
+      'Sales was forced to fail over to a replica that may lack data.',
+      'An administrator stepped in with “force quorum on node DR” and “force failover of AG to DR”.',
+    ],
+    [
+      one,
+      'at 0s fail witness; at 0s fail node HV-01; at 5m force quorum on node HV-02',
+      'amber',
+      'VM1 is back after 6 min 22 s, but quorum had to be forced',
+      'An administrator stepped in with “force quorum on node HV-02”.',
+    ],
+    [
+      one,
+      'at 0s pause node HV-02; at 1m move group VM1 to HV-02',
+      'amber',
+      'No outage, but an action was refused',
+      '“move group VM1 to HV-02” was refused. Role VM1 cannot be moved: HV-02 cannot run the role because it is paused.',
+    ],
+    [
+      crowded,
+      'at 0s drain node HV-01',
+      'amber',
+      'No outage, but an action was refused',
+      '“drain node HV-01” was refused. Draining HV-01 failed: ERP cannot be moved.',
+    ],
+    [
+      one,
+      'at 0s fail node HV-01; expect outage of VM1 below 1m',
+      'amber',
+      'VM1 is back after 1 min 27 s, but the expectation failed',
+      'Expected outage of VM1 below 1m, but found: down for 1 min 27 s.',
+    ],
+    [
+      one,
+      'at 0s offline group VM1; at 5m online group VM1',
+      'green',
+      'VM1 is back after 5 min 54 s',
+      'It was down until “online group VM1”.',
+    ],
+    [crowded, 'at 0s fail node HV-01; expect ERP offline', 'red', 'ERP stays down', 'No node has enough free memory.'],
+    [
+      sales,
+      `${siteLost}; at 5m force failover of AG to DR`,
+      'red',
+      'The cluster stopped: 1 of 3 votes, 2 needed',
+      'Without the votes of DB1 and DB2, it has no quorum. Sales stays down.',
+      '“force failover of AG to DR” was refused. Role Sales cannot be moved: the cluster is not running.',
+    ],
+    [
+      sales,
+      `${siteLost}; at 5m force quorum on node DR`,
+      'red',
+      'Sales stays down',
+      'No replica can take over without an administrator: the replica on DR is asynchronous.',
+      'An administrator stepped in with “force quorum on node DR”.',
+    ],
+    [
+      pair(database('')),
+      'at 0s fail disk "A disk"',
+      'red',
+      'A and SQL stay down',
+      'A: disk A disk is unavailable.',
+      'SQL: the guest cluster has lost quorum.',
+    ],
+    [
+      pair(''),
+      'at 0s fail workload App',
+      'red',
+      'App stays down',
+      'Nothing is started again after “fail workload App”.',
+    ],
+    [pair(''), 'at 0s fail disk "B disk"', 'red', 'B stays down', 'Disk B disk is unavailable.'],
+    [one, 'at 0s offline group VM1', 'red', 'VM1 stays down', 'Nothing is started again after “offline group VM1”.'],
+  ])('%#: is marked and worded as the run went', (design, statements, ...expected) => {
+    const { mark, headline, sentence, notes } = describeResult(...runOf(design, statements));
+    expect([mark, headline, sentence, ...notes.map(({ text }) => text)]).toEqual(expected);
+  });
+
+  it.each([
+    [
+      crowded,
+      'at 0s fail node HV-01; at 30m repair node HV-01',
+      { ERP: 'waited for memory until “repair node HV-01”' },
+    ],
+    [sales, forced, { Sales: 'was down until “force failover of AG to DR”, then moved to DR' }],
+    [resilient, 'at 0s isolate node HV-01', { VM1: 'was unmonitored, then moved to HV-02' }],
+    [one, 'at 0s crash virtual_machine VM1', { VM1: 'came back without moving' }],
+  ])('%#: takes the reason of an outage from the events', (design, statements, expected) => {
+    expect(reasonsIn(...runOf(design, statements))).toEqual(expected);
+  });
+
+  it('lists the nodes that were rejected for a role that waited', () => {
+    const simulated = runOf(crowded, 'at 0s fail node HV-01; at 30m repair node HV-01');
+    const { wait } = resultView(...simulated, { run: 'r', session: 's' }, () => null);
+    expect([wait?.title, ...(wait?.candidates.map(({ node, rule }) => `${node} ${rule}`) ?? [])]).toEqual([
+      'Nodes rejected for ERP at 16 s',
+      'HV-01 rejected: down',
+      'HV-02 rejected: memory, 6.1 GB short',
+    ]);
+  });
+});
+
+describe('the report of a run', () => {
+  const farm = pair('nlb_cluster Farm { members = [A, B] }');
+
+  it.each([
+    [farm, 'at 0s fail node HV-01', /10 s.+until the failure was detected.+HV-01 missed 10 heartbeats/],
+    [farm, 'at 0s offline group A', /5 s.+until the failure was detected.+NLB cluster Farm converges/],
+    [farm, 'at 0s offline group A; at 1h move group B', /5 s.+until the failure was detected.+NLB cluster Farm/],
+    [farm, 'at 0s pause node HV-01', /–.+until the failure was detected.+No membership changed/],
+    [sales, 'at 0s fail node DR; at 1h fail node DB1', /until the failure was detected.+DB1 missed/],
+    [sales, forced, /but data may be lost[^]+force quorum on node DR/],
+    [crowded, 'at 0s fail node HV-01', /VMs down at the end.+ERP\./],
+    [crowded, 'at 0s pause node HV-01', /Every VM that should run is running/],
+    [one, 'at 0s fail node HV-01', /## Assumptions\n\n- Missed .+ \(manual: simulation\.md#node-failure\)\n/],
+  ])('%#: has the figures and sections of its result', (design, statements, expected) => {
+    expect(reportOf(runOf(design, statements))).toMatch(expected);
+  });
+
+  it('keeps names as text', () => {
+    const simulated = runOf(one, 'at 0s fail node HV-01', 'A | <b>*x*</b> [l](u)');
+    const report = reportOf(simulated);
+    expect(report.split('\n')[0]).toBe('# A \\| \\<b\\>\\*x\\*\\</b\\> \\[l\\]\\(u\\): simulation report');
+    expect(report).toContain('| VM1 | 4 GB | 1 min 27 s | moved to HV-02 |');
+    expect(reportOf(simulated, 'html')).toContain('Simulation report <b>A | &lt;b&gt;*x*&lt;/b&gt; [l](u)</b>');
+  });
+});
