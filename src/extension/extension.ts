@@ -25,6 +25,7 @@ import { guard } from './shared/errors';
 import { rulePagesOf } from './shared/manual';
 import { planPage } from './shared/plan-page';
 import { planningFeature } from './shared/planning-tab';
+import { EditHistory } from './shared/history';
 import { PropertiesOpener } from './shared/properties';
 import { ElementSelection } from './shared/selection';
 import type { Feature } from './shared/services';
@@ -66,10 +67,11 @@ export function registerFeatures(context: vscode.ExtensionContext, createClient:
   const version = versionOf(extension);
   const designs = createDesigns();
   const selection = new ElementSelection();
+  const history = new EditHistory();
   const properties = new PropertiesOpener();
   const memory = context.workspaceState;
-  const services = { extensionUri, version, log, server, designs, selection, properties, memory };
-  context.subscriptions.push(log, server, designs, selection, properties);
+  const services = { extensionUri, version, log, server, designs, selection, history, properties, memory };
+  context.subscriptions.push(log, server, designs, selection, history, properties);
   context.subscriptions.push(...features.map((register) => register(services)));
 
   const startFor = (document: vscode.TextDocument): void => {

@@ -25,11 +25,16 @@ export type MenuItem =
   | 'addVirtualMachine'
   | 'addRole'
   | 'addDisk'
+  | 'addToNodes'
+  | 'addToStorage'
+  | 'addToNetworks'
+  | 'addToScenarios'
   | 'changeOwner'
   | 'changeMemory'
   | 'showInDependencies'
   | 'showInStorage'
   | 'rename'
+  | 'duplicate'
   | 'delete'
   | 'goToText';
 
@@ -51,37 +56,39 @@ interface KindMenu {
   readonly views: readonly MenuItem[];
 }
 
+const named = ['rename', 'duplicate', 'delete'] as const;
 const bothViews = ['showInDependencies', 'showInStorage'] as const;
 
 /** By the part of the id before the colon. */
 const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> = {
   node: {
     actions: ['fail', 'drain', 'shutDown', 'restart', 'isolate'],
-    edits: ['addVirtualMachine', 'changeMemory', 'rename', 'delete'],
+    edits: ['addVirtualMachine', 'changeMemory', ...named],
     views: ['showInStorage'],
   },
-  group: { actions: ['fail', 'moveTo'], edits: ['changeOwner', 'rename', 'delete'], views: bothViews },
-  resource: { actions: ['fail'], edits: ['rename'], views: ['showInDependencies'] },
-  virtual_machine: { actions: ['fail', 'shutDown'], edits: ['changeMemory', 'rename', 'delete'], views: bothViews },
-  workload: { actions: ['fail'], edits: ['rename'], views: ['showInDependencies'] },
-  storage: { actions: ['fail'], edits: ['addDisk', 'rename', 'delete'], views: bothViews },
-  disk: { actions: ['fail'], edits: ['rename', 'delete'], views: bothViews },
-  network: { actions: ['fail'], edits: ['rename', 'delete'], views: ['showInDependencies'] },
-  witness: { actions: ['fail'], edits: [], views: ['showInDependencies'] },
-  site: { actions: ['fail'], edits: ['rename'], views: [] },
-  rack: { actions: ['fail'], edits: ['rename'], views: [] },
-  switch: { actions: ['fail', 'restart'], edits: ['rename', 'delete'], views: [] },
-  server: { actions: ['fail', 'restart'], edits: ['rename', 'delete'], views: [] },
-  adapter: { actions: ['fail'], edits: [], views: [] },
-  replica: { actions: ['forceFailover'], edits: [], views: [] },
-  guest_cluster: { actions: [], edits: ['rename'], views: ['showInDependencies'] },
-  nlb_cluster: { actions: [], edits: ['rename'], views: ['showInDependencies'] },
-  scenario: { actions: [], edits: ['delete'], views: ['stepThrough'] },
+  group: { actions: ['fail', 'moveTo'], edits: ['changeOwner', ...named], views: bothViews },
+  resource: { actions: ['fail'], edits: ['rename', 'delete'], views: ['showInDependencies'] },
+  virtual_machine: { actions: ['fail', 'shutDown'], edits: ['changeMemory', ...named], views: bothViews },
+  workload: { actions: ['fail'], edits: ['rename', 'delete'], views: ['showInDependencies'] },
+  storage: { actions: ['fail'], edits: ['addDisk', ...named], views: bothViews },
+  disk: { actions: ['fail'], edits: named, views: bothViews },
+  network: { actions: ['fail'], edits: named, views: ['showInDependencies'] },
+  witness: { actions: ['fail'], edits: ['delete'], views: ['showInDependencies'] },
+  site: { actions: ['fail'], edits: ['addNode', ...named], views: [] },
+  rack: { actions: ['fail'], edits: ['addNode', ...named], views: [] },
+  switch: { actions: ['fail', 'restart'], edits: named, views: [] },
+  server: { actions: ['fail', 'restart'], edits: named, views: [] },
+  adapter: { actions: ['fail'], edits: ['delete'], views: [] },
+  replica: { actions: ['forceFailover'], edits: ['delete'], views: [] },
+  guest_cluster: { actions: [], edits: named, views: ['showInDependencies'] },
+  nlb_cluster: { actions: [], edits: named, views: ['showInDependencies'] },
+  affinity_rule: { actions: [], edits: named, views: [] },
+  scenario: { actions: [], edits: named, views: ['stepThrough'] },
 };
 
 const clusteredMachine: KindMenu = {
   actions: ['fail', 'shutDown', 'moveTo'],
-  edits: ['changeOwner', 'changeMemory', 'rename', 'delete'],
+  edits: ['changeOwner', 'changeMemory', ...named],
   views: bothViews,
 };
 
@@ -115,7 +122,9 @@ export function elementMenu({ element, kind, state, findings }: MenuSubject, isS
   const edits = needsFix ? ['fix', ...menu.edits] : menu.edits;
   // A simulated repair does not help an element that is down because of an error in the design.
   const actions = actionsIn(state, menu.actions).filter((action) => !needsFix || action !== 'repair');
-  return [...actions, ...(isSimulating ? [] : edits), ...menu.views, 'goToText'].join(' ');
+  // The diagrams find declarations, and they have no affinity rules.
+  const text = prefix === 'affinity_rule' ? [] : ['goToText'];
+  return [...actions, ...(isSimulating ? [] : edits), ...menu.views, ...text].join(' ');
 }
 
 /**

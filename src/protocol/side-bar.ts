@@ -57,34 +57,21 @@ export const elementActionRequest = new RequestType<
   void
 >('hacluster/sideBar/action');
 
-/** A value that the user can select. Sizes are in bytes. */
-export interface ValueChoice<T> {
+/** A node to which a role can go, with its free memory or with what is in the way. */
+export interface NodeChoice {
   readonly label: string;
   readonly description: string;
-  readonly value: T;
 }
 
-/** The values that the commands offer for an element or, if `element` is empty, for a new one. */
-export interface ElementChoices {
-  readonly name: string;
-  readonly memory: readonly ValueChoice<number>[];
-  readonly diskSizes: readonly ValueChoice<number>[];
-  /** The nodes to which a role can go. */
-  readonly nodes: readonly ValueChoice<string>[];
-}
-
-export const elementChoicesRequest = new RequestType<ElementTarget, ElementChoices | ChangeRefusal, void>(
-  'hacluster/sideBar/choices',
+export const nodeChoicesRequest = new RequestType<ElementTarget, readonly NodeChoice[] | ChangeRefusal, void>(
+  'hacluster/sideBar/nodes',
 );
 
-/** A change of the design. For an addition, the element of the request is the node or storage that gets it, if any. */
+/** A change of the design. For a new node, the element of the request is its site or rack, if any. */
 export type DesignChange =
   | { readonly kind: 'addNode' | 'addSwitches' }
   /** `others`: further elements that are selected. */
   | { readonly kind: 'delete' | 'duplicate'; readonly others?: readonly string[] }
-  | { readonly kind: 'addVirtualMachine' | 'changeMemory'; readonly memory: number }
-  | { readonly kind: 'addRole'; readonly role: 'fileServer' | 'sqlServer' }
-  | { readonly kind: 'addDisk'; readonly size: number }
   | { readonly kind: 'changeOwner'; readonly node: string }
   /** `withFolder` is undefined until the user has been asked about the folder of a virtual machine. */
   | { readonly kind: 'rename'; readonly name: string; readonly withFolder?: boolean };

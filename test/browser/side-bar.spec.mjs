@@ -1,16 +1,30 @@
-// From an empty folder to a failover and a fixed mistake, with the mouse alone: no test here presses a key.
+// From an empty folder to a failover and a fixed mistake, with the mouse and one typed size; then a whole design without its text.
 import assert from 'node:assert/strict';
-import { listed, notification, pick } from './driver/commands.mjs';
+import { readFileSync, readdirSync } from 'node:fs';
+import path from 'node:path';
+import { answer, listed, notification, pick } from './driver/commands.mjs';
 import { line, squiggles } from './driver/editor.mjs';
 import { answerNewDesign } from './driver/new-design.mjs';
-import { panel } from './driver/panel.mjs';
+import { panel, propertiesView } from './driver/panel.mjs';
 import { drawn, endSimulation, headline, shape } from './driver/diagram.mjs';
 import { screenshot } from './driver/screenshot.mjs';
-import { clickMenuItem, fromContextMenu, treeRow } from './driver/side-bar.mjs';
+import { addToSection, clickMenuItem, fromContextMenu, treeRow } from './driver/side-bar.mjs';
+import { setTheme } from './driver/theme.mjs';
 import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
-describe('the side bar, with the mouse alone', () => {
+/** @typedef {import('playwright-core').Page} Page */
+
+/** @param {Page} page @param {string} name */
+const textbox = (page, name) => propertiesView(page).getByRole('textbox', { name, exact: true });
+
+/** @param {Page} page */
+const submitButton = (page) => propertiesView(page).getByRole('button', { name: /^Add( \d+ .*)?$/ });
+
+/** @param {Page} page */
+const submit = (page) => submitButton(page).click();
+
+describe('the side bar, with the mouse', () => {
   const window = useWindow({ own: { examples: false, isResized: true } });
   before(() => window().page.setViewportSize({ width: 1440, height: 900 }));
 
@@ -28,11 +42,10 @@ describe('the side bar, with the mouse alone', () => {
 
   it('adds a node and a virtual machine to the text and the diagram', async () => {
     const { page } = window();
-    await treeRow(page, 'Nodes').hover();
-    await treeRow(page, 'Nodes').getByRole('button', { name: 'Add Node' }).click();
+    await fromContextMenu(page, treeRow(page, 'Nodes'), 'Add Node');
     await line(page, 'node HV-03').waitFor();
     await fromContextMenu(page, treeRow(page, 'Roles'), 'Add Virtual Machine…');
-    await pick(page, 'like VM-01');
+    await submit(page);
     await treeRow(page, 'VM-03', 'online on HV-03').waitFor();
     await shape(panel(page), 'resource:VM-03').waitFor();
   });
@@ -46,8 +59,8 @@ describe('the side bar, with the mouse alone', () => {
 
   it('scrolls the text to the row that is selected', async () => {
     const { page } = window();
-    await treeRow(page, 'Heartbeat').click();
-    await line(page, 'network Heartbeat').waitFor();
+    await treeRow(page, 'CSV1').click();
+    await line(page, 'disk CSV1').waitFor();
     await treeRow(page, 'VM-03').click();
     await line(page, 'virtual_machine VM-03').waitFor();
   });
@@ -113,7 +126,8 @@ describe('the side bar, with the mouse alone', () => {
   it('marks a virtual machine that is too large, and fixes it', async () => {
     const { page } = window();
     await fromContextMenu(page, treeRow(page, 'VM-01'), 'Change Memory…');
-    await pick(page, '64 GB');
+    await textbox(page, 'Memory').fill('64');
+    await textbox(page, 'Memory').press('Enter');
     await squiggles(page, 'error').first().waitFor();
     await treeRow(page, '1 VM cannot run').waitFor();
     await treeRow(page, 'VM-01', 'cannot start').hover();
@@ -130,5 +144,82 @@ describe('the side bar, with the mouse alone', () => {
     await treeRow(page, 'Survives any one node').click();
     await page.locator('.tab.active', { hasText: /Tolerance|Planning/ }).waitFor();
     await treeRow(page, 'Survives any one node').waitFor();
+  });
+});
+
+describe('the side bar, with the text editor closed', () => {
+  const window = useWindow({ own: { examples: false, isResized: true, settings: { 'files.autoSave': 'off' } } });
+
+  it('keeps its design, and adds a network, a site and three virtual machines', async () => {
+    const { page } = window();
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.locator('.activitybar').getByRole('tab', { name: 'HA Cluster' }).click();
+    await page.locator('.sidebar').getByRole('button', { name: 'New Design…' }).click();
+    await answerNewDesign(page);
+    await drawn(page, 'overview');
+    await page.locator('.tab[data-resource-name$=".hacluster"]').click({ button: 'middle' });
+    await addToSection(page, 'Networks', 'Network');
+    await submitButton(page).waitFor();
+    await textbox(page, 'Name').fill('Backup');
+    await submit(page);
+    await treeRow(page, 'Backup').waitFor();
+    await addToSection(page, 'Nodes', 'Site');
+    await submit(page);
+    await treeRow(page, 'Site1', 'no nodes').waitFor();
+    await addToSection(page, 'Roles', 'Virtual machine');
+    await submitButton(page).waitFor();
+    await textbox(page, 'Name').fill('RDS-01');
+    await textbox(page, 'How many').fill('3');
+    await textbox(page, 'Memory').fill('2');
+    await screenshot(page, 'side bar adding');
+    await submit(page);
+    await treeRow(page, 'RDS-03', 'online').waitFor();
+    await shape(panel(page), 'resource:RDS-03').waitFor();
+  });
+
+  it('duplicates, and renames the row with the focus and its folder with F2', async () => {
+    const { page } = window();
+    await fromContextMenu(page, treeRow(page, 'RDS-03'), 'Duplicate');
+    await treeRow(page, 'RDS-04').and(page.locator('.selected')).waitFor();
+    await treeRow(page, 'RDS-03').click();
+    await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('F2');
+    await answer(page, 'Gateway');
+    await pick(page, 'Rename the folder too');
+    await treeRow(page, 'Gateway').and(page.locator('.selected')).waitFor();
+    await treeRow(page, 'RDS-03').waitFor();
+  });
+
+  it('deletes several rows with the Delete key, and takes that back', async () => {
+    const { page } = window();
+    await treeRow(page, 'RDS-01').click();
+    await treeRow(page, 'RDS-02').click({ modifiers: ['Control'] });
+    await propertiesView(page).getByText('RDS-01 and RDS-02').waitFor();
+    await screenshot(page, 'side bar several');
+    await page.keyboard.press('Delete');
+    await treeRow(page, 'RDS-02').waitFor({ state: 'detached' });
+    await page.keyboard.press('Control+z');
+    await treeRow(page, 'RDS-01').waitFor();
+    await treeRow(page, 'RDS-02').click();
+    await page.keyboard.press('Delete');
+    await treeRow(page, 'RDS-02').waitFor({ state: 'detached' });
+  });
+
+  it('saves the design, without ever having shown its text', async () => {
+    const { page, folder } = window();
+    await page.keyboard.press('Control+s');
+    const text = await until(
+      'the saved file',
+      () => Promise.resolve(readFileSync(path.join(folder, readdirSync(folder)[0] ?? ''), 'utf8')),
+      (saved) => saved.includes('Gateway'),
+    );
+    for (const part of [/network Backup/, /site Site1/, /group RDS-01/, /Gateway\\os\.vhdx/]) assert.match(text, part);
+    assert.doesNotMatch(text, /RDS-02|RDS-04/);
+    assert.equal(await page.locator('.editor-instance .monaco-editor').count(), 0);
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await setTheme(page, 'dark');
+    await treeRow(page, 'Gateway').click();
+    await propertiesView(page).getByText('Gateway').first().waitFor();
+    await screenshot(page, 'side bar small and dark');
   });
 });

@@ -13,13 +13,13 @@ describe('the context menu of an element', () => {
     ['node:A', 'node', 'up', true, 'fail drain shutDown restart isolate showInStorage goToText'],
     ['node:A', 'node', 'paused', true, 'fail resume shutDown restart isolate showInStorage goToText'],
     ['node:A', 'node', 'down', true, 'repair showInStorage goToText'],
-    ['resource:IP', 'ip_address', 'online', false, 'fail rename showInDependencies goToText'],
+    ['resource:IP', 'ip_address', 'online', false, 'fail rename delete showInDependencies goToText'],
     [
       'resource:VM',
       'virtual_machine',
       'offline',
       false,
-      'repair moveTo changeOwner changeMemory rename delete showInDependencies showInStorage goToText',
+      'repair moveTo changeOwner changeMemory rename duplicate delete showInDependencies showInStorage goToText',
     ],
     ['replica:Data/Far', 'replica', 'outdated', true, 'forceFailover goToText'],
     ['file:c:\\a.vhdx', 'vhd', undefined, false, 'goToText'],
@@ -43,8 +43,8 @@ describe('the context menu of an element', () => {
     };
     const itemsOf = (menu: string): readonly string[] =>
       (contributes.menus[menu] ?? [])
-        // Scenarios have no shapes.
-        .filter(({ command, group }) => group !== 'inline' && command !== 'hacluster.stepThrough')
+        // Scenarios and sections have no shapes.
+        .filter(({ command, group }) => group !== 'inline' && !/stepThrough|addTo/.test(command))
         .map(({ command, group, when }) => `${command} ${group} ${when.split('=~')[1] ?? ''}`);
     expect(itemsOf('webview/context')).toContain('hacluster.fail 1_simulate@1  /\\bfail\\b/');
     expect(itemsOf('webview/context')).toEqual(itemsOf('view/item/context'));

@@ -217,7 +217,7 @@ export const adapterTemplate: TemplateOf = ({ cluster, parent }) => {
   const own = cluster.nodes.get(keyOf(parent))?.adapters ?? [];
   const model = [...own, ...adaptersOf(cluster)].find(({ values }) => values.switch && values.networks);
   // The first adapter on a network would disconnect all nodes that have none.
-  if (!model) return { refused: 'No node has an adapter on a switch yet. Add Switches gives every node two.' };
+  if (!model) return { refused: 'No node has an adapter on a switch yet. Add Two Switches gives every node two.' };
   const networks = model.values.networks ?? [];
   const peers = adaptersOf(cluster).filter(({ values }) =>
     values.networks?.some(({ key }) => key === networks[0]?.key),

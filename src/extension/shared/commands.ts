@@ -31,6 +31,8 @@ export const commands = {
   moveTo: 'hacluster.moveTo',
   addSwitches: 'hacluster.addSwitches',
   changeOwner: 'hacluster.changeOwner',
+  undo: 'hacluster.undo',
+  save: 'hacluster.save',
   performAction: 'hacluster.performAction',
   verifyMoves: 'hacluster.verifyMoves',
   verifyTolerance: 'hacluster.verifyTolerance',

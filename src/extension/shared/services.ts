@@ -4,6 +4,7 @@ import type * as vscode from 'vscode';
 import type { Designs } from './designs';
 import type { Disposable } from './async';
 import type { DesignServer } from './client';
+import type { EditHistory } from './history';
 import type { PropertiesOpener } from './properties';
 import type { ElementSelection } from './selection';
 
@@ -16,6 +17,7 @@ export interface Services {
   readonly server: DesignServer;
   readonly designs: Designs;
   readonly selection: ElementSelection;
+  readonly history: EditHistory;
   readonly properties: PropertiesOpener;
   /** Data that is stored with the workspace when the window is closed. */
   readonly memory: vscode.Memento;

@@ -15,14 +15,14 @@ import {
   type Resource,
 } from '../../model/elements';
 import type { FaultKind, LocationKind } from '../../model/kinds';
-import { locationOfNode, nestedLocationKinds } from '../../model/locations';
+import { allLocations, locationOfNode, nestedLocationKinds, type Location } from '../../model/locations';
 import { mbPerGb, nodeMb } from '../../model/memory';
 import { quorumSetup } from '../../model/quorum';
 import { elementMenu, type MenuItem } from '../../protocol/element-menu';
 import type { RowTone, SideBarRow } from '../../protocol/side-bar';
 import { adapterSubject, replicaSubject } from '../../run/subjects';
 import { groupBy } from '../../util/arrays';
-import { formatCount, formatNumber } from '../../util/text';
+import { formatCount, formatNumber, formatSome } from '../../util/text';
 import { lazyEntry, type TreeEntry } from './tree';
 import { scenarioVerdict, type ScenarioOutcome } from './verdicts';
 
@@ -38,6 +38,7 @@ const icons: Readonly<Record<FaultKind, string> & Record<string, string>> = {
   network_name: 'tag',
   guest_cluster: 'layers',
   nlb_cluster: 'layers',
+  affinity_rule: 'link',
   node: 'server',
   site: 'location',
   rack: 'multiple-windows',
@@ -71,17 +72,18 @@ interface Element {
   readonly state: string | undefined;
 }
 
-/** Outside a simulation, an error in the declaration of an element takes the place of its state. */
+/** An error in the declaration of an element follows its state. Only a state makes the row red. */
 function elementRow(input: ViewInput, { id, kind, name, state }: Element, description: string): SideBarRow {
   const isSimulating = input.source.run !== undefined;
   const finding = isSimulating ? undefined : input.findings.get(id);
   const hasError = finding?.severity === 'error';
-  const tone = hasError ? 'bad' : tones[stateLook(state)?.glyph ?? 'online'];
+  const ofState = tones[stateLook(state)?.glyph ?? 'online'];
+  const tone = hasError && ofState === 'normal' ? 'warning' : ofState;
   return {
     key: id,
     element: id,
     label: name,
-    description: hasError ? joinDetails(formatCount(finding.count, 'problem'), description) : description,
+    description: hasError ? joinDetails(description, formatCount(finding.count, 'problem')) : description,
     detail: hasError ? finding.message : undefined,
     icon: tone === 'bad' ? 'error' : (icons[kind] ?? 'circle-small'),
     tone,
@@ -159,6 +161,21 @@ function serviceEntries(input: ViewInput): readonly TreeEntry[] {
   });
 }
 
+const affinities = {
+  same_node: 'on one node',
+  different_node: 'on different nodes',
+  same_fault_domain: 'in one fault domain',
+  different_fault_domain: 'in different fault domains',
+} as const;
+
+function ruleEntries(input: ViewInput): readonly TreeEntry[] {
+  return input.cluster.affinityRules.all.map(({ kind, name, values }) => {
+    const roles = formatSome((values.groups ?? []).map((group) => group.name));
+    const description = `${roles} ${values.kind ? affinities[values.kind] : ''}`.trim();
+    return { row: plainRow(input, { id: `${kind}:${name}`, kind, name, state: undefined }, description) };
+  });
+}
+
 function adapterEntry(input: ViewInput, node: ClusterNode, { name, values }: Adapter): TreeEntry {
   const subject = adapterSubject(node.name, name);
   const element = {
@@ -177,7 +194,8 @@ function nodeEntry(input: ViewInput, node: ClusterNode, roles: readonly Role[]):
   const state = input.stateView.nodeState(node);
   const gb = (mb: number): string => formatNumber(Math.round(mb / mbPerGb));
   const usedMb = roles.reduce((sum, role) => sum + memoryOf(role), 0);
-  const hasMemory = state !== 'down' && input.cluster.virtualMachines.all.length > 0;
+  // A node whose memory is missing or wrong has a finding that says so.
+  const hasMemory = state !== 'down' && input.cluster.virtualMachines.all.length > 0 && nodeMb(node) > 0;
   const memory = hasMemory ? `${gb(usedMb)} of ${gb(nodeMb(node))} GB` : undefined;
   const description = joinDetails(stateLook(state)?.word, formatCount(roles.length, 'role'), memory);
   const row = elementRow(input, { id: ids.node(node.name), kind: 'node', name: node.name, state }, description);
@@ -187,24 +205,38 @@ function nodeEntry(input: ViewInput, node: ClusterNode, roles: readonly Role[]):
   );
 }
 
-/** Returns the nodes inside their sites and racks. */
+/** Returns the nodes inside their sites and racks. Sites and racks without nodes come last. */
 function nodeEntries(input: ViewInput, roles: readonly Role[]): readonly TreeEntry[] {
   const { cluster, stateView } = input;
   const rolesOn = groupBy(roles, ({ node }) => node);
+  const empty = allLocations(cluster).filter(
+    (location) => !cluster.nodes.all.some((node) => locationOfNode(cluster, node, location.kind) === location),
+  );
+  const parentOf = (location: Location): Location | undefined =>
+    location.kind === 'rack' ? cluster.sites.get(location.values.site?.key) : undefined;
+  const locationEntry = (
+    location: Location,
+    nodes: readonly ClusterNode[],
+    inner: readonly LocationKind[],
+  ): TreeEntry => {
+    const { kind, name } = location;
+    const state = nodes.length > 0 && nodes.every((node) => stateView.nodeState(node) === 'down') ? 'down' : 'up';
+    const row = plainRow(
+      input,
+      { id: ids[kind](name), kind, name, state },
+      joinDetails(kind, nodes.length > 0 ? undefined : 'no nodes'),
+    );
+    return entryOf(row, [...nested(nodes, inner), ...emptyIn(location)], 'expanded');
+  };
+  const emptyIn = (parent: Location | undefined): readonly TreeEntry[] =>
+    empty.filter((one) => parentOf(one) === parent).map((one) => locationEntry(one, [], []));
   const nested = (nodes: readonly ClusterNode[], [kind, ...inner]: readonly LocationKind[]): readonly TreeEntry[] => {
     if (!kind) return nodes.map((node) => nodeEntry(input, node, rolesOn.get(node.name) ?? []));
-    const domains = groupBy(nodes, (node) => locationOfNode(cluster, node, kind)?.name);
-    return [...domains].flatMap(([name, members]) => {
-      if (name === undefined) return nested(members, inner);
-      const state = members.every((node) => stateView.nodeState(node) === 'down') ? 'down' : 'up';
-      return entryOf(
-        plainRow(input, { id: ids[kind](name), kind, name, state }, kind),
-        nested(members, inner),
-        'expanded',
-      );
-    });
+    return [...groupBy(nodes, (node) => locationOfNode(cluster, node, kind))].flatMap(([location, members]) =>
+      location ? locationEntry(location, members, inner) : nested(members, inner),
+    );
   };
-  return nested(cluster.nodes.all, nestedLocationKinds);
+  return [...nested(cluster.nodes.all, nestedLocationKinds), ...emptyIn(undefined)];
 }
 
 function diskEntry(input: ViewInput, owned: OwnedDisk): TreeEntry {
@@ -235,6 +267,8 @@ function storageEntries(input: ViewInput): readonly TreeEntry[] {
       ? lazyEntry({ ...row, children: foldOf(own.length) }, () => own.map((disk) => diskEntry(input, disk)))
       : { row };
   });
+  const withoutStorage = [...disks].flatMap(([key, own]) => (cluster.storages.get(key) ? [] : own));
+  storages.push(...withoutStorage.map((one) => diskEntry(input, one)));
   const { witness, disk } = quorumSetup(cluster);
   if (witness === undefined || disk !== undefined) return storages;
   const element = {
@@ -259,12 +293,33 @@ function networkEntries(input: ViewInput): readonly TreeEntry[] {
 }
 
 function section(
-  row: Pick<SideBarRow, 'label' | 'icon' | 'description' | 'menu'>,
+  row: Pick<SideBarRow, 'label' | 'icon' | 'description' | 'menu' | 'children'> & { readonly tone?: RowTone },
   count: number,
   children: () => readonly TreeEntry[],
 ): TreeEntry {
-  const whole = { ...row, key: row.label, tone: 'normal' } as const;
-  return count === 0 ? { row: whole } : lazyEntry({ ...whole, children: foldOf(count) }, children);
+  const whole = { tone: 'normal', ...row, key: row.label, children: undefined } as const;
+  return count === 0 ? { row: whole } : lazyEntry({ ...whole, children: row.children ?? foldOf(count) }, children);
+}
+
+/** Returns the menu of a section. The first item is its + button. A running simulation would not follow an addition. */
+function additions({ run }: DiagramSource, ...items: readonly MenuItem[]): string | undefined {
+  return run ? undefined : items.join(' ');
+}
+
+/** Collapsed at first, so that all sections of a small design fit above the Properties view. It says what is hidden in it. */
+function networkSection(input: ViewInput): TreeEntry {
+  const entries = networkEntries(input);
+  const affected = entries.map(({ row }) => row).filter(({ tone }) => tone !== 'normal');
+  const count = formatNumber(input.cluster.networks.all.length);
+  const row = {
+    label: 'Networks',
+    icon: 'type-hierarchy-sub',
+    description: joinDetails(count, affected.length > 0 ? `${formatNumber(affected.length)} affected` : undefined),
+    tone: affected.length > 0 ? 'warning' : 'normal',
+    children: 'collapsed',
+    menu: additions(input.source, 'addToNetworks'),
+  } as const;
+  return section(row, entries.length, () => entries);
 }
 
 function scenarioSection({ cluster, source }: ViewInput, outcomes: ReadonlyMap<string, ScenarioOutcome>): TreeEntry {
@@ -278,7 +333,8 @@ function scenarioSection({ cluster, source }: ViewInput, outcomes: ReadonlyMap<s
     return found > 0 ? `${formatNumber(found)} ${word}` : undefined;
   };
   const description = joinDetails(count('bad', 'failed'), count('good', 'passed')) || formatNumber(entries.length);
-  return section({ label: 'Scenarios', icon: 'beaker', description }, entries.length, () => entries);
+  const menu = additions(source, 'addToScenarios');
+  return section({ label: 'Scenarios', icon: 'beaker', description, menu }, entries.length, () => entries);
 }
 
 /** Returns Roles, Nodes, Storage, Networks and Scenarios. `outcomes` has the scenarios that have run, by their keys. */
@@ -290,13 +346,10 @@ export function sideBarSections(
   const { cluster } = input;
   const roles = rolesOf(input);
   const storages = storageEntries(input);
-  const networks = networkEntries(input);
-  // The first word gives the row its + button.
-  const adding = (name: string, ...items: readonly MenuItem[]) =>
-    source.run ? {} : { menu: [name, ...items].join(' ') };
+  const others = [...serviceEntries(input), ...ruleEntries(input)];
   const counted = (all: number, problems: number, word: string): string =>
     joinDetails(formatNumber(all), problems > 0 ? `${formatNumber(problems)} ${word}` : undefined);
-  const notOnline = roles.filter(({ info, state = 'online' }) => info.isWanted && state !== 'online').length;
+  const notOnline = roles.filter(({ info, state }) => info.isWanted && state !== 'online').length;
   const nodes = cluster.nodes.all;
   const notUp = nodes.filter((node) => input.stateView.nodeState(node) !== 'up').length;
   return [
@@ -305,31 +358,27 @@ export function sideBarSections(
         label: 'Roles',
         icon: 'layers',
         description: counted(roles.length, notOnline, 'not online'),
-        ...adding('roles', 'addVirtualMachine', 'addRole'),
+        menu: additions(source, 'addRole', 'addVirtualMachine'),
       },
-      roles.length,
-      () => [...roles.map((role) => roleEntry(input, role)), ...serviceEntries(input)],
+      roles.length + others.length,
+      () => [...roles.map((role) => roleEntry(input, role)), ...others],
     ),
     section(
       {
         label: 'Nodes',
         icon: 'server',
         description: counted(nodes.length, notUp, 'not up'),
-        ...adding('nodes', 'addNode'),
+        menu: additions(source, 'addToNodes', 'addNode'),
       },
-      nodes.length,
+      nodes.length || allLocations(cluster).length,
       () => nodeEntries(input, roles),
     ),
     section(
-      { label: 'Storage', icon: 'archive', description: '', ...adding('storage', 'addDisk') },
+      { label: 'Storage', icon: 'archive', description: '', menu: additions(source, 'addToStorage', 'addDisk') },
       storages.length,
       () => storages,
     ),
-    section(
-      { label: 'Networks', icon: 'type-hierarchy-sub', description: formatNumber(cluster.networks.all.length) },
-      networks.length,
-      () => networks,
-    ),
+    networkSection(input),
     scenarioSection(input, outcomes),
   ];
 }

@@ -17,7 +17,7 @@ export const treeRow = (page, label, description = '') =>
  * @param {string} label
  */
 export const clickMenuItem = (page, label) =>
-  page.getByRole('menuitem', { name: label, exact: true }).click({ delay: 200 });
+  page.getByRole('menuitem').getByText(label, { exact: true }).click({ delay: 200 });
 
 /**
  * Right-clicks a row or a shape, and clicks an item of its menu.
@@ -28,4 +28,26 @@ export const clickMenuItem = (page, label) =>
 export async function fromContextMenu(page, target, label) {
   await target.click({ button: 'right', position: { x: 60, y: 12 } });
   await clickMenuItem(page, label);
+}
+
+/**
+ * Clicks the + of a section, and selects what to add.
+ * @param {Page} page
+ * @param {string} section
+ * @param {string} kind
+ */
+export async function addToSection(page, section, kind) {
+  await scrollTreeToTop(page);
+  await treeRow(page, section).hover();
+  await treeRow(page, section).getByRole('button', { name: /^Add / }).click();
+  await page.locator('.quick-input-list .label-name').getByText(kind, { exact: true }).click();
+}
+
+/**
+ * VS Code only creates the rows that are in view.
+ * @param {Page} page
+ */
+export async function scrollTreeToTop(page) {
+  await page.locator('.sidebar .monaco-list').first().hover();
+  for (let turn = 0; turn < 10; turn += 1) await page.mouse.wheel(0, -1000);
 }

@@ -12,6 +12,9 @@ import {
 import { editedDesign, type DesignEdit } from '../../../src/checks/edits/change-element';
 import { deleteElements } from '../../../src/checks/edits/delete-element';
 import { duplicateElements } from '../../../src/checks/edits/duplicate-element';
+import { defaultAnswers } from '../../../src/extension/features/new-design/choices';
+import { newDesignText } from '../../../src/extension/features/new-design/design-text';
+import { additions } from '../../../src/extension/features/side-bar/additions';
 import { createDocument } from '../../../src/language/document';
 import { blocks, blockSchema, topKeywords } from '../../../src/language/schema/schema';
 import { readDesign, type Design } from '../../../src/model/design';
@@ -111,6 +114,11 @@ it('can add every block of the schema that declares an element', () => {
   ).toEqual([...ofTheFile, 'virtual_machine_configuration'].sort());
 });
 
+it('offers every top-level kind behind the + of a section', () => {
+  const offered = Object.values(additions).flatMap((section) => section.map(({ adds }): string => adds));
+  expect(new Set([...offered.filter((kind) => kind !== 'switches'), 'scenario'])).toEqual(new Set(topKinds));
+});
+
 describe.each([
   ['only a cluster block', 'cluster C { }'],
   ['one node', 'cluster C {\r\n\tversion = "2022" # ours\r\n}\r\nnode A { memory = 64GB }'],
@@ -156,6 +164,11 @@ describe('adding, duplicating and deleting keeps the comments and causes no erro
   )('in $file', ({ file, index }) => {
     const text = readFileSync(`examples/${file}`, 'utf8');
     expect(problemsIn(index % 2 === 0 ? designOf(text) : inTwoFiles(text))).toEqual([]);
+  });
+
+  it('in a new design', () => {
+    const text = newDesignText(defaultAnswers);
+    expect([designOf(text), inTwoFiles(text)].flatMap(problemsIn)).toEqual([]);
   });
 
   it('in random designs', () => {

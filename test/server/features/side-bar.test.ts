@@ -1,10 +1,11 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { TextDocument } from 'vscode-languageserver-textdocument';
+import { topKeywords } from '../../../src/language/schema/schema';
 import type { ElementAction } from '../../../src/protocol/element-menu';
 import {
   designChangeRequest,
   elementActionRequest,
-  elementChoicesRequest,
+  nodeChoicesRequest,
   sideBarPathRequest,
   sideBarRowsRequest,
   type DesignChange,
@@ -125,6 +126,51 @@ describe('the tree', () => {
     expect(await lines(...keys)).toEqual(expected);
   });
 
+  it('has a row for every top-level element, which can be duplicated and deleted', async () => {
+    const more = `site East\nrack R1 { site = East }\nrack R2\naffinity_rule Apart { kind = different_node  groups = [WEB, DB] }
+guest_cluster Guest { members = [WEB, DB] }\nnlb_cluster Farm { members = [WEB, DB] }\nvirtual_machine Lone { host = A  memory = 1GB }`;
+    client.open(uri, cabled + more);
+    const elements = [
+      ...[
+        'network:LAN',
+        'node:A',
+        'site:East',
+        'rack:R1',
+        'rack:R2',
+        'storage:Far',
+        'disk:Data',
+        'switch:S1',
+        'server:NAS',
+      ],
+      ...[
+        'group:My Files',
+        'affinity_rule:Apart',
+        'virtual_machine:Lone',
+        'guest_cluster:Guest',
+        'nlb_cluster:Farm',
+        'scenario:Loss',
+      ],
+    ];
+    const kinds = new Set(['cluster', 'defaults', 'include', ...elements.map((id) => id.split(':')[0])]);
+    expect(kinds).toEqual(topKeywords);
+    for (const element of elements) {
+      const path = await client.request(sideBarPathRequest, { uri, element });
+      expect(path.at(-1)?.menu, element).toContain('rename duplicate delete');
+      const copy = await client.request(designChangeRequest, { uri, element, change: { kind: 'duplicate' } });
+      expect(copy, element).toHaveProperty('elements', [expect.stringContaining(element.split(':')[0] ?? '')]);
+    }
+    expect(await lines('Roles')).toContain('Apart | WEB and DB on different nodes');
+    expect(await lines('Nodes', 'site:East')).toEqual(['R1 | rack · no nodes']);
+  });
+
+  it.each([
+    ['node A { memory = 32GB }', 'node A { memory = 131072 }', 'Nodes', /^A \| up · \d roles? · 1 problem$/],
+    ['owner = A  virtual', 'owner = A  priority = urgent  virtual', 'Roles', /^WEB \| online on A · 1 problem$/],
+  ])('keeps the state of an element with an error (%#)', async (old, wrong, section, expected) => {
+    client.open(uri, lab.replace(old, wrong));
+    expect((await lines(section))[0]).toMatch(expected);
+  });
+
   it('shows the states of a simulation, and offers to repair what has failed', async () => {
     client.open(uri, lab);
     await simulate('0s fail node A');
@@ -178,20 +224,22 @@ describe('an item of the menu', () => {
     });
   });
 
-  it('offers the other nodes with their free memory, and marks the current size', async () => {
+  it('offers the other nodes with their free memory', async () => {
     client.open(uri, lab);
-    expect(await client.request(elementChoicesRequest, { uri, element: 'resource:WEB' })).toMatchObject({
-      nodes: [{ label: 'B', description: '13.9 GB free' }],
-      memory: expect.arrayContaining([{ label: '8 GB', description: 'current', value: 8 * 1024 ** 3 }]) as unknown,
-    });
+    expect(await client.request(nodeChoicesRequest, { uri, element: 'resource:WEB' })).toEqual([
+      { label: 'B', description: '13.9 GB free' },
+    ]);
   });
 });
 
 describe('a change of the design', () => {
   it.each<[element: string, change: DesignChange, selected: string | undefined, expected: string | RegExp]>([
     ['', { kind: 'addNode' }, 'node:C', 'node B { memory = 32GB }\nnode C { memory = 32GB }\n'],
-    ['node:B', { kind: 'addVirtualMachine', memory: 1024 ** 3 }, 'resource:VM-01', 'group VM-01 { owner = B'],
-    ['', { kind: 'addRole', role: 'sqlServer' }, 'group:SQL01', 'type = "SQL Server Agent"'],
+    ['resource:WEB', { kind: 'duplicate' }, 'resource:WEB2', 'virtual_machine WEB2 { memory = 8GB'],
+    ['scenario:Loss', { kind: 'delete', others: ['scenario:Wrong'] }, undefined, /Data } }\n$/],
+    ['witness:\\\\DC\\Witness', { kind: 'delete' }, undefined, 'cluster LAB { version = "2022" }'],
+    ['resource:Files', { kind: 'delete' }, undefined, 'physical_disk Data }'],
+    ['scenario:Loss', { kind: 'rename', name: 'A fails' }, 'scenario:A fails', 'scenario "A fails" {'],
     ['resource:WEB', { kind: 'changeOwner', node: 'B' }, 'resource:WEB', 'group WEB { owner = B'],
     [
       'resource:WEB',
@@ -207,6 +255,37 @@ describe('a change of the design', () => {
     const edits = planned.files.flatMap((file) => file.edits);
     expect(TextDocument.applyEdits(TextDocument.create(uri, '', 1, lab), edits)).toMatch(expected);
     expect(planned.elements[0]).toBe(selected);
+  });
+
+  it.each<[path: string, other: string, folder: string | undefined, renamed: string]>([
+    ['WEB\\os.vhdx', 'DB\\os.vhdx', 'WEB', 'Shop\\os.vhdx DB\\os.vhdx'],
+    ['web\\Disks\\WEB.vhdx', 'Web\\db.vhdx', 'web', 'Shop\\Disks\\WEB.vhdx Shop\\db.vhdx'],
+    ['WEB.vhdx', 'WEB2\\os.vhdx', undefined, 'WEB.vhdx WEB2\\os.vhdx'],
+    ['WEB\\os.vhdx', 'shop\\os.vhdx', undefined, 'WEB\\os.vhdx shop\\os.vhdx'],
+  ])('that renames a virtual machine with %s beside %s offers the folder %s', async (path, other, folder, renamed) => {
+    const text = lab.replace('WEB.vhdx', path).replace('DB.vhdx', other);
+    client.open(uri, text);
+    const plan = async (change: Partial<{ withFolder: boolean }>) => {
+      const params = { uri, element: 'resource:WEB', change: { kind: 'rename', name: 'Shop', ...change } } as const;
+      const planned = await client.request(designChangeRequest, params);
+      if ('refused' in planned) throw new Error(planned.refused);
+      const edited = TextDocument.applyEdits(
+        TextDocument.create(uri, '', 1, text),
+        planned.files.flatMap((file) => file.edits),
+      );
+      return { ...planned, paths: [...edited.matchAll(/Volume1\\(.*?)"/g)].map(([, one]) => one).join(' ') };
+    };
+    expect(await plan({})).toMatchObject({ paths: `${path} ${other}` });
+    expect((await plan({})).folder?.split('\\').at(-1)).toBe(folder);
+    expect((await plan({ withFolder: true })).paths).toBe(renamed);
+  });
+
+  it('does not duplicate a witness that is among the selected rows', async () => {
+    client.open(uri, lab);
+    const change = { kind: 'duplicate', others: ['witness:\\\\DC\\Witness'] } as const;
+    expect(await client.request(designChangeRequest, { uri, element: 'node:A', change })).toEqual({
+      refused: 'A witness cannot be duplicated on its own.',
+    });
   });
 
   it.each([

@@ -22,7 +22,6 @@ import { PageChannel, pageOptions } from '../../shared/page-panel';
 import type { FormOpening } from '../../shared/properties';
 import type { SelectedElement } from '../../shared/selection';
 import type { Feature, Services } from '../../shared/services';
-import { FormHistory } from './history';
 import { parseFromPropertiesPage } from './messages';
 
 const viewId = 'hacluster.properties';
@@ -43,7 +42,6 @@ function isSameList(one: readonly string[], other: readonly string[]): boolean {
 }
 
 class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.WebviewViewProvider {
-  readonly #history = new FormHistory<FormTarget>();
   #view: vscode.WebviewView | undefined;
   #isLoaded = false;
   #current: ShownForm | undefined;
@@ -133,7 +131,7 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
     const uri = this.services.designs.inFront();
     if (!uri || this.#isInDesign(uri)) return;
     this.#files = [];
-    this.#history.clear();
+    this.services.history.clear();
     const selected = this.services.selection.current;
     const elements = selected && sameUri(selected.uri, uri) ? selected.elements : [];
     this.#show({ uri: uri.toString(), elements, steps: [] });
@@ -199,7 +197,7 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
 
   #postFiles(): void {
     const unsaved = this.#unsaved().map(({ uri }) => uri.path.slice(uri.path.lastIndexOf('/') + 1));
-    this.post({ type: 'files', unsaved, canUndo: this.#history.canUndo });
+    this.post({ type: 'files', unsaved, canUndo: this.services.history.canUndo });
   }
 
   async #answer({ id, request, action }: FromPropertiesPage): Promise<void> {
@@ -234,7 +232,8 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
         for (const document of this.#unsaved()) await vscode.workspace.save(document.uri);
         return undefined;
       case 'undo':
-        return this.#undo(shown);
+        await this.services.history.undo();
+        return undefined;
       default:
         return this.#change(shown, action);
     }
@@ -253,7 +252,7 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
     await vscode.workspace.openTextDocument(vscode.Uri.parse(before.uri));
     const planned = await this.services.server.request(formChangeRequest, { ...shown.target, change });
     if ('refused' in planned) return planned;
-    if (!(await this.#history.apply(planned.files, before))) return outdated;
+    if (!(await this.services.history.apply(planned.files, () => this.#restore(before)))) return outdated;
     const isAdded = draft && !planned.target.draft;
     if (isAdded && shown === this.#current) this.#show(planned.target, 'title');
     shown.target = planned.target;
@@ -262,11 +261,11 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
   }
 
   /** Shows the form in which the change was made, so that the user sees what is taken back. */
-  async #undo(shown: ShownForm): Promise<undefined> {
-    const before = await this.#history.undo();
-    if (!before || JSON.stringify(before) === JSON.stringify(shown.target)) return;
+  #restore(before: FormTarget): void {
+    const shown = this.#current?.target;
+    if (!shown || JSON.stringify(before) === JSON.stringify(shown)) return;
     this.#show(before, 'title');
-    this.#select(shown.target, before);
+    this.#select(shown, before);
   }
 
   #select(from: FormTarget, { uri, elements }: FormTarget): void {

@@ -7,49 +7,52 @@ import { isRecord } from '../../../protocol/parse';
 import {
   designChangeRequest,
   elementActionRequest,
-  elementChoicesRequest,
-  type ValueChoice,
-  type DesignChange,
-  type ElementChoices,
+  nodeChoicesRequest,
   type ChangeRefusal,
+  type DesignChange,
+  type NodeChoice,
+  type PlannedChange,
 } from '../../../protocol/side-bar';
 import { commands, registerCommand } from '../../shared/commands';
-import { applyFiles, revealLine, revealRange } from '../../shared/designs';
+import { editorOf, revealLine, revealRange } from '../../shared/designs';
 import { UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
+import { additions, type Addition } from './additions';
+import type { SideBarTree } from './tree';
 
 function accepted<T extends object>(answer: T | ChangeRefusal): T {
   if ('refused' in answer) throw new UserError(answer.refused);
   return answer;
 }
 
-async function pick<T>(title: string, placeHolder: string, choices: readonly ValueChoice<T>[]): Promise<T | undefined> {
-  return (await vscode.window.showQuickPick(choices, { title, placeHolder }))?.value;
-}
-
-const roleKinds = [
-  { label: 'Virtual machine', description: 'with a virtual hard disk', value: 'virtualMachine' },
-  { label: 'File server', description: 'with a disk, an IP address and a name', value: 'fileServer' },
-  { label: 'SQL Server', description: 'failover cluster instance with its agent', value: 'sqlServer' },
-] as const;
-
 /** How long the status bar says what was changed, in ms. */
 const summaryTime_ms = 8000;
 
-/** The commands for one element. `element` is empty if an addition was not started from one. */
+/** The elements that a command is for. `element` is empty if an addition was not started from one. */
+interface MenuTarget extends ElementTarget {
+  /** Further selected rows. */
+  readonly others: readonly string[];
+  readonly isInTree: boolean;
+}
+
 class ElementCommands {
   readonly #uri: vscode.Uri;
+  readonly #name: string;
+  private readonly target: ElementTarget;
 
   constructor(
     private readonly services: Services,
-    private readonly target: ElementTarget,
+    private readonly menu: MenuTarget,
   ) {
-    this.#uri = vscode.Uri.parse(target.uri);
+    const { uri, element } = menu;
+    this.target = { uri, element };
+    this.#uri = vscode.Uri.parse(uri);
+    this.#name = element.slice(element.indexOf(':') + 1);
   }
 
-  async #choices(element = this.target.element): Promise<ElementChoices> {
+  async #nodes(): Promise<readonly NodeChoice[]> {
     await vscode.workspace.openTextDocument(this.#uri);
-    return accepted(await this.services.server.request(elementChoicesRequest, { ...this.target, element }));
+    return accepted(await this.services.server.request(nodeChoicesRequest, this.target));
   }
 
   /** Starts a simulation with an action, or adds it to the one that is running. */
@@ -59,44 +62,54 @@ class ElementCommands {
     await vscode.commands.executeCommand(commands.performAction, this.#uri, found.action);
   }
 
-  /** Edits the text in one step, and gives the keyboard to its editor, where Undo takes the edit back. */
-  async change(change: DesignChange): Promise<void> {
-    const { server, selection } = this.services;
+  async #plan(change: DesignChange): Promise<PlannedChange> {
     await vscode.workspace.openTextDocument(this.#uri);
-    const {
-      files,
-      summary,
-      elements: [element],
-    } = accepted(
-      await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title: 'Checking the change' }, () =>
-        server.request(designChangeRequest, { ...this.target, change }),
-      ),
-    );
-    if (!(await applyFiles(files))) throw new UserError('The design has changed in the meantime. Try again.');
-    vscode.window.setStatusBarMessage(summary.replaceAll('$(', '\\$('), summaryTime_ms);
-    const [first] = files;
-    if (element !== undefined) await this.goToText(element);
-    else if (first?.edits[0]) await revealLine(vscode.Uri.parse(first.uri), first.edits[0].range.start.line);
-    selection.select(this.#uri, element, 'command');
+    return accepted(await this.services.server.request(designChangeRequest, { ...this.target, change }));
   }
 
-  async #locate(
-    element: string,
-  ): Promise<{ readonly file: vscode.Uri; readonly line: number; readonly lastLine: number }> {
+  /**
+   * Edits the text in one step. It opens no editor. After a change in a diagram, a visible one gets the keyboard, so that
+   * Undo takes the edit back.
+   */
+  async #apply({ files, summary, elements }: PlannedChange): Promise<void> {
+    const { history, selection } = this.services;
+    const before = [this.target.element, ...this.menu.others].filter((element) => element !== '');
+    if (!(await history.apply(files, () => selection.select(this.#uri, before, 'command')))) {
+      throw new UserError('The design has changed in the meantime. Try again.');
+    }
+    vscode.window.setStatusBarMessage(summary.replaceAll('$(', '\\$('), summaryTime_ms);
+    selection.select(this.#uri, elements, 'command');
+    const [first] = files;
+    const editor = first && editorOf(vscode.Uri.parse(first.uri));
+    const line = first?.edits[0]?.range.start.line ?? 0;
+    // Moving the cursor would select the element before the edit.
+    editor?.revealRange(new vscode.Range(line, 0, line + 1, 0), vscode.TextEditorRevealType.InCenterIfOutsideViewport);
+    if (editor && !this.menu.isInTree) await vscode.window.showTextDocument(editor.document, editor.viewColumn);
+  }
+
+  async change(change: DesignChange): Promise<void> {
+    await this.#apply(await this.#plan(change));
+  }
+
+  async changeAll(kind: 'delete' | 'duplicate'): Promise<void> {
+    await this.change({ kind, others: this.menu.others });
+  }
+
+  async #locate(): Promise<{ readonly file: vscode.Uri; readonly line: number; readonly lastLine: number }> {
     await vscode.workspace.openTextDocument(this.#uri);
-    const found = await this.services.server.request(locateRequest, { uri: this.target.uri, id: element });
+    const found = await this.services.server.request(locateRequest, { uri: this.target.uri, id: this.target.element });
     if (!found) throw new UserError('This element is not declared in the design.');
     return { file: vscode.Uri.parse(found.uri), line: found.range.start.line, lastLine: found.range.end.line };
   }
 
-  async goToText(element = this.target.element): Promise<void> {
-    const { file, line } = await this.#locate(element);
+  async goToText(): Promise<void> {
+    const { file, line } = await this.#locate();
     await revealLine(file, line);
   }
 
   /** Offers the quick fixes of the error in the declaration of the element, or of the one nearest to it. */
   async fix(): Promise<void> {
-    const { file, line, lastLine } = await this.#locate(this.target.element);
+    const { file, line, lastLine } = await this.#locate();
     await revealLine(file, line);
     const distanceOf = ({ range }: vscode.Diagnostic): number =>
       Math.max(0, line - range.end.line, range.start.line - lastLine);
@@ -112,58 +125,69 @@ class ElementCommands {
       error.range,
       vscode.CodeActionKind.QuickFix.value,
     );
-    const fixes = actions.flatMap(({ title, edit }) => (edit ? [{ label: title, description: '', value: edit }] : []));
+    const fixes = actions.flatMap(({ title, edit }) => (edit ? [{ label: title, edit }] : []));
     if (fixes.length === 0) throw new UserError(error.message);
-    const edit = await pick(error.message, 'Select a fix', fixes);
-    if (edit) await vscode.workspace.applyEdit(edit);
+    const fix = await vscode.window.showQuickPick(fixes, { title: error.message, placeHolder: 'Select a fix' });
+    if (fix) await vscode.workspace.applyEdit(fix.edit);
   }
 
   /** `dropped` is the node on which the role was dropped; otherwise the user selects one. */
   async moveTo(dropped: unknown): Promise<void> {
     if (typeof dropped === 'string') return this.perform('moveTo', dropped);
-    const { name, nodes } = await this.#choices();
-    const best = { label: 'Best possible node', description: 'selected by the cluster', value: '' };
-    const node = await pick(`Move ${name}`, 'Select a node. The move is simulated, and the text stays as it is.', [
-      best,
-      ...nodes,
-    ]);
-    if (node !== undefined) await this.perform('moveTo', node);
+    const best = { label: 'Best possible node', description: 'selected by the cluster' };
+    const node = await vscode.window.showQuickPick([best, ...(await this.#nodes())], {
+      title: `Simulate a Move of ${this.#name}`,
+      placeHolder: 'Select a node. The design stays as it is.',
+    });
+    if (node) await this.perform('moveTo', node === best ? undefined : node.label);
   }
 
   async changeOwner(dropped: unknown): Promise<void> {
     if (typeof dropped === 'string') return this.change({ kind: 'changeOwner', node: dropped });
-    const { name, nodes } = await this.#choices();
+    const nodes = await this.#nodes();
     if (nodes.length === 0) throw new UserError('The design has no other node.');
-    const node = await pick(`Change Owner of ${name}`, 'Select the node on which it starts', nodes);
-    if (node !== undefined) await this.change({ kind: 'changeOwner', node });
+    const node = await vscode.window.showQuickPick(nodes, {
+      title: `Change Owner of ${this.#name}`,
+      placeHolder: 'Select the node on which it starts. This changes the design.',
+    });
+    if (node) await this.change({ kind: 'changeOwner', node: node.label });
   }
 
-  async changeMemory(): Promise<void> {
-    const choices = await this.#choices();
-    const memory = await pick(`Change Memory of ${choices.name}`, 'Select a size', choices.memory);
-    if (memory !== undefined) await this.change({ kind: 'changeMemory', memory });
+  changeMemory(): void {
+    const { selection, properties } = this.services;
+    selection.select(this.#uri, [this.target.element, ...this.menu.others], this.menu.isInTree ? 'tree' : 'command');
+    properties.showSelection('memory');
   }
 
-  async addVirtualMachine(): Promise<void> {
-    const memory = await pick('Add Virtual Machine', 'Select its memory', (await this.#choices('')).memory);
-    if (memory !== undefined) await this.change({ kind: 'addVirtualMachine', memory });
+  /** Opens the form for a new element. */
+  add(kind: string): void {
+    this.services.properties.showNew(this.#uri, kind, this.target.element || undefined);
   }
 
-  async addRole(): Promise<void> {
-    const role = await pick('Add Role', 'Select the kind of role', roleKinds);
-    if (role === 'virtualMachine') await this.addVirtualMachine();
-    else if (role !== undefined) await this.change({ kind: 'addRole', role });
-  }
-
-  async addDisk(): Promise<void> {
-    const size = await pick('Add Disk', 'Select its size', (await this.#choices('')).diskSizes);
-    if (size !== undefined) await this.change({ kind: 'addDisk', size });
+  async addOneOf(kinds: readonly Addition[]): Promise<void> {
+    const chosen = await vscode.window.showQuickPick(kinds, { placeHolder: 'Select what to add' });
+    if (chosen?.adds === 'switches') await this.change({ kind: 'addSwitches' });
+    else if (chosen) this.add(chosen.adds);
   }
 
   async rename(): Promise<void> {
-    const { name: value } = await this.#choices();
+    const value = this.#name;
     const name = (await vscode.window.showInputBox({ title: `Rename ${value}`, value }))?.trim();
-    if (name !== undefined && name !== value) await this.change({ kind: 'rename', name });
+    if (name === undefined || name === value) return;
+    const planned = await this.#plan({ kind: 'rename', name });
+    if (planned.folder === undefined) return this.#apply(planned);
+    const chosen = await vscode.window.showQuickPick(
+      [
+        { label: 'Rename the folder too', detail: `${planned.folder}, in all paths of the design`, withFolder: true },
+        {
+          label: 'Keep the folder',
+          detail: 'Hyper-V also keeps it when a virtual machine is renamed.',
+          withFolder: false,
+        },
+      ],
+      { title: `Rename ${value} to ${name}`, placeHolder: 'Its folder has the old name' },
+    );
+    if (chosen) await this.change({ kind: 'rename', name, withFolder: chosen.withFolder });
   }
 
   async showIn(command: string): Promise<void> {
@@ -171,12 +195,12 @@ class ElementCommands {
   }
 
   async stepThrough(): Promise<void> {
-    await vscode.commands.executeCommand(commands.runScenario, this.#uri, (await this.#choices()).name);
+    await vscode.commands.executeCommand(commands.runScenario, this.#uri, this.#name);
   }
 }
 
 /** `task` completes the sentence "Could not …". */
-type Handler = readonly [task: string, run: (element: ElementCommands, node: unknown) => Promise<void>];
+type Handler = readonly [task: string, run: (element: ElementCommands, node: unknown) => Promise<void> | void];
 
 const handlers: Readonly<Record<MenuItem, Handler>> = {
   fail: ['simulate the failure', (element) => element.perform('fail')],
@@ -195,28 +219,46 @@ const handlers: Readonly<Record<MenuItem, Handler>> = {
   goToText: ['go to the text', (element) => element.goToText()],
   addNode: ['add the node', (element) => element.change({ kind: 'addNode' })],
   addSwitches: ['add the switches', (element) => element.change({ kind: 'addSwitches' })],
-  addVirtualMachine: ['add the virtual machine', (element) => element.addVirtualMachine()],
-  addRole: ['add the role', (element) => element.addRole()],
-  addDisk: ['add the disk', (element) => element.addDisk()],
+  addVirtualMachine: ['add the virtual machine', (element) => element.add('virtual_machine')],
+  addDisk: ['add the disk', (element) => element.add('disk')],
+  addRole: ['add the role', (element) => element.addOneOf(additions.roles)],
+  addToNodes: ['add the element', (element) => element.addOneOf(additions.nodes)],
+  addToStorage: ['add the element', (element) => element.addOneOf(additions.storage)],
+  addToNetworks: ['add the element', (element) => element.addOneOf(additions.networks)],
+  addToScenarios: ['add the scenario', (element) => element.add('scenario')],
   changeOwner: ['change the owner', (element, node) => element.changeOwner(node)],
   changeMemory: ['change the memory', (element) => element.changeMemory()],
   rename: ['rename the element', (element) => element.rename()],
-  delete: ['delete the element', (element) => element.change({ kind: 'delete' })],
+  duplicate: ['duplicate the element', (element) => element.changeAll('duplicate')],
+  delete: ['delete the element', (element) => element.changeAll('delete')],
 };
 
-/** A row or a shape passes its element. From the palette, an addition works on the design in front. */
-function targetOf({ designs }: Services, item: MenuItem, given: unknown): ElementTarget {
-  const { uri, element } = isRecord(given) ? given : {};
-  if (typeof uri === 'string' && typeof element === 'string') return { uri, element };
-  if (!item.startsWith('add')) throw new UserError('The side bar was being updated. Select the item again.');
-  return { uri: designs.pick(given).toString(), element: '' };
+function isTarget(given: unknown): given is ElementTarget {
+  return isRecord(given) && typeof given['uri'] === 'string' && typeof given['element'] === 'string';
 }
 
-export function registerMenu(services: Services): readonly vscode.Disposable[] {
+/** A row or a shape passes its element, and a row also all selected rows. From the palette, an addition works on the design in front. */
+function targetOf({ designs }: Services, item: MenuItem, given: unknown, selected: unknown): MenuTarget {
+  if (isTarget(given)) {
+    const rows = Array.isArray(selected) ? selected.filter(isTarget) : [];
+    const others = rows.map(({ element }) => element).filter((element) => element !== '' && element !== given.element);
+    return { uri: given.uri, element: given.element, others, isInTree: 'row' in given };
+  }
+  if (!item.startsWith('add')) throw new UserError('The side bar was being updated. Select the item again.');
+  return { uri: designs.pick(given).toString(), element: '', others: [], isInTree: true };
+}
+
+/** The argument of the key bindings in package.json. */
+const fromKey = 'selection';
+
+export function registerMenu(services: Services, tree: SideBarTree): readonly vscode.Disposable[] {
   return (Object.keys(handlers) as MenuItem[]).map((item) => {
     const [task, run] = handlers[item];
-    return registerCommand(services.log, `hacluster.${item}`, task, (given, node) =>
-      run(new ElementCommands(services, targetOf(services, item, given)), node),
-    );
+    return registerCommand(services.log, `hacluster.${item}`, task, async (given, argument) => {
+      const rows = given === fromKey ? await tree.rowsForKey(item) : undefined;
+      if (rows?.length === 0) return;
+      const target = targetOf(services, item, rows?.[0] ?? given, rows ?? argument);
+      await run(new ElementCommands(services, target), argument);
+    });
   });
 }

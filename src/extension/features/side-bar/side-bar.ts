@@ -9,6 +9,7 @@ import { isDesign } from '../../shared/designs';
 import type { Feature } from '../../shared/services';
 import { registerMenu } from './menu';
 import { SideBarTree } from './tree';
+import { registerUndoAndSave } from './undo-and-save';
 
 /** Time without a keystroke after which the tree is updated, in ms. Each update starts the verdicts again. */
 const typingPause_ms = 200;
@@ -38,10 +39,12 @@ export const registerSideBar: Feature = (services) => {
   };
 
   const listeners = [
-    ...registerMenu(services),
+    ...registerMenu(services, tree),
+    ...registerUndoAndSave(services),
     vscode.window.onDidChangeActiveTextEditor(followDesign),
     vscode.window.tabGroups.onDidChangeTabs(followDesign),
     vscode.workspace.onDidOpenTextDocument(followDesign),
+    vscode.workspace.onDidCloseTextDocument(({ uri }) => tree.isShowing(uri) && updateAfterPause()),
     vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
       if (contentChanges.length > 0 && isDesign(document)) updateAfterPause();
     }),

@@ -1,7 +1,7 @@
 /** The tree view of the side bar. It shows the rows that the server sends for the design in front. */
 
 import * as vscode from 'vscode';
-import type { ElementTarget } from '../../../protocol/element-menu';
+import type { ElementTarget, MenuItem } from '../../../protocol/element-menu';
 import { sideBarPathRequest, sideBarRowsRequest, type RowTone, type SideBarRow } from '../../../protocol/side-bar';
 import { latestOnly } from '../../shared/async';
 import { commands } from '../../shared/commands';
@@ -38,6 +38,11 @@ const pageCommands: Readonly<Record<NonNullable<SideBarRow['page']>, string>> = 
   problems: 'workbench.panel.markers.view.focus',
 };
 
+/** VS Code closes a document that no editor shows. One that was never saved is then gone. */
+async function keepOpen(uri: vscode.Uri): Promise<void> {
+  if (uri.scheme !== 'untitled') await vscode.workspace.openTextDocument(uri);
+}
+
 function isRow(parent: Parent): parent is TreeRow {
   return parent.keys.length > 0;
 }
@@ -54,7 +59,7 @@ function childOf(parent: Parent, row: SideBarRow): TreeRow {
 export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
   readonly #changed = new vscode.EventEmitter<TreeRow[] | undefined>();
   readonly onDidChangeTreeData = this.#changed.event;
-  readonly #view = vscode.window.createTreeView('hacluster.sideBar', { treeDataProvider: this });
+  readonly #view = vscode.window.createTreeView('hacluster.sideBar', { treeDataProvider: this, canSelectMany: true });
   readonly #listeners: readonly vscode.Disposable[];
   #top: Parent | undefined;
   #isOutdated = false;
@@ -62,6 +67,7 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
   #toReveal: ElementTarget | undefined;
   /** The row that the tree has selected by itself. VS Code reports that like a click. */
   #revealed: TreeRow | undefined;
+  #selected: readonly TreeRow[] = [];
 
   readonly #catchUp = latestOnly(async () => {
     try {
@@ -76,11 +82,7 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
   constructor(private readonly services: Services) {
     this.#listeners = [
       this.#view.onDidChangeVisibility(this.#catchUp),
-      this.#view.onDidChangeSelection(({ selection: [item] }) => {
-        if (!item || item === this.#revealed) return;
-        this.#revealed = undefined;
-        if (item.element !== '') services.selection.select(vscode.Uri.parse(item.uri), item.element, 'tree');
-      }),
+      this.#view.onDidChangeSelection(({ selection }) => this.#followRows(selection)),
       services.selection.onDidChange(({ uri, element, origin }) => {
         this.#toReveal = origin === 'tree' || element === undefined ? undefined : { uri: uri.toString(), element };
         // A command has just edited the text.
@@ -88,6 +90,27 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
         this.#catchUp();
       }),
     ];
+  }
+
+  /** Sections and verdicts select no element, so that the Properties view shows the cluster. */
+  #followRows(rows: readonly TreeRow[]): void {
+    const isRemoved = rows.length < this.#selected.length && !this.#selected.every((row) => this.#has(row));
+    this.#selected = rows;
+    if (isRemoved || (rows.length === 1 && rows[0] === this.#revealed) || this.uri === undefined) return;
+    this.#revealed = undefined;
+    const elements = rows.map(({ element }) => element).filter((element) => element !== '');
+    this.services.selection.select(vscode.Uri.parse(this.uri), elements, 'tree');
+  }
+
+  #has(row: TreeRow): boolean {
+    return (row.parent ?? this.#top)?.children?.includes(row) === true && (!row.parent || this.#has(row.parent));
+  }
+
+  /** Returns the rows that a key refers to and that have an item in their menu. */
+  async rowsForKey(item: MenuItem): Promise<readonly ElementTarget[]> {
+    // The arrow keys move the focus without the selection, and VS Code only reports the selection.
+    if (this.#view.selection.length <= 1) await vscode.commands.executeCommand('list.select');
+    return this.#view.selection.filter(({ row }) => row.menu?.split(' ').includes(item));
   }
 
   get uri(): string | undefined {
@@ -121,6 +144,7 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
 
   async #fetch({ uri, keys }: Parent): Promise<readonly SideBarRow[]> {
     try {
+      await keepOpen(vscode.Uri.parse(uri));
       const answer = await this.services.server.request(sideBarRowsRequest, { uri, keys });
       if (answer && this.isShowing(uri)) this.#view.title = answer.cluster;
       this.#view.message = '';

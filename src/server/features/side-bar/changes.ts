@@ -2,22 +2,21 @@
 
 import { addElements } from '../../../checks/edits/add-elements';
 import { addSwitches } from '../../../checks/edits/add-switches';
-import { changeMemory, changeOwner, type DesignEdit } from '../../../checks/edits/change-element';
+import { changeOwner, type DesignEdit } from '../../../checks/edits/change-element';
 import { deleteElements } from '../../../checks/edits/delete-element';
 import { duplicateElements } from '../../../checks/edits/duplicate-element';
 import type { BlockAt } from '../../../checks/edits/text';
-import { parseId } from '../../../diagram/ids';
+import { parseId, soleMachineOf } from '../../../diagram/ids';
 import { groupOfElement, type DiagramSource } from '../../../diagram/views/input';
-import { writeSize } from '../../../language/schema/units';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
-import { isAvailabilityGroup, type ClusterNode, type Group, type VirtualMachine } from '../../../model/elements';
+import { isAvailabilityGroup, type Group, type VirtualMachine } from '../../../model/elements';
 import { findGroup } from '../../../model/guest-clusters';
-import { machinesOf } from '../../../model/owners';
 import { collectionOfKind, namespaces } from '../../../model/kinds';
-import { diskSizeChoices, memoryChoices, nodeChoices } from '../../../presentation/side-bar/choices';
-import type { DesignChange, ElementChoices, PlannedChange, ChangeRefusal } from '../../../protocol/side-bar';
+import { nodeChoices } from '../../../presentation/side-bar/choices';
+import type { DesignChange, NodeChoice, PlannedChange, ChangeRefusal } from '../../../protocol/side-bar';
 import { distinct } from '../../../util/arrays';
+import { capitalised, withArticle } from '../../../util/text';
 import { placedEdits, plannedFiles, type VersionOf } from '../../lsp/edits';
 import { renamableFolder, renameBlock } from '../../lsp/rename';
 
@@ -52,33 +51,21 @@ function findRole(cluster: Cluster, id: string): Group | VirtualMachine | undefi
   return kind === 'virtual_machine' ? cluster.virtualMachines.get(key) : groupOfElement(cluster, id);
 }
 
-function findWithMemory(cluster: Cluster, id: string): ClusterNode | VirtualMachine | undefined {
-  const { kind, key } = parseId(id);
-  return (kind === 'node' ? cluster.nodes : cluster.virtualMachines).get(key);
+/** Returns the other nodes for the role of an element. */
+export function nodesFor(source: DiagramSource, id: string): readonly NodeChoice[] | ChangeRefusal {
+  const role = findRole(source.cluster, id);
+  return role ? nodeChoices(source, role) : notDeclared;
 }
 
-/** Returns the values that the commands offer for an element; if `id` is empty, for a new virtual machine or disk. */
-export function choicesFor(source: DiagramSource, id: string): ElementChoices | ChangeRefusal {
-  const { cluster } = source;
-  const name = id === '' ? '' : findElement(cluster, id)?.name;
-  if (name === undefined) return notDeclared;
-  const role = findRole(cluster, id);
-  return {
-    name,
-    memory: memoryChoices(cluster, findWithMemory(cluster, id)),
-    diskSizes: diskSizeChoices(cluster),
-    nodes: role ? nodeChoices(source, role) : [],
-  };
-}
-
-/** A role goes with its only virtual machine. An implied resource has no block to delete. */
+/** A role that is one virtual machine goes with it. An implied resource has no block to delete. */
 function findDeletable(cluster: Cluster, id: string): BlockAt | undefined {
   const element = findElement(cluster, id);
   const group = groupOfElement(cluster, id);
-  const [machine, second] = group ? machinesOf(group) : [];
-  if (element === machine && !second) return group;
+  if (group && element && element === soleMachineOf(group)) return group;
   return element && 'isImplied' in element && element.isImplied === true ? undefined : element;
 }
+
+const withoutCopy = ['witness', 'adapter', 'replica', 'workload'];
 
 /** A resource is copied with its role. */
 function findCopyable(cluster: Cluster, id: string): BlockAt | undefined {
@@ -102,20 +89,6 @@ function editFor(
       return addElements(design, { kind: 'node', near: id });
     case 'addSwitches':
       return addSwitches(design);
-    case 'addVirtualMachine':
-      return addElements(
-        design,
-        { kind: 'virtual_machine', near: id },
-        { values: { memory: writeSize(change.memory) } },
-      );
-    case 'addRole':
-      return addElements(design, { kind: change.role === 'fileServer' ? 'file_server' : 'sql_server' });
-    case 'addDisk':
-      return addElements(design, { kind: 'disk', near: id }, { values: { size: writeSize(change.size) } });
-    case 'changeMemory': {
-      const element = findWithMemory(cluster, id);
-      return element && changeMemory(element, change.memory);
-    }
     case 'changeOwner': {
       const [role, node] = [findRole(cluster, id), cluster.nodes.get(change.node.toLowerCase())];
       const edit = role && node && changeOwner(role, node);
@@ -126,6 +99,8 @@ function editFor(
       return elements && deleteElements(design, elements);
     }
     case 'duplicate': {
+      const part = [id, ...(change.others ?? [])].map(parseId).find(({ kind }) => withoutCopy.includes(kind));
+      if (part) return { refused: `${capitalised(withArticle(part.kind))} cannot be duplicated on its own.` };
       const elements = findAll([id, ...(change.others ?? [])], (one) => findCopyable(cluster, one));
       return elements && duplicateElements(design, elements);
     }

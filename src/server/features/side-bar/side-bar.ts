@@ -1,5 +1,6 @@
 /** Answers the requests of the side bar and of the context menu that it shares with the diagrams. */
 
+import { hasSyntaxErrors } from '../../../checks/queries/syntax';
 import type { DiagramSource } from '../../../diagram/views/input';
 import { sideBarSections } from '../../../presentation/side-bar/sections';
 import { pathTo, rowsAt, verdictEntry, type TreeEntry } from '../../../presentation/side-bar/tree';
@@ -7,7 +8,7 @@ import { blockedVerdict } from '../../../presentation/side-bar/verdicts';
 import {
   designChangeRequest,
   elementActionRequest,
-  elementChoicesRequest,
+  nodeChoicesRequest,
   sideBarChangedNotification,
   sideBarPathRequest,
   sideBarRowsRequest,
@@ -20,7 +21,7 @@ import { simulationProblemOf, type Analysis } from '../../workspace/workspace';
 import type { SingleFaultsOf } from '../overview';
 import type { Simulations } from '../simulation/sessions';
 import { actionText } from './actions';
-import { choicesFor, planChange } from './changes';
+import { nodesFor, planChange } from './changes';
 import { DesignVerdicts } from './verdicts';
 
 const notOpen = { refused: 'The design is not open.' } as const;
@@ -96,15 +97,17 @@ export function serveSideBar(context: ServerContext, simulations: Simulations, s
     const action = actionText(cluster, params, run?.actions.map(({ phrase }) => phrase) ?? []);
     return action === undefined ? { refused: 'This action is not possible for this element.' } : { action };
   });
-  requests.handle(elementChoicesRequest, 'The choices for an element', async ({ uri, element }) => {
+  requests.handle(nodeChoicesRequest, 'The nodes for a role', async ({ uri, element }) => {
     const analysis = await analysisOf(uri);
-    return analysis ? choicesFor(sourceOf(uri, analysis), element) : notOpen;
+    return analysis ? nodesFor(sourceOf(uri, analysis), element) : notOpen;
   });
   requests.handle(designChangeRequest, 'The change of the design', async ({ uri, element, change }) => {
-    const analysis = await analysisOf(uri);
-    if (!analysis) return notOpen;
-    const { design, findings } = analysis;
-    if (findings.some(({ code, severity }) => code === 'language/syntax' && severity === 'error')) {
+    // An edit does not wait for the findings.
+    await workspace.ready(uri);
+    const open = workspace.get(uri);
+    if (!open) return notOpen;
+    const { design } = workspace.analyse(open);
+    if (design.documents.some(({ declarations }) => declarations.some(hasSyntaxErrors))) {
       return { refused: 'The design has a syntax error. Fix it first.' };
     }
     if (!design.cluster.settings) return { refused: 'This file has no cluster block. Start with New Design.' };

@@ -1,8 +1,8 @@
-/** Applies the edits of forms and takes them back. The Undo of VS Code needs a text editor, which may be closed. */
+/** Applies the edits of the side bar and takes them back. The Undo of VS Code needs a text editor, which may be closed. */
 
 import * as vscode from 'vscode';
-import type { PlannedFile } from '../../../protocol/files';
-import { applyFiles, openDocument } from '../../shared/designs';
+import type { PlannedFile } from '../../protocol/files';
+import { applyFiles, openDocument } from './designs';
 
 /** Edits that restore the text before a change. Offsets count in the text after it. */
 interface Reversal {
@@ -31,11 +31,15 @@ function reversalOf(document: vscode.TextDocument, { edits }: PlannedFile): Reve
   };
 }
 
-/** The changes since the last edit from elsewhere. `T` is what the view showed before a change. */
-export class FormHistory<T> {
-  #changes: { readonly reversals: readonly Reversal[]; readonly before: T }[] = [];
+/** The changes since the last edit from elsewhere. */
+export class EditHistory {
+  readonly #changed = new vscode.EventEmitter<void>();
+  #changes: { readonly reversals: readonly Reversal[]; readonly restore: () => void }[] = [];
   /** The versions in which the last change has left the documents. */
   readonly #versions = new Map<vscode.TextDocument, number>();
+
+  /** Not fired for edits from elsewhere, although they also end `canUndo`. */
+  readonly onDidChange = this.#changed.event;
 
   get canUndo(): boolean {
     const isCurrent = [...this.#versions].every(
@@ -47,25 +51,29 @@ export class FormHistory<T> {
   clear(): void {
     this.#changes = [];
     this.#versions.clear();
+    this.#changed.fire();
   }
 
-  /** Applies the edits in one step. Returns false and changes nothing if a file has changed in the meantime. */
-  async apply(files: readonly PlannedFile[], before: T): Promise<boolean> {
+  /**
+   * Applies the edits in one step. Returns false and changes nothing if a file has changed in the meantime. After an undo,
+   * `restore` shows where the change was made.
+   */
+  async apply(files: readonly PlannedFile[], restore: () => void): Promise<boolean> {
     if (files.length === 0) return true;
     const reversals = await Promise.all(
       files.map(async (file) => reversalOf(await vscode.workspace.openTextDocument(vscode.Uri.parse(file.uri)), file)),
     );
     if (!this.canUndo) this.clear();
     if (!(await applyFiles(files))) return false;
-    this.#changes.push({ reversals, before });
+    this.#changes.push({ reversals, restore });
     this.#noteVersions(reversals);
     return true;
   }
 
-  /** Takes back the last change, and returns what the view showed before it; undefined if there is none. */
-  async undo(): Promise<T | undefined> {
+  /** Takes back the last change, if there is one. */
+  async undo(): Promise<void> {
     const last = this.canUndo ? this.#changes.pop() : undefined;
-    if (!last) return undefined;
+    if (!last) return;
     const files = last.reversals.map(({ document, edits }) => ({
       uri: document.uri.toString(),
       version: document.version,
@@ -76,13 +84,18 @@ export class FormHistory<T> {
     }));
     if (!(await applyFiles(files))) {
       this.clear();
-      return undefined;
+      return;
     }
     this.#noteVersions(last.reversals);
-    return last.before;
+    last.restore();
   }
 
   #noteVersions(reversals: readonly Reversal[]): void {
     for (const { document } of reversals) this.#versions.set(document, document.version);
+    this.#changed.fire();
+  }
+
+  dispose(): void {
+    this.#changed.dispose();
   }
 }

@@ -1,0 +1,37 @@
+/** What the + buttons of the sections offer. */
+
+export interface Addition {
+  readonly label: string;
+  readonly description: string;
+  /** A kind of src/checks/edits/add-elements.ts, or `switches` for two of them with their cables. */
+  readonly adds: string;
+}
+
+export const additions = {
+  roles: [
+    { adds: 'virtual_machine', label: 'Virtual machine', description: 'with a virtual hard disk' },
+    { adds: 'file_server', label: 'File server', description: 'with a disk, an IP address and a name' },
+    { adds: 'sql_server', label: 'SQL Server', description: 'failover cluster instance with its agent' },
+    { adds: 'availability_group', label: 'Availability group', description: 'with replicas and a listener' },
+    { adds: 'group', label: 'Empty role', description: 'to which you add resources' },
+    { adds: 'guest_cluster', label: 'Guest cluster', description: 'a failover cluster of virtual machines' },
+    { adds: 'nlb_cluster', label: 'NLB cluster', description: 'virtual machines that share the load' },
+    { adds: 'affinity_rule', label: 'Affinity rule', description: 'keeps roles together or apart' },
+  ],
+  nodes: [
+    { adds: 'node', label: 'Node', description: 'connected like the others' },
+    { adds: 'site', label: 'Site', description: 'a location that can fail as a whole' },
+    { adds: 'rack', label: 'Rack', description: 'hardware that can fail together' },
+  ],
+  storage: [
+    { adds: 'disk', label: 'Disk', description: 'a Cluster Shared Volume, or one with a drive letter' },
+    { adds: 'storage', label: 'Storage', description: 'an array or a pool' },
+    { adds: 'quorum', label: 'Witness', description: 'a file share, a disk or a cloud account' },
+  ],
+  networks: [
+    { adds: 'network', label: 'Network', description: 'connected to every node' },
+    { adds: 'switch', label: 'Switch', description: 'without cables' },
+    { adds: 'switches', label: 'Two switches', description: 'with an adapter of every node on each' },
+    { adds: 'server', label: 'Server', description: 'outside the cluster, such as a domain controller' },
+  ],
+} as const satisfies Readonly<Record<string, readonly Addition[]>>;
