@@ -1,5 +1,5 @@
 /** Every verdict knows what ties a virtual machine to a node. */
-import { sizingVerdict } from '../../src/presentation/capacity/verdict';
+import { describeNodeAssumptions } from '../../src/presentation/capacity/verdict';
 import { runOf } from '../simulation/support';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -95,7 +95,9 @@ describe('verdicts about a TPM or a device', () => {
 
   it('capacity says which devices it counts on', () => {
     const cluster = clusterOf(withGpus([cad]));
-    expect(sizingVerdict(cluster, runToEnd(sizeCluster(cluster))).detail).toContain('This counts on 2 nodes with GPU');
+    expect(describeNodeAssumptions(cluster, runToEnd(sizeCluster(cluster)).needed).join(' ')).toContain(
+      'This counts on 2 nodes with GPU',
+    );
   });
 
   it.each([
@@ -119,7 +121,7 @@ describe('verdicts about a TPM or a device', () => {
   ])('maintenance counts the losses of a second failure by reason (%#)', (groups, text) => {
     const cluster = clusterOf(withGpus(groups));
     const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));
-    expect(maintenanceText(cluster, plan)).toContain(`if A fails meanwhile, ${text}`);
+    expect(maintenanceText(cluster, plan)).toContain(`If A fails meanwhile, ${text}`);
   });
 
   it.each([

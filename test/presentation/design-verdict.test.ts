@@ -37,6 +37,7 @@ const [north, south] = ['site = North', 'site = South'];
 // prettier-ignore
 const cases: readonly (readonly [name: string, design: string, mark: string, headline: string, sentence: RegExp])[] = [
   ['enough of everything', designWith({}), 'green', 'Survives any one node', /^The longest interruption takes 5 min \d+ s: A after the loss of N1\.$/],
+  ['a site without nodes', designWith({ rest: 'site North' }), 'green', 'Survives any one node', /^The longest/],
   ['one array', designWith({ rest: onArray }), 'amber', 'Survives any one node, but not the loss of SAN', /^D needs its data\.$/],
   ['too little memory', designWith({ nodes: ['', ''], memory: '20GB' }), 'red', 'Does not survive the loss of N1 or N2', /^If N1 fails, A stays down because no node has enough free memory\.$/],
   ['a node that need not be tolerated', designWith({ settings: 'tolerates = 0', nodes: ['', ''], memory: '20GB' }), 'amber', 'Does not survive the loss of N1 or N2', /^If N1/],

@@ -21,7 +21,7 @@ function withLargeHost(nodes: number): string {
   return designOf(nodes, ['4GB']).replace(/(node "HV-02" \{[^}]*?)32GB/, '$164GB');
 }
 
-const noDisk = 'a necessary disk or file is unavailable';
+const noDisk: unknown = expect.stringMatching(/^disk .+ (is|are) unavailable$/);
 
 const localMachine = 'virtual_machine "PRINT" { memory = 10GB  host = HV-02 }';
 
@@ -279,7 +279,7 @@ ${machines.join('\n')}`);
       expect.stringMatching(/^up to \d/),
       expect.stringMatching(/^waits 4 min for/),
     ]);
-    expect(rows).toContainEqual(['storage SAN', '2', 'until repair', 'a necessary disk or file is unavailable']);
+    expect(rows).toContainEqual(['storage SAN', '2', 'until repair', noDisk]);
   });
 
   it('collapses long tables', () => {

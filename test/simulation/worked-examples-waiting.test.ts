@@ -89,7 +89,7 @@ const examples: readonly Example[] = [
         onShare('M', 'owner = HV-03  priority = medium', '18GB'),
       ],
     }),
-    lines: ['at 0s pause node HV-01', 'at 0s fail resource H permanently', 'expect L online on HV-02 within 9m'],
+    lines: ['at 0s pause node HV-01', 'at 0s fail resource H permanently', 'expect L online_pending on HV-02 at 5m'],
   },
   {
     says: 'no group is preempted for a group whose disk is unavailable everywhere',

@@ -1,5 +1,5 @@
 /** The one verdict on a design. Pages, side bar, commands and the report show it, and add no judgement of their own. */
-import type { Fault } from '../../analysis/failures/faults';
+import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
 import { describeReason } from '../../analysis/failures/losses';
 import { servicesOf, type Service } from '../../analysis/failures/services';
 import type { Loss } from '../../analysis/failures/simulator';
@@ -99,8 +99,8 @@ function formatAlternatives(faults: readonly Fault[], all: readonly Fault[]): st
     : `${nameOf(first)} or of ${formatCount(faults.length - 1, 'other element')}`;
 }
 
-/** Names the largest failures of which every one is survived. Beside nodes, only sites and racks are worth naming. */
-function describeSurvived({ faults, failures, fatal, untested }: TestedFailures): string | undefined {
+/** Names the largest failures of which every one is survived. Beside nodes, only sites and racks with nodes are worth naming. */
+function describeSurvived(cluster: Cluster, { faults, failures, fatal, untested }: TestedFailures): string | undefined {
   const open = [...fatal, ...untested].map((one) => one.faults);
   const kinds = distinct(faults.map(({ kind }) => kind));
   const atOnce = open.reduce((min, { length }) => Math.min(min, length - 1), Math.min(failures, faults.length));
@@ -110,7 +110,13 @@ function describeSurvived({ faults, failures, fatal, untested }: TestedFailures)
     return `any ${numberWords[atOnce] ?? atOnce} ${noun}`;
   }
   const sound = kinds.filter((kind) => !open.some((set) => set.length === 1 && set[0]?.kind === kind));
-  const named = sound.includes('node') ? ['node', ...locationKinds.filter((kind) => sound.includes(kind))] : sound;
+  const hasNodes = (kind: FaultKind): boolean =>
+    elementsFailedBy(
+      cluster,
+      faults.filter((fault) => fault.kind === kind),
+    ).nodes.size > 0;
+  const places = locationKinds.filter((kind) => sound.includes(kind) && hasNodes(kind));
+  const named = sound.includes('node') ? ['node', ...places] : sound;
   return named.length > 0 ? `any one ${formatList(named, 'or')}` : undefined;
 }
 
@@ -179,7 +185,7 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
   }
   if (servicesOf(cluster).length === 0 && fatal.length === 0)
     return verdict('none', 'runs no virtual machine or role, so it has nothing to lose', []);
-  const survived = describeSurvived(tested);
+  const survived = describeSurvived(cluster, tested);
   if (fatal.length === 0) {
     if (survived === undefined)
       return verdict('none', 'has failures that cannot be tested', ['No other failure keeps a role down']);

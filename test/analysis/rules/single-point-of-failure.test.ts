@@ -138,11 +138,15 @@ describe('the message names what goes down and what would help', () => {
   });
 });
 
-describe('a report lists neither what has copies nor what is down before any failure', () => {
+describe('the single points of failure in a report', () => {
   it.each<readonly [string, string, readonly string[]]>([
-    ['a mirrored storage', placed('site', ['A', 'A', 'B', 'B']), []],
     [
-      'a virtual machine that no host has memory for',
+      'include a storage that only counts as mirrored',
+      placed('site', ['A', 'A', 'B', 'B']),
+      ['SAN: VM1, VM2, VM3 and 5 more'],
+    ],
+    [
+      'leave out a virtual machine that no node has memory for',
       [
         headOf({ nodes: 2, version: '2022', quorum: share }),
         ...machines(1),

@@ -117,7 +117,7 @@ describe('hacluster import', () => {
     expect((await run(['import', servers, '-o', output])).stderr).toMatch(/\nNext: add the nodes with /);
     expect(await run(['verify', output])).toMatchObject({
       status: 1,
-      stdout: expect.stringMatching(/^The design has no nodes/) as string,
+      stdout: expect.stringMatching(/^Cluster has no nodes/) as string,
     });
     const planned = await run(['import', servers, '-o', output, '--hosts', '3', '--host-memory', '64 GiB']);
     expect(planned.stderr).toContain(`hacluster verify ${output}`);

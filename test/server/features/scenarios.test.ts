@@ -242,9 +242,9 @@ describe('a scenario that is run', () => {
     if (result.kind !== 'judged' || !declared) throw new Error('It was not run.');
     expect(result.design).toBe(declared.design);
     const names = result.exercised.map((position) => declared.elements[position]?.name);
-    expect(names).toContain('group V');
+    expect(names).toContain('role V');
     expect(names).not.toContain('disk W disk');
-    expect(declared.elements.find(({ name }) => name === 'group V')).toMatchObject({
+    expect(declared.elements.find(({ name }) => name === 'role V')).toMatchObject({
       uri,
       range: { start: { line: lineOf(design, 'group "V"') } },
     });

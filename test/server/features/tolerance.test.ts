@@ -97,7 +97,7 @@ describe('the table of failures', () => {
       'HV-01: Big down',
     ]);
     expect(table.singlePoints.facts.map(({ causes }) => causes.join(' '))).toEqual([
-      expect.stringMatching(/^After the loss of storage SAN, .* is down: a necessary disk or file is unavailable\.$/),
+      expect.stringMatching(/^After the loss of storage SAN, .* is down: disk Big disk is unavailable\.$/),
       'After the loss of node HV-01, Big is down: no node has enough free memory.',
     ]);
     expect(table.downtimes.facts.map(({ name }) => name)).toContain('Big');

@@ -1,10 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { checkDesign } from '../../../../src/checks/check';
 import { createDocument } from '../../../../src/language/document';
 import { readDesign } from '../../../../src/model/design';
 import type { Finding } from '../../../../src/language/declaration';
 import { createWarmUp } from '../../../../src/server/features/simulation/warm-up';
 import type { Analysis, OpenDesign, Workspace, WorkspaceChange } from '../../../../src/server/workspace/workspace';
 import * as structure from '../../../../src/simulation/structure/structure';
+import { designOf } from '../../../support/design';
 import { twoNodes } from '../../two-nodes-2008';
 
 const uri = 'file:///designs/two-nodes-2008.hacluster';
@@ -92,7 +94,7 @@ describe('designs', () => {
 
   it.each([
     ['for a client that does not simulate', false, clear, 'open'],
-    ['where no run takes them', true, [{ code: 'language/syntax' } as Finding], 'open'],
+    ['where no run takes them', true, checkDesign(designOf('node {')), 'open'],
     ['because of settings', true, clear, 'settings'],
   ] as const)('are not prepared %s', async (_, simulates, findings, cause) => {
     const { workspace, change } = opened(findings);
