@@ -26,7 +26,13 @@ import { assumed, designAssumptions, untestedFailures } from './assumptions';
 import { formatAnyNodes } from './capacity/sentences';
 import type { SideNames } from './compare';
 import { pluralOfKind } from './tolerance/verdict';
-import { describeDownAtRest, formatAction, formatServiceCount } from './verdict';
+import {
+  describeDownAtRest,
+  describeStayingDown,
+  describeUnprotected,
+  formatAction,
+  formatServiceCount,
+} from './verdict';
 
 /** Returns what two designs are called: as their clusters, or else by the first pair of `others` that tells them apart. */
 export function designNames(clusters: SideNames, ...others: readonly SideNames[]): SideNames {
@@ -37,10 +43,6 @@ export function designNames(clusters: SideNames, ...others: readonly SideNames[]
 /** A name keeps its spelling at the start of a sentence. */
 export function asSentence(text: string): string {
   return text.replace(/^(?:in|the|this) /, capitalised);
-}
-
-function stayDown(services: readonly Service[]): string {
-  return `${formatServiceCount(services, 'VM')} ${services.length === 1 ? 'stays' : 'stay'} down`;
 }
 
 function areUnprotected(services: readonly Service[]): string {
@@ -75,7 +77,7 @@ function describeWeakness(
     case 'at_rest':
       return [
         `in ${it}, ${describeDownAtRest(mine.downAtRest)}`,
-        `in ${other}, ${theirs.downAtRest.length > 0 ? `only ${stayDown(theirs.downAtRest)}` : 'everything runs'}`,
+        `in ${other}, ${theirs.downAtRest.length > 0 ? `only ${describeStayingDown(theirs.downAtRest, 'VM')}` : 'everything runs'}`,
       ];
     case 'unprotected':
       return [
@@ -90,14 +92,15 @@ function describeWeakness(
     case 'failure': {
       const { own, other: counterpart, weight } = weakness;
       const plural = pluralOfKind(own.kind);
-      const survives = `${other} ${counterpart.result === 'none' ? `needs no ${own.kind}` : `survives ${formatAny(counterpart)}`}`;
+      const except = describeUnprotected(everDown(counterpart), 'VM');
+      const survives = `${other} ${counterpart.result === 'none' ? `needs no ${own.kind}` : `survives ${formatAny(counterpart)}${except}`}`;
       if (own.result === 'undeclared') return [`${it} declares no ${plural}`, survives];
       if (own.result === 'not_tested') return [`in ${it}, not every failure of its ${plural} is tested`, survives];
       if (weight === 'verdict') return [`${it} ${describeNotSurvived(own)}`, survives];
       const [most, otherMost] = [mostDown(own), mostDown(counterpart)];
       return most.length > otherMost.length
         ? [
-            `in ${it}, up to ${stayDown(most)} after the loss of one ${own.kind}`,
+            `in ${it}, up to ${describeStayingDown(most, 'VM')} after the loss of one ${own.kind}`,
             `in ${other}, up to ${formatNumber(otherMost.length)}`,
           ]
         : [
@@ -114,7 +117,7 @@ function equalVerdict({ a, b, differsOnlyInPlacement, failures }: SafetyComparis
     return {
       state: 'failed',
       title: 'Neither design runs even without a failure',
-      detail: `In each, ${stayDown(a.downAtRest)}.`,
+      detail: `In each, ${describeStayingDown(a.downAtRest, 'VM')}.`,
     };
   const title = 'Neither design is safer';
   const lostByBoth = a.verdicts.filter(
@@ -183,7 +186,7 @@ function verdictCell(verdict: KindVerdict): ComparedCell {
   if (result === 'not_survived') {
     const most = mostDown(verdict);
     const isAlways = verdict.failures.every(({ down }) => down.length === most.length);
-    return { state: 'failed', text: `${isAlways ? '' : 'up to '}${stayDown(most)}` };
+    return { state: 'failed', text: `${isAlways ? '' : 'up to '}${describeStayingDown(most, 'VM')}` };
   }
   const unprotected = everDown(verdict);
   if (unprotected.length > 0) return { state: 'pending', text: `survived, but ${areUnprotected(unprotected)}` };
@@ -192,13 +195,15 @@ function verdictCell(verdict: KindVerdict): ComparedCell {
 
 function atRestCell({ downAtRest }: Safety): ComparedCell {
   return downAtRest.length > 0
-    ? { state: 'failed', text: stayDown(downAtRest) }
+    ? { state: 'failed', text: describeStayingDown(downAtRest, 'VM') }
     : { state: 'online', text: 'everything runs' };
 }
 
 /** Returns `6: SAN, 5 nodes`. */
 function singlePointsCell({ singlePoints, verdicts }: Safety): ComparedCell {
-  const isComplete = verdicts.every(({ result }) => result !== 'not_tested');
+  const isComplete =
+    verdicts.every(({ result }) => result !== 'not_tested') &&
+    !verdicts.some(({ kind, result }) => kind === 'storage' && result === 'undeclared');
   if (singlePoints.length === 0)
     return isComplete ? { state: 'online', text: 'none' } : { state: 'unknown', text: 'none among those tested' };
   const byKind = [...groupBy(singlePoints, ({ kind }) => kind)].sort(([, one], [, other]) => one.length - other.length);
@@ -278,7 +283,7 @@ function failureView({ side, own, other }: DifferentFailure, names: SideNames): 
     kind: own.faults[0]?.kind ?? 'node',
     name: formatList(own.faults.map(({ name }) => name)),
     state: own.result === 'not_survived' ? 'failed' : 'pending',
-    text: `${stayDown(own.down)} in ${names[side]}${describeOther()}`,
+    text: `${describeStayingDown(own.down, 'VM')} in ${names[side]}${describeOther()}`,
     side,
     actions: own.actions.map(formatAction),
   };

@@ -24,16 +24,21 @@ export const serviceNouns: Readonly<Record<ServiceKind, string>> = {
 
 type Kinded = Pick<Service, 'kind'>;
 
-/** Returns one noun for some services: that of their kind, or `role` if their kinds differ. */
+/** Returns one noun for some services: that of their kind, or `service` if their kinds differ: a guest cluster is not a role. */
 export function serviceNoun(services: readonly Kinded[], machineNoun = serviceNouns.virtual_machine): string {
   const [kind, ...others] = new Set(services.map((service) => service.kind));
   if (kind && others.length === 0) return kind === 'virtual_machine' ? machineNoun : serviceNouns[kind];
-  return 'role';
+  return kind ? 'service' : 'role';
 }
 
 /** Returns `3 virtual machines` or `2 roles`. */
 export function formatServiceCount(services: readonly Kinded[], machineNoun?: string): string {
   return formatCount(services.length, serviceNoun(services, machineNoun));
+}
+
+/** Returns `3 virtual machines stay down`. */
+export function describeStayingDown(services: readonly Kinded[], machineNoun?: string): string {
+  return `${formatServiceCount(services, machineNoun)} ${services.length === 1 ? 'stays' : 'stay'} down`;
 }
 
 /** Returns the names of a few services, and counts the others: `A, B, C and 9 more`. */

@@ -205,13 +205,10 @@ function claimInService({ cluster, stalls }: RunRecord, subject: Subject, claim:
   };
 }
 
-/** Checks whether a condition holds just before the actions that begin a period, or just after them. */
-function holdsAtStart({ log, initial }: RunRecord, { holds }: Claim, start_ms: number): boolean {
-  if (start_ms === 0 && holds(initial, 0)) return true;
-  for (const { from_ms, to_ms, state } of log.periods(initial)) {
-    if (from_ms > start_ms) break;
-    if (to_ms >= start_ms && holds(state, from_ms)) return true;
-  }
+/** Checks whether a condition holds just before the actions at a time. */
+function holdsBefore({ log, initial }: RunRecord, { holds }: Claim, time_ms: number): boolean {
+  if (time_ms === 0) return holds(initial, 0);
+  for (const { from_ms, to_ms, state } of log.periods(initial)) if (to_ms >= time_ms) return holds(state, from_ms);
   return false;
 }
 
@@ -233,7 +230,8 @@ function checkLasting(
     held = claim.holds(state, from_ms) ? (held ?? found(Math.max(from_ms, window.from_ms))) : undefined;
     first ??= held;
     if (to_ms <= window.to_ms) continue;
-    if (held !== undefined) return { passed: true, detail: held, settled_ms: end_ms };
+    const rest = until_ms < window.to_ms ? `, until the run ends at ${formatRounded(until_ms)}` : '';
+    if (held !== undefined) return { passed: true, detail: held + rest, settled_ms: end_ms };
     const last = found(Math.min(window.to_ms, until_ms));
     if (first === undefined) return { passed: false, detail: last, settled_ms: end_ms };
     return { passed: false, detail: `${first}, but ${last}`, settled_ms: end_ms, lapsed: true };
@@ -252,7 +250,7 @@ function checkWithin(
   const isAboutService = term.kind === 'state' && isAvailable(term.state.text);
   const subject = isAboutService ? findSubject(run.cluster, term.subject) : undefined;
   const claim = subject ? claimInService(run, subject, reported) : reported;
-  if (!holdsAtStart(run, reported, window.from_ms)) return look(run, claim, window, true);
+  if (!holdsBefore(run, reported, window.from_ms)) return look(run, claim, window, true);
   return checkLasting(run, claim, window, input);
 }
 

@@ -21,7 +21,7 @@ function withLargeHost(nodes: number): string {
   return designOf(nodes, ['4GB']).replace(/(node "HV-02" \{[^}]*?)32GB/, '$164GB');
 }
 
-const noDisk: unknown = expect.stringMatching(/^disk .+ (is|are) unavailable$/);
+const noDisk = expect.stringMatching(/^disk .+ (is|are) unavailable$/) as string;
 
 const localMachine = 'virtual_machine "PRINT" { memory = 10GB  host = HV-02 }';
 

@@ -174,9 +174,24 @@ describe('the result of a run', () => {
     ],
     [sales, forced, { Sales: 'was down until “force failover of AG to DR”, then moved to DR' }],
     [resilient, 'at 0s isolate node HV-01', { VM1: 'was unmonitored, then moved to HV-02' }],
+    [
+      resilient,
+      'at 0s fail node HV-01; at 1m offline group VM1',
+      { VM1: 'nothing is started again after “offline group VM1”' },
+    ],
     [one, 'at 0s crash virtual_machine VM1', { VM1: 'came back without moving' }],
   ])('%#: takes the reason of an outage from the events', (design, statements, expected) => {
     expect(reasonsIn(...runOf(design, statements))).toEqual(expected);
+  });
+
+  it.each([
+    [1000, 'at 0s fail disk "VM1 disk"', 'amber', 'No outage, but the run is incomplete'],
+    [1000, 'at 0s fail node HV-01', 'red', 'VM1 is still down at 1 s'],
+    [36_000_000, 'at 0s offline group VM1', 'red', 'VM1 stays down'],
+  ])('says whether more would have happened after %d ms of “%s”', (until_ms, statements, ...expected) => {
+    const [cluster, { input }] = runOf(one, statements);
+    const { mark, headline } = describeResult(cluster, simulate(cluster, { ...input, until_ms }));
+    expect([mark, headline]).toEqual(expected);
   });
 
   it('lists the nodes that were rejected for a role that waited', () => {

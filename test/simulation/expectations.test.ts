@@ -39,7 +39,8 @@ describe('an expectation with "within"', () => {
     ],
     // It only has to last until the next action.
     ['at 0s fail witness; expect SQL online within 10m; at 5m fail storage SAN', true, 'online on A at 0 s'],
-    // A condition that becomes true later need not last.
+    // A condition that becomes true later, or by the action itself, need not last.
+    ['at 0s crash virtual_machine SQL; expect SQL failed within 5m', true, 'failed on A at 0 s'],
     ['at 0s isolate node A; expect A isolated within 10m', true, 'isolated at 20 s'],
   ])('%s', (statements, passed, detail) => {
     const cluster = clusterOf(`${design}\nscenario S {\n${statements.replaceAll(';', '\n')}\n}`);

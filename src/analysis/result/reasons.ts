@@ -88,8 +88,9 @@ export interface ReasonFinder {
 }
 
 /** The first question reads all events. */
-export function createReasonFinder({ run, lossOf }: FailureOutcome): ReasonFinder {
+export function createReasonFinder({ run, lossOf }: FailureOutcome, isCutShort: boolean): ReasonFinder {
   let bySubject: ReadonlyMap<string, readonly TraceEvent[]> | undefined;
+  const actions = run.events.filter(({ kind }) => kind === 'action');
   const during = ({ kind, name }: Subject, { from_ms, to_ms }: Outage): readonly TraceEvent[] =>
     ((bySubject ??= eventsBySubject(run)).get(`${kind} ${name}`) ?? []).filter(
       ({ time_ms }) => from_ms <= time_ms && time_ms <= (to_ms ?? Infinity),
@@ -109,18 +110,21 @@ export function createReasonFinder({ run, lossOf }: FailureOutcome): ReasonFinde
     );
 
   const whyStaysDown = (service: Service | undefined, outage: Outage): OutageReason => {
-    if (run.bounded || run.input.until_ms !== undefined) return { kind: 'open' };
-    const action = actionBehind(beginningOf(outage));
-    const form = action && formOf(run, action);
+    if (isCutShort) return { kind: 'open' };
     const loss = service && lossOf(service);
     const why = loss?.why ?? 'dependency';
     const isVague = vagueReasons.has(why) || (why === 'memory' && !service?.group);
-    const names = [outage.subject.name, service?.group?.name, action?.subject.name];
-    const isStartedAgain = (event: TraceEvent): boolean =>
-      event.id > (action?.id ?? 0) && startingForms.has(formOf(run, event)) && names.includes(event.subject.name);
-    const isStopped = stoppingForms.has(form) && !run.events.some(isStartedAgain);
-    if (action && (isStopped || (failingForms.has(form) && isVague))) return { kind: 'stopped', action };
-    return { kind: 'down', loss };
+    const cause = actionBehind(beginningOf(outage));
+    const own = [outage.subject, ...(service?.group ? [service.group, ...service.group.resources] : [])];
+    const order = actions.findLast(
+      (event) =>
+        (stoppingForms.has(formOf(run, event)) || startingForms.has(formOf(run, event))) &&
+        [...own, cause?.subject].some((one) => one?.name === event.subject.name),
+    );
+    if (order && stoppingForms.has(formOf(run, order)) && (order === cause || isVague))
+      return { kind: 'stopped', action: order };
+    const hasFailedInside = cause && failingForms.has(formOf(run, cause));
+    return hasFailedInside && isVague ? { kind: 'stopped', action: cause } : { kind: 'down', loss };
   };
 
   const howItEnded = (service: Service | undefined, outage: Outage): OutageReason => {

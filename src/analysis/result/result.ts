@@ -8,6 +8,7 @@ import { historyOf } from '../../run/history';
 import { candidatesOf } from '../../run/placements';
 import { endState } from '../../run/state';
 import { eventOf, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { simulate } from '../../simulation/simulate';
 import { groupBy } from '../../util/arrays';
 import { possibleFaults, type Fault } from '../failures/faults';
 import type { Service } from '../failures/services';
@@ -56,6 +57,8 @@ export interface RunResult {
   readonly failedExpectations: number;
   /** Failures whose effect the design does not describe. */
   readonly untested: UntestedFaults | undefined;
+  /** More would have happened after its end. */
+  readonly isCutShort: boolean;
 }
 
 export function subjectKey({ kind, name }: Subject): string {
@@ -103,17 +106,26 @@ function untestedAtEnd(cluster: Cluster, run: Run): UntestedFaults | undefined {
   return untestedAmong(cluster, failed)[0];
 }
 
-/** Returns the storages, servers and disks that have failed by the end of a run. A disk can also be unavailable for want of a path. */
+/** Returns the storages, servers and disks that are unavailable at the end of a run. A disk that waits for its replica has not failed itself. */
 function storageLostIn(cluster: Cluster, run: Run): readonly Fault[] {
   const state = endState(run);
-  const lastActions = new Map(
-    run.events.filter(({ kind }) => kind === 'action').map((one) => [subjectKey(one.subject), one]),
+  const hasFailedItself = (name: string): boolean => {
+    const last = run.events.findLast(
+      ({ kind, subject }) => kind === 'action' && subject.kind === 'disk' && subject.name === name,
+    );
+    return last !== undefined && formOf(run, last) === 'fail disk';
+  };
+  return possibleFaults(cluster, ['storage', 'server', 'disk']).filter(
+    ({ kind, name, key }) =>
+      state.get(kind, name, 'state') === (kind === 'server' ? 'down' : 'failed') &&
+      (kind !== 'disk' || !cluster.disks.get(key)?.replica || hasFailedItself(name)),
   );
-  return possibleFaults(cluster, ['storage', 'server', 'disk']).filter(({ kind, name }) => {
-    const action = kind === 'disk' ? lastActions.get(subjectKey({ kind, name })) : undefined;
-    if (kind === 'disk') return action !== undefined && formOf(run, action) === 'fail disk';
-    return state.get(kind, name, 'state') === (kind === 'server' ? 'down' : 'failed');
-  });
+}
+
+/** Checks whether more would have happened after the end of a run. */
+function endsEarly(cluster: Cluster, { input, events, bounded }: Run): boolean {
+  if (bounded || input.until_ms === undefined) return bounded;
+  return simulate(cluster, { ...input, expectations: [], until_ms: undefined }).events.length > events.length;
 }
 
 const simulators = new WeakMap<Cluster, FailureSimulator>();
@@ -142,7 +154,8 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     ...applications,
   ].sort((one, other) => (one.outage_ms === other.outage_ms ? 0 : other.outage_ms - one.outage_ms));
   const down = affected.filter(({ outage_ms }) => outage_ms === Infinity);
-  const reasons = createReasonFinder(outcome);
+  const isCutShort = endsEarly(cluster, run);
+  const reasons = createReasonFinder(outcome, isCutShort);
   const refused = refusedActions(run);
   const recoverySteps = run.events.filter(
     (event) =>
@@ -155,7 +168,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
   const untested = untestedAtEnd(cluster, run);
   const { isClusterRunning } = outcome;
   const isClean = dataLoss.length + recoverySteps.length + refused.length + failedExpectations === 0;
-  const isComplete = !untested && !run.bounded;
+  const isComplete = !untested && !isCutShort;
   return {
     mark: down.length > 0 || !isClusterRunning ? 'red' : isClean && isComplete ? 'green' : 'amber',
     services: simulator.services,
@@ -168,6 +181,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     refused,
     failedExpectations,
     untested,
+    isCutShort,
   };
 }
 

@@ -123,14 +123,15 @@ export function cautionsIn(run: Run, result: RunResult, first = 1, last = Infini
 
 function cautionsOfRun(run: Run, result: RunResult): readonly Caution[] {
   const { untested, failedExpectations } = result;
+  const limit = run.bounded ? 'at the maximum number of events' : `after ${formatRounded(run.end_ms)}`;
   const failed = run.verdicts.find(({ passed }) => !passed);
   const count =
     run.verdicts.length === 1 ? 'the expectation' : `${failedExpectations} of ${run.verdicts.length} expectations`;
   return [
     ...cautionsIn(run, result),
     ...(untested ? [{ brief: 'a failure is not tested', text: describeWhyUntested(untested) }] : []),
-    ...(run.bounded
-      ? [{ brief: 'the run is incomplete', text: 'The run was stopped at the maximum number of events.' }]
+    ...(result.isCutShort
+      ? [{ brief: 'the run is incomplete', text: `The run was stopped ${limit}. More would have happened.` }]
       : []),
     ...(failed ? [{ brief: `${count} failed`, text: `Expected ${failed.text}, but found: ${failed.detail}.` }] : []),
   ];

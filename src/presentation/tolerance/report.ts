@@ -11,9 +11,9 @@ import { outageSteps } from '../outage-steps';
 import { sectionTitles, type ReportSection } from '../report/document';
 import {
   afterSettling,
+  describeStayingDown,
   formatFault,
   formatNumberRange,
-  formatServiceCount,
   formatServiceNames,
   serviceNoun,
 } from '../verdict';
@@ -27,10 +27,6 @@ const maxNames = 12;
 /** Returns all services that a fault keeps down until its repair, protected or not. */
 function downAfter({ lost, unprotected }: SingleFault): readonly Service[] {
   return [...lost.map(({ service }) => service), ...unprotected];
-}
-
-function stayDown(services: readonly Service[]): string {
-  return `${formatServiceCount(services)} ${services.length === 1 ? 'stays' : 'stay'} down`;
 }
 
 /** Returns the resiliency period if it is a part of the longest interruption, else 0. */
@@ -71,7 +67,7 @@ function describeTwoNodes(cluster: Cluster, { pairs }: ReportedFailures): readon
     const names = formatList(first.faults.map(({ name }) => name));
     const when = first.isAfterSettling ? ` ${afterSettling}` : '';
     return [
-      `Two nodes at once are too many: if ${names} fail${when}, ${stayDown(first.lost.map(({ service }) => service))}.`,
+      `Two nodes at once are too many: if ${names} fail${when}, ${describeStayingDown(first.lost.map(({ service }) => service))}.`,
     ];
   }
   if (!pairs) return [];
@@ -85,7 +81,7 @@ function describePoints(points: readonly SingleFault[]): readonly string[] {
   const [worst] = others.toSorted((one, other) => other.lost.length - one.lost.length);
   if (!worst) return [];
   const what = others.length > 1 ? `one of ${others.length} single points of failure` : 'a single point of failure';
-  return [`${capitalised(formatFault(worst.fault))} is ${what}: without it, ${stayDown(downAfter(worst))}.`];
+  return [`${capitalised(formatFault(worst.fault))} is ${what}: without it, ${describeStayingDown(downAfter(worst))}.`];
 }
 
 /** Returns the sentences that follow the verdict. If a service is down even without a failure, they only say why. */
@@ -130,7 +126,7 @@ function testRow(name: string, results: readonly SingleFault[], failures: Report
   const down = downAfter(worst);
   if (down.length + worst.interrupted.length === 0) return [name, affected, 'no outage', ''];
   const which = results.some((one) => compare(worst, one) !== 0) ? [`worst is ${worst.fault.name}`] : [];
-  const count = down.length > 0 && `${down.length}` !== affected ? [stayDown(down)] : [];
+  const count = down.length > 0 && `${down.length}` !== affected ? [describeStayingDown(down)] : [];
   const why = [[...which, ...count].join(', '), describeCause(worst, failures)]
     .filter((part) => part !== '')
     .join(': ');
@@ -151,7 +147,7 @@ function pairRows({ pairs }: ReportedFailures): readonly (readonly string[])[] {
         `two nodes at once, such as ${names}`,
         '',
         'until repair',
-        `${stayDown(first.lost.map(({ service }) => service))}: ${describeReason(first.lost)}`,
+        `${describeStayingDown(first.lost.map(({ service }) => service))}: ${describeReason(first.lost)}`,
       ],
     ];
   }
