@@ -200,7 +200,10 @@ function claimInService({ cluster, stalls }: RunRecord, subject: Subject, claim:
     describe: (state, time_ms) => {
       const problem = claim.holds(state, time_ms) ? problemIn(state, time_ms) : undefined;
       const reported = claim.describe(state, time_ms);
-      return problem === undefined ? reported : `${problem}, although reported as ${reported}`;
+      const isBooting = machines.some(({ kind, name }) => state.get(kind, name, 'state') === 'starting');
+      return problem === undefined
+        ? `${reported}${isBooting && claim.holds(state, time_ms) ? ' (still booting)' : ''}`
+        : `${problem}, although reported as ${reported}`;
     },
   };
 }

@@ -33,7 +33,7 @@ describe('the design of the README', () => {
       'is online when the page says',
       ['simulate', fixed, '--scenario', 'HV-01 fails'],
       0,
-      /online on HV-02 at 4 min 41 s/,
+      /online on HV-02 \(still booting\) at 4 min 41 s/,
     ],
   ])('%s', async (_, call, status, output) => {
     const result = await run(call);

@@ -150,7 +150,7 @@ describe('the result of a run', () => {
       'red',
       'A and SQL stay down',
       'A: disk A disk is unavailable.',
-      'SQL: the guest cluster has lost quorum.',
+      'SQL: the guest cluster has lost quorum with A, and does not form again by itself.',
     ],
     [
       pair(''),
@@ -178,6 +178,16 @@ describe('the result of a run', () => {
       resilient,
       'at 0s fail node HV-01; at 1m offline group VM1',
       { VM1: 'nothing is started again after “offline group VM1”' },
+    ],
+    [
+      resilient,
+      'at 0s fail node HV-01; at 10m fail node HV-02',
+      { VM1: 'was unmonitored, then moved to HV-03 (the last of 2 outages)' },
+    ],
+    [
+      crowded.replace('owner = HV-02', 'owner = HV-02  priority = low'),
+      'at 0s fail node HV-01',
+      { FILE: 'no node has enough free memory', ERP: 'moved to HV-02 and waited there for a preempted role to stop' },
     ],
     [one, 'at 0s crash virtual_machine VM1', { VM1: 'came back without moving' }],
   ])('%#: takes the reason of an outage from the events', (design, statements, expected) => {

@@ -57,7 +57,7 @@ export function ticksOf(axis: Axis): readonly Tick[] {
       const width = textWidth(word, { size: 11 });
       const start = opens ? x + least.side : x - width / 2;
       const fits = start >= end + least.gap && (opens || start + width <= axis.width);
-      if (!fits) return;
+      if (!fits || word === ticks.at(-1)?.word) return;
       ticks.push({ x, word, opens });
       end = start + width;
     });

@@ -25,7 +25,12 @@ function Remedies({ remedies, isDown, send }: RemediesProps): VNode | null {
         {isDown ? 'What would have helped ' : 'What would have shortened it '}
         <span>{remedies ? 'each was simulated again' : 'simulating changes…'}</span>
       </h2>
-      {remedies?.length === 0 && <p class="quiet">None of the changes that were tried keeps fewer roles down.</p>}
+      {remedies?.length === 0 && (
+        <p class="quiet">
+          No change of owners, settings, witness or nodes was found that helps. Use Inject Failure… to try a repair or
+          an administrator’s step.
+        </p>
+      )}
       <ul class="rows">
         {remedies?.map(({ title, line, cost, outcome }, remedy) => (
           <li key={title}>

@@ -100,7 +100,7 @@ function candidatesFor(design: CheckedDesign, run: Run, result: RunResult): read
 
 /**
  * Returns the changes with which fewer services stay down or, if none does, an outage is shorter. Those that leave the
- * fewest down come first, and among them the cheapest.
+ * fewest down come first, then those that fail the fewest expectations, then the cheapest.
  */
 export function* findRemedies(
   design: CheckedDesign,
@@ -127,5 +127,11 @@ export function* findRemedies(
     if (smaller) found.splice(found.indexOf(smaller), 1);
     found.push({ remedy, result, shortened, expectations: run.verdicts.length });
   }
-  return found.toSorted((one, other) => one.result.down.length - other.result.down.length).slice(0, maxRemedies);
+  return found
+    .toSorted(
+      (one, other) =>
+        one.result.down.length - other.result.down.length ||
+        one.result.failedExpectations - other.result.failedExpectations,
+    )
+    .slice(0, maxRemedies);
 }

@@ -3,11 +3,12 @@
 import { isAvailable } from '../../run/outages';
 import { candidatesOf } from '../../run/placements';
 import { causesOf, type Outage, type Rejection, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import type { RuleId } from '../../simulation/rules';
 import { mostInformative, type DownReason } from '../failures/reasons';
 import type { Service } from '../failures/services';
 import type { FailureOutcome, Loss } from '../failures/simulator';
 
-/** Why something stays down, or how its longest outage ended. */
+/** Why something stays down, or how its last outage ended. */
 export type OutageReason =
   /** `loss` is undefined for an application. */
   | { readonly kind: 'down'; readonly loss: Loss | undefined }
@@ -24,6 +25,8 @@ export type OutageReason =
       /** Why no node took its role at first. */
       readonly rejection: Rejection | undefined;
       readonly wasUnmonitored: boolean;
+      /** Other roles had to be stopped for it first. */
+      readonly hasPreempted: boolean;
       /** It is a guest cluster, and had stopped. */
       readonly lostQuorum: boolean;
       /** Its new owner; undefined if it stayed on its node. */
@@ -145,6 +148,9 @@ export function createReasonFinder({ run, lossOf }: FailureOutcome, isCutShort: 
       unreachable: outage.reason,
       awaitedAction: isLater ? action : undefined,
       rejection: rejected && hasWaited ? mostInformative(candidatesOf(rejected)) : undefined,
+      hasPreempted: events.some(
+        ({ kind, details }) => kind === 'placement' && details?.['rule'] === ('preempt-lowest-first' satisfies RuleId),
+      ),
       wasUnmonitored: statuses.includes('unmonitored'),
       lostQuorum:
         outage.subject.kind === 'guest_cluster' &&
@@ -153,11 +159,10 @@ export function createReasonFinder({ run, lossOf }: FailureOutcome, isCutShort: 
     };
   };
 
-  const lengthOf = ({ from_ms, to_ms }: Outage): number => (to_ms ?? Infinity) - from_ms;
   return {
     reasonOf: ({ service, outages }) => {
-      const longest = outages.reduce((one, other) => (lengthOf(other) > lengthOf(one) ? other : one));
-      return longest.to_ms === null ? whyStaysDown(service, longest) : howItEnded(service, longest);
+      const last = outages.reduce((_, later) => later);
+      return last.to_ms === null ? whyStaysDown(service, last) : howItEnded(service, last);
     },
     endsOutageOfFailure: (action) =>
       run.outages.some((outage) => {

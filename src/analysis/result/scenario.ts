@@ -15,8 +15,8 @@ import type { Run, Subject } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { runResult, subjectKey, totalDuration, type Affected } from './result';
 
-/** Maximum number of services with and without an outage that get an expectation. */
-const maxExpected = { affected: 8, unaffected: 2 } as const;
+/** Maximum number of services with an outage that get an expectation, and of those without. */
+const maxExpected = 10;
 
 /** Returns a name as an expectation takes it: with its kind if an element of another kind is found first. */
 function writeSubject(cluster: Cluster, { kind, name }: Subject): string {
@@ -64,11 +64,13 @@ export function scenarioStatements(cluster: Cluster, { input }: Run): readonly s
   const { services, affected, isClusterRunning } = runResult(cluster, run);
   const withOutage = new Set(run.outages.map(({ subject }) => subjectKey(subject)));
   const unaffected = services.filter((service) => !withOutage.has(subjectKey(service)));
+  const others = Math.max(0, affected.length - maxExpected) + Math.max(0, unaffected.length - maxExpected);
   return [
     ...actions.map(({ time_ms, text }) => `at ${writeDuration(time_ms)} ${text}`),
     `expect cluster ${isClusterRunning ? 'running' : 'stopped'}`,
-    ...affected.slice(0, maxExpected.affected).flatMap((one) => expectationsOf(cluster, run, one)),
-    ...unaffected.slice(0, maxExpected.unaffected).map((one) => `expect no outage of ${writeSubject(cluster, one)}`),
+    ...affected.slice(0, maxExpected).flatMap((one) => expectationsOf(cluster, run, one)),
+    ...unaffected.slice(0, maxExpected).map((one) => `expect no outage of ${writeSubject(cluster, one)}`),
+    ...(others > 0 ? [`# ${others} more have no expectation.`] : []),
   ];
 }
 

@@ -1,17 +1,18 @@
 /** The result of a run in words: a headline, one sentence, and a list of what else must be known. */
 
 import { downReasonTexts } from '../../analysis/failures/reasons';
+import type { ServiceKind } from '../../analysis/failures/services';
 import { formOf } from '../../analysis/result/reasons';
 import { runResult, type Affected, type Mark, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { ResultNote } from '../../protocol/result';
 import { historyOf } from '../../run/history';
-import type { Run, TraceEvent } from '../../run/trace';
+import type { Run, Subject, TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
 import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
 import { isClusterStop } from '../timeline/phases';
-import { describeWhyUntested, formatServiceCount } from '../verdict';
+import { describeWhyUntested, formatServiceCount, serviceNouns } from '../verdict';
 import { describeOutageReason, reasonsOfDown } from './reasons';
 
 export interface ResultWords {
@@ -30,19 +31,23 @@ type Words = Pick<ResultWords, 'label' | 'headline' | 'sentence'>;
 const maxNotes = 5;
 
 /** Returns `A`, `A and B`, `12 VMs` or `3 roles and 1 application`. */
-export function formatAffected(affected: readonly Affected[]): string {
-  if (affected.length <= 2) return formatList(affected.map(({ subject }) => subject.name));
-  const services = affected.flatMap(({ service }) => service ?? []);
-  const applications = affected.length - services.length;
+function formatSubjects(subjects: readonly Subject[]): string {
+  if (subjects.length <= 2) return formatList(subjects.map(({ name }) => name));
+  const services = subjects.filter((one): one is Subject & { kind: ServiceKind } => one.kind in serviceNouns);
+  const applications = subjects.length - services.length;
   return formatList([
     ...(services.length > 0 ? [formatServiceCount(services, 'VM')] : []),
     ...(applications > 0 ? [formatCount(applications, 'application')] : []),
   ]);
 }
 
-/** Returns `A stays down` or `12 VMs stay down`. */
-export function describeDown(down: readonly Affected[]): string {
-  return `${formatAffected(down)} ${down.length === 1 ? 'stays' : 'stay'} down`;
+export function formatAffected(affected: readonly Affected[]): string {
+  return formatSubjects(affected.map(({ subject }) => subject));
+}
+
+/** Returns `A stops`, `A and B stop` or `12 VMs stop`. */
+export function withVerb(subjects: readonly Subject[], singular: string, plural: string): string {
+  return `${formatSubjects(subjects)} ${subjects.length === 1 ? singular : plural}`;
 }
 
 function namesOf(affected: readonly Affected[]): string {
@@ -165,7 +170,13 @@ function whyInterrupted(cluster: Cluster, run: Run, { affected, reasonOf }: RunR
       ),
   );
   const waited_ms = Number(period?.details?.['resiliency_period_ms']);
-  if (period && reason.kind === 'interrupted' && reason.wasUnmonitored && 2 * waited_ms > longest.outage_ms)
+  if (
+    period &&
+    reason.kind === 'interrupted' &&
+    reason.wasUnmonitored &&
+    longest.outages.length === 1 &&
+    2 * waited_ms > longest.outage_ms
+  )
     return `For ${formatRounded(waited_ms)} of that, the cluster waited in case ${period.subject.name} came back.`;
   const who = affected.length === 1 ? 'It' : `${longest.subject.name}, which took longest,`;
   return `${who} ${describeOutageReason(cluster, run, longest, reason)}.`;
@@ -175,9 +186,10 @@ function describeRed(cluster: Cluster, run: Run, result: RunResult): Words & { r
   const { down, isClusterRunning } = result;
   const stop = isClusterRunning ? undefined : run.events.findLast(isClusterStop);
   const isOpen = down.some((one) => result.reasonOf(one).kind === 'open');
+  const subjects = down.map(({ subject }) => subject);
   const headline = isOpen
-    ? `${formatAffected(down)} ${down.length === 1 ? 'is' : 'are'} still down at ${formatRounded(run.end_ms)}`
-    : describeDown(down);
+    ? `${withVerb(subjects, 'is', 'are')} still down at ${formatRounded(run.end_ms)}`
+    : `${withVerb(subjects, 'stays', 'stay')} down`;
   if (stop) return { ...describeStop(cluster, run, stop, down.length > 0 ? headline : ''), more: [] };
   if (down.length === 0) {
     const sentence = `${capitalised(downReasonTexts.quorum)}.`;

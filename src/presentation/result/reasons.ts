@@ -10,7 +10,7 @@ import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { availabilityGroupOf } from '../../model/replicas';
 import { outageReasons } from '../../run/outages';
-import type { Rejection, Run } from '../../run/trace';
+import { eventOf, type Rejection, type Run } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 
 type Reason<Kind> = Extract<OutageReason, { readonly kind: Kind }>;
@@ -29,9 +29,20 @@ function whyNoReplica(cluster: Cluster, { events }: Run, service: Service): stri
   return detail && `${downReasonTexts.no_replica}: ${detail}`;
 }
 
+/** Adds what made a guest cluster stop: its other members may well be up again. */
+function whyNoGuestQuorum({ events }: Run, { name }: Service): string {
+  const stop = events.findLast(
+    ({ kind, subject, to }) => kind === 'quorum' && to === 'stopped' && (subject.cluster ?? subject.name) === name,
+  );
+  const cause = eventOf(events, stop?.cause ?? 0);
+  const member = cause?.kind === 'membership' ? ` with ${cause.subject.name}` : '';
+  return `${downReasonTexts.guest_quorum}${member}, and does not form again by itself`;
+}
+
 function whyDown(cluster: Cluster, run: Run, losses: readonly Loss[]): string {
   const [first] = losses;
   if (!first) return 'the application does not start again';
+  if (first.why === 'guest_quorum' && losses.length === 1) return whyNoGuestQuorum(run, first.service);
   return (first.why === 'no_replica' ? whyNoReplica(cluster, run, first.service) : undefined) ?? describeReason(losses);
 }
 
@@ -46,7 +57,8 @@ const awaited: Readonly<Partial<Record<Rejection, string>>> = {
   no_device: 'a node with a free device',
 };
 
-function howItEnded({ unreachable, awaitedAction, rejection, wasUnmonitored, movedTo }: Reason<'interrupted'>): string {
+function howItEnded(reason: Reason<'interrupted'>): string {
+  const { unreachable, awaitedAction, rejection, wasUnmonitored, hasPreempted, movedTo } = reason;
   const until = awaitedAction && `“${awaitedAction.text}”`;
   const lacking = rejection && (awaited[rejection] ?? (until ? undefined : 'a node that could take it'));
   const wait = lacking && `waited for ${lacking}`;
@@ -58,11 +70,17 @@ function howItEnded({ unreachable, awaitedAction, rejection, wasUnmonitored, mov
   const before = wait ?? state;
   const first = until ? `${before ?? 'was down'} until ${until}` : before;
   if (movedTo === undefined) return first ?? 'came back without moving';
-  return first ? `${first}, then moved to ${movedTo}` : `moved to ${movedTo}`;
+  const moved = `moved to ${movedTo}${hasPreempted ? ' and waited there for a preempted role to stop' : ''}`;
+  return first ? `${first}, then ${moved}` : moved;
 }
 
 /** Returns a clause for what stays down, such as `no node has enough free memory`; otherwise what follows its name, such as `moved to HV-02`. */
-export function describeOutageReason(cluster: Cluster, run: Run, { service }: Affected, reason: OutageReason): string {
+export function describeOutageReason(
+  cluster: Cluster,
+  run: Run,
+  { service, outages }: Affected,
+  reason: OutageReason,
+): string {
   switch (reason.kind) {
     case 'down':
       return whyDown(cluster, run, reason.loss ? [reason.loss] : []);
@@ -74,7 +92,7 @@ export function describeOutageReason(cluster: Cluster, run: Run, { service }: Af
       if (service?.kind === 'nlb_cluster' && !reason.awaitedAction) return 'had too few hosts for a time';
       if (service?.kind === 'guest_cluster' && !reason.awaitedAction)
         return reason.lostQuorum ? 'had lost quorum' : 'had a role that clients could not use';
-      return howItEnded(reason);
+      return howItEnded(reason) + (outages.length > 1 ? ` (the last of ${outages.length} outages)` : '');
   }
 }
 

@@ -108,8 +108,8 @@ export function resultView(
 
 const costs: Readonly<Record<TestedRemedy['remedy']['cost'], string>> = {
   none: 'no cost',
-  setting: 'a setting',
-  hardware: 'new hardware',
+  setting: 'only a setting',
+  hardware: 'needs new hardware',
   smaller_guest: 'a smaller VM',
 };
 

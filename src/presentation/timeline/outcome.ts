@@ -6,34 +6,24 @@ import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outages';
 import { roleState } from '../../run/subjects';
-import type { Outage, Run } from '../../run/trace';
+import type { Outage, Run, Subject } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
-import { countOf, formatList, formatSome } from '../../util/text';
-import { cautionsIn, describeBack, describeResult, describeStop } from '../result/headline';
+import { formatSome } from '../../util/text';
+import { cautionsIn, describeBack, describeResult, describeStop, withVerb } from '../result/headline';
 import { isClusterStop } from './phases';
 
 export type PhaseWords = Pick<PhaseView, 'label' | 'state' | 'headline' | 'sentence'>;
 
 const statesOfMarks: Readonly<Record<Mark, string>> = { green: 'online', amber: 'warning', red: 'failed' };
 
-/** Returns the names of the services in outages. An application is left out if its virtual machine is among them. */
-export function serviceNames(cluster: Cluster, outages: readonly Outage[]): readonly string[] {
-  const machines = new Set(
-    outages
-      .filter(({ subject }) => subject.kind === 'virtual_machine')
-      .map(({ subject }) => subject.name.toLowerCase()),
+/** Returns the subjects of outages. An application is left out if its virtual machine is among them. */
+export function subjectsIn(cluster: Cluster, outages: readonly Outage[]): readonly Subject[] {
+  const all = new Map(outages.map(({ subject }) => [subjectKey(subject), subject]));
+  const machineOf = (workload: string): string =>
+    cluster.virtualMachines.get(cluster.workloads.get(workload.toLowerCase())?.machine)?.name ?? '';
+  return [...all.values()].filter(
+    ({ kind, name }) => kind !== 'workload' || !all.has(subjectKey({ kind: 'virtual_machine', name: machineOf(name) })),
   );
-  const own = outages.filter(
-    ({ subject: { kind, name } }) =>
-      kind !== 'workload' || !machines.has(cluster.workloads.get(name.toLowerCase())?.machine ?? ''),
-  );
-  return [...new Set(own.map(({ subject }) => subject.name))];
-}
-
-/** Returns `A stops`, `A and B stop` or `12 roles stop`. */
-export function withVerb(names: readonly string[], singular: string, plural: string): string {
-  const who = names.length > 2 ? countOf(names.length, 'role') : formatList(names);
-  return `${who} ${names.length === 1 ? singular : plural}`;
 }
 
 /** Returns the result of the whole run as its last phase. */
@@ -55,7 +45,7 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
       (outage.from_ms < end_ms || (outage.from_ms === end_ms && isOpen(outage))) &&
       (outage.to_ms ?? Infinity) > start_ms,
   );
-  const down = serviceNames(
+  const down = subjectsIn(
     cluster,
     outages.filter(({ to_ms }) => to_ms === null || to_ms > end_ms),
   );
@@ -65,7 +55,7 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
   if (stop) return { ...describeStop(cluster, run, stop, stillDown), state: 'failed' };
   const [caution] = cautionsIn(run, runResult(cluster, run), first, last);
   if (down.length > 0) return { label: 'Down', state: 'failed', headline: stillDown, sentence: caution?.text ?? '' };
-  const names = serviceNames(cluster, outages);
+  const names = subjectsIn(cluster, outages).map(({ name }) => name);
   const bySubject = [...groupBy(outages, ({ subject }) => subjectKey(subject)).values()];
   const longest_ms = bySubject.reduce((max, own) => Math.max(max, totalDuration(own)), 0);
   const back = describeBack(names, longest_ms, bySubject.length < outages.length);

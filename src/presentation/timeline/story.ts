@@ -6,9 +6,11 @@ import { formatRounded } from '../../model/duration';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outages';
-import type { Run, Subject, TraceEvent } from '../../run/trace';
+import { subjectOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatList, formatSome } from '../../util/text';
-import { describeEnd, describeOutcome, serviceNames, withVerb, type PhaseWords } from './outcome';
+import { withVerb } from '../result/headline';
+import { describeEnd, describeOutcome, subjectsIn, type PhaseWords } from './outcome';
 import { isClusterStop, isNewPrimary, isOwnerChange, phasesOf, type Phase, type PhaseKind } from './phases';
 
 /** By the first word of an action: what happens to its subject, and the state whose glyph is shown. */
@@ -95,15 +97,17 @@ function waitBefore(run: Run, phase: Phase): string {
 function describeLosses({ cluster, run, phase }: Context): string | undefined {
   const time_ms = timeOf(run, phase.stop);
   const newOutages = run.outages.filter(({ from_ms }) => from_ms === time_ms);
-  const names = serviceNames(cluster, newOutages);
-  if (names.length === 0) return undefined;
+  const stopped = subjectsIn(cluster, newOutages);
+  if (stopped.length === 0) return undefined;
   const state = historyOf(run).at(phase.stop);
   const states = newOutages.map(({ subject: { kind, name } }) => state.get(kind, name, 'state'));
   // An outage counts from the time at which I/O began to wait.
   if (states.every(isAvailable) && run.events[phase.stop - 1]?.details?.['rule'] === 'held-io')
-    return `${withVerb(names, 'waits', 'wait')} for storage.`;
+    return `${withVerb(stopped, 'waits', 'wait')} for storage.`;
   const isCutOff = newOutages.every(({ reason }, index) => reason === 'cut_off' || states[index] === 'cut_off');
-  return isCutOff ? `${withVerb(names, 'is', 'are')} cut off from clients.` : `${withVerb(names, 'stops', 'stop')}.`;
+  return isCutOff
+    ? `${withVerb(stopped, 'is', 'are')} cut off from clients.`
+    : `${withVerb(stopped, 'stops', 'stop')}.`;
 }
 
 function describeActionPhase(context: Context): PhaseWords {
@@ -148,6 +152,9 @@ function describeDetection(context: Context): PhaseWords {
   );
   const adjusted =
     votesNow === votes ? '' : `; dynamic quorum then counts ${String(presentNow)} of ${String(votesNow)}`;
+  const takeovers = [...groupBy(owners, ({ node = '' }) => node)].map(
+    ([node, disks]) => `${node} takes ${formatList(disks.map(({ subject }) => subject.name))}`,
+  );
   const inGuests = newOwners(events);
   const parts = [
     removed.length === 0 && first ? `${first.text}.` : undefined,
@@ -155,9 +162,7 @@ function describeDetection(context: Context): PhaseWords {
       ? `Quorum holds with ${present} of ${countOf(votes, 'vote')}${adjusted}.`
       : undefined,
     inGuests.size > 0 ? `In the guests, ${describeOwners(inGuests, ['fails over', 'fail over'])}.` : undefined,
-    owners.length > 0 && owners.length <= 2
-      ? `${formatList(owners.map(({ node = '', subject }) => `${node} takes ${subject.name}`))}.`
-      : undefined,
+    owners.length > 0 && owners.length <= 2 ? `${formatList(takeovers)}.` : undefined,
     ...events
       .filter(isNewPrimary)
       .slice(0, 2)
@@ -214,7 +219,10 @@ function describeOwners(owners: ReadonlyMap<string, string>, verb: readonly [str
     return `${one[0]} ${verb[0]} to ${one[1]}, ${other[0]} to ${other[1]}`;
   }
   const where = targets.length > 2 ? countOf(targets.length, 'node') : formatList(targets);
-  return `${withVerb([...owners.keys()], ...verb)} to ${where}`;
+  return `${withVerb(
+    [...owners.keys()].map((name) => subjectOf('group', name)),
+    ...verb,
+  )} to ${where}`;
 }
 
 function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
@@ -242,11 +250,16 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
   const failure = rest.find(({ kind, to }) => kind === 'resource' && to === 'failed');
   const usual =
     isFailover && !failure ? 'Each role gets a new node and starts there.' : `${(failure ?? first)?.text ?? ''}.`;
+  const firstOwners = new Map([...owners, ...newOwners(rest.toReversed())]);
+  const later = [
+    ...new Set([...owners].filter(([name, node]) => firstOwners.get(name) !== node).map(([, node]) => node)),
+  ];
+  const onward = later.length > 0 ? `, then on to ${formatSome(later, 2)}` : '';
   const why = previous && awaited ? `${awaited} did not come back within ${waitBefore(run, previous)}.` : usual;
   return {
     label: isFailover ? 'Fails over' : 'Moves',
     state: 'pending',
-    headline: describeOwners(owners, isFailover ? ['fails over', 'fail over'] : ['moves', 'move']),
+    headline: describeOwners(firstOwners, isFailover ? ['fails over', 'fail over'] : ['moves', 'move']) + onward,
     sentence: unplaced.length > 0 ? `No other node takes ${formatSome(unplaced)}.` : why,
   };
 }
@@ -259,9 +272,10 @@ const describers: Readonly<Record<PhaseKind, (context: Context) => PhaseWords>> 
   outcome: ({ cluster, run, phase }) => describeOutcome(cluster, run, phase.episode.first, phase.last),
 };
 
-/** What follows the end of the last outage, such as a replica that catches up, does not delay the phase _Available_. */
+/** Returns the time at which what the label says happens. What follows, such as a replica that catches up, does not delay it. */
 function timeOfPhase({ run, phase }: Context, { label }: PhaseWords): number {
   const [start_ms, stop_ms] = [timeOf(run, phase.first - 1), timeOf(run, phase.stop)];
+  if (label === 'Detected') return timeOf(run, phase.first);
   if (label !== 'Available') return stop_ms;
   const back_ms = run.outages.reduce(
     (last, { to_ms }) => (to_ms !== null && to_ms <= stop_ms ? Math.max(last, to_ms) : last),

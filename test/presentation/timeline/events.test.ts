@@ -117,7 +117,7 @@ describe('the details of an event', () => {
     [22, 'outage of VM2 below 5m', 'open', '5 s so far'],
     [21, 'LUN2 owned by HostB within 3m', 'open', ''],
     [24, 'LUN2 owned by HostB within 3m', 'passed', 'owned by HostB at 5 s'],
-    [36, 'VM2 online on HostB within 3m', 'passed', 'online on HostB at 26.5 s'],
+    [36, 'VM2 online on HostB within 3m', 'passed', 'online on HostB (still booting) at 26.5 s'],
     [60, 'cluster running', 'open', ''],
     [61, 'cluster running', 'passed', 'the cluster is running at 1 h 2 min'],
     [61, 'outage of VM2 below 5m', 'passed', 'down for 3 min 14 s'],

@@ -44,7 +44,7 @@ describe('the phases of a run', () => {
     );
     const phases = describePhases(pair, runOf(pair, ['0s fail node HV-01']));
     expect(phases.slice(1, 4).map(({ label, when }) => `${label} ${when}`)).toEqual([
-      'Detected 26 s',
+      'Detected 20 s',
       'Waits for 4 min',
       'Fails over 4 min 20 s',
     ]);
