@@ -208,6 +208,7 @@ export function* declaredPlaces(cluster: Cluster): Generator<Declares> {
   }
   for (const device of [...cluster.switches.all, ...cluster.servers.all, ...adaptersOf(cluster)])
     yield [deviceId(cluster, device), placeOf(device)];
+  for (const rule of cluster.affinityRules.all) yield [`${rule.kind}:${rule.name}`, placeOf(rule)];
   for (const scenario of cluster.scenarios.all) yield [ids.scenario(scenario.name), placeOf(scenario)];
   for (const service of machineClustersOf(cluster)) yield [machineClusterId(service), placeOf(service)];
   for (const disk of cluster.disks.all) {

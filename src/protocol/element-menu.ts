@@ -122,9 +122,7 @@ export function elementMenu({ element, kind, state, findings }: MenuSubject, isS
   const edits = needsFix ? ['fix', ...menu.edits] : menu.edits;
   // A simulated repair does not help an element that is down because of an error in the design.
   const actions = actionsIn(state, menu.actions).filter((action) => !needsFix || action !== 'repair');
-  // The diagrams find declarations, and they have no affinity rules.
-  const text = prefix === 'affinity_rule' ? [] : ['goToText'];
-  return [...actions, ...(isSimulating ? [] : edits), ...menu.views, ...text].join(' ');
+  return [...actions, ...(isSimulating ? [] : edits), ...menu.views, 'goToText'].join(' ');
 }
 
 /**

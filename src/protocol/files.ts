@@ -29,6 +29,9 @@ export interface PlannedFile {
   readonly edits: readonly { readonly range: WireRange; readonly newText: string }[];
 }
 
+/** Says why edits are not made that were planned for another version. */
+export const outdatedText = 'The design has changed. Try again.';
+
 /** A range in a message. Lines and characters count from 0. */
 export interface WireRange {
   readonly start: { readonly line: number; readonly character: number };

@@ -1,6 +1,6 @@
 /** Requests of the Properties view, and the messages of its page. */
 
-import { RequestType } from 'vscode-jsonrpc';
+import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { ShapeKind } from '../diagram/diagram';
 import type { PlannedFile } from './files';
 
@@ -113,6 +113,9 @@ export interface FormRefusal {
 export type FormAnswer = { readonly form: Form; readonly files: readonly string[] } | FormRefusal;
 
 export const formRequest = new RequestType<FormTarget, FormAnswer, void>('hacluster/properties/form');
+
+/** The scenario of the last form has run, and the form now says what has failed. */
+export const formChangedNotification = new NotificationType<{ readonly uri: string }>('hacluster/properties/changed');
 
 /** A change in a form. With a step, it is made in that row. An empty text removes the attribute or line. */
 export type FormChange =

@@ -126,7 +126,7 @@ describe('the side bar, with the mouse', () => {
   it('marks a virtual machine that is too large, and fixes it', async () => {
     const { page } = window();
     await fromContextMenu(page, treeRow(page, 'VM-01'), 'Change Memory…');
-    await textbox(page, 'Memory').fill('64');
+    await textbox(page, 'Memory').fill('64 GB');
     await textbox(page, 'Memory').press('Enter');
     await squiggles(page, 'error').first().waitFor();
     await treeRow(page, '1 VM cannot run').waitFor();

@@ -95,7 +95,6 @@ const places: readonly Place[] = [
         [...declaredPlaces(cluster)].map(([id]) => id),
         kind,
       ),
-    except: ['affinity_rule'],
   },
   {
     file: 'src/diagram/anchors.ts',
@@ -121,7 +120,7 @@ const places: readonly Place[] = [
     does: 'has a menu for',
     kinds: allKinds,
     has: (kind) => elementMenu({ element: `${kind}:${nameOf(kind)}`, kind }, false) !== 'goToText',
-    except: ['cluster', 'affinity_rule'],
+    except: ['cluster'],
   },
   {
     file: 'src/server/features/simulation/faults.ts',

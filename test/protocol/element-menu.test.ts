@@ -22,6 +22,7 @@ describe('the context menu of an element', () => {
       'repair moveTo changeOwner changeMemory rename duplicate delete showInDependencies showInStorage goToText',
     ],
     ['replica:Data/Far', 'replica', 'outdated', true, 'forceFailover goToText'],
+    ['affinity_rule:R', 'affinity_rule', undefined, false, 'rename duplicate delete goToText'],
     ['file:c:\\a.vhdx', 'vhd', undefined, false, 'goToText'],
   ])('%s (%s, %s, simulating: %s) has: %s', (element, kind, state, isSimulating, items) => {
     expect(elementMenu({ element, kind, state }, isSimulating)).toBe(items);

@@ -21,8 +21,9 @@ import { resourcesAndMachines, writtenPathsOf } from './machine-folder';
 import {
   declarationBefore,
   isBlank,
+  keepInList,
   removal,
-  removeFromList,
+  removeKeepingComments,
   removeStatement,
   startOfNextLine,
   type BlockAt,
@@ -152,18 +153,8 @@ function withoutMention(mention: Mention, attribute: Attribute): readonly Edit[]
   const { declaration } = mention;
   const { name, value, span } = attribute;
   const kept = keptItems(mention, attribute);
-  const last = kept.at(-1);
-  if (value?.kind !== 'list' || !last)
-    return dispensable.has(name.text) ? [removeStatement(declaration, span)] : undefined;
-  // Each item goes with the comma after it or, at the end of the list, with the one before it.
-  return value.items.flatMap((item) => {
-    if (kept.includes(item)) return [];
-    const before = /,\s*$/.exec(declaration.text.slice(value.span.start, item.span.start))?.[0];
-    if (item.span.start > last.span.start && before !== undefined) {
-      return removal(declaration, { start: item.span.start - before.length, end: item.span.end });
-    }
-    return removeFromList(declaration, value, item) ?? removal(declaration, item.span);
-  });
+  if (value?.kind === 'list' && kept.length > 0) return keepInList(declaration, value, kept);
+  return dispensable.has(name.text) ? [removeKeepingComments(declaration, span)] : undefined;
 }
 
 /** Returns the block that makes no sense without the elements that it mentions, if there is one. */
@@ -263,7 +254,7 @@ export function deleteElements(design: Design, elements: readonly BlockAt[]): De
         ? [{ place, newText: writeName(owner) }]
         : item.kind === 'attribute'
           ? withoutMention(mention, item)
-          : item.kind === 'expect' && [removeStatement(declaration, item.span)];
+          : item.kind === 'expect' && [removeKeepingComments(declaration, item.span)];
     if (own) edits.push(...own);
     else users.push(userOf(mention));
   }

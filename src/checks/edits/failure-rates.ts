@@ -4,7 +4,7 @@ import type { Edit } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import { blocksIn } from '../../model/bind/element';
 import { insertAfter } from './new-blocks';
-import { insertion, insertStatements, lineBreakOf, lineStartAt, setAttribute, type BlockAt } from './text';
+import { attributeIn, insertion, insertStatements, lineBreakOf, lineStartAt, setAttribute, type BlockAt } from './text';
 
 /** Published by large operators, and converted to the time between two failures of one element. None was found for arrays. */
 const failureRates = [
@@ -23,7 +23,16 @@ function editsOfFile({ declarations }: Document): readonly Edit[] {
   );
   const blocksOf = (keyword: string): readonly BlockAt[] =>
     blocks.filter(({ block }) => block.keyword.text === keyword);
-  const rates = failureRates.filter(({ keyword }) => blocksOf(keyword).length > 0);
+  const isStated = (at: BlockAt | undefined): boolean =>
+    at !== undefined && attributeIn(at.block, 'mtbf') !== undefined;
+  const rates = failureRates
+    .map((rate) => ({
+      ...rate,
+      at: blocksOf('defaults').flatMap((one) =>
+        blocksIn(one.block, rate.keyword).map((block) => ({ ...one, block })),
+      )[0],
+    }))
+    .filter(({ keyword, at }) => !isStated(at) && !blocksOf(keyword).every(isStated));
   const first = blocks.findIndex(({ block }) => rates.some(({ keyword }) => keyword === block.keyword.text));
   const neighbor = blocks[Math.max(0, first - 1)];
   if (first < 0 || !neighbor) return [];
@@ -31,13 +40,9 @@ function editsOfFile({ declarations }: Document): readonly Edit[] {
     '# mtbf: estimates. Replace them with your figures.',
     ...rates.flatMap(({ keyword, source }) => source.map((line, at) => `# ${at === 0 ? `${keyword}:` : ' '} ${line}`)),
   ];
-  const existing = rates.map((rate) => ({
-    ...rate,
-    at: blocksOf('defaults').flatMap((one) => blocksIn(one.block, rate.keyword).map((block) => ({ ...one, block })))[0],
-  }));
-  const added = existing.filter(({ at }) => !at).map(({ keyword, mtbf }) => `${keyword} { mtbf = ${mtbf} }`);
+  const added = rates.filter(({ at }) => !at).map(({ keyword, mtbf }) => `${keyword} { mtbf = ${mtbf} }`);
   const defaults = blocksOf('defaults').find(({ block }) =>
-    existing.some(({ at }) => at && block.items.includes(at.block)),
+    rates.some(({ at }) => at && block.items.includes(at.block)),
   );
   if (!defaults)
     return [insertAfter(neighbor, [...comments, 'defaults {', ...added.map((line) => `  ${line}`), '}'], true)];
@@ -45,12 +50,12 @@ function editsOfFile({ declarations }: Document): readonly Edit[] {
   const above = comments.map((line) => line + lineBreakOf(declaration)).join('');
   return [
     insertion(declaration, lineStartAt(declaration.text, block.span.start), above),
-    ...existing.flatMap(({ at, mtbf }) => (at ? [setAttribute(at, 'mtbf', mtbf)] : [])),
+    ...rates.flatMap(({ at, mtbf }) => (at ? [setAttribute(at, 'mtbf', mtbf)] : [])),
     ...(added.length > 0 ? [insertStatements(defaults, added, block.items.at(-1))] : []),
   ];
 }
 
-/** Returns the edits that give every node and switch an estimated `mtbf`. */
+/** Returns the edits that give every node and switch an estimated `mtbf`, unless it has one. */
 export function addFailureRates(documents: readonly Document[]): readonly Edit[] {
   return documents.flatMap(editsOfFile);
 }

@@ -2,6 +2,8 @@
 
 import type { Comment, Declaration, Edit, Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
+import { lex } from '../../language/lexer';
+import { blockSchema } from '../../language/schema/schema';
 import { endOfLine, type Span } from '../../language/span';
 import type { Attribute, Block, Item, ListValue, Value } from '../../language/tree';
 
@@ -143,14 +145,56 @@ export function addToList(declaration: Declaration, list: ListValue, items: read
     : insertion(declaration, list.span.start + 1, joined);
 }
 
+/** Returns the offset of the first comma in a span that is not part of a comment. */
+function commaIn(declaration: Declaration, span: Span): number | undefined {
+  const comments = commentsIn(declaration, span);
+  for (let at = span.start; at < span.end; at += 1) {
+    if (declaration.text[at] === ',' && !comments.some((one) => one.span.start <= at && at < one.span.end)) return at;
+  }
+  return undefined;
+}
+
+/** Extends an item of a list to the comma before it. Undefined if it has none, or if a comment is between the two. */
+function withCommaBefore(declaration: Declaration, list: ListValue, item: Value): Span | undefined {
+  const { start, end } = item.span;
+  const previous = list.items[list.items.indexOf(item) - 1];
+  const comma = previous && commaIn(declaration, { start: previous.span.end, end: start });
+  return comma !== undefined && isBlank(declaration.text, { start: comma + 1, end: start })
+    ? { start: comma, end }
+    : undefined;
+}
+
+/** Extends an item of a list to the comma after it, unless a comment is between the two. */
+function withCommaAfter({ text }: Declaration, list: ListValue, { span }: Value): Span | undefined {
+  const comma = /^\s*,[ \t]*/.exec(text.slice(span.end, list.span.end));
+  return comma ? { start: span.start, end: span.end + comma[0].length } : undefined;
+}
+
 /** Removes an item and one comma from a list. Undefined if there is a comment between the two. */
-export function removeFromList(declaration: Declaration, list: ListValue, { span }: Value): Edit | undefined {
-  if (list.items.length === 1) return removal(declaration, span);
-  const { text } = declaration;
-  const commaAfter = /^\s*,[ \t]*/.exec(text.slice(span.end, list.span.end));
-  if (commaAfter) return removal(declaration, { start: span.start, end: span.end + commaAfter[0].length });
-  const before = /,\s*$/.exec(text.slice(list.span.start, span.start));
-  return before ? removal(declaration, { start: span.start - before[0].length, end: span.end }) : undefined;
+export function removeFromList(declaration: Declaration, list: ListValue, item: Value): Edit | undefined {
+  if (list.items.length === 1) return removal(declaration, withCommaAfter(declaration, list, item) ?? item.span);
+  const span = withCommaAfter(declaration, list, item) ?? withCommaBefore(declaration, list, item);
+  return span && removal(declaration, span);
+}
+
+/**
+ * Removes all items of a list but `kept`, each with the comma after it or, at the end of the list, with the one before
+ * it. Comments stay. The edits of neighbors can overlap.
+ */
+export function keepInList(declaration: Declaration, list: ListValue, kept: readonly Value[]): readonly Edit[] {
+  const lastKept = list.items.findLastIndex((item) => kept.includes(item));
+  return list.items.flatMap((item, index) => {
+    if (kept.includes(item)) return [];
+    const before = index > lastKept ? withCommaBefore(declaration, list, item) : undefined;
+    const whole = before ?? withCommaAfter(declaration, list, item);
+    if (whole) return [removal(declaration, whole)];
+    const comma = commaIn(declaration, {
+      start: item.span.end,
+      end: list.items[index + 1]?.span.start ?? list.span.end,
+    });
+    const spans = comma === undefined ? [item.span] : [item.span, { start: comma, end: comma + 1 }];
+    return spans.map((span) => removal(declaration, span));
+  });
 }
 
 /** A block and its declaration. */
@@ -190,27 +234,44 @@ function signColumn({ declaration }: BlockAt, { name, span }: Attribute): number
 export function insertStatements(at: BlockAt, statements: readonly string[], after: Item | undefined): Edit {
   const { block, declaration } = at;
   const { text } = declaration;
-  if (!block.body) return insertion(declaration, block.header.end, ` { ${statements.join('  ')} }`);
+  if (!block.body) return insertion(declaration, block.header.end, ` { ${inOneLine(at, statements)} }`);
   if (isOneLine(text, block.body)) return insertInLine(at, block.body, statements, after);
   const indentation = innerIndentation(at);
   const lineBreak = lineBreakOf(declaration);
-  const lines = statements.flatMap((statement) => statement.split('\n')).map((line) => indentation + line);
+  const lines = statements.flatMap((statement) => statement.split(/\r?\n/)).map((line) => indentation + line);
   const offset = endOfStatementLine(at, block.body, after ? after.span.end : block.body.start + 1);
   return insertion(declaration, offset, lines.map((line) => lineBreak + line).join(''));
 }
 
-function insertInLine(
-  { declaration }: BlockAt,
-  body: Span,
-  statements: readonly string[],
-  after: Item | undefined,
-): Edit {
-  const joined = statements.map((statement) => statement.replace(/\n\s*/g, ' ')).join('  ');
-  if (after) return insertion(declaration, after.span.end, `  ${joined}`);
+/** An action or expectation reaches to the end of its line, unless a semicolon ends it. */
+function needsSemicolons({ block }: BlockAt): boolean {
+  return blockSchema(block.keyword.text)?.statements === true;
+}
+
+/** Joins statements for a block on one line. One with a comment keeps its lines, because the comment would hide the rest. */
+function inOneLine(at: BlockAt, statements: readonly string[]): string {
+  const { block, declaration } = at;
+  const newLine = lineBreakOf(declaration) + indentationOf(declaration.text, block.span.start);
+  const written = statements.map((statement) => {
+    const last = lex(statement).comments.at(-1);
+    if (!last) return statement.replace(/\r?\n\s*/g, ' ');
+    return statement.replace(/\r?\n/g, newLine) + (last.span.end === statement.length ? newLine : '');
+  });
+  return written.join(needsSemicolons(at) ? '; ' : '  ');
+}
+
+function insertInLine(at: BlockAt, body: Span, statements: readonly string[], after: Item | undefined): Edit {
+  const { declaration } = at;
+  const joined = inOneLine(at, statements);
+  const separator = needsSemicolons(at) ? ';' : ' ';
+  if (after) {
+    const { end } = withSemicolon(declaration, after.span);
+    return insertion(declaration, end, end > after.span.end ? ` ${joined};` : `${separator} ${joined}`);
+  }
   const start = body.start + 1;
   const closes = start === body.end - 1;
   const isEmpty = isBlank(declaration.text, { start, end: body.end - 1 });
-  return insertion(declaration, start, ` ${joined}${closes ? ' ' : isEmpty ? '' : ' '}`);
+  return insertion(declaration, start, ` ${joined}${closes ? ' ' : isEmpty ? '' : separator}`);
 }
 
 /**
@@ -245,9 +306,36 @@ function endOfStatementLine({ block, declaration }: BlockAt, body: Span, offset:
   }
 }
 
-/** Removes a statement, and its whole line if nothing else is on it. */
-export function removeStatement(declaration: Declaration, span: Span): Edit {
+/** Extends a statement to the semicolon that ends it. One after a comment ends the statement before that. */
+function withSemicolon({ text }: Declaration, { start, end }: Span): Span {
+  const semicolon = /[#/]/.test(text[start] ?? '') ? undefined : /^[ \t]*;/.exec(text.slice(end, endOfLine(text, end)));
+  return { start, end: end + (semicolon?.[0].length ?? 0) };
+}
+
+/** Replaces a span. The comments in it follow the new text. */
+export function replaceKeepingComments(declaration: Declaration, span: Span, text: string): Edit {
+  const comments = commentsIn(declaration, span).map((comment) => comment.text);
+  const newLine = lineBreakOf(declaration) + indentationOf(declaration.text, span.start);
+  const endsLine = isBlank(declaration.text, { start: span.end, end: endOfLine(declaration.text, span.end) });
+  const kept = comments.length === 0 ? '' : ` ${comments.join(newLine)}${endsLine ? '' : newLine}`;
+  return { place: { declaration, span }, newText: (text + kept).trimStart() };
+}
+
+/** Removes a statement, but not the comments in it. The last one of a line takes the semicolon before it along. */
+export function removeKeepingComments(declaration: Declaration, statement: Span): Edit {
   const { text } = declaration;
+  if (containsComment(declaration, statement))
+    return replaceKeepingComments(declaration, withSemicolon(declaration, statement), '');
+  const { start, end } = statement;
+  const isLast = /^[ \t]*(?:$|[}#]|\/\/)/.test(text.slice(end, endOfLine(text, end)));
+  const before = isLast ? /;[ \t]*$/.exec(text.slice(lineStartAt(text, start), start))?.[0] : undefined;
+  return removeStatement(declaration, { start: start - (before?.length ?? 0), end });
+}
+
+/** Removes a statement with its semicolon, and its whole line if nothing else is on it. */
+export function removeStatement(declaration: Declaration, statement: Span): Edit {
+  const { text } = declaration;
+  const span = withSemicolon(declaration, statement);
   const start = lineStartAt(text, span.start);
   const end = endOfLine(text, span.end);
   const alone = isBlank(text, { start, end: span.start }) && isBlank(text, { start: span.end, end });

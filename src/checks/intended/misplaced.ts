@@ -1,14 +1,24 @@
 /** Fixes that move an attribute or a witness to the block that it belongs in. */
 
-import type { Edit, Fix } from '../../language/declaration';
+import type { Declaration, Edit, Fix } from '../../language/declaration';
 import { quorumModels } from '../../language/schema/cluster';
 import { blockSchema, mayContain } from '../../language/schema/schema';
 import type { Span } from '../../language/span';
 import { writeName } from '../../language/tokens';
-import type { Attribute, Block } from '../../language/tree';
+import type { Attribute, Block, Value } from '../../language/tree';
+import { readValue } from '../../model/bind/read-value';
+import { createReporter, type ReferenceUse } from '../../model/bind/report';
 import { attributeNamed } from '../../model/bind/suggestions';
 import type { Cluster } from '../../model/cluster';
-import { attributeIn, attributeText, insertStatements, removeStatement, type BlockAt } from '../edits/text';
+import {
+  attributeIn,
+  attributeText,
+  containsComment,
+  insertStatements,
+  removeStatement,
+  type BlockAt,
+} from '../edits/text';
+import { firstNamed } from '../queries/names';
 
 /** A block with those around it, the innermost first. */
 export type Nesting = readonly [BlockAt, ...BlockAt[]];
@@ -74,6 +84,22 @@ interface Misplaced {
   readonly span: Span;
   readonly name: string;
   readonly rest: string;
+  readonly value: Value;
+}
+
+/** Checks whether the target can have the value, apart from a spelling that has a fix of its own. */
+function accepts(cluster: Cluster, declaration: Declaration, { at, name, isNewQuorum }: Target, value: Value): boolean {
+  const schema = blockSchema(isNewQuorum ? 'quorum' : at.block.keyword.text)?.attributes[name];
+  if (!schema) return false;
+  if (schema.type === 'witness' && value.kind === 'name')
+    return cluster.disks.get(value.text.toLowerCase()) !== undefined;
+  const reporter = createReporter(declaration);
+  const uses: ReferenceUse[] = [];
+  readValue(schema, value, { name, reporter, uses });
+  // The nodes of a guest cluster are virtual machines.
+  const isDeclared = ({ namespaces, ref }: ReferenceUse): boolean =>
+    [...namespaces, 'virtual_machine' as const].some((kind) => firstNamed(cluster, kind, ref.key));
+  return reporter.findings.every(({ fixes }) => fixes.some(({ preferred }) => preferred)) && uses.every(isDeclared);
 }
 
 function moveEdits({ declaration, block }: BlockAt, { span, rest }: Misplaced, target: Target): readonly Edit[] {
@@ -86,9 +112,7 @@ function moveEdits({ declaration, block }: BlockAt, { span, rest }: Misplaced, t
     : rest.startsWith('=')
       ? attributeText(at, name, rest.slice(1).trim(), last)
       : `${name} ${rest}`;
-  const separator = /^[ \t]*;/.exec(declaration.text.slice(span.end))?.[0] ?? '';
-  const removal = removeStatement(declaration, { start: span.start, end: span.end + separator.length });
-  return [removal, insertStatements(at, [text], last)];
+  return [removeStatement(declaration, span), insertStatements(at, [text], last)];
 }
 
 const maxTargets = 5;
@@ -99,7 +123,9 @@ function moveFixes(cluster: Cluster, nesting: Nesting, misplaced: Misplaced): re
   const nearest = [[own], ...neighbors(cluster, nesting)]
     .map((blocks) => blocks.flatMap((at) => targetIn(at, misplaced.name)))
     .find((targets) => targets.length > 0);
-  const free = (nearest ?? []).filter(({ at, name, isNewQuorum }) => isNewQuorum || !attributeIn(at.block, name));
+  const free = (nearest ?? [])
+    .filter(({ at, name, isNewQuorum }) => isNewQuorum || !attributeIn(at.block, name))
+    .filter((target) => accepts(cluster, own.declaration, target, misplaced.value));
   return free.slice(0, maxTargets).map((target) => ({
     title: `Move ${target.name} to ${describeTarget(target)}`,
     preferred: free.length === 1,
@@ -108,8 +134,10 @@ function moveFixes(cluster: Cluster, nesting: Nesting, misplaced: Misplaced): re
 }
 
 /** `quorum = node_majority` names a model, and anything else after `quorum` a witness. */
-function asQuorumAttribute(span: Span, value: string): Misplaced {
-  return { span, name: quorumModels.some((model) => model === value) ? 'model' : 'witness', rest: `= ${value}` };
+function asQuorumAttribute({ text }: Declaration, span: Span, value: Value): Misplaced {
+  const written = text.slice(value.span.start, value.span.end);
+  const name = quorumModels.some((model) => model === written) ? 'model' : 'witness';
+  return { span, name, rest: `= ${written}`, value };
 }
 
 /** Returns the fixes for an attribute that its block does not have. None if it is only another word for one that it has. */
@@ -118,18 +146,20 @@ export function attributeMoves(cluster: Cluster, nesting: Nesting, attribute: At
   const { name, key, value, span } = attribute;
   const schema = blockSchema(block.keyword.text);
   if (!value || !schema || schema.statements || attributeNamed(name.text, schema) !== undefined) return [];
+  if (containsComment(declaration, { start: span.start, end: value.span.start })) return [];
   const textOf = ({ start, end }: Span): string => declaration.text.slice(start, end);
   if (name.text.toLowerCase() === 'quorum')
-    return moveFixes(cluster, nesting, asQuorumAttribute(span, textOf(value.span)));
+    return moveFixes(cluster, nesting, asQuorumAttribute(declaration, span, value));
   const rest = `${key ? `${textOf(key.span)} ` : ''}= ${textOf(value.span)}`;
-  return moveFixes(cluster, nesting, { span, name: name.text, rest });
+  return moveFixes(cluster, nesting, { span, name: name.text, rest, value });
 }
 
 /** Returns the fixes for `witness "\\FS\Witness"` or `quorum Disk1`, which have the form of a block. */
 export function witnessMoves(cluster: Cluster, [{ block, declaration }, ...around]: Nesting): readonly Fix[] {
   const { label, span } = block;
   if (!label || block.items.length > 0) return [];
-  const misplaced = asQuorumAttribute(span, declaration.text.slice(label.span.start, label.span.end));
+  const value: Value = { kind: label.quoted ? 'string' : 'name', text: label.text, span: label.span };
+  const misplaced = asQuorumAttribute(declaration, span, value);
   const [parent, ...outer] = around;
   if (!parent) return isQuorum(block) ? [] : moveFixes(cluster, [{ block, declaration }], misplaced);
   // The block itself is not the quorum block that the witness goes to.

@@ -1,6 +1,7 @@
 /** Writes the lines of a scenario that have an error as they were probably meant. */
 
 import type { Declaration, Fix } from '../../language/declaration';
+import { lex } from '../../language/lexer';
 import { parseAction } from '../../language/parser/parse';
 import { durationUnits, writeDuration } from '../../language/schema/units';
 import type { Block, Item } from '../../language/tree';
@@ -62,6 +63,28 @@ function intendedLines(line: LooseLine, text: string, earlier: EarlierLines): re
   return actions.map((action) => `at ${time.text} ${action}`);
 }
 
+function isCertain({ names }: LooseLine, intended: readonly string[]): boolean {
+  return intended.length === 1 && names.every(({ kinds }) => kinds.length > 0);
+}
+
+/**
+ * Writes a loosely typed action as its fix would below some lines of a scenario. If it is not certain, it only gets the
+ * time that it lacks.
+ */
+export function actionBelow(cluster: Cluster, declaration: Declaration, above: readonly Item[], typed: string): string {
+  const earlier = new EarlierLines();
+  for (const { kind, span } of above) {
+    const text = declaration.text.slice(span.start, span.end);
+    const line = kind === 'at' || kind === 'expect' ? readLoosely(text, cluster) : undefined;
+    if (line) intendedLines(line, text, earlier);
+  }
+  const line = readLoosely(typed, cluster);
+  if (!line) return typed;
+  const timed = line.times.length === 0 ? `at ${earlier.timeOf(line).text} ${typed}` : typed;
+  const intended = intendedLines(line, typed, earlier);
+  return (isCertain(line, intended) && lex(typed).comments.length === 0 ? intended[0] : undefined) ?? timed;
+}
+
 /** Returns the fixes for each line of a scenario that would be written differently. Each replaces the whole line. */
 export function statementFixes(
   cluster: Cluster,
@@ -76,12 +99,11 @@ export function statementFixes(
     const line = readLoosely(text, cluster);
     const intended = line ? intendedLines(line, text, earlier) : [];
     if (!line || intended.includes(text) || containsComment(declaration, item.span)) continue;
-    const isDeclared = line.names.every(({ kinds }) => kinds.length > 0);
     fixes.set(
       item,
       intended.map((newText) => ({
         title: `Change to ${newText}`,
-        preferred: intended.length === 1 && isDeclared,
+        preferred: isCertain(line, intended),
         edits: [{ place: { declaration, span: item.span }, newText }],
       })),
     );

@@ -6,7 +6,7 @@ import { millisecondsOf, unitForSpelling } from '../../language/schema/units';
 import type { Token } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { namespaces, type Namespace } from '../../model/kinds';
-import { nearest } from '../../util/text';
+import { editDistance } from '../../util/text';
 import { firstNamed } from '../queries/names';
 
 /** Other words for a keyword, or for a meaning that has no keyword. A word is in one row only. */
@@ -17,16 +17,17 @@ const synonyms: Readonly<Record<string, string>> = {
   below: 'under, less than, shorter than, <',
   outage: 'downtime, interruption, outages',
   owned: 'owner',
-  up: 'running, runs, run, available, alive, healthy, ok, started, back, back up, back online',
+  up: 'running, runs, run, available, alive, healthy, ok, started, back, back up, back online, unpaused, unisolated, unfailed',
   down: 'stopped, off, dead, unavailable',
   fail: 'kill, lose, break, die, destroy, unplug, power off, turn off, poweroff, goes down',
-  repair: 'restore, recover, fix, revive, return, bring back, comes back',
+  repair: 'unfail, restore, recover, fix, revive, return, bring back, comes back',
   start: 'boot, power on, turn on, poweron',
   shutdown: 'shut down',
   restart: 'reboot',
   drain: 'evacuate',
   pause: 'suspend',
-  resume: 'unpause',
+  resume: 'unpause, undrain, unsuspend',
+  rejoin: 'unisolate',
   connect: 'reconnect',
   move: 'migrate',
   failover: 'fail over, fails over',
@@ -80,7 +81,8 @@ export interface LooseLine {
   readonly withoutTimes: string;
 }
 
-function timeUnitOf(word: string): string | undefined {
+/** Returns the unit of time for a word such as `m`, `min` or `hrs`. */
+export function timeUnitOf(word: string): string | undefined {
   if (millisecondsOf(word) !== undefined) return word.toLowerCase();
   const unit = /^hrs?$/i.test(word) ? 'h' : unitForSpelling(word);
   return unit !== undefined && millisecondsOf(unit) !== undefined ? unit : undefined;
@@ -95,12 +97,26 @@ function readTime(number: Token, next: Token | undefined): (Omit<Time, 'after'> 
   return Number.isSafeInteger(ms) ? { ms, text: `${digits}${unit}`, length: apart === undefined ? 1 : 2 } : undefined;
 }
 
+/**
+ * Returns the keyword that a word misspells. A prefix can reverse the meaning, so both begin alike. `ofline` is as near
+ * to `online` as to `offline`, and has none.
+ */
+function misspeltKeyword(word: string): string | undefined {
+  const limit = Math.floor(word.length / 3);
+  const near = [...keywords]
+    .filter((one) => (one.startsWith(word.charAt(0)) || one.startsWith(`${word[1]}${word[0]}`)) && !word.endsWith(one))
+    .map((keyword) => ({ keyword, steps: editDistance(word, keyword, limit) }))
+    .filter(({ steps }) => steps <= limit);
+  const [best, second] = near.sort((one, other) => one.steps - other.steps);
+  return best?.steps === second?.steps ? undefined : best?.keyword;
+}
+
 /** Returns the keyword for a word, also for `fails`, `crashes` and a misspelling. */
 function meaningOf(word: string): string | undefined {
   const stems = [word, word.replace(/s$/, ''), word.replace(/es$/, '')];
   const known = stems.find((stem) => meanings.has(stem));
   // A short word, or one with a digit, is rather a name.
-  return meanings.get(known ?? (/^[a-z_]{4,}$/.test(word) ? nearest(word, keywords) : undefined) ?? '');
+  return meanings.get(known ?? (/^[a-z_]{4,}$/.test(word) ? misspeltKeyword(word) : undefined) ?? '');
 }
 
 const timeWords: ReadonlySet<string | undefined> = new Set(['at', 'after', 'within', 'below', 'for', 'by']);

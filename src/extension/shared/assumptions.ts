@@ -1,6 +1,7 @@
 /** The button beside an assumption: it edits the design, or shows the declaration to edit. */
 import * as vscode from 'vscode';
 import { assumptionEditsRequest } from '../../protocol/assumptions';
+import { outdatedText } from '../../protocol/files';
 import { assumptionActions, type AssumptionFix } from '../../protocol/pages';
 import { isRecord } from '../../protocol/parse';
 import type { DesignServer } from './client';
@@ -24,7 +25,7 @@ export async function fixAssumption(server: DesignServer, uri: vscode.Uri, fix: 
   const items = choices.map(({ title, files }) => ({ label: title, files }));
   const chosen = items.length > 1 ? await vscode.window.showQuickPick(items, { placeHolder: question }) : items[0];
   if (!chosen && items.length > 1) return false;
-  if (chosen && !(await applyFiles(chosen.files))) throw new UserError('The design has changed. Try again.');
+  if (chosen && !(await applyFiles(chosen.files))) throw new UserError(outdatedText);
   await revealLine(vscode.Uri.parse(place.uri), place.line);
   return chosen !== undefined;
 }

@@ -1,6 +1,7 @@
 /** The logic that the pages of capacity and maintenance share: their answers follow the values on the page and the design. */
 import * as vscode from 'vscode';
 import { designChangedNotification } from '../../protocol/diagram';
+import { outdatedText } from '../../protocol/files';
 import { isRecord } from '../../protocol/parse';
 import {
   planActionRequest,
@@ -61,7 +62,7 @@ async function performAction(uri: vscode.Uri, result: PlanActionResult): Promise
   if ('refused' in result) throw new UserError(result.refused);
   switch (result.kind) {
     case 'edit': {
-      if (!(await applyFiles(result.files))) throw new UserError('The design has changed. Try again.');
+      if (!(await applyFiles(result.files))) throw new UserError(outdatedText);
       const [file] = result.files;
       const edit = file?.edits[0];
       if (!file || !edit) return;

@@ -65,9 +65,14 @@ class Draft {
       return field.choices.some(({ value }) => value === text)
         ? { written: text }
         : { refused: 'Select one of the list.' };
-    const candidates = candidatesFor(this.design.cluster, this.#attributeOf(field), this.parent);
+    const { cluster } = this.design;
+    const candidates = candidatesFor(cluster, this.#attributeOf(field), this.parent);
     // The size of a new virtual machine's disk is not its memory.
-    return readTyped(text, field.schema, { keyword: field.name === 'memory' ? this.place.kind : '', candidates });
+    return readTyped(text, field.schema, {
+      cluster,
+      keyword: field.name === 'memory' ? this.place.kind : '',
+      candidates,
+    });
   }
 
   /** Returns why the text of a field cannot be used; undefined if it can. */

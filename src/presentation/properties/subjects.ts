@@ -2,15 +2,14 @@
 
 import { findFormBlock, innerBlocksOf, singleBlocksOf, type FormBlock } from '../../checks/edits/properties/blocks';
 import type { BlockAt } from '../../checks/edits/text';
-import { firstNamed } from '../../checks/queries/names';
 import { ids, parseId, soleMachineOf, volumeId } from '../../diagram/ids';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { isDiskResource, isVirtualMachine } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
-import { namespaces } from '../../model/kinds';
 import type { BlockStep, FormRefusal, FormTarget } from '../../protocol/properties';
 import { unique } from '../../util/arrays';
+import { findElement, findPart } from '../side-bar/elements';
 
 /** The blocks of one element that share a form, its own first: a virtual machine and its role, or a cluster and its quorum. */
 export type Subject = readonly [FormBlock, ...FormBlock[]];
@@ -76,7 +75,8 @@ function declaringResource(cluster: Cluster, key: string): BlockAt | undefined {
   return machines?.find(({ values }) => values.configuration?.key === key);
 }
 
-function findElement(cluster: Cluster, id: string): BlockAt | undefined {
+/** Some shapes have no block of their own, and show the form of another element. */
+function shownElement(cluster: Cluster, id: string): BlockAt | undefined {
   const { kind, key } = parseId(id);
   switch (kind) {
     case 'cluster':
@@ -93,37 +93,18 @@ function findElement(cluster: Cluster, id: string): BlockAt | undefined {
       return cluster.virtualMachines.all.flatMap(({ vhds }) =>
         vhds.filter(({ path }) => ids.file(path.text) === id.toLowerCase()),
       )[0];
-    default: {
-      const namespace = namespaces.find((one) => one === kind);
-      return namespace && firstNamed(cluster, namespace, key);
-    }
+    default:
+      return findElement(cluster, id);
   }
 }
 
-/** Ids of adapters and replicas are the name of their owner, a slash and their own name. Both can contain slashes. */
-function findPart(design: Design, id: string): FormBlock | undefined {
-  const { kind, key } = parseId(id);
-  const { nodes, disks, resources } = design.cluster;
-  const found = [...key.matchAll(/\//g)].flatMap(({ index }) => {
-    const owners = (kind === 'adapter' ? [nodes] : [disks, resources]).flatMap(
-      (all): BlockAt | never[] => all.get(key.slice(0, index)) ?? [],
-    );
-    return owners
-      .flatMap((owner) => findFormBlock(design, owner) ?? [])
-      .map(
-        (owner) =>
-          innerBlocksOf(owner).find(
-            ({ keyword, label }) => keyword === kind && label.toLowerCase() === key.slice(index + 1),
-          ) ?? owner,
-      );
-  });
-  return found.find(({ keyword }) => keyword === kind) ?? found[0];
-}
-
+/** An adapter is found through its node, because its block may be in `defaults`. */
 function findBlock(design: Design, id: string): FormBlock | undefined {
-  if (['adapter', 'replica'].includes(parseId(id).kind)) return findPart(design, id);
-  const element = findElement(design.cluster, id);
-  return element && findFormBlock(design, element);
+  const { owner, part } = findPart(design.cluster, id) ?? { owner: shownElement(design.cluster, id) };
+  const outer = owner && findFormBlock(design, owner);
+  if (!outer || !part) return outer;
+  const { kind } = parseId(id);
+  return innerBlocksOf(outer).find(({ keyword, label }) => keyword === kind && label.toLowerCase() === part.key);
 }
 
 /** Returns what a form shows, for each selected element. Elements that the design no longer has are left out. */

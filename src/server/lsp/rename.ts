@@ -4,7 +4,9 @@ import type { Location, Range } from 'vscode-languageserver';
 import { writeTerm } from '../../checks/edits/dependency';
 import { renameMachineFolder } from '../../checks/edits/machine-folder';
 import { withLabel } from '../../checks/edits/new-blocks';
+import { withoutQuotes } from '../../checks/edits/properties/typed-values';
 import type { BlockAt } from '../../checks/edits/text';
+import { movePathsOfVolume } from '../../checks/edits/volume-path';
 import {
   resolveReference,
   nameIndexOf,
@@ -155,11 +157,6 @@ function impliedRenames(design: Design, { declared }: ElementUses, name: string)
   });
 }
 
-/** Removes the quotes that the user may have typed around a name. */
-function unquoted(text: string): string {
-  return /^"(?:[^"]|"")*"$/.test(text) ? text.slice(1, -1).replaceAll('""', '"') : text;
-}
-
 /**
  * Renames the element at a position, with all references to it. Refuses names that would change the meaning of other
  * references.
@@ -169,7 +166,7 @@ export function renameAt(subject: NamedSubject, position: Position, newName: str
   const found = nameAt(subject, syntaxAt(subject.document, position));
   if (!found) return { refused: 'Select the name of an element to rename it.' };
   const element = usesOf(design, found.declared);
-  const name = unquoted(newName);
+  const name = withoutQuotes(newName);
   const refused = refusal(design, element, name);
   if (refused !== undefined) return { refused };
   const statements = new Set(
@@ -200,19 +197,22 @@ function machineOf({ cluster }: Design, { block }: BlockAt): VirtualMachine | un
 /** Returns the folder that can be renamed along with a virtual machine; undefined if it has none with its name. */
 export function renamableFolder(design: Design, at: BlockAt, name: string): string | undefined {
   const machine = machineOf(design, at);
-  return machine && renameMachineFolder(design.cluster, machine, unquoted(name))?.folder;
+  return machine && renameMachineFolder(design.cluster, machine, withoutQuotes(name))?.folder;
 }
 
 /**
- * Gives a block another label. References follow a name, and a virtual machine and its role keep a name that they share.
- * `withFolder`: the folder of a virtual machine is renamed in all paths, too.
+ * Gives a block another label. References follow a name and paths a volume, and a virtual machine and its role keep a
+ * name that they share. `withFolder`: the folder of a virtual machine is renamed in all paths, too.
  */
 export function renameBlock(design: Design, at: BlockAt, name: string, { withFolder = false } = {}): Renaming {
   const { cluster, documents } = design;
   const keyword = at.block.keyword.text;
   if (keyword === 'cluster' || !['name', 'disk'].includes(blockSchema(keyword)?.label ?? '')) {
     const refused = spellingError(name);
-    return refused === undefined ? { edits: placedEdits([withLabel(at, name)], documents) ?? [] } : { refused };
+    if (refused !== undefined) return { refused };
+    const volume = cluster.volumes.find(({ block }) => block === at.block);
+    const paths = volume ? movePathsOfVolume(cluster, volume, name) : { edits: [] };
+    return 'refused' in paths ? paths : { edits: placedEdits([withLabel(at, name), ...paths.edits], documents) ?? [] };
   }
   const machine = machineOf(design, at);
   const group = cluster.groups.get(machine?.group);
@@ -225,6 +225,6 @@ export function renameBlock(design: Design, at: BlockAt, name: string, { withFol
     if ('refused' in renaming) return renaming;
     edits.push(...renaming.edits);
   }
-  const folder = withFolder && machine ? renameMachineFolder(cluster, machine, unquoted(name)) : undefined;
+  const folder = withFolder && machine ? renameMachineFolder(cluster, machine, withoutQuotes(name)) : undefined;
   return { edits: [...edits, ...(placedEdits(folder?.edits ?? [], documents) ?? [])] };
 }

@@ -166,6 +166,21 @@ describe('edits of a design', () => {
       deleting('node A', 'node C', 'node D'),
       'node B { memory = 16GB }\nstorage S { nodes = [B] }\ngroup G { availability_group G { replica B } }\n',
     ],
+    ...[
+      ['nodes = [B, # first,\n A]', 'nodes = [B, # first,\n ]'],
+      ['nodes = [A # first, or\n , B]', 'nodes = [ # first, or\n  B]'],
+    ].map(([before, after]): [string, string, Editing, string] => [
+      `a deleted node leaves the comment in ${JSON.stringify(before)}`,
+      `${nodes}storage S { ${before} }\n`,
+      deleting('node A'),
+      `node B { memory = 16GB }\nstorage S { ${after} }\n`,
+    ]),
+    [
+      'a list that becomes empty leaves its comment, and no semicolon',
+      `${nodes}group V {\n  preferred_owners = [\n    A # licence\n  ]\n}\ngroup W { preferred_owners = [A]; priority = low }\nscenario T { at 0s fail node B; expect A up }\n`,
+      deleting('node A'),
+      'node B { memory = 16GB }\ngroup V {\n  # licence\n}\ngroup W { priority = low }\nscenario T { at 0s fail node B }\n',
+    ],
     [
       'the nodes of a deleted site stay',
       'site E\nnode A { memory = 8GB  site = E }\n',

@@ -57,6 +57,7 @@ describe('inserting an attribute after another', () => {
       'node A {\n  memory = 1GB /* a\n  b */ lun = 1\n}\n',
       'node A {\n  memory = 1GB /* a\n  b */ lun = 1\n  x = 1\n}\n',
     ],
+    ['semicolons', 'node A { memory = 1GB; lun = 2 }', 'node A { memory = 1GB; x = 1; lun = 2 }'],
     ['a closing brace on the line', 'node A {\n  memory = 1GB }\n', 'node A {\n  memory = 1GB\n  x = 1 }\n'],
     ['signs in a column', 'node A {\n  memory   = 1GB\n}\n', 'node A {\n  memory   = 1GB\n  x        = 1\n}\n'],
     ['CRLF and tabs', 'node A {\r\n\tmemory = 1GB\r\n}\r\n', 'node A {\r\n\tmemory = 1GB\r\n\tx = 1\r\n}\r\n'],
@@ -90,6 +91,7 @@ describe('removing a statement', () => {
     ['alone on its line', 'node A {\n  memory = 1GB\n  lun = 1\n}\n', 'node A {\n  lun = 1\n}\n'],
     ['with a comment behind it, which stays', 'node A {\n  memory = 1GB # all\n}\n', 'node A {\n  # all\n}\n'],
     ['on one line', 'node A { memory = 1GB  lun = 1 }', 'node A {  lun = 1 }'],
+    ['with its semicolon', 'node A { memory = 1GB; lun = 1 }', 'node A { lun = 1 }'],
   ])('%s', (_, before, after) => {
     const text = edited(before, ({ block, declaration }) =>
       removeStatement(declaration, attributeIn(block, 'memory')?.span ?? block.span),

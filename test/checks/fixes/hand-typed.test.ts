@@ -64,6 +64,12 @@ describe('lines of a scenario', () => {
     ['migrate SQL to HV1 live', 'at 0s move group SQL to HV1 live'],
     ['take SQL offline', 'at 0s offline group SQL'],
     ['disconnect HV1 from SAN', 'at 0s disconnect node HV1 from storage SAN'],
+    ['at 5m undrain HV1', 'at 5m resume node HV1'],
+    ['at 5m undrain node HV1', 'at 5m resume node HV1'],
+    ['unfail HV1', 'at 0s repair node HV1'],
+    ['unisolate HV1', 'at 0s rejoin node HV1'],
+    ['expect HV1 unpaused', 'expect HV1 up'],
+    ['expect SQL offine', 'expect SQL offline'],
     ['kill witness', 'at 0s fail witness'],
     ['force quorum on HV1', 'at 0s force quorum on node HV1'],
     ['partition [HV1] from [HV2]', 'at 0s partition [HV1] from [HV2]'],
@@ -108,6 +114,10 @@ describe('lines of a scenario', () => {
     'expect SQL running for 5m',
     'expect outage of SQL above 5m',
     'wait 5m',
+    'expect SQL ofline',
+    'at 0s ofline group SQL',
+    'expect HV1 unquarantined',
+    'at 0s unconnect node HV1 to storage SAN',
   ])('are not guessed: %s', (typed) => {
     expectMeant(withScenario(typed), withScenario(typed));
   });
@@ -170,6 +180,16 @@ describe('what is in the wrong block', () => {
         cluster: `cluster Office {\n  quorum {\n    model = node_and_file_share_majority\n    witness = ${share}\n  }\n}`,
       },
     ],
+    [
+      'quorum with a comment, into a cluster on one line',
+      { cluster: withoutWitness, more: `quorum {\n  witness = ${share} # agreed\n}\n${spare}` },
+      { cluster: cluster(`  quorum {\n  witness = ${share} # agreed\n}`), more: spare },
+    ],
+    [
+      'a list with a comment, into a storage on one line',
+      { disk: parts.disk.replace(/ }$/, '\n  nodes = [HV1, # old\n  HV2]\n}') },
+      { storage: 'storage SAN { kind = iscsi  nodes = [HV1, # old\n  HV2] }', disk: parts.disk.replace(/ }$/, '\n}') },
+    ],
     ['version in quorum', { cluster: `cluster Office { quorum { witness = ${share}  version = "2022" } }` }, {}],
     ['ram in a role', { role: `group SQL { owner = HV2  ram = 32 GB  virtual_machine SQL { ${file} } }` }, {}],
     ['owner in a virtual machine', { role: `role SQL { vm SQL { memory = 32GB  owner = HV2  ${file} } }` }, {}],
@@ -198,6 +218,12 @@ describe('what is in the wrong block', () => {
 
   it.each([
     ['a second witness', { cluster: cluster(`  witness = Other  quorum { witness = ${share} }`) }],
+    ['witness = true', { cluster: withoutWitness, disk: parts.disk.replace('size', 'witness = true  size') }],
+    ['quorum = true', { cluster: withoutWitness, disk: parts.disk.replace('size', 'quorum = true  size') }],
+    [
+      'the version of a virtual machine',
+      { cluster: 'cluster Office', role: parts.role.replace('memory', 'version = "9.0"  memory') },
+    ],
     [
       'memory beside two virtual machines',
       { role: parts.role.replace(/ }$/, '  memory = 1GB  virtual_machine B { } }').replace('memory = 32GB', '') },

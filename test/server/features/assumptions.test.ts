@@ -59,7 +59,7 @@ describe('starting values for mtbf', () => {
     ['CR LF', design.replaceAll('\n', '\r\n')],
     ['defaults for something else', `${design}defaults { virtual_machine { memory = 2GB } }`],
     ['defaults for nodes on one line', `${design}defaults { node { processors = 8 } } # all alike`],
-    ['defaults for both', `${design}defaults {\n  node { mtbf = 0s }\n}\ndefaults {\n  switch { mttr = 1h }\n}\n`],
+    ['defaults for both', `${design}defaults {\n  node { mttr = 2h }\n}\ndefaults {\n  switch { mttr = 1h }\n}\n`],
   ])('reach every node and switch of a design with %s', async (_, text) => {
     const edits = await editsOf(text, { action: 'addFailureRates', kind: 'cluster', name: 'C' });
     const changed = applied(text, edits?.choices[0]?.files);
@@ -70,5 +70,16 @@ describe('starting values for mtbf', () => {
     expect(/(?<!\r)\n/.test(changed)).toBe(!text.includes('\r'));
     const codesOf = (one: string): readonly string[] => checkDesign(designOf(one)).map(({ code }) => code);
     expect(codesOf(changed)).toEqual(codesOf(text));
+  });
+
+  it.each([
+    [`${design}defaults { node { mtbf = 100d } }`, [100, 100, 4600], 'Google'],
+    [design.replace('switch Core', 'switch Core { mtbf = 9d }'), [660, 660, 9], 'Singh'],
+  ])('leave what is stated (%#)', async (text, days, unusedSource) => {
+    const edits = await editsOf(text, { action: 'addFailureRates', kind: 'cluster', name: 'C' });
+    const changed = applied(text, edits?.choices[0]?.files);
+    const { nodes, switches } = clusterOf(changed);
+    expect([...nodes.all, ...switches.all].map(({ values }) => (values.mtbf ?? 0) / 86_400_000)).toEqual(days);
+    expect(changed).not.toContain(unusedSource);
   });
 });

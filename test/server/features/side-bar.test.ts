@@ -280,6 +280,16 @@ describe('a change of the design', () => {
     expect((await plan({ withFolder: true })).paths).toBe(renamed);
   });
 
+  it.each<[element: string, change: DesignChange, expected: object]>([
+    ['node:A', { kind: 'rename', name: 'C' }, { summary: 'Renamed A to C.' }],
+    ['scenario:Loss', { kind: 'duplicate' }, { elements: [expect.stringContaining('scenario:')] }],
+    ['scenario:X', { kind: 'delete' }, { summary: 'Deleted the scenario “X”.' }],
+    ['scenario:X', { kind: 'duplicate' }, { refused: 'The text of X has a syntax error. Fix it first.' }],
+  ])('of “%s” beside a scenario with a syntax error: %j', async (element, change, expected) => {
+    client.open(uri, `${lab}scenario X { at 0s explode }\n`);
+    expect(await client.request(designChangeRequest, { uri, element, change })).toMatchObject(expected);
+  });
+
   it('does not duplicate a witness that is among the selected rows', async () => {
     client.open(uri, lab);
     const change = { kind: 'duplicate', others: ['witness:\\\\DC\\Witness'] } as const;
@@ -291,6 +301,7 @@ describe('a change of the design', () => {
   it.each([
     [lab, 'node:Gone', 'no longer declared'],
     [`${lab}node {`, 'node:A', 'syntax error'],
+    [`${lab}scenario X {\n  node C { memory = 1GB }\n  fail`, 'node:A', 'syntax error'],
   ])('is refused with a reason (%#)', async (text, element, reason) => {
     client.open(uri, text);
     const answer = await client.request(designChangeRequest, { uri, element, change: { kind: 'delete' } });

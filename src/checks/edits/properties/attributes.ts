@@ -1,7 +1,6 @@
 /** Sets and removes an attribute of the blocks in a form, where it is stated and in the style of the text. */
 
 import type { Declaration, Edit } from '../../../language/declaration';
-import { endOfLine, type Span } from '../../../language/span';
 import { isBareName, writeName, writeString } from '../../../language/tokens';
 import type { Attribute, Value } from '../../../language/tree';
 import type { Design } from '../../../model/design';
@@ -11,13 +10,10 @@ import {
   addToList,
   attributeIn,
   attributeText,
-  commentsIn,
-  indentationOf,
   insertStatements,
-  isBlank,
-  lineBreakOf,
   removeFromList,
-  removeStatement,
+  removeKeepingComments,
+  replaceKeepingComments,
   type BlockAt,
 } from '../text';
 import { hasOtherHeirs, statedAttribute, writtenAttribute, type FormAttribute, type FormBlock } from './blocks';
@@ -28,22 +24,6 @@ import { readTyped, withoutQuotes, type TypedValue } from './typed-values';
 export type FormEdit = { readonly edits: readonly Edit[] } | { readonly refused: string };
 
 type ReadValue = Exclude<TypedValue, { readonly refused: string }>;
-
-/** Replaces a span. The comments in it follow the new text. */
-export function replaceKeepingComments(declaration: Declaration, span: Span, text: string): Edit {
-  const comments = commentsIn(declaration, span).map((comment) => comment.text);
-  const newLine = lineBreakOf(declaration) + indentationOf(declaration.text, span.start);
-  const endsLine = isBlank(declaration.text, { start: span.end, end: endOfLine(declaration.text, span.end) });
-  const kept = comments.length === 0 ? '' : ` ${comments.join(newLine)}${endsLine ? '' : newLine}`;
-  return { place: { declaration, span }, newText: (text + kept).trimStart() };
-}
-
-/** Removes a statement with the semicolon after it. Comments in and after it stay. */
-export function removeKeepingComments(declaration: Declaration, { start, end }: Span): Edit {
-  const span = { start, end: end + (/^[ \t]*;/.exec(declaration.text.slice(end))?.[0].length ?? 0) };
-  const hasComments = commentsIn(declaration, span).length > 0;
-  return hasComments ? replaceKeepingComments(declaration, span, '') : removeStatement(declaration, span);
-}
 
 /** Returns the name, text or number of a value; undefined for a list or an expression. */
 export function textOf(value: Value): string | undefined {
@@ -195,6 +175,7 @@ export function changeAttribute(
   if (!first || text.trim() === '') return removeValue(design, selected, attribute);
   const read = (block: FormBlock): TypedValue =>
     readTyped(text, attribute.schema, {
+      cluster: design.cluster,
       keyword: block.keyword,
       candidates: candidatesFor(design.cluster, attribute, block),
     });

@@ -5,9 +5,11 @@ import type { AtStatement, Block, ExpectStatement } from '../../../language/tree
 import { bindDeclaration, type BoundDeclaration } from '../../../model/bind/declaration';
 import type { Design } from '../../../model/design';
 import { withIntendedFixes } from '../../intended/fixes';
+import { actionBelow } from '../../intended/statements';
+import { readLoosely } from '../../intended/words';
 import { danglingIn, spellingsOf } from '../../queries/names';
-import { editedText, insertStatements } from '../text';
-import { removeKeepingComments, replaceKeepingComments, type FormEdit } from './attributes';
+import { editedText, insertStatements, removeKeepingComments, replaceKeepingComments, type BlockAt } from '../text';
+import type { FormEdit } from './attributes';
 import type { FormBlock } from './blocks';
 import { unknownName } from './typed-values';
 
@@ -18,10 +20,23 @@ export function statementsOf({ items }: Block, kind: StatementKind): readonly (A
   return items.filter((item): item is AtStatement | ExpectStatement => item.kind === kind);
 }
 
-/** Adds the first word if it is missing. An action without a time happens at the start. */
+/** Adds the first word if it is missing. */
 function completed(text: string, kind: StatementKind): string {
-  if (text.startsWith(`${kind} `)) return text;
-  return kind === 'at' && !/^\d/.test(text) ? `at 0s ${text}` : `${kind} ${text}`;
+  return text.startsWith(`${kind} `) ? text : `${kind} ${text}`;
+}
+
+/** An action without a time keeps that of the line that it replaces. A new one gets it from the lines above. */
+function timedAction(
+  { cluster }: Design,
+  { block, declaration }: BlockAt,
+  old: AtStatement | undefined,
+  typed: string,
+): string {
+  const { items } = block;
+  const above = items.slice(0, old ? items.indexOf(old) : items.findLastIndex(({ kind }) => kind === 'at') + 1);
+  const time = readLoosely(typed, cluster)?.times.length === 0 ? old?.time?.span : undefined;
+  const text = time ? `at ${declaration.text.slice(time.start, time.end)} ${typed}` : typed;
+  return actionBelow(cluster, declaration, above, text);
 }
 
 const opening = 'scenario S {\n  ';
@@ -72,7 +87,12 @@ export function changeStatement(
   const statements = statementsOf(block, kind);
   const old = statements[index];
   if (text.trim() === '') return { edits: old ? [removeKeepingComments(declaration, old.span)] : [] };
-  const typed = completed(text.trim(), kind);
+  const given = text.trim();
+  const isLoose = kind === 'at' && problemOf(design, scenario, completed(given, kind)) !== undefined;
+  const typed = completed(
+    isLoose ? timedAction(design, own, old?.kind === 'at' ? old : undefined, given) : given,
+    kind,
+  );
   const line = intendedLine(design, scenario, typed) ?? typed;
   const refused = problemOf(design, scenario, line);
   if (refused !== undefined) return { refused };

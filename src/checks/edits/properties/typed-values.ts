@@ -2,11 +2,13 @@
 
 import { parseDeclaration } from '../../../language/parser/parse';
 import type { AttributeSchema } from '../../../language/schema/types';
-import { durationUnits, millisecondsOf, unitForSpelling, writeDuration } from '../../../language/schema/units';
+import { durationUnits, millisecondsOf, sizeUnits, writeDuration } from '../../../language/schema/units';
 import { writeName, writeString } from '../../../language/tokens';
 import { readValue } from '../../../model/bind/read-value';
 import { createReporter } from '../../../model/bind/report';
+import type { Cluster } from '../../../model/cluster';
 import { formatList, nearest } from '../../../util/text';
+import { timeUnitOf } from '../../intended/words';
 import { writeTerm } from '../dependency';
 
 /** A value as a design writes it, or the reason why the text is none. `items` are the entries of a list. */
@@ -15,6 +17,7 @@ export type TypedValue =
 
 /** What reading depends on besides the type. */
 export interface TypingContext {
+  readonly cluster: Cluster;
   readonly keyword: string;
   /** The elements that the value can name. */
   readonly candidates: readonly { readonly name: string; readonly key: string }[];
@@ -29,9 +32,13 @@ export function withoutQuotes(text: string): string {
 
 const amount = /^(-?\d+(?:\.\d+)?)\s*([a-z/%]*)$/i;
 
-/** As in Hyper-V Manager, a large number for the memory of a virtual machine is in MB. */
-function sizeUnitFor(number: number, { keyword }: TypingContext): string {
-  return keyword === 'virtual_machine' && number >= 1024 ? 'MB' : 'GB';
+/** As in Hyper-V Manager, a large number for the memory of a virtual machine is in MB. One that fits on no node in GB may be, too. */
+function sizeWithoutUnit(number: string, { cluster, keyword }: TypingContext): TypedValue {
+  if (keyword !== 'virtual_machine') return { written: `${number}GB` };
+  if (Number(number) >= 1024) return { written: `${number}MB` };
+  const nodes = cluster.nodes.all;
+  const fits = nodes.length === 0 || nodes.some(({ values }) => Number(number) * sizeUnits.GB <= (values.memory ?? 0));
+  return fits ? { written: `${number}GB` } : { refused: `Add a unit: ${number} MB or ${number} GB.` };
 }
 
 function speedUnitFor(number: number, unit: string): string | undefined {
@@ -57,10 +64,7 @@ function readDuration(text: string, schema: SchemaOf<'duration'>): TypedValue | 
   const part = /(\d+(?:\.\d+)?)\s*([a-z]+)\s*/giy;
   const parts = [...text.matchAll(part)];
   const total = parts.reduce((sum, [, number = '', unit = '']) => {
-    const word = unit.replace(/^hrs?$/i, 'h');
-    const unit_ms = /^y(?:ears?)?$/i.test(word)
-      ? year_ms
-      : (millisecondsOf(word) ?? millisecondsOf(unitForSpelling(word) ?? ''));
+    const unit_ms = /^y(?:ears?)?$/i.test(unit) ? year_ms : millisecondsOf(timeUnitOf(unit) ?? '');
     return sum + Number(number) * (unit_ms ?? NaN);
   }, 0);
   const isWhole = parts.map(([found]) => found).join('') === text;
@@ -77,17 +81,18 @@ const examples = {
 
 function readAmount(typed: string, schema: SchemaOf<keyof typeof examples>, context: TypingContext): TypedValue {
   const unreadable = { refused: `Type ${examples[schema.type]}.` };
-  if (/[1-9]\d*,\d{3}(?!\d)/.test(typed)) return { refused: 'Type the number without a comma for thousands.' };
+  // Depending on the country, 1.500 and 1,500 are one and a half or fifteen hundred. Fields show milliseconds as `1.234 s`.
+  const withoutMilliseconds = typed.replace(/(?<!\d)[1-5]?\d\.\d\d[1-9] s$/, '');
+  if (/(?<!\d)[1-9]\d{0,2}[.,]\d{3}(?!\d)/.test(withoutMilliseconds))
+    return { refused: 'Type the number without a separator for thousands, and with at most two decimals.' };
   const text = typed.replaceAll(',', '.');
   if (schema.type === 'duration') return readDuration(text, schema) ?? unreadable;
   const [, number, unit = ''] = amount.exec(text) ?? [];
   if (number === undefined) return unreadable;
+  if (schema.type === 'size' && unit === '') return sizeWithoutUnit(number, context);
   const written = {
     integer: unit === '' ? '' : undefined,
-    size:
-      unit === ''
-        ? sizeUnitFor(Number(number), context)
-        : /^[kmgt](?:i?b)?$/i.exec(unit)?.[0][0]?.toUpperCase().concat('B'),
+    size: /^[kmgt](?:i?b)?$/i.exec(unit)?.[0][0]?.toUpperCase().concat('B'),
     speed: speedUnitFor(Number(number), unit),
     percentage: unit === '' || unit === '%' ? '%' : undefined,
   }[schema.type];

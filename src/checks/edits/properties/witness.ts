@@ -9,9 +9,9 @@ import type { Design } from '../../../model/design';
 import type { Storage } from '../../../model/elements';
 import { isSharePath, modelForWitness, witnessKinds } from '../../../model/quorum';
 import { addElements } from '../add-elements';
-import { attributeIn } from '../text';
+import { attributeIn, replaceKeepingComments } from '../text';
 import { UnusedValues } from '../unused-values';
-import { changeAttribute, joinedEdits, replaceKeepingComments, setOnBlock, textOf, type FormEdit } from './attributes';
+import { changeAttribute, joinedEdits, setOnBlock, textOf, type FormEdit } from './attributes';
 import { statedAttribute, type FormAttribute, type FormBlock } from './blocks';
 import { candidatesFor } from './names';
 import { readTyped, withoutQuotes, type TypedValue } from './typed-values';
@@ -50,7 +50,11 @@ export function readWitness(cluster: Cluster, kind: WitnessKind, typed: string):
   const text = windowsPath(withoutQuotes(typed.trim()));
   if (kind === 'disk') {
     if (text === newWitnessDisk(cluster)?.name) return { written: text };
-    return readTyped(text, attribute.schema, { keyword: 'quorum', candidates: candidatesFor(cluster, attribute) });
+    return readTyped(text, attribute.schema, {
+      cluster,
+      keyword: 'quorum',
+      candidates: candidatesFor(cluster, attribute),
+    });
   }
   if (/[\r\n]/.test(text) || (kind === 'share' && !/^\\\\[^\\]+\\[^\\]/.test(text))) {
     return { refused: String.raw`Type a share, such as \\server\witness.` };

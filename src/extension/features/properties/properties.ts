@@ -2,7 +2,9 @@
 
 import * as vscode from 'vscode';
 import { designChangedNotification } from '../../../protocol/diagram';
+import { outdatedText } from '../../../protocol/files';
 import {
+  formChangedNotification,
   formChangeRequest,
   formRequest,
   type FormAction,
@@ -29,7 +31,7 @@ const viewId = 'hacluster.properties';
 /** Time without a keystroke in the text after which the form is updated, in ms. */
 const typingPause_ms = 150;
 
-const outdated = { refused: 'The design has changed in the meantime. Try again.' } as const;
+const outdated = { refused: outdatedText } as const;
 
 /** A form that the page shows or has shown. Its target changes with the name of its element. */
 interface ShownForm {
@@ -78,6 +80,7 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
         ({ uris }) => uris.some((uri) => this.#isInDesign(uri)) && updateAfterPause(),
       ),
       server.on(designChangedNotification, updateAfterPause),
+      server.on(formChangedNotification, updateAfterPause),
       server.on(stepNotification, updateAfterPause),
       vscode.debug.onDidTerminateDebugSession(updateAfterPause),
       { dispose: () => clearTimeout(this.#timer) },

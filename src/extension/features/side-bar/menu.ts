@@ -3,6 +3,7 @@
 import * as vscode from 'vscode';
 import { locateRequest } from '../../../protocol/diagram';
 import type { ElementAction, ElementTarget, MenuItem } from '../../../protocol/element-menu';
+import { outdatedText } from '../../../protocol/files';
 import { isRecord } from '../../../protocol/parse';
 import {
   designChangeRequest,
@@ -75,7 +76,7 @@ class ElementCommands {
     const { history, selection } = this.services;
     const before = [this.target.element, ...this.menu.others].filter((element) => element !== '');
     if (!(await history.apply(files, () => selection.select(this.#uri, before, 'command')))) {
-      throw new UserError('The design has changed in the meantime. Try again.');
+      throw new UserError(outdatedText);
     }
     vscode.window.setStatusBarMessage(summary.replaceAll('$(', '\\$('), summaryTime_ms);
     selection.select(this.#uri, elements, 'command');

@@ -18,6 +18,7 @@ import { applicableFixes, findingsAbout } from '../../../presentation/properties
 import { attributesOf, labelCandidates } from '../../../presentation/properties/form';
 import { addDraft, draftProblem, withText } from '../../../presentation/properties/new-element';
 import { commonBlocksOf, subjectsOf, type Subject } from '../../../presentation/properties/subjects';
+import { outdatedText } from '../../../protocol/files';
 import type { FormChange, FormRefusal, FormTarget, NewElementDraft } from '../../../protocol/properties';
 import { placedEdits, type PlacedEdit } from '../../lsp/edits';
 import { renameBlock, type Renaming } from '../../lsp/rename';
@@ -25,7 +26,7 @@ import type { Analysis } from '../../workspace/workspace';
 
 export type FormEdits = { readonly edits: readonly PlacedEdit[]; readonly target: FormTarget } | FormRefusal;
 
-const outdated = { refused: 'The design has changed in the meantime. Try again.' } as const;
+const outdated = { refused: outdatedText } as const;
 
 function setField(design: Design, subjects: readonly Subject[], field: string, text: string): FormEdit {
   const [kind, index] = field.split('.');

@@ -8,10 +8,13 @@ import type { ServerContext } from '../../requests';
 import type { Analysis } from '../../workspace/workspace';
 import type { Simulations } from '../simulation/sessions';
 import { findingsFor, planFormChange } from './changes';
+import { scenarioFailures } from './scenario-failures';
 
 const notOpen = { refused: 'The design is not open.' } as const;
 
-export function serveProperties({ requests, workspace }: ServerContext, simulations: Simulations): void {
+export function serveProperties(context: ServerContext, simulations: Simulations): void {
+  const { requests, workspace } = context;
+  const failuresOf = scenarioFailures(context);
   const analysisOf = async (uri: string, needsFindings: boolean): Promise<Analysis | undefined> => {
     await workspace.ready(uri);
     if (needsFindings) await workspace.checked(uri);
@@ -27,7 +30,7 @@ export function serveProperties({ requests, workspace }: ServerContext, simulati
     const { draft } = target;
     const form = draft
       ? presentDraft(design, target, draft)
-      : presentForm(design, findingsFor(analysis, target), target);
+      : presentForm(design, [...findingsFor(analysis, target), ...failuresOf(analysis, target)], target);
     if ('refused' in form) return form;
     const notice =
       simulations.presentationOf(target.uri) && 'A simulation is running. A change applies to the next run.';

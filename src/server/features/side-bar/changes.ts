@@ -6,14 +6,14 @@ import { changeOwner, type DesignEdit } from '../../../checks/edits/change-eleme
 import { deleteElements } from '../../../checks/edits/delete-element';
 import { duplicateElements } from '../../../checks/edits/duplicate-element';
 import type { BlockAt } from '../../../checks/edits/text';
+import { hasSyntaxErrors, scenarioAt } from '../../../checks/queries/syntax';
 import { parseId, soleMachineOf } from '../../../diagram/ids';
 import { groupOfElement, type DiagramSource } from '../../../diagram/views/input';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
-import { isAvailabilityGroup, type Group, type VirtualMachine } from '../../../model/elements';
-import { findGroup } from '../../../model/guest-clusters';
-import { collectionOfKind, namespaces } from '../../../model/kinds';
+import type { Group, VirtualMachine } from '../../../model/elements';
 import { nodeChoices } from '../../../presentation/side-bar/choices';
+import { findElement } from '../../../presentation/side-bar/elements';
 import type { DesignChange, NodeChoice, PlannedChange, ChangeRefusal } from '../../../protocol/side-bar';
 import { distinct } from '../../../util/arrays';
 import { capitalised, withArticle } from '../../../util/text';
@@ -21,29 +21,6 @@ import { placedEdits, plannedFiles, type VersionOf } from '../../lsp/edits';
 import { renamableFolder, renameBlock } from '../../lsp/rename';
 
 const notDeclared: ChangeRefusal = { refused: 'This element is no longer declared in the design.' };
-
-type NamedBlock = BlockAt & { readonly name: string };
-
-/** Finds an adapter or replica. Both its name and that of its owner can contain the slash between them. */
-function findPart({ nodes, disks, resources }: Cluster, kind: string, key: string): NamedBlock | undefined {
-  const owners =
-    kind === 'adapter'
-      ? nodes.all.map(({ key: owner, adapters }) => ({ owner, parts: adapters }))
-      : [
-          ...disks.all.map(({ key: owner, replica }) => ({ owner, parts: replica ? [replica] : [] })),
-          ...resources.all.filter(isAvailabilityGroup).map(({ key: owner, replicas }) => ({ owner, parts: replicas })),
-        ];
-  return owners.flatMap(({ owner, parts }) => parts.filter((part) => `${owner}/${part.key}` === key))[0];
-}
-
-function findElement(cluster: Cluster, id: string): NamedBlock | undefined {
-  const { kind, key } = parseId(id);
-  if (kind === 'group') return findGroup(cluster, key);
-  if (kind === 'witness') return cluster.quorum;
-  if (kind === 'adapter' || kind === 'replica') return findPart(cluster, kind, key);
-  const namespace = namespaces.find((one) => one === kind);
-  return namespace && collectionOfKind(cluster, namespace).get(key);
-}
 
 /** Returns the group of an element, or the virtual machine itself if it is in none. */
 function findRole(cluster: Cluster, id: string): Group | VirtualMachine | undefined {
@@ -123,6 +100,25 @@ function rename(
     elements: [id.slice(0, id.length - old.length) + name],
     folder: withFolder === undefined && element ? renamableFolder(design, element, name) : undefined,
   };
+}
+
+/** A syntax error in a scenario only concerns that scenario, which can still be deleted. */
+export function syntaxRefusal(
+  { cluster, documents }: Design,
+  id: string,
+  change: DesignChange,
+): ChangeRefusal | undefined {
+  const broken = documents.flatMap(({ declarations }) => declarations.filter(hasSyntaxErrors));
+  const isInScenarios = broken.every((declaration) =>
+    declaration.problems.every(({ severity, span }) => severity !== 'error' || scenarioAt({ declaration, span })),
+  );
+  if (!isInScenarios) return { refused: 'The design has a syntax error. Fix it first.' };
+  if (change.kind !== 'rename' && change.kind !== 'duplicate') return undefined;
+  const chosen = [id, ...(change.kind === 'duplicate' ? (change.others ?? []) : [])];
+  const scenario = chosen
+    .map((one) => findElement(cluster, one))
+    .find((one) => one && broken.includes(one.declaration));
+  return scenario && { refused: `The text of ${scenario.name} has a syntax error. Fix it first.` };
 }
 
 /** Returns the edits for a change. The changed design is not checked here: its findings appear as after typing. */

@@ -1,6 +1,5 @@
 /** Answers the requests of the side bar and of the context menu that it shares with the diagrams. */
 
-import { hasSyntaxErrors } from '../../../checks/queries/syntax';
 import type { DiagramSource } from '../../../diagram/views/input';
 import { sideBarSections } from '../../../presentation/side-bar/sections';
 import { pathTo, rowsAt, verdictEntry, type TreeEntry } from '../../../presentation/side-bar/tree';
@@ -21,7 +20,7 @@ import { simulationProblemOf, type Analysis } from '../../workspace/workspace';
 import type { SingleFaultsOf } from '../overview';
 import type { Simulations } from '../simulation/sessions';
 import { actionText } from './actions';
-import { nodesFor, planChange } from './changes';
+import { nodesFor, planChange, syntaxRefusal } from './changes';
 import { DesignVerdicts } from './verdicts';
 
 const notOpen = { refused: 'The design is not open.' } as const;
@@ -107,9 +106,8 @@ export function serveSideBar(context: ServerContext, simulations: Simulations, s
     const open = workspace.get(uri);
     if (!open) return notOpen;
     const { design } = workspace.analyse(open);
-    if (design.documents.some(({ declarations }) => declarations.some(hasSyntaxErrors))) {
-      return { refused: 'The design has a syntax error. Fix it first.' };
-    }
+    const refusal = syntaxRefusal(design, element, change);
+    if (refusal) return refusal;
     if (!design.cluster.settings) return { refused: 'This file has no cluster block. Start with New Design.' };
     return planChange(design, element, change, (file) => workspace.get(file)?.version ?? null);
   });

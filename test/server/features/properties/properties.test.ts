@@ -71,6 +71,17 @@ describe('the form of a selection', () => {
     await expect((await FormUser.open(small)).select(elements).form()).rejects.toThrow(reason);
   });
 
+  it('says at its line which expectation fails, and what was found', async () => {
+    const user = await FormUser.open(
+      `${small}scenario X { at 0s fail node A; expect A up at 5m; expect A down at 5m }\n`,
+    );
+    user.select(['scenario:X']);
+    await expect
+      .poll(async () => (await user.field('expect.0'))?.findings, { timeout: 60_000 })
+      .toMatchObject([{ severity: 'error', message: expect.stringMatching(/^Failed: .*down/) as unknown }]);
+    expect((await user.field('expect.1'))?.findings).toEqual([]);
+  });
+
   it('shows a finding at its field, and applies its fix', async () => {
     const user = await FormUser.open(small.replace('processors = 16', 'memory_reserve = 4GiB'));
     const [finding] = (await user.select(['node:B']).field('node.memory_reserve'))?.findings ?? [];
@@ -107,6 +118,10 @@ describe('a change in a form', () => {
       ['-  at 0s fail node A # power', '+  at 0s fail storage SAN # power'],
     ],
     [['scenario:Loss'], 'at.1', '5m repair node A', ['+  at 5m repair node A']],
+    [['scenario:Loss'], 'at.1', 'repair A', ['+  at 10m repair node A']],
+    [['scenario:Loss'], 'at.1', 'repair node A', ['+  at 10m repair node A']],
+    [['scenario:Loss'], 'at.1', 'repair A at 20m', ['+  at 20m repair node A']],
+    [['scenario:Loss'], 'at.1', '10m undrain B', ['+  at 10m resume node B']],
     [['scenario:Loss'], 'at.1', 'fail B', ['+  at 0s fail node B']],
     [['scenario:Loss'], 'expect.1', 'VM1 up in 5 min', ['+  expect VM1 online within 5m']],
     [['scenario:Loss'], 'expect.1', 'no outage of VM1', ['+  expect no outage of VM1']],
@@ -119,7 +134,12 @@ describe('a change in a form', () => {
 
   it.each([
     [machine, 'virtual_machine.memory', 'a lot', 'Type a size'],
-    [machine, 'virtual_machine.memory', '1,024 GB', 'comma for thousands'],
+    [machine, 'virtual_machine.memory', '1,024 GB', 'separator for thousands'],
+    [machine, 'virtual_machine.memory', '4.096 MB', 'separator for thousands'],
+    [machine, 'virtual_machine.boot_time', '1.200 s', 'separator for thousands'],
+    [machine, 'virtual_machine.memory', '512', 'Add a unit: 512 MB or 512 GB'],
+    [['scenario:Loss'], 'expect.0', 'VM1 ofline', 'ofline'],
+    [['scenario:Loss'], 'at.1', 'fail B # too', 'without a comment'],
     [machine, 'virtual_machine.memory', '-4', 'must be'],
     [machine, 'virtual_machine.processors', '1.5', 'whole number'],
     [machine, 'virtual_machine.boot_time', '90', 'Add a unit'],
@@ -154,11 +174,36 @@ describe('a change in a form', () => {
   it.each([
     ['[\n    A, # first\n    B\n  ]', 'B, A', '[B, A] # first'],
     ['[\n    A # first\n  ]', 'A, B', '[\n    A, B # first\n  ]'],
+    ['[A, # first,\n    B]', 'A', '[A] # first,'],
     ['[A, /* first */ B]', 'B', '[/* first */ B]'],
   ])('keeps the comments in the list %j', async (list, text, expected) => {
     const user = await FormUser.open(small.replace('priority = high', `preferred_owners = ${list}`));
     await user.select(machine).set('group.preferred_owners', text);
     expect(user.text).toBe(small.replace('priority = high', `preferred_owners = ${expected}`));
+  });
+
+  it.each([
+    ['{ at 0s fail node A }', 'expect.0', 'VM1 online', '{ at 0s fail node A; expect VM1 online }'],
+    ['{ at 0s fail node A; }', 'at.1', 'repair A', '{ at 0s fail node A; at 10m repair node A; }'],
+    ['{ expect VM1 online }', 'at.0', 'fail A', '{ at 0s fail node A; expect VM1 online }'],
+    ['{}', 'at.0', 'fail A', '{ at 0s fail node A }'],
+    ['{ at 1m fail node A; at 7m fail node B }', 'at.1', 'fail SAN', '{ at 1m fail node A; at 7m fail storage SAN }'],
+    ['{ at 1m fail node A; at 7m fail node B }', 'at.1', '', '{ at 1m fail node A }'],
+    ['{ at 1m fail node A }', 'at.1', 'repair A after 5 min', '{ at 1m fail node A; at 6m repair node A }'],
+  ])('of the scenario %s sets %s to “%s”', async (before, field, text, after) => {
+    const user = await FormUser.open(`${small}scenario X ${before}\n`);
+    expect(await user.select(['scenario:X']).set(field, text)).toBeUndefined();
+    expect(user.text).toBe(`${small}scenario X ${after}\n`);
+  });
+
+  it('of the path of a volume takes its files and mount points along', async () => {
+    const disk = (name: string, path: string): string =>
+      `disk ${name} { storage = SAN  volume "C:\\ClusterStorage\\${path}" }\n`;
+    const text = small + disk('Logs', 'Volume1\\Logs') + disk('Other', 'Volume10');
+    const user = (await FormUser.open(text)).select(['disk:CSV1'], stepTo('volume', 'C:\\ClusterStorage\\Volume1'));
+    expect(await user.set('name', 'C:\\ClusterStorage\\Volume10')).toContain('Other already has');
+    await user.set('name', 'C:\\ClusterStorage\\VMs');
+    expect(user.text).toBe(text.replaceAll(/Volume1\b/g, 'VMs'));
   });
 
   it('writes out the short form when a virtual machine gets dependencies', async () => {

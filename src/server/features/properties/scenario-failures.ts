@@ -1,0 +1,54 @@
+/** Runs the scenario of a form in the background, so that the form can say which expectations fail. */
+
+import { runScenarioInSlices, type ScenarioAttempt } from '../../../analysis/scenarios';
+import { blocksScenario } from '../../../checks/codes';
+import { parseId } from '../../../diagram/ids';
+import type { Finding, Place } from '../../../language/declaration';
+import type { Cluster } from '../../../model/cluster';
+import type { Scenario } from '../../../model/elements';
+import { formChangedNotification, type FormTarget } from '../../../protocol/properties';
+import { stackTraceOf } from '../../errors';
+import { inSlices } from '../../jobs/scheduling';
+import type { ServerContext } from '../../requests';
+import type { Analysis } from '../../workspace/workspace';
+
+function failuresOf(attempt: ScenarioAttempt): readonly Finding[] {
+  const failure = (message: string, place: Place): Finding => ({
+    code: '',
+    severity: 'error',
+    message,
+    place,
+    related: [],
+    fixes: [],
+  });
+  if ('refused' in attempt) return [failure(attempt.refused, attempt.place)];
+  return attempt.run.verdicts.flatMap(({ passed, detail, place }) =>
+    passed ? [] : failure(`Failed: ${detail}`, place),
+  );
+}
+
+/** Returns a function that gives the failures of the selected scenario: none until it has run, which a notification then says. */
+export function scenarioFailures({
+  requests,
+  log,
+}: ServerContext): (analysis: Analysis, target: FormTarget) => readonly Finding[] {
+  let last: { readonly cluster: Cluster; readonly scenario: Scenario; failures: readonly Finding[] } | undefined;
+  return ({ design: { cluster }, findings }, { uri, elements }) => {
+    const { kind, key } = parseId(elements[0] ?? '');
+    const scenario = kind === 'scenario' && elements.length === 1 ? cluster.scenarios.get(key) : undefined;
+    if (last?.cluster === cluster && last.scenario === scenario) return last.failures;
+    last = undefined;
+    if (!scenario || !cluster.settings || findings.some((finding) => blocksScenario(finding, scenario.name))) return [];
+    const own = (last = { cluster, scenario, failures: [] as readonly Finding[] });
+    inSlices(
+      () => runScenarioInSlices(cluster, scenario),
+      () => last === own,
+    )
+      .then((attempt) => {
+        own.failures = attempt ? failuresOf(attempt) : [];
+        if (own.failures.length > 0) requests.notify(formChangedNotification, { uri });
+      })
+      .catch((error: unknown) => log.error(`The scenario of the form for ${uri}: ${stackTraceOf(error)}`));
+    return [];
+  };
+}
