@@ -319,7 +319,10 @@ describe('the first failover of a new user', function () {
       cwd: inProject('.'),
       encoding: 'utf8',
     });
-    assert.match(report, /<testcase [^>]* time="\d{1,2}\.\d{3}">\s*<system-out>Simulated time: \d+ min/);
+    assert.match(
+      report,
+      /<testcase [^>]* time="\d{1,2}\.\d{3}">\s*<system-out>.+ back after .+ Simulated time: \d+ min/,
+    );
   });
 
   it('stays usable while a design of 8,000 virtual machines is opened', async () => {

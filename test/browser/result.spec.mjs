@@ -37,17 +37,8 @@ describe('the result of a run', () => {
     const title = await remedy.locator('b').innerText();
     await remedy.getByRole('button', { name: 'Show Change' }).click();
     await page.locator('.tab.active', { hasText: title }).waitFor();
-    await page.locator('.monaco-diff-editor .view-line', { hasText: 'RESERVE' }).first().waitFor();
+    await page.locator('.monaco-diff-editor .view-line', { hasText: '64GB' }).first().waitFor();
     await screenshot(page, 'result change');
-  });
-
-  it('saves the result as a report', async () => {
-    const { page, folder } = window();
-    await frame.getByRole('button', { name: 'Save Report…' }).click();
-    await page.locator('.quick-input-widget input.input').waitFor();
-    await page.keyboard.press('Enter');
-    const file = path.join(folder, 'node-in-reserve-result.html');
-    await until('the report', () => existsSync(file) && readFileSync(file, 'utf8').includes('Outages</h2>'));
   });
 
   it('applies a change, and shows the same run with it', async () => {
@@ -67,5 +58,14 @@ describe('the result of a run', () => {
         readFileSync(path.join(window().folder, name), 'utf8'),
       ),
     );
+  });
+
+  it('saves the result as a report', async () => {
+    const { page, folder } = window();
+    await frame.getByRole('button', { name: 'Save Report…' }).click();
+    await page.locator('.quick-input-widget input.input').waitFor();
+    await page.keyboard.press('Enter');
+    const file = path.join(folder, 'node-in-reserve-result.html');
+    await until('the report', () => existsSync(file) && readFileSync(file, 'utf8').includes('Outages</h2>'));
   });
 });

@@ -189,6 +189,11 @@ describe('the result of a run', () => {
       'at 0s fail node HV-01',
       { FILE: 'no node has enough free memory', ERP: 'moved to HV-02 and waited there for a preempted role to stop' },
     ],
+    [
+      pair('').replace('App { }', 'App { online_time = 20s }'),
+      'at 0s fail node HV-02',
+      { App: 'started after its virtual machine', B: 'moved to HV-01' },
+    ],
     [one, 'at 0s crash virtual_machine VM1', { VM1: 'came back without moving' }],
   ])('%#: takes the reason of an outage from the events', (design, statements, expected) => {
     expect(reasonsIn(...runOf(design, statements))).toEqual(expected);
@@ -225,7 +230,7 @@ describe('the report of a run', () => {
     [farm, 'at 0s pause node HV-01', /–.+until the failure was detected.+No membership changed/],
     [sales, 'at 0s fail node DR; at 1h fail node DB1', /until the failure was detected.+DB1 missed/],
     [sales, forced, /but data may be lost[^]+force quorum on node DR/],
-    [crowded, 'at 0s fail node HV-01', /VMs down at the end.+ERP\./],
+    [crowded, 'at 0s fail node HV-01', /VM down at the end.+ERP\./],
     [crowded, 'at 0s pause node HV-01', /Every VM that should run is running/],
     [one, 'at 0s fail node HV-01', /## Assumptions\n\n- Missed .+ \(manual: simulation\.md#node-failure\)\n/],
   ])('%#: has the figures and sections of its result', (design, statements, expected) => {

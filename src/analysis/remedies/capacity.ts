@@ -16,6 +16,7 @@ import {
 } from '../../model/memory';
 import { machinesOf } from '../../model/owners';
 import type { Candidate } from '../../run/trace';
+import type { OutageReason } from '../result/reasons';
 import type { Remedy, RemedyKind, AffectedGroup } from './remedy';
 
 /** Number of larger sizes that are tried for the nodes. */
@@ -70,10 +71,13 @@ export function largerNodeSizes(design: Design): readonly Remedy[] {
 }
 
 /** Gives all nodes more memory, if one lacked it. */
-export const largerNodes: RemedyKind = ({ cluster, documents, affected }) =>
-  affected.some((one) => shortagesOf(one).length > 0)
-    ? largerNodeSizes({ cluster, documents, bound: cluster.bound })
-    : [];
+export const largerNodes: RemedyKind = ({ cluster, documents, affected, result }) => {
+  // A preempted role lacks memory without any rejected node.
+  const lacksMemory = (reason: OutageReason): boolean => reason.kind === 'down' && reason.loss?.why === 'memory';
+  const isShort =
+    affected.some((one) => shortagesOf(one).length > 0) || result.down.map(result.reasonOf).some(lacksMemory);
+  return isShort ? largerNodeSizes({ cluster, documents, bound: cluster.bound }) : [];
+};
 
 /** Reduces the memory of a virtual machine to the largest amount that was free on one node. */
 export const smallerMachines: RemedyKind = ({ affected }) =>

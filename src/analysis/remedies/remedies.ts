@@ -93,7 +93,7 @@ function candidatesFor(design: CheckedDesign, run: Run, result: RunResult): read
   const shortening = [...shorterPeriod(cluster, run), ...guestWitnesses(cluster, run)];
   if (result.mark !== 'red' && result.failedExpectations === 0) return shortening;
   const affected = affectedGroupsOf(cluster, run, result);
-  const context = { ...design, run, snapshot: placementSnapshot(cluster, run.initial), affected };
+  const context = { ...design, run, result, snapshot: placementSnapshot(cluster, run.initial), affected };
   const all = [...kinds.flatMap((kind) => kind(context)), ...shortening];
   return [...new Map(all.map((remedy) => [remedy.title, remedy])).values()];
 }

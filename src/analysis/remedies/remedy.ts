@@ -32,6 +32,7 @@ export interface RemedyContext {
   readonly cluster: Cluster;
   readonly findings: readonly Finding[];
   readonly run: Run;
+  readonly result: RunResult;
   readonly snapshot: PlacementSnapshot;
   readonly affected: readonly AffectedGroup[];
 }

@@ -25,6 +25,8 @@ export type OutageReason =
       /** Why no node took its role at first. */
       readonly rejection: Rejection | undefined;
       readonly wasUnmonitored: boolean;
+      /** It is an application, and was down with its virtual machine. */
+      readonly followsMachine: boolean;
       /** Other roles had to be stopped for it first. */
       readonly hasPreempted: boolean;
       /** It is a guest cluster, and had stopped. */
@@ -148,6 +150,11 @@ export function createReasonFinder({ run, lossOf }: FailureOutcome, isCutShort: 
       unreachable: outage.reason,
       awaitedAction: isLater ? action : undefined,
       rejection: rejected && hasWaited ? mostInformative(candidatesOf(rejected)) : undefined,
+      followsMachine:
+        outage.subject.kind === 'workload' &&
+        during(outage.subject, outage).some((event) =>
+          causesOf(run.events, event).some(({ subject, to }) => subject.kind === 'virtual_machine' && to === 'serving'),
+        ),
       hasPreempted: events.some(
         ({ kind, details }) => kind === 'placement' && details?.['rule'] === ('preempt-lowest-first' satisfies RuleId),
       ),

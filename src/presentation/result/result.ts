@@ -64,7 +64,7 @@ function figuresOf(cluster: Cluster, run: Run, result: RunResult): readonly Repo
     reactionFigure(run, result),
     {
       value: formatNumber(stopped.length),
-      label: `${noun}s down at the end`,
+      label: `${noun}${stopped.length === 1 ? '' : 's'} down at the end`,
       why: stopped.length > 0 ? `${formatServiceNames(stopped)}.` : `Every ${noun} that should run is running.`,
     },
   ];
