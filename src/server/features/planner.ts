@@ -1,6 +1,7 @@
 /** The cache for analyses and the context of buttons, which the planners of capacity and maintenance share. */
 import type { Progress } from '../../analysis/progress';
 import type { Document } from '../../language/document';
+import { outdatedText } from '../../protocol/files';
 import type { PlanActionResult, PlanValues } from '../../protocol/planning';
 import type { PlacedEdit } from '../lsp/edits';
 
@@ -33,7 +34,7 @@ export type PlanActions<Action extends string, Planner> = Readonly<
 >;
 
 /** The result of a button whose answer no longer applies. */
-export const planOutdated = { refused: 'The design has changed. Try again.' } as const;
+export const planOutdated = { refused: outdatedText } as const;
 
 /** Returns the edit that adds declarations at the end of a file. */
 export function appendDeclarations(document: Document, text: string): readonly PlacedEdit[] {

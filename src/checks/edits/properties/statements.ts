@@ -20,6 +20,10 @@ export function statementsOf({ items }: Block, kind: StatementKind): readonly (A
   return items.filter((item): item is AtStatement | ExpectStatement => item.kind === kind);
 }
 
+function hasActions(block: Block): boolean {
+  return statementsOf(block, 'at').length > 0;
+}
+
 /** Adds the first word if it is missing. */
 function completed(text: string, kind: StatementKind): string {
   return text.startsWith(`${kind} `) ? text : `${kind} ${text}`;
@@ -33,7 +37,7 @@ function timedAction(
   typed: string,
 ): string {
   const { items } = block;
-  const above = items.slice(0, old ? items.indexOf(old) : items.findLastIndex(({ kind }) => kind === 'at') + 1);
+  const above = old ? items.slice(0, items.indexOf(old)) : hasActions(block) ? items : [];
   const time = readLoosely(typed, cluster)?.times.length === 0 ? old?.time?.span : undefined;
   const text = time ? `at ${declaration.text.slice(time.start, time.end)} ${typed}` : typed;
   return actionBelow(cluster, declaration, above, text);
@@ -73,7 +77,10 @@ function problemOf(design: Design, scenario: FormBlock, line: string): string | 
   return unknown && unknownName(unknown.ref.name, names).refused;
 }
 
-/** Replaces the statement at `index` among those of its kind, or adds one after the last. An empty text removes it. */
+/**
+ * Replaces the statement at `index` among those of its kind; an empty text removes it. A further one goes to the end, because
+ * the period of an expectation begins with the action above it.
+ */
 export function changeStatement(
   design: Design,
   scenario: FormBlock,
@@ -84,8 +91,7 @@ export function changeStatement(
   const { own } = scenario;
   if (!own) return { edits: [] };
   const { block, declaration } = own;
-  const statements = statementsOf(block, kind);
-  const old = statements[index];
+  const old = statementsOf(block, kind)[index];
   if (text.trim() === '') return { edits: old ? [removeKeepingComments(declaration, old.span)] : [] };
   const given = text.trim();
   const isLoose = kind === 'at' && problemOf(design, scenario, completed(given, kind)) !== undefined;
@@ -97,5 +103,6 @@ export function changeStatement(
   const refused = problemOf(design, scenario, line);
   if (refused !== undefined) return { refused };
   if (old) return { edits: [replaceKeepingComments(declaration, old.span, line)] };
-  return { edits: [insertStatements(own, [line], kind === 'at' ? statements.at(-1) : block.items.at(-1))] };
+  const isFirstAction = kind === 'at' && !hasActions(block);
+  return { edits: [insertStatements(own, [line], isFirstAction ? undefined : block.items.at(-1))] };
 }
