@@ -12,7 +12,7 @@ import { isStated } from '../../../model/stated';
 import { endState } from '../../../run/state';
 import { simulate } from '../../../simulation/simulate';
 import { newDeviceCommands } from './machine-devices';
-import { indented, literal, wrappedLiterals } from './text';
+import { commandLines, indented, literal, wrappedLiterals } from './text';
 
 /** The functions of build scripts for virtual machines. */
 export const machineFunctions = String.raw`
@@ -272,13 +272,14 @@ export function machineCreationCommands(
   return [
     ...(isOpen ? [isInstalled ? askGeneration : `$generation = ${generation}`] : []),
     ...createDisks,
-    [
-      `$vm = New-VM${host} -Name ${literal(machine.name)}${option('Path', store && literal(realPath(store)))}`,
+    ...commandLines([
+      `$vm = New-VM${host} -Name ${literal(machine.name)}`,
+      option('Path', store && literal(realPath(store))),
       isAtLeast(version, '2012R2') ? ` -Generation ${isOpen ? '$generation' : generation}` : '',
       bytes('MemoryStartupBytes', memory),
       option('SwitchName', network && literal(network)),
       first ? ` -VHDPath ${pathOf(first)}` : ' -NoVHD',
-    ].join(''),
+    ]),
     ...(settings === '' ? [] : [`$vm | Set-VM${settings}`]),
     ...drives
       .filter((one) => one !== first)

@@ -39,6 +39,18 @@ export function indented(commands: readonly string[]): readonly string[] {
   return commands.flatMap((command) => command.split('\n')).map((line) => (line === '' ? '' : `    ${line}`));
 }
 
+/** A longer command is continued on further lines. */
+const maxCommandLength = 200;
+
+/** Returns the lines of a command. Each part after the first is a parameter with its value, or empty. */
+export function commandLines(parts: readonly string[]): readonly string[] {
+  const words = parts.map((part) => part.trim()).filter((part) => part !== '');
+  const command = words.join(' ');
+  if (command.length <= maxCommandLength) return [command];
+  const lines = filledLines(words, lineWidth - 16);
+  return lines.map((line, index) => `${index > 0 ? '    ' : ''}${line}${index < lines.length - 1 ? ' `' : ''}`);
+}
+
 /** Writes a list of texts, on several lines if it is long. */
 export function wrappedLiterals(texts: readonly string[]): string {
   const words = texts.map((text, index) => literal(text) + (index < texts.length - 1 ? ',' : ''));
