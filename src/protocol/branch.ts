@@ -59,6 +59,13 @@ export interface ComparedOutage {
   readonly other: { readonly total: string; readonly bars: readonly ComparedBar[] };
 }
 
+/** An action that only one of the runs has. */
+export interface DifferentAction {
+  readonly run: 'own' | 'other';
+  readonly time_ms: number;
+  readonly text: string;
+}
+
 export interface RunDifference {
   readonly cluster: string;
   /** The compared time, in ms. */
@@ -70,6 +77,8 @@ export interface RunDifference {
    * they are identical.
    */
   readonly fork: { readonly step: number; readonly time_ms: number } | null;
+  /** The earliest first. */
+  readonly actions: readonly DifferentAction[];
   /** The differences at this time. `unlisted` counts those that are left out because the list would be too long. */
   readonly rows: readonly DifferenceRow[];
   readonly unlisted: number;

@@ -91,7 +91,13 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
   const looks = ['light', 'dark', 'high-contrast', 'high-contrast-light'] as const;
   it.each(looks)('shows steps, states, key numbers and outages of both, in the %s theme', async (theme) => {
     const page = await open(compared(own, branch, 'other'), theme);
-    for (const words of ['Complete runs', 'Different outages', 'With an outage', 'HV-02 node']) {
+    for (const words of [
+      'The runs differ in “fail node HV-02”',
+      'Complete runs',
+      'Different outages',
+      'With an outage',
+      'HV-02 node',
+    ]) {
       await page.getByText(words).first().waitFor();
     }
     await page.screenshot({ path: `${screenshots}branch-${theme}.png` });

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { ComparedRun, RunDifference, FromBranchPage, ToBranchPage } from '../../src/protocol/branch';
 import { formatDuration } from '../../src/diagram/labels';
-import { formatNumber } from '../../src/util/text';
+import { formatCount, formatNumber } from '../../src/util/text';
 import { usePageState, type PageHost } from '../shared/host';
 import { StateGlyph } from '../shared/drawing';
 import { LinkButton } from '../shared/controls';
@@ -94,9 +94,18 @@ function Head({ what, names }: { readonly what: string; readonly names: Names })
   );
 }
 
-function branchVerdict({ fork }: RunDifference): PageVerdict {
+function branchVerdict({ fork, actions: [action, ...others] }: RunDifference, names: Names): PageVerdict {
   const state = 'information';
   if (!fork) return { state, title: 'Both runs are identical', detail: '' };
+  if (action) {
+    const more =
+      others.length > 0 ? `; ${formatCount(others.length, 'more action differs', 'more actions differ')}` : '';
+    return {
+      state,
+      title: `The runs differ in “${action.text}” at ${formatDuration(action.time_ms)}`,
+      detail: `Only “${names[action.run]}” has it${more}.`,
+    };
+  }
   if (fork.step === 0) return { state, title: 'The runs differ from the start', detail: '' };
   const events = fork.step === 1 ? 'the first event' : `the first ${formatNumber(fork.step)} events`;
   return { state, title: `The runs differ from ${formatDuration(fork.time_ms)}`, detail: `Both share ${events}.` };
@@ -167,7 +176,7 @@ function Comparison({ shown, send }: { readonly shown: Shown; readonly send: Sen
   const { fork, outages, time_ms } = difference;
   return (
     <main class="pair" tabIndex={0} aria-label="Two runs side by side">
-      <VerdictLine verdict={branchVerdict(difference)} />
+      <VerdictLine verdict={branchVerdict(difference, names)} />
       <div class="sides heads">
         <RunHead side="own" name={names.own} run={difference.own} isOver={isOver} send={send} />
         <RunHead side="other" name={names.other} run={difference.other} isOver={isOver} send={send} />
@@ -196,7 +205,7 @@ function Comparison({ shown, send }: { readonly shown: Shown; readonly send: Sen
             {outages.length > 0 ? (
               <Outages difference={difference} names={names} />
             ) : (
-              <p class="quiet">Every outage is the same in both.</p>
+              <p class="quiet">The outages end alike in both.</p>
             )}
           </section>
         </>

@@ -3,6 +3,7 @@
 import { runResult, subjectKey, totalDuration } from '../../analysis/result/result';
 import type { PausedStep } from '../../debug/playback';
 import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
 import { allGroups } from '../../model/guest-clusters';
 import { describeResult, formatAffected } from '../../presentation/result/headline';
 import { formatOutageTotal } from '../../presentation/result/reasons';
@@ -15,6 +16,7 @@ import {
   type DifferenceParams,
   type DifferenceResult,
   type DifferenceRow,
+  type DifferentAction,
 } from '../../protocol/branch';
 import { countWhile } from '../../run/columns';
 import { sharedSteps } from '../../run/history';
@@ -95,6 +97,12 @@ function comparedRun(at: RunningSimulation, pausedAt: number): ComparedRun {
   return { session: at.session, comparedStep: stepOf(at), pausedAt };
 }
 
+function actionsOnlyIn(run: DifferentAction['run'], { input }: Run, other: Run): readonly DifferentAction[] {
+  const keyOf = ({ time_ms, text }: Omit<DifferentAction, 'run'>): string => `${time_ms} ${text}`;
+  const shared = new Set(other.input.actions.map(keyOf));
+  return input.actions.filter((one) => !shared.has(keyOf(one))).map(({ time_ms, text }) => ({ run, time_ms, text }));
+}
+
 /** Compares two simulations at the current time of the leading one, and both runs as a whole. */
 export function compareRuns(simulations: Simulations, { session, other, lead }: DifferenceParams): DifferenceResult {
   const [first, second] = [simulations.presentationIn(session), simulations.presentationIn(other)];
@@ -119,6 +127,9 @@ export function compareRuns(simulations: Simulations, { session, other, lead }: 
     own: comparedRun(one, first.presentation.step),
     other: comparedRun(two, second.presentation.step),
     fork: next === Infinity ? null : { step: shared, time_ms: next },
+    actions: [...actionsOnlyIn('own', run, otherRun), ...actionsOnlyIn('other', otherRun, run)].sort(
+      (first, later) => first.time_ms - later.time_ms,
+    ),
     rows: rows.slice(0, limits.rows),
     unlisted: Math.max(0, rows.length - limits.rows),
     same: elements.length - rows.length,
@@ -177,9 +188,11 @@ function metricsOf(own: PausedStep, other: PausedStep): readonly ComparedMetric[
     : metrics.filter(({ label }) => label !== 'Expectations');
 }
 
-function barsOf(outages: readonly Outage[]): ComparedOutage['own'] {
+/** What stays down in both runs only differs in since when. */
+function barsOf(outages: readonly Outage[], isDownInBoth: boolean): ComparedOutage['own'] {
+  const lasting = isDownInBoth ? outages.find(({ to_ms }) => to_ms === null) : undefined;
   return {
-    total: formatOutageTotal(totalDuration(outages)),
+    total: lasting ? `down from ${formatRounded(lasting.from_ms)}` : formatOutageTotal(totalDuration(outages)),
     bars: outages.map(({ from_ms, to_ms }) => ({ from_ms, to_ms })),
   };
 }
@@ -201,7 +214,9 @@ function outagesThatDiffer(own: Run, other: Run): readonly ComparedOutage[] {
     if (name === undefined || isSame(one, two)) return [];
     const [lastsHere, lastsThere] = [totalDuration(one), totalDuration(two)];
     const apart = lastsHere === lastsThere ? 0 : Math.abs(lastsHere - lastsThere);
-    return [{ apart, row: { name, own: barsOf(one), other: barsOf(two) } }];
+    const isDownInBoth = lastsHere === Infinity && lastsThere === Infinity;
+    const row = { name, own: barsOf(one, isDownInBoth), other: barsOf(two, isDownInBoth) };
+    return isDownInBoth && row.own.total === row.other.total ? [] : [{ apart, row }];
   });
   return rows
     .toSorted((one, two) => (one.apart === two.apart ? 0 : two.apart > one.apart ? 1 : -1))

@@ -99,6 +99,7 @@ describe('two sessions of one design', () => {
         other: expect.objectContaining({ state: 'offline' }) as unknown,
       })),
     ]);
+    expect(found?.actions).toMatchObject([{ run: 'other', text: 'fail node HostB' }]);
     expect(found?.fork?.step).toBeGreaterThanOrEqual(3);
     expect(found?.metrics.find(({ label }) => label === 'Stays down')).toMatchObject({
       own: 'none',
@@ -107,6 +108,15 @@ describe('two sessions of one design', () => {
     expect(found?.outages.map(({ name, other }) => [name, other.total]).toSorted()).toEqual([
       ['VM1', 'stays down'],
       ['VM2', 'stays down'],
+    ]);
+  });
+
+  it('say since when a service is down if it stays down in both', async () => {
+    await begin('one', { faults: ['0s fail node HostA', '0s fail node HostB'] });
+    await begin('two', { faults: ['10m fail node HostA', '10m fail node HostB'] });
+    expect((await compare('own'))?.outages.map(({ own, other }) => [own.total, other.total])).toEqual([
+      ['down from 0 s', 'down from 10 min'],
+      ['down from 0 s', 'down from 10 min'],
     ]);
   });
 });
