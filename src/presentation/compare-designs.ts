@@ -5,6 +5,7 @@ import {
   mostDown,
   otherSide,
   type DifferentFailure,
+  type DifferentInterruption,
   type SafetyComparison,
   type Side,
   type Weakness,
@@ -20,7 +21,7 @@ import type {
   DifferentFailureView,
   PageVerdictView,
 } from '../protocol/interchange';
-import { groupBy } from '../util/arrays';
+import { distinct, groupBy } from '../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, withArticle } from '../util/text';
 import { assumed, designAssumptions, untestedFailures } from './assumptions';
 import { formatAnyNodes } from './capacity/sentences';
@@ -31,7 +32,9 @@ import {
   describeStayingDown,
   describeUnprotected,
   formatAction,
+  formatFault,
   formatServiceCount,
+  formatServiceNames,
 } from './verdict';
 
 /** Returns what two designs are called: as their clusters, or else by the first pair of `others` that tells them apart. */
@@ -150,11 +153,40 @@ function equalVerdict({ a, b, differsOnlyInPlacement, failures }: SafetyComparis
   return { state: isProtected ? 'online' : 'pending', title, detail: `${both}.` };
 }
 
+/** Returns `ERP is interrupted for 5 min 54 s in B, for at most 39 s in A`. */
+function describeLonger({ side, service, outage_ms, other_ms }: DifferentInterruption, names: SideNames): string {
+  const there = other_ms > 0 ? `for at most ${formatRounded(other_ms)}` : 'not at all';
+  return `${service.name} is interrupted for ${formatRounded(outage_ms)} in ${names[side]}, ${there} in ${names[otherSide[side]]}`;
+}
+
+/** The verdict if neither design is safer. A much longer interruption is still a difference, and never green. */
+function verdictWithoutWeakness(comparison: SafetyComparison, names: SideNames): PageVerdictView {
+  const equal = equalVerdict(comparison);
+  const { interruptions } = comparison;
+  const [first] = interruptions;
+  if (!first) return equal;
+  const opposite = interruptions.find(({ side }) => side !== first.side);
+  const services = distinct(interruptions.map(({ service }) => service));
+  const isFailed = equal.state === 'failed';
+  const clauses = [first, ...(opposite ? [opposite] : [])].map(
+    (one) => `if ${formatFault(one.fault)} fails, ${describeLonger(one, names)}`,
+  );
+  return {
+    state: isFailed ? 'failed' : 'pending',
+    title: opposite
+      ? 'Each design interrupts something much longer'
+      : asSentence(`${names[first.side]} interrupts ${formatServiceNames(services, 2)} much longer`),
+    detail: isFailed
+      ? equal.detail.replace(/\.$/, () => `; ${clauses.join('; ')}.`)
+      : `${capitalised(clauses.join('; '))}.`,
+  };
+}
+
 /** Returns the headline, which names the design that is less safe, and one sentence with the reason. */
 export function designsVerdict(comparison: SafetyComparison, names: SideNames): PageVerdictView {
   const { safer, weaknesses } = comparison;
   const [first] = weaknesses;
-  if (!first) return equalVerdict(comparison);
+  if (!first) return verdictWithoutWeakness(comparison, names);
   const [worse, better] = [names[first.side], names[otherSide[first.side]]];
   if (safer) {
     const isKnown = first.weight !== 'unknown';
@@ -289,6 +321,12 @@ function failureView({ side, own, other }: DifferentFailure, names: SideNames): 
   };
 }
 
+function interruptionView(interruption: DifferentInterruption, names: SideNames): DifferentFailureView {
+  const { fault, side, action } = interruption;
+  const text = describeLonger(interruption, names);
+  return { kind: fault.kind, name: fault.name, state: 'pending', text, side, actions: [formatAction(action)] };
+}
+
 /** What only one design assumes begins with its name. */
 function assumptionsOf(comparison: SafetyComparison, names: SideNames): readonly Assumption[] {
   const of = ({ cluster, verdicts, single }: Safety): readonly Assumption[] => [
@@ -312,7 +350,10 @@ function assumptionsOf(comparison: SafetyComparison, names: SideNames): readonly
 export function designsView(comparison: SafetyComparison, names: SideNames): DesignsView {
   return {
     rows: rowsOf(comparison),
-    failures: comparison.failures.map((one) => failureView(one, names)),
+    failures: [
+      ...comparison.failures.map((one) => failureView(one, names)),
+      ...comparison.interruptions.map((one) => interruptionView(one, names)),
+    ],
     assumptions: assumptionsOf(comparison, names),
   };
 }

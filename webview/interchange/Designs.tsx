@@ -40,7 +40,7 @@ function DifferentFailures({ comparison, designs: { failures }, send }: DesignsP
       <table>
         <tbody>
           {shown.map(({ kind, name, state, text, side, actions }) => (
-            <tr key={`${side} ${kind} ${name}`}>
+            <tr key={`${kind} ${name} ${text}`}>
               <th scope="row">
                 <span class="outcome">
                   <KindIcon kind={kind} />

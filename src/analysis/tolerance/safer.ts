@@ -7,6 +7,7 @@ import type { FaultKind } from '../../model/kinds';
 import { faultsKey } from '../failures/faults';
 import type { Service } from '../failures/services';
 import type { Progress } from '../progress';
+import { longerInterruptions, type LongerInterruption } from './longer-interruptions';
 import { assessSafety, type KindVerdict, type Safety, type SimulatedFailure } from './safety';
 
 export type Side = 'a' | 'b';
@@ -35,6 +36,11 @@ export interface DifferentFailure {
   readonly other: Pick<SimulatedFailure, 'down' | 'result'> | undefined;
 }
 
+/** An interruption that is much longer in one design. It does not make that design less safe. */
+export interface DifferentInterruption extends LongerInterruption {
+  readonly side: Side;
+}
+
 export interface SafetyComparison extends Readonly<Record<Side, Safety>> {
   /** Undefined if they are equal, or each is better in something. */
   readonly safer: Side | undefined;
@@ -42,6 +48,7 @@ export interface SafetyComparison extends Readonly<Record<Side, Safety>> {
   readonly weaknesses: readonly Weakness[];
   /** Those of the less safe design first, then by kind, then those that keep the most down. */
   readonly failures: readonly DifferentFailure[];
+  readonly interruptions: readonly DifferentInterruption[];
   readonly differsOnlyInPlacement: boolean;
 }
 
@@ -169,7 +176,10 @@ export function compareAssessed(a: Safety, b: Safety, differsOnlyInPlacement = f
     return [...new Map(listed.map((one) => [faultsKey(one.own.faults), one])).values()];
   });
   const safer = weaker && others.length === 0 ? otherSide[weaker] : undefined;
-  return { ...designs, safer, weaknesses, failures, differsOnlyInPlacement };
+  const interruptions = (['a', 'b'] as const).flatMap((side) =>
+    longerInterruptions(designs[side], designs[otherSide[side]]).map((one) => ({ ...one, side })),
+  );
+  return { ...designs, safer, weaknesses, failures, interruptions, differsOnlyInPlacement };
 }
 
 export interface CompareOptions {

@@ -138,15 +138,23 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
     return write(compareText(names, [a, b], comparison, outcome));
   }
   const consequences = findConsequences();
+  const safety = findSafety();
   const report = {
     version: 1,
-    safer: findSafety()?.safer ?? null,
+    safer: safety?.safer ?? null,
     same: comparison.same,
     complete: comparison.differences.every(({ verdict }) => verdict !== 'unknown'),
     differences: comparison.differences.map(differenceJson),
     state: comparison.state.map(differenceJson),
     consequences: byFault(consequences, lostNames),
     interruptions: byFault(consequences, interruptions),
+    longer_interruptions: (safety?.interruptions ?? []).map(({ side, fault, service, outage_ms, other_ms }) => ({
+      name: service.name,
+      longer_in: side,
+      faults: [`${fault.kind} ${fault.name}`],
+      ms: outage_ms,
+      other_ms,
+    })),
     without_memory: incomplete,
   };
   return write(formatJson(report));

@@ -38,6 +38,33 @@ function compare(a: string, b: string): SafetyComparison {
 
 const names = { a: 'A', b: 'B' };
 
+const spread = `${large}guest_cluster ERP { members = [V1, V2]  quorum { witness = "\\\\FILES\\ERP" } }`;
+const farm = `${large}nlb_cluster Shop { members = [V1, V2]  minimum = 1 }`;
+const together = (text: string): string => text.replace('owner = N2', 'owner = N1');
+
+describe('a much longer interruption', () => {
+  // prettier-ignore
+  it.each<readonly [what: string, a: string, b: string, title: string, detail: RegExp]>([
+    ['a guest cluster on one node', spread, together(spread), 'B interrupts ERP much longer', /^If node N1 fails, ERP is interrupted for 5 min \d+ s in B, (for at most \d+ s|not at all) in A\.$/],
+    ['an NLB cluster on one node', together(farm), farm, 'A interrupts Shop much longer', /^If node N1 fails, Shop is interrupted for 5 min \d+ s in A, not at all in B\.$/],
+    ['a renamed NLB cluster', farm, together(farm).replace('Shop', 'Web'), 'B interrupts Web much longer', /^If node N1 fails, Web is/],
+  ])('of %s is the headline, but neither design is safer', (_, a, b, title, detail) => {
+    const comparison = compare(a, b);
+    const verdict = designsVerdict(comparison, names);
+    expect([comparison.safer, verdict.state, verdict.title]).toEqual([undefined, 'pending', title]);
+    expect(verdict.detail).toMatch(detail);
+    expect(designsView(comparison, names).failures).toMatchObject([{ name: 'N1', actions: ['0s fail node N1'] }]);
+  });
+
+  it.each([
+    ['plain virtual machines', large, together(large)],
+    ['a guest cluster on other nodes', spread, spread.replace('owner = N1', 'owner = N3')],
+    ['an NLB cluster that only one design has', large, together(farm)],
+  ])('is not found for %s', (_, a, b) => {
+    expect(compare(a, b).interruptions).toEqual([]);
+  });
+});
+
 describe('the safer of two designs', () => {
   it.each<readonly [what: string, safer: string, other: string, detail: string]>([
     ['too little memory', base, small('40GB'), 'It survives no node failure; A survives any one node.'],

@@ -66,6 +66,7 @@ Settings: 25 the same, 1 different.
       state: [],
       consequences: [{ faults: ['node HostB'], a: [], b: ['VM2'] }],
       interruptions: [],
+      longer_interruptions: [],
       without_memory: [],
     });
   });

@@ -1,0 +1,64 @@
+/**
+ * Finds the services that are built to outlast the loss of a member, and that one of two designs interrupts much longer.
+ * Other roles only wait in another order when they are placed elsewhere, which is no difference.
+ */
+import { availabilityGroupOf } from '../../model/replicas';
+import type { Service } from '../failures/services';
+import { serviceKey } from './compare';
+import type { Safety } from './safety';
+import type { SingleFault } from './single-faults';
+
+/** The longest interruption of a service among the failures of one kind. */
+export interface LongerInterruption extends Pick<SingleFault, 'fault' | 'action'> {
+  readonly service: Service;
+  readonly outage_ms: number;
+  /** The longest in the other design; 0 if the service keeps running there. */
+  readonly other_ms: number;
+}
+
+/** Much longer is at least twice as long, and a minute more. */
+const muchLonger = { times: 2, by_ms: 60_000 } as const;
+
+function hasMembers({ kind, group }: Service): boolean {
+  if (kind === 'group') return group !== undefined && availabilityGroupOf(group) !== undefined;
+  return kind !== 'virtual_machine';
+}
+
+/** Returns Infinity if the service stays down. */
+function outageOf({ lost, unprotected, interrupted }: SingleFault, service: Service): number {
+  if (unprotected.includes(service) || lost.some((one) => one.service === service)) return Infinity;
+  return interrupted.find((one) => one.service === service)?.outage_ms ?? 0;
+}
+
+/** Returns the service of the same name or, as if it were renamed, those of its kind that only `others` has. */
+function counterpartsOf(service: Service, own: readonly Service[], others: readonly Service[]): readonly Service[] {
+  const same = others.find((one) => serviceKey(one) === serviceKey(service));
+  if (same) return [same];
+  const ownKeys = new Set(own.map(serviceKey));
+  return others.filter((one) => one.kind === service.kind && !ownKeys.has(serviceKey(one)));
+}
+
+/** Returns the interruptions that are much longer in `own`, the largest difference first. */
+export function longerInterruptions(own: Safety, other: Safety): readonly LongerInterruption[] {
+  const [services, otherServices] = [own.services.filter(hasMembers), other.services.filter(hasMembers)];
+  const found = [...new Set(own.single.results.map(({ fault }) => fault.kind))].flatMap((kind) => {
+    const ofKind = ({ single }: Safety): readonly SingleFault[] =>
+      single.results.filter(({ fault }) => fault.kind === kind);
+    const [results, otherResults] = [ofKind(own), ofKind(other)];
+    if (otherResults.length === 0 || otherResults.some(({ untested }) => untested)) return [];
+    return services.flatMap((service): readonly LongerInterruption[] => {
+      const counterparts = counterpartsOf(service, services, otherServices);
+      if (counterparts.length === 0) return [];
+      const worst = results.reduce((one, next) => (outageOf(next, service) > outageOf(one, service) ? next : one));
+      const outage_ms = outageOf(worst, service);
+      const other_ms = counterparts
+        .flatMap((one) => otherResults.map((result) => outageOf(result, one)))
+        .reduce((longest, ms) => Math.max(longest, ms));
+      const isLonger = outage_ms >= Math.max(other_ms * muchLonger.times, other_ms + muchLonger.by_ms);
+      return isLonger && outage_ms < Infinity
+        ? [{ fault: worst.fault, action: worst.action, service, outage_ms, other_ms }]
+        : [];
+    });
+  });
+  return found.sort((one, next) => next.outage_ms - next.other_ms - (one.outage_ms - one.other_ms));
+}
