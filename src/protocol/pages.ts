@@ -44,8 +44,8 @@ export interface Explained {
   readonly why: string;
 }
 
-/** What the button beside an assumption can do. */
-export const assumptionActions = ['setSite', 'addFailureRates', 'goToText'] as const;
+/** What the button beside an assumption or a single point of failure can do. */
+export const assumptionActions = ['setSite', 'addFailureRates', 'acceptPoint', 'fixCapacity', 'goToText'] as const;
 
 /** The button beside an assumption, and the element that it is for. */
 export interface AssumptionFix {

@@ -30,6 +30,8 @@ export interface ToleranceCell {
   readonly services: number;
   readonly outage_ms: number;
   readonly outage: string;
+  /** The first few of these services, unless they come back. */
+  readonly names: readonly string[];
   /** `12 VMs stay down` */
   readonly sentence: string;
 }
@@ -67,6 +69,8 @@ export interface ToleranceFact {
   readonly causes: readonly string[];
   /** The cell of the table that simulates it; null if there is none. */
   readonly cell: ToleranceCellAt | null;
+  /** Applies a fix of the finding about it. */
+  readonly fix: AssumptionFix | null;
 }
 
 /** The sentence that opens a view. `state` is that of its glyph. */

@@ -113,7 +113,10 @@ describe('verdicts about a TPM or a device', () => {
 
   it.each([
     [[cad], '1 virtual machine stays down: no node that could run it has a free device for it'],
-    [[desktop, machine('Two', 'owner = A', localTpm)], `2 virtual machines stay down: ${downReasonTexts.local_tpm}`],
+    [
+      [desktop, machine('Two', 'owner = A', localTpm)],
+      '2 virtual machines stay down: the certificates of their virtual TPMs',
+    ],
     [
       [cad, desktop],
       `1 virtual machine stays down: ${downReasonTexts.no_device}; 1 virtual machine stays down: ${downReasonTexts.local_tpm}`,
@@ -128,6 +131,11 @@ describe('verdicts about a TPM or a device', () => {
     [withGpus([cad]), true, 'it is shut down, and starts on the other node'],
     [withGpus([cad, render]), false, 'needs another node with a free device'],
     [withGpus([desktop]), false, 'the certificates of its virtual TPM are only on its first owner'],
+    [
+      withGpus([desktop, machine('Two', 'owner = A', localTpm)]),
+      false,
+      'They are off while their nodes restart: the certificates of their',
+    ],
     [withGpus([outside]), false, 'is shut down with its node'],
   ])('maintenance gives the reason (%#)', (design, isPossible, text) => {
     const cluster = clusterOf(design);

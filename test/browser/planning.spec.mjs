@@ -93,6 +93,7 @@ describe('planning maintenance', () => {
     await page.keyboard.press('Enter');
     const file = path.join(folder, 'three-node-lab-maintenance.ps1');
     await until('the checklist', () => existsSync(file) && readFileSync(file, 'utf8').includes('Suspend-ClusterNode'));
+    await page.getByRole('tab', { name: path.basename(file) }).waitFor();
   });
 
   it('steps through the plan', async () => {

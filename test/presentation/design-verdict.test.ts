@@ -1,13 +1,17 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { possibleFaults } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { failureEffects, planEffects } from '../../src/analysis/tolerance/effects';
 import { designFailures } from '../../src/analysis/tolerance/single-faults';
+import { verifyTolerance } from '../../src/analysis/tolerance/verify';
 import { faultKinds } from '../../src/model/kinds';
 import { failureVerdicts } from '../../src/presentation/side-bar/verdicts';
+import { designVerdict } from '../../src/presentation/tolerance/design-verdict';
 import { verdictOnFailures } from '../../src/presentation/tolerance/single-faults';
 import { toleranceTable } from '../../src/presentation/tolerance/table';
 import { runToEnd } from '../../src/util/slices';
+import { visibleCell, visibleColumns } from '../../webview/tolerance/visible';
 import { clusterOf } from '../support/design';
 
 interface Parts {
@@ -40,6 +44,7 @@ const cases: readonly (readonly [name: string, design: string, mark: string, hea
   ['a site without nodes', designWith({ rest: 'site North' }), 'green', 'Survives any one node', /^The longest/],
   ['one array', designWith({ rest: onArray }), 'amber', 'Survives any one node, but not the loss of SAN', /^D needs its data\.$/],
   ['too little memory', designWith({ nodes: ['', ''], memory: '20GB' }), 'red', 'Does not survive the loss of N1 or N2', /^If N1 fails, A stays down because no node has enough free memory\.$/],
+  ['too little memory and one array', designWith({ nodes: ['', ''], memory: '20GB', rest: onArray }), 'red', 'Does not survive the loss of N1 or N2, nor of SAN', /^If N\d fails/],
   ['a node that need not be tolerated', designWith({ settings: 'tolerates = 0', nodes: ['', ''], memory: '20GB' }), 'amber', 'Does not survive the loss of N1 or N2', /^If N1/],
   ['fewer nodes than promised', designWith({ settings: 'tolerates = 2', memory: '20GB' }), 'red', 'Does not survive the loss of N1 and N2 together', /^If N1 and N2 fail/],
   ['two even sites', designWith({ nodes: [north, south], rest: sites }), 'green', 'Survives any one node or site', /^The longest/],
@@ -66,6 +71,36 @@ const examples = readdirSync('examples')
   .filter(([, text]) => !/^include /m.test(text));
 
 describe('the verdict on a design', () => {
+  it('names a network with adapters that was failed as a whole', () => {
+    const adapter = 'adapter P { switch = S  networks = [LAN] }';
+    const rest = `${onArray}\nswitch S\nnetwork LAN { role = cluster_and_client }`;
+    const simulator = new FailureSimulator(clusterOf(designWith({ nodes: [adapter, adapter, adapter], rest })));
+    const kinds = ['disk', 'storage', 'network'] as const;
+    const { counterexamples } = runToEnd(verifyTolerance(simulator, { failures: 1, kinds, ordered: false }));
+    const faults = possibleFaults(simulator.cluster, kinds);
+    const tested = { faults, failures: 1, fatal: counterexamples, untested: [], unprotected: [] };
+    expect(designVerdict(simulator.cluster, tested).notSurvived).toBe('the loss of SAN or network LAN');
+  });
+
+  it('is short in the side bar, where a storage stands for its disks', () => {
+    const [verdict, points] = verdictsOf(designWith({ rest: onArray })).sideBar;
+    expect(verdict).toMatchObject({ label: 'Survives any one node', description: 'not SAN' });
+    expect(verdict?.detail).toContain('but not the loss of SAN');
+    expect(points?.rows).toMatchObject([{ label: 'SAN', description: 'with its disk CSV · 1 VM down' }]);
+  });
+
+  it.each([
+    ['B', 'B down', 'B stays down'],
+    ['Bookkeeping', '1 stays down', 'Bookkeeping stays down'],
+  ])('names what stays down in a shared column (%s)', (name, text, title) => {
+    const { rows, columns } = verdictsOf(
+      designWith({ nodes: ['', ''], memory: '20GB' }).replaceAll(' B ', ` ${name} `),
+    ).table;
+    const [column] = visibleColumns(columns, 1);
+    const row = rows.find((one) => one.name === 'N2');
+    expect(row && column && visibleCell(row, column)).toMatchObject({ text, title });
+  });
+
   it.each(cases)('%s', (_, design, mark, headline, sentence) => {
     const { verdict } = verdictsOf(design);
     expect(verdict).toMatchObject({ mark, headline });

@@ -39,7 +39,12 @@ function rowsOf({ sections }: ReportDocument, title: string): readonly (readonly
 describe('the report of a design', () => {
   it.each<readonly [string, string, string, ReportDocument['mark']]>([
     ['enough memory', designOf(3, ['4GB', '4GB']), 'C survives any one node, but not the loss of SAN', 'amber'],
-    ['too little memory', designOf(2, ['20GB', '20GB']), 'C does not survive the loss of HV-01 or HV-02', 'red'],
+    [
+      'too little memory',
+      designOf(2, ['20GB', '20GB']),
+      'C does not survive the loss of HV-01 or HV-02, nor of SAN',
+      'red',
+    ],
     [
       'too large to run at all',
       designOf(2, ['40GB']),
@@ -53,7 +58,7 @@ describe('the report of a design', () => {
       'C survives any one node except for 1 VM, but not the loss of SAN',
       'amber',
     ],
-    ['one node', designOf(1, ['4GB']), 'C does not survive the loss of HV-01', 'amber'],
+    ['one node', designOf(1, ['4GB']), 'C does not survive the loss of HV-01, nor of SAN', 'amber'],
   ])('gives a verdict: %s', (_, design, verdict, mark) => {
     expect(reported(design)).toMatchObject({ verdict, mark });
   });
@@ -226,7 +231,7 @@ group Files { owner = HV-01  physical_disk Data { possible_owners = [HV-01] }  g
     const report = reported(
       designOf(3, ['4GB', '4GB']).replace(/owner = \S+/g, '$& priority = no_auto_start state = online'),
     );
-    expect(report.verdict).toBe('C does not survive the loss of HV-01 or HV-02');
+    expect(report.verdict).toBe('C does not survive the loss of HV-01 or HV-02, nor of SAN');
     expect(report.sentences.join(' ')).not.toContain('Any two');
   });
 
@@ -263,7 +268,7 @@ ${[1, 2, 3, 4].map((index) => `node N${String(index)} { memory = 128GB }`).join(
 storage FS { kind = smb  nodes = [N1, N2, N3] }
 disk S1 { storage = FS  volume "\\\\fs\\vms" { } }
 ${machines.join('\n')}`);
-    expect(report.verdict).toBe('C does not survive the loss of N1, N2 or N3');
+    expect(report.verdict).toBe('C does not survive the loss of N1, N2 or N3, nor of FS');
     expect(report.sentences).toContain(
       'VM1 cannot start at once on its node in the design; the cluster starts it later.',
     );

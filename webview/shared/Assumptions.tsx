@@ -14,6 +14,8 @@ export const FixAssumption = createContext<((fix: AssumptionFix) => void) | unde
 const labels: Readonly<Record<AssumptionFix['action'], string>> = {
   setSite: 'Set Site…',
   addFailureRates: 'Add Starting Values',
+  acceptPoint: 'Accept the Risk',
+  fixCapacity: 'Fix…',
   goToText: 'Go to Text',
 };
 

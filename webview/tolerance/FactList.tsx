@@ -14,7 +14,7 @@ interface FactProps extends Pick<TableProps, 'send'> {
   readonly isOpen: boolean;
 }
 
-function Fact({ fact: { name, text, share, causes, cell }, isOpen, send }: FactProps): VNode {
+function Fact({ fact: { name, text, share, causes, cell, fix }, isOpen, send }: FactProps): VNode {
   return (
     <details open={isOpen}>
       <summary>
@@ -30,9 +30,10 @@ function Fact({ fact: { name, text, share, causes, cell }, isOpen, send }: FactP
         {causes.map((cause) => (
           <li key={cause}>{cause}</li>
         ))}
-        {cell && (
-          <li>
-            <LinkButton onClick={() => send({ type: 'simulate', ...cell })}>Step Through</LinkButton>
+        {(cell ?? fix) && (
+          <li class="fact-actions">
+            {cell && <LinkButton onClick={() => send({ type: 'simulate', ...cell })}>Step Through</LinkButton>}
+            {fix && <FixButton fix={fix} />}
           </li>
         )}
       </ul>

@@ -29,14 +29,14 @@ function contentOf(row: ToleranceRow | undefined, cell: VisibleCell | undefined)
     );
     return { tone: 'calm', title: 'Keeps running', content };
   }
-  const { tone, sentence } = cell.worst;
+  const { tone } = cell.worst;
   const content = (
     <span class="verdict">
       <StateGlyph state={glyphs[tone]} />
       {cell.text}
     </span>
   );
-  return { tone, title: sentence, content };
+  return { tone, title: cell.title, content };
 }
 
 function headOf(row: ToleranceRow | undefined): { readonly title: string; readonly content: ComponentChildren } {

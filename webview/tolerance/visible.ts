@@ -1,6 +1,6 @@
 /** The part of the table of failures that is shown: as many columns as fit, and the failures that matter most. */
 import type { ToleranceCell, ToleranceColumn, ToleranceRow, ToleranceTone } from '../../src/protocol/tolerance';
-import { formatCount, formatNumber } from '../../src/util/text';
+import { formatCount, formatNumber, shortListOf } from '../../src/util/text';
 
 /** A column on the page. The last one stands for all columns of the table that do not fit. */
 export interface VisibleColumn {
@@ -21,11 +21,15 @@ export function visibleColumns(columns: readonly ToleranceColumn[], max: number)
 
 const severity: Readonly<Record<ToleranceTone, number>> = { restarts: 0, unprotected: 1, down: 2 };
 
-/** The worst of the cells that a column stands for, and its text. */
+/** The worst of the cells that a column stands for, its text and its tooltip. */
 export interface VisibleCell {
   readonly worst: ToleranceCell;
   readonly text: string;
+  readonly title: string;
 }
+
+/** Names in a tooltip, and the characters of a name that fit into a shared column beside `down`. */
+const limits = { names: 8, characters: 8 } as const;
 
 /** Returns undefined if the failure affects no service of the column. */
 export function visibleCell(
@@ -37,10 +41,19 @@ export function visibleCell(
     (one, other) => severity[other.tone] - severity[one.tone] || other.outage_ms - one.outage_ms,
   );
   if (!worst) return undefined;
-  if (worst.tone === 'restarts') return { worst, text: worst.outage };
+  const title = worst.sentence;
+  if (worst.tone === 'restarts') return { worst, text: worst.outage, title };
+  if (services === 1) return { worst, text: worst.tone === 'down' ? 'stays down' : 'not protected', title };
   const down = own.reduce((sum, cell) => sum + (cell.tone === 'restarts' ? 0 : cell.services), 0);
-  if (services > 1) return { worst, text: `${formatNumber(down)} ${down === 1 ? 'stays' : 'stay'} down` };
-  return { worst, text: worst.tone === 'down' ? 'stays down' : 'not protected' };
+  const names = own.flatMap((cell) => cell.names);
+  if (down > 1)
+    return {
+      worst,
+      text: `${formatNumber(down)} stay down`,
+      title: `${shortListOf(names, limits.names, down)} stay down`,
+    };
+  const name = names.find(({ length }) => length <= limits.characters);
+  return { worst, text: name === undefined ? '1 stays down' : `${name} down`, title };
 }
 
 /** Failures that are survived and still shown, as examples of how long it takes. */

@@ -25,7 +25,7 @@ const pluralTexts: Readonly<Partial<Record<DownReason, string>>> = {
 };
 
 /** Returns the reason of the first loss, to follow the names of all: `disk LUN1 is unavailable`, `clients cannot reach them`. */
-export function describeReason(losses: readonly Loss[]): string {
+export function describeReason(losses: readonly Omit<Loss, 'service'>[]): string {
   const why = losses[0]?.why;
   if (!why) return '';
   const missing = why === 'disk' ? distinct(losses.flatMap((loss) => loss.missing ?? [])) : [];

@@ -16,6 +16,13 @@ export function parseAssumptionFix(value: unknown): AssumptionFix | undefined {
   return action && typeof kind === 'string' && typeof name === 'string' ? { action, kind, name } : undefined;
 }
 
+/** Why the checks can have no fix for a single point of failure. */
+const withoutFix: Readonly<Partial<Record<AssumptionFix['action'], string>>> = {
+  acceptPoint:
+    'Problems has no finding to accept here: it is accepted already, part of another, or still being checked.',
+  fixCapacity: 'The checks offer no fix for this yet. Capacity says which nodes the design needs.',
+};
+
 /** Applies a fix, and asks first if there are several edits. Returns whether the design has changed. */
 export async function fixAssumption(server: DesignServer, uri: vscode.Uri, fix: AssumptionFix): Promise<boolean> {
   await vscode.workspace.openTextDocument(uri);
@@ -23,9 +30,13 @@ export async function fixAssumption(server: DesignServer, uri: vscode.Uri, fix: 
   if (!edits) throw new UserError(`The design no longer has ${fix.name}. Calculate the page again.`);
   const { question, choices, place } = edits;
   const items = choices.map(({ title, files }) => ({ label: title, files }));
-  const chosen = items.length > 1 ? await vscode.window.showQuickPick(items, { placeHolder: question }) : items[0];
-  if (!chosen && items.length > 1) return false;
+  // The only fix for a shortage can be to tolerate less, which nobody should get unasked.
+  const asks = items.length > (fix.action === 'fixCapacity' ? 0 : 1);
+  const chosen = asks ? await vscode.window.showQuickPick(items, { placeHolder: question }) : items[0];
+  if (!chosen && asks) return false;
   if (chosen && !(await applyFiles(chosen.files))) throw new UserError(outdatedText);
+  const remark = chosen ? undefined : withoutFix[fix.action];
+  if (remark !== undefined) void vscode.window.showInformationMessage(remark);
   await revealLine(vscode.Uri.parse(place.uri), place.line);
   return chosen !== undefined;
 }

@@ -2,12 +2,13 @@
 
 import * as vscode from 'vscode';
 import type { ReportOptions } from '../../protocol/result';
+import { revealLine } from './designs';
 import { fileNameOfUri } from './files';
 import { showMarkdown } from './manual';
 import { columnOfPages } from './page-panel';
 import { writeWhole } from './write';
 
-/** Asks where to save a text that was made from a design, beside it at first, and saves it. Returns the file; undefined if the user cancels. */
+/** Asks where to save a text that was made from a design, beside it at first, saves it and opens it. Returns the file; undefined if the user cancels. */
 export async function saveBeside(
   design: vscode.Uri,
   { label, suffix }: { readonly label: string; readonly suffix: string },
@@ -20,7 +21,9 @@ export async function saveBeside(
     ...(beside && { defaultUri: vscode.Uri.joinPath(beside, `${name}${suffix}`) }),
     filters: { [label]: [suffix.split('.').at(-1) ?? ''] },
   });
-  if (target) await writeWhole(vscode.workspace.fs, target, new TextEncoder().encode(text));
+  if (!target) return undefined;
+  await writeWhole(vscode.workspace.fs, target, new TextEncoder().encode(text));
+  await revealLine(target, 0);
   return target;
 }
 

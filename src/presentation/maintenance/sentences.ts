@@ -1,5 +1,6 @@
 /** The sentences about a maintenance plan that the command line, the page and the script share. */
-import { downReasonTexts } from '../../analysis/failures/reasons';
+import { describeReason } from '../../analysis/failures/losses';
+import type { DownReason } from '../../analysis/failures/reasons';
 import type { Service, ServiceKind } from '../../analysis/failures/services';
 import type { PlannedOutage, InterruptionReason } from '../../analysis/maintenance/interruptions';
 import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
@@ -118,7 +119,11 @@ export function isSavedForPriority({ profile }: Cluster, { why, service }: Plann
   return why === 'saved' && profile.drains && (priority === 'low' || priority === 'no_auto_start');
 }
 
-function describeStuck(cluster: Cluster, { group, machine }: Service): string {
+function reasonFor(services: readonly unknown[], why: DownReason): string {
+  return describeReason(services.map(() => ({ why })));
+}
+
+function describeStuck(cluster: Cluster, { group, machine }: Service, alike: readonly PlannedOutage[]): string {
   if (!group) {
     return machine && hasDevices(machine)
       ? 'A virtual machine with an assigned device that is not clustered is shut down with its node, and starts when the node is back.'
@@ -126,15 +131,18 @@ function describeStuck(cluster: Cluster, { group, machine }: Service): string {
   }
   const machines = startingMachines(group);
   const tie = tieOf(cluster, machines);
-  if (tie) return `It is off while its node restarts: ${downReasonTexts[tie]}.`;
+  const off = alike.length > 1 ? 'They are off while their nodes restart' : 'It is off while its node restarts';
+  if (tie) return `${off}: ${reasonFor(alike, tie)}.`;
   if (!machines.some(hasDevices)) return explanations.stuck;
   return 'A virtual machine with an assigned device needs another node with a free device and enough memory. Without one, it stops when its node shuts down.';
 }
 
-function explanationOf(cluster: Cluster, interruption: PlannedOutage): string {
+/** Explains interruptions that have one cause. */
+function explanationOf(cluster: Cluster, alike: readonly [PlannedOutage, ...PlannedOutage[]]): string {
+  const [interruption] = alike;
   const { why, staysDown, service } = interruption;
-  if (staysDown) return `The outage does not end: ${downReasonTexts[staysDown]}.`;
-  if (why === 'stuck') return describeStuck(cluster, service);
+  if (staysDown) return `The outage does not end: ${reasonFor(alike, staysDown)}.`;
+  if (why === 'stuck') return describeStuck(cluster, service, alike);
   if (why === 'saved' && !cluster.profile.drains)
     return 'This release cannot drain a node: roles that do not move live go offline, move, and come online again.';
   if (!isSavedForPriority(cluster, interruption)) return explanations[why];
@@ -161,9 +169,9 @@ export function groupInterruptions(cluster: Cluster, { interrupted }: Maintenanc
     interrupted.toSorted((left, right) => rank(left) - rank(right)),
     ({ service }) => service,
   );
-  const groups = groupBy([...byService.values()].map(combined), (one) => explanationOf(cluster, one));
+  const groups = groupBy([...byService.values()].map(combined), (one) => explanationOf(cluster, [one]));
   return [...groups].map(([explanation, interruptions]) => ({
-    explanation,
+    explanation: explanationOf(cluster, interruptions),
     hasLowPriority: explanation === describePriority('low'),
     interruptions,
   }));
@@ -209,7 +217,7 @@ const maxNamed = 3;
 export function describeRisk({ host, others, reasons }: SecondFailureRisk, machine: MachineWord): string {
   const losses = reasons.map(
     ({ kinds, why }) =>
-      `${countServices(kinds, machine)} ${kinds.length === 1 ? 'stays' : 'stay'} down: ${downReasonTexts[why]}`,
+      `${countServices(kinds, machine)} ${kinds.length === 1 ? 'stays' : 'stay'} down: ${reasonFor(kinds, why)}`,
   );
   const more =
     others.length > 0 ? `; ${others.length > maxNamed ? 'other nodes' : formatList(others)} must not fail either` : '';

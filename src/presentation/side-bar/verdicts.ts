@@ -2,14 +2,19 @@
 
 import type { Fault } from '../../analysis/failures/faults';
 import { servicesOf } from '../../analysis/failures/services';
-import { singlePointsAmong, type SingleFault, type SingleFaults } from '../../analysis/tolerance/single-faults';
+import {
+  partsOfPoints,
+  singlePointsAmong,
+  type SingleFault,
+  type SingleFaults,
+} from '../../analysis/tolerance/single-faults';
 import { ids } from '../../diagram/ids';
 import type { Cluster } from '../../model/cluster';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { SideBarRow, VerdictRow } from '../../protocol/side-bar';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import type { DesignVerdict } from '../tolerance/design-verdict';
-import { pluralOfKind } from '../tolerance/verdict';
+import { describeParts, pluralOfKind } from '../tolerance/verdict';
 import { describeWhyUntested, formatServiceCount } from '../verdict';
 
 const titles = {
@@ -49,7 +54,7 @@ export function blockedVerdict(problem: string): VerdictRow {
 
 const verdictMarks = { green: 'good', amber: 'warning', red: 'bad', none: 'open' } as const;
 
-/** The row is narrow, so the headline goes on in its description. */
+/** The row is narrow, so the headline goes on in its description, shortened. The tooltip has all of it. */
 function toleranceRow(cluster: Cluster, { lostAtRest }: SingleFaults, verdict: DesignVerdict): VerdictRow {
   const { mark, headline, sentence, survived } = verdict;
   const row = (label: string, description?: string): VerdictRow => ({
@@ -63,16 +68,18 @@ function toleranceRow(cluster: Cluster, { lostAtRest }: SingleFaults, verdict: D
     return row(`${formatServiceCount(services, 'VM')} cannot run`, formatSome(services.map(({ name }) => name)));
   }
   const label = mark === 'red' || survived === undefined ? 'Does not survive' : `Survives ${survived}`;
-  return headline.startsWith(label) ? row(label, headline.slice(label.length).replace(/^,? /, '')) : row(headline);
+  if (!headline.startsWith(label)) return row(headline);
+  const rest = headline.slice(label.length).replace(/^,? /, '');
+  return row(label, rest.replace('but not the loss of', 'not').replace(' or of ', ' or '));
 }
 
 function elementOf({ kind, name, adapter }: Fault): string {
   return adapter ? ids.adapter(adapter.node, adapter.name) : `${kind}:${name}`;
 }
 
-function pointRow({ fault, lost }: SingleFault, mark: keyof typeof marks): SideBarRow {
+function pointRow({ fault, lost }: SingleFault, mark: keyof typeof marks, parts: string): SideBarRow {
   const services = lost.map(({ service }) => service);
-  const description = `${formatServiceCount(services, 'VM')} down`;
+  const description = `${parts && `${parts} · `}${formatServiceCount(services, 'VM')} down`;
   const detail = `If it fails, these stay down: ${formatSome(services.map(({ name }) => name))}.`;
   const element = elementOf(fault);
   return { key: element, element, menu: 'fail goToText', ...marks[mark], label: fault.name, description, detail };
@@ -100,12 +107,13 @@ function singlePointsVerdict(
     const label = formatCount(points.length, 'single point of failure', 'single points of failure');
     const names = formatSome(points.map(({ fault }) => fault.name));
     const mark = verdictMarks[verdict.mark];
+    const parts = partsOfPoints(cluster, results);
     const row = verdictRow('singlePoints', mark, label, detail === undefined ? names : `${names} · not all tested`);
     return {
       ...row,
       detail,
       children: 'collapsed',
-      rows: points.slice(0, maxPoints).map((point) => pointRow(point, mark)),
+      rows: points.slice(0, maxPoints).map((point) => pointRow(point, mark, describeParts(point.fault, parts))),
     };
   }
   if (servicesOf(cluster).length === 0) return verdictRow('singlePoints', 'open', titles.singlePoints, 'no roles yet');

@@ -4,7 +4,7 @@ import { describeReason } from '../../analysis/failures/losses';
 import { servicesOf, type Service } from '../../analysis/failures/services';
 import type { Loss } from '../../analysis/failures/simulator';
 import type { UntestedFaults } from '../../analysis/failures/untested';
-import { singlePointsAmong } from '../../analysis/tolerance/single-faults';
+import { partsOfPoints } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { elementKinds, locationKinds, type FaultKind } from '../../model/kinds';
@@ -120,14 +120,27 @@ function describeSurvived(cluster: Cluster, { faults, failures, fatal, untested 
   return named.length > 0 ? `any one ${formatList(named, 'or')}` : undefined;
 }
 
-/** Returns the failures that the headline names: single ones if there are any, without those that are part of another. */
-function namedAmong(cluster: Cluster, fatal: readonly FatalFailures[]): readonly FatalFailures[] {
+/** Returns the single failures, without those that are part of another. */
+function singlesAmong(cluster: Cluster, fatal: readonly FatalFailures[]): readonly FatalFailures[] {
   const singles = fatal.flatMap((one) =>
     one.faults.length === 1 ? one.faults.map((fault) => ({ fault, lost: [one] })) : [],
   );
-  if (singles.length === 0) return fatal.slice(0, 1);
-  const points = singlePointsAmong(cluster, singles);
-  return (points.length > 0 ? points : singles).flatMap(({ lost }) => lost);
+  const parts = partsOfPoints(cluster, singles);
+  return singles.flatMap(({ fault, lost }) => (parts.has(fault) ? [] : lost));
+}
+
+/** Returns the failures that the headline names: single ones if there are any. */
+function namedAmong(cluster: Cluster, fatal: readonly FatalFailures[]): readonly FatalFailures[] {
+  const singles = singlesAmong(cluster, fatal);
+  return singles.length > 0 ? singles : fatal.slice(0, 1);
+}
+
+/** Returns `, nor of SAN` or `, nor of 3 other elements`, to follow the nodes that are not survived. */
+function describeBesideNodes(cluster: Cluster, fatal: readonly FatalFailures[]): string {
+  const faults = singlesAmong(cluster, fatal).flatMap((one) => (isOfNodes(one) ? [] : one.faults));
+  const [first] = faults;
+  if (!first) return '';
+  return `, nor of ${faults.length === 1 ? nameOf(first) : formatCount(faults.length, 'other element')}`;
 }
 
 function describeLoss(named: readonly FatalFailures[], { faults: all, ordered }: TestedFailures): string {
@@ -196,7 +209,7 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
   const ofNodes = fatal.filter((one) => isOfNodes(one) && one.faults.length <= Math.max(1, cluster.tolerates));
   const named = namedAmong(cluster, ofNodes.length > 0 ? ofNodes : fatal);
   const worst = named.reduce((one, other) => (other.lost.length > one.lost.length ? other : one));
-  const notSurvived = describeLoss(named, tested);
+  const notSurvived = describeLoss(named, tested) + (ofNodes.length > 0 ? describeBesideNodes(cluster, fatal) : '');
   const clauses = [
     describeFatal(cluster, worst, named.length === 1),
     unprotected.length > 0

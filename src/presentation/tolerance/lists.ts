@@ -3,15 +3,23 @@ import { ratedFaults } from '../../analysis/availability/availability';
 import { possibleFaults, type Fault } from '../../analysis/failures/faults';
 import { describeReason } from '../../analysis/failures/losses';
 import { untestedAmong } from '../../analysis/failures/untested';
+import { singlePointAdvice } from '../../analysis/rules/design/single-point-of-failure';
 import { servicesDown, type Effect, type FailureEffects } from '../../analysis/tolerance/effects';
-import { singlePointsAmong } from '../../analysis/tolerance/single-faults';
+import { partsOfPoints, singlePointsAmong } from '../../analysis/tolerance/single-faults';
 import type { ToleranceFact, ToleranceList, ToleranceVerdict } from '../../protocol/tolerance';
 import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import { availabilityVerdict, describeCauses, estimateAssumptions, formatDowntime } from '../availability';
 import { formatFault, formatServiceCount } from '../verdict';
 import type { TableGrouping } from './grouping';
-import { faultsIn, toleranceAssumptions, unselectedKinds, untestedIn, type ToleranceResults } from './verdict';
+import {
+  describeParts,
+  faultsIn,
+  toleranceAssumptions,
+  unselectedKinds,
+  untestedIn,
+  type ToleranceResults,
+} from './verdict';
 
 const maxShown = { facts: 50, names: 3, causes: 8 } as const;
 
@@ -20,6 +28,8 @@ export interface SinglePoint {
   readonly fault: Fault;
   readonly failure: FailureEffects;
   readonly lost: readonly Effect[];
+  /** `with its 5 disks`, or empty. */
+  readonly parts: string;
 }
 
 /** Returns the single points of failure found so far, those that affect the most roles first. */
@@ -30,17 +40,23 @@ export function singlePointsIn({ cluster, plan, found }: ToleranceResults): read
     const lost = failure.effects.filter(({ outcome, service }) => outcome === 'down' && !downAnyway.has(service));
     return fault && others.length === 0 ? [{ fault, failure, lost }] : [];
   });
-  return singlePointsAmong(cluster, singles).toSorted((one, other) => other.lost.length - one.lost.length);
+  const parts = partsOfPoints(cluster, singles);
+  return singlePointsAmong(cluster, singles)
+    .map((point) => ({ ...point, parts: describeParts(point.fault, parts) }))
+    .toSorted((one, other) => other.lost.length - one.lost.length);
 }
 
-function pointFact({ plan }: ToleranceResults, { columns }: TableGrouping, point: SinglePoint): ToleranceFact {
-  const { fault, failure, lost } = point;
+function pointFact({ cluster, plan }: ToleranceResults, { columns }: TableGrouping, point: SinglePoint): ToleranceFact {
+  const { fault, failure, lost, parts } = point;
   const services = lost.flatMap(({ service }) => plan.services[service] ?? []);
   const count = formatServiceCount(services, 'VM');
   const names = services.length > maxShown.names ? count : formatList(services.map(({ name }) => name));
   const isAll = services.length === plan.services.length && services.length > 1;
   const [[first], [service]] = [lost, services];
   const column = first && columns.find((one) => one.includes(first.service));
+  const advice = singlePointAdvice(cluster, fault, lost);
+  const isShortage = fault.kind === 'node' && lost.some(({ why }) => why === 'memory');
+  const action = isShortage ? 'fixCapacity' : advice === undefined ? undefined : 'acceptPoint';
   return {
     name: fault.name,
     text: `${isAll ? `all ${count}` : names} down`,
@@ -48,10 +64,12 @@ function pointFact({ plan }: ToleranceResults, { columns }: TableGrouping, point
     causes:
       first?.why && service
         ? [
-            `After the loss of ${formatFault(fault)}, ${service.name} is down: ${describeReason([{ service, why: first.why, missing: first.missing }])}.`,
+            `After the loss of ${formatFault(fault)}${parts && ` ${parts}`}, ${service.name} is down: ${describeReason([{ why: first.why, missing: first.missing }])}.`,
+            ...(advice === undefined ? [] : [advice]),
           ]
         : [],
     cell: column ? { row: failure.faults.join('+'), column: `${column[0] ?? ''}` } : null,
+    fix: action ? { action, kind: fault.kind, name: fault.name } : null,
   };
 }
 
@@ -163,6 +181,7 @@ export function downtimeList(results: ToleranceResults, overall: ToleranceVerdic
             ? causes
             : ['No failure adds a second or more.'],
       cell: null,
+      fix: null,
     };
   });
   const faults = faultsOf(kinds.filter(({ isChosen }) => isChosen));

@@ -28,6 +28,9 @@ import {
 
 const maxRows = 500;
 
+/** Names of services in a cell. */
+const maxNames = 5;
+
 const worstFirst: readonly ToleranceTone[] = ['down', 'unprotected', 'restarts'];
 
 function servicesAt({ services }: EffectsPlan, positions: readonly number[]): readonly Service[] {
@@ -49,6 +52,7 @@ function cellOf(plan: EffectsPlan, column: number, effects: readonly Effect[]): 
     services: services.length,
     outage_ms,
     outage: formatRounded(outage_ms),
+    names: tone === 'restarts' ? [] : services.slice(0, maxNames).map(({ name }) => name),
     sentence:
       describeEffect(services, tone, outage_ms) +
       (worst.every(({ start_ms }) => start_ms > 0) ? `, ${afterSettling}` : ''),

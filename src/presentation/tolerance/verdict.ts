@@ -10,7 +10,7 @@ import { elementKinds } from '../../model/kinds';
 import type { Assumption } from '../../protocol/assumptions';
 import type { WorkState } from '../../protocol/jobs';
 import type { ToleranceTable, ToleranceTone, ToleranceVerdict } from '../../protocol/tolerance';
-import { distinct } from '../../util/arrays';
+import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
 import { assumed, designAssumptions, redundantData, skippedKinds, untestedFailures } from '../assumptions';
 import { formatServiceCount } from '../verdict';
@@ -33,6 +33,15 @@ export interface ToleranceResults {
 /** Returns the plural of a kind of fault. */
 export function pluralOfKind(kind: Fault['kind']): string {
   return elementKinds[kind].plural;
+}
+
+/** Returns `with its 5 disks`: the smaller failures that are not listed beside a single point of failure. Empty if it has none. */
+export function describeParts(whole: Fault, parts: ReadonlyMap<Fault, Fault>): string {
+  const own = [...parts].flatMap(([part, of]) => (of === whole ? [part] : []));
+  const counts = [...groupBy(own, ({ kind }) => kind)].map(([kind, faults]) =>
+    faults.length === 1 ? `${kind} ${faults[0].name}` : formatCount(faults.length, kind, pluralOfKind(kind)),
+  );
+  return own.length > 0 ? `with its ${formatList(counts)}` : '';
 }
 
 /** Returns `Checked 7 single failures of nodes and disks`, without a full stop. */

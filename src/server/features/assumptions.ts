@@ -1,14 +1,15 @@
-/** Answers the buttons beside assumptions with the quick fixes of the checks, or with the place to edit. */
+/** Answers the buttons beside assumptions and single points of failure with the quick fixes of the checks, or with the place to edit. */
+import { singlePointCode } from '../../analysis/rules/design/single-point-of-failure';
 import { siteFixes } from '../../analysis/rules/design/site-missing';
 import { addFailureRates } from '../../checks/edits/failure-rates';
 import { blockHeaderOf } from '../../checks/queries/syntax';
-import type { Fix, Place } from '../../language/declaration';
-import type { Design } from '../../model/design';
+import type { Finding, Fix, Place } from '../../language/declaration';
 import { collectionOfKind } from '../../model/kinds';
 import { assumptionEditsRequest } from '../../protocol/assumptions';
 import type { AssumptionFix } from '../../protocol/pages';
 import { placedEdits, plannedFiles, rangeIn } from '../lsp/edits';
 import type { ServerContext } from '../requests';
+import type { Analysis } from '../workspace/workspace';
 
 interface Offer {
   readonly question: string;
@@ -16,9 +17,14 @@ interface Offer {
   readonly place: Place;
 }
 
-const kinds = ['storage', 'switch', 'server', 'virtual_machine', 'network'] as const;
+const kinds = ['storage', 'switch', 'server', 'virtual_machine', 'network', 'node', 'site', 'rack'] as const;
 
-function offerOf({ cluster, documents }: Design, { action, kind, name }: AssumptionFix): Offer | undefined {
+function fixesOf(findings: readonly Finding[], test: (finding: Finding) => boolean): readonly Fix[] {
+  return findings.filter(test).flatMap(({ fixes }) => fixes ?? []);
+}
+
+function offerOf({ design, findings }: Analysis, { action, kind, name }: AssumptionFix): Offer | undefined {
+  const { cluster, documents } = design;
   if (action === 'addFailureRates') {
     const edits = addFailureRates(documents);
     return edits[0] && { question: '', fixes: [{ title: 'Add mtbf', preferred: false, edits }], place: edits[0].place };
@@ -26,8 +32,22 @@ function offerOf({ cluster, documents }: Design, { action, kind, name }: Assumpt
   const known = kinds.find((one) => one === kind);
   const element = known ? collectionOfKind(cluster, known).get(name.toLowerCase()) : cluster.settings;
   if (!element) return undefined;
+  const place = blockHeaderOf(element);
+  if (action === 'acceptPoint') {
+    const isHere = ({ declaration, span }: Place): boolean =>
+      declaration === place.declaration && span.start === place.span.start;
+    return {
+      question: '',
+      fixes: fixesOf(findings, (one) => one.code === singlePointCode && isHere(one.place)),
+      place,
+    };
+  }
+  if (action === 'fixCapacity') {
+    const fixes = fixesOf(findings, ({ code }) => code === 'capacity/not-tolerant');
+    return { question: 'What should change in the design?', fixes, place: fixes[0]?.edits[0]?.place ?? place };
+  }
   const fixes = action === 'setSite' ? siteFixes(cluster, element, known ? 'site' : 'witness_site') : [];
-  return { question: `In which site is ${known ? name : 'the witness'}?`, fixes, place: blockHeaderOf(element) };
+  return { question: `In which site is ${known ? name : 'the witness'}?`, fixes, place };
 }
 
 export function serveAssumptions({ requests, workspace }: ServerContext): void {
@@ -35,9 +55,9 @@ export function serveAssumptions({ requests, workspace }: ServerContext): void {
     await workspace.ready(uri);
     const open = workspace.get(uri);
     if (!open) return null;
-    const { design } = workspace.analyse(open);
-    const { documents } = design;
-    const offer = offerOf(design, fix);
+    const analysis = workspace.analyse(open);
+    const { documents } = analysis.design;
+    const offer = offerOf(analysis, fix);
     const at = offer && rangeIn(documents, offer.place);
     if (!offer || !at) return null;
     const choices = offer.fixes.flatMap(({ title, edits }) => {

@@ -53,6 +53,30 @@ describe('the fix of an assumption', () => {
   });
 });
 
+describe('the fix of a single point of failure', () => {
+  const machine = (name: string): string =>
+    `group V${name} { owner = ${name}  virtual_machine V${name} { memory = 20GB  vhd "C:\\ClusterStorage\\Volume1\\${name}.vhdx" } }`;
+  const full = String.raw`cluster C { version = "2022"  quorum { witness = "\\FS\W" } }
+node A { memory = 32GB }
+node B { memory = 32GB }
+storage SAN
+disk CSV { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
+${machine('A')}
+${machine('B')}
+`;
+
+  it.each<readonly [AssumptionFix, RegExp]>([
+    [{ action: 'acceptPoint', kind: 'storage', name: 'SAN' }, /design\/single-point-of-failure\nstorage SAN/],
+    [{ action: 'fixCapacity', kind: 'node', name: 'A' }, /node A \{ memory = (?!32GB)/],
+  ])('is that of its finding: %j', async (fix, written) => {
+    const client = await startClient();
+    client.open(uri, full);
+    const texts = async (): Promise<readonly string[] | undefined> =>
+      (await client.request(assumptionEditsRequest, { uri, fix }))?.choices.map(({ files }) => applied(full, files));
+    await expect.poll(texts, { timeout: 20_000 }).toContainEqual(expect.stringMatching(written));
+  });
+});
+
 describe('starting values for mtbf', () => {
   it.each([
     ['no defaults', design],

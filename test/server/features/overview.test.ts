@@ -30,7 +30,7 @@ describe('the single faults of a design', () => {
     const answer = await client.request(singleFaultsRequest, { uri });
     expect(answer).toMatchObject({
       version: 2,
-      faults: { verdict: 'The cluster does not survive the loss of HostA.' },
+      faults: { verdict: 'The cluster does not survive the loss of HostA, nor of SAN1.' },
     });
   });
 

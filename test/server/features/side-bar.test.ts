@@ -88,7 +88,7 @@ describe('the verdicts', () => {
     client.open(uri, lab.replace('quorum', 'tolerates = 2  quorum'));
     await expect
       .poll(async () => (await rows())[0]?.description, { timeout: 60_000 })
-      .toMatch(/^the loss of .* together$/);
+      .toMatch(/^the loss of .* together(, nor of .*)?$/);
   });
 
   it('are withdrawn by an edit until they are calculated again', async () => {

@@ -90,16 +90,19 @@ describe('the table of failures', () => {
       'HV-02: Second restarts',
       'Witness: ',
     ]);
-    expect(table.verdict.title).toBe('Does not survive the loss of HV-01');
+    expect(table.verdict.title).toBe('Does not survive the loss of HV-01, nor of SAN');
     expect(table.verdict.state).toBe('failed');
     expect(table.singlePoints.facts.map(({ name, text }) => `${name}: ${text}`)).toEqual([
       'SAN: all 4 VMs down',
       'HV-01: Big down',
     ]);
     expect(table.singlePoints.facts.map(({ causes }) => causes.join(' '))).toEqual([
-      expect.stringMatching(/^After the loss of storage SAN, .* is down: disk Big disk is unavailable\.$/),
+      expect.stringMatching(
+        /^After the loss of storage SAN with its 4 disks, .* is down: disk Big disk is unavailable\. Mirror its data/,
+      ),
       'After the loss of node HV-01, Big is down: no node has enough free memory.',
     ]);
+    expect(table.singlePoints.facts.map(({ fix }) => fix?.action)).toEqual(['acceptPoint', 'fixCapacity']);
     expect(table.downtimes.facts.map(({ name }) => name)).toContain('Big');
     expect(table.verdict.detail).toBe(
       'If HV-01 fails, Big stays down because no node has enough free memory; Tied is not protected.',

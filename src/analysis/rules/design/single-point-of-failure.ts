@@ -10,7 +10,7 @@ import { allLocations } from '../../../model/locations';
 import { failsWith } from '../../../model/needs/failures';
 import { capitalised, formatList } from '../../../util/text';
 import { faultKinds, type FaultKind } from '../../../model/kinds';
-import { isAssumedMirrored } from '../../failures/faults';
+import { isAssumedMirrored, type Fault } from '../../failures/faults';
 import { describeReason } from '../../failures/losses';
 import type { DownReason } from '../../failures/reasons';
 import type { FailureSimulator } from '../../failures/simulator';
@@ -36,7 +36,9 @@ const findingsByKind: Readonly<Record<FaultKind, 'storage' | 'device' | 'locatio
 /** The kinds of faults that this rule simulates. */
 export const kindsWithSinglePointFindings = faultKinds.filter((kind) => findingsByKind[kind] !== 'own rules');
 
-function waitsForFailover(lost: SingleFault['lost']): boolean {
+type Reasons = readonly { readonly why: DownReason | undefined }[];
+
+function waitsForFailover(lost: Reasons): boolean {
   return lost.every(({ why }) => why === 'no_replica');
 }
 
@@ -48,53 +50,64 @@ function describePoint({ fault, lost }: SingleFault): string {
   return `${subject} is a single point of failure: if it fails, ${names} ${lost.length === 1 ? 'stays' : 'stay'} down until it is repaired${waitsForFailover(lost) ? ' or an administrator forces a failover' : ''}`;
 }
 
-const code = 'design/single-point-of-failure';
+export const singlePointCode = 'design/single-point-of-failure';
 
 /** Creates the finding, with a fix that accepts the risk in a comment. Only the user can decide that, so it is not preferred. */
 function singlePointFinding(message: string, place: Place): Finding {
   const { declaration, span } = place;
-  const comment = `${indentationOf(declaration.text, span.start)}# hacluster-disable-next-line ${code}`;
+  const comment = `${indentationOf(declaration.text, span.start)}# hacluster-disable-next-line ${singlePointCode}`;
   const edit = insertion(declaration, lineStartAt(declaration.text, span.start), comment + lineBreakOf(declaration));
   const accept = { title: 'Accept this single point of failure', preferred: false, edits: [edit] };
-  return analysisFinding(code, { message, place, fixes: [accept] });
+  return analysisFinding(singlePointCode, { message, place, fixes: [accept] });
 }
 
 const automaticReplicas = 'Only a synchronous replica with failover_mode = automatic takes over by itself.';
+
+/** Says what ends a single point of failure; undefined for the kinds that have rules of their own. */
+export function singlePointAdvice({ profile }: Cluster, { kind, name }: Fault, lost: Reasons): string | undefined {
+  switch (findingsByKind[kind]) {
+    case 'storage': {
+      const direct = profile.maximumPoolServers === undefined ? '' : ', or use Storage Spaces Direct';
+      return waitsForFailover(lost) ? automaticReplicas : `Mirror its data to a second storage${direct}.`;
+    }
+    case 'device':
+      return kind === 'switch'
+        ? 'Connect its networks to a second switch.'
+        : 'Provide what it serves on a second server.';
+    case 'location':
+      if (lost[0]?.why === 'quorum') return 'Distribute the nodes and the witness so that most votes remain.';
+      return lost[0]?.why === 'no_replica' ? automaticReplicas : `Provide what they need outside ${name}.`;
+    case 'own rules':
+      return undefined;
+  }
+}
+
+function adviceOn(cluster: Cluster, { fault, lost }: SingleFault): string {
+  return singlePointAdvice(cluster, fault, lost) ?? '';
+}
 
 function storageFinding(cluster: Cluster, point: SingleFault): readonly Finding[] {
   const storage = cluster.storages.get(point.fault.key);
   // `storage/site-missing` asks about a storage that counts as mirrored.
   if (!storage || point.lost.length === 0 || isAssumedMirrored(cluster, storage)) return [];
-  const direct = cluster.profile.maximumPoolServers === undefined ? '' : ', or use Storage Spaces Direct';
-  const remedy = waitsForFailover(point.lost) ? automaticReplicas : `Mirror its data to a second storage${direct}.`;
-  const message = `${describePoint(point)}. ${remedy}`;
+  const message = `${describePoint(point)}. ${adviceOn(cluster, point)}`;
   return [singlePointFinding(message, blockHeaderOf(storage))];
 }
 
 function deviceFinding(cluster: Cluster, point: SingleFault): readonly Finding[] {
   const [device] = failsWith(cluster, point.fault).devices;
   if (!device || point.lost.length === 0) return [];
-  const remedy =
-    device.kind === 'switch'
-      ? 'Connect its networks to a second switch.'
-      : 'Provide what it serves on a second server.';
-  const message = `${describePoint(point)}, because ${describeReason(point.lost)}. ${remedy}`;
+  const message = `${describePoint(point)}, because ${describeReason(point.lost)}. ${adviceOn(cluster, point)}`;
   return [singlePointFinding(message, blockHeaderOf(device))];
 }
 
 /** Sites and racks that fail for the same reason are one finding, at the worst of them. */
-function locationFinding(cluster: Cluster, why: DownReason, points: readonly SingleFault[]): readonly Finding[] {
+function locationFinding(cluster: Cluster, points: readonly SingleFault[]): readonly Finding[] {
   const [worst, ...others] = points.toSorted((one, other) => other.lost.length - one.lost.length);
   const element = allLocations(cluster).find(({ kind, key }) => kind === worst?.fault.kind && key === worst.fault.key);
   if (!worst || !element) return [];
-  const remedy =
-    why === 'quorum'
-      ? 'Distribute the nodes and the witness so that most votes remain.'
-      : why === 'no_replica'
-        ? automaticReplicas
-        : `Provide what they need outside ${element.name}.`;
   const more = others.length === 0 ? '' : ` The same applies to ${formatList(others.map(({ fault }) => fault.name))}.`;
-  const message = `${describePoint(worst)}, because ${describeReason(worst.lost)}. ${remedy}${more}`;
+  const message = `${describePoint(worst)}, because ${describeReason(worst.lost)}. ${adviceOn(cluster, worst)}${more}`;
   return [singlePointFinding(message, blockHeaderOf(element))];
 }
 
@@ -125,6 +138,6 @@ export function* singlePointsOfFailure(
   return [
     ...storages.flatMap((point) => storageFinding(cluster, point)),
     ...devices.flatMap((point) => deviceFinding(cluster, point)),
-    ...[...byReason].flatMap(([why, points]) => locationFinding(cluster, why, points)),
+    ...[...byReason.values()].flatMap((points) => locationFinding(cluster, points)),
   ];
 }

@@ -25,9 +25,7 @@ async function exportDesign({ server }: Services, uri: vscode.Uri): Promise<void
   const result = await server.request(exportDesignRequest, { uri: uri.toString(), to: format.to });
   if ('refused' in result) throw new UserError(result.refused);
   const file = await saveBeside(uri, format, result.text);
-  if (!file) return;
-  await vscode.window.showTextDocument(file, { preview: false });
-  if (result.missing.length === 0) return;
+  if (!file || result.missing.length === 0) return;
   const left = countOf(result.missing.length, 'task');
   void vscode.window.showInformationMessage(`The script leaves ${left} to you. See the list at its top.`);
 }
