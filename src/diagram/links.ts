@@ -1,6 +1,6 @@
 /** The cables of a design, for the Network view and its graph. */
 
-import { hasAdapters, adaptersOf, farEnd, isConnectedToOutside } from '../model/cabling';
+import { hasAdapters, adaptersOf, farEnd, isConnectedToOutside, switchesOfStorage } from '../model/cabling';
 import type { Cluster } from '../model/cluster';
 import type { Adapter, Server, Storage, Switch } from '../model/elements';
 import { carriesClients, carriesHeartbeats } from '../model/networks';
@@ -22,9 +22,9 @@ export function linkEndId(cluster: Cluster, end: LinkEnd): string {
   return end.kind === 'storage' ? ids.storage(end.name) : deviceId(cluster, end);
 }
 
-/** Returns the storages that the design connects through networks. Others have no cables. */
+/** Returns the storages that the design connects through networks or switches. Others have no cables. */
 export function cabledStorages({ storages }: Cluster): readonly Storage[] {
-  return storages.all.filter(({ values }) => values.networks !== undefined);
+  return storages.all.filter(({ values }) => values.networks !== undefined || values.switches !== undefined);
 }
 
 /** Returns the adapters that are plugged into each switch, by the key of the switch. */
@@ -46,14 +46,14 @@ export function storageSwitches(cluster: Cluster): ReadonlySet<Switch> {
       const network = cluster.networks.get(key);
       return network !== undefined && !carriesClients(network) && !carriesHeartbeats(network);
     });
+  const named = new Set(cluster.storages.all.flatMap(({ values }) => values.switches ?? []).map(({ key }) => key));
+  const leadsToStorage = (key: string): boolean => plugged.get(key)?.every(isForStorage) ?? named.has(key);
   const others = [
     ...cluster.servers.all.map(({ values }) => values.switch),
-    ...cluster.switches.all.flatMap(({ key, values }) =>
-      plugged.get(key)?.every(isForStorage) ? [] : (values.uplinks ?? []),
-    ),
+    ...cluster.switches.all.flatMap(({ key, values }) => (leadsToStorage(key) ? [] : (values.uplinks ?? []))),
   ];
   const isShared = (key: string): boolean => others.some((other) => other?.key === key);
-  return new Set(cluster.switches.all.filter(({ key }) => plugged.get(key)?.every(isForStorage) && !isShared(key)));
+  return new Set(cluster.switches.all.filter(({ key }) => leadsToStorage(key) && !isShared(key)));
 }
 
 function adapterLinks(cluster: Cluster): readonly CableLink[] {
@@ -85,6 +85,8 @@ export function cablesOf(cluster: Cluster): readonly CableLink[] {
     return from ? [{ from, to }] : [];
   });
   const storageLinks = cabledStorages(cluster).flatMap((from) => {
+    const own = switchesOfStorage(cluster, from);
+    if (own.length > 0) return [...new Set(own)].map((to) => ({ from, to }));
     const keys = new Set(from.values.networks?.map(({ key }) => key));
     const leadsThere = ({ values }: Adapter): boolean => values.networks?.some(({ key }) => keys.has(key)) === true;
     return switches.all.filter(({ key }) => plugged.get(key)?.some(leadsThere)).map((to) => ({ from, to }));

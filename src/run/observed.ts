@@ -5,7 +5,7 @@
  */
 
 import type { Cluster } from '../model/cluster';
-import { isVirtualMachine, type Group, type VirtualMachine } from '../model/elements';
+import { isVirtualMachine, type Group, type GuestCluster, type VirtualMachine } from '../model/elements';
 import { findGroup, guestOf } from '../model/guest-clusters';
 import { shouldRun } from '../model/owners';
 import type { ClusterState } from './state';
@@ -108,12 +108,15 @@ function replicaState(cluster: Cluster, state: ClusterState, name: string): stri
   return held === 'down' || held === 'failed' ? 'down' : read(state, 'replica', name, 'state');
 }
 
-/** A guest cluster that runs is only partially online while one of its roles is not online. */
-const guestClusterStates: Readonly<Record<string, string>> = {
-  serving: 'online',
-  running: 'partial_online',
-  stopped: 'down',
-};
+/** A guest cluster is online if all of its roles serve, partially online if some do, and otherwise down. */
+function guestClusterState(cluster: Cluster, state: ClusterState, { name, groups }: GuestCluster): string {
+  const recorded = read(state, 'guest_cluster', name, 'state') ?? 'stopped';
+  if (recorded === 'stopped') return 'down';
+  const wanted = groups.filter((group) => shouldRun(group) && group.resources.length > 0);
+  const serving = wanted.filter((group) => groupState(cluster, state, group) === 'online');
+  if (recorded === 'serving' && serving.length === wanted.length) return 'online';
+  return serving.length > 0 ? 'partial_online' : 'down';
+}
 
 /** Returns the observed state of an element; undefined if the run has no state for it. */
 export function observedState(cluster: Cluster, state: ClusterState, { kind, name }: Subject): string | undefined {
@@ -135,8 +138,10 @@ export function observedState(cluster: Cluster, state: ClusterState, { kind, nam
       return diskState(cluster, state, name);
     case 'replica':
       return replicaState(cluster, state, name);
-    case 'guest_cluster':
-      return guestClusterStates[recorded ?? 'stopped'];
+    case 'guest_cluster': {
+      const guest = cluster.guestClusters.get(name.toLowerCase());
+      return guest && guestClusterState(cluster, state, guest);
+    }
     case 'nlb_cluster':
       return recorded === 'serving' ? 'online' : recorded === 'offline' ? 'down' : recorded;
     default:

@@ -78,6 +78,11 @@ export function formatCount(count: number, singular: string, plural = `${singula
   return `${formatNumber(count)} ${count === 1 ? singular : plural}`;
 }
 
+/** Returns `1 is` or `2 are`. */
+export function countWithVerb(count: number): string {
+  return `${count} ${count === 1 ? 'is' : 'are'}`;
+}
+
 /** Returns a word or sentence with a capital letter at its start. */
 export function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);

@@ -1,6 +1,6 @@
 // Two simulations at once: the debugger and the panel show the same one.
 import { listed, pick, runCommand } from './driver/commands.mjs';
-import { debug, showRun } from './driver/debugging.mjs';
+import { debug, sessionEnded, showRun } from './driver/debugging.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
 import { headline } from './driver/diagram.mjs';
@@ -11,11 +11,11 @@ const name = 'two-nodes-2008.hacluster';
 
 describe('two simulations of one design', () => {
   const window = useWindow();
-  /** @param {string} fault as the list names it */
-  const simulate = async (fault) => {
+  /** @param {string} fault as the list names it @param {'command' | 'F5'} how */
+  const simulate = async (fault, how = 'command') => {
     const { page } = window();
     await focusEditor(page, name);
-    await runCommand(page, 'HA Cluster: Simulate Failover…');
+    await (how === 'F5' ? page.keyboard.press('F5') : runCommand(page, 'HA Cluster: Simulate Failover…'));
     await listed(page, fault).waitFor();
     await pick(page, fault);
     await page.keyboard.press('Enter');
@@ -34,7 +34,7 @@ describe('two simulations of one design', () => {
   it('are shown one at a time, at first the one that was started last', async () => {
     const { page } = window();
     await openFile(page, name);
-    await simulate('HostA loses power');
+    await simulate('HostA loses power', 'F5');
     await showRun(page);
     await bothShow(...first);
     await simulate('VM1 crashes');
@@ -44,7 +44,7 @@ describe('two simulations of one design', () => {
 
   it('are switched by selecting one in the call stack', async () => {
     await window()
-      .page.locator('.debug-call-stack .session', { hasText: 'Fail node HostA' })
+      .page.locator('.debug-call-stack .session', { hasText: /^Simulate failover/ })
       .click({ position: { x: 30, y: 10 } });
     await bothShow(...first);
   });
@@ -52,5 +52,14 @@ describe('two simulations of one design', () => {
   it('leave the other one in view when one is stopped', async () => {
     await debug(window().page, 'stop');
     await bothShow(...second);
+  });
+
+  it('are not both kept if commands have started them', async () => {
+    const { page } = window();
+    await simulate('HostA loses power');
+    await page.locator('.activitybar [aria-label*="1 active session"]').first().waitFor();
+    await bothShow(...first);
+    await debug(page, 'stop');
+    await sessionEnded(page);
   });
 });

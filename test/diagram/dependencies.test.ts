@@ -75,6 +75,7 @@ describe('the Dependencies view', () => {
     [lab, 'All 4 roles need Array and Management'],
     [sql, 'Both roles need SAN and LAN'],
     [exampleText('sixteen-hosts').replace('virtual_switches = ["Campus"]', ''), '8 of 16 roles need SAN-A'],
+    [exampleText('guests'), 'All 6 roles need Array and Management'],
     ['node A { memory = 8GB }', 'The design has no roles'],
   ])('begins with a sentence, case %#', async (text, lead) => {
     expect((await diagramOf(text, { view })).sentence.lead).toBe(lead);
@@ -114,5 +115,16 @@ describe('the dependents of the selected element', () => {
 
   it('are empty for an element of another view', async () => {
     expect((await diagramOf(lab, { view, selected: 'node:LAB-01' })).dependents).toBeUndefined();
+  });
+});
+
+describe('the roles of a guest cluster', () => {
+  it.each([
+    ['storage:Array', '6 of 6 roles and 1 guest role need Array', 'all 6 roles need it'],
+    ['storage:Guest iSCSI', '1 guest role needs Guest iSCSI', '1 guest role needs it'],
+  ])('are counted apart for %s', async (selected, lead, detail) => {
+    const diagram = await diagramOf(exampleText('guests'), { view, selected });
+    expect(diagram.sentence.lead).toBe(lead);
+    expect(shapeOf(diagram, selected).accessibleName).toContain(detail);
   });
 });

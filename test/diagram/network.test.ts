@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
 import { toDot, toMermaid } from '../../src/diagram/formats/text';
+import { cablesOf } from '../../src/diagram/links';
 import { toSvgText } from '../../src/diagram/paint/tree';
+import { clusterOf } from '../support/design';
 import { racks, rightCables, switchless, wrongCable } from './cabled-designs';
 import { contentOf, diagramAfter, diagramOf, sceneOf, shapeOf, stateAfter } from './draw';
 import { exampleText } from './examples';
@@ -119,5 +121,15 @@ describe('the Network view', () => {
       'adapter:A/NIC3 adapter:B/NIC3',
       'switch:Office adapter:B/NIC1',
     ]);
+  });
+});
+
+describe('a switch that only a storage names', () => {
+  it.each(['kind = fibre_channel', 'kind = iscsi  networks = [iSCSI-A]'])('leads to it, with %s', async (values) => {
+    const text = `${rightCables}\nswitch Spare\nstorage Second { ${values}  switches = [Spare] }`;
+    const cables = cablesOf(clusterOf(text)).map(({ from, to }) => `${from?.name ?? 'outside'} to ${to.name}`);
+    expect(cables.filter((one) => /Spare|Second/.test(one))).toEqual(['Second to Spare']);
+    const diagram = await diagramOf(text, { view });
+    expect(shapeOf(diagram, 'switch:Spare').y).toBeGreaterThan(shapeOf(diagram, 'node:H1').y);
   });
 });

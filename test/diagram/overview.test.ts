@@ -5,6 +5,7 @@ import { observedState } from '../../src/run/observed';
 import { clusterWith } from './designs';
 import { contentOf, diagramAfter, diagramOf, draw, shapeOf, stepsOf, views } from './draw';
 import { exampleText } from './examples';
+import { threeNodes } from './three-nodes';
 
 const view = 'overview';
 const lab = exampleText('three-node-lab');
@@ -162,4 +163,20 @@ describe('the color green', () => {
       }
     },
   );
+});
+
+describe('a folded storage', () => {
+  const guests = exampleText('guests');
+
+  it.each([
+    ['Array', ['0s fail disk Data'], threeNodes, 'Data failed', 'disks failed'],
+    ['Array', ['0s fail node A', '10m fail node B'], threeNodes, 'C owns 6 disks', 'owns 3 disks'],
+    ['Guest iSCSI', ['0s fail node APP-HV4'], guests, 'for SQL-FC', 'no path'],
+    ['Guest iSCSI', ['0s disconnect node APP-HV1 from storage "Guest iSCSI"'], guests, 'no path from APP-HV1', 'only'],
+  ])('%s says what has happened after %j', async (name, actions, text, last, never) => {
+    const diagrams = await Promise.all(stepsOf(text, actions).map((step) => draw(step, { view, height: 1 })));
+    const said = diagrams.map((diagram) => shapeOf(diagram, `storage:${name}`).accessibleName);
+    expect(said.at(-1)).toContain(last);
+    expect(said.join()).not.toContain(never);
+  });
 });

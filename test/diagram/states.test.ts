@@ -11,6 +11,7 @@ import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
 import { contains, diagramAfter, diagramOf, draw, shapeOf, stepsOf } from './draw';
 import { examples, exampleText } from './examples';
+import { threeNodes } from './three-nodes';
 
 const isGreen = ({ state }: Shape): boolean => stateLook(state)?.glyph === 'online';
 const isRed = ({ state }: Shape): boolean => stateLook(state)?.glyph === 'failed';
@@ -88,6 +89,7 @@ describe('the votes', () => {
 
   it.each([
     [exampleText('guests'), ['0s fail node APP-HV1'], 'now 3 of 3 votes'],
+    [threeNodes, ['0s fail node A'], 'now 3 of 3 votes'],
     [lab, [...lost, '10m force quorum on node LAB-03'], 'forced: 1 of '],
   ])('say why they differ from the design, case %#', async (text, actions, expected) => {
     const { shapes } = await diagramAfter(text, actions, { view: 'overview' });

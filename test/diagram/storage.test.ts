@@ -4,6 +4,7 @@ import { clusterWith } from './designs';
 import { contentOf, diagramAfter, diagramOf, shapeOf } from './draw';
 import { exampleText } from './examples';
 import { guestDisks } from './guest-disks';
+import { threeNodes } from './three-nodes';
 
 const view = 'storage';
 const lab = exampleText('three-node-lab');
@@ -25,6 +26,14 @@ describe('the Storage view', () => {
     [exampleText('sql-and-file-server'), 'disk:File Data>group:Files', 'SQL-NODE-02'],
   ])('puts owners and roles under their nodes, case %#', async (text, id, node) => {
     expect(columnOf(await diagramOf(text, { view }), id)).toBe(node);
+  });
+
+  it.each([
+    [[], 'has no vote now'],
+    [['0s fail node A'], 'has a vote'],
+  ])('says after %j that a dynamic witness %s', async (actions, expected) => {
+    const diagram = await diagramAfter(threeNodes, actions, { view });
+    expect(shapeOf(diagram, 'disk:Quorum').accessibleName).toContain(expected);
   });
 
   it('puts a disk and its VM that have moved into one box', async () => {

@@ -19,7 +19,10 @@ const table = `
   three-node-lab | offline group WEB-01 | Role WEB-01 is offline             | group WEB-01             | offline
   two-nodes-2008        | fail node HostA      | HostA loses power                   | disk LUN1                | down
   two-nodes-2008        | fail resource VM1    | Role VM1 is failed                 | group VM1                | failed
-  guests         | fail node APP-HV1    | APP-HV1 loses power                 | group Orders database    | down`;
+  guests         | fail node APP-HV1    | APP-HV1 loses power                 | group Orders database    | down
+  guests         | fail node APP-HV1    | APP-HV1 loses power                 | guest_cluster SQL-FC     | down
+  guests         | fail node APP-HV1    | SQL-FC is unavailable               | guest_cluster SQL-FC     | down
+  guests         | fail node APP-HV1    | SQL-FC is available                 | guest_cluster SQL-FC     | online`;
 
 const rows = table
   .trim()

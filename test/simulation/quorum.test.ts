@@ -179,3 +179,11 @@ describe('static quorum', () => {
     expect(stateAfter(design, lines)).toBe('running');
   });
 });
+
+describe('the event of a count', () => {
+  it('says that one vote is needed', () => {
+    const cluster = clusterOf(headOf({ version: '2012R2', nodes: 2, quorum: none }));
+    const texts = runOf(cluster, ['0s fail node HV-01']).events.map(({ text }) => text);
+    expect(texts).toContainEqual(expect.stringContaining('but 1 is needed'));
+  });
+});

@@ -83,7 +83,7 @@ function Sentence({ state, send }: { readonly state: PanelState; readonly send: 
   if (problem?.type === 'unreadable') {
     const { line, message } = problem;
     return (
-      <p class="notice" role="status" title={message}>
+      <p class="notice above-diagram" role="status" title={message}>
         <Icon name="warning" />
         <span>
           <LinkButton onClick={() => send({ type: 'place', uri, line })}>{`Line ${line + 1}`}</LinkButton>
@@ -95,8 +95,9 @@ function Sentence({ state, send }: { readonly state: PanelState; readonly send: 
   if (!diagram || diagram.shapes.length === 0) return null;
   const { lead, rest } = diagram.sentence;
   const verdict = singleFaults && ` ${singleFaults.faults.verdict}`;
+  const whole = diagram.view === 'overview' ? `${lead}.${verdict ?? ''}` : lead + rest;
   return (
-    <p class="sentence">
+    <p class="sentence above-diagram" title={whole}>
       <b>{diagram.view === 'overview' ? `${lead}.` : lead}</b>
       {diagram.view === 'overview' ? (
         <span class={singleFaults?.version === version ? undefined : 'outdated'}>{verdict}</span>

@@ -24,6 +24,7 @@ import {
 } from './dependency-nodes';
 import {
   describeSelection,
+  isGuestRole,
   isRole,
   listDependents,
   selectionOf,
@@ -42,7 +43,7 @@ const maxHeightWithCluster = 400;
 interface Drawn {
   readonly entry: MergedEntry<UnitAtStep>;
   readonly vertices: readonly DrawnVertex[];
-  /** For a single disk, storage or network: the number of roles that need it. */
+  /** For a single disk, storage or network: the number of roles of the host cluster that need it. */
   readonly users?: number;
 }
 
@@ -57,11 +58,11 @@ function verbFor(count: number): string {
   return count === 1 ? 'needs' : 'need';
 }
 
-function countUsers(graph: DependencyGraph, { id }: DependencyUnit, input: ViewInput): number {
-  let count = 0;
+function countUsers(graph: DependencyGraph, { id }: DependencyUnit, input: ViewInput) {
+  const count = { users: 0, guests: 0 };
   for (const one of lostUnits(graph, id, (unit) => verticesOf(unit, input))) {
     const unit = graph.units.get(one);
-    if (unit && isRole(unit)) count += 1;
+    if (unit && isRole(unit)) count[isGuestRole(unit) ? 'guests' : 'users'] += 1;
   }
   return count;
 }
@@ -125,13 +126,16 @@ function drawnOf(
       entries.length <= maxCardsWithWorkloads ||
       input.pinned.has(unit.id) ||
       input.options.unmerged === true;
-    const users = ['disk', 'storage', 'network'].includes(unit.element.kind) ? countUsers(graph, unit, input) : 0;
+    const { users, guests } = ['disk', 'storage', 'network'].includes(unit.element.kind)
+      ? countUsers(graph, unit, input)
+      : { users: 0, guests: 0 };
     const shown = verticesOf(unit, input).filter(({ card }) => hasWorkloads || card?.kind !== 'workload');
     const vertices = shown.map(({ card, ...vertex }): DrawnVertex => {
       const needs = redirect(vertex.needs, vertex.id);
       const gate = dependencyOperatorOf({ ...vertex, card, needs: vertex.enough === undefined ? needs : vertex.needs });
-      if (!card || users === 0) return { ...vertex, card, needs, gate };
-      const detail = `${describeShare(users, roles)} ${verbFor(users)} it`;
+      if (!card || users + guests === 0) return { ...vertex, card, needs, gate };
+      const share = users > 0 ? describeShare(users, roles) : formatCount(guests, 'guest role');
+      const detail = `${share} ${verbFor(users || guests)} it`;
       return { ...vertex, card: { ...card, detail, description: card.detail }, needs, gate };
     });
     return { entry, vertices, users };
@@ -189,7 +193,7 @@ function summarize(drawn: readonly Drawn[], roles: readonly Role[]): View['sente
 export async function dependenciesView(input: ViewInput, engine: LayoutEngine): Promise<View> {
   const graph = dependencyGraphOf(input.cluster, input.stateView);
   const items = unitsAtStep(graph, input);
-  const roles = items.map(({ role }) => role).filter((role) => role !== undefined);
+  const roles = items.flatMap(({ unit, role }) => (role && !isGuestRole(unit) ? role : []));
   const selection = selectionOf(graph, input);
   const drawn = drawnOf(mergeUnits(items, graph, selection?.lost, input), graph, roles, input);
   const emphasisOf = emphasisFor(selection, drawn, input);

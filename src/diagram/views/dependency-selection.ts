@@ -27,6 +27,11 @@ export interface DependencySelection {
 const maxListed = 50;
 const maxNamed = 5;
 
+/** Roles of guest clusters are counted apart from those of the host cluster. */
+export function isGuestRole({ element }: DependencyUnit): boolean {
+  return element.kind === 'group' && element.guestCluster !== undefined;
+}
+
 export function isRole({ element: { kind } }: DependencyUnit): boolean {
   return kind === 'group' || kind === 'virtual_machine';
 }
@@ -71,7 +76,7 @@ export function listDependents(
   return { name, count: inside.length + others.length, listed };
 }
 
-/** `total` is the number of roles in the design. */
+/** `total` is the number of roles of the host cluster. */
 export function describeSelection(
   { name, unit, inside, others }: DependencySelection,
   total: number,
@@ -95,7 +100,12 @@ export function describeSelection(
     };
   }
   if (roles.length === 0) return { lead: `No ${isRole(unit) ? 'other ' : ''}role needs ${name}`, rest: '.' };
-  const lead = `${formatNumber(roles.length)} of ${formatCount(total, 'role')} ${roles.length === 1 ? 'needs' : 'need'} ${name}`;
+  const guests = roles.filter(isGuestRole).length;
+  const counts = [
+    ...(guests < roles.length ? [`${formatNumber(roles.length - guests)} of ${formatCount(total, 'role')}`] : []),
+    ...(guests > 0 ? [formatCount(guests, 'guest role')] : []),
+  ];
+  const lead = `${formatList(counts)} ${roles.length === 1 ? 'needs' : 'need'} ${name}`;
   return { lead, rest: named(roles.length, () => roles.map((one) => nameOf(one, input))) };
 }
 

@@ -152,6 +152,8 @@ export interface ShownVotes {
   readonly present: number;
   readonly total: number;
   readonly needed: number;
+  /** A dynamic witness has no vote while the nodes have an odd number. */
+  readonly hasWitnessVote: boolean;
   readonly hasQuorum: boolean;
   /** Whether it only runs because an administrator has forced quorum. */
   readonly isForced: boolean;
@@ -160,30 +162,37 @@ export interface ShownVotes {
 }
 
 function countedVotes({ cluster, source: { state } }: ViewInput): Omit<ShownVotes, 'isForced' | 'text'> {
+  const setup = quorumSetup(cluster);
   if (state) {
     const read = (property: 'present' | 'votes' | 'needed'): number =>
       Number(state.get('cluster', cluster.name, property));
     const hasQuorum = state.get('cluster', cluster.name, 'state') === 'running';
-    return { present: read('present'), total: read('votes'), needed: read('needed'), hasQuorum };
+    const hasWitnessVote = state.get('witness', setup.witness ?? '', 'votes') === 1;
+    return { present: read('present'), total: read('votes'), needed: read('needed'), hasWitnessVote, hasQuorum };
   }
   const { nodes, witness } = countVotes(
     cluster,
-    quorumSetup(cluster),
+    setup,
     cluster.nodes.all.map(({ key }) => key),
     true,
   );
   const total = [...nodes.values()].reduce((sum, votes) => sum + votes, witness);
-  return { present: total, total, needed: majorityOf(total), hasQuorum: total > 0 };
+  return { present: total, total, needed: majorityOf(total), hasWitnessVote: witness > 0, hasQuorum: total > 0 };
 }
 
 /** Returns the current votes of the cluster. */
 export function votesOf(input: ViewInput): ShownVotes {
-  const { run } = input.source;
+  const { cluster, run, state } = input.source;
   const votes = countedVotes(input);
   const { present, total, needed, hasQuorum } = votes;
   const isForced =
     hasQuorum && present < needed && run?.actions.some(({ phrase }) => phrase.form === 'force quorum') === true;
-  const isRecounted = run !== undefined && run.initial.get('cluster', input.cluster.name, 'votes') !== total;
+  const isRecounted =
+    run !== undefined &&
+    (run.initial.get('cluster', cluster.name, 'votes') !== total ||
+      cluster.nodes.all.some(
+        ({ name }) => run.initial.get('node', name, 'votes') !== state?.get('node', name, 'votes'),
+      ));
   const prefix = isForced ? 'forced: ' : isRecounted ? 'now ' : '';
   return { ...votes, isForced, text: `${prefix}${present} of ${formatCount(total, 'vote')}` };
 }

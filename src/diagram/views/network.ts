@@ -184,10 +184,9 @@ function rowsOf(
   const places = groupBy(cluster.switches.all, (one) => {
     const usesIt = (row: readonly NodeBox[]): boolean =>
       row.some(({ adapters }) => adapters.some(({ values }) => values.switch?.key === one.key));
-    if (!nodeRows.some(usesIt)) return 'above 0';
-    return cabling.storageSwitches.has(one)
-      ? `below ${nodeRows.findLastIndex(usesIt)}`
-      : `above ${nodeRows.findIndex(usesIt)}`;
+    const isForStorage = cabling.storageSwitches.has(one) && nodeRows.length > 0;
+    if (!nodeRows.some(usesIt)) return isForStorage ? `below ${nodeRows.length - 1}` : 'above 0';
+    return isForStorage ? `below ${nodeRows.findLastIndex(usesIt)}` : `above ${nodeRows.findIndex(usesIt)}`;
   });
   const middle = nodeRows.flatMap((row, index) => {
     const { each, leftOf } = columnsOf(row.length, width, Math.max(widest, maxNodeWidth));

@@ -1,5 +1,6 @@
 /** The bottom of the Overview: storage with its disks, the witness, and the clusters that virtual machines form. */
 
+import { Connectivity } from '../../model/cabling';
 import type { Storage } from '../../model/elements';
 import { reaches } from '../../model/owners';
 import { siteOf } from '../../model/sites';
@@ -20,7 +21,6 @@ import {
   minCardWidth,
   padding,
   row,
-  space,
   stack,
   type LayoutBlock,
 } from '../layout/blocks';
@@ -76,16 +76,17 @@ function describeChanges(disks: readonly OwnedDisk[], input: ViewInput): Partial
   const troubled = disks.filter(
     ({ state, disk }) => state !== 'online' && state !== input.initialView?.diskState(disk),
   );
-  const trouble = stateDetail(worstState(troubled.map(({ state }) => state)));
+  const worst = worstState(troubled.map(({ state }) => state));
+  const trouble = stateDetail(worst);
   const nameOf = (some: readonly OwnedDisk[]): string => (some.length === 1 ? formatNameRange(some) : countDisks(some));
-  if (trouble) return { ...trouble, detail: `${nameOf(troubled)} ${trouble.detail}` };
+  if (trouble)
+    return { ...trouble, detail: `${nameOf(troubled.filter(({ state }) => state === worst))} ${trouble.detail}` };
   const moved = disks.filter(({ from }) => from !== undefined);
   const [owner, other] = new Set(moved.map((disk) => disk.owner));
   if (owner === undefined) return { detail: countDisks(disks) };
-  return {
-    detail: other === undefined ? `${owner} owns ${nameOf(moved)}` : `${nameOf(moved)} moved`,
-    detailColor: 'accent-text',
-  };
+  if (other !== undefined) return { detail: `${nameOf(moved)} moved`, detailColor: 'accent-text' };
+  const owned = moved.length === 1 ? moved : disks.filter((disk) => disk.owner === owner);
+  return { detail: `${owner} owns ${nameOf(owned)}`, detailColor: 'accent-text' };
 }
 
 /** A box below the nodes. `isConnected`: whether a line leads from the nodes to it. */
@@ -107,7 +108,11 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
   const expected = cluster.nodes.all.filter(
     (node) => site === undefined || siteOf(cluster, node) === site || reaches(node, storage),
   );
-  const cut = isForGuests ? [] : expected.filter((node) => !hasWorkingPath(node, storage, input));
+  const withoutPath = expected.filter((node) => !hasWorkingPath(node, storage, input));
+  const designed = withoutPath.length > 0 ? new Connectivity(cluster) : undefined;
+  const lost = withoutPath.filter((node) => designed?.reachesStorage(node, storage));
+  // Nodes need no path to the storage of guests, so only one that was lost is named.
+  const cut = isForGuests ? lost : withoutPath;
   const reached = expected.filter((node) => !cut.includes(node));
   const names = (nodes: typeof cut): string =>
     formatSome(
@@ -117,15 +122,19 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
   const paths =
     cut.length === 0
       ? undefined
-      : reached.length > 0 && reached.length < cut.length
+      : !isForGuests && reached.length > 0 && reached.length < cut.length
         ? `only ${names(reached)}`
         : `no path from ${names(cut)}`;
-  const note = isForGuests ? `for ${formatNameRange(guests)}` : paths;
-  const card: Card = { ...base, style: 'frame', detail: joinDetails(base.detail, note), ...stateDetail(base.state) };
+  const note = paths ?? (isForGuests ? `for ${formatNameRange(guests)}` : undefined);
+  const card: Card = {
+    ...base,
+    style: 'frame',
+    detail: joinDetails(base.detail, note),
+    ...(lost.length > 0 && { detailColor: 'failed' }),
+    ...stateDetail(base.state),
+  };
   const blockOf = (width: number): LayoutBlock => {
     if (folding.storage === true) {
-      if (isForGuests && disks.every(({ state }) => state === 'online') && base.state === 'online')
-        return space(width, 0);
       const change =
         base.state === 'online' && paths === undefined && disks.length > 0 ? describeChanges(disks, input) : {};
       const isImpaired =

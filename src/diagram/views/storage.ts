@@ -17,6 +17,7 @@ import {
   elementCard,
   hasPathToCopy,
   storageCard,
+  votesOf,
   type OwnedDisk,
 } from './elements';
 import type { View, ViewInput } from './input';
@@ -53,7 +54,7 @@ function describeDisk({ disk, kind, owner }: OwnedDisk, usedBytes: number, { inp
         ? `owner ${owner}`
         : paths,
     bytes === undefined ? undefined : usedBytes > 0 ? formatUsage(usedBytes, bytes) : formatBytes(bytes),
-    kind === 'witness' ? 'has a vote' : undefined,
+    kind === 'witness' ? (votesOf(input).hasWitnessVote ? 'has a vote' : 'has no vote now') : undefined,
     clustered ? undefined : 'not clustered',
   );
 }

@@ -53,6 +53,10 @@ function stepsOf(cluster: Cluster, history: History, { kind, name }: Subject): r
     const host = group ? stepsOf(cluster, history, subjectOf('group', group.name)) : [];
     return [...own, ...history.changesOf(subjectOf('virtual_machine', machine?.name ?? '')), ...host];
   }
+  if (kind === 'guest_cluster') {
+    const groups = cluster.guestClusters.get(name.toLowerCase())?.groups ?? [];
+    return [...own, ...groups.flatMap((group) => stepsOf(cluster, history, subjectOf('group', group.name)))];
+  }
   if (kind !== 'group') return own;
   const group = cluster.groups.get(name.toLowerCase());
   const machines = (group?.resources.filter(isVirtualMachine) ?? []).flatMap((machine) => [

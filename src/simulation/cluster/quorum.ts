@@ -5,7 +5,7 @@
 import { quorumSetup } from '../../model/quorum';
 import type { PropertyUpdate } from '../../run/recorder';
 import { subjectOf } from '../../run/trace';
-import { formatList } from '../../util/text';
+import { countWithVerb, formatList } from '../../util/text';
 import { stopWaiting } from '../groups/waiting';
 import { cannotAuthenticate } from '../questions/domain';
 import { inContact } from '../questions/networks';
@@ -59,7 +59,7 @@ function countAgain(engine: Engine, nodes: readonly NodeRun[]): QuorumCount {
 }
 
 function describeVotes({ votes, present, needed }: Tally): string {
-  return `${present} of ${votes} votes are present, ${needed} are needed`;
+  return `${present} of ${votes} votes are present, ${countWithVerb(needed)} needed`;
 }
 
 function recountText({ forcedQuorum }: Engine, before: Tally, { votes, present, needed }: Tally): string {
@@ -111,8 +111,8 @@ function strongestOf(tallies: readonly Tally[]): Tally {
 
 function stopText(tally: Tally, sides: number): string {
   const count = `${tally.present} of ${tally.votes} votes are present`;
-  if (sides < 2) return `The cluster stops: ${count}, but ${tally.needed} are needed`;
-  return `The cluster stops: none of its ${sides} partitions has a majority; in the largest, ${count}, but ${tally.needed} are needed`;
+  if (sides < 2) return `The cluster stops: ${count}, but ${countWithVerb(tally.needed)} needed`;
+  return `The cluster stops: none of its ${sides} partitions has a majority; in the largest, ${count}, but ${countWithVerb(tally.needed)} needed`;
 }
 
 /** Stops the cluster service of all nodes: no side has quorum. `tallies` has one entry for each side. */
@@ -224,7 +224,7 @@ export function reportWaiting(engine: Engine, node: NodeRun, cause: number): voi
     const isAlone = witness !== undefined && !reachesWitness(engine, side);
     const other = isAlone ? `; the witness ${witness} is unavailable: start more nodes, or force quorum` : '';
     const hint = isBehind ? `; start ${names}, which left last` : other;
-    const text = `${node.subject.name} waits to form the cluster: ${present} of ${votes} votes are present, but ${needed} are needed${hint}`;
+    const text = `${node.subject.name} waits to form the cluster: ${present} of ${votes} votes are present, but ${countWithVerb(needed)} needed${hint}`;
     record(engine, { ...about, text, details: witnessRule(engine, side) });
   });
 }
@@ -248,7 +248,7 @@ export function formCluster(engine: Engine, cause: number, forced?: NodeRun): vo
     from: 'stopped',
     to: 'running',
     cause,
-    text: `The cluster ${engine.forcedQuorum ? 'starts, and quorum is forced' : 'forms again'}: ${tally.present} of ${tally.votes} votes are present, ${tally.needed} are needed`,
+    text: `The cluster ${engine.forcedQuorum ? 'starts, and quorum is forced' : 'forms again'}: ${tally.present} of ${tally.votes} votes are present, ${countWithVerb(tally.needed)} needed`,
     details: { votes: tally.votes, present: tally.present, needed: tally.needed },
     sets: [
       { subject, property: 'state', value: 'running' },

@@ -6,7 +6,7 @@
 import { clusterBlocks } from '../../language/schema/cluster';
 import { formatDuration } from '../../model/duration';
 import type { PropertyUpdate } from '../../run/recorder';
-import { countOf, formatList } from '../../util/text';
+import { countOf, countWithVerb, formatList } from '../../util/text';
 import { beginLiveMigration, cancelLiveMigration, cancelQueuedMigrations, canMoveLive } from '../groups/live-migration';
 import { terminateGroup } from '../groups/stranded';
 import { machineOf, pauseMachine } from '../machines/virtual-machine';
@@ -171,7 +171,7 @@ export function loseMembership(engine: Engine, node: NodeRun, tally: Tally, caus
   node.service = 'waiting';
   const kept = resilientGroups(engine, node);
   if (kept.length > 0) return isolate(engine, node, kept, tally, cause);
-  const text = `${node.subject.name} stops its cluster service: its partition has ${tally.present} of ${tally.votes} votes, ${tally.needed} are needed`;
+  const text = `${node.subject.name} stops its cluster service: its partition has ${tally.present} of ${tally.votes} votes, ${countWithVerb(tally.needed)} needed`;
   return goDown(engine, node, cause, text, { details: { ...tally } });
 }
 

@@ -3,7 +3,7 @@ import type { NlbCluster, VirtualMachine } from '../../model/elements';
 import { networksBySwitch } from '../../model/virtual-switches';
 import type { PropertyUpdate } from '../../run/recorder';
 import { subjectOf, type NlbState } from '../../run/trace';
-import { formatState } from '../../util/text';
+import { countWithVerb, formatState } from '../../util/text';
 import { hasNetworkFaults, hasNoClusterNetwork } from '../questions/networks';
 import { hostOf } from '../questions/nodes';
 import { timings } from '../rules';
@@ -206,7 +206,7 @@ function reportAvailability(engine: Engine, run: NlbRun): void {
   if (settings.every(({ property, value }) => state.get('nlb_cluster', nlb.name, property) === value)) return;
   const from = state.get('nlb_cluster', nlb.name, 'state');
   const [to = from, present = 0] = settings.map(({ value }) => value);
-  const count = `${String(present)} of its ${hosts.length} members are available, ${nlb.values.minimum} are needed`;
+  const count = `${String(present)} of its ${hosts.length} members are available, ${countWithVerb(nlb.values.minimum)} needed`;
   const verb =
     to === 'serving'
       ? from === to

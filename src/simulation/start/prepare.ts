@@ -10,6 +10,7 @@ import { guestViewOf } from '../../run/recorder';
 import { emptyState, CurrentState, type MutableClusterState, type Properties, type ValueSource } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
+import { countWithVerb } from '../../util/text';
 import { consequences } from '../consequences';
 import { guestClusterState } from '../guests/guest-cluster';
 import { doSomeHostsLackPaths, pathsLostWithHosts } from '../guests/host-faults';
@@ -95,7 +96,7 @@ function membershipEvents(engine: Engine, { tally }: StartVotes, waiting: Start[
   if (waiting.size === 0) return [];
   const { cluster, nodeList } = engine;
   if (!engine.running) {
-    const text = `The cluster is not running: ${tally.present} of ${tally.votes} votes are present, but ${tally.needed} are needed`;
+    const text = `The cluster is not running: ${tally.present} of ${tally.votes} votes are present, but ${countWithVerb(tally.needed)} needed`;
     return [{ kind: 'quorum', subject: subjectOf('cluster', cluster.name), text }];
   }
   const disk = quorumSetup(cluster).witness ?? '';

@@ -3,7 +3,7 @@ import { formatDuration } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
 import { neededInPool, volumeSurvives, type Pool } from '../../model/pools';
 import { subjectOf, type Subject } from '../../run/trace';
-import { formatList } from '../../util/text';
+import { countWithVerb, formatList } from '../../util/text';
 import { isUp, membersUp } from '../questions/nodes';
 import { reachesWitness } from '../questions/quorum';
 import { pathKey, storageState } from '../questions/storage';
@@ -30,7 +30,7 @@ function poolTally(engine: Engine, pool: Pool): PoolTally {
 }
 
 function describeTally({ servers }: Pool, { present, needed }: PoolTally): string {
-  return `${present} of ${servers.length} nodes are available, ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
+  return `${present} of ${servers.length} nodes are available, ${countWithVerb(needed)} needed`;
 }
 
 /** What a pool cannot provide at the start of a run, and the event at 0 ms that reports it. */

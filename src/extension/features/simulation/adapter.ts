@@ -13,6 +13,7 @@ import {
 } from '../../../protocol/simulation';
 import type { Disposable } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
+import { startSimulation } from '../../shared/debugging';
 import { filterByDesign } from '../../shared/designs';
 import { guard, errorMessageOf, UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
@@ -176,6 +177,11 @@ export interface Sessions extends Disposable {
   in(id: string): vscode.DebugSession;
   /** Returns the session of the design that contains a file: the active one, or else the one that was started last. */
   of(uri: vscode.Uri): Promise<vscode.DebugSession | undefined>;
+  /**
+   * Starts a simulation, and then ends the earlier ones of its design that were started this way. A branch needs its
+   * origin and a run without pauses ends by itself, so these end nothing.
+   */
+  start(uri: vscode.Uri, configuration: vscode.DebugConfiguration, options?: vscode.DebugSessionOptions): Promise<void>;
 }
 
 /** Sends a request to a session. Throws a UserError with the message of the session if it fails. */
@@ -191,17 +197,19 @@ export async function requestFromSession(
   }
 }
 
+/** Marks the sessions that commands have started, unlike those of launch configurations, tests and saved runs. */
+const fromCommand = 'fromCommand';
+
+function programOf({ configuration }: vscode.DebugSession): unknown {
+  return configuration['program'];
+}
+
 /** Starts to track the debug sessions. */
 export function createSessions(server: DesignServer): Sessions {
   const sessions = new Map<string, vscode.DebugSession>();
   const ended = vscode.debug.onDidTerminateDebugSession(({ id }) => sessions.delete(id));
   const of = async (uri: vscode.Uri): Promise<vscode.DebugSession | undefined> => {
-    const own = await filterByDesign(
-      server,
-      uri,
-      [...sessions.values()],
-      ({ configuration }) => configuration['program'],
-    );
+    const own = await filterByDesign(server, uri, [...sessions.values()], programOf);
     return own.find(({ id }) => id === vscode.debug.activeDebugSession?.id) ?? own.at(-1);
   };
   const found = (session: vscode.DebugSession | undefined): vscode.DebugSession => {
@@ -213,6 +221,16 @@ export function createSessions(server: DesignServer): Sessions {
       sessions.set(session.id, session);
     },
     of,
+    start: async (uri, configuration, options) => {
+      const hasStarted = await startSimulation(uri, { ...configuration, [fromCommand]: true }, options);
+      if (!hasStarted || configuration['branchOf'] !== undefined) return;
+      if (options?.noDebug === true || configuration['noDebug'] === true) return;
+      const own: vscode.DebugSession[] = [];
+      // One at a time, because sessions of the same file would hide those of the other files of the design.
+      for (const session of [...sessions.values()].filter((one) => one.configuration[fromCommand] === true))
+        own.push(...(await filterByDesign(server, uri, [session], programOf)));
+      for (const earlier of own.slice(0, -1)) await vscode.debug.stopDebugging(earlier);
+    },
     pick: async (uri, id) => found(typeof id === 'string' ? sessions.get(id) : await of(uri)),
     in: (id) => found(sessions.get(id)),
     dispose: () => {

@@ -10,12 +10,12 @@ import { clusterThread, textChangedEvent, type WhyAnswer } from '../../../protoc
 import { createDisposables, type Disposable } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
 import { commands, registerCommand, type CommandId } from '../../shared/commands';
-import { explainingTrust, startSimulation } from '../../shared/debugging';
+import { explainingTrust } from '../../shared/debugging';
 import { isDesign, filterByDesign, sameUri } from '../../shared/designs';
 import { guard, UserError } from '../../shared/errors';
 import { fileNameOfUri } from '../../shared/files';
 import type { Feature } from '../../shared/services';
-import { requestFromSession, createAdapters, createSessions, hoveredNames } from './adapter';
+import { requestFromSession, createAdapters, createSessions, hoveredNames, type Sessions } from './adapter';
 import {
   configurationFor,
   createConfigurations,
@@ -40,15 +40,6 @@ function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-async function start(uri: vscode.Uri, name: string, what: SimulationAttributes, noDebug = false): Promise<void> {
-  await startSimulation(uri, configurationFor(uri, name, what), {
-    // The panel has the controls. The floating toolbar would cover its tab.
-    suppressDebugToolbar: true,
-    suppressDebugView: true,
-    noDebug,
-  });
-}
-
 type Command = (uri: vscode.Uri, ...given: readonly unknown[]) => Promise<void>;
 
 /** Registers the simulation commands and the debug type. */
@@ -56,9 +47,16 @@ export const registerSimulation: Feature = (services) => {
   const { designs, log, memory, server } = services;
   const disposables = createDisposables();
   const sessions = disposables.add(createSessions(server));
-  const lastRun = createLastRun(memory, server);
+  const lastRun = createLastRun(memory, server, sessions);
   const adapters = disposables.add(createAdapters(services));
 
+  const start = (uri: vscode.Uri, name: string, what: SimulationAttributes, noDebug = false): Promise<void> =>
+    sessions.start(uri, configurationFor(uri, name, what), {
+      // The panel has the controls. The floating toolbar would cover its tab.
+      suppressDebugToolbar: true,
+      suppressDebugView: true,
+      noDebug,
+    });
   const step =
     (request: 'next' | 'stepBack'): Command =>
     async (uri) => {
@@ -129,7 +127,7 @@ export const registerSimulation: Feature = (services) => {
     ),
   );
 
-  disposables.add(watchOutdated(log));
+  disposables.add(watchOutdated(log, sessions));
   disposables.add(vscode.languages.registerEvaluatableExpressionProvider(languageId, hoveredNames));
   disposables.add(vscode.languages.registerCompletionItemProvider(launchFiles, createLaunchCompletion(services), '"'));
   disposables.add(vscode.debug.registerDebugConfigurationProvider(languageId, createConfigurations(services)));
@@ -178,7 +176,7 @@ function isConfiguration(value: unknown): value is vscode.DebugConfiguration {
 }
 
 /** Stores the simulations in `memory`. */
-function createLastRun(memory: vscode.Memento, server: DesignServer): LastRun {
+function createLastRun(memory: vscode.Memento, server: DesignServer, sessions: Sessions): LastRun {
   /** The last simulation comes first. Version 0.1.0 stored only one, without a list. */
   const remembered = (): readonly vscode.DebugConfiguration[] =>
     [memory.get<unknown>(key)].flat().filter(isConfiguration);
@@ -197,18 +195,20 @@ function createLastRun(memory: vscode.Memento, server: DesignServer): LastRun {
         const what = uri ? `No simulation of ${fileNameOfUri(uri)}` : 'No simulation';
         throw new UserError(`${what} has run yet. Start one with Simulate Failover.`);
       }
-      await startSimulation(vscode.Uri.parse(String(last['program'])), last);
+      await sessions.start(vscode.Uri.parse(String(last['program'])), last);
     },
   };
 }
 
 const runAgain = 'Run Again';
 
-/** Notifies the user, once for each run, that the design has changed, and offers to run the simulation again. */
-function watchOutdated(log: vscode.LogOutputChannel): Disposable {
+/** Notifies the user, once for the run that is shown, that the design has changed, and offers to run the simulation again. */
+function watchOutdated(log: vscode.LogOutputChannel, sessions: Sessions): Disposable {
   return vscode.debug.onDidReceiveDebugSessionCustomEvent(({ session, event }) => {
     if (session.type !== languageId || event !== textChangedEvent) return;
     void guard(log, 'run the simulation again', async () => {
+      const shown = await sessions.of(vscode.Uri.parse(String(session.configuration['program'])));
+      if (shown?.id !== session.id) return;
       const text = 'The design has changed since this run started.';
       const choice = await vscode.window.showInformationMessage(text, runAgain);
       if (choice === runAgain) await requestFromSession(session, 'restart');

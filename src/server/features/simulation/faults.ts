@@ -115,7 +115,11 @@ function ofDisks({ cluster, stateOf }: PickerContext, { disks }: FaultScope): re
 function ofStorages({ cluster, stateOf }: PickerContext, { storages }: FaultScope): readonly FaultChoice[] {
   return storages.flatMap(({ name, key }) => {
     const count = cluster.disks.all.filter(({ values }) => values.storage?.key === key).length;
-    return described(actionsOn('storage', name, stateOf('storage', name)), 'storage', countOf(count, 'disk'));
+    return described(
+      actionsOn('storage', name, stateOf('storage', name)),
+      'storage',
+      count > 0 ? countOf(count, 'disk') : '',
+    );
   });
 }
 
