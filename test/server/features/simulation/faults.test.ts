@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { endState } from '../../../../src/run/state';
 import { faultChoices } from '../../../../src/server/features/simulation/faults';
+import { exampleText } from '../../../diagram/examples';
 import { runOf } from '../../../simulation/support';
 import { clusterOf } from '../../../support/design';
 
@@ -66,5 +67,15 @@ describe('the list of faults', () => {
     const old = offered(campus.replace('2025', '2008R2'), ['0s pause node HostA']);
     expect(old).toContain('resume node HostA');
     expect(old.filter((action) => /drain|failback/.test(action))).toEqual([]);
+  });
+});
+
+describe('the description of a storage that can fail', () => {
+  it.each([
+    ['Array', '2 disks'],
+    ['Guest iSCSI', ''],
+  ])('is for %s “%s”', (name, expected) => {
+    const choices = faultChoices(clusterOf(exampleText('guests')));
+    expect(choices.find(({ label }) => label === `Storage ${name} fails`)?.description).toBe(expected);
   });
 });
