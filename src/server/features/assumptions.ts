@@ -20,7 +20,7 @@ interface Offer {
 const kinds = ['storage', 'switch', 'server', 'virtual_machine', 'network', 'node', 'site', 'rack'] as const;
 
 function fixesOf(findings: readonly Finding[], test: (finding: Finding) => boolean): readonly Fix[] {
-  return findings.filter(test).flatMap(({ fixes }) => fixes ?? []);
+  return findings.filter(test).flatMap(({ fixes }) => fixes);
 }
 
 function offerOf({ design, findings }: Analysis, { action, kind, name }: AssumptionFix): Offer | undefined {
