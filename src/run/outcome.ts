@@ -176,15 +176,20 @@ function checkOutage(run: RunRecord, term: ExpectTerm, window: Window, cut: bool
 }
 
 /** Returns the claim that a subject is online or serving for its clients too, whatever the cluster still reports. */
-function claimInService({ cluster, stalls }: RunRecord, subject: Subject, claim: Claim): Claim {
+function claimInService(run: RunRecord, subject: Subject, claim: Claim): Claim {
+  const { cluster, stalls } = run;
   const group = subject.kind === 'group' ? cluster.groups.get(subject.name.toLowerCase()) : undefined;
   const machines = group
     ? machinesOf(group)
         .filter(({ values }) => values.state === 'running')
         .map(({ name }) => subjectOf('virtual_machine', name))
     : [machineSubject(cluster, subject) ?? []].flat();
-  const own = stalls.filter(({ subjects }) =>
-    subjects.some((one) => [subject, ...machines].some(({ kind, name }) => kind === one.kind && name === one.name)),
+  const isOwn = (one: Subject): boolean =>
+    [subject, ...machines].some(({ kind, name }) => kind === one.kind && name === one.name);
+  // Requests that wait are only an outage if they fail in the end.
+  const outages = stalls.length === 0 ? [] : outagesOf(run).filter((outage) => isOwn(outage.subject));
+  const own = stalls.filter(
+    (stall) => stall.subjects.some(isOwn) && outages.some(({ from_ms }) => from_ms === stall.from_ms),
   );
   const problemIn = (state: ClusterState, time_ms: number): string | undefined => {
     const states = [
