@@ -1,5 +1,6 @@
 /** Chooses the state that a diagram shows: the start of the cluster, or a step of a simulation. */
 
+import { stateAfterStart } from '../analysis/placement/after-start';
 import type { ViewName } from '../diagram/diagram';
 import { buildScene } from '../diagram/formats/scene/build-scene';
 import type { Scene } from '../diagram/formats/scene/scene';
@@ -8,21 +9,19 @@ import type { Finding } from '../language/declaration';
 import type { Cluster, Collection } from '../model/cluster';
 import { endState, type ClusterState } from '../run/state';
 import { eventOf, type Run, type Subject } from '../run/trace';
-import { simulate } from '../simulation/simulate';
 
 /** Whether every group names an owner that is up, so that the design alone says what runs where. */
 function namesOwners({ groups, nodes }: Cluster): boolean {
   return groups.all.every(({ values }) => nodes.get(values.owner?.key)?.values.state === 'up');
 }
 
-function simulateStart(cluster: Cluster): ClusterState {
-  return simulate(cluster, { scenario: '', seed: 1, actions: [], expectations: [], until_ms: 0 }).initial;
-}
+/** A longer start would delay the diagram after a keystroke. */
+const maxEventsOfStart = 5000;
 
 const starts = new WeakMap<Cluster, ClusterState>();
 
 function startOf(cluster: Cluster): ClusterState {
-  const state = starts.get(cluster) ?? simulateStart(cluster);
+  const state = starts.get(cluster) ?? stateAfterStart(cluster, maxEventsOfStart);
   starts.set(cluster, state);
   return state;
 }
@@ -49,7 +48,7 @@ export function sourceAtStart(cluster: Cluster, findings: readonly Finding[] = [
     cluster.nodes.all.every(({ values }) => values.state === 'up') &&
     namesOwners(cluster);
   if (!isDeclared) return { cluster, findings, state: startOf(cluster) };
-  return { cluster, findings, sharedDisks: simulateStart(withoutRoles(cluster)) };
+  return { cluster, findings, sharedDisks: stateAfterStart(withoutRoles(cluster)) };
 }
 
 /** The graph for JSON, Mermaid and DOT. Outside a run it shows what is declared, except where the Overview needs owners. */

@@ -1,8 +1,9 @@
 /** The list *If it fails* below the Overview: each single fault with its outcome. */
 
 import { FailureSimulator } from '../analysis/failures/simulator';
+import { isAcceptedPoint } from '../analysis/rules/design/single-point-of-failure';
 import { designFailures } from '../analysis/tolerance/single-faults';
-import type { Cluster } from '../model/cluster';
+import type { Design } from '../model/design';
 import type { SingleFaultsView } from '../protocol/overview';
 import type { VerdictRow } from '../protocol/side-bar';
 import { failureVerdicts } from './side-bar/verdicts';
@@ -15,7 +16,8 @@ export interface SingleFaultsAnswers {
 }
 
 /** The background job: simulates each single fault. */
-export function* simulateSingleFaults(cluster: Cluster): Generator<unknown, SingleFaultsAnswers, undefined> {
+export function* simulateSingleFaults(design: Design): Generator<unknown, SingleFaultsAnswers, undefined> {
+  const { cluster } = design;
   const found = yield* designFailures(new FailureSimulator(cluster));
   const verdict = verdictOnFailures(cluster, found);
   const rows = singleFaultRows(cluster, found).map((row) =>
@@ -23,8 +25,12 @@ export function* simulateSingleFaults(cluster: Cluster): Generator<unknown, Sing
   );
   // A failure that is not tested has its own row.
   const notes = assumptionsOfFailures(cluster, found).flatMap(({ text, untested }) => (untested > 0 ? [] : [text]));
+  const results = found.results.map((one) => ({
+    ...one,
+    isAccepted: one.lost.length > 0 && isAcceptedPoint(design, one.fault),
+  }));
   return {
     overview: { verdict: `The cluster ${verdict.predicate}.`, rows, notes },
-    sideBar: failureVerdicts(cluster, found, verdict),
+    sideBar: failureVerdicts(cluster, { ...found, results }, verdict),
   };
 }

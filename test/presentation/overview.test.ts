@@ -2,15 +2,29 @@ import { describe, expect, it } from 'vitest';
 import { simulateSingleFaults } from '../../src/presentation/overview';
 import { runToEnd } from '../../src/util/slices';
 import { headOf, machineGroup } from '../simulation/support';
-import { clusterOf } from '../support/design';
+import { designOf } from '../support/design';
 
 /** Returns the texts of *If it fails* by their labels, for three virtual machines on HV-01 and none on HV-02. */
 function rowsOf(memory: string): Readonly<Record<string, string>> {
   const machines = ['P', 'Q', 'R'].map((name) => machineGroup({ name, group: 'owner = HV-01', memory }));
-  const cluster = clusterOf([headOf({ nodes: 2, version: '2022' }), ...machines].join('\n'));
-  const { rows } = runToEnd(simulateSingleFaults(cluster)).overview;
+  const design = designOf([headOf({ nodes: 2, version: '2022' }), ...machines].join('\n'));
+  const { rows } = runToEnd(simulateSingleFaults(design)).overview;
   return Object.fromEntries(rows.map(({ label, text }) => [label, text]));
 }
+
+describe('a single point of failure in the side bar', () => {
+  const comment = '# hacluster-disable-next-line design/single-point-of-failure\n';
+  it.each([
+    ['that is not accepted', '', 'SAN', /down$/],
+    ['that is accepted', comment, 'SAN (accepted)', /down · accepted$/],
+  ])('stays amber, and says whether it is accepted: one %s', (_, before, description, ofRow) => {
+    const head = headOf({ nodes: 2, version: '2022' }).replace(/^(?=storage )/m, before);
+    const design = designOf([head, machineGroup({ name: 'P' })].join('\n'));
+    const [, points] = runToEnd(simulateSingleFaults(design)).sideBar;
+    expect(points).toMatchObject({ tone: 'warning', description });
+    expect(points?.rows?.[0]?.description).toMatch(ofRow);
+  });
+});
 
 describe('If it fails', () => {
   it.each([

@@ -1,7 +1,4 @@
-/**
- * Builds variants of a design with a different number of nodes, all of the same size. In them, the cluster places every
- * group itself.
- */
+/** Builds variants of a design with a different number of nodes. */
 import type { Cluster } from '../../model/cluster';
 import { collectionOf } from '../../model/collection';
 import type { ClusterNode, Storage } from '../../model/elements';
@@ -110,7 +107,28 @@ function withPathsOf(storage: Storage, added: readonly AddedNode[]): Storage {
   return { ...storage, values: { ...storage.values, nodes: [...nodes, ...more] } };
 }
 
-/** The clusters of equal nodes for one design. */
+function withOtherNodes(cluster: Cluster, nodes: readonly ClusterNode[], added: readonly AddedNode[]): Cluster {
+  return {
+    ...cluster,
+    nodes: collectionOf(nodes),
+    paths: withNodes(cluster.paths, nodes),
+    storages: collectionOf(cluster.storages.all.map((storage) => withPathsOf(storage, added))),
+  };
+}
+
+function resized(node: ClusterNode, id: number, { memory, reserve, processors }: NodeSize): ClusterNode {
+  return { ...node, id, values: { ...node.values, memory, memory_reserve: reserve, processors, state: 'up' } };
+}
+
+/** Returns the design with one more node. Its other nodes and the owners of its groups stay as they are. */
+export function withOneMoreNode(cluster: Cluster, size: NodeSize): Cluster {
+  const existing = cluster.nodes.all;
+  const added = addedNodes(cluster, 1);
+  const nodes = [...existing, ...added.map(({ node }) => resized(node, existing.length + 1, size))];
+  return withOtherNodes(cluster, nodes, added);
+}
+
+/** The clusters of equal nodes for one design. In them, the cluster places every group itself. */
 export interface EqualNodes {
   /** With fewer nodes, a group would lack possible owners, or a virtual machine its host. */
   readonly minCount: number;
@@ -122,22 +140,13 @@ export function equalNodes(cluster: Cluster, failures: number): EqualNodes {
   const existing = cluster.nodes.all;
   const unplaced = withOwners(cluster, () => undefined);
   const removable = removableNodes(cluster, failures);
-  const build = (count: number, { memory, reserve, processors }: NodeSize): Cluster => {
+  const build = (count: number, size: NodeSize): Cluster => {
     const removed = removable.slice(0, Math.max(0, existing.length - count));
     const added = addedNodes(cluster, count - existing.length);
     const nodes = [...existing.filter((node) => !removed.includes(node)), ...added.map(({ node }) => node)].map(
-      (node, index): ClusterNode => ({
-        ...node,
-        id: index + 1,
-        values: { ...node.values, memory, memory_reserve: reserve, processors, state: 'up' },
-      }),
+      (node, index) => resized(node, index + 1, size),
     );
-    return {
-      ...unplaced,
-      nodes: collectionOf(nodes),
-      paths: withNodes(cluster.paths, nodes),
-      storages: collectionOf(cluster.storages.all.map((storage) => withPathsOf(storage, added))),
-    };
+    return withOtherNodes(unplaced, nodes, added);
   };
   return { minCount: existing.length - removable.length, build };
 }

@@ -5,7 +5,7 @@ import { bytesPerMb, machineMb, recommendedReserve, serverMemoryGb } from '../..
 import { processorRatio } from '../../model/processors';
 import { initiallyRunningMachines } from '../failures/services';
 import type { Progress } from '../progress';
-import { nodeSizeOf, type NodeSize } from './equal-nodes';
+import { nodeSizeOf, withOneMoreNode, type NodeSize } from './equal-nodes';
 import { hostsNeeded, type HostsNeeded, type SizingRequest } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { resourceShortages, type ResourceShortage } from './resources';
@@ -40,6 +40,26 @@ export interface Sizing {
   /** The loss of nodes that the design does not survive. */
   readonly limit: CapacityLimit | undefined;
   readonly shortages: readonly ResourceShortage[];
+  /**
+   * A number of nodes that is enough as the roles are placed now, but not if the cluster places them: that of the
+   * design, or one more. Undefined if there is none.
+   */
+  readonly countAsPlaced: number | undefined;
+}
+
+function* findCountAsPlaced(
+  cluster: Cluster,
+  { count = Infinity, shortage, node, growth, failures, totals }: HostsNeeded,
+  isEnough: boolean,
+): Generator<Progress, number | undefined, undefined> {
+  const own = nodeSizeOf(cluster);
+  const isOwnSize = own.memory === node.memory && own.reserve === node.reserve && own.processors === node.processors;
+  const fewer = cluster.nodes.all.length + (isEnough ? 0 : 1);
+  if (!isOwnSize || growth > 0 || shortage?.kind !== 'failure' || fewer >= count) return undefined;
+  if (isEnough) return fewer;
+  const larger = withOneMoreNode(cluster, node);
+  if (resourceShortages(larger, totals, failures).length > 0) return undefined;
+  return (yield* createLimitFinder(failures)(larger)) ? undefined : fewer;
 }
 
 /** Finds the nodes that a design needs, and verifies those that it has. */
@@ -49,7 +69,9 @@ export function* sizeCluster(
 ): Generator<Progress, Sizing, undefined> {
   const limit = yield* createLimitFinder(request.failures)(cluster);
   const shortages = resourceShortages(cluster, demandTotalsOf(cluster), request.failures);
-  return { needed: yield* hostsNeeded(cluster, request), limit, shortages };
+  const needed = yield* hostsNeeded(cluster, request);
+  const countAsPlaced = yield* findCountAsPlaced(cluster, needed, !limit && shortages.length === 0);
+  return { needed, limit, shortages, countAsPlaced };
 }
 
 /**

@@ -81,6 +81,11 @@ export function stateAtStart({ initial, events }: Run): ClusterState {
   return endState({ initial, events: first < 0 ? events : events.slice(0, first) });
 }
 
+/** Checks whether the load balancer moves virtual machines in a run. */
+export function hasLoadBalancing({ events }: Run): boolean {
+  return events.some(({ details }) => details?.['rule'] === 'load-balancing');
+}
+
 /** Returns the key of the node on which each group was when one of its services last became unavailable, by the key of the group. */
 function ownersAtOutage(cluster: Cluster, { events, initial }: Run): ReadonlyMap<string, string> {
   const [owners, atOutage] = [new Map<string, unknown>(), new Map<string, string>()];
@@ -152,7 +157,7 @@ export class FailureSimulator {
 
   /** Whether the load balancer moves virtual machines even without a fault. */
   get isBalanced(): boolean {
-    return this.atRest.run.events.some(({ details }) => details?.['rule'] === 'load-balancing');
+    return hasLoadBalancing(this.atRest.run);
   }
 
   /**

@@ -32,6 +32,8 @@ export interface SecondFailureRisk {
   readonly why: DownReason;
   /** All of them, counted by reason. */
   readonly reasons: readonly LossByReason[];
+  /** Whether other services are down too, because they wait for the host anyway. They are not counted. */
+  readonly isAdditional: boolean;
   /** When the cluster has a reserve again, ms from the start of the plan. */
   readonly until_ms: number;
 }
@@ -188,7 +190,7 @@ export class SecondFailures {
       const { simulator, offset_ms, actions } = replay();
       const all = [...actions.filter(({ time_ms }) => time_ms < at_ms), faultAction(fault, at_ms)];
       const run = simulator.run(all.map((action) => ({ ...action, time_ms: action.time_ms - offset_ms })));
-      const { down } = simulator.evaluate(run, [...away, fault]);
+      const { down, unprotected } = simulator.evaluate(run, [...away, fault]);
       const lost = down.filter(({ position }) => !excused.has(position));
       if (!lost[0]) continue;
       // Until the storage is repaired, the copies on the host count as missing.
@@ -198,7 +200,8 @@ export class SecondFailures {
         kinds: lost.filter((_, index) => whys[index] === why).map(({ kind }) => kind),
         why,
       }));
-      found.push({ host: fault.name, ...countByKind(lost), why: whyDown(lost[0]), reasons });
+      const isAdditional = [...down, ...unprotected].some(({ position }) => excused.has(position));
+      found.push({ host: fault.name, ...countByKind(lost), why: whyDown(lost[0]), reasons, isAdditional });
     }
     return found.sort((one, other) => other.machines + other.groups - one.machines - one.groups);
   }

@@ -22,8 +22,8 @@ export interface MemoryShortfall {
   readonly neededMb: number;
   readonly freeMb: number;
   readonly largestMb: number;
-  /** Whether any node is up that could take one of the groups. */
-  readonly hasNode: boolean;
+  /** Number of nodes that are up and could take one of the groups. */
+  readonly nodeCount: number;
   /** Some nodes are not counted, because none of the groups can run there. */
   readonly isRestricted: boolean;
 }
@@ -63,7 +63,7 @@ function shortfallOf(
     neededMb: unplaced.reduce((sum, { needsMb }) => sum + needsMb, 0),
     freeMb: free.reduce((sum, one) => sum + one, 0),
     largestMb: Math.max(0, ...free),
-    hasNode: able.size > 0,
+    nodeCount: able.size,
     isRestricted: free.length < places.length,
   };
 }

@@ -4,7 +4,13 @@ import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { assumptionsIn, type Assumption } from '../../simulation/rules';
 import type { Fault } from '../failures/faults';
-import { longestInterruption, stateAtStart, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
+import {
+  hasLoadBalancing,
+  longestInterruption,
+  type FailureOutcome,
+  type FailureSimulator,
+} from '../failures/simulator';
+import { stateAfterStart } from '../placement/after-start';
 import { freeMemoryIn, machineHostKey, isMachineRunning, type FreeMemory } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { checkNodeFailures, type NodeTolerance } from './node-failures';
@@ -16,6 +22,8 @@ export interface NodeLoss extends SingleFault {
   readonly waited_ms: number;
   /** Of each node that is up at the end. */
   readonly free: readonly FreeMemory[];
+  /** Whether the load balancer has moved virtual machines by then, before or after the failure. */
+  readonly isRebalanced: boolean;
 }
 
 /** Everything that a report says about failures. */
@@ -25,7 +33,7 @@ export interface ReportedFailures extends DesignFailures {
   readonly pairs: NodeTolerance | undefined;
   /** The run of the node failure with the longest interruption. */
   readonly longest: FailureOutcome | undefined;
-  /** The key of the node on which each virtual machine runs at the start, and the memory that is free then. */
+  /** The key of the node on which each virtual machine runs after the start, and the memory that is free then. */
   readonly hosts: ReadonlyMap<VirtualMachine, string>;
   readonly free: readonly FreeMemory[];
   /** Virtual machines that cannot start at once on their node in the design, and that the cluster starts later. */
@@ -46,7 +54,7 @@ function longestResiliencyPeriod({ events }: Run): number {
 export function* reportedFailures(simulator: FailureSimulator): Generator<Progress, ReportedFailures, undefined> {
   const { cluster, atRest, services, isBalanced } = simulator;
   const assumptions = new Map(assumptionsIn(atRest.run.events).map((one) => [one.text, one]));
-  const details = new Map<Fault, Pick<NodeLoss, 'waited_ms' | 'free'>>();
+  const details = new Map<Fault, Pick<NodeLoss, 'waited_ms' | 'free' | 'isRebalanced'>>();
   let longest: FailureOutcome | undefined;
   const single = yield* designFailures(simulator, (outcome) => {
     const {
@@ -55,7 +63,11 @@ export function* reportedFailures(simulator: FailureSimulator): Generator<Progre
     } = outcome;
     for (const one of assumptionsIn(run.events)) assumptions.set(one.text, one);
     if (fault?.kind !== 'node') return;
-    details.set(fault, { waited_ms: longestResiliencyPeriod(run), free: freeMemoryIn(cluster, endState(run)) });
+    details.set(fault, {
+      waited_ms: longestResiliencyPeriod(run),
+      free: freeMemoryIn(cluster, endState(run)),
+      isRebalanced: hasLoadBalancing(run),
+    });
     if (longestInterruption(outcome) > (longest ? longestInterruption(longest) : 0)) longest = outcome;
   });
   const nodes = single.results.flatMap((result) => {
@@ -65,14 +77,14 @@ export function* reportedFailures(simulator: FailureSimulator): Generator<Progre
   const survivesOne = atRest.down.length === 0 && nodes.every(({ lost }) => lost.length === 0);
   const pairs =
     survivesOne && nodes.length > 2 && services.length > 0 ? yield* checkNodeFailures(simulator, 2, 1) : undefined;
-  const state = stateAtStart(atRest.run);
+  const state = stateAfterStart(cluster);
   const running = cluster.virtualMachines.all.filter(({ name }) => isMachineRunning(state, name));
   const hosts = new Map(running.map((machine) => [machine, machineHostKey(state, machine) ?? '']));
   const down = new Set(atRest.down);
   const delayedMachines = services.flatMap((one) =>
-    one.machine && !hosts.has(one.machine) && !down.has(one) ? [one.machine] : [],
+    one.machine && !isMachineRunning(atRest.run.initial, one.machine.name) && !down.has(one) ? [one.machine] : [],
   );
-  const free = freeMemoryIn(cluster, delayedMachines.length > 0 ? endState(atRest.run) : state);
+  const free = freeMemoryIn(cluster, state);
   return {
     ...single,
     nodes,

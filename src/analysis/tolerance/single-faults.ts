@@ -26,6 +26,8 @@ export interface SingleFault {
   readonly interrupted: readonly Interruption[];
   /** Set if nothing is lost only because the design does not describe the effect of the fault. */
   readonly untested: UntestedFaults | undefined;
+  /** Whether the user has accepted it as a single point of failure. This changes no verdict. */
+  readonly isAccepted?: boolean;
 }
 
 /** The single faults of a design. */

@@ -128,7 +128,8 @@ function mayChange({ group, machines }: RoleInfo, node: string | undefined, chan
 }
 
 function problemOf({ isWanted, machines }: RoleInfo, state: string, input: ViewInput): string | undefined {
-  if (!input.source.run) return isWanted && state === 'offline' ? 'cannot start' : undefined;
+  if (!input.source.run)
+    return isWanted && (state === 'offline' || state === 'failed' || queued.has(state)) ? 'cannot start' : undefined;
   for (const { workloads } of state === 'online' ? machines : []) {
     const failed = workloads.find(({ name }) => input.observed('workload', name) === 'failed');
     if (failed) return `${failed.name} failed`;
@@ -151,7 +152,7 @@ function usesFailedDisk(resource: Resource, { cluster, failedDisks }: ViewInput)
  */
 function shownState({ name, group, machines }: RoleInfo, observed: string, input: ViewInput): string {
   const { run } = input.source;
-  if (!run) return observed;
+  if (!run) return queued.has(observed) ? 'offline' : observed;
   if (observed === 'online') {
     const lacksDisk = !run.hasEnded && (group?.resources ?? machines).some((one) => usesFailedDisk(one, input));
     return lacksDisk ? 'no_storage' : observed;

@@ -201,7 +201,7 @@ export function hostsNeededView(
   return {
     part: 'hosts',
     verdict: sizingVerdict(cluster, sizing),
-    why: whyNotFewer(needed) ?? null,
+    why: whyNotFewer(sizing) ?? null,
     today: whyNotToday(sizing) ?? null,
     failures: needed.failures,
     newMemory: needed.node.memory / bytesPerGb,

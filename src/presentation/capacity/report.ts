@@ -7,11 +7,12 @@ import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, formatMemory, machineMb, machineOverheadMb, nodeMb } from '../../model/memory';
+import { formatSome } from '../../util/text';
 import { sectionTitles, type ReportFigure, type ReportSection } from '../report/document';
 import { describeUncountedMemory, formatServiceCount, formatServiceNames } from '../verdict';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import { paragraph, describeLimiting, reasonLines } from './sentences';
-import { describeNeed, describeNodeAssumptions, sizingVerdict } from './verdict';
+import { describeNeedAlone, describeNodeAssumptions, sizingVerdict } from './verdict';
 
 /** The memory today, or after the failure of a node. */
 interface MemoryCase {
@@ -50,7 +51,7 @@ function areAlike(losses: readonly NodeLoss[], valueOf: (loss: NodeLoss) => numb
 /** Returns the sentence about what is needed, for the top of the report; nothing if the design has no services. */
 export function sizingSentences(cluster: Cluster, sizing: Sizing | undefined): readonly string[] {
   if (!sizing || servicesOf(cluster).length === 0) return [];
-  return [paragraph(`${describeNeed(sizing.needed)}.`, describeLimiting(sizing.needed))];
+  return [paragraph(describeNeedAlone(cluster, sizing), describeLimiting(sizing.needed))];
 }
 
 /** Returns the section *What is needed*; nothing if the design has no services. */
@@ -70,6 +71,15 @@ export function sizingSections(cluster: Cluster, sizing: Sizing | undefined): re
   }));
   const list = [...reasonLines(sizing), ...describeNodeAssumptions(cluster, needed)];
   return [{ title: 'What is needed', lead: `${title}. ${detail}`, tables: [resources, ...pools], list }];
+}
+
+function describeRebalanced(losses: readonly NodeLoss[]): readonly string[] {
+  const names = losses.filter(({ isRebalanced }) => isRebalanced).map(({ fault }) => fault.name);
+  if (names.length === 0) return [];
+  const which = names.length === losses.length ? 'after a loss' : `for the loss of ${formatSome(names)}`;
+  return [
+    `The figures ${which} are those after the cluster has rebalanced, which also moves virtual machines between the other nodes.`,
+  ];
 }
 
 /** Returns the section *Capacity*. */
@@ -121,6 +131,7 @@ export function capacitySection(cluster: Cluster, failures: ReportedFailures): R
     title: sectionTitles.capacity,
     lead: [
       'Memory in use on each node, today and after the loss of one node.',
+      ...describeRebalanced(losses),
       ...(tightest && !areAlike(losses, freeMb) ? [`The least remains free without ${tightest.fault.name}.`] : []),
       ...describeUncountedMemory(cluster),
     ].join(' '),

@@ -157,7 +157,7 @@ export function describeResourceShortage(shortage: ResourceShortage, failures: n
 }
 
 /** Says why a number of nodes is not enough. */
-function describeShortage(shortage: NodeShortage, { failures }: HostsNeeded): string {
+function describeShortage(shortage: NodeShortage, { needed: { failures }, countAsPlaced }: Sizing): string {
   const remaining = formatRemaining(shortage.count - failures, failures);
   switch (shortage.kind) {
     case 'memory':
@@ -173,6 +173,7 @@ function describeShortage(shortage: NodeShortage, { failures }: HostsNeeded): st
       return paragraph(
         describeLimit(shortage.limit),
         shortage.couldBePacked &&
+          countAsPlaced === undefined &&
           `${remaining} could hold all virtual machines, but the cluster does not place them that way.`,
       );
   }
@@ -236,18 +237,26 @@ function describeNested({ count, built }: HostsNeeded): string | undefined {
 }
 
 /** Says why one node fewer is not enough; undefined if no smaller cluster tolerates the failures at all. */
-export function whyNotFewer(needed: HostsNeeded): PlanReason | undefined {
+export function whyNotFewer(sizing: Sizing): PlanReason | undefined {
+  const { needed, countAsPlaced } = sizing;
   const { shortage, count } = needed;
   if (!shortage) return undefined;
   return {
     question: `Why not ${count === undefined ? 'even ' : ''}${shortage.count}?`,
-    text: paragraph(describeLimiting(needed), describeShortage(shortage, needed), describeNested(needed)),
+    text: paragraph(
+      countAsPlaced !== undefined &&
+        'This is about the placement that the cluster chooses itself, not the one in the design.',
+      describeLimiting(needed),
+      describeShortage(shortage, sizing),
+      describeNested(needed),
+    ),
   };
 }
 
 /** Says what the design lacks with its own nodes; undefined if nothing, or if `whyNotFewer` says the same. */
-export function whyNotToday({ needed, limit, shortages }: Sizing): PlanReason | undefined {
-  const said = whyNotFewer(needed)?.text ?? '';
+export function whyNotToday(sizing: Sizing): PlanReason | undefined {
+  const { needed, limit, shortages, countAsPlaced } = sizing;
+  const said = countAsPlaced === undefined ? (whyNotFewer(sizing)?.text ?? '') : '';
   const sentences = [
     ...(limit ? [describeLimit(limit)] : []),
     ...shortages.map((one) => describeResourceShortage(one, needed.failures)),
@@ -257,5 +266,5 @@ export function whyNotToday({ needed, limit, shortages }: Sizing): PlanReason | 
 
 /** Returns the reasons for the answer as lines of text. */
 export function reasonLines(sizing: Sizing): readonly string[] {
-  return [whyNotToday(sizing), whyNotFewer(sizing.needed)].flatMap((why) => (why ? `${why.question} ${why.text}` : []));
+  return [whyNotToday(sizing), whyNotFewer(sizing)].flatMap((why) => (why ? `${why.question} ${why.text}` : []));
 }

@@ -102,14 +102,17 @@ export function capacityText(
   more: MoreAnswers | undefined,
   first: CapacityTopic,
 ): string {
-  const { needed } = answers.sizing;
+  const { needed, countAsPlaced } = answers.sizing;
   const others = more ? moreTexts(cluster, more, first) : {};
   const paragraphs = [...new Set([first, 'hosts', 'more', 'replaced'] as const)].flatMap((topic) => {
     const text = others[topic];
     if (topic === 'hosts') return hostsText(cluster, answers);
     if (text === undefined) return [];
     // After the table of other nodes, the answer would seem to be about those.
-    const isAfterOthers = topic === 'more' && first === 'hosts' && needed.node.memory !== nodeSizeOf(cluster).memory;
+    const isAfterOthers =
+      topic === 'more' &&
+      first === 'hosts' &&
+      (countAsPlaced !== undefined || needed.node.memory !== nodeSizeOf(cluster).memory);
     return isAfterOthers ? `With the nodes that you have: ${text}` : withoutGrowth(needed, text);
   });
   const assumptions = [...describeNodeAssumptions(cluster, needed), ...describeDynamicMemory(cluster)].map(assumed);

@@ -13,15 +13,26 @@ import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
 import { describeFailure, describeSurvival, formatNodeSize, formatSurvives } from './sentences';
 
-/** Returns `You need 6 nodes of 768 GB and 64 processors, and 142 TB of storage`. */
-export function describeNeed({ count, node, growth, totals: { provisioned } }: HostsNeeded): string {
+/** Returns `you need 6 nodes of 768 GB and 64 processors, and 142 TB of storage`. */
+function formatNeed({ count, node, totals: { provisioned } }: HostsNeeded): string {
   const size = formatNodeSize(node);
   const storage = provisioned > 0 ? `, and ${formatSpace(provisioned, Math.ceil)} of storage` : '';
-  const need =
-    count === undefined
-      ? `no number of nodes of ${size} is enough`
-      : `you need ${formatCount(count, 'node')} of ${size}${storage}`;
-  return growth > 0 ? `With ${growth}% growth, ${need}` : capitalised(need);
+  return count === undefined
+    ? `no number of nodes of ${size} is enough`
+    : `you need ${formatCount(count, 'node')} of ${size}${storage}`;
+}
+
+function describeNeed(needed: HostsNeeded): string {
+  return needed.growth > 0 ? `With ${needed.growth}% growth, ${formatNeed(needed)}` : capitalised(formatNeed(needed));
+}
+
+const ifClusterPlaces = 'if the cluster places the roles itself';
+
+/** Says what is needed in a sentence that stands without the verdict. */
+export function describeNeedAlone(cluster: Cluster, { needed, countAsPlaced }: Sizing): string {
+  if (countAsPlaced === undefined) return `${describeNeed(needed)}.`;
+  const enough = countAsPlaced > cluster.nodes.all.length ? 'One more node is' : `Your ${countAsPlaced} nodes are`;
+  return `${enough} enough as the roles are placed now, but ${ifClusterPlaces}, ${formatNeed(needed)}.`;
 }
 
 /** Further nodes are simulated as copies of an existing one, which a direct cable does not allow. */
@@ -77,14 +88,24 @@ function describeOwnNodes(cluster: Cluster, { node }: HostsNeeded): string {
 
 const lacking = { processors: 'too few processors', pool: 'too little space in the pool' } as const;
 
+function describeLacking({ shortages }: Sizing): string {
+  return `with ${formatList(distinct(shortages.map(({ kind }) => lacking[kind])))}`;
+}
+
 /** Says in one sentence how the design does with its own nodes, and why these can be enough although more are needed, or the reverse. */
 function describeToday(cluster: Cluster, sizing: Sizing): string {
-  const { needed, limit, shortages } = sizing;
+  const { needed, limit, shortages, countAsPlaced } = sizing;
   const { count = Infinity, node, growth, failures } = needed;
   const nodes = cluster.nodes.all;
-  const own = nodeSizeOf(cluster);
   const have = describeOwnNodes(cluster, needed);
   const today = growth > 0 ? 'without growth ' : '';
+  const survives = `the design ${formatSurvives(cluster, failures)}`;
+  if (countAsPlaced !== undefined) {
+    const otherwise = `${count === Infinity ? 'no number is enough' : `you need ${count}`} ${ifClusterPlaces}`;
+    return isEnoughToday(sizing)
+      ? `${have}: as the roles are placed now, ${survives}, but ${otherwise}.`
+      : `${have}, ${limit ? `and ${describeFailure(limit)}` : describeLacking(sizing)}: ${countAsPlaced} are enough as the roles are placed now, but ${otherwise}.`;
+  }
   if (limit) {
     const isByOwners = limit.why === 'memory' && cluster.groups.all.some(({ values }) => values.owner);
     const areAlike = hasOnly(cluster, node) && nodes.every(({ values }) => values.state === 'up');
@@ -92,12 +113,7 @@ function describeToday(cluster: Cluster, sizing: Sizing): string {
       ? `${have}, but as the roles are placed now, ${describeFailure(limit)}.`
       : `${have}, and ${growth > 0 ? 'even ' : ''}${today}${describeFailure(limit)}.`;
   }
-  if (shortages.length > 0) return `${have}, with ${formatList(distinct(shortages.map(({ kind }) => lacking[kind])))}.`;
-  const survives = `the design ${formatSurvives(cluster, failures)}`;
-  const isOwnSize = own.memory === node.memory && own.reserve === node.reserve && own.processors === node.processors;
-  return isOwnSize && growth === 0 && count > nodes.length
-    ? `${have}, and ${survives}, but only as the roles are placed now.`
-    : `${have}, and ${today}${survives}.`;
+  return shortages.length > 0 ? `${have}, ${describeLacking(sizing)}.` : `${have}, and ${today}${survives}.`;
 }
 
 /** Returns what is needed as the title, and how the design compares as the detail. It is `pending` if only the growth needs more nodes. */
@@ -114,14 +130,18 @@ export function sizingVerdict(cluster: Cluster, sizing: Sizing): PageVerdictView
 }
 
 function shortTitle(cluster: Cluster, sizing: Sizing): string {
-  const { count } = sizing.needed;
+  const { needed, countAsPlaced } = sizing;
+  const { count } = needed;
   const have = cluster.nodes.all.length;
-  if (isEnoughToday(sizing))
-    return count === undefined || count > have
-      ? 'Enough only as placed now'
-      : `${formatCount(count, 'node')} ${count === 1 ? 'is' : 'are'} enough${count < have ? `, has ${have}` : ''}`;
+  if (countAsPlaced === have)
+    return count === undefined ? 'Enough only as placed now' : `Enough as placed, else needs ${count} nodes`;
+  if (countAsPlaced !== undefined)
+    return `Needs ${countAsPlaced} nodes as placed${count === undefined ? '' : `, else ${count}`}; has ${have}`;
   if (count === undefined) return 'No number of these nodes is enough';
-  return count > have ? `Needs ${count} nodes, has ${have}` : 'Not enough as it is now';
+  if (count > have) return `Needs ${count} nodes, has ${have}`;
+  return isEnoughToday(sizing)
+    ? `${formatCount(count, 'node')} ${count === 1 ? 'is' : 'are'} enough${count < have ? `, has ${have}` : ''}`
+    : 'Not enough as it is now';
 }
 
 /** Returns the verdict on the capacity of a design with a title of a few words, for the side bar. */

@@ -183,13 +183,13 @@ export function formatInterruption({ ms, staysDown }: PlannedOutage): string {
 }
 
 /** Returns `2 VMs, 1 other role and 1 guest cluster`. */
-function countServices(kinds: readonly ServiceKind[], machine: MachineWord): string {
+function countServices(kinds: readonly ServiceKind[], machine: MachineWord, isMore = false): string {
   const hasMachines = kinds.includes('virtual_machine');
-  const nouns = { ...serviceNouns, virtual_machine: machine, group: hasMachines ? 'other role' : 'role' };
+  const nouns = { ...serviceNouns, virtual_machine: machine, group: hasMachines && !isMore ? 'other role' : 'role' };
   return formatList(
     Object.entries(nouns).flatMap(([kind, noun]) => {
       const count = kinds.filter((one) => one === kind).length;
-      return count > 0 ? formatCount(count, noun) : [];
+      return count > 0 ? formatCount(count, isMore ? `more ${noun}` : noun) : [];
     }),
   );
 }
@@ -214,10 +214,10 @@ export function describeOutcome(plan: Maintenance, machine: MachineWord): string
 const maxNamed = 3;
 
 /** Says what happens if a second node fails during the maintenance of the first, and why, without a period. */
-export function describeRisk({ host, others, reasons }: SecondFailureRisk, machine: MachineWord): string {
+export function describeRisk({ host, others, reasons, isAdditional }: SecondFailureRisk, machine: MachineWord): string {
   const losses = reasons.map(
     ({ kinds, why }) =>
-      `${countServices(kinds, machine)} ${kinds.length === 1 ? 'stays' : 'stay'} down: ${reasonFor(kinds, why)}`,
+      `${countServices(kinds, machine, isAdditional)} ${kinds.length === 1 ? 'stays' : 'stay'} down: ${reasonFor(kinds, why)}`,
   );
   const more =
     others.length > 0 ? `; ${others.length > maxNamed ? 'other nodes' : formatList(others)} must not fail either` : '';

@@ -17,6 +17,7 @@ import { describeFailures, longestFailoverSections, singlePointsSection, testsSe
 import { assumptionsOfFailures, verdictOnFailures } from '../tolerance/single-faults';
 import { formatNumberRange, formatServiceNames } from '../verdict';
 import { sectionTitles, type ReportDocument, type ReportFigure, type ReportSection } from './document';
+import { describeFailedScenarios, scenarioFigures, scenarioSections, type ReportedScenario } from './scenarios';
 
 /** Virtual machines that are named in a cell or sentence. */
 const maxNames = 12;
@@ -172,6 +173,7 @@ export function clusterReport(
   failures: ReportedFailures,
   diagnostics: readonly Diagnostic[],
   sizing?: Sizing,
+  scenarios: readonly ReportedScenario[] = [],
 ): ReportDocument {
   const { mark, predicate } = verdictOnFailures(cluster, failures);
   return {
@@ -181,6 +183,7 @@ export function clusterReport(
     mark: mark === 'none' ? 'amber' : mark,
     verdict: `${cluster.name} ${predicate}`,
     sentences: [
+      ...describeFailedScenarios(scenarios),
       ...sizingSentences(cluster, sizing),
       ...describeFailures(cluster, failures),
       ...describeStart(cluster, failures),
@@ -190,6 +193,7 @@ export function clusterReport(
       memoryFigure(cluster, failures),
       reserveFigure(failures),
       findingsFigure(diagnostics),
+      ...scenarioFigures(scenarios),
     ],
     sections: [
       ...sizingSections(cluster, sizing),
@@ -198,6 +202,7 @@ export function clusterReport(
       testsSection(failures),
       ...longestFailoverSections(failures),
       singlePointsSection(cluster, failures),
+      ...scenarioSections(scenarios),
       findingsSection(diagnostics),
       inventorySection(cluster, failures),
       assumptionsSection(cluster, failures),

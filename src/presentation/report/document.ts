@@ -49,5 +49,6 @@ export const sectionTitles = {
   placement: 'Placement today',
   capacity: 'Capacity',
   tests: 'What was tested',
+  scenarios: 'Scenarios',
   findings: 'Findings',
 } as const;

@@ -18,6 +18,7 @@ import type { LayoutEngine } from '../../diagram/layout/engine';
 import { sourceAtStart } from '../diagram-source';
 import { clusterReport } from './content';
 import { htmlReport, markdownReport } from './render';
+import { reportedScenarios, type ReportedScenario } from './scenarios';
 
 /** The data of a report. `origin`: name of the program and date. */
 export interface ReportSource {
@@ -25,12 +26,13 @@ export interface ReportSource {
   readonly failures: ReportedFailures;
   /** Undefined if the design has no nodes. */
   readonly sizing: Sizing | undefined;
+  readonly scenarios: readonly ReportedScenario[];
   readonly files: readonly FileDiagnostics[];
   readonly origin: string;
 }
 
 /**
- * Simulates the failures of a design, and adds the findings that require simulations to `found`, which can contain them already. `hidden`: codes of
+ * Simulates the failures and scenarios of a design, and adds the findings that require simulations to `found`, which can contain them already. `hidden`: codes of
  * rules that the user has turned off. `growth`: per cent, for the nodes that are needed.
  */
 export function* simulateForReport(
@@ -43,11 +45,12 @@ export function* simulateForReport(
   const failures = yield* reportedFailures(new FailureSimulator(cluster));
   const sizing =
     cluster.nodes.all.length > 0 ? yield* sizeCluster(cluster, sizingRequest(cluster, { growth })) : undefined;
+  const scenarios = yield* reportedScenarios(cluster);
   const simulated = yield* simulationFindings(design, found);
   const isKnown = ({ code, message }: Finding): boolean =>
     hidden.has(code) || found.some((one) => one.code === code && one.message === message);
   const further = simulated.filter((finding) => !isKnown(finding));
-  return { cluster, failures, sizing, files: diagnosticsOf(documents, withLaterFindings(found, further)) };
+  return { cluster, failures, sizing, scenarios, files: diagnosticsOf(documents, withLaterFindings(found, further)) };
 }
 
 /** Width of the diagrams on the page, in px. */
@@ -55,12 +58,12 @@ const diagramWidth = 860;
 
 /** Creates the report of a design. */
 export async function writeReport(
-  { cluster, failures, sizing, files, origin }: ReportSource,
+  { cluster, failures, sizing, scenarios, files, origin }: ReportSource,
   format: ReportFormat,
   layout: LayoutEngine,
 ): Promise<string> {
   const diagnostics = files.flatMap((file) => file.diagnostics);
-  const report = clusterReport(cluster, failures, diagnostics, sizing);
+  const report = clusterReport(cluster, failures, diagnostics, sizing, scenarios);
   if (format === 'markdown') return markdownReport(report, origin);
   const source = sourceAtStart(cluster);
   const views: readonly ViewName[] = hasAdapters(cluster) ? ['overview', 'network'] : ['overview'];

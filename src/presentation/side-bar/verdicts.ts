@@ -73,13 +73,17 @@ function toleranceRow(cluster: Cluster, { lostAtRest }: SingleFaults, verdict: D
   return row(label, rest.replace('but not the loss of', 'not').replace(' or of ', ' or '));
 }
 
+function pointLabel({ fault, isAccepted }: SingleFault): string {
+  return isAccepted ? `${fault.name} (accepted)` : fault.name;
+}
+
 function elementOf({ kind, name, adapter }: Fault): string {
   return adapter ? ids.adapter(adapter.node, adapter.name) : `${kind}:${name}`;
 }
 
-function pointRow({ fault, lost }: SingleFault, mark: keyof typeof marks, parts: string): SideBarRow {
+function pointRow({ fault, lost, isAccepted }: SingleFault, mark: keyof typeof marks, parts: string): SideBarRow {
   const services = lost.map(({ service }) => service);
-  const description = `${parts && `${parts} · `}${formatServiceCount(services, 'VM')} down`;
+  const description = `${parts && `${parts} · `}${formatServiceCount(services, 'VM')} down${isAccepted ? ' · accepted' : ''}`;
   const detail = `If it fails, these stay down: ${formatSome(services.map(({ name }) => name))}.`;
   const element = elementOf(fault);
   return { key: element, element, menu: 'fail goToText', ...marks[mark], label: fault.name, description, detail };
@@ -105,7 +109,7 @@ function singlePointsVerdict(
   const detail = gaps.length > 0 ? gaps.join(' ') : undefined;
   if (points.length > 0) {
     const label = formatCount(points.length, 'single point of failure', 'single points of failure');
-    const names = formatSome(points.map(({ fault }) => fault.name));
+    const names = formatSome(points.map(pointLabel));
     const mark = verdictMarks[verdict.mark];
     const parts = partsOfPoints(cluster, results);
     const row = verdictRow('singlePoints', mark, label, detail === undefined ? names : `${names} · not all tested`);

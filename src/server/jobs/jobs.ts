@@ -23,7 +23,7 @@ const jobs = {
   tolerance: async ({ design, ...request }: OfDesign & EffectsRequest) =>
     (await import('../../analysis/tolerance/downtimes')).toleranceSteps(design.cluster, request),
   singleFaults: async ({ design }: OfDesign) =>
-    (await import('../../presentation/overview')).simulateSingleFaults(design.cluster),
+    (await import('../../presentation/overview')).simulateSingleFaults(design),
   import: async (params: ImportReviewParams) => {
     const { reviewImport } = await import('../features/interchange/import');
     return inOneStep(() => reviewImport(params));

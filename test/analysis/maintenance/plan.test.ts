@@ -233,6 +233,18 @@ group FS { owner = HV-01  physical_disk D { possible_owners = [HV-01, HV-02] }  
     );
   });
 
+  it.each([
+    ['20GB', '1 more VM stays down'],
+    ['4GB', '2 VMs stay down'],
+  ])('counts a second failure on top of what is off anyway: two VMs of %s', (memory, expected) => {
+    const machines = ['HV-01', 'HV-02'].map((owner) =>
+      machineGroup({ name: `VM-${owner}`, group: `owner = ${owner}`, memory }),
+    );
+    const cluster = clusterOf([headOf({ nodes: 2, version: '2022' }), ...machines].join('\n'));
+    const [step] = runToEnd(planMaintenance(cluster, { order: ['HV-01'], update_ms })).steps;
+    expect(step?.risk && describeRisk(step.risk, 'VM')).toContain(`If HV-02 fails meanwhile, ${expected}`);
+  });
+
   it('does not overlook the last host of a file server where most pairs of hosts need no simulation', () => {
     const text = `storage SAN
 disk D { storage = SAN  volume "D:" }

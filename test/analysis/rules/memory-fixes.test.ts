@@ -34,13 +34,13 @@ describe('a design that lacks memory', () => {
       'one virtual machine is too large for the other node',
       smallDesign(2, ['8@H2', '56@H1']),
       ['56GB'],
-      ['Reduce V2 to 53 GB', 'Give all nodes 96 GB', 'Add node H3', 'Set tolerates to 0'],
+      ['Reduce V2 to 53 GB', 'Give all nodes 96 GB', 'Add node H3', 'Set “Nodes that may fail” (tolerates) to 0'],
     ],
     [
       'it is too large for its own node as well',
       smallDesign(2, ['60@H1', '4@H1', '4@H2']),
       ['60GB'],
-      ['Reduce V1 to 53 GB', 'Give all nodes 96 GB', 'Set tolerates to 0'],
+      ['Reduce V1 to 53 GB', 'Give all nodes 96 GB', 'Set “Nodes that may fail” (tolerates) to 0'],
     ],
     [
       'it is larger than any node',
@@ -52,7 +52,7 @@ describe('a design that lacks memory', () => {
       'it preempts smaller ones',
       smallDesign(2, ['8@H2', '56@H1']).replace('owner = H1', 'owner = H1  priority = high'),
       ['56GB'],
-      ['Reduce V2 to 53 GB', 'Give all nodes 96 GB', 'Add node H3', 'Set tolerates to 0'],
+      ['Reduce V2 to 53 GB', 'Give all nodes 96 GB', 'Add node H3', 'Set “Nodes that may fail” (tolerates) to 0'],
     ],
     [
       'its demand is too large',
@@ -61,19 +61,19 @@ describe('a design that lacks memory', () => {
         'memory = 2GB  maximum_memory = 64GB  memory_demand = 48GB',
       ),
       ['48GB'],
-      ['Give all nodes 96 GB', 'Add node H3', 'Set tolerates to 0'],
+      ['Give all nodes 96 GB', 'Add node H3', 'Set “Nodes that may fail” (tolerates) to 0'],
     ],
     [
       'the nodes get their memory from defaults',
       withDefaults,
       ['50GB'],
-      ['Reduce V1 to 45 GB', 'Give all nodes 96 GB', 'Add node H3', 'Set tolerates to 0'],
+      ['Reduce V1 to 45 GB', 'Give all nodes 96 GB', 'Add node H3', 'Set “Nodes that may fail” (tolerates) to 0'],
     ],
     [
       'no single virtual machine is the cause',
       smallDesign(2, ['25@H1', '25@H1', '25@H2', '25@H2']),
       ['cluster C'],
-      ['Give all nodes 128 GB', 'Add node H3', 'Set tolerates to 0'],
+      ['Give all nodes 128 GB', 'Add node H3', 'Set “Nodes that may fail” (tolerates) to 0'],
     ],
   ])('is marked at the cause and fixed without losing tolerance: %s', (_, text, marked, titles) => {
     const design = designOf(text);

@@ -193,12 +193,15 @@ describe('the rules about what a design tolerates', () => {
     if (!finding) throw new Error('nothing was found');
     expect(offsetsOf(document, finding.place)).toEqual(spans[0]);
     expect(finding.message).toBe(
-      'If HV-01 fails, VM1 finds no node with enough memory: the roles of HV-01 need 20.1 GB, but the remaining nodes have only 9.9 GB free, at most 9.9 GB on one node. 1 other combination of node failures that the cluster should tolerate would leave virtual machines offline.',
+      'If HV-01 fails, VM1 finds no node with enough memory: the roles of HV-01 need 20.1 GB, but the remaining node has only 9.9 GB free. 1 other combination of node failures that the cluster should tolerate would leave virtual machines offline.',
     );
     expect(finding.related.map(({ message }) => message)).toEqual([
       'VM1 needs 20.1 GB and finds no node with enough memory if HV-01 fails.',
     ]);
-    expect(finding.fixes.at(-1)).toMatchObject({ title: 'Set tolerates to 0', preferred: false });
+    expect(finding.fixes.at(-1)).toMatchObject({
+      title: 'Set “Nodes that may fail” (tolerates) to 0',
+      preferred: false,
+    });
     expect(codes(applyEdits(document, finding.fixes.at(-1)?.edits ?? []))).toEqual([]);
   });
 

@@ -78,7 +78,6 @@ describe('incremental checking of load, affinity and guests', () => {
       'affinity/broken-at-start',
       'affinity/rule-without-effect',
       'affinity/unsatisfiable',
-      'capacity/idle-reserve',
       'capacity/node-overcommitted',
       'capacity/processors',
       'guest/members-together',

@@ -1,4 +1,5 @@
 import { machineGroup as group, sharedVolume } from '../../support/shared-volume';
+import { smallDesign } from '../../analysis/small-design';
 import { testPlaces, type Row } from './places';
 
 const small = { HostA: 'memory = 18GB', HostB: 'memory = 34GB' };
@@ -17,7 +18,7 @@ const overcommitted: readonly Row[] = [
       group('MAIL', { owner: 'HostA', memory: '8GB' }) +
       group('ERP', { owner: 'HostA', memory: '8GB' }),
     says: [
-      'need 16.1 GB, including 64 MB of overhead for each, but HostA has only 16 GB for them: ERP waits for a node with enough memory',
+      'need 16.1 GB, including 64 MB of overhead for each, but HostA has only 16 GB for them: ERP cannot start there; it starts on another node instead if one has enough memory',
     ],
   },
   {
@@ -38,7 +39,7 @@ const overcommitted: readonly Row[] = [
     code: 'capacity/node-overcommitted',
     what: 'a virtual machine outside any group starts first',
     text: sharedVolume(marked, free) + group('MAIL', { owner: 'HostA', memory: '8GB' }) + loose(''),
-    says: ['MAIL waits'],
+    says: ['MAIL cannot start there; it starts on another node'],
   },
   {
     code: 'capacity/node-overcommitted',
@@ -119,6 +120,12 @@ node B { memory = 32GB }
 group Sales { owner = A  availability_group Sales { replica A  replica B } }
 group Stock { owner = A  availability_group Stock { replica A  replica B } }`,
     says: ['No role starts on C.'],
+  },
+  {
+    code: 'capacity/idle-reserve',
+    what: 'a role that does not fit on its owner, and starts on the idle node',
+    text: smallDesign(2, ['40@H1', '40@H1']),
+    besides: 'capacity/node-overcommitted',
   },
   { code: 'capacity/idle-reserve', what: 'an empty design', text: sharedVolume() },
   {

@@ -143,7 +143,19 @@ describe('hacluster capacity', () => {
       'that the nodes are only enough with these owners',
       smallDesign(3, ['24@H1', '24@H1', '40@H2']),
       [],
-      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes, and the design survives any one node, but only as the roles are placed now/,
+      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes: as the roles are placed now, the design survives any one node, but you need 4 if the cluster places the roles itself\.\n\nWhy not 3\? This is about the placement that the cluster chooses itself/,
+    ],
+    [
+      'that one more node is only enough with these owners',
+      smallDesign(2, ['24@H1', '24@H1', '40@H2']),
+      [],
+      /^You need 4 nodes of 64 GB\.\nYou have 2 nodes, .*: 3 are enough as the roles are placed now, but you need 4 if the cluster places the roles itself\.\n\nWhat is missing today\? .*\nWhy not 3\? This is about the placement/,
+    ],
+    [
+      'that one more node is not enough with these owners either',
+      smallDesign(2, ['40@H1', '40@H2', '40']),
+      [],
+      /^You need 4 nodes of 64 GB\.\nYou have 2 nodes, and the design does not run even without a failure\.\n/,
     ],
     [
       'which services are not protected',

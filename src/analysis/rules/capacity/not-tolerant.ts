@@ -82,19 +82,22 @@ function describeShortfall({
   neededMb,
   freeMb,
   largestMb,
-  hasNode,
+  nodeCount,
   isRestricted,
 }: MemoryShortfall): string {
   const whose =
     faults.length === 1
       ? `the roles of ${faults[0]?.name ?? ''} need`
       : `${faults.length === 0 ? 'the waiting' : 'their'} roles need`;
-  const all = isRestricted ? 'possible owners' : 'nodes';
+  const all = `${isRestricted ? 'possible owner' : 'node'}${nodeCount === 1 ? '' : 's'}`;
   const where = faults.length === 0 ? `the ${all}` : `the remaining ${all}`;
-  if (!hasNode) return `${whose} ${formatMemory(neededMb)}, but every node that could take them is down or paused`;
+  if (nodeCount === 0)
+    return `${whose} ${formatMemory(neededMb)}, but every node that could take them is down or paused`;
   if (freeMb === 0)
     return `${whose} ${formatMemory(neededMb)}, but no memory is free on ${faults.length === 0 ? 'any node' : 'other nodes'}`;
-  return `${whose} ${formatMemory(neededMb)}, but ${where} have only ${formatMemory(freeMb)} free, at most ${formatMemory(largestMb)} on one node`;
+  const [free, largest] = [formatMemory(freeMb), formatMemory(largestMb)];
+  const most = largest === free ? '' : `, at most ${largest} on one node`;
+  return `${whose} ${formatMemory(neededMb)}, but ${where} ${nodeCount === 1 ? 'has' : 'have'} only ${free} free${most}`;
 }
 
 /** Lowers `tolerates` to what the nodes have memory for. This gives up availability, so it is the last fix. */
@@ -103,5 +106,5 @@ function lowerTolerates({ settings }: Cluster, counterexamples: readonly Counter
   const survived = Math.min(...counterexamples.map(({ faults }) => faults.length)) - 1;
   if (survived < 0) return [];
   const edits = [setAttribute(settings, 'tolerates', String(survived))];
-  return [{ title: `Set tolerates to ${survived}`, preferred: false, edits }];
+  return [{ title: `Set “Nodes that may fail” (tolerates) to ${survived}`, preferred: false, edits }];
 }

@@ -3,6 +3,7 @@ import { analysisFinding } from '../../../checks/codes';
 import { indentationOf, insertion, lineBreakOf, lineStartAt } from '../../../checks/edits/text';
 import { formatSomeNames } from '../../../checks/phrases';
 import { blockHeaderOf } from '../../../checks/queries/syntax';
+import { shownSimulationFindings } from '../../../checks/suppressions';
 import type { Finding, Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
@@ -59,6 +60,20 @@ function singlePointFinding(message: string, place: Place): Finding {
   const edit = insertion(declaration, lineStartAt(declaration.text, span.start), comment + lineBreakOf(declaration));
   const accept = { title: 'Accept this single point of failure', preferred: false, edits: [edit] };
   return analysisFinding(singlePointCode, { message, place, fixes: [accept] });
+}
+
+/** Checks whether the design accepts an element as a single point of failure: it hides the finding at that element. */
+export function isAcceptedPoint(design: Design, fault: Fault): boolean {
+  const { cluster } = design;
+  const elements = {
+    storage: () => cluster.storages.get(fault.key),
+    device: () => failsWith(cluster, fault).devices[0],
+    location: () => allLocations(cluster).find(({ kind, key }) => kind === fault.kind && key === fault.key),
+    'own rules': () => undefined,
+  };
+  const element = elements[findingsByKind[fault.kind]]();
+  if (!element) return false;
+  return shownSimulationFindings(design, [singlePointFinding('', blockHeaderOf(element))]).length === 0;
 }
 
 const automaticReplicas = 'Only a synchronous replica with failover_mode = automatic takes over by itself.';

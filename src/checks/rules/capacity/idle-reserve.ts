@@ -1,5 +1,6 @@
 /** Finds nodes on which nothing starts. Such a reserve is easy to plan, but the other nodes carry a higher load every day. */
 import type { ClusterNode } from '../../../model/elements';
+import { nodeMb } from '../../../model/memory';
 import { availabilityGroupOf } from '../../../model/replicas';
 import type { Checked } from '../../facts/types';
 import { anyKey } from '../../facts/fact';
@@ -16,6 +17,8 @@ export const idleReserve: DesignRule = {
     const busy = nodes.filter((node) => hostsAnything(design, node));
     const idle = nodes.filter((node) => !hostsAnything(design, node) && isUpAtStart(node));
     if (busy.length === 0 || idle.length === 0 || design.facts.unownedProcessors(anyKey).length > 0) return [];
+    // What does not fit on its owner may start on an idle node.
+    if (busy.some((node) => loadMb(design, node) > nodeMb(node))) return [];
     // For a single SQL Server or file server, one active and one passive node are the norm.
     const isSingle = busy.flatMap(({ key }) => design.facts.hosts(key)).length === 1;
     if (isSingle && busy.every((node) => loadMb(design, node) === 0)) return [];

@@ -36,10 +36,9 @@ function tooMuchOn(design: Checked, node: ClusterNode): readonly Found[] {
     message: `The memory of ${node.name} is declared here.`,
     canHide: true,
   };
-  const { profile } = design.cluster;
-  const outcome = profile.queuesGroups
-    ? `${left.length === 1 ? 'waits' : 'wait'} for a node with enough memory`
-    : 'cannot start there';
+  const canMove = design.cluster.profile.queuesGroups && left.every(({ group }) => group !== '');
+  const elsewhere = `; ${left.length === 1 ? 'it starts' : 'they start'} on another node instead if one has enough memory`;
+  const outcome = `cannot start there${canMove ? elsewhere : ''}`;
   return [
     {
       message: `The virtual machines that start on ${node.name} need ${formatMemory(neededMb)}, including ${String(machineOverheadMb)} MB of overhead for each, but ${node.name} has only ${formatMemory(nodeMb(node))} for them: ${formatSomeNames(left)} ${outcome}.`,

@@ -1,0 +1,15 @@
+/** What runs where once the cluster has started. */
+import type { Cluster } from '../../model/cluster';
+import { endState, type ClusterState } from '../../run/state';
+import { timings } from '../../simulation/rules';
+import { simulate } from '../../simulation/simulate';
+
+/**
+ * Returns the state in which groups that cannot start on their owner have started elsewhere, before any load balancing.
+ * If that takes more than `events` events, it returns the state in which they do not run yet.
+ */
+export function stateAfterStart(cluster: Cluster, events: number = timings.maximumEvents): ClusterState {
+  const input = { scenario: '', seed: 1, actions: [], expectations: [], until_ms: undefined };
+  const run = simulate(cluster, { ...input, periodic: false, details: false, events });
+  return run.bounded ? run.initial : endState(run);
+}

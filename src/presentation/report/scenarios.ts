@@ -1,0 +1,78 @@
+/** Scenarios in the report of a design: whether each passes, and how its run ends. */
+import type { Progress } from '../../analysis/progress';
+import { runScenario } from '../../analysis/scenarios';
+import type { Cluster } from '../../model/cluster';
+import type { Scenario } from '../../model/elements';
+import { formatCount, formatSome } from '../../util/text';
+import { describeResult } from '../result/headline';
+import { sectionTitles, type ReportFigure, type ReportSection } from './document';
+
+export interface ReportedScenario {
+  readonly name: string;
+  readonly result: 'passed' | 'failed' | 'no expectations';
+  readonly headline: string;
+  /** The expectations that did not hold, or why it cannot be run. */
+  readonly problems: readonly string[];
+}
+
+function reportedScenario(cluster: Cluster, scenario: Scenario): ReportedScenario {
+  const { name } = scenario;
+  const attempt = runScenario(cluster, scenario);
+  if ('refused' in attempt) return { name, result: 'failed', headline: 'Cannot be run', problems: [attempt.refused] };
+  const { verdicts } = attempt.run;
+  const problems = verdicts.flatMap(({ passed, text, detail }) =>
+    passed ? [] : `Expected ${text}, but found: ${detail}.`,
+  );
+  const result = problems.length > 0 ? 'failed' : verdicts.length > 0 ? 'passed' : 'no expectations';
+  return { name, result, headline: describeResult(cluster, attempt.run).headline, problems };
+}
+
+/** Runs all scenarios of a design. */
+export function* reportedScenarios(cluster: Cluster): Generator<Progress, readonly ReportedScenario[], undefined> {
+  const { all } = cluster.scenarios;
+  const reported: ReportedScenario[] = [];
+  for (const scenario of all) {
+    yield { done: reported.length, total: all.length };
+    reported.push(reportedScenario(cluster, scenario));
+  }
+  return reported;
+}
+
+function namesWith(scenarios: readonly ReportedScenario[], wanted: ReportedScenario['result']): readonly string[] {
+  return scenarios.filter(({ result }) => result === wanted).map(({ name }) => `“${name}”`);
+}
+
+/** Returns the sentence for the top of the report; nothing if no scenario failed. */
+export function describeFailedScenarios(scenarios: readonly ReportedScenario[]): readonly string[] {
+  const failed = namesWith(scenarios, 'failed');
+  return failed.length > 0 ? [`${failed.length === 1 ? 'Scenario' : 'Scenarios'} ${formatSome(failed)} failed.`] : [];
+}
+
+/** Returns the key figure; nothing if the design has no scenarios. */
+export function scenarioFigures(scenarios: readonly ReportedScenario[]): readonly ReportFigure[] {
+  if (scenarios.length === 0) return [];
+  const count = (result: ReportedScenario['result']): number => namesWith(scenarios, result).length;
+  const [failed, passed, open] = [count('failed'), count('passed'), count('no expectations')];
+  return [
+    {
+      value: `${failed} failed`,
+      label: `of ${formatCount(scenarios.length, 'scenario')}`,
+      why: `${passed} passed${open > 0 ? `, and ${open} ${open === 1 ? 'has' : 'have'} no expectations` : ''}.`,
+      section: sectionTitles.scenarios,
+    },
+  ];
+}
+
+/** Returns the section *Scenarios*; nothing if the design has none. */
+export function scenarioSections(scenarios: readonly ReportedScenario[]): readonly ReportSection[] {
+  if (scenarios.length === 0) return [];
+  const rows = scenarios.map(({ name, result, headline }) => [name, result, headline]);
+  return [
+    {
+      title: sectionTitles.scenarios,
+      lead: 'A scenario passes if all its expectations hold, even if roles stay down in its run.',
+      tables: [{ head: ['Scenario', 'Result', 'Outcome of the run'], numbers: [], rows }],
+      list: scenarios.flatMap(({ name, problems }) => problems.map((problem) => `“${name}”: ${problem}`)),
+    },
+  ];
+}

@@ -1,0 +1,61 @@
+import { describe, expect, it } from 'vitest';
+import { capacitySummary } from '../../src/presentation/capacity/verdict';
+import { clusterReport } from '../../src/presentation/report/content';
+import { markdownReport } from '../../src/presentation/report/render';
+import { simulateForReport } from '../../src/presentation/report/report';
+import { runToEnd } from '../../src/util/slices';
+import { smallDesign } from '../analysis/small-design';
+import { clusterOf, designOf } from '../support/design';
+
+function reportOf(text: string): string {
+  const { cluster, failures, sizing, scenarios } = runToEnd(simulateForReport(designOf(text), []));
+  return markdownReport(clusterReport(cluster, failures, [], sizing, scenarios), '');
+}
+
+const wellPlaced = ['24@H1', '24@H1', '40@H2'];
+
+const withScenarios = smallDesign(
+  2,
+  ['8@H1'],
+  `scenario Good {
+  at 0s fail node H2
+  expect no outage of V1
+}
+scenario Bad {
+  at 0s fail node H1
+  expect no outage of V1
+}
+scenario Open { at 0s fail node H2 }`,
+);
+
+describe('the report agrees with itself and with the side bar', () => {
+  it.each<readonly [string, string, RegExp]>([
+    [
+      'nodes that are only enough as placed',
+      smallDesign(3, wellPlaced),
+      /\*\* Your 3 nodes are enough as the roles are placed now, but if the cluster places the roles itself, you need 4 /,
+    ],
+    ['one more node', smallDesign(2, wellPlaced), /\*\* One more node is enough as the roles are placed now, but if /],
+    ['nodes that are enough', smallDesign(2, ['8@H1']), /\*\* You need 2 nodes/],
+    ['a failed scenario at the top', withScenarios, /\*\* Scenario “Bad” failed\./],
+    ['the number of scenarios', withScenarios, /1 failed.* of 3 scenarios.*1 passed, and 1 has no expectations/],
+    [
+      'each scenario',
+      withScenarios,
+      /\| Good \| passed \| No outage \|\n\| Bad \| failed \| V1 is back after .*\n\| Open \| no expectations \| No outage \|\n\n- “Bad”: Expected /,
+    ],
+    ['memory after rebalancing', smallDesign(3, ['28@H1', '28@H1']), /are those after the cluster has rebalanced/],
+    ['memory without rebalancing', smallDesign(3, ['8@H1']), /after the loss of one node\.(?!.*rebalanced)/],
+    ['a role that starts on another node', smallDesign(2, ['40@H1', '40@H1']), /\| H2 \| 1 \| V2 \|/],
+  ])('%s', (_, text, expected) => {
+    expect(reportOf(text)).toMatch(expected);
+  });
+
+  it.each([
+    [3, 'Enough as placed, else needs 4 nodes'],
+    [2, 'Needs 3 nodes as placed, else 4; has 2'],
+    [4, '4 nodes are enough'],
+  ])('the capacity of %i nodes in the side bar', (nodes, title) => {
+    expect(runToEnd(capacitySummary(clusterOf(smallDesign(nodes, wellPlaced)))).title).toBe(title);
+  });
+});
