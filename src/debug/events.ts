@@ -22,7 +22,7 @@ import { breakpointFor } from './requests/convert';
 /** One line of the debug console. */
 export interface ConsoleLine {
   readonly text: string;
-  /** VS Code shows `stdout` as plain text, `console` as a warning, and `stderr` as an error. */
+  /** VS Code shows `stdout` as plain text, `console` as a warning, `stderr` as an error, and `important` also as a notification. */
   readonly category: 'stdout' | 'console' | 'stderr' | 'important';
   readonly event?: TraceEvent;
 }

@@ -188,7 +188,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     noteTextChange: () => {
       if (!loaded || isOutdated) return;
       isOutdated = true;
-      console.write({ text: changedText, category: 'important' });
+      console.write({ text: changedText, category: 'console' });
       send(textChanged(loaded.playback.recording.design.uri));
     },
     cancel,

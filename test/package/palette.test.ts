@@ -24,4 +24,11 @@ describe('searching the command palette', () => {
     const found = commands.filter(({ command, title }) => !hidden.has(command) && title.toLowerCase().includes(word));
     expect(found.map(({ command }) => command)).toContain(id);
   });
+
+  it('needs no text editor for any command', () => {
+    const needEditor = menus.commandPalette.filter(
+      ({ when = '' }) => when.includes('editorLangId') && !when.includes('|| hacluster.hasDesign'),
+    );
+    expect(needEditor).toEqual([]);
+  });
 });

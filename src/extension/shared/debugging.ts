@@ -1,6 +1,7 @@
 /** Starts simulations as debug sessions, and explains why VS Code asks for trust in Restricted Mode. */
 
 import * as vscode from 'vscode';
+import { errorMessageOf, UserError } from './errors';
 
 const explanation =
   'Simulations use the debugger of VS Code, so it will now ask you to trust this folder, although nothing in a design is executed.';
@@ -27,6 +28,27 @@ export async function explainingTrust<T>(start: () => Thenable<T>): Promise<T | 
   return result;
 }
 
+/** Marks the configuration of a session that the extension has started. */
+const byCommand = '__byCommand';
+
+/** Whether a command or a page has started a session, and not a launch configuration. */
+export function isStartedByCommand({ configuration }: vscode.DebugSession): boolean {
+  return configuration[byCommand] === true;
+}
+
+/** Sends a request to a session. Throws a UserError with the message of the session if it fails. */
+export async function requestFromSession(
+  session: vscode.DebugSession,
+  command: string,
+  given: object = {},
+): Promise<unknown> {
+  try {
+    return await session.customRequest(command, given);
+  } catch (error) {
+    throw new UserError(errorMessageOf(error));
+  }
+}
+
 /**
  * Starts a simulation of a design. If it returns false, the user has canceled or was shown the reason: VS Code
  * shows the errors of a launch itself.
@@ -39,6 +61,10 @@ export async function startSimulation(
   const folder = vscode.workspace.getWorkspaceFolder(design);
   // Nothing has to be saved first, because a simulation uses the text in the editor.
   const start = (): Thenable<boolean> =>
-    vscode.debug.startDebugging(folder, configuration, { suppressSaveBeforeStart: true, ...options });
+    vscode.debug.startDebugging(
+      folder,
+      { ...configuration, [byCommand]: true },
+      { suppressSaveBeforeStart: true, ...options },
+    );
   return (await explainingTrust(start)) === true;
 }

@@ -3,6 +3,7 @@
 import { findRemedies, type TestedRemedy } from '../../analysis/remedies/remedies';
 import { addScenario, scenarioStatements } from '../../analysis/result/scenario';
 import type { Edit, Place } from '../../language/declaration';
+import type { Document } from '../../language/document';
 import type { Design } from '../../model/design';
 import { remedyRow, resultView, resultReport } from '../../presentation/result/result';
 import { describeActions } from '../../presentation/timeline/story';
@@ -32,6 +33,7 @@ import { changedFiles, placedEdits, plannedFiles } from '../lsp/edits';
 import type { ServerContext } from '../requests';
 import type { Workspace } from '../workspace/workspace';
 import type { RunningSimulation, Simulations } from './simulation/sessions';
+import { withSimulated } from './simulation/simulated-text';
 
 /** Answers the requests of the result page. The answer is null if the run is no longer shown. */
 export interface Results {
@@ -77,7 +79,7 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
     const open = workspace.get(uri);
     return open && workspace.analyse(open).design;
   };
-  const planned = ({ documents }: Design, edits: readonly Edit[], summary: string): ResultEdits => {
+  const planned = (documents: readonly Document[], edits: readonly Edit[], summary: string): ResultEdits => {
     const placed = placedEdits(edits, documents);
     if (!placed) return { refused: changedSince };
     return { files: plannedFiles(placed, (file) => workspace.get(file)?.version ?? null), summary };
@@ -87,7 +89,9 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
       const running = shown(params);
       const remedy = running && (await remediesOf(running))?.[params.remedy]?.remedy;
       const design = currentDesign(params.uri);
-      return remedy && design ? planned(design, remedy.edits, `${remedy.title}.`) : null;
+      if (!remedy || !design) return null;
+      const documents = withSimulated(running.presentation.design.documents, design.documents);
+      return planned(documents, remedy.edits, `${remedy.title}.`);
     },
     addScenario: (params) => {
       const [running, design] = [shown(params), currentDesign(params.uri)];
@@ -96,7 +100,7 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
       if (problemsOfInput(design.cluster, run.input).length > 0) return { refused: changedSince };
       const { name, edits } = addScenario(design, describeActions(run), scenarioStatements(simulated.cluster, run));
       return planned(
-        design,
+        design.documents,
         edits,
         `Added the scenario “${name}”. Its expectations state what this simulation showed.`,
       );

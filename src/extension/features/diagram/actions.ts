@@ -15,8 +15,9 @@ import { clusterThread } from '../../../protocol/simulation';
 import type { SessionAction } from '../../../protocol/timeline';
 import type { Disposable } from '../../shared/async';
 import { commands } from '../../shared/commands';
+import { requestFromSession } from '../../shared/debugging';
 import { applyFiles, editorOf, revealLine, revealRange } from '../../shared/designs';
-import { errorMessageOf, UserError } from '../../shared/errors';
+import { UserError } from '../../shared/errors';
 import { askForReportFile, reportOptions, saveReportFile } from '../../shared/save';
 import type { Services } from '../../shared/services';
 import { locateElement } from './text-selection';
@@ -161,6 +162,8 @@ export interface RunControl extends Disposable {
   act(session: string | undefined, action: SessionAction, uri: vscode.Uri): Promise<void>;
   /** Repeats the run of a session in the current design, and goes to its result. */
   repeat(session: string | undefined): Promise<void>;
+  /** Whether a session shows a saved trace. */
+  isSaved(session: string | undefined): boolean;
   /** Adds an action at the current time of a session. */
   inject(session: string | undefined, action: string): Promise<void>;
 }
@@ -224,13 +227,9 @@ export function createRunControl(): RunControl {
     repeat: async (id) => {
       await sessionOf(id).customRequest('repeat');
     },
+    isSaved: (id) => sessionOf(id).configuration['trace'] !== undefined,
     inject: async (id, action) => {
-      const session = sessionOf(id);
-      try {
-        await session.customRequest('inject', { action });
-      } catch (error) {
-        throw new UserError(errorMessageOf(error));
-      }
+      await requestFromSession(sessionOf(id), 'inject', { action });
     },
     dispose: () => {
       for (const one of listening) one.dispose();

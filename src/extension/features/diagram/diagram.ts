@@ -5,12 +5,13 @@ import { designChangedNotification, diagramTextRequest } from '../../../protocol
 import { panelType, type SavedPanelState, type ViewName } from '../../../protocol/diagram-panel';
 import type { ElementTarget } from '../../../protocol/element-menu';
 import { isRecord, parseSavedPanelState } from '../../../protocol/parse';
-import { stepNotification } from '../../../protocol/simulation';
+import { stepNotification, textChangedEvent } from '../../../protocol/simulation';
 import { createDisposables } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
 import { commands, registerCommand, type CommandId } from '../../shared/commands';
+import { requestFromSession } from '../../shared/debugging';
 import { isDesign, sameUri } from '../../shared/designs';
-import { UserError } from '../../shared/errors';
+import { guard, UserError } from '../../shared/errors';
 import { columnOfPages, pageOptions } from '../../shared/page-panel';
 import type { Feature } from '../../shared/services';
 import { writeWhole } from '../../shared/write';
@@ -42,6 +43,17 @@ function isDesignEditor({ document }: vscode.TextEditor): boolean {
   return (
     isDesign(document) && !(input instanceof vscode.TabInputTextDiff) && document.uri.scheme !== 'hacluster-change'
   );
+}
+
+/** Says that the design of the selected simulation has changed, unless the panel does. */
+async function offerRunAgain(session: vscode.DebugSession, panel: DiagramPanel | undefined): Promise<void> {
+  if (session.id !== vscode.debug.activeDebugSession?.id || (panel?.visible && panel.feed.run.run !== undefined))
+    return;
+  const choice = await vscode.window.showInformationMessage(
+    'The design has changed since this run started.',
+    'Run Again',
+  );
+  if (choice) await requestFromSession(session, 'restart');
 }
 
 export const registerDiagram: Feature = (services) => {
@@ -115,6 +127,10 @@ export const registerDiagram: Feature = (services) => {
     // Findings that need simulations arrive after the edit.
     vscode.languages.onDidChangeDiagnostics(({ uris }) => {
       for (const uri of uris) feedOf(uri)?.list();
+    }),
+    vscode.debug.onDidReceiveDebugSessionCustomEvent(({ session, event }) => {
+      if (event === textChangedEvent)
+        void guard(log, 'run the simulation again', () => offerRunAgain(session, current()));
     }),
     connectTextSelection(services, () => current()?.view ?? 'overview'),
     server.on(designChangedNotification, ({ uris }) => {

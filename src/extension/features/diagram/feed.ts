@@ -163,6 +163,8 @@ export interface RunFeed {
   readonly session: string | undefined;
   /** Id of the displayed run. */
   readonly run: string | undefined;
+  /** Whether the design has changed since that run started. */
+  readonly isOutdated: boolean;
   /** Call this with the step of each diagram; undefined if it shows no run. */
   show(currentStep: Step | undefined): void;
   /** Sends the run again, after the page was reloaded. */
@@ -201,6 +203,9 @@ function createRunFeed({ log, server }: Services, uri: vscode.Uri, post: (messag
     },
     get run() {
       return currentStep?.run;
+    },
+    get isOutdated() {
+      return currentStep?.outdated === true;
     },
     show: (next) => {
       currentStep = next;

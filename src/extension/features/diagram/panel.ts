@@ -17,6 +17,7 @@ import { createPanelFeed, type PanelFeed } from './feed';
 export interface DiagramPanel extends Disposable {
   readonly uri: vscode.Uri;
   readonly active: boolean;
+  readonly visible: boolean;
   readonly feed: PanelFeed;
   readonly view: ViewName;
   /** Shows another design. */
@@ -147,8 +148,13 @@ export function createDiagramPanel(
       case 'applyRemedy':
         await results.applyRemedy(uri, run.run ?? '', message.remedy);
         return runs.repeat(run.session);
-      case 'addScenario':
-        return results.addScenario(uri, run.run ?? '');
+      case 'addScenario': {
+        // A new scenario does not change the result, so the run is not left as outdated.
+        const isCurrent = !run.isOutdated && !runs.isSaved(run.session);
+        await results.addScenario(uri, run.run ?? '');
+        if (isCurrent) await runs.repeat(run.session);
+        return;
+      }
       case 'report':
         return results.report(uri, run.run ?? '');
       case 'events':
@@ -172,6 +178,8 @@ export function createDiagramPanel(
     if (stale?.notice !== undefined) void vscode.window.showInformationMessage(stale.notice);
     if (stale) return;
     keyboard.onMessage(message);
+    // VS Code closes a document that no editor shows.
+    if (needsText(message) && feed.uri.scheme !== 'untitled') await vscode.workspace.openTextDocument(feed.uri);
     await act(message);
   };
   fillPanel(panel, extensionUri, titleOf(feed.uri), 'panel', {});
@@ -182,6 +190,9 @@ export function createDiagramPanel(
     },
     get active() {
       return panel.active;
+    },
+    get visible() {
+      return panel.visible;
     },
     get feed() {
       return feed;
@@ -224,6 +235,12 @@ export function createDiagramPanel(
 interface FocusKeeper extends Disposable {
   /** Call this for each message from the panel. */
   onMessage(message: FromPanel): void;
+}
+
+function needsText(message: FromPanel): boolean {
+  return message.type === 'session'
+    ? message.action === 'runAgain'
+    : ['applyRemedy', 'addScenario'].includes(message.type);
 }
 
 function isStep(message: FromPanel): boolean {

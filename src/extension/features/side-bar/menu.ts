@@ -111,7 +111,6 @@ class ElementCommands {
   /** Offers the quick fixes of the error in the declaration of the element, or of the one nearest to it. */
   async fix(): Promise<void> {
     const { file, line, lastLine } = await this.#locate();
-    await revealLine(file, line);
     const distanceOf = ({ range }: vscode.Diagnostic): number =>
       Math.max(0, line - range.end.line, range.start.line - lastLine);
     const [error] = vscode.languages
@@ -119,7 +118,8 @@ class ElementCommands {
       .filter(({ severity }) => severity === vscode.DiagnosticSeverity.Error)
       .sort((one, other) => distanceOf(one) - distanceOf(other));
     if (!error) throw new UserError('The error is in another file. See the Problems view.');
-    await revealRange(file, error.range);
+    if (editorOf(file)) await revealRange(file, error.range);
+    else await vscode.workspace.openTextDocument(file);
     const actions = await vscode.commands.executeCommand<readonly vscode.CodeAction[]>(
       'vscode.executeCodeActionProvider',
       file,

@@ -13,9 +13,9 @@ import {
 } from '../../../protocol/simulation';
 import type { Disposable } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
-import { startSimulation } from '../../shared/debugging';
-import { filterByDesign } from '../../shared/designs';
-import { guard, errorMessageOf, UserError } from '../../shared/errors';
+import { isStartedByCommand, requestFromSession, startSimulation } from '../../shared/debugging';
+import { filterByDesign, isDesign } from '../../shared/designs';
+import { guard, UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
 import { hoveredNameAt } from './hovered-name';
 
@@ -28,6 +28,18 @@ type Stop = vscode.DebugProtocolMessage & DebugProtocol.StoppedEvent;
 
 function isStop(message: vscode.DebugProtocolMessage): message is Stop {
   return isRecord(message) && message['event'] === 'stopped';
+}
+
+type StackTrace = vscode.DebugProtocolMessage & DebugProtocol.StackTraceResponse;
+
+function isStackTrace(message: vscode.DebugProtocolMessage): message is StackTrace {
+  return isRecord(message) && message['command'] === 'stackTrace' && message['success'] === true;
+}
+
+/** At each stop, VS Code opens the first frame that has a source. After a step it ignores the hint `deemphasize`. */
+function withoutSources(response: StackTrace): StackTrace {
+  const stackFrames = response.body.stackFrames.map(({ id, name }) => ({ id, name, line: 0, column: 0 }));
+  return { ...response, body: { ...response.body, stackFrames } };
 }
 
 /** The message with which a session ends. Sent here if the server has stopped and cannot send it. */
@@ -54,6 +66,7 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
   constructor(
     private readonly services: Services,
     private readonly session: string,
+    private readonly isByCommand: boolean,
     /** Returns the adapter of another simulation that the debugger has selected, if any. */
     private readonly inFront: () => ServerAdapter | undefined,
   ) {
@@ -61,7 +74,7 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
       this.end();
     });
     const { server } = services;
-    this.keyboard = createConsoleKeyboard(session);
+    this.keyboard = createConsoleKeyboard(session, () => this.showsText);
     this.listening = [
       server.on(debugMessageNotification, (params) => {
         if (params.session === session && isMessage(params.message)) this.pass(params.message);
@@ -87,17 +100,26 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
     return this.lastStop !== undefined;
   }
 
+  /** Whether the debugger may show the line of the current stop. Otherwise a text that the user has closed stays closed. */
+  private get showsText(): boolean {
+    return (
+      !this.isByCommand ||
+      this.lastStop?.body.hitBreakpointIds !== undefined ||
+      vscode.window.visibleTextEditors.some(({ document }) => isDesign(document))
+    );
+  }
+
   /**
    * When a session stops, VS Code keeps another one selected. All views should show the session that was moved last, so
    * the other one is deselected first.
    */
   private pass(message: vscode.DebugProtocolMessage): void {
+    if (isStop(message)) this.lastStop = message;
     this.keyboard.onServerMessage(message);
     if (!isStop(message)) {
-      this.sent.fire(message);
+      this.sent.fire(isStackTrace(message) && !this.showsText ? withoutSources(message) : message);
       return;
     }
-    this.lastStop = message;
     const other = this.inFront();
     other?.sent.fire(threadExited);
     this.sent.fire(message);
@@ -153,12 +175,13 @@ export function createAdapters(services: Services): Adapters {
     vscode.debug.onDidTerminateDebugSession(({ id }) => adapters.delete(id)),
   ];
   return {
-    create: ({ id }) => {
+    create: (session) => {
+      const { id } = session;
       const otherInFront = (): ServerAdapter | undefined => {
         const active = vscode.debug.activeDebugSession?.id;
         return active === undefined || active === id ? undefined : adapters.get(active);
       };
-      const adapter = new ServerAdapter(services, id, otherInFront);
+      const adapter = new ServerAdapter(services, id, isStartedByCommand(session), otherInFront);
       adapters.set(id, adapter);
       return adapter;
     },
@@ -182,19 +205,6 @@ export interface Sessions extends Disposable {
    * origin and a run without pauses ends by itself, so these end nothing.
    */
   start(uri: vscode.Uri, configuration: vscode.DebugConfiguration, options?: vscode.DebugSessionOptions): Promise<void>;
-}
-
-/** Sends a request to a session. Throws a UserError with the message of the session if it fails. */
-export async function requestFromSession(
-  session: vscode.DebugSession,
-  command: string,
-  given: object = {},
-): Promise<unknown> {
-  try {
-    return await session.customRequest(command, given);
-  } catch (error) {
-    throw new UserError(errorMessageOf(error));
-  }
 }
 
 /** Marks the sessions that commands have started, unlike those of launch configurations, tests and saved runs. */
@@ -274,7 +284,7 @@ function refocusConsole(session: string): void {
  * At each stop, VS Code moves the focus to the editor by default. After an action entered in the console, further
  * typing would change the design.
  */
-function createConsoleKeyboard(session: string): ConsoleKeyboard {
+function createConsoleKeyboard(session: string, showsText: () => boolean): ConsoleKeyboard {
   /** Sequence number of the console input that has not been answered yet. */
   let typed: unknown;
   return {
@@ -284,7 +294,7 @@ function createConsoleKeyboard(session: string): ConsoleKeyboard {
     },
     onServerMessage: (message) => {
       if (typed === undefined || !isRecord(message)) return;
-      if (message['event'] === 'stopped') refocusConsole(session);
+      if (message['event'] === 'stopped' && showsText()) refocusConsole(session);
       if (message['event'] === 'stopped' || message['request_seq'] === typed) typed = undefined;
     },
   };

@@ -6,16 +6,16 @@
 import * as vscode from 'vscode';
 import { isRecord, isStringList } from '../../../protocol/parse';
 import { languageId } from '../../../protocol/server';
-import { clusterThread, textChangedEvent, type WhyAnswer } from '../../../protocol/simulation';
-import { createDisposables, type Disposable } from '../../shared/async';
+import { clusterThread, type WhyAnswer } from '../../../protocol/simulation';
+import { createDisposables } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
 import { commands, registerCommand, type CommandId } from '../../shared/commands';
-import { explainingTrust } from '../../shared/debugging';
+import { explainingTrust, requestFromSession } from '../../shared/debugging';
 import { isDesign, filterByDesign, sameUri } from '../../shared/designs';
-import { guard, UserError } from '../../shared/errors';
+import { UserError } from '../../shared/errors';
 import { fileNameOfUri } from '../../shared/files';
 import type { Feature } from '../../shared/services';
-import { requestFromSession, createAdapters, createSessions, hoveredNames, type Sessions } from './adapter';
+import { createAdapters, createSessions, hoveredNames, type Sessions } from './adapter';
 import {
   configurationFor,
   createConfigurations,
@@ -127,7 +127,6 @@ export const registerSimulation: Feature = (services) => {
     ),
   );
 
-  disposables.add(watchOutdated(log, sessions));
   disposables.add(vscode.languages.registerEvaluatableExpressionProvider(languageId, hoveredNames));
   disposables.add(vscode.languages.registerCompletionItemProvider(launchFiles, createLaunchCompletion(services), '"'));
   disposables.add(vscode.debug.registerDebugConfigurationProvider(languageId, createConfigurations(services)));
@@ -198,22 +197,6 @@ function createLastRun(memory: vscode.Memento, server: DesignServer, sessions: S
       await sessions.start(vscode.Uri.parse(String(last['program'])), last);
     },
   };
-}
-
-const runAgain = 'Run Again';
-
-/** Notifies the user, once for the run that is shown, that the design has changed, and offers to run the simulation again. */
-function watchOutdated(log: vscode.LogOutputChannel, sessions: Sessions): Disposable {
-  return vscode.debug.onDidReceiveDebugSessionCustomEvent(({ session, event }) => {
-    if (session.type !== languageId || event !== textChangedEvent) return;
-    void guard(log, 'run the simulation again', async () => {
-      const shown = await sessions.of(vscode.Uri.parse(String(session.configuration['program'])));
-      if (shown?.id !== session.id) return;
-      const text = 'The design has changed since this run started.';
-      const choice = await vscode.window.showInformationMessage(text, runAgain);
-      if (choice === runAgain) await requestFromSession(session, 'restart');
-    });
-  });
 }
 
 interface WhyItem extends vscode.QuickPickItem {

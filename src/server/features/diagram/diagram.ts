@@ -35,6 +35,7 @@ import type { ServerContext } from '../../requests';
 import { fileNameOf } from '../../workspace/includes';
 import type { Analysis, OpenDesign, Workspace } from '../../workspace/workspace';
 import { stepOf, type Simulations } from '../simulation/sessions';
+import { hasTextChanged } from '../simulation/simulated-text';
 import { shapeDetailsOf } from './shape-details';
 
 export interface Diagrams {
@@ -97,7 +98,8 @@ export function createDiagrams(
     const broken = anyway || running ? undefined : firstUnreadable(analysis);
     if (broken) return unreadable(broken, open);
     const { version } = running?.presentation.design ?? open;
-    const currentStep = running && stepOf(running, cluster !== running.presentation.design.cluster);
+    const currentStep =
+      running && stepOf(running, hasTextChanged(running.presentation.design.documents, analysis.design.documents));
     const diagram = await drawDiagram(sourceOf(uri, analysis, checking ? [] : analysis.findings), params, layout);
     return { kind: 'diagram', version, diagram, currentStep };
   };

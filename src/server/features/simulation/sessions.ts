@@ -12,6 +12,7 @@ import { isSameFile } from '../../../util/file-key';
 import { stackTraceOf, type Log } from '../../errors';
 import { fileNameOf } from '../../workspace/includes';
 import type { OpenDesign, Workspace, WorkspaceChange } from '../../workspace/workspace';
+import { hasTextChanged, withSimulated } from './simulated-text';
 
 /** A simulation and its current step. */
 export interface RunningSimulation {
@@ -78,7 +79,8 @@ function simulatedDesign(workspace: Workspace, open: OpenDesign): SimulatedDesig
       return undefined;
     },
     declarationAt: (source, line) => {
-      const document = workspace.files(newest()).find(({ file }) => isSameFile(source, file));
+      const files = withSimulated(analysis.design.documents, workspace.files(newest()));
+      const document = files.find(({ file }) => isSameFile(source, file));
       return document?.spotAt({ line, character: Number.MAX_SAFE_INTEGER });
     },
   };
@@ -162,8 +164,10 @@ export function createSimulations(
   workspace.onDidChange(({ uri, cause, others }) => {
     if (!changesText.has(cause)) return;
     for (const session of sessions.values()) {
-      const own = session.playback?.recording.design.uri;
-      if (own !== undefined && [uri, ...others].some((file) => isSameFile(file, own))) session.noteTextChange();
+      const design = session.playback?.recording.design;
+      if (!design || ![uri, ...others].some((file) => isSameFile(file, design.uri))) continue;
+      const open = workspace.get(design.uri);
+      if (open && hasTextChanged(design.documents, workspace.files(open))) session.noteTextChange();
     }
   });
 

@@ -60,6 +60,18 @@ describe('a run in the server', () => {
     await expect.poll(() => client.stepNotifications.at(-1)?.currentStep?.run).toBe('one#3');
   });
 
+  it.each([
+    ['the same text', twoNodes, undefined],
+    ['another text of the same length', twoNodes.replace('size = 200GB', 'size = 300GB'), true],
+  ])('compares the texts after the file was closed and opened with %s', async (_, text, outdated) => {
+    await begin('one');
+    client.close(uri);
+    client.open(uri, text);
+    const drawn = await client.request(diagramRequest, { uri, view: 'storage', width: 540 });
+    expect(drawn).toMatchObject({ currentStep: { run: 'one' } });
+    expect(drawn.kind === 'diagram' && drawn.currentStep?.outdated).toBe(outdated);
+  });
+
   it('says when the text has changed since it began', async () => {
     await begin('one');
     const before = await client.request(diagramRequest, { uri, view: 'storage', width: 540 });
