@@ -118,7 +118,7 @@ describe('a design whose text is closed', () => {
     await pick(page, 'Rename the folder too');
     await treeRow(page, 'Till').waitFor();
     await savedWith('\\Till\\os.vhdx');
-    await setMemory('900');
+    await setMemory('900 GB');
     await treeRow(page, 'Till', 'cannot start').hover();
     await treeRow(page, 'Till').getByRole('button', { name: 'Fix…' }).click();
     await pick(page, 'Reduce Till to');
@@ -137,7 +137,6 @@ describe('a design whose text is closed', () => {
 
   it('says once that the design has changed while the panel is hidden', async () => {
     const { page } = window();
-    await frame().locator('[data-id="node:WARD-2"]').waitFor();
     await fromContextMenu(page, treeRow(page, 'WARD-2'), 'Fail');
     await headline(frame(), 'WARD-2 fails');
     await textTab().click();

@@ -5,7 +5,7 @@ import { outdatedText } from '../../protocol/files';
 import { assumptionActions, type AssumptionFix } from '../../protocol/pages';
 import { isRecord } from '../../protocol/parse';
 import type { DesignServer } from './client';
-import { applyFiles, revealLine } from './designs';
+import { applyFiles, isTextVisible, revealLine } from './designs';
 import { UserError } from './errors';
 
 /** Validates a fix that a page has sent. */
@@ -37,6 +37,6 @@ export async function fixAssumption(server: DesignServer, uri: vscode.Uri, fix: 
   if (chosen && !(await applyFiles(chosen.files))) throw new UserError(outdatedText);
   const remark = chosen ? undefined : withoutFix[fix.action];
   if (remark !== undefined) void vscode.window.showInformationMessage(remark);
-  await revealLine(vscode.Uri.parse(place.uri), place.line);
+  if (!chosen || isTextVisible()) await revealLine(vscode.Uri.parse(place.uri), place.line);
   return chosen !== undefined;
 }

@@ -29,11 +29,11 @@ export async function explainingTrust<T>(start: () => Thenable<T>): Promise<T | 
 }
 
 /** Marks the configuration of a session that the extension has started. */
-const byCommand = '__byCommand';
+const closedTextMark = '__mayKeepTextClosed';
 
-/** Whether a command or a page has started a session, and not a launch configuration. */
-export function isStartedByCommand({ configuration }: vscode.DebugSession): boolean {
-  return configuration[byCommand] === true;
+/** Whether a session leaves a closed text closed. That of a launch configuration opens it, as in any debugger. */
+export function mayKeepTextClosed({ configuration }: vscode.DebugSession): boolean {
+  return configuration[closedTextMark] === true;
 }
 
 /** Sends a request to a session. Throws a UserError with the message of the session if it fails. */
@@ -63,7 +63,7 @@ export async function startSimulation(
   const start = (): Thenable<boolean> =>
     vscode.debug.startDebugging(
       folder,
-      { ...configuration, [byCommand]: true },
+      { ...configuration, [closedTextMark]: true },
       { suppressSaveBeforeStart: true, ...options },
     );
   return (await explainingTrust(start)) === true;

@@ -61,6 +61,11 @@ export function editorOf(uri: vscode.Uri): vscode.TextEditor | undefined {
   return [activeTextEditor, ...visibleTextEditors].find((editor) => editor && sameUri(editor.document.uri, uri));
 }
 
+/** Whether an editor shows a design. If none does, simulations and edits do not open one. */
+export function isTextVisible(): boolean {
+  return vscode.window.visibleTextEditors.some(({ document }) => isDesign(document));
+}
+
 /**
  * Shows a range of a document in its editor. If there is none, opens the first column, so that a panel next to it
  * remains visible.

@@ -17,7 +17,7 @@ import {
 } from '../../protocol/planning';
 import { languageId } from '../../protocol/server';
 import { commands } from './commands';
-import { applyFiles, revealLine, sameUri } from './designs';
+import { applyFiles, isTextVisible, revealLine, sameUri } from './designs';
 import { UserError, guard, errorMessageOf } from './errors';
 import type { PageParser } from './page-panel';
 import type { PlanningPage } from './planning-tab';
@@ -65,7 +65,7 @@ async function performAction(uri: vscode.Uri, result: PlanActionResult): Promise
       if (!(await applyFiles(result.files))) throw new UserError(outdatedText);
       const [file] = result.files;
       const edit = file?.edits[0];
-      if (!file || !edit) return;
+      if (!file || !edit || !isTextVisible()) return;
       return revealLine(vscode.Uri.parse(file.uri), edit.range.start.line + edit.newText.search(/[^\n]/));
     }
     case 'save':

@@ -15,7 +15,7 @@ import {
   type PlannedChange,
 } from '../../../protocol/side-bar';
 import { commands, registerCommand } from '../../shared/commands';
-import { editorOf, revealLine, revealRange } from '../../shared/designs';
+import { editorOf, isTextVisible, revealLine, revealRange } from '../../shared/designs';
 import { UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
 import { additions, type Addition } from './additions';
@@ -118,7 +118,7 @@ class ElementCommands {
       .filter(({ severity }) => severity === vscode.DiagnosticSeverity.Error)
       .sort((one, other) => distanceOf(one) - distanceOf(other));
     if (!error) throw new UserError('The error is in another file. See the Problems view.');
-    if (editorOf(file)) await revealRange(file, error.range);
+    if (isTextVisible()) await revealRange(file, error.range);
     else await vscode.workspace.openTextDocument(file);
     const actions = await vscode.commands.executeCommand<readonly vscode.CodeAction[]>(
       'vscode.executeCodeActionProvider',

@@ -13,8 +13,8 @@ import {
 } from '../../../protocol/simulation';
 import type { Disposable } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
-import { isStartedByCommand, requestFromSession, startSimulation } from '../../shared/debugging';
-import { filterByDesign, isDesign } from '../../shared/designs';
+import { mayKeepTextClosed, requestFromSession, startSimulation } from '../../shared/debugging';
+import { filterByDesign, isTextVisible } from '../../shared/designs';
 import { guard, UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
 import { hoveredNameAt } from './hovered-name';
@@ -66,7 +66,7 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
   constructor(
     private readonly services: Services,
     private readonly session: string,
-    private readonly isByCommand: boolean,
+    private readonly mayKeepClosed: boolean,
     /** Returns the adapter of another simulation that the debugger has selected, if any. */
     private readonly inFront: () => ServerAdapter | undefined,
   ) {
@@ -102,11 +102,7 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
 
   /** Whether the debugger may show the line of the current stop. Otherwise a text that the user has closed stays closed. */
   private get showsText(): boolean {
-    return (
-      !this.isByCommand ||
-      this.lastStop?.body.hitBreakpointIds !== undefined ||
-      vscode.window.visibleTextEditors.some(({ document }) => isDesign(document))
-    );
+    return !this.mayKeepClosed || this.lastStop?.body.hitBreakpointIds !== undefined || isTextVisible();
   }
 
   /**
@@ -181,7 +177,7 @@ export function createAdapters(services: Services): Adapters {
         const active = vscode.debug.activeDebugSession?.id;
         return active === undefined || active === id ? undefined : adapters.get(active);
       };
-      const adapter = new ServerAdapter(services, id, isStartedByCommand(session), otherInFront);
+      const adapter = new ServerAdapter(services, id, mayKeepTextClosed(session), otherInFront);
       adapters.set(id, adapter);
       return adapter;
     },
