@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { servicesOf, type Service } from '../../src/analysis/failures/services';
+import { groupMemoryMb } from '../../src/analysis/placement/snapshot';
 import { findRemedies } from '../../src/analysis/remedies/remedies';
 import { runResult } from '../../src/analysis/result/result';
 import { scenarioStatements } from '../../src/analysis/result/scenario';
@@ -9,6 +10,7 @@ import { checkDesign } from '../../src/checks/check';
 import { editedDocument } from '../../src/checks/fix';
 import type { Cluster } from '../../src/model/cluster';
 import { formatRounded } from '../../src/model/duration';
+import { possibleOwners } from '../../src/model/owners';
 import { describeResult } from '../../src/presentation/result/headline';
 import { remedyRow } from '../../src/presentation/result/result';
 import { runViewOf } from '../../src/presentation/timeline/view';
@@ -18,6 +20,7 @@ import { observedState } from '../../src/run/observed';
 import { isAvailable } from '../../src/run/outages';
 import { candidatesOf } from '../../src/run/placements';
 import { endState, type ClusterState } from '../../src/run/state';
+import { freeMemory } from '../../src/run/subjects';
 import type { Outage, Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { runToEnd } from '../../src/util/slices';
@@ -78,9 +81,24 @@ function isBorneOut({ cluster, run }: Simulated, service: Service, words: string
   const lacksFromTheStart =
     outages[0]?.from_ms === 0 && staysDown(simulate(cluster, { ...run.input, actions: [] }), service);
   const wasPreempted = run.events.some(({ details }) => details?.['rule'] === 'preempt-lowest-first');
+  const couldNotStart = run.events.some(
+    ({ subject, text }) => [role, service.name].includes(subject.name) && text.includes('of free memory'),
+  );
+  const isShortAtEnd = (): boolean => {
+    const [free, { group }] = [freeMemory(cluster, end), service];
+    const nodes = group
+      ? possibleOwners(cluster, group).filter(({ name }) => end.get('node', name, 'state') === 'up')
+      : [];
+    return group ? nodes.some(({ key }) => (free.get(key) ?? 0) < groupMemoryMb(group)) : lacksFromTheStart;
+  };
   const timesOf = (text: string) => run.input.actions.filter((one) => one.text === text).map(({ time_ms }) => time_ms);
+  const orders = run.input.actions.filter(
+    ({ text }) =>
+      /^(offline|online|stop|start) /.test(text) && [role, service.name].some((name) => text.endsWith(`"${name}"`)),
+  );
+  const isLastOrder = (text: string): boolean => orders.at(-1)?.text === text;
   const facts: readonly (readonly [RegExp, (found: string) => boolean])[] = [
-    [/memory/, () => wasRejected('memory') || wasPreempted || lacksFromTheStart],
+    [/memory/, () => wasRejected('memory') || wasPreempted || couldNotStart || isShortAtEnd()],
     [/anti-affinity/, () => wasRejected('affinity') || lacksFromTheStart],
     [/failover threshold/, () => wasRejected('threshold')],
     [/^the cluster has lost quorum/, () => end.get('cluster', cluster.name, 'state') === 'stopped'],
@@ -105,7 +123,7 @@ function isBorneOut({ cluster, run }: Simulated, service: Service, words: string
       /until “(.+)”/,
       (text) => timesOf(text).some((ms) => outages.some(({ from_ms, to_ms }) => from_ms < ms && ms <= (to_ms ?? 0))),
     ],
-    [/after “(.+)”/, (text) => timesOf(text).some((ms) => ms <= (outages.at(-1)?.from_ms ?? -1))],
+    [/after “(.+)”/, (text) => isLastOrder(text) || timesOf(text).some((ms) => ms <= (outages.at(-1)?.from_ms ?? -1))],
   ];
   return facts.every(([pattern, holds]) => {
     const found = pattern.exec(words);
