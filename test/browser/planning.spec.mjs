@@ -98,6 +98,8 @@ describe('planning maintenance', () => {
 
   it('steps through the plan', async () => {
     const { page } = window();
+    // The checklist covers the design, whose lines the debugger only shows while it is visible.
+    await focusEditor(page, name);
     await frame.getByRole('button', { name: 'Step Through' }).click();
     await showRun(page);
     await screenshot(page, 'maintenance simulation');
