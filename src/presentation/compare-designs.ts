@@ -346,7 +346,7 @@ function assumptionsOf(comparison: SafetyComparison, names: SideNames): readonly
   ];
 }
 
-/** Returns everything that stands below the headline. */
+/** Returns everything that appears below the headline. */
 export function designsView(comparison: SafetyComparison, names: SideNames): DesignsView {
   return {
     rows: rowsOf(comparison),

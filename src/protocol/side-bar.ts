@@ -57,7 +57,7 @@ export const elementActionRequest = new RequestType<
   void
 >('hacluster/sideBar/action');
 
-/** A node to which a role can go, with its free memory or with what is in the way. */
+/** A node to which a role can go, with its free memory or with what prevents the move. */
 export interface NodeChoice {
   readonly label: string;
   readonly description: string;

@@ -1,4 +1,4 @@
-/** Holds what is said about a run against the run itself, for random designs and scenarios. */
+/** Holds the result of a run against the run itself, for random designs and scenarios. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { servicesOf, type Service } from '../../src/analysis/failures/services';
@@ -65,8 +65,8 @@ function stateAt(run: Run, time_ms: number): ClusterState {
   return historyOf(run).at(run.events.findLastIndex((event) => event.time_ms <= time_ms) + 1);
 }
 
-/** Checks whether the run bears out a reason. Each row is a part of its words, and what must then be true. */
-function isBorneOut({ cluster, run }: Simulated, service: Service, words: string): boolean {
+/** Checks whether the run confirms a reason. Each row is a part of its words, and what must then be true. */
+function isConfirmed({ cluster, run }: Simulated, service: Service, words: string): boolean {
   const end = endState(run);
   const role = service.group?.name ?? '';
   const outages = outagesOf(run, service);
@@ -135,7 +135,7 @@ function holds(property: Parameters<typeof fc.assert>[0], usual: number): void {
   void fc.assert(property, { numRuns: propertyRuns(usual) });
 }
 
-describe('what is said about a run', () => {
+describe('the result of a run', () => {
   it('has the mark, the counts and the reasons that the run shows', () => {
     const property = fc.property(cases, ({ text, actions }) => {
       const one = simulated(withScenario(text, actions));
@@ -171,7 +171,9 @@ describe('what is said about a run', () => {
       if (longest !== undefined) expect(rows.map(({ outage }) => outage)).toContain(longest);
 
       const reasons = reasonsIn(cluster, run);
-      const unfounded = servicesOf(cluster).filter((service) => !isBorneOut(one, service, reasons[service.name] ?? ''));
+      const unfounded = servicesOf(cluster).filter(
+        (service) => !isConfirmed(one, service, reasons[service.name] ?? ''),
+      );
       expect(unfounded.map(({ name }) => `${name}: ${reasons[name] ?? ''}`)).toEqual([]);
     });
     holds(property, 150);

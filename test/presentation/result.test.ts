@@ -82,7 +82,7 @@ describe('the result of a run', () => {
       'at 0s fail node HV-01',
       'green',
       'All roles are back after 1 min 43 s',
-      'Web, which took longest, had too few hosts for a time.',
+      'Web, which took longest, had too few members for a time.',
     ],
     [
       sales,

@@ -115,7 +115,7 @@ export function NodeFields({ review: { hostsInFiles, hosts }, chosen, choose }: 
           {field('count', 'Nodes')}
           {field('memory', 'Memory of each', 'GB')}
           {field('processors', 'Processors')}
-          {field('reserve', 'Reserved for the host', 'GB')}
+          {field('reserve', 'Memory reserve', 'GB')}
           {field('first', 'Name of the first')}
         </div>
       )}

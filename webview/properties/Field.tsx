@@ -58,7 +58,7 @@ export function Findings({ findings }: { readonly findings: readonly FormFinding
 
 interface FieldProps {
   readonly field: FormField;
-  /** For the field of a row: the step to its block, its name, and what stands before and after the control. */
+  /** For the field of a row: the step to its block, its name, and what appears before and after the control. */
   readonly row?: {
     readonly step: BlockStep;
     readonly name: string;

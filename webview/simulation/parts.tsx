@@ -46,7 +46,7 @@ function Candidate({ node, chosen, rule, free, needs }: CandidateRow): VNode {
           {node}
         </span>
       </th>
-      <td>{chosen && needs !== null ? `${rule}: has room for ${needs}` : rule.replace(/^rejected: /, '')}</td>
+      <td>{chosen && needs !== null ? `${rule}: fits ${needs}` : rule.replace(/^rejected: /, '')}</td>
       <td class="when">{free !== null && `${free} free`}</td>
     </tr>
   );

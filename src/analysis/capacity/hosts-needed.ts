@@ -31,7 +31,7 @@ export type NodeShortage = { readonly count: number } & (
   | ResourceShortage
   /** `reason` is the end of a sentence. */
   | { readonly kind: 'volume'; readonly disk: string; readonly resiliency: string; readonly reason: string }
-  /** The design names more nodes as possible owners, or as hosts of virtual machines outside the cluster. */
+  /** The design names more nodes as possible owners, or for virtual machines outside the cluster. */
   | { readonly kind: 'named' }
   /** `couldBePacked`: the remaining nodes could hold all virtual machines if these were placed otherwise. */
   | { readonly kind: 'failure'; readonly limit: CapacityLimit; readonly couldBePacked: boolean }

@@ -1,6 +1,6 @@
 /**
  * Finds the services that are built to outlast the loss of a member, and that one of two designs interrupts much longer.
- * Other roles only wait in another order when they are placed elsewhere, which is no difference.
+ * Other roles only wait in another order when they are placed elsewhere, which does not count.
  */
 import { availabilityGroupOf } from '../../model/replicas';
 import type { Service } from '../failures/services';

@@ -50,7 +50,7 @@ const dispensable: ReadonlySet<string> = new Set([
   'guid_on',
 ]);
 
-/** Returns a function that tells whether text is inside one of the blocks. */
+/** Returns a function that checks whether text is inside one of the blocks. */
 function insideOf(blocks: readonly BlockAt[]): (place: Place) => boolean {
   const byDeclaration = groupBy(blocks, ({ declaration }) => declaration);
   return ({ declaration, span }) =>

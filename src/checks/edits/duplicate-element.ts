@@ -58,7 +58,7 @@ class Copies {
       const room = roomForNodes(cluster, node);
       this.#nodes += 1;
       if (typeof room !== 'number') this.refusal = room;
-      else if (this.#nodes > room) this.refusal = { refused: `The cluster has room for only ${room} more.` };
+      else if (this.#nodes > room) this.refusal = { refused: `The cluster can have only ${room} more.` };
       this.edits.push(...copyNode(design, node, name));
     } else if (disk) this.#addDisk(disk, name);
     else this.edits.push(addCopy(design, original, [withLabel(original, name), ...this.#changesOf(original, name)]));
@@ -245,7 +245,7 @@ class Copies {
       pool && poolSpace({ ...pool, volumes: [...pool.volumes, ...pool.volumes.filter((one) => one.disk === disk)] });
     if (space && missingSpace(space) > 0) {
       this.refusal = {
-        refused: `${pool.storage.name} has no room for a copy of ${disk.name}. Add a smaller disk, or drives.`,
+        refused: `${pool.storage.name} has too little space for a copy of ${disk.name}. Add a smaller disk, or drives.`,
       };
     }
     const volumes = disk.volumes.flatMap((volume) => {

@@ -45,7 +45,7 @@ export function usualStorage(cluster: Cluster): Storage | undefined {
 /** No resiliency takes more than this many times the size of a volume. */
 const mostCopies = 4;
 
-/** Returns the size in bytes or, if a pool has less room, what certainly fits. */
+/** Returns the size in bytes or, if a pool has less space, what certainly fits. */
 export function fittingSize(cluster: Cluster, storage: Storage | undefined, size: number): number {
   const pool = poolsWithReplicas(cluster).find((one) => one.storage === storage);
   const space = pool && poolSpace(pool);

@@ -157,7 +157,7 @@ export function locationTemplate(kind: LocationKind, firstName: string): Templat
 }
 
 /**
- * Connects a new network like an existing one. A direct cable has no room for it; then, and without `model`, every node is
+ * Connects a new network like an existing one. A direct cable cannot carry it; then, and without `model`, every node is
  * connected to it by a cable that the design does not describe.
  */
 export function connectNetwork(cluster: Cluster, name: string, model: Network | undefined): readonly Edit[] {

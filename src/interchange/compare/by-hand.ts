@@ -90,7 +90,7 @@ export const clusteredOnly: ReadonlySet<string> = new Set([
   ...propertyAttributes.machine, ...propertyAttributes.resource, 'possible_owners', 'depends_on', 'configuration',
 ]); // prettier-ignore
 
-const noEffect = 'This has no effect outside a group. Correct the design.';
+const noEffect = 'This has no effect outside a role. Correct the design.';
 
 /** What to do about an element that the cluster lacks and no command adds. */
 const elements: Readonly<Record<string, string>> = {

@@ -102,7 +102,7 @@ export function newAffinityRule(rule: ComparedElement): string {
   return unlessExists('Get-ClusterAffinityRule', rule.name, [
     // A group can be left to the administrator, and an incomplete rule would be taken for a complete one.
     `$missing = ${literals(listedNames(rule, 'groups'))} | Where-Object { (Get-ClusterGroup).Name -notcontains $_ }`,
-    `if ($missing) { throw "Create these groups first: $($missing -join ', ')." }`,
+    `if ($missing) { throw "Create these roles first: $($missing -join ', ')." }`,
     `New-ClusterAffinityRule -Name ${literal(rule.name)} -RuleType ${ruleTypeOf(rule)}`,
     `${object} | Add-ClusterGroupToAffinityRule -Groups ${literals(listedNames(rule, 'groups'))}`,
     `${object} | Set-ClusterAffinityRule -Enabled 1`,

@@ -29,7 +29,7 @@ function valueText(value: ShownValue): string {
 function sideEffect({ setting, fix = '' }: SettingDifference): string {
   if (setting !== 'possible_owners') return '';
   if (fix.includes(' | Move-ClusterVirtualMachineRole ')) return ', after a live migration';
-  return fix.includes(' | Move-ClusterGroup ') ? ', after a move that interrupts the group' : '';
+  return fix.includes(' | Move-ClusterGroup ') ? ', after a move that interrupts the role' : '';
 }
 
 /**

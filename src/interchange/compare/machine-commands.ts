@@ -192,7 +192,7 @@ const states: Readonly<Record<string, string>> = { running: 'Start-VM', off: 'St
 /** Commands for the Hyper-V settings of a virtual machine. Their first argument is the command that returns it. */
 export const machineCommands: Readonly<Record<string, CommandWriter>> = {
   'virtual_machine group': (machine, group) =>
-    `Add-ClusterVirtualMachineRole -VMId (${machine}).Id -Name ${group}\n# Compare again afterwards: the group has the default settings.`,
+    `Add-ClusterVirtualMachineRole -VMId (${machine}).Id -Name ${group}\n# Compare again afterwards: the role has the default settings.`,
   'virtual_machine name': (machine, name) => `${machine} | Rename-VM -NewName ${name}`,
   'virtual_machine memory': setMemory,
   'virtual_machine minimum_memory': setMemory,

@@ -48,7 +48,7 @@ const elements: Readonly<Record<string, Removal>> = {
     command: removeGroup,
   },
   affinity_rule: {
-    effect: 'nothing then keeps its groups together or apart',
+    effect: 'nothing then keeps its roles together or apart',
     command: (object) => `${object} | Remove-ClusterAffinityRule`,
   },
   vhd: {
@@ -62,7 +62,7 @@ const elements: Readonly<Record<string, Removal>> = {
       `${machine} | Get-VMHardDiskDrive | Where-Object DiskNumber -eq (Read-Host ${literal(`Number of disk ${name}`)}) | Remove-VMHardDiskDrive`,
   },
   physical_disk: {
-    effect: 'what uses the disk in this group stops',
+    effect: 'what uses the disk in this role stops',
     command: (object) =>
       `${object} | Move-ClusterResource -Group (Get-ClusterGroup | Where-Object GroupType -eq 'AvailableStorage').Name`,
   },

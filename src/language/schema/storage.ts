@@ -165,7 +165,7 @@ export const storageBlocks = {
         source: sources.achievingAvailability,
       },
       shared_volume: {
-        label: 'Shared volume',
+        label: 'Cluster Shared Volume',
         position: 3,
         type: 'boolean',
         default: false,

@@ -168,7 +168,7 @@ function describeShortage(shortage: NodeShortage, { needed: { failures }, countA
     case 'volume':
       return `Disk ${shortage.disk} cannot be a ${shortage.resiliency}: ${shortage.reason}.`;
     case 'named':
-      return 'The design needs these nodes as possible owners, or as hosts of virtual machines outside the cluster.';
+      return 'The design needs these nodes as possible owners, or for virtual machines outside the cluster.';
     case 'failure':
       return paragraph(
         describeLimit(shortage.limit),

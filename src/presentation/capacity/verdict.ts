@@ -28,7 +28,7 @@ function describeNeed(needed: HostsNeeded): string {
 
 const ifClusterPlaces = 'if the cluster places the roles itself';
 
-/** Says what is needed in a sentence that stands without the verdict. */
+/** Says what is needed in a sentence that can be read without the verdict. */
 export function describeNeedAlone(cluster: Cluster, { needed, countAsPlaced }: Sizing): string {
   if (countAsPlaced === undefined) return `${describeNeed(needed)}.`;
   const enough = countAsPlaced > cluster.nodes.all.length ? 'One more node is' : `Your ${countAsPlaced} nodes are`;

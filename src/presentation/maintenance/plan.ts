@@ -190,7 +190,7 @@ function reasonOf(cluster: Cluster, plan: Maintenance): MaintenanceView['why'] {
       ? { question: 'Why not earlier?', text: describeMaintenanceTimes(cluster, plan) }
       : null;
   const [, ...others] = describeObstacles(plan);
-  return others.length > 0 ? { question: 'What else is in the way?', text: `${others.join('. ')}.` } : null;
+  return others.length > 0 ? { question: 'What else prevents it?', text: `${others.join('. ')}.` } : null;
 }
 
 function interruptionRow(interruption: PlannedOutage): MaintenanceView['interrupted'][number]['machines'][number] {

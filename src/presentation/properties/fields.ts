@@ -134,7 +134,7 @@ export function fieldWithValue(
   // A name can be written in another case than it was declared in.
   const declared = (name: string): FieldChoice | undefined =>
     choices?.find(({ label }) => label.toLowerCase() === name.toLowerCase());
-  // A dropdown has no room for the longer text.
+  // A dropdown has no space for the longer text.
   const origin = schema.property === undefined || choices ? 'default' : 'Windows default';
   const isName = schema.type === 'reference' || schema.type === 'witness';
   return {
@@ -229,5 +229,5 @@ export function attributeField(
   return witnessField(cluster, field, texts.size === 1 ? witnessKindOf(cluster, first) : undefined);
 }
 
-/** Stands in a field whose value differs between the selected elements. */
+/** Appears in a field whose value differs between the selected elements. */
 export const differentValues = 'different';

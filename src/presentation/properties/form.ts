@@ -154,7 +154,7 @@ class FormBuilder {
             'Actions',
             'Action',
             `at 0s fail node ${node}`,
-            'A time, and what happens then: fail, repair, drain or restart a node; fail a storage, disk, network, site or the witness; move a group.',
+            'A time, and what happens then: fail, repair, drain or restart a node; fail a storage, disk, network, site or the witness; move a role.',
           ]
         : [
             'Expectations',

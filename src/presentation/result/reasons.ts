@@ -90,7 +90,7 @@ export function describeOutageReason(
       return 'the run ends before the outage does';
     case 'interrupted':
       if (reason.followsMachine) return 'started after its virtual machine';
-      if (service?.kind === 'nlb_cluster' && !reason.awaitedAction) return 'had too few hosts for a time';
+      if (service?.kind === 'nlb_cluster' && !reason.awaitedAction) return 'had too few members for a time';
       if (service?.kind === 'guest_cluster' && !reason.awaitedAction)
         return reason.lostQuorum ? 'had lost quorum' : 'had a role that clients could not use';
       return howItEnded(reason) + (outages.length > 1 ? ` (the last of ${outages.length} outages)` : '');

@@ -54,7 +54,7 @@ export function blockedVerdict(problem: string): VerdictRow {
 
 const verdictMarks = { green: 'good', amber: 'warning', red: 'bad', none: 'open' } as const;
 
-/** The row is narrow, so the headline goes on in its description, shortened. The tooltip has all of it. */
+/** The row is narrow, so the headline continues in its description, shortened. The tooltip has all of it. */
 function toleranceRow(cluster: Cluster, { lostAtRest }: SingleFaults, verdict: DesignVerdict): VerdictRow {
   const { mark, headline, sentence, survived } = verdict;
   const row = (label: string, description?: string): VerdictRow => ({

@@ -26,7 +26,7 @@ export interface FatalFailures {
   readonly isAfterSettling: boolean;
 }
 
-/** What was simulated, and what came of it. */
+/** What was simulated, and its results. */
 export interface TestedFailures {
   /** Each of them has failed alone. */
   readonly faults: readonly Fault[];

@@ -303,7 +303,7 @@ describe('the script with all fixes', () => {
       'possible_owners of virtual machine SQL in group SQL: from every node to B, after a live migration',
     ]);
     expect(titles(role('possible_owners = [B]'), role(''))).toEqual([
-      'possible_owners of generic service Spooler in group Print: from every node to B, after a move that interrupts the group',
+      'possible_owners of generic service Spooler in group Print: from every node to B, after a move that interrupts the role',
     ]);
     const [on, off] = [
       titles(others, onA),

@@ -79,7 +79,7 @@ describe('a real cluster that somebody has changed', () => {
       ['group of virtual_machine SQL: SQL → null'],
       [],
       [
-        "Add-ClusterVirtualMachineRole -VMId (Get-VM -ComputerName 'HV01' | Where-Object Name -eq 'SQL').Id -Name 'SQL'\n# Compare again afterwards: the group has the default settings.",
+        "Add-ClusterVirtualMachineRole -VMId (Get-VM -ComputerName 'HV01' | Where-Object Name -eq 'SQL').Id -Name 'SQL'\n# Compare again afterwards: the role has the default settings.",
       ],
     ],
     [

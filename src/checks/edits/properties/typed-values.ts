@@ -132,7 +132,7 @@ function listOf(items: readonly string[]): TypedValue {
   return { written: `[${items.join(', ')}]`, items };
 }
 
-/** Names with spaces need no quotes, unless they contain an operator or a parenthesis and stand beside others. */
+/** Names with spaces need no quotes, unless they contain an operator or a parenthesis and are not alone. */
 function readDependency(text: string, context: TypingContext): TypedValue {
   const parts = findName(text, context)
     ? [text]

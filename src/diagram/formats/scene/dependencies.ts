@@ -49,7 +49,7 @@ function expressionOf(
 ): void {
   const absent = (name: string): string => {
     const id = `${ids.absent(name)}/${group}`;
-    const detail = cluster.disks.get(name.toLowerCase()) ? 'Disk is not in a group' : 'Not declared';
+    const detail = cluster.disks.get(name.toLowerCase()) ? 'Disk is not in a role' : 'Not declared';
     const known = nodes.some((node) => node.id === id);
     if (!known) {
       const plain = {
@@ -97,7 +97,7 @@ function standaloneMachines(machines: readonly VirtualMachine[], input: SceneInp
   if (machines.length === 0) return [];
   const id = unownedContainers.notClustered;
   const plain = { parent: undefined, state: undefined } as const;
-  const detail = 'they stay on their host';
+  const detail = 'they stay on their node';
   return [
     { id, kind: 'lane', label: 'Not clustered', detail, ...plain },
     ...machines.map((machine) => resourceNode(machine, id, input)),

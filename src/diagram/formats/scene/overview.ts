@@ -75,7 +75,7 @@ function machineNode(machine: VirtualMachine, input: SceneInput): SceneNode {
 /** Returns a text such as `guest cluster, 2 members`. */
 function serviceWords(service: MachineCluster, members: number): string {
   if (service.kind === 'guest_cluster') return `guest cluster, ${countOf(members, 'member')}`;
-  return `NLB cluster, ${countOf(members, 'host')}, ${service.values.minimum} needed`;
+  return `NLB cluster, ${countOf(members, 'member')}, ${service.values.minimum} needed`;
 }
 
 /** Says which members run on the same node, and which are not running. */

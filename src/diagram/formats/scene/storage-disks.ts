@@ -49,7 +49,7 @@ const containerNodes: readonly SceneNode[] = [
     ...plain,
   },
   { id: unownedContainers.witness, kind: 'witness', label: 'Quorum witness', detail: 'one node owns it', ...plain },
-  { id: unownedContainers.available, kind: 'group', label: 'Available Storage', detail: 'not in a group', ...plain },
+  { id: unownedContainers.available, kind: 'group', label: 'Available Storage', detail: 'not in a role', ...plain },
   {
     id: unownedContainers.noFiles,
     kind: 'virtual_machine',
@@ -149,7 +149,7 @@ function specialNodes(disk: Disk, input: SceneInput, passthrough: boolean): read
   }
   if (passthrough) {
     const id = ids.passthrough(disk.name);
-    const detail = 'no volume on the host';
+    const detail = 'no volume on the node';
     nodes.push({ id, kind: 'passthrough', label: 'Pass-through', detail, ...bare });
   }
   const guest = stateView.guestClusterOf(disk);

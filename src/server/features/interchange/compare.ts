@@ -258,7 +258,7 @@ export function* compareDesign(
     }
     const { verdict, failures, designs, causes } = outcome;
     const edits: ComparisonEdit[] = [];
-    // Another design is no cluster that commands could change.
+    // Another design is not a cluster that commands could change.
     const shown = (all: readonly SettingDifference[]): readonly SettingDifference[] =>
       isImport ? all : all.map((one) => ({ ...one, fix: undefined }));
     const comparison: ComparisonView = {
