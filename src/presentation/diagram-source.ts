@@ -7,6 +7,7 @@ import type { Scene } from '../diagram/formats/scene/scene';
 import type { DiagramRun, DiagramSource, NodeStop } from '../diagram/views/input';
 import type { Finding } from '../language/declaration';
 import type { Cluster, Collection } from '../model/cluster';
+import { historyOf } from '../run/history';
 import { endState, type ClusterState } from '../run/state';
 import { eventOf, type Run, type Subject } from '../run/trace';
 
@@ -60,6 +61,7 @@ export function sceneOf({ cluster, findings, state, run }: DiagramSource, view: 
 /** The data that all steps of a run share. `stops` are the events in which a node goes down. */
 interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
   readonly stops: readonly (NodeStop & { readonly node: string; readonly step: number })[];
+  readonly beforeActions: ClusterState;
   /** The start of each outage that never ends, by `subjectKey`. */
   readonly lasting: ReadonlyMap<string, number>;
 }
@@ -80,7 +82,9 @@ function factsOf(run: Run): RunFacts {
   }
   const open = run.outages.filter(({ to_ms }) => to_ms === null);
   const lasting = new Map(open.map(({ subject, from_ms }) => [subjectKey(subject), from_ms]));
-  return { initial: run.initial, final: endState(run), changing, stops, lasting };
+  const action = run.events.find(({ kind }) => kind === 'action');
+  const beforeActions = action && action.time_ms > 0 ? historyOf(run).at(action.id - 1) : run.initial;
+  return { initial: run.initial, beforeActions, final: endState(run), changing, stops, lasting };
 }
 
 /** A run after `step` events, which lead to `state`; by default its end. */
@@ -101,5 +105,12 @@ export function sourceInRun(
   const staysDown = (subject: Subject): boolean =>
     (facts.lasting.get(subjectKey(subject)) ?? Infinity) <= Math.max(0, now);
   const hasEnded = step === run.events.length;
-  return { cluster, findings, state: at?.state ?? facts.final, run: { ...facts, actions, stops, hasEnded, staysDown } };
+  // Moves of the load balancer before the first action are not drawn as its consequences.
+  const initial = actions.length > 0 ? facts.beforeActions : facts.initial;
+  return {
+    cluster,
+    findings,
+    state: at?.state ?? facts.final,
+    run: { ...facts, initial, actions, stops, hasEnded, staysDown },
+  };
 }

@@ -10,7 +10,7 @@ import { findGroup, guestOf } from '../model/guest-clusters';
 import { shouldRun } from '../model/owners';
 import type { ClusterState } from './state';
 import { holderOfReplica, roleState } from './subjects';
-import type { StateProperty, StateValue, Subject, SubjectKind } from './trace';
+import type { Run, StateProperty, StateValue, Subject, SubjectKind } from './trace';
 
 function read(state: ClusterState, kind: SubjectKind, name: string, property: StateProperty): string | undefined {
   const value = state.get(kind, name, property);
@@ -147,4 +147,10 @@ export function observedState(cluster: Cluster, state: ClusterState, { kind, nam
     default:
       return recorded;
   }
+}
+
+/** Returns an observed state as it is shown at a step: a role that still waits for a node when the run has ended stays down. */
+export function stateAtStep(observed: string, { events, input }: Run, step: number): string {
+  const hasEnded = step === events.length && input.until_ms === undefined;
+  return hasEnded && (observed === 'queued' || observed === 'anti_affinity_conflict') ? 'stays_down' : observed;
 }

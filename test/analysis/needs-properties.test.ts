@@ -88,7 +88,7 @@ describe('the description of needs', () => {
       const earlier = checkDesign(design);
       const findings = [...earlier, ...runToEnd(simulationFindings(design, earlier))];
       const about = findings
-        .filter(({ code }) => code === 'design/single-point-of-failure')
+        .filter(({ code }) => code === 'design/single-point-of-failure' || code === 'storage/site-missing')
         .map(({ message }) => message);
       const isUnnamed = ({ name }: Fault): boolean =>
         !about.some((message) => new RegExp(`\\b${name}\\b`).test(message));

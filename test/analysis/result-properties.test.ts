@@ -97,6 +97,8 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
       /^(offline|online|stop|start) /.test(text) && [role, service.name].some((name) => text.endsWith(`"${name}"`)),
   );
   const isLastOrder = (text: string): boolean => orders.at(-1)?.text === text;
+  const isOrderForMember = (text: string): boolean =>
+    service.kind.endsWith('cluster') && /^(offline|stop) /.test(text) && timesOf(text).length > 0;
   const facts: readonly (readonly [RegExp, (found: string) => boolean])[] = [
     [/memory/, () => wasRejected('memory') || wasPreempted || couldNotStart || isShortAtEnd()],
     [/anti-affinity/, () => wasRejected('affinity') || lacksFromTheStart],
@@ -123,7 +125,13 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
       /until “(.+)”/,
       (text) => timesOf(text).some((ms) => outages.some(({ from_ms, to_ms }) => from_ms < ms && ms <= (to_ms ?? 0))),
     ],
-    [/after “(.+)”/, (text) => isLastOrder(text) || timesOf(text).some((ms) => ms <= (outages.at(-1)?.from_ms ?? -1))],
+    [
+      /after “(.+)”/,
+      (text) =>
+        isLastOrder(text) ||
+        isOrderForMember(text) ||
+        timesOf(text).some((ms) => ms <= (outages.at(-1)?.from_ms ?? -1)),
+    ],
   ];
   return facts.every(([pattern, holds]) => {
     const found = pattern.exec(words);
@@ -167,7 +175,7 @@ describe('the result of a run', () => {
       expect([phases.at(-1)?.headline, phases.at(-1)?.state === 'online']).toEqual([headline, mark === 'green']);
       for (const { bars, outage } of rows)
         if (outage === 'stays down') expect(bars.at(-1)?.state).not.toMatch(/^(online|queued)$/);
-      const longest = /back after (.+?)(?: in total|, but|$)/.exec(headline)?.[1];
+      const longest = /back after (.+?)(?: of outages|, but|$)/.exec(headline)?.[1];
       if (longest !== undefined) expect(rows.map(({ outage }) => outage)).toContain(longest);
 
       const reasons = reasonsIn(cluster, run);
@@ -195,7 +203,7 @@ describe('the result of a run', () => {
         if (downIn(before).length > 0) expect(downIn(after).length).toBeLessThan(downIn(before).length);
         else if (totalOf(run) > 0 && totalOf(run) < Infinity) expect(totalOf(after.run)).toBeLessThan(totalOf(run));
         expect(/still stays? down/.test(outcome)).toBe(totalOf(after.run) === Infinity);
-        const length = /back after (.+?)(?: instead|;|$)/.exec(outcome)?.[1];
+        const length = /back after (.+?)(?: of outages| instead|;|$)/.exec(outcome)?.[1];
         if (length !== undefined) expect(affected.map(({ outage_ms }) => formatRounded(outage_ms))).toContain(length);
         return down.length;
       });

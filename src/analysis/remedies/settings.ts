@@ -9,6 +9,7 @@ import { formatDuration } from '../../model/duration';
 import type { ClusterNode, Group } from '../../model/elements';
 import { possibleOwners } from '../../model/owners';
 import { hasTies } from '../../model/ties';
+import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { countOf, formatList } from '../../util/text';
 import { groupMemoryMb } from '../placement/snapshot';
@@ -24,7 +25,7 @@ function ownerLine(node: ClusterNode): string {
 
 /** Returns other groups whose move would free enough memory on a node, each with a node that can take it. */
 function groupsToMoveAway(
-  { cluster, snapshot }: RemedyContext,
+  { cluster, snapshot, run }: RemedyContext,
   { group }: AffectedGroup,
   name: string,
   lacksMb: number,
@@ -36,7 +37,11 @@ function groupsToMoveAway(
     .flatMap((other) => {
       const may = new Set(possibleOwners(cluster, other).map(({ key }) => key));
       const target = snapshot.nodes.find(
-        ({ node, freeMb }) => node !== here?.node && may.has(node.key) && freeMb >= groupMemoryMb(other),
+        ({ node, freeMb }) =>
+          node !== here?.node &&
+          endState(run).get('node', node.name, 'state') !== 'down' &&
+          may.has(node.key) &&
+          freeMb >= groupMemoryMb(other),
       );
       return target ? [{ other, to: target.node }] : [];
     })
@@ -139,7 +144,7 @@ export const fixesOfFindings: RemedyKind = ({ findings }) =>
     .filter(({ severity, code }) => (severity === 'error' || severity === 'warning') && !memoryFindings.has(code))
     .flatMap(({ fixes }) => fixes.find(({ snippet, edits }) => snippet !== true && edits.length > 0) ?? [])
     .slice(0, maxFindings)
-    .map(({ title, edits }): Remedy => ({ title, line: undefined, cost: 'setting', edits }));
+    .map(({ title, edits }): Remedy => ({ title, line: undefined, cost: 'fix', edits }));
 
 /** The resiliency period in Microsoft's guide for stretched clusters, ms: long enough for a short loss of contact. */
 const shortPeriod = 10_000;

@@ -154,7 +154,7 @@ export function describeBack(names: readonly string[], longest_ms: number, isRep
   const [only, other] = names;
   if (only === undefined) return 'No outage';
   const who = other === undefined ? `${only} is` : 'All roles are';
-  return `${who} back after ${formatRounded(longest_ms)}${isRepeated ? ' in total' : ''}`;
+  return `${who} back after ${formatRounded(longest_ms)}${isRepeated ? ' of outages in total' : ''}`;
 }
 
 /** Explains outages that have all ended: the resiliency period if that is most of the longest, or else how it ended. */

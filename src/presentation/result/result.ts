@@ -109,6 +109,7 @@ export function resultView(
 const costs: Readonly<Record<TestedRemedy['remedy']['cost'], string>> = {
   none: 'no cost',
   setting: 'only a setting',
+  fix: 'fixes a finding',
   hardware: 'needs new hardware',
   smaller_guest: 'a smaller VM',
 };
@@ -123,7 +124,8 @@ function describeWithRemedy({ result, shortened, expectations }: TestedRemedy): 
   const outcome = (): string => {
     if (down.length > 0) return `${formatAffected(down)} still ${down.length === 1 ? 'stays' : 'stay'} down`;
     if (!longest) return 'no outage';
-    if (!shortened) return `all roles are back after ${formatRounded(longest.outage_ms)}`;
+    const total = longest.outages.length > 1 ? ' of outages in total' : '';
+    if (!shortened) return `all roles are back after ${formatRounded(longest.outage_ms)}${total}`;
     const { name, before_ms, after_ms } = shortened;
     const length = after_ms === 0 ? 'has no outage' : `is back after ${formatRounded(after_ms)}`;
     return `${name} ${length} instead of ${formatRounded(before_ms)}`;

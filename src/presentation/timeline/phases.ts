@@ -5,7 +5,7 @@
 
 import { countWhile } from '../../run/columns';
 import { isAvailable } from '../../run/outages';
-import type { Run, TraceEvent } from '../../run/trace';
+import { causesOf, type Run, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
 
 /** In the order in which they follow an action. */
@@ -34,9 +34,14 @@ const maxPhases = 5;
 /** A shorter time without events is not a phase of its own. */
 const minWait_ms = 20_000;
 
+/** Whether an event follows from the regular check of the load balancer, and not from an action. */
+export function isRebalancing({ events }: Pick<Run, 'events'>, event: TraceEvent): boolean {
+  return causesOf(events, event).at(-1)?.details?.['rule'] === ('load-balancing' satisfies RuleId);
+}
+
 /**
  * Actions at the same time belong together, unless the user has added one later. Events before the first action belong
- * to it.
+ * to it, unless the cluster has rebalanced.
  */
 function episodesOf({ events, input }: Run): readonly Range[] {
   const added = new Set(input.actions.filter(({ apart }) => apart).map(({ time_ms, text }) => `${time_ms} ${text}`));
@@ -44,7 +49,8 @@ function episodesOf({ events, input }: Run): readonly Range[] {
   let time_ms: number | undefined;
   for (const event of events) {
     if (event.kind !== 'action' || (event.time_ms === time_ms && !added.has(`${time_ms} ${event.text}`))) continue;
-    starts.push(time_ms === undefined ? 1 : event.id);
+    if (time_ms !== undefined) starts.push(event.id);
+    else starts.push(1, ...(events.slice(0, event.id).some((one) => isRebalancing({ events }, one)) ? [event.id] : []));
     time_ms = event.time_ms;
   }
   if (starts.length === 0) starts.push(1);
@@ -106,8 +112,11 @@ function stopOfMove(events: readonly TraceEvent[]): number | undefined {
 function phasesOfEpisode(run: Run, episode: Range): readonly Phase[] {
   const events = run.events.slice(episode.first - 1, episode.last);
   const action = events.findLast(({ kind }) => kind === 'action');
+  if (!action && episode.last < run.events.length) return [{ kind: 'action', ...episode, stop: episode.last, episode }];
+  // What the load balancer does afterwards is a part of the outcome.
+  const reactions = action ? events.slice(0, events.findLastIndex((event) => !isRebalancing(run, event)) + 1) : events;
   const outcome = Math.max(
-    outcomeStart(events, episode.last === run.events.length),
+    outcomeStart(reactions, episode.last === run.events.length),
     action ? action.id - episode.first + 1 : 0,
   );
   const hostMove = events.find(({ kind, subject }) => kind === 'placement' && subject.cluster === undefined)?.id ?? 0;

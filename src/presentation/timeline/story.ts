@@ -11,7 +11,15 @@ import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatList, formatSome } from '../../util/text';
 import { withVerb } from '../result/headline';
 import { describeEnd, describeOutcome, subjectsIn, type PhaseWords } from './outcome';
-import { isClusterStop, isNewPrimary, isOwnerChange, phasesOf, type Phase, type PhaseKind } from './phases';
+import {
+  isClusterStop,
+  isNewPrimary,
+  isOwnerChange,
+  isRebalancing,
+  phasesOf,
+  type Phase,
+  type PhaseKind,
+} from './phases';
 
 /** By the first word of an action: what happens to its subject, and the state whose glyph is shown. */
 const verbs: Readonly<Record<string, readonly [words: string, state: string]>> = {
@@ -45,7 +53,8 @@ function subjectName({ kind, name }: Subject): string {
 function describeAction(action: TraceEvent): string {
   const { subject, text } = action;
   const verb = verbOf(action);
-  if (verb) return `${subjectName(subject)} ${verb[0]}`;
+  const [, joint, other] = /^(?:dis)?connect\s.+\s(from|to)\s+\w+\s+"?(.+?)"?$/i.exec(text) ?? [];
+  if (verb) return `${subjectName(subject)} ${verb[0]}${joint ? ` ${joint} ${other ?? ''}` : ''}`;
   if (/^force\s+quorum\b/i.test(text)) return `Quorum is forced on ${subject.name}`;
   if (/^force\s+failover\b/i.test(text)) return `${subject.name} is forced to fail over`;
   return /^partition\b/i.test(text) ? 'The cluster is partitioned' : capitalised(text);
@@ -114,6 +123,10 @@ function describeActionPhase(context: Context): PhaseWords {
   const { cluster, run, events, isSingle } = context;
   const actions = events.filter(({ kind }) => kind === 'action');
   const [action] = actions;
+  if (!action && events.some((event) => isRebalancing(run, event))) {
+    const sentence = `Before anything fails, ${describeOwners(newOwners(events), ['moves', 'move'])}.`;
+    return { label: 'Rebalances', state: 'pending', headline: 'The cluster rebalances its roles', sentence };
+  }
   if (!action) return { label: 'Start', state: 'pending', headline: 'The cluster starts', sentence: '' };
   const refused = runResult(cluster, run).refused.find((one) => actions.includes(one.action));
   if (refused && actions.length === 1)
@@ -226,7 +239,9 @@ function describeOwners(owners: ReadonlyMap<string, string>, verb: readonly [str
 }
 
 function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
-  const owners = newOwners(rest);
+  const isBalancer = events.every((event) => isRebalancing(run, event));
+  const moves = rest.filter((event) => isOwnerChange(event) && isRebalancing(run, event) === isBalancer);
+  const owners = newOwners(moves);
   const decisions = events.filter(({ kind }) => kind === 'placement');
   const unplaced = [...new Set(decisions.map(({ subject }) => subject.name))].filter((name) => !owners.has(name));
   const first = events.find(({ kind }) => kind !== 'action');
@@ -250,7 +265,7 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
   const failure = rest.find(({ kind, to }) => kind === 'resource' && to === 'failed');
   const usual =
     isFailover && !failure ? 'Each role gets a new node and starts there.' : `${(failure ?? first)?.text ?? ''}.`;
-  const firstOwners = new Map([...owners, ...newOwners(rest.toReversed())]);
+  const firstOwners = new Map([...owners, ...newOwners(moves.toReversed())]);
   const later = [
     ...new Set([...owners].filter(([name, node]) => firstOwners.get(name) !== node).map(([, node]) => node)),
   ];
@@ -272,16 +287,18 @@ const describers: Readonly<Record<PhaseKind, (context: Context) => PhaseWords>> 
   outcome: ({ cluster, run, phase }) => describeOutcome(cluster, run, phase.episode.first, phase.last),
 };
 
-/** Returns the time at which what the label says happens. What follows, such as a replica that catches up, does not delay it. */
-function timeOfPhase({ run, phase }: Context, { label }: PhaseWords): number {
+/** Formats the time at which what the label says happens. What follows, such as a replica that catches up, does not delay it. */
+function formatTimeOfPhase({ run, phase, events }: Context, { label }: PhaseWords): string {
   const [start_ms, stop_ms] = [timeOf(run, phase.first - 1), timeOf(run, phase.stop)];
-  if (label === 'Detected') return timeOf(run, phase.first);
-  if (label !== 'Available') return stop_ms;
+  if (label === 'Detected') return formatRounded(timeOf(run, phase.first));
+  const first_ms = events.find(isOwnerChange)?.time_ms ?? stop_ms;
+  if (phase.kind === 'moves' && stop_ms - first_ms >= 60_000) return `from ${formatRounded(first_ms)}`;
+  if (label !== 'Available') return formatRounded(stop_ms);
   const back_ms = run.outages.reduce(
     (last, { to_ms }) => (to_ms !== null && to_ms <= stop_ms ? Math.max(last, to_ms) : last),
     0,
   );
-  return Math.max(back_ms, start_ms);
+  return formatRounded(Math.max(back_ms, start_ms));
 }
 
 /** Returns the phases of a run in words. The last one is the result of the whole run. */
@@ -295,7 +312,7 @@ export function describePhases(cluster: Cluster, run: Run): readonly Omit<PhaseV
     const result = index === phases.length - 1 ? describeEnd(cluster, run) : undefined;
     // A last phase that is not an outcome keeps its label, such as that of its action.
     const own = result && kind === 'outcome' ? result : describers[kind](context);
-    const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : formatRounded(timeOfPhase(context, own));
+    const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : formatTimeOfPhase(context, own);
     return { ...(result ?? own), label: own.label, when, first, last, stop };
   });
 }

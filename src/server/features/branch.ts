@@ -20,7 +20,7 @@ import {
 } from '../../protocol/branch';
 import { countWhile } from '../../run/columns';
 import { sharedSteps } from '../../run/history';
-import type { ClusterState } from '../../run/state';
+import { observedState, stateAtStep } from '../../run/observed';
 import type { Outage, Run } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { formatState } from '../../util/text';
@@ -56,18 +56,12 @@ type Kind = DifferenceRow['kind'];
 /** Maximum number of rows to list. The rest is only counted. */
 const limits = { rows: 500, outages: 200 } as const;
 
-function textIn(state: ClusterState, kind: Kind, name: string, property: 'state' | 'owner' | 'status'): string | null {
-  const value = state.get(kind, name, property);
-  return typeof value === 'string' && value !== '' ? value : null;
-}
-
-function comparedIn(state: ClusterState, kind: Kind, name: string): ComparedState {
-  const now = textIn(state, kind, name, 'state');
-  const owner = textIn(state, kind, name, 'owner');
-  const status = textIn(state, kind, name, 'status');
-  if (now === null) return { state: null, text: 'not in this run' };
-  const where = owner === null ? formatState(now) : `${formatState(now)} on ${owner}`;
-  return { state: now, text: status === null ? where : `${where}, ${formatState(status)}` };
+function comparedIn({ design, run, state, step }: PausedStep, kind: Kind, name: string): ComparedState {
+  const observed = observedState(design.cluster, state, { kind, name });
+  if (observed === undefined) return { state: null, text: 'not in this run' };
+  const now = stateAtStep(observed, run, step);
+  const owner = state.get(kind, name, 'owner');
+  return { state: now, text: typeof owner === 'string' ? `${formatState(now)} on ${owner}` : formatState(now) };
 }
 
 /**
@@ -111,11 +105,11 @@ export function compareRuns(simulations: Simulations, { session, other, lead }: 
   const isOwnLead = lead === 'own';
   const one = isOwnLead ? first : simulationAt(first, alignedStep(otherRun, second.presentation.step, run));
   const two = isOwnLead ? simulationAt(second, alignedStep(run, first.presentation.step, otherRun)) : second;
-  const { design, state } = one.presentation;
+  const { design } = one.presentation;
   const elements = elementsOf([design.cluster, two.presentation.design.cluster]);
   const rows = elements.flatMap(([kind, name]): readonly DifferenceRow[] => {
-    const own = comparedIn(state, kind, name);
-    const theirs = comparedIn(two.presentation.state, kind, name);
+    const own = comparedIn(one.presentation, kind, name);
+    const theirs = comparedIn(two.presentation, kind, name);
     return own.text === theirs.text ? [] : [{ kind, name, own, other: theirs }];
   });
   const shared = sharedSteps(run, otherRun);

@@ -1,7 +1,7 @@
 /** The state of each element at the end of its line, during a simulation. */
 
 import { declaredKeys, coverableElements, type CoverableElement } from '../../analysis/scenarios';
-import { stateLook } from '../../diagram/paint/states';
+import type { PausedStep } from '../../debug/playback';
 import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
@@ -14,8 +14,7 @@ import {
   type StateTone,
 } from '../../protocol/simulation';
 import { countUpTo, type History } from '../../run/history';
-import { observedState } from '../../run/observed';
-import type { ClusterState } from '../../run/state';
+import { observedState, stateAtStep } from '../../run/observed';
 import { freeMemory } from '../../run/subjects';
 import { causesOf, type Run, type StateProperty, type Subject, type TraceEvent } from '../../run/trace';
 import { formatState } from '../../util/text';
@@ -127,9 +126,9 @@ async function lineStates(
   const open = workspace.get(params.uri);
   const running = open && simulations.presentationOf(open.uri);
   if (!running) return null;
-  const { design, run, history, state, step, event } = running.presentation;
+  const { run, history, step, event } = running.presentation;
   const placed = visible(open.document, workspace.analyse(open).design.cluster, params);
-  const wordsOf = stateWords(design.cluster, state, step === run.events.length && run.input.until_ms === undefined);
+  const wordsOf = stateWords(running.presentation);
   const changed = event ? changedBy(event) : new Set<string>();
   return placed.flatMap(({ line, declared }): LineState[] => {
     const words = wordsOf(declared);
@@ -164,11 +163,12 @@ const tones: Readonly<Record<string, StateTone>> = {
  * Returns a function that describes the state of an element. It returns undefined if the run has no state for the
  * element. Free memory is only computed if a node is requested.
  */
-function stateWords(
-  cluster: Cluster,
-  state: ClusterState,
-  hasEnded: boolean,
-): (one: CoverableElement) => StateWords | undefined {
+function stateWords({
+  design: { cluster },
+  run,
+  state,
+  step,
+}: PausedStep): (one: CoverableElement) => StateWords | undefined {
   let free: ReadonlyMap<string, number> | undefined;
   return ({ subject }) => {
     const { kind, name } = subject;
@@ -178,8 +178,7 @@ function stateWords(
     };
     const observed = observedState(cluster, state, subject);
     if (observed === undefined) return undefined;
-    // A role that still waits for a node when the run has ended never gets one.
-    const now = hasEnded && stateLook(observed)?.glyph === 'queued' ? 'stays_down' : observed;
+    const now = stateAtStep(observed, run, step);
     const place = kind === 'resource' ? word('on') : word('owner');
     const votes = kind === 'cluster' || kind === 'guest_cluster' ? word('present') : undefined;
     if (kind === 'node') free ??= freeMemory(cluster, state);

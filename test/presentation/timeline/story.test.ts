@@ -185,3 +185,24 @@ describe('in any run', () => {
     );
   });
 });
+
+describe('the load balancer', () => {
+  const cluster = clusterOf(
+    [
+      headOf({ nodes: 3, version: '2022' }),
+      machineGroup({ name: 'A', group: 'owner = HV-01', memory: '14GB' }),
+      machineGroup({ name: 'B', group: 'owner = HV-01', memory: '12GB' }),
+      machineGroup({ name: 'V', group: 'owner = HV-03' }),
+    ].join('\n'),
+  );
+
+  it.each([
+    ['0s fail node HV-03', /^Fails .*, Fails over 4 min 20 s: V fails over to HV-02, Available 5 min 4\d s: V is back/],
+    ['1h fail node HV-03', /^Rebalances .*: The cluster rebalances its roles, HV-03 fails 1 h: HV-03 fails, /],
+  ])('is no part of the failover after “%s”', (action, expected) => {
+    const run = runOf(cluster, [action]);
+    expect(run.events.some(({ text }) => text.includes('to balance'))).toBe(true);
+    const phases = describePhases(cluster, run).map(({ label, when, headline }) => `${label} ${when}: ${headline}`);
+    expect(phases.join(', ')).toMatch(expected);
+  });
+});

@@ -96,7 +96,7 @@ describe('two sessions of one design', () => {
         kind: 'group',
         name,
         own: { state: 'online', text: 'online on HostB' },
-        other: expect.objectContaining({ state: 'offline' }) as unknown,
+        other: { state: 'down', text: 'down on HostB' },
       })),
     ]);
     expect(found?.actions).toMatchObject([{ run: 'other', text: 'fail node HostB' }]);
