@@ -66,7 +66,7 @@ describe('verifying the failure tolerance', () => {
     await cellOf(frame, 'WARD-2', 'down').first().click();
     const details = frame.getByRole('region', { name: 'Selected cell' });
     await details.getByRole('heading', { name: /^WARD-2 fails: IMAGING-01 stays down/ }).waitFor();
-    await details.getByText(/^It needs .* Free memory: RESERVE/).waitFor();
+    await details.getByText(/^It needs .* Free memory when the cluster tried to place it: RESERVE/).waitFor();
     await screenshot(page, 'tolerance reason');
   });
 

@@ -35,4 +35,18 @@ describe('If it fails', () => {
   ])('says which placement an outcome needs: %s', (_, memory, label, text) => {
     expect(rowsOf(memory)[label]).toMatch(text);
   });
+
+  it.each([
+    ['HV-02', /^No further outage; Big stays down$/],
+    ['HV-01', /^P is back after [^;]+; Big stays down$/],
+    ['SAN', /^P stays down; Big stays down too$/],
+  ])('has no green row while a role is down without a failure: %s', (label, text) => {
+    const machines = Object.entries({ P: '2GB', Big: '40GB' }).map(([name, memory]) =>
+      machineGroup({ name, group: 'owner = HV-01', memory }),
+    );
+    const design = designOf([headOf({ nodes: 2, version: '2022' }), ...machines].join('\n'));
+    const { rows } = runToEnd(simulateSingleFaults(design)).overview;
+    expect(rows.find((row) => row.label === label)?.text).toMatch(text);
+    expect(rows.filter(({ outcome }) => outcome !== 'staysDown')).toEqual([]);
+  });
 });

@@ -33,11 +33,11 @@ describe('the report agrees with itself and with the side bar', () => {
     [
       'nodes that are only enough as placed',
       smallDesign(3, wellPlaced),
-      /\*\* Your 3 nodes are enough as the roles are placed now, but if the cluster places the roles itself, you need 4 /,
+      /\n\* Your 3 nodes are enough as the roles are placed now, but if the cluster places the roles itself, you need 4 /,
     ],
-    ['one more node', smallDesign(2, wellPlaced), /\*\* One more node is enough as the roles are placed now, but if /],
-    ['nodes that are enough', smallDesign(2, ['8@H1']), /\*\* You need 2 nodes/],
-    ['a failed scenario at the top', withScenarios, /\*\* Scenario “Bad” failed\./],
+    ['one more node', smallDesign(2, wellPlaced), /\n\* One more node is enough as the roles are placed now, but if /],
+    ['nodes that are enough', smallDesign(2, ['8@H1']), /\n\* You need 2 nodes/],
+    ['a failed scenario at the top', withScenarios, /\n\* Scenario “Bad” failed\./],
     ['the number of scenarios', withScenarios, /1 failed.* of 3 scenarios.*1 passed, and 1 has no expectations/],
     [
       'each scenario',

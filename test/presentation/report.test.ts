@@ -90,6 +90,18 @@ describe('the report of a design', () => {
     expect(reported(design).sentences).toEqual(expect.arrayContaining([...sentences]));
   });
 
+  it('has one sentence after the verdict, and the others as a list', () => {
+    const report = reported(designOf(3, ['4GB', '4GB']));
+    expect(htmlReport(report, [], '')).toMatch(/<\/h1>\s*<p>When one of the 3 nodes [^.]+\.<\/p>\s*<ul>\s*<li>/);
+    expect(markdownReport(report, '')).toMatch(/\.\*\* When one of the 3 nodes [^.]+\.\n\n(\* .+\n){2}\n- /);
+  });
+
+  it('names a role that is down without a failure in every row of what was tested', () => {
+    const rows = rowsOf(reported(designOf(2, ['40GB', '4GB'])), 'What was tested');
+    expect(rows).toContainEqual(['node HV-01', '0', 'no further outage', 'VM1 stays down']);
+    expect(rows.filter((row) => !row.at(-1)?.includes('VM1 stays down'))).toEqual([]);
+  });
+
   it.each<readonly [string, string, number, string]>([
     ['all run', designOf(2, ['4GB', '4GB']), 0, '2 virtual machines'],
     [

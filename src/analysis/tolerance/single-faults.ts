@@ -16,7 +16,7 @@ import type { Progress } from '../progress';
 import { checkNodeFailures } from './node-failures';
 import type { Counterexample } from './verify';
 
-/** The worst outcome of one fault, without its run and without the services that are down anyway. */
+/** The worst outcome of one fault, without its run. `lost` and `unprotected` leave out the services that are down anyway. */
 export interface SingleFault {
   readonly fault: Fault;
   /** The action with which `simulate` shows it. Its time is not 0 if the outcome is worse after the cluster has settled. */
@@ -24,6 +24,8 @@ export interface SingleFault {
   readonly lost: readonly Loss[];
   readonly unprotected: readonly Service[];
   readonly interrupted: readonly Interruption[];
+  /** Services that are down even without a fault, and still are after this one. */
+  readonly stillDown: readonly Service[];
   /** Set if nothing is lost only because the design does not describe the effect of the fault. */
   readonly untested: UntestedFaults | undefined;
   /** Whether the user has accepted it as a single point of failure. This changes no verdict. */
@@ -65,7 +67,9 @@ export function* listSingleFaults(
     const lost = lossesOf(outcome).filter(({ service }) => !downAnyway.has(service));
     const unprotected = outcome.unprotected.filter((service) => !downAnyway.has(service));
     const untested = lost.length === 0 ? untestedAmong(cluster, [fault])[0] : undefined;
-    if (action) results.push({ fault, action, lost, unprotected, interrupted: outcome.interrupted, untested });
+    const stillDown = [...outcome.down, ...outcome.unprotected].filter((service) => downAnyway.has(service));
+    const { interrupted } = outcome;
+    if (action) results.push({ fault, action, lost, unprotected, interrupted, stillDown, untested });
     onOutcome?.(outcome);
   }
   return { lostAtRest: lossesOf(atRest), results, redundant: [...redundant], skipped };

@@ -61,6 +61,24 @@ export function counterexampleOf(outcome: FailureOutcome): Counterexample | 'sur
   return { faults: outcome.faults, actions, isAfterSettling: (actions[0]?.time_ms ?? 0) > 0, lost: lossesOf(outcome) };
 }
 
+/** Returns the same faults after the cluster has settled, if more services stay down then than from the placement as written. */
+export function worseAfterSettling(
+  simulator: FailureSimulator,
+  { faults, lost, isAfterSettling }: Counterexample,
+  ordered: boolean,
+): Counterexample | undefined {
+  const [, settled_ms] = simulator.starts;
+  if (settled_ms === undefined || isAfterSettling) return undefined;
+  const inSequence = (): FailureOutcome => {
+    let actions: readonly TimedAction[] = [];
+    for (const fault of faults)
+      actions = [...actions, faultAction(fault, actions.length === 0 ? settled_ms : timeAfter(simulator.run(actions)))];
+    return simulator.evaluate(simulator.run(actions), faults);
+  };
+  const result = counterexampleOf(ordered ? inSequence() : simulator.failAt(faults, settled_ms));
+  return result !== 'survived' && result.lost.length > lost.length ? result : undefined;
+}
+
 function sizesUpTo(failures: number, { length }: readonly Fault[]): readonly number[] {
   return Array.from({ length: Math.min(failures, length) }, (_, index) => index + 1);
 }

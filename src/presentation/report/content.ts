@@ -176,6 +176,7 @@ export function clusterReport(
   scenarios: readonly ReportedScenario[] = [],
 ): ReportDocument {
   const { mark, predicate } = verdictOnFailures(cluster, failures);
+  const ofFailures = describeFailures(cluster, failures);
   return {
     kind: 'failover cluster report',
     name: cluster.name,
@@ -183,9 +184,10 @@ export function clusterReport(
     mark: mark === 'none' ? 'amber' : mark,
     verdict: `${cluster.name} ${predicate}`,
     sentences: [
+      ...ofFailures.slice(0, 1),
       ...describeFailedScenarios(scenarios),
       ...sizingSentences(cluster, sizing),
-      ...describeFailures(cluster, failures),
+      ...ofFailures.slice(1),
       ...describeStart(cluster, failures),
     ],
     figures: [

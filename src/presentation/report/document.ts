@@ -32,6 +32,7 @@ export interface ReportFigure {
 export interface ReportSummary {
   readonly mark: 'green' | 'amber' | 'red';
   readonly verdict: string;
+  /** The first follows the verdict; the others are a list below it. */
   readonly sentences: readonly string[];
   readonly figures: readonly ReportFigure[];
 }

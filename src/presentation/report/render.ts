@@ -104,6 +104,11 @@ function tableTree({ head, numbers, rows, sums = 0 }: ReportTable): Tree {
   return h('details', {}, [h('summary', {}, [`${head[0] ?? ''}: ${rows.length} rows`]), table]);
 }
 
+function listTrees(list: readonly string[]): readonly Tree[] {
+  const items = list.map((text) => h('li', {}, [text]));
+  return items.length > 0 ? [h('ul', {}, items)] : [];
+}
+
 function sectionTree(
   { title, lead, tables, list, hasDiagram }: ReportSection,
   number: number,
@@ -114,15 +119,7 @@ function sectionTree(
     ...(lead ? [h('p', { class: 'lead' }, [lead])] : []),
     ...(hasDiagram ? diagrams.map((diagram) => h('div', { class: 'picture' }, [diagram])) : []),
     ...tables.map(tableTree),
-    ...(list.length > 0
-      ? [
-          h(
-            'ul',
-            {},
-            list.map((text) => h('li', {}, [text])),
-          ),
-        ]
-      : []),
+    ...listTrees(list),
   ]);
 }
 
@@ -147,6 +144,7 @@ function figureTree({ value, label, why, section }: ReportFigure, sections: read
  */
 export function htmlReport(report: ReportDocument, diagrams: readonly Tree[], origin: string): string {
   const { kind, name, subtitle, mark, verdict, sentences, figures, sections } = report;
+  const [sentence = '', ...list] = sentences;
   const body = h('div', { class: 'layout' }, [
     h('nav', { 'aria-label': 'Contents' }, [
       ...sections.map(({ title }, index) => h('a', { href: `#s${index + 1}` }, [title])),
@@ -155,7 +153,8 @@ export function htmlReport(report: ReportDocument, diagrams: readonly Tree[], or
     h('main', {}, [
       h('header', {}, [h('div', {}, [`${capitalised(kind)} `, h('b', {}, [name])]), h('div', {}, [subtitle])]),
       h('h1', { class: mark }, [verdict]),
-      h('p', {}, [sentences.join(' ')]),
+      h('p', {}, [sentence]),
+      ...listTrees(list),
       h(
         'div',
         { class: 'figures' },
@@ -205,13 +204,16 @@ function figureLine({ value, label, why, section }: ReportFigure): string {
 /** Writes a report as Markdown. `origin` says what it was made of and when. */
 export function markdownReport(report: ReportDocument, origin: string): string {
   const { kind, name, subtitle, verdict, sentences, figures, sections } = report;
+  const [sentence = '', ...list] = sentences;
   return [
     `# ${plain(name)}: ${kind}`,
     '',
     plain(subtitle),
     '',
-    `**${plain(verdict)}.** ${plain(sentences.join(' '))}`.trimEnd(),
+    `**${plain(verdict)}.** ${plain(sentence)}`.trimEnd(),
     '',
+    // With the same marker, this list and the figures would be one list.
+    ...(list.length > 0 ? [...list.map((text) => `* ${plain(text)}`), ''] : []),
     ...figures.map(figureLine),
     '',
     ...sections.flatMap(sectionLines),

@@ -28,7 +28,7 @@ const maxShown = { nodes: 6, sets: 8 } as const;
 /** How long a scenario waits for a service, in minutes, if its outage is not longer. */
 const usualWait_min = 10;
 
-/** Says how much memory a group needed and what the nodes had. */
+/** Says how much memory a group needed and what the nodes had at that moment: the groups that follow it can take more. */
 function describeMemory({ events }: Run, { group }: Service): readonly string[] {
   const placement = events.findLast(({ kind, subject }) => kind === 'placement' && subject.name === group?.name);
   const short = (placement ? candidatesOf(placement) : []).filter(({ rejected_by }) => rejected_by === 'memory');
@@ -38,7 +38,11 @@ function describeMemory({ events }: Run, { group }: Service): readonly string[] 
     .toSorted((one, other) => (other.free_mb ?? 0) - (one.free_mb ?? 0))
     .slice(0, maxShown.nodes)
     .map(({ node, free_mb }) => `${node} ${formatMemory(Math.max(0, free_mb ?? 0))}`);
-  return [`It needs ${formatMemory(needed)}. Free memory: ${formatList(free)}.`];
+  const isLast = events.findLast(({ kind }) => kind === 'placement') === placement;
+  const later = isLast ? '' : ' Less can be free after the other roles are placed.';
+  return [
+    `It needs ${formatMemory(needed)}. Free memory when the cluster tried to place it: ${formatList(free)}.${later}`,
+  ];
 }
 
 function describeOutcome(

@@ -17,6 +17,7 @@ import {
   formatServiceNames,
   serviceNoun,
 } from '../verdict';
+import { describeStillDown } from './single-faults';
 
 /** With more nodes, their failures share a row. */
 const maxNodeRows = 8;
@@ -122,9 +123,12 @@ function testRow(name: string, results: readonly SingleFault[], failures: Report
   const [worst] = results.toSorted(compare);
   const affected = formatNumberRange(results.map((one) => downAfter(one).length + one.interrupted.length));
   if (!worst) return [];
-  if (worst.untested) return [name, '', 'not tested', 'see Assumptions'];
+  const stillDown = describeStillDown(worst);
+  const andStillDown = stillDown && `; ${stillDown}`;
+  if (worst.untested) return [name, '', 'not tested', `see Assumptions${andStillDown}`];
   const down = downAfter(worst);
-  if (down.length + worst.interrupted.length === 0) return [name, affected, 'no outage', ''];
+  if (down.length + worst.interrupted.length === 0)
+    return [name, affected, stillDown ? 'no further outage' : 'no outage', stillDown];
   const which = results.some((one) => compare(worst, one) !== 0) ? [`worst is ${worst.fault.name}`] : [];
   const count = down.length > 0 && `${down.length}` !== affected ? [describeStayingDown(down)] : [];
   const why = [[...which, ...count].join(', '), describeCause(worst, failures)]
@@ -134,7 +138,7 @@ function testRow(name: string, results: readonly SingleFault[], failures: Report
     name,
     affected,
     down.length > 0 ? formatUntil(down) : `up to ${formatRounded(longestInterruption(worst))}`,
-    why,
+    why + andStillDown,
   ];
 }
 

@@ -61,6 +61,7 @@ export function assumptionsOfFailures(
   ];
 }
 
+/** Returns what a fault adds to the services that are down anyway. */
 function outcomeOf({ lost, unprotected, untested, interrupted }: SingleFault): SingleFaultRow['outcome'] {
   if (lost.length + unprotected.length > 0) return 'staysDown';
   if (untested) return 'notTested';
@@ -73,20 +74,28 @@ function subjectWith(services: readonly Service[], total: number, [one, many]: r
   return `${services.length === total && total > 2 && one === 'stays' ? 'All ' : ''}${formatServiceCount(services, 'VM')} ${many}`;
 }
 
+/** Returns `SQL stays down`, of the services that are down even without the fault; empty if there are none. */
+export function describeStillDown({ stillDown, lost, unprotected }: SingleFault): string {
+  if (stillDown.length === 0) return '';
+  const too = lost.length + unprotected.length > 0 ? ' too' : '';
+  return `${formatServiceNames(stillDown, 2)} ${stillDown.length === 1 ? 'stays' : 'stay'} down${too}`;
+}
+
 function describeEffects(result: SingleFault, total: number): string {
   const { lost, unprotected, untested, interrupted } = result;
   const down = [...lost.map(({ service }) => service), ...unprotected];
   if (down.length > 0)
     return `${subjectWith(down, total, ['stays', 'stay'])} down${lost.length === 0 ? ' (not protected)' : ''}`;
   if (untested) return 'Not tested';
-  if (interrupted.length === 0) return 'No outage';
+  if (interrupted.length === 0) return result.stillDown.length > 0 ? 'No further outage' : 'No outage';
   const services = interrupted.map(({ service }) => service);
   return `${subjectWith(services, total, ['is', 'are'])} back after ${formatRounded(longestInterruption(result))}`;
 }
 
 /** An outcome that needs the placement after load balancing says so, because the diagram shows the placement as written. */
 function describeResult(result: SingleFault, total: number): string {
-  return `${result.action.time_ms > 0 ? 'Worst after rebalancing: ' : ''}${describeEffects(result, total)}`;
+  const stillDown = describeStillDown(result);
+  return `${result.action.time_ms > 0 ? 'Worst after rebalancing: ' : ''}${describeEffects(result, total)}${stillDown && `; ${stillDown}`}`;
 }
 
 function rowOf(alike: readonly SingleFault[], total: number): SingleFaultRow {
@@ -101,7 +110,7 @@ function rowOf(alike: readonly SingleFault[], total: number): SingleFaultRow {
   return {
     label: alike.length > 1 ? formatCount(alike.length, fault.kind, pluralOfKind(fault.kind)) : name,
     faults: alike.map(({ fault: { kind, name } }) => ({ kind, name })),
-    outcome: outcomeOf(worst),
+    outcome: alike.some(({ stillDown }) => stillDown.length > 0) ? 'staysDown' : outcomeOf(worst),
     text: isSame ? text : `${text} (worst: ${fault.name})`,
     detail: untested
       ? describeWhyUntested(untested)

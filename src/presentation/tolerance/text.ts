@@ -4,13 +4,14 @@ import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
 import type { MoveFailure, MoveTest } from '../../analysis/moves/moves';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
-import type { Counterexample, Verification } from '../../analysis/tolerance/verify';
+import { worseAfterSettling, type Counterexample, type Verification } from '../../analysis/tolerance/verify';
 import { possibleFaults } from '../../analysis/failures/faults';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import { assumed, assumptionLines, designAssumptions, redundantData, untestedFailures } from '../assumptions';
 import {
   afterSettling,
+  describeStayingDown,
   describeUncountedMemory,
   describeUnprotected,
   formatAction,
@@ -65,6 +66,19 @@ function describePlacement(simulator: FailureSimulator, counterexample: Countere
     : [];
 }
 
+function commandLine({ actions }: Counterexample, file: string): string {
+  const options = actions.map((action) => `--at ${quoted(formatAction(action))}`);
+  return ['To see it: hacluster simulate', quoted(file), ...options].join(' ');
+}
+
+function worseLines(worse: Counterexample, file: string): readonly string[] {
+  const services = worse.lost.map(({ service }) => service);
+  return [
+    `It is worse ${afterSettling}: ${describeStayingDown(services, 'VM')} (${formatServiceNames(services, maxNames)}).`,
+    commandLine(worse, file),
+  ];
+}
+
 function counterexampleLines(
   simulator: FailureSimulator,
   one: Counterexample,
@@ -73,8 +87,9 @@ function counterexampleLines(
 ): readonly string[] {
   const faults = one.faults.map(formatFault);
   const loss = `After the loss of ${ordered ? faults.join(', then ') : formatList(faults)}`;
+  const start = one.isAfterSettling ? afterSettling : 'from the placement as written';
   const heading =
-    faults.length === 0 ? 'Without any failure' : one.isAfterSettling ? `${loss}, ${afterSettling}` : loss;
+    faults.length === 0 ? 'Without any failure' : simulator.starts.length > 1 ? `${loss}, ${start}` : loss;
   const lost = [...groupBy(one.lost, ({ why }) => why)].map(
     ([, all]) =>
       `${formatServiceNames(
@@ -82,12 +97,12 @@ function counterexampleLines(
         maxNames,
       )}: ${describeReason(all)}`,
   );
-  const actions = one.actions.map(formatAction);
-  const command = ['hacluster simulate', quoted(file), ...actions.map((action) => `--at ${quoted(action)}`)].join(' ');
+  const worse = worseAfterSettling(simulator, one, ordered);
   const details = [
     ...lost,
     ...describePlacement(simulator, one),
-    ...(actions.length > 0 ? [`To see it: ${command}`] : []),
+    ...(one.actions.length > 0 ? [commandLine(one, file)] : []),
+    ...(worse ? worseLines(worse, file) : []),
   ];
   return [`  ${heading}:`, ...details.map((line) => `    ${line}`)];
 }

@@ -167,19 +167,19 @@ const rows: readonly Row[] = [
     code: 'storage/volume-overfull',
     what: 'fixed disks that exceed the size of the disk',
     text: sized('', '«100GB»'),
-    says: ['need 110GB, but it has only 100GB'],
+    says: ['need 110 GB, but it has only 100 GB'],
   },
   {
     code: 'storage/volume-overfull',
     what: 'dynamic disks that can exceed the size of the disk',
     text: sized('kind = dynamic', '«100GB»'),
-    says: ['can grow to 110GB'],
+    says: ['can grow to 110 GB'],
   },
   {
     code: 'storage/volume-overfull',
     what: 'the parent of a checkpoint takes space, too',
     text: `${sized('', '«120GB»')}virtual_machine X { memory = 1GB  vhd "F:\\x.avhd" { kind = differencing  parent = "F:\\x.vhd"  size = 10GB } }\n`,
-    says: ['can grow to 130GB'],
+    says: ['can grow to 130 GB'],
   },
   {
     code: 'storage/volume-overfull',

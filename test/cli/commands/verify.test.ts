@@ -170,6 +170,20 @@ virtual_machine Local { host = B  memory = 1GB }`;
     expect([outcome.status, JSON.parse(outcome.stdout)]).toMatchObject([status, expected]);
   });
 
+  it.each([[[]], [['--ordered']]])(
+    'says from which placement an example is, and names a worse one %j',
+    async (args) => {
+      const machines = Object.entries({ P: ['A', 14], Q: ['A', 41], R: ['B', 20], S: ['B', 3], T: ['B', 3] }).map(
+        ([name, [owner, gb]]) => `group ${name} { owner = ${owner}  virtual_machine ${name} { memory = ${gb}GB } }`,
+      );
+      const head = balanced.slice(0, balanced.indexOf('node C'));
+      const { stdout } = await run(['verify', '-', ...args], head + machines.join('\n'));
+      expect(stdout).toContain('After the loss of node B, from the placement as written:\n');
+      expect(stdout).toMatch(/It is worse after .*: 3 VMs stay down \(.*\)\.\n.* --at "1h fail node B"\n/);
+      expect(stdout.match(/It is worse/g)).toHaveLength(1);
+    },
+  );
+
   it('says that a design without services has nothing to lose', async () => {
     const { stdout, status } = await run(
       ['verify', '-'],

@@ -114,7 +114,9 @@ describe('the table of failures', () => {
     expect(details.title).toBe('HV-01 fails: Big stays down');
     expect(details.sentences).toEqual([
       'Reason: no node has enough free memory.',
-      expect.stringMatching(/^It needs 24\.1 GB\. Free memory: HV-02 .* GB and HV-03 .* GB\.$/),
+      expect.stringMatching(
+        /^It needs 24\.1 GB\. Free memory when the cluster tried to place it: HV-02 .* GB and HV-03 .* GB\.$/,
+      ),
     ]);
     expect(details.links.map(({ label }) => label)).toEqual(['node HV-01', 'role Big']);
     expect(details.sets).toEqual(['HV-01', 'SAN', 'Big disk']);

@@ -55,12 +55,17 @@ function overfull(design: Checked, disk: Disk): readonly Found[] {
   const max = sizeOf(vhds);
   const place = writtenValueOf(disk, 'size');
   if (taken > size) {
-    const message = `The virtual hard disks on disk ${disk.name} need ${writeSize(taken)}, but it has only ${writeSize(size)}.`;
+    const message = `The virtual hard disks on disk ${disk.name} need ${formatSize(taken)}, but it has only ${formatSize(size)}.`;
     return [{ message, place, related: largest(fixed) }];
   }
   if (max <= size) return [];
-  const message = `The virtual hard disks on disk ${disk.name} can grow to ${writeSize(max)}, but it has only ${writeSize(size)}: when it is full, the virtual machines on it are paused.`;
+  const message = `The virtual hard disks on disk ${disk.name} can grow to ${formatSize(max)}, but it has only ${formatSize(size)}: when it is full, the virtual machines on it are paused.`;
   return [{ message, place, related: largest(vhds), severity: 'info' }];
+}
+
+/** Formats a size for a sentence, without rounding it: `1180 GB`. */
+function formatSize(bytes: number): string {
+  return writeSize(bytes).replace(/(?<=\d)(?=[A-Z])/, ' ');
 }
 
 function sizeOf(vhds: readonly StoredFile[]): number {
@@ -76,6 +81,6 @@ function largest(vhds: readonly StoredFile[]): NonNullable<Found['related']> {
     .slice(0, maxShown)
     .map(({ path, size }) => ({
       place: path.place,
-      message: `${path.text} has ${size === undefined ? 'no declared size' : writeSize(size)}.`,
+      message: `${path.text} has ${size === undefined ? 'no declared size' : formatSize(size)}.`,
     }));
 }
