@@ -96,13 +96,20 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
       'Add a witness.',
       () => goTo(settings),
     ),
-    ...(found.dependsOnWitnessOwner
-      ? [
-          assumed(
-            'Taking over the witness needs a domain controller: its owner counts as failing with one, in a guest cluster the first member.',
-          ),
-        ]
-      : []),
+    ...about(
+      found.dependingOnWitnessOwner.filter(({ kind }) => kind === 'cluster'),
+      (name) =>
+        `Without a domain controller, no other node can take over the witness of ${name || 'the cluster'}. If a node can fail together with a domain controller, it is assumed to own the witness.`,
+      '',
+      () => null,
+    ),
+    ...about(
+      found.dependingOnWitnessOwner.filter(({ kind }) => kind === 'guest_cluster'),
+      (names, choose) =>
+        `Without a domain controller, no other member can take over the witness of the guest ${choose('cluster', 'clusters')} ${names}. The first member is assumed to own the witness.`,
+      '',
+      () => null,
+    ),
   ];
 }
 

@@ -52,6 +52,12 @@ function areUnprotected(services: readonly Service[]): string {
   return `${formatServiceCount(services, 'VM')} ${services.length === 1 ? 'is' : 'are'} not protected`;
 }
 
+/** Names one or two services that stay down, and counts more. */
+function describeDown(services: readonly Service[]): string {
+  if (services.length === 0 || services.length > 2) return describeStayingDown(services, 'VM');
+  return `${formatServiceNames(services)} ${services.length === 1 ? 'stays' : 'stay'} down`;
+}
+
 /** Returns `any one node`, `any two nodes` or `the loss of the witness`. */
 function formatAny({ kind, count }: KindVerdict): string {
   if (kind === 'witness') return 'the loss of the witness';
@@ -122,7 +128,8 @@ function equalVerdict({ a, b, differsOnlyInPlacement, failures }: SafetyComparis
       title: 'Neither design runs even without a failure',
       detail: `In each, ${describeStayingDown(a.downAtRest, 'VM')}.`,
     };
-  const title = 'Neither design is safer';
+  const most = Math.max(...a.verdicts.map(({ count }) => count));
+  const title = `Neither design is safer against single failures${most > 1 ? ` or the loss of ${formatAnyNodes(most)}` : ''}`;
   const lostByBoth = a.verdicts.filter(
     ({ result }, index) => result === 'not_survived' && b.verdicts[index]?.result === result,
   );
@@ -218,6 +225,7 @@ function verdictCell(verdict: KindVerdict): ComparedCell {
   if (result === 'not_survived') {
     const most = mostDown(verdict);
     const isAlways = verdict.failures.every(({ down }) => down.length === most.length);
+    if (everDown(verdict).length === most.length && isAlways) return { state: 'failed', text: describeDown(most) };
     return { state: 'failed', text: `${isAlways ? '' : 'up to '}${describeStayingDown(most, 'VM')}` };
   }
   const unprotected = everDown(verdict);
@@ -227,7 +235,7 @@ function verdictCell(verdict: KindVerdict): ComparedCell {
 
 function atRestCell({ downAtRest }: Safety): ComparedCell {
   return downAtRest.length > 0
-    ? { state: 'failed', text: describeStayingDown(downAtRest, 'VM') }
+    ? { state: 'failed', text: describeDown(downAtRest) }
     : { state: 'online', text: 'everything runs' };
 }
 
@@ -249,13 +257,13 @@ function singlePointsCell({ singlePoints, verdicts }: Safety): ComparedCell {
 
 const maxNodeSizes = 3;
 
-/** Returns `1 of 1024 GB, 4 of 768 GB`. */
+/** Returns `1 × 1024 GB, 4 × 768 GB`. */
 function nodesCell({ cluster }: Safety): ComparedCell {
   const sizes = cluster.nodes.all.map(({ values }) => (values.memory ?? 0) / bytesPerMb);
   const groups = [...groupBy(sizes, formatMemory)];
   if (groups.length <= maxNodeSizes)
-    return plainCell(groups.map(([size, { length }]) => `${length} of ${size}`).join(', ') || 'none');
-  return plainCell(`${sizes.length} of ${formatMemory(Math.min(...sizes))} to ${formatMemory(Math.max(...sizes))}`);
+    return plainCell(groups.map(([size, { length }]) => `${length} × ${size}`).join(', ') || 'none');
+  return plainCell(`${sizes.length} × ${formatMemory(Math.min(...sizes))} to ${formatMemory(Math.max(...sizes))}`);
 }
 
 function memoryCell({ freeMb, single }: Safety): ComparedCell {
@@ -309,13 +317,14 @@ function failureView({ side, own, other }: DifferentFailure, names: SideNames): 
   const describeOther = (): string => {
     if (!other) return `; ${there} has no such ${own.faults[0]?.kind ?? ''}`;
     if (other.result === 'not_tested') return `; not tested in ${there}`;
-    return other.down.length > 0 ? `, ${formatNumber(other.down.length)} in ${there}` : ' only';
+    if (other.down.length === 0) return ' only';
+    return `, ${other.down.length > 2 ? formatServiceCount(other.down, 'VM') : formatServiceNames(other.down)} in ${there}`;
   };
   return {
     kind: own.faults[0]?.kind ?? 'node',
     name: formatList(own.faults.map(({ name }) => name)),
     state: own.result === 'not_survived' ? 'failed' : 'pending',
-    text: `${describeStayingDown(own.down, 'VM')} in ${names[side]}${describeOther()}`,
+    text: `${describeDown(own.down)} in ${names[side]}${describeOther()}`,
     side,
     actions: own.actions.map(formatAction),
   };

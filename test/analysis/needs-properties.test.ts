@@ -118,8 +118,8 @@ describe('the description of needs', () => {
           possibleFaults(simulator.cluster, [kind]).every((fault) => simulator.fail([fault]).down.length === 0),
         );
         const isNamed = simulators.every(({ cluster }) => {
-          const { dependsOnWitnessOwner, nodeWithoutVote, withoutOwner } = assumptionsOf(cluster, [kind]);
-          return dependsOnWitnessOwner || nodeWithoutVote !== undefined || withoutOwner.length > 0;
+          const { dependingOnWitnessOwner, nodeWithoutVote, withoutOwner } = assumptionsOf(cluster, [kind]);
+          return dependingOnWitnessOwner.length > 0 || nodeWithoutVote !== undefined || withoutOwner.length > 0;
         });
         if (!isNamed) expect([kind, one]).toEqual([kind, other]);
       }

@@ -82,7 +82,7 @@ describe('import and compare', () => {
     await runCommand(page, 'HA Cluster: Compare with…');
     await pick(page, built);
     const frame = panel(page);
-    await frame.getByRole('heading', { name: 'Neither design is safer' }).waitFor();
+    await frame.getByRole('heading', { name: 'Neither design is safer against single failures' }).waitFor();
     await frame.getByText('Settings that differ').click();
     const row = frame.getByRole('row', { name: /^Preferred owners/ });
     await row.getByText('different').waitFor();

@@ -35,7 +35,7 @@ describe('finding single points of failure', () => {
     await runCommand(page, 'HA Cluster: Find Single Points of Failure');
     const frame = panel(page);
     await frame.getByRole('heading', { name: /^2 single points of failure: .*SAN1/ }).waitFor();
-    await frame.getByText(/^After the loss of storage SAN1 with its 2 disks, .* is down: disk CSV/).waitFor();
+    await frame.getByText(/^After the loss of storage SAN1 with its 3 disks, .* is down: disk CSV/).waitFor();
     await frame.getByRole('button', { name: 'Tolerance' }).click();
     await cellOf(frame, 'WARD-1', '1 min').first().click();
     await frame.getByRole('list', { name: 'Why so long' }).getByText('has booted').waitFor();

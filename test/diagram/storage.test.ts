@@ -78,6 +78,15 @@ describe('the Storage view', () => {
     expect(shapeOf(await diagramOf(text, { view }), id).accessibleName).toContain(words);
   });
 
+  it.each([
+    [540, ['LAB-02'], true],
+    [1200, ['LAB-02'], true],
+    [540, ['LAB-01', 'LAB-02', 'LAB-03'], false],
+  ])('says at %i px whether the loss of the paths of %j is redirected', async (width, nodes, isRedirected) => {
+    const actions = nodes.map((node) => `0s disconnect node ${node} from storage Array`);
+    expect(JSON.stringify(await diagramAfter(lab, actions, { view, width })).includes('redirected')).toBe(isRedirected);
+  });
+
   it('lists only the nodes that own or use a disk if there are more than 16', async () => {
     const diagram = await diagramOf(clusterWith({ nodes: 20, machines: 4, volumes: 2 }), { view });
     expect(contentOf(diagram, 'disk:CSV2')).toEqual([

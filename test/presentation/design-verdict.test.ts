@@ -60,7 +60,16 @@ function verdictsOf(design: string) {
   const request = { failures: 1, kinds: faultKinds };
   const plan = planEffects(cluster, request);
   const found = [...failureEffects(new FailureSimulator(cluster), request)].flatMap((one) => one.found ?? []);
-  const results = { cluster, failures: 1, kinds: [], plan, found, done: plan.total, words: '' };
+  const results = {
+    cluster,
+    failures: 1,
+    kinds: [],
+    plan,
+    found,
+    done: plan.total,
+    words: '',
+    isAccepted: () => false,
+  };
   const { table } = toleranceTable(1, { ...results, downtimes: 'no mtbf', state: 'done' });
   return { verdict, table, sideBar: failureVerdicts(cluster, failures, verdict) };
 }
@@ -80,6 +89,11 @@ describe('the verdict on a design', () => {
     const faults = possibleFaults(simulator.cluster, kinds);
     const tested = { faults, failures: 1, fatal: counterexamples, untested: [], unprotected: [] };
     expect(designVerdict(simulator.cluster, tested).notSurvived).toBe('the loss of SAN or network LAN');
+  });
+
+  it('counts all disks of a storage, also those whose loss is survived', () => {
+    const [, points] = verdictsOf(designWith({ rest: `${onArray}\ndisk Spare { storage = SAN }` })).sideBar;
+    expect(points?.rows).toMatchObject([{ description: 'with its 2 disks · 1 VM down' }]);
   });
 
   it('is short in the side bar, where a storage stands for its disks', () => {

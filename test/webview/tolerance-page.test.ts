@@ -34,6 +34,7 @@ function resultsOf(cluster: Cluster): ToleranceResults {
   const found = [...failureEffects(new FailureSimulator(cluster), request)].flatMap((one) => one.found ?? []);
   return {
     cluster,
+    isAccepted: () => false,
     failures: 1,
     plan,
     found,

@@ -64,8 +64,8 @@ export interface Assumptions {
   readonly withoutOwner: readonly VirtualMachine[];
   /** Storages that count as connected to every switch that carries their networks. */
   readonly withoutSwitches: readonly Storage[];
-  /** Whether the faults can take the domain, so that it matters which node owns a witness. */
-  readonly dependsOnWitnessOwner: boolean;
+  /** The cluster and the guest clusters in which it matters who owns the witness, because the faults can take the domain. */
+  readonly dependingOnWitnessOwner: readonly { readonly kind: 'cluster' | 'guest_cluster'; readonly name: string }[];
   /** Elements without which no domain controller is left. What is connected already then counts as available. */
   readonly takingDomain: readonly NeededElement[];
   /** The node that dynamic quorum takes the vote from only because it is declared last, if the faults can split the cluster. */
@@ -144,9 +144,11 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): As
   const { nodes, storages, switches, servers, guestClusters, quorum } = cluster;
   const hasRacks = kinds.includes('rack') && nodes.all.some(({ values }) => values.rack);
   const standing = [...storages.all.filter((storage) => !isPool(storage)), ...switches.all, ...servers.all];
-  const needsDomain = [quorum, ...guestClusters.all.map((guest) => guest.quorum)].some(
-    (one) => one !== undefined && witnessNeedsDomain(cluster, one),
+  const needingDomain = [{ kind: 'cluster', name: cluster.name, quorum } as const, ...guestClusters.all].filter(
+    (one) => one.quorum !== undefined && witnessNeedsDomain(cluster, one.quorum),
   );
+  const canLoseDomain = (): boolean =>
+    !areNeedsMet(cluster, needsOfDomain(cluster), ({ kind }) => kinds.some((one) => one === kind));
   return {
     sites: kinds.includes('site') ? missingSites(cluster) : { storages: [], witness: undefined, devices: [] },
     withoutRack: hasRacks ? standing.filter(({ values }) => !values.rack) : [],
@@ -155,7 +157,6 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): As
     withoutSwitches: kinds.includes('switch') ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],
     nodeWithoutVote: nodeWithoutVote(cluster, kinds),
     takingDomain: takingDomain(cluster, kinds),
-    dependsOnWitnessOwner:
-      needsDomain && !areNeedsMet(cluster, needsOfDomain(cluster), ({ kind }) => kinds.some((one) => one === kind)),
+    dependingOnWitnessOwner: needingDomain.length > 0 && canLoseDomain() ? needingDomain : [],
   };
 }

@@ -9,6 +9,7 @@ import { isPool } from '../../model/pools';
 import { isSharePath } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
 import { providersOfShare } from '../../model/shares';
+import { isStated } from '../../model/stated';
 import { networksBySwitch, networksOfMachine } from '../../model/virtual-switches';
 import { distinct, unique } from '../../util/arrays';
 import { faultCombinations } from './combinations';
@@ -53,7 +54,15 @@ function isNamedAfter({ key }: Network, storage: Storage): boolean {
   return hasName || (wordsOfKinds[storage.values.kind]?.test(key) ?? false);
 }
 
-/** A storage is taken to be on the networks named after it or its kind, else on those that nothing else uses, else on all. */
+/** Fibre Channel and SAS have cables of their own. The default kind does not count: the design may have left it out. */
+function hasOwnCables(cluster: Cluster, storage: Storage): boolean {
+  return ['fibre_channel', 'sas'].includes(storage.values.kind) && isStated(cluster, storage, 'kind');
+}
+
+/**
+ * A storage is taken to be on the networks named after it or its kind, else on those that nothing else uses, else on all,
+ * unless it has cables of its own.
+ */
 function probableNetworks(cluster: Cluster, storage: Storage): readonly Network[] {
   const { networks, storages, guestClusters } = cluster;
   const isOfOther = (network: Network): boolean =>
@@ -67,7 +76,8 @@ function probableNetworks(cluster: Cluster, storage: Storage): readonly Network[
     (one) => one.values.role === 'none' && (!one.values.virtual_switches || ofGuests.includes(one)),
   );
   const named = networks.all.filter((network) => isNamedAfter(network, storage));
-  return [named, dedicated.filter((one) => !isOfOther(one))].find(({ length }) => length > 0) ?? networks.all;
+  const likely = [named, dedicated.filter((one) => !isOfOther(one))].find(({ length }) => length > 0);
+  return likely ?? (hasOwnCables(cluster, storage) ? [] : networks.all);
 }
 
 function storageNetworks(cluster: Cluster): readonly ProbableNeed[] {

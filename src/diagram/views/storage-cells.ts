@@ -34,8 +34,11 @@ interface Cell {
   readonly id: string;
   readonly name: string;
   readonly node: ClusterNode;
-  /** `unneeded`: the node has no path, and cannot own the disk either. `replica`: it has one to the replica. */
-  readonly path: 'path' | 'none' | 'replica' | 'unneeded' | 'down' | undefined;
+  /**
+   * `unneeded`: the node has no path, and cannot own the disk either. `replica`: it has one to the replica.
+   * `redirected`: it has none, and its roles reach the Cluster Shared Volume through the owner.
+   */
+  readonly path: 'path' | 'none' | 'redirected' | 'replica' | 'unneeded' | 'down' | undefined;
   readonly owned: readonly OwnedDisk[];
   readonly roles: readonly Role[];
   readonly lostDisks: readonly OwnedDisk[];
@@ -53,10 +56,21 @@ function cellsOf({ disks, users, storage }: StorageRow, input: ViewInput): reado
     : only?.disk.values.clustered === false
       ? []
       : cluster.nodes.all;
+  const isServed = ({ disk, owner }: OwnedDisk): boolean => {
+    const node = cluster.nodes.get(owner?.toLowerCase());
+    if (!node || !disk.values.shared_volume) return false;
+    return stateView.nodeState(node) !== 'down' && hasWorkingPath(node, storage, input);
+  };
+  const isRedirected = (node: ClusterNode): boolean => {
+    const wanted = roles.get(node.name)?.filter((role) => !isOff(role)) ?? [];
+    const areRunning = wanted.length > 0 && wanted.every(({ state }) => state === 'online');
+    return input.source.run !== undefined && areRunning && disks.length > 0 && disks.every(isServed);
+  };
   const pathOf = (node: ClusterNode): Cell['path'] => {
     if (!storage) return undefined;
     if (hasWorkingPath(node, storage, input)) return stateView.nodeState(node) === 'down' ? 'down' : 'path';
     if (disks.length > 0 && disks.every(({ disk }) => hasPathToCopy(node, disk, input))) return 'replica';
+    if (isRedirected(node)) return 'redirected';
     return owners.includes(node) ? 'none' : 'unneeded';
   };
   return cluster.nodes.all.map((node) => ({
@@ -74,6 +88,7 @@ function cellsOf({ disks, users, storage }: StorageRow, input: ViewInput): reado
 const pathWords = {
   path: 'has a path',
   none: 'no path',
+  redirected: 'redirected',
   replica: 'has the replica',
   unneeded: 'needs no path',
   down: 'node is down',
@@ -183,7 +198,8 @@ function namedCell(row: StorageRow, cell: Cell, width: number, input: ViewInput)
     input,
   );
   const arrived = stack([isNewOwner ? pill(row, cell, inner) : undefined, ...arrivals], gap);
-  const needsNoSign = path === undefined || (path !== 'none' && (owned.length > 0 || left.height + arrived.height > 0));
+  const isDirect = path !== 'none' && path !== 'redirected';
+  const needsNoSign = path === undefined || (isDirect && (owned.length > 0 || left.height + arrived.height > 0));
   const sign = needsNoSign
     ? undefined
     : markBlock(width, 22, (x, y) => [
@@ -222,7 +238,7 @@ function countCell({ owned, roles, path, lostDisks, lostRoles }: Cell, width: nu
   const hasArrived = [...owned, ...roles].some(({ from }) => from !== undefined);
   const trouble = path === 'none' ? 'failed' : look && look.glyph !== 'online' ? look.role : undefined;
   const color = trouble ?? (hasArrived ? 'accent-text' : undefined);
-  const count = cellText(roles, owned.length > 0, hasWords);
+  const count = hasWords && path === 'redirected' ? pathWords.redirected : cellText(roles, owned.length > 0, hasWords);
   const wide = Math.min(
     width - 2,
     Math.max(24, Math.ceil(textWidth(count, { ...detailStyle, bold: true })) + (hasWords ? 14 : 8)),
@@ -338,13 +354,14 @@ export function listedCells(row: StorageRow, width: number, input: ViewInput): L
     const roles = members.flatMap((cell) => cell.roles);
     const used = roles.length === 0 ? undefined : formatCount(roles.length, roleNoun(roles));
     const isCut = first.path === 'none';
+    const isRedirected = members.every(({ path }) => path === 'redirected');
     return {
       id: toggle ? id : `${row.id}>${id}`,
       members: roles,
       toggle,
       kind: 'node',
       name: toggle ? formatCount(members.length, 'node') : first.name,
-      detail: joinDetails(isCut ? 'no path' : undefined, used),
+      detail: joinDetails(isCut ? pathWords.none : isRedirected ? pathWords.redirected : undefined, used),
       detailColor: isCut ? 'failed' : undefined,
       state: isCut ? 'failed' : stateOf({ roles }),
       style: hasArrived(first) ? 'moved' : 'card',

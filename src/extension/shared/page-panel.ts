@@ -181,6 +181,10 @@ export class PagePanel<To extends PageMessage> extends PageChannel<To> {
     super.loaded();
   }
 
+  setTitle(title: string): void {
+    this.#panel.title = title;
+  }
+
   /** Brings the tab to the front without taking the focus. */
   reveal(): void {
     this.#panel.reveal(undefined, true);

@@ -117,7 +117,9 @@ function singlePointsVerdict(
       ...row,
       detail,
       children: 'collapsed',
-      rows: points.slice(0, maxPoints).map((point) => pointRow(point, mark, describeParts(point.fault, parts))),
+      rows: points
+        .slice(0, maxPoints)
+        .map((point) => pointRow(point, mark, describeParts(cluster, point.fault, parts))),
     };
   }
   if (servicesOf(cluster).length === 0) return verdictRow('singlePoints', 'open', titles.singlePoints, 'no roles yet');

@@ -42,11 +42,12 @@ export function singlePointsIn({ cluster, plan, found }: ToleranceResults): read
   });
   const parts = partsOfPoints(cluster, singles);
   return singlePointsAmong(cluster, singles)
-    .map((point) => ({ ...point, parts: describeParts(point.fault, parts) }))
+    .map((point) => ({ ...point, parts: describeParts(cluster, point.fault, parts) }))
     .toSorted((one, other) => other.lost.length - one.lost.length);
 }
 
-function pointFact({ cluster, plan }: ToleranceResults, { columns }: TableGrouping, point: SinglePoint): ToleranceFact {
+function pointFact(results: ToleranceResults, { columns }: TableGrouping, point: SinglePoint): ToleranceFact {
+  const { cluster, plan } = results;
   const { fault, failure, lost, parts } = point;
   const services = lost.flatMap(({ service }) => plan.services[service] ?? []);
   const count = formatServiceCount(services, 'VM');
@@ -56,10 +57,11 @@ function pointFact({ cluster, plan }: ToleranceResults, { columns }: TableGroupi
   const column = first && columns.find((one) => one.includes(first.service));
   const advice = singlePointAdvice(cluster, fault, lost);
   const isShortage = fault.kind === 'node' && lost.some(({ why }) => why === 'memory');
-  const action = isShortage ? 'fixCapacity' : advice === undefined ? undefined : 'acceptPoint';
+  const isAccepted = results.isAccepted(fault);
+  const action = isShortage ? 'fixCapacity' : advice === undefined || isAccepted ? undefined : 'acceptPoint';
   return {
     name: fault.name,
-    text: `${isAll ? `all ${count}` : names} down`,
+    text: `${isAll ? `all ${count}` : names} down${isAccepted ? ' · accepted' : ''}`,
     share: null,
     causes:
       first?.why && service

@@ -1,5 +1,5 @@
 /** The sentences of the page of failure tolerance: its verdict, and what a cell says. */
-import { possibleFaults, type Fault } from '../../analysis/failures/faults';
+import { elementsFailedBy, possibleFaults, type Fault } from '../../analysis/failures/faults';
 import { exemptServices, type Service } from '../../analysis/failures/services';
 import { includesAll, untestedAmong, type UntestedFaults } from '../../analysis/failures/untested';
 import type { Downtimes } from '../../analysis/tolerance/downtimes';
@@ -7,6 +7,7 @@ import { servicesDown, type EffectsPlan, type FailureEffects } from '../../analy
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { elementKinds } from '../../model/kinds';
+import { providerKey } from '../../model/needs/storage';
 import type { Assumption } from '../../protocol/assumptions';
 import type { WorkState } from '../../protocol/jobs';
 import type { ToleranceTable, ToleranceTone, ToleranceVerdict } from '../../protocol/tolerance';
@@ -19,6 +20,8 @@ import { designVerdict, type TestedFailures } from './design-verdict';
 /** The results of a verification so far, and what the user searches for in them. */
 export interface ToleranceResults {
   readonly cluster: Cluster;
+  /** Checks whether the design accepts an element as a single point of failure. */
+  readonly isAccepted: (fault: Fault) => boolean;
   readonly failures: number;
   readonly kinds: ToleranceTable['kinds'];
   readonly plan: EffectsPlan;
@@ -35,13 +38,16 @@ export function pluralOfKind(kind: Fault['kind']): string {
   return elementKinds[kind].plural;
 }
 
-/** Returns `with its 5 disks`: the smaller failures that are not listed beside a single point of failure. Empty if it has none. */
-export function describeParts(whole: Fault, parts: ReadonlyMap<Fault, Fault>): string {
+/** Returns `with its 5 disks`: what fails with a single point of failure. Empty if none of that is a single point of its own. */
+export function describeParts(cluster: Cluster, whole: Fault, parts: ReadonlyMap<Fault, Fault>): string {
   const own = [...parts].flatMap(([part, of]) => (of === whole ? [part] : []));
-  const counts = [...groupBy(own, ({ kind }) => kind)].map(([kind, faults]) =>
-    faults.length === 1 ? `${kind} ${faults[0].name}` : formatCount(faults.length, kind, pluralOfKind(kind)),
-  );
-  return own.length > 0 ? `with its ${formatList(counts)}` : '';
+  if (own.length === 0) return '';
+  const { nodes, disks } = elementsFailedBy(cluster, [whole]);
+  const counts = [...groupBy(own, ({ kind }) => kind)].map(([kind, [first]]) => {
+    const size = kind === 'node' ? nodes.size : cluster.disks.all.filter((disk) => disks.has(providerKey(disk))).length;
+    return size === 1 ? `${kind} ${first.name}` : formatCount(size, kind, pluralOfKind(kind));
+  });
+  return `with its ${formatList(counts)}`;
 }
 
 /** Returns `Checked 7 single failures of nodes and disks`, without a full stop. */

@@ -1,10 +1,12 @@
 /** Answers the page *Verify Failure Tolerance*, and sends it the table while it is filled. */
 
 import { faultKinds } from '../../model/kinds';
+import { isAcceptedPoint } from '../../analysis/rules/design/single-point-of-failure';
 import type { ToleranceStep } from '../../analysis/tolerance/downtimes';
 import { planEffects, type EffectsRequest } from '../../analysis/tolerance/effects';
 import { maxFaultsOfKind } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
 import { toleranceDetails } from '../../presentation/tolerance/details';
 import type { TableGrouping } from '../../presentation/tolerance/grouping';
 import { toleranceTable } from '../../presentation/tolerance/table';
@@ -54,11 +56,13 @@ function requestOf(failures: number, kinds: ToleranceTable['kinds']): EffectsReq
   };
 }
 
-function emptyTable(cluster: Cluster, choice: ToleranceChoice): TableState {
+function emptyTable(design: Design, choice: ToleranceChoice): TableState {
+  const { cluster } = design;
   const { failures } = choice;
   const kinds = kindsOf(cluster, choice);
   const results: ToleranceResults = {
     cluster,
+    isAccepted: (fault) => isAcceptedPoint(design, fault),
     failures,
     kinds,
     plan: planEffects(cluster, requestOf(failures, kinds)),
@@ -100,7 +104,7 @@ export function serveTolerance(context: ServerContext): void {
     verifyToleranceRequest,
     'The failure tolerance of a design',
     async ({ uri, ...choice }): Promise<VerifyToleranceResult> => {
-      const job = await tables.create(uri, ({ design }) => emptyTable(design.cluster, choice));
+      const job = await tables.create(uri, ({ design }) => emptyTable(design, choice));
       if ('kind' in job) return job;
       const { id, analysis, results: current } = job;
       const params = { design: analysis.design, ...requestOf(current.results.failures, current.results.kinds) };

@@ -56,6 +56,9 @@ describe('what is not tested', () => {
     ['a network named after the kind', cabled('SMB1 { role = cluster }', onStorage('kind = smb')), ['SMB1', 'Third']],
     ['a network named after the storage', cabled('Array-A { role = cluster }', onStorage('kind = sas')), ['Array-A', 'Third']],
     ['otherwise all networks together', cabled('Back { role = cluster }', onStorage('')), ['LAN Back']],
+    ['none for Fibre Channel that is stated', cabled('Back { role = cluster }', onStorage('kind = fibre_channel')), []],
+    ['none for SAS', cabled('Back { role = cluster }', onStorage('kind = sas')), []],
+    ['all for iSCSI', cabled('Back { role = cluster }', onStorage('kind = iscsi')), ['LAN Back']],
     ['not the network of another kind', cabled('iSCSI { role = none }', `${onStorage('')}\nstorage Other { kind = iscsi }`), ['LAN iSCSI']],
     ['nothing if the storage names its network', cabled('Fabric { role = none }', onStorage('networks = [Fabric]')), []],
     ['nothing for a pool', cabled('Fabric { role = none }', onStorage('kind = storage_spaces_direct')), []],
@@ -94,8 +97,9 @@ describe('what a verdict assumes', () => {
     ['node', guests(orders).replace('owner = B', ''), ['Others need SQL2, which starts where']],
     ['node', twoArrays.replace('quorum { witness = "account" }', ''), ['Without a witness, one node has no vote: here B']],
     ['node', inRack, []],
-    ['server', `${twoArrays.replace('"2022"', '"2022"  domain_controllers = [DC]')}server DC`, ['Without DC, no domain controller is left', 'Taking over the witness']],
-    ['node', controllerOn('B'), ['Taking over the witness needs a domain controller']],
+    ['server', `${guests(orders).replace('"2022"', '"2022"  domain_controllers = [DC]')}server DC`, ['Without DC', 'Without a domain controller, no other node', 'Without a domain controller, no other member can take over the witness of the guest cluster FCI.']],
+    ['server', `${twoArrays.replace('"2022"', '"2022"  domain_controllers = [DC]')}server DC`, ['Without DC, no domain controller is left', 'Without a domain controller, no other node']],
+    ['node', controllerOn('B'), ['Without a domain controller, no other node can take over the witness of ']],
     ['node', controllerOn('B', 'local_account = true'), []],
   ])('about each %s (%#)', (kind, design, beginnings) => {
     const sentences = designAssumptions(clusterOf(design), [kind]).map(describeAssumption);

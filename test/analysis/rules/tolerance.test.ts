@@ -180,6 +180,18 @@ describe('the rules about what a design tolerates', () => {
   });
 
   it.each([
+    ['20GB', /need 20.1 GB and the remaining nodes have .* free, but a virtual machine has to fit on a single node/],
+    ['25GB', /need 25.1 GB, but the remaining nodes have only .* free, at most/],
+  ])('say whether the memory is too little or only scattered, with %s', (memory, message) => {
+    const machines = [1, 2, 3].map((n) => ({
+      name: `VM${n}`,
+      group: `owner = HV-0${n}`,
+      memory: n === 1 ? memory : '18GB',
+    }));
+    expect(lateOf(designOf({ nodes: 3, version: '2022' }, machines)).late[0]?.message).toMatch(message);
+  });
+
+  it.each([
     [
       'the figure',
       `cluster "C" { version = "2022"  tolerates = «1»\n quorum { model = node_and_disk_majority  witness = Witness } }`,

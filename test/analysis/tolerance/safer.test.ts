@@ -142,7 +142,7 @@ describe('the safer of two designs', () => {
   ])('is neither with %s', (_, a, b) => {
     const comparison = compare(a, b);
     expect([comparison.safer, comparison.failures]).toEqual([undefined, []]);
-    expect(designsVerdict(comparison, names).title).toBe('Neither design is safer');
+    expect(designsVerdict(comparison, names).title).toBe('Neither design is safer against single failures');
   });
 
   it('is not the one that leaves out what the other does not survive', () => {

@@ -20,11 +20,11 @@ In it, 1 VM is not protected; in old.hacluster, all are.
                               old.hacluster           new.hacluster
   Any one node                back after 1 min 27 s   survived, but 1 VM is not protected
   Single points of failure    1: SAN                  1: SAN
-  Nodes                       2 of 8 GB               2 of 8 GB
+  Nodes                       2 × 8 GB                2 × 8 GB
   Memory after a node fails   1.9 GB free             1.9 GB free
 
 Failures that end differently:
-  node HostB: 1 VM stays down in new.hacluster only
+  node HostB: VM2 stays down in new.hacluster only
 
 Different (in old.hacluster → in new.hacluster):
   possible_owners of VM2: every node → HostB
@@ -34,7 +34,11 @@ Settings: 25 the same, 1 different.
   });
 
   it.each([
-    ['with another owner', soundDesign.replace(/(owner\s+= )HostB/, '$1HostA'), /^Neither design is safer\./],
+    [
+      'with another owner',
+      soundDesign.replace(/(owner\s+= )HostB/, '$1HostA'),
+      /^Neither design is safer against single failures\./,
+    ],
     [
       'of another cluster',
       readFileSync(changed, 'utf8').replace(/^cluster \S+/m, 'cluster NEW'),

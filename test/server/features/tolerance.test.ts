@@ -98,7 +98,7 @@ describe('the table of failures', () => {
     ]);
     expect(table.singlePoints.facts.map(({ causes }) => causes.join(' '))).toEqual([
       expect.stringMatching(
-        /^After the loss of storage SAN with its 4 disks, .* is down: disk Big disk is unavailable\. Mirror its data/,
+        /^After the loss of storage SAN with its 5 disks, .* is down: disk Big disk is unavailable\. Mirror its data/,
       ),
       'After the loss of node HV-01, Big is down: no node has enough free memory.',
     ]);
@@ -107,6 +107,12 @@ describe('the table of failures', () => {
     expect(table.verdict.detail).toBe(
       'If HV-01 fails, Big stays down because no node has enough free memory; Tied is not protected.',
     );
+  });
+
+  it('marks an accepted single point, and does not offer to accept it again', async () => {
+    const text = design.replace(/^storage "SAN"/m, '# hacluster-disable-next-line design/single-point-of-failure\n$&');
+    const { singlePoints } = await verified({}, text);
+    expect(singlePoints.facts[0]).toMatchObject({ name: 'SAN', text: 'all 4 VMs down · accepted', fix: null });
   });
 
   it('explains a cell: reason, memory, declarations and the smallest sets', async () => {

@@ -96,6 +96,8 @@ function describeShortfall({
   if (freeMb === 0)
     return `${whose} ${formatMemory(neededMb)}, but no memory is free on ${faults.length === 0 ? 'any node' : 'other nodes'}`;
   const [free, largest] = [formatMemory(freeMb), formatMemory(largestMb)];
+  if (freeMb >= neededMb && nodeCount > 1)
+    return `${whose} ${formatMemory(neededMb)} and ${where} have ${free} free, but a virtual machine has to fit on a single node, and none has more than ${largest} free`;
   const most = largest === free ? '' : `, at most ${largest} on one node`;
   return `${whose} ${formatMemory(neededMb)}, but ${where} ${nodeCount === 1 ? 'has' : 'have'} only ${free} free${most}`;
 }

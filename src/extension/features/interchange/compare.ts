@@ -68,6 +68,7 @@ export async function showComparison(
   const compare = (changes: Partial<InterchangeState> = {}): Promise<void> => {
     state = { ...state, ...changes };
     const { files, choices } = state;
+    page.setTitle(`Compare: ${fileNamesOf(files)}`);
     return page.show(state, async () => {
       edits = [];
       await vscode.workspace.openTextDocument(uri);
