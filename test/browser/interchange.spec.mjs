@@ -159,10 +159,7 @@ describe('import and compare', () => {
     await frame.getByRole('heading', { name: 'smaller is less safe than designed' }).waitFor();
     await screenshot(page, 'compare');
     await frame.getByRole('button', { name: 'Simulate the failure of HostA in smaller' }).click();
-    await page
-      .locator('.tab', { hasText: /smaller/ })
-      .first()
-      .waitFor();
+    await page.locator('.tab', { hasText: 'Diagram: smaller' }).waitFor();
     await headline(panel(page), 'HostA fails');
     await endSimulation(panel(page));
   });

@@ -10,7 +10,7 @@ import {
 } from '../../../protocol/interchange';
 import { isPosition, isStringList } from '../../../protocol/parse';
 import { commands } from '../../shared/commands';
-import { isDesign, sameUri } from '../../shared/designs';
+import { isDesign, isTextVisible, revealLine, sameUri } from '../../shared/designs';
 import { UserError } from '../../shared/errors';
 import { parsePlace, placeHandler, columnOfPages, type PageParser } from '../../shared/page-panel';
 import { saveBeside } from '../../shared/save';
@@ -110,6 +110,8 @@ export async function showComparison(
       run: async ({ side, name, actions }) => {
         const design = side === 'a' ? uri : vscode.Uri.parse(state.files[0] ?? '');
         await vscode.workspace.openTextDocument(design);
+        // Otherwise the debugger opens the other design on top of the diagram.
+        if (isTextVisible()) await revealLine(design, 0);
         await vscode.commands.executeCommand(commands.simulateFailover, design, actions, name);
       },
     },
