@@ -35,6 +35,12 @@ describe('the Properties view', () => {
     await page.locator('.tab[data-resource-name$=".hacluster"]').click({ button: 'middle' });
     await view().getByRole('combobox', { name: 'Witness' }).waitFor();
     await screenshot(page, 'properties cluster');
+    const pending = view().getByRole('status').filter({ hasText: 'Not applied yet' });
+    assert.equal(await pending.count(), 0);
+    await view().getByRole('combobox', { name: 'Witness' }).click();
+    await view().getByRole('option', { name: 'Cloud' }).click();
+    await pending.waitFor();
+    await screenshot(page, 'properties witness');
     await treeRow(page, 'VM-01').click();
     await shows('Name', 'VM-01');
   });

@@ -207,6 +207,11 @@ export function Field({ field, row }: FieldProps): VNode {
           {field.help}
         </p>
       )}
+      {variant && shown !== value && (
+        <div class="finding warning">
+          <p role="status">Not applied yet: the design changes when “{variant.label}” is filled in.</p>
+        </div>
+      )}
       {variant && <Field key={variant.key} field={variant} />}
     </>
   );

@@ -1,4 +1,4 @@
-/** The paths that resources have in the text, and the folder that is named after a virtual machine. */
+/** The paths that resources have in the text, and the folder of a virtual machine. */
 
 import type { Edit } from '../../language/declaration';
 import { writeString } from '../../language/tokens';
@@ -43,6 +43,30 @@ export function folderNamed(cluster: Cluster, path: string, name: string): strin
   return at < 0 ? undefined : parts.slice(0, at + 1).join('\\');
 }
 
+/** The folders that Hyper-V creates inside that of a virtual machine. */
+const standardFolders = /\\(?:Virtual Hard Disks|Virtual Machines|Snapshots)$/i;
+
+/**
+ * Returns the folders of a virtual machine: those with its name, or else those in which its first file is and which
+ * nothing else uses. None if its files are already in a folder with the new name.
+ */
+function foldersOf(cluster: Cluster, machine: VirtualMachine, newName: string): readonly string[] {
+  const configuration = cluster.resources.get(machine.values.configuration?.key);
+  const files = machine.vhds.map(({ path }) => path.text);
+  const settings = [machine.values.configuration_path ?? [], configuration ? writtenPathsOf(configuration) : []].flat();
+  const own = [...files, ...settings.map(({ text }) => text)];
+  const named = (name: string): readonly string[] => own.flatMap((path) => folderNamed(cluster, path, name) ?? []);
+  const withName = named(machine.name);
+  if (withName.length > 0 || named(newName).length > 0) return withName;
+  const first = files[0]?.replace(/\\[^\\]*$/, '') ?? own[0] ?? '';
+  const folders = named(first.replace(standardFolders, '').split('\\').at(-1) ?? '');
+  const isShared = resourcesAndMachines(cluster)
+    .filter(({ key }) => key !== machine.key && key !== configuration?.key)
+    .flatMap(writtenPathsOf)
+    .some(({ text }) => folders.some((folder) => isInFolder(text, folder)));
+  return isShared ? [] : folders;
+}
+
 export interface FolderRenaming {
   /** The first of the folders, as it is now. */
   readonly folder: string;
@@ -50,7 +74,7 @@ export interface FolderRenaming {
 }
 
 /**
- * Renames the folders that have the name of a virtual machine, in every path of the design. Undefined if it has none, or
+ * Renames the folders of a virtual machine, in every path of the design. Undefined if it has none, or
  * if a folder with the new name is in use.
  */
 export function renameMachineFolder(
@@ -58,9 +82,7 @@ export function renameMachineFolder(
   machine: VirtualMachine,
   name: string,
 ): FolderRenaming | undefined {
-  const configuration = cluster.resources.get(machine.values.configuration?.key);
-  const own = [...machine.vhds.map(({ path }) => path), ...(configuration ? writtenPathsOf(configuration) : [])];
-  const folders = own.flatMap(({ text }) => folderNamed(cluster, text, machine.name) ?? []);
+  const folders = foldersOf(cluster, machine, name);
   const [folder] = folders;
   if (folder === undefined) return undefined;
   const renamed = (one: string): string => one.slice(0, one.lastIndexOf('\\') + 1) + folderNameOf(name);

@@ -194,7 +194,7 @@ function machineOf({ cluster }: Design, { block }: BlockAt): VirtualMachine | un
   return machine?.block === block || cluster.groups.get(machine?.group)?.block === block ? machine : undefined;
 }
 
-/** Returns the folder that can be renamed along with a virtual machine; undefined if it has none with its name. */
+/** Returns the folder that can be renamed along with a virtual machine; undefined if it has none of its own. */
 export function renamableFolder(design: Design, at: BlockAt, name: string): string | undefined {
   const machine = machineOf(design, at);
   return machine && renameMachineFolder(design.cluster, machine, withoutQuotes(name))?.folder;

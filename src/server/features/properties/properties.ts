@@ -8,7 +8,7 @@ import type { ServerContext } from '../../requests';
 import type { Analysis } from '../../workspace/workspace';
 import type { Simulations } from '../simulation/sessions';
 import { findingsFor, planFormChange } from './changes';
-import { scenarioFailures } from './scenario-failures';
+import { scenarioFailures, verdictOf } from './scenario-failures';
 
 const notOpen = { refused: 'The design is not open.' } as const;
 
@@ -28,13 +28,15 @@ export function serveProperties(context: ServerContext, simulations: Simulations
     if (!analysis) return notOpen;
     const { design } = analysis;
     const { draft } = target;
+    const failures = draft ? [] : failuresOf(analysis, target);
     const form = draft
       ? presentDraft(design, target, draft)
-      : presentForm(design, [...findingsFor(analysis, target), ...failuresOf(analysis, target)], target);
+      : presentForm(design, [...findingsFor(analysis, target), ...failures], target);
     if ('refused' in form) return form;
     const notice =
       simulations.presentationOf(target.uri) && 'A simulation is running. A change applies to the next run.';
-    return { form: { ...form, notice }, files: design.documents.map(({ file }) => file) };
+    const findings = [...verdictOf(failures), ...form.findings];
+    return { form: { ...form, notice, findings }, files: design.documents.map(({ file }) => file) };
   });
   requests.handle(formChangeRequest, 'The change in a form', async ({ change, ...target }) => {
     const analysis = await analysisOf(target.uri, change.type === 'fix');

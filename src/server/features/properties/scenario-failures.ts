@@ -6,11 +6,14 @@ import { parseId } from '../../../diagram/ids';
 import type { Finding, Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Scenario } from '../../../model/elements';
-import { formChangedNotification, type FormTarget } from '../../../protocol/properties';
+import { formChangedNotification, type FormFinding, type FormTarget } from '../../../protocol/properties';
+import { formatCount } from '../../../util/text';
 import { stackTraceOf } from '../../errors';
 import { inSlices } from '../../jobs/scheduling';
 import type { ServerContext } from '../../requests';
 import type { Analysis } from '../../workspace/workspace';
+
+const failed = 'Failed: ';
 
 function failuresOf(attempt: ScenarioAttempt): readonly Finding[] {
   const failure = (message: string, place: Place): Finding => ({
@@ -22,9 +25,17 @@ function failuresOf(attempt: ScenarioAttempt): readonly Finding[] {
     fixes: [],
   });
   if ('refused' in attempt) return [failure(attempt.refused, attempt.place)];
-  return attempt.run.verdicts.flatMap(({ passed, detail, place }) =>
-    passed ? [] : failure(`Failed: ${detail}`, place),
-  );
+  return attempt.run.verdicts.flatMap(({ passed, detail, place }) => (passed ? [] : failure(failed + detail, place)));
+}
+
+/** Returns the verdict for the top of the form, where the failing lines can be out of sight. None without failures. */
+export function verdictOf([first, ...others]: readonly Finding[]): readonly FormFinding[] {
+  if (!first) return [];
+  const { declaration, span } = first.place;
+  const [line = ''] = declaration.text.slice(span.start, span.end).split(/[\r\n]/);
+  const more = others.length === 0 ? '' : ` and ${formatCount(others.length, 'more line')}`;
+  const message = `This scenario fails at “${line}”${more}: ${first.message.replace(failed, '')}`;
+  return [{ severity: 'error', message, fixes: [] }];
 }
 
 /** Returns a function that gives the failures of the selected scenario: none until it has run, which a notification then says. */

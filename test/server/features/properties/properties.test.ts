@@ -80,6 +80,12 @@ describe('the form of a selection', () => {
       .poll(async () => (await user.field('expect.0'))?.findings, { timeout: 60_000 })
       .toMatchObject([{ severity: 'error', message: expect.stringMatching(/^Failed: .*down/) as unknown }]);
     expect((await user.field('expect.1'))?.findings).toEqual([]);
+    expect((await user.form()).findings).toMatchObject([
+      {
+        severity: 'error',
+        message: expect.stringMatching(/^This scenario fails at “expect A up at 5m”: .*down/) as unknown,
+      },
+    ]);
   });
 
   it('shows a finding at its field, and applies its fix', async () => {
@@ -236,6 +242,26 @@ describe('a change in a form', () => {
     await user.change({ type: 'fix', message: offer?.message ?? '', title: offer?.fixes[0] ?? '' });
     expect(user.text).toBe(small.replaceAll('VM1', 'SQL01'));
     expect((await user.field('name'))?.findings).toEqual([]);
+  });
+
+  it.each([
+    ['VM-08/os.vhdx', 'Other/os.vhdx', 'BACKUP/os.vhdx'],
+    ['VMs/VM-08/Virtual Hard Disks/os.vhdx', 'VMs/Other/os.vhdx', 'VMs/BACKUP/Virtual Hard Disks/os.vhdx'],
+    ['VMs/os.vhdx', 'VMs/other.vhdx', undefined],
+    ['VM-08/os.vhdx', 'BACKUP/os.vhdx', undefined],
+    ['BACKUP/Disks/os.vhdx', 'Other/os.vhdx', undefined],
+    ['os.vhdx', 'Other/os.vhdx', undefined],
+  ])('offers for the file %s, beside %s of another virtual machine, the path %s', async (own, other, expected) => {
+    const vhd = (path: string): string => `vhd "C:/ClusterStorage/Volume1/${path}"`.replaceAll('/', '\\');
+    const user = await FormUser.open(
+      `${small.replace(/vhd ".*"/, vhd(own))}group VM2 { virtual_machine VM2 { ${vhd(other)} } }\n`,
+    );
+    await user.select(machine).set('name', 'BACKUP');
+    const offer = (await user.field('name'))?.findings.find(({ fixes }) => fixes.includes('Rename the folder, too'));
+    expect(offer !== undefined).toBe(expected !== undefined);
+    if (offer) await user.change({ type: 'fix', message: offer.message, title: 'Rename the folder, too' });
+    expect(user.text).toContain(vhd(expected ?? own));
+    expect(user.text).toContain(vhd(other));
   });
 
   it('changes and deletes a row', async () => {
