@@ -12,6 +12,7 @@ import { maintenancePlan } from './features/maintenance';
 import { registerManual } from './features/manual';
 import { movesPage } from './features/moves';
 import { registerNewDesign } from './features/new-design/new-design';
+import { registerProblems } from './features/problems';
 import { registerProperties } from './features/properties/properties';
 import { registerReports } from './features/report';
 import { registerSideBar } from './features/side-bar/side-bar';
@@ -37,6 +38,7 @@ const features: readonly Feature[] = [
   registerSimulation,
   registerSideBar,
   registerProperties,
+  registerProblems,
   registerHighAvailability,
   registerTesting,
   registerInlineState,

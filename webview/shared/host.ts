@@ -34,6 +34,13 @@ function isKeep(data: unknown): data is KeepMessage {
   return isPageMessage(data) && data.type === 'keep';
 }
 
+/** In a text field, Ctrl+Z takes back the typing. If VS Code got the key, it would take back a change of the design. */
+function keepUndoInFields(event: KeyboardEvent): void {
+  const [target] = event.composedPath();
+  const isText = target instanceof HTMLInputElement && ['text', 'search', 'number'].includes(target.type);
+  if (isText && event.key.toLowerCase() === 'z' && (event.ctrlKey || event.metaKey)) event.stopPropagation();
+}
+
 /** Connects to the extension. Can only be called once, because VS Code provides its interface only once. */
 export function connectWebview<To extends PageMessage, From>(): WebviewHost<To, From> {
   const api = acquireVsCodeApi();
@@ -42,6 +49,7 @@ export function connectWebview<To extends PageMessage, From>(): WebviewHost<To, 
     if (isKeep(data)) api.setState(data.state);
     else if (isPageMessage(data)) for (const receive of receivers) receive(data as To);
   });
+  document.addEventListener('keydown', keepUndoInFields);
   return {
     send: (message) => api.postMessage(message),
     listen: (receive) => receivers.push(receive),

@@ -9,9 +9,9 @@ import {
 } from '../../protocol/high-availability';
 import type { DesignServer } from '../shared/client';
 import { commands, registerCommand } from '../shared/commands';
-import { applyFiles, editorOf, openDocument, revealRange } from '../shared/designs';
+import { editorOf, openDocument, revealRange } from '../shared/designs';
 import { UserError } from '../shared/errors';
-import type { Feature } from '../shared/services';
+import type { Feature, Services } from '../shared/services';
 
 const showReport = 'Show Report';
 
@@ -46,7 +46,11 @@ async function planFor(uri: vscode.Uri, machine: string, server: DesignServer): 
   return ask();
 }
 
-async function makeHighlyAvailable(uri: vscode.Uri, machine: string, server: DesignServer): Promise<void> {
+async function makeHighlyAvailable(
+  uri: vscode.Uri,
+  machine: string,
+  { server, history }: Pick<Services, 'server' | 'history'>,
+): Promise<void> {
   for (let isChanged = false; ; isChanged = true) {
     const plan = await planFor(uri, machine, server);
     const answer = await askForConfirmation(plan, isChanged);
@@ -57,7 +61,7 @@ async function makeHighlyAvailable(uri: vscode.Uri, machine: string, server: Des
       return revealRange(vscode.Uri.parse(answer.check.uri), range);
     }
     if (!answer) return;
-    if (await applyFiles(plan.files)) {
+    if (await history.apply(plan.files)) {
       const choice = await vscode.window.showInformationMessage(summarizePlan(plan), showReport);
       if (choice === showReport) await openReport(plan);
       return;
@@ -66,7 +70,7 @@ async function makeHighlyAvailable(uri: vscode.Uri, machine: string, server: Des
 }
 
 /** Registers the wizard. The user selects a virtual machine, checks the changes and confirms. */
-export const registerHighAvailability: Feature = ({ designs, log, server }) =>
+export const registerHighAvailability: Feature = ({ designs, history, log, server }) =>
   registerCommand(
     log,
     commands.makeHighlyAvailable,
@@ -75,7 +79,7 @@ export const registerHighAvailability: Feature = ({ designs, log, server }) =>
       const uri = designs.pick(given);
       await vscode.workspace.openTextDocument(uri);
       const machine = typeof name === 'string' ? name : await pickMachine(uri, server);
-      if (machine !== undefined) await makeHighlyAvailable(uri, machine, server);
+      if (machine !== undefined) await makeHighlyAvailable(uri, machine, { server, history });
     },
   );
 

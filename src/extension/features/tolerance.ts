@@ -17,6 +17,7 @@ import {
 import { commands } from '../shared/commands';
 import { revealLine } from '../shared/designs';
 import { UserError, guard, errorMessageOf } from '../shared/errors';
+import type { EditHistory } from '../shared/history';
 import { parsePlace, placeHandler, type PageParser } from '../shared/page-panel';
 import type { PlanningPage } from '../shared/planning-tab';
 
@@ -52,12 +53,12 @@ const parseFromTolerance: PageParser<FromTolerancePage> = (message) => {
 };
 
 /** Adds a scenario to the end of a design, where the user can see and undo it. */
-async function appendScenario(uri: vscode.Uri, scenario: string): Promise<void> {
+async function appendScenario(history: EditHistory, uri: vscode.Uri, scenario: string): Promise<void> {
   const document = await vscode.workspace.openTextDocument(uri);
   const end = document.lineAt(document.lineCount - 1).range.end;
-  const edit = new vscode.WorkspaceEdit();
-  edit.insert(uri, end, `${end.character === 0 ? '\n' : '\n\n'}${scenario}`);
-  if (!(await vscode.workspace.applyEdit(edit))) throw new UserError('The design cannot be changed.');
+  const edits = [{ range: { start: end, end }, newText: `${end.character === 0 ? '\n' : '\n\n'}${scenario}` }];
+  if (!(await history.apply([{ uri: uri.toString(), version: document.version, edits }])))
+    throw new UserError('The design cannot be changed.');
   await revealLine(uri, document.lineCount - scenario.split('\n').length);
 }
 
@@ -65,7 +66,7 @@ const verifyTask = 'verify the failure tolerance';
 const stopTask = 'stop the verification';
 
 /** The table of failures. The server sends it again and again while it is filled. */
-export const tolerancePage: PlanningPage<ToTolerancePage> = ({ log, server }, { uri, channel, saved }) => {
+export const tolerancePage: PlanningPage<ToTolerancePage> = ({ log, server, history }, { uri, channel, saved }) => {
   let choice = parseChoice(saved);
   /** Identifies the table on the server. */
   let id: number | undefined;
@@ -139,7 +140,7 @@ export const tolerancePage: PlanningPage<ToTolerancePage> = ({ log, server }, { 
     },
     save: {
       task: 'save the scenario',
-      run: async (cell) => appendScenario(uri, (await requireDetails(cell)).scenario),
+      run: async (cell) => appendScenario(history, uri, (await requireDetails(cell)).scenario),
     },
     place: placeHandler,
   });

@@ -4,9 +4,9 @@ import { assumptionEditsRequest } from '../../protocol/assumptions';
 import { outdatedText } from '../../protocol/files';
 import { assumptionActions, type AssumptionFix } from '../../protocol/pages';
 import { isRecord } from '../../protocol/parse';
-import type { DesignServer } from './client';
-import { applyFiles, isTextVisible, revealLine } from './designs';
+import { isTextVisible, revealLine } from './designs';
 import { UserError } from './errors';
+import type { Services } from './services';
 
 /** Validates a fix that a page has sent. */
 export function parseAssumptionFix(value: unknown): AssumptionFix | undefined {
@@ -24,7 +24,11 @@ const withoutFix: Readonly<Partial<Record<AssumptionFix['action'], string>>> = {
 };
 
 /** Applies a fix, and asks first if there are several edits. Returns whether the design has changed. */
-export async function fixAssumption(server: DesignServer, uri: vscode.Uri, fix: AssumptionFix): Promise<boolean> {
+export async function fixAssumption(
+  { server, history }: Pick<Services, 'server' | 'history'>,
+  uri: vscode.Uri,
+  fix: AssumptionFix,
+): Promise<boolean> {
   await vscode.workspace.openTextDocument(uri);
   const edits = await server.request(assumptionEditsRequest, { uri: uri.toString(), fix });
   if (!edits) throw new UserError(`The design no longer has ${fix.name}. Calculate the page again.`);
@@ -34,7 +38,7 @@ export async function fixAssumption(server: DesignServer, uri: vscode.Uri, fix: 
   const asks = items.length > (fix.action === 'fixCapacity' ? 0 : 1);
   const chosen = asks ? await vscode.window.showQuickPick(items, { placeHolder: question }) : items[0];
   if (!chosen && asks) return false;
-  if (chosen && !(await applyFiles(chosen.files))) throw new UserError(outdatedText);
+  if (chosen && !(await history.apply(chosen.files))) throw new UserError(outdatedText);
   const remark = chosen ? undefined : withoutFix[fix.action];
   if (remark !== undefined) void vscode.window.showInformationMessage(remark);
   if (!chosen || isTextVisible()) await revealLine(vscode.Uri.parse(place.uri), place.line);

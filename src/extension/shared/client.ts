@@ -2,6 +2,7 @@
 
 import * as vscode from 'vscode';
 import {
+  DocumentDiagnosticRequest,
   State,
   type BaseLanguageClient,
   type LanguageClientOptions,
@@ -23,6 +24,10 @@ export interface DesignServer extends Disposable {
   request<P, R>(type: RequestType<P, R, void>, params: P, token?: vscode.CancellationToken): Promise<R>;
   notify<P>(type: NotificationType<P>, params: P): Promise<void>;
   on<P>(type: NotificationType<P>, handler: (params: P) => void): Disposable;
+  /** Requests the findings in an open file. The client itself only does that for files in tabs. */
+  diagnostics(document: vscode.TextDocument): Promise<readonly vscode.Diagnostic[]>;
+  /** Calls the handler when requested findings may have changed without an edit, such as after a simulation. */
+  onDiagnosticsOutdated(handler: () => void): Disposable;
   /** Calls the handler when the server has stopped for any reason. All its simulations are then lost. */
   onStopped(handler: () => void): Disposable;
 }
@@ -88,7 +93,22 @@ export function createDesignServer(
     return emitter as vscode.EventEmitter<P>;
   };
 
+  const outdated = disposables.add(new vscode.EventEmitter<void>());
+  disposables.add(client.onDidChangeState(({ newState }) => newState === State.Running && outdated.fire()));
+  /** Each start of the server has its own provider. */
+  let refreshes: Disposable | undefined;
+  const diagnostics = async (document: vscode.TextDocument): Promise<readonly vscode.Diagnostic[]> => {
+    const provider = (await running()).getFeature(DocumentDiagnosticRequest.method).getProvider(document);
+    refreshes?.dispose();
+    refreshes = provider?.onDidChangeDiagnosticsEmitter.event(() => outdated.fire());
+    const { token } = new vscode.CancellationTokenSource();
+    const report = await provider?.diagnostics.provideDiagnostics(document, undefined, token);
+    return report && 'items' in report ? report.items : [];
+  };
+
   return {
+    diagnostics,
+    onDiagnosticsOutdated: (handler) => outdated.event(handler),
     start: async () => {
       await start();
     },

@@ -4,6 +4,7 @@ import * as vscode from 'vscode';
 import type { PlannedFile } from '../../protocol/files';
 import { languageId } from '../../protocol/server';
 import { sameDesignRequest } from '../../protocol/simulation';
+import { unique } from '../../util/arrays';
 import { isSameFile } from '../../util/file-key';
 import type { Disposable } from './async';
 import type { DesignServer } from './client';
@@ -24,6 +25,8 @@ export interface Designs extends Disposable {
    * is still open.
    */
   inFront(): vscode.Uri | undefined;
+  /** Returns the designs that panels show, visible or not. */
+  inPanels(): readonly vscode.Uri[];
   /** Calls the listener when a new design is saved as a file, which has another URI. */
   onSaved(listener: (saved: { readonly from: vscode.Uri; readonly to: vscode.Uri }) => void): vscode.Disposable;
   /** Returns the design that was passed to a command, or the active one. Throws a UserError if there is none. */
@@ -83,7 +86,7 @@ export async function revealLine(uri: vscode.Uri, line: number): Promise<void> {
 }
 
 /** Returns the URIs of the files in all tabs, visible or not. */
-function filesInTabs(): readonly vscode.Uri[] {
+export function filesInTabs(): readonly vscode.Uri[] {
   return vscode.window.tabGroups.all.flatMap(({ tabs }) =>
     tabs.flatMap(({ input }) => {
       if (input instanceof vscode.TabInputText) return [input.uri];
@@ -142,6 +145,11 @@ export function createDesigns(): Designs {
       return note;
     },
     inFront,
+    inPanels: () =>
+      unique(
+        panels().map(({ uri }) => uri),
+        String,
+      ),
     onSaved: (listener) =>
       vscode.workspace.onDidSaveTextDocument((file) => {
         const unsaved = unsavedOf(file);

@@ -1,4 +1,4 @@
-/** Applies the edits of the side bar and takes them back. The Undo of VS Code needs a text editor, which may be closed. */
+/** Applies the edits of the side bar and the pages, and takes them back. The Undo of VS Code needs a text editor, which may be closed. */
 
 import * as vscode from 'vscode';
 import type { PlannedFile } from '../../protocol/files';
@@ -34,7 +34,7 @@ function reversalOf(document: vscode.TextDocument, { edits }: PlannedFile): Reve
 /** The changes since the last edit from elsewhere. */
 export class EditHistory {
   readonly #changed = new vscode.EventEmitter<void>();
-  #changes: { readonly reversals: readonly Reversal[]; readonly restore: () => void }[] = [];
+  #changes: { readonly reversals: readonly Reversal[]; readonly restore: (() => void) | undefined }[] = [];
   /** The versions in which the last change has left the documents. */
   readonly #versions = new Map<vscode.TextDocument, number>();
 
@@ -58,7 +58,7 @@ export class EditHistory {
    * Applies the edits in one step. Returns false and changes nothing if a file has changed in the meantime. After an undo,
    * `restore` shows where the change was made.
    */
-  async apply(files: readonly PlannedFile[], restore: () => void): Promise<boolean> {
+  async apply(files: readonly PlannedFile[], restore?: () => void): Promise<boolean> {
     if (files.length === 0) return true;
     const reversals = await Promise.all(
       files.map(async (file) => reversalOf(await vscode.workspace.openTextDocument(vscode.Uri.parse(file.uri)), file)),
@@ -68,6 +68,16 @@ export class EditHistory {
     this.#changes.push({ reversals, restore });
     this.#noteVersions(reversals);
     return true;
+  }
+
+  /** Applies the edit of a quick fix. One with placeholders has no plain entries, and is left to the text editor. */
+  async applyFix(edit: vscode.WorkspaceEdit): Promise<boolean> {
+    const files = edit.entries().map(([uri, edits]) => ({
+      uri: uri.toString(),
+      version: openDocument(uri.toString())?.version ?? null,
+      edits,
+    }));
+    return files.length === 0 ? vscode.workspace.applyEdit(edit) : this.apply(files);
   }
 
   /** Takes back the last change, if there is one. */
@@ -87,7 +97,7 @@ export class EditHistory {
       return;
     }
     this.#noteVersions(last.reversals);
-    last.restore();
+    last.restore?.();
   }
 
   #noteVersions(reversals: readonly Reversal[]): void {

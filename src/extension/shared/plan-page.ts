@@ -17,8 +17,9 @@ import {
 } from '../../protocol/planning';
 import { languageId } from '../../protocol/server';
 import { commands } from './commands';
-import { applyFiles, isTextVisible, revealLine, sameUri } from './designs';
+import { isTextVisible, revealLine, sameUri } from './designs';
 import { UserError, guard, errorMessageOf } from './errors';
+import type { EditHistory } from './history';
 import type { PageParser } from './page-panel';
 import type { PlanningPage } from './planning-tab';
 import { saveBeside } from './save';
@@ -58,11 +59,11 @@ export function planParser({ actions, parseValues }: PlanPageOptions): PageParse
 }
 
 /** Edits the design, saves a file or starts a simulation, as the server has answered. */
-async function performAction(uri: vscode.Uri, result: PlanActionResult): Promise<void> {
+async function performAction(history: EditHistory, uri: vscode.Uri, result: PlanActionResult): Promise<void> {
   if ('refused' in result) throw new UserError(result.refused);
   switch (result.kind) {
     case 'edit': {
-      if (!(await applyFiles(result.files))) throw new UserError(outdatedText);
+      if (!(await history.apply(result.files))) throw new UserError(outdatedText);
       const [file] = result.files;
       const edit = file?.edits[0];
       if (!file || !edit || !isTextVisible()) return;
@@ -83,7 +84,7 @@ async function performAction(uri: vscode.Uri, result: PlanActionResult): Promise
 /** Returns a page that calculates a plan. After an edit it only calculates again while the tab shows it. */
 export function planPage(options: PlanPageOptions): PlanningPage<ToPlanPage> {
   const { parts, parseValues } = options;
-  return ({ log, server }, { uri, channel, saved, isShown }) => {
+  return ({ log, server, history }, { uri, channel, saved, isShown }) => {
     const address = uri.toString();
     let values = parseValues(isRecord(saved['values']) ? saved['values'] : {});
     /** The newest answer for each part. It stays on the page until the next one arrives. */
@@ -150,7 +151,7 @@ export function planPage(options: PlanPageOptions): PlanningPage<ToPlanPage> {
         task: 'use the plan',
         run: async ({ action, host }) => {
           const params = { uri: address, action, values: host === undefined ? values : { ...values, order: [host] } };
-          await performAction(uri, await server.request(planActionRequest, params));
+          await performAction(history, uri, await server.request(planActionRequest, params));
         },
       },
     });

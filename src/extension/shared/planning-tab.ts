@@ -136,7 +136,7 @@ class PlanningTab extends PagePanel<ToPlanningTab> {
       fix: {
         task: 'replace the assumption',
         run: async ({ fix }) => {
-          if (await fixAssumption(services.server, uri, fix)) await this.#select(this.#state.view).update();
+          if (await fixAssumption(services, uri, fix)) await this.#select(this.#state.view).update();
         },
       },
       page: { task: 'answer the page', run: ({ page, message }) => this.#started.get(page)?.channel.receive(message) },

@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import type { FromPanel } from '../../../protocol/diagram-panel';
-import type { WireRange } from '../../../protocol/files';
+import { outdatedText, type WireRange } from '../../../protocol/files';
 import {
   addScenarioRequest,
   applyRemedyRequest,
@@ -16,8 +16,9 @@ import type { SessionAction } from '../../../protocol/timeline';
 import type { Disposable } from '../../shared/async';
 import { commands } from '../../shared/commands';
 import { requestFromSession } from '../../shared/debugging';
-import { applyFiles, editorOf, revealLine, revealRange } from '../../shared/designs';
+import { editorOf, revealLine, revealRange } from '../../shared/designs';
 import { UserError } from '../../shared/errors';
+import type { EditHistory } from '../../shared/history';
 import { askForReportFile, reportOptions, saveReportFile } from '../../shared/save';
 import type { Services } from '../../shared/services';
 import { locateElement } from './text-selection';
@@ -28,7 +29,7 @@ function rangeOf({ start, end }: WireRange): vscode.Range {
   return new vscode.Range(start.line, start.character, end.line, end.character);
 }
 
-async function applyFix(file: vscode.Uri, range: vscode.Range, title: string): Promise<void> {
+async function applyFix(history: EditHistory, file: vscode.Uri, range: vscode.Range, title: string): Promise<void> {
   await vscode.workspace.openTextDocument(file);
   const actions = await vscode.commands.executeCommand<readonly vscode.CodeAction[]>(
     'vscode.executeCodeActionProvider',
@@ -38,14 +39,14 @@ async function applyFix(file: vscode.Uri, range: vscode.Range, title: string): P
   );
   const edit = actions.find((action) => action.title === title)?.edit;
   if (!edit) throw new UserError(`The fix “${title}” no longer applies.`);
-  await vscode.workspace.applyEdit(edit);
+  if (!(await history.applyFix(edit))) throw new UserError(outdatedText);
 }
 
 /** Performs an action that was requested in the panel, which shows the design `uri`. */
 export async function performPanelAction(
   message: Action,
   uri: vscode.Uri,
-  { server }: Pick<Services, 'server'>,
+  { server, history }: Pick<Services, 'server' | 'history'>,
 ): Promise<void> {
   switch (message.type) {
     case 'why':
@@ -60,7 +61,7 @@ export async function performPanelAction(
     case 'place':
       return revealLine(vscode.Uri.parse(message.uri), message.line);
     case 'fix':
-      return applyFix(vscode.Uri.parse(message.uri), rangeOf(message.range), message.title);
+      return applyFix(history, vscode.Uri.parse(message.uri), rangeOf(message.range), message.title);
     case 'rule':
       await vscode.commands.executeCommand(commands.openManual, `rules/${message.code}.md`);
       return;
@@ -90,15 +91,19 @@ export interface ResultDocuments {
 
 const endedMessage = 'This simulation is over. Run it again to see its result.';
 
-async function applyEdits(edits: ResultEdits): Promise<string> {
+async function applyEdits(history: EditHistory, edits: ResultEdits): Promise<string> {
   if (!edits) throw new UserError(endedMessage);
   if ('refused' in edits) throw new UserError(edits.refused);
-  if (!(await applyFiles(edits.files))) throw new UserError('The design has just changed. Try again.');
+  if (!(await history.apply(edits.files))) throw new UserError('The design has just changed. Try again.');
   return edits.summary;
 }
 
 /** Creates the actions, and the provider of the documents that they open. */
-export function createResultDocuments({ server, version }: Pick<Services, 'server' | 'version'>): ResultDocuments {
+export function createResultDocuments({
+  server,
+  version,
+  history,
+}: Pick<Services, 'server' | 'version' | 'history'>): ResultDocuments {
   const texts = new Map<string, string>();
   const provider = vscode.workspace.registerTextDocumentContentProvider(scheme, {
     provideTextDocumentContent: (address) => texts.get(address.toString()) ?? '',
@@ -130,10 +135,10 @@ export function createResultDocuments({ server, version }: Pick<Services, 'serve
       await compare(uri, title, files);
     },
     applyRemedy: async (uri, run, remedy) => {
-      await applyEdits(await server.request(applyRemedyRequest, { uri: uri.toString(), run, remedy }));
+      await applyEdits(history, await server.request(applyRemedyRequest, { uri: uri.toString(), run, remedy }));
     },
     addScenario: async (uri, run) => {
-      const summary = await applyEdits(await server.request(addScenarioRequest, { uri: uri.toString(), run }));
+      const summary = await applyEdits(history, await server.request(addScenarioRequest, { uri: uri.toString(), run }));
       void vscode.window.showInformationMessage(summary);
     },
     report: async (uri, run) => {

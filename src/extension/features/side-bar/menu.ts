@@ -129,7 +129,7 @@ class ElementCommands {
     const fixes = actions.flatMap(({ title, edit }) => (edit ? [{ label: title, edit }] : []));
     if (fixes.length === 0) throw new UserError(error.message);
     const fix = await vscode.window.showQuickPick(fixes, { title: error.message, placeHolder: 'Select a fix' });
-    if (fix) await vscode.workspace.applyEdit(fix.edit);
+    if (fix && !(await this.services.history.applyFix(fix.edit))) throw new UserError(outdatedText);
   }
 
   /** `dropped` is the node on which the role was dropped; otherwise the user selects one. */
