@@ -305,13 +305,15 @@ export function roleCard({ id, members, toggle }: MergedEntry<Role>, cluster: Cl
   }
   const noun = roleNoun(members);
   const off = members.length - shown.length;
+  const ofSeveral =
+    change && shown.length > 1 ? { ...change, detail: change.detail?.replace('stays', 'stay') } : change;
   return {
     ...common,
     members,
     toggle,
     kind: noun === 'VM' ? 'virtual_machine' : 'group',
     name: formatCount(shown.length, noun),
-    ...(change ?? { detail: off > 0 ? `+ ${formatNumber(off)} off` : undefined }),
+    ...(ofSeveral ?? { detail: off > 0 ? `+ ${formatNumber(off)} off` : undefined }),
   };
 }
 

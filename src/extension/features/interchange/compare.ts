@@ -20,11 +20,11 @@ import { InterchangePanel, chooseFiles, fileNamesOf, readChosenFiles, type PageP
 const title = 'Compare with a Cluster or Design';
 
 /** Changes a design as one step that can be undone. */
-async function apply({ uri, range: { start, end }, newText }: ComparisonEdit): Promise<void> {
+async function apply({ history }: Services, { uri, range: { start, end }, newText }: ComparisonEdit): Promise<void> {
   const edit = new vscode.WorkspaceEdit();
   const range = new vscode.Range(start.line, start.character, end.line, end.character);
   edit.replace(vscode.Uri.parse(uri), range, newText);
-  if (!(await vscode.workspace.applyEdit(edit))) throw new UserError('The design cannot be changed.');
+  if (!(await history.applyFix(edit))) throw new UserError('The design cannot be changed.');
 }
 
 const parseFromCompare: PageParser<FromComparePage> = (message) => {
@@ -85,7 +85,7 @@ export async function showComparison(
   const change = async (index: number): Promise<void> => {
     const edit = edits[index];
     if (!edit) throw new UserError('The design has changed since the comparison. Compare again first.');
-    await apply(edit);
+    await apply(services, edit);
     await compare();
   };
   page.handle(parseFromCompare, {
