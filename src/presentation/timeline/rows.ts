@@ -7,7 +7,7 @@ import { runResult, subjectKey } from '../../analysis/result/result';
 import { stateLook } from '../../diagram/paint/states';
 import type { Cluster } from '../../model/cluster';
 import { isVirtualMachine, type Group } from '../../model/elements';
-import { allGroups } from '../../model/guest-clusters';
+import { allGroups, findGroup } from '../../model/guest-clusters';
 import type { TimelineBar, TimelineRow } from '../../protocol/timeline';
 import { historyOf, type History } from '../../run/history';
 import { observedState } from '../../run/observed';
@@ -159,6 +159,8 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
     if (group === '') roles.push(serviceRow('virtual_machine', name));
   }
   const isAffected = ({ bars, outage_ms = 0 }: Row): boolean => bars.length > 1 || outage_ms > 0;
+  const isInGuests = ({ kind, name }: Row): boolean =>
+    kind === 'group' && findGroup(cluster, name.toLowerCase())?.guestCluster !== undefined;
   const nodes = cluster.nodes.all.map(({ name }) => rowOf('node', subjectOf('node', name), undefined));
   const quorum = quorumRow(cluster, history);
   const clusters = [...cluster.guestClusters.all, ...cluster.nlbClusters.all];
@@ -177,7 +179,16 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
     ...merged(nodes.filter(isAffected), maxRows.node, 'node'),
     ...(quorum.bars.some(({ state }) => state === 'down') ? [quorum] : []),
     ...merged(outdated, maxRows.replica, 'replica'),
-    ...merged(roles.filter(isAffected), maxRows.role, 'role'),
+    ...merged(
+      roles.filter((row) => isAffected(row) && !isInGuests(row)),
+      maxRows.role,
+      'role',
+    ),
+    ...merged(
+      roles.filter((row) => isAffected(row) && isInGuests(row)),
+      maxRows.role,
+      'guest role',
+    ),
     ...clusters.map(({ kind, name }) => serviceRow(kind, name)).filter(isAffected),
     ...merged(
       workloads.map(({ name }) => serviceRow('workload', name)),
