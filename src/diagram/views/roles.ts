@@ -305,8 +305,7 @@ export function roleCard({ id, members, toggle }: MergedEntry<Role>, cluster: Cl
   }
   const noun = roleNoun(members);
   const off = members.length - shown.length;
-  const ofSeveral =
-    change && shown.length > 1 ? { ...change, detail: change.detail?.replace('stays', 'stay') } : change;
+  const ofSeveral = change && shown.length > 1 ? { ...change, detail: change.detail.replace('stays', 'stay') } : change;
   return {
     ...common,
     members,

@@ -64,7 +64,7 @@ function placesIn(design: Design): readonly NewElementPlace[] {
 }
 
 const expectedRefusals =
-  /\bfirst\b|already has|needs? (Windows|at least)|needed by|supports at most|no room|free for a copy|direct cable|one Storage Spaces|has an adapter|of a guest/i;
+  /\bfirst\b|already has|needs? (Windows|at least)|needed by|supports at most|too little space|can have only|free for a copy|direct cable|one Storage Spaces|has an adapter|of a guest/i;
 
 /** Returns what is wrong with the edits of a design. Only those that need something else first may be refused. */
 function problemsIn(design: Design): readonly string[] {
