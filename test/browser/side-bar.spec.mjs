@@ -126,6 +126,8 @@ describe('the side bar, with the mouse', () => {
   it('marks a virtual machine that is too large, and fixes it', async () => {
     const { page } = window();
     await fromContextMenu(page, treeRow(page, 'VM-01'), 'Change Memory…');
+    // The form of the node that was selected before has a field of the same name.
+    await propertiesView(page).getByText('Startup memory').waitFor();
     await textbox(page, 'Memory').fill('64 GB');
     await textbox(page, 'Memory').press('Enter');
     await squiggles(page, 'error').first().waitFor();
