@@ -9,7 +9,7 @@ import type { Finding } from '../language/declaration';
 import type { Cluster, Collection } from '../model/cluster';
 import { historyOf } from '../run/history';
 import { endState, type ClusterState } from '../run/state';
-import { eventOf, type Run, type Subject } from '../run/trace';
+import { eventOf, subjectKey, type Run, type Subject } from '../run/trace';
 
 /** Whether every group names an owner that is up, so that the design alone says what runs where. */
 function namesOwners({ groups, nodes }: Cluster): boolean {
@@ -64,10 +64,6 @@ interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
   readonly beforeActions: ClusterState;
   /** The start of each outage that never ends, by `subjectKey`. */
   readonly lasting: ReadonlyMap<string, number>;
-}
-
-function subjectKey({ kind, name }: Subject): string {
-  return `${kind} ${name.toLowerCase()}`;
 }
 
 const runs = new WeakMap<Run, RunFacts>();

@@ -64,6 +64,11 @@ export function subjectOf(kind: SubjectKind, name: string): Subject {
   return { kind, name };
 }
 
+/** Returns a key for maps of subjects. */
+export function subjectKey({ kind, name }: Subject): string {
+  return `${kind} ${name}`;
+}
+
 /** Why a node was not selected. */
 export type Rejection =
   | 'down'

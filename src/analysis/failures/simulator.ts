@@ -10,17 +10,9 @@ import type { Outage, Run } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
 import { elementsFailedBy, faultAction, possibleFaults, type FailedElements, type Fault } from './faults';
-import { missingStorageOf } from './missing-storage';
+import { missingStorageOf, type Loss } from './losses';
 import { createExplainer, disksLostInRun, needsAnyDisk, type DownReason } from './reasons';
 import { exemptServices, findService, servicesOf, type Service } from './services';
-
-/** A service that stays down, and why. */
-export interface Loss {
-  readonly service: Service;
-  readonly why: DownReason;
-  /** With the reason `disk`: what it lacks, such as `disk LUN1`. */
-  readonly missing?: readonly string[] | undefined;
-}
 
 /** A service with outages that all end without a repair and without an administrator. */
 export interface Interruption {

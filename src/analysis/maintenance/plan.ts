@@ -9,7 +9,8 @@ import type { TimedAction } from '../../run/input';
 import { endState, type ClusterState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { StepwiseRun } from '../../simulation/simulate';
-import { FailureSimulator, lossesOf, stateAtStart, type Loss } from '../failures/simulator';
+import type { Loss } from '../failures/losses';
+import { FailureSimulator, lossesOf, stateAtStart } from '../failures/simulator';
 import type { Progress } from '../progress';
 import {
   breakdownsIn,

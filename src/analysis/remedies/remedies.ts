@@ -6,11 +6,11 @@ import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader } from '../../model/design';
 import { problemsOfInput } from '../../run/input';
-import type { Run } from '../../run/trace';
+import { subjectKey, type Run } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
-import { runResult, subjectKey, type RunResult } from '../result/result';
+import { runResult, type RunResult } from '../result/result';
 import { anotherNode, largerNodes, smallerMachines } from './capacity';
 import { affectedGroupsOf, type Remedy, type RemedyKind } from './remedy';
 import {

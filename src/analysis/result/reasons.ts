@@ -2,11 +2,20 @@
 
 import { isAvailable } from '../../run/outages';
 import { candidatesOf } from '../../run/placements';
-import { causesOf, type Outage, type Rejection, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import {
+  causesOf,
+  subjectKey,
+  type Outage,
+  type Rejection,
+  type Run,
+  type Subject,
+  type TraceEvent,
+} from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
+import type { Loss } from '../failures/losses';
 import { mostInformative, type DownReason } from '../failures/reasons';
 import type { Service } from '../failures/services';
-import type { FailureOutcome, Loss } from '../failures/simulator';
+import type { FailureOutcome } from '../failures/simulator';
 
 /** Why something stays down, or how its last outage ended. */
 export type OutageReason =
@@ -64,9 +73,9 @@ const vagueReasons: ReadonlySet<DownReason> = new Set<DownReason>(['dependency',
 /** Returns the events that place or change each subject, by its kind and name. */
 function eventsBySubject({ events }: Run): ReadonlyMap<string, readonly TraceEvent[]> {
   const found = new Map<string, TraceEvent[]>();
-  const add = ({ kind, name }: Subject, event: TraceEvent): void => {
-    const own = found.get(`${kind} ${name}`);
-    if (!own) found.set(`${kind} ${name}`, [event]);
+  const add = (subject: Subject, event: TraceEvent): void => {
+    const own = found.get(subjectKey(subject));
+    if (!own) found.set(subjectKey(subject), [event]);
     else if (own.at(-1) !== event) own.push(event);
   };
   for (const event of events) {
@@ -96,8 +105,8 @@ export interface ReasonFinder {
 export function createReasonFinder({ run, lossOf }: FailureOutcome, isCutShort: boolean): ReasonFinder {
   let bySubject: ReadonlyMap<string, readonly TraceEvent[]> | undefined;
   const actions = run.events.filter(({ kind }) => kind === 'action');
-  const during = ({ kind, name }: Subject, { from_ms, to_ms }: Outage): readonly TraceEvent[] =>
-    ((bySubject ??= eventsBySubject(run)).get(`${kind} ${name}`) ?? []).filter(
+  const during = (subject: Subject, { from_ms, to_ms }: Outage): readonly TraceEvent[] =>
+    ((bySubject ??= eventsBySubject(run)).get(subjectKey(subject)) ?? []).filter(
       ({ time_ms }) => from_ms <= time_ms && time_ms <= (to_ms ?? Infinity),
     );
   const actionBehind = (event: TraceEvent | undefined): TraceEvent | undefined =>

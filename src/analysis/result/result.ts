@@ -7,7 +7,7 @@ import type { Cluster } from '../../model/cluster';
 import { historyOf } from '../../run/history';
 import { candidatesOf } from '../../run/placements';
 import { endState } from '../../run/state';
-import { eventOf, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { eventOf, subjectKey, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { groupBy } from '../../util/arrays';
 import { possibleFaults, type Fault } from '../failures/faults';
@@ -59,10 +59,6 @@ export interface RunResult {
   readonly untested: UntestedFaults | undefined;
   /** More would have happened after its end. */
   readonly isCutShort: boolean;
-}
-
-export function subjectKey({ kind, name }: Subject): string {
-  return `${kind} ${name}`;
 }
 
 /** Returns the total duration of some outages in ms; Infinity if one lasts until the end. */

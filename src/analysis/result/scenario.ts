@@ -11,9 +11,9 @@ import type { TimedAction } from '../../run/input';
 import { isAvailable } from '../../run/outages';
 import { endState } from '../../run/state';
 import { declaredSubject, locationOfSubject, stateOf } from '../../run/subjects';
-import type { Run, Subject } from '../../run/trace';
+import { subjectKey, type Run, type Subject } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
-import { runResult, subjectKey, totalDuration, type Affected } from './result';
+import { runResult, totalDuration, type Affected } from './result';
 
 /** Maximum number of services with an outage that get an expectation, and of those without. */
 const maxExpected = 10;

@@ -3,10 +3,11 @@ import type { Cluster } from '../../model/cluster';
 import { countOfSets, faultCombinations, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../../model/kinds';
 import { possibleFaults, isCabledNetwork, isRedundant, type Fault } from '../failures/faults';
+import type { Loss } from '../failures/losses';
 import { SurvivalProof } from '../failures/proof';
 import type { DownReason } from '../failures/reasons';
 import { servicesOf, type Service } from '../failures/services';
-import type { FailureOutcome, FailureSimulator, Loss } from '../failures/simulator';
+import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import { findNotTolerated } from './single-faults';
 
 /** What some faults do to one service, from the start that is worse for it. */

@@ -3,14 +3,9 @@ import type { Cluster } from '../../model/cluster';
 import type { TimedAction } from '../../run/input';
 import { faultKinds, type FaultKind } from '../../model/kinds';
 import { elementsFailedBy, possibleFaults, isCabledNetwork, isRedundant, type Fault } from '../failures/faults';
+import type { Loss } from '../failures/losses';
 import type { Service } from '../failures/services';
-import {
-  lossesOf,
-  type FailureOutcome,
-  type FailureSimulator,
-  type Interruption,
-  type Loss,
-} from '../failures/simulator';
+import { lossesOf, type FailureOutcome, type FailureSimulator, type Interruption } from '../failures/simulator';
 import { untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
 import { checkNodeFailures } from './node-failures';

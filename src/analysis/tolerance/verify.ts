@@ -7,9 +7,10 @@ import type { TimedAction } from '../../run/input';
 import { countOfSets, faultCombinations, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../../model/kinds';
 import { faultAction, faultsKey, possibleFaults, type Fault } from '../failures/faults';
+import type { Loss } from '../failures/losses';
 import { SurvivalProof } from '../failures/proof';
 import { exemptServices, type Service } from '../failures/services';
-import { lossesOf, timeAfter, type FailureOutcome, type FailureSimulator, type Loss } from '../failures/simulator';
+import { lossesOf, timeAfter, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
 import { includesAll, untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
 

@@ -20,7 +20,7 @@ import { writeTerm } from './dependency';
 import { folderNamed, isInFolder, writtenPathsOf } from './machine-folder';
 import { addCopy, inLineBreaksOf, withLabel, withValues, writtenValue } from './new-blocks';
 import { witnessShare } from './new-disks';
-import { connectNetwork, copyNode, roomForNodes } from './new-hardware';
+import { connectNetwork, copyNode, countAddableNodes } from './new-hardware';
 import { keyOf, lowest, type Refusal } from './templates';
 import { removeStatement, type BlockAt } from './text';
 import { folderNameOf, noDriveLetter, UnusedValues } from './unused-values';
@@ -55,10 +55,10 @@ class Copies {
     const node = keyword === 'node' ? cluster.nodes.get(key) : undefined;
     const disk = keyword === 'disk' ? cluster.disks.get(key) : undefined;
     if (node) {
-      const room = roomForNodes(cluster, node);
+      const addable = countAddableNodes(cluster, node);
       this.#nodes += 1;
-      if (typeof room !== 'number') this.refusal = room;
-      else if (this.#nodes > room) this.refusal = { refused: `The cluster can have only ${room} more.` };
+      if (typeof addable !== 'number') this.refusal = addable;
+      else if (this.#nodes > addable) this.refusal = { refused: `The cluster can have only ${addable} more.` };
       this.edits.push(...copyNode(design, node, name));
     } else if (disk) this.#addDisk(disk, name);
     else this.edits.push(addCopy(design, original, [withLabel(original, name), ...this.#changesOf(original, name)]));

@@ -69,7 +69,7 @@ export function copyNode(
 }
 
 /** Returns how many nodes like `model` can still join, or why none can. */
-export function roomForNodes(cluster: Cluster, model: ClusterNode | undefined): number | Refusal {
+export function countAddableNodes(cluster: Cluster, model: ClusterNode | undefined): number | Refusal {
   const { maximumNodes, maximumPoolServers } = cluster.profile;
   const cable = model?.adapters.find((one) => !one.values.switch && farEnd(cluster, one)?.kind === 'adapter');
   if (cable) {
@@ -83,12 +83,12 @@ export function roomForNodes(cluster: Cluster, model: ClusterNode | undefined): 
   if (inPool !== undefined && cluster.nodes.all.filter(isInPool).length >= inPool) {
     return { refused: `Storage Spaces Direct supports at most ${inPool} nodes.` };
   }
-  const room = Math.min(
+  const addable = Math.min(
     maximumNodes - cluster.nodes.all.length,
     (inPool ?? Infinity) - cluster.nodes.all.filter(isInPool).length,
   );
-  return room > 0
-    ? room
+  return addable > 0
+    ? addable
     : { refused: `A ${releaseName(cluster.version)} cluster supports at most ${maximumNodes} nodes.` };
 }
 
@@ -115,12 +115,12 @@ export const nodeTemplate: TemplateOf = (context) => {
     (['site', 'rack'] as const).some((kind) => near(kind) && locationOfNode(cluster, node, kind)?.name === near(kind));
   const neighbor = usualNode(cluster, cluster.nodes.all.filter(isNear));
   const model = neighbor ?? usualNode(cluster);
-  const room = roomForNodes(cluster, model);
-  if (typeof room !== 'number') return room;
+  const addable = countAddableNodes(cluster, model);
+  if (typeof addable !== 'number') return addable;
   const isInEmptyPlace = !neighbor && (near('site') ?? near('rack')) !== undefined;
   return {
     name: offered.name(model?.name ?? usualNodeName(cluster)),
-    maxCount: room,
+    maxCount: addable,
     fields: [
       field('node', 'memory', statedValue(design, model, 'memory') ?? '64GB'),
       field('node', 'processors', statedValue(design, model, 'processors')),

@@ -1,9 +1,8 @@
 /** The reason of an outage in words: why something stays down, or how it came back. */
 
-import { describeReason } from '../../analysis/failures/losses';
+import { describeReason, type Loss } from '../../analysis/failures/losses';
 import { downReasonTexts, needsAnyDisk } from '../../analysis/failures/reasons';
 import type { Service } from '../../analysis/failures/services';
-import type { Loss } from '../../analysis/failures/simulator';
 import type { OutageReason } from '../../analysis/result/reasons';
 import type { Affected, RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';

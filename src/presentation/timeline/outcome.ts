@@ -1,12 +1,12 @@
 /** Describes the last phase after an action: the result of the run, or the state before the next action. */
 
-import { runResult, subjectKey, totalDuration, type Mark } from '../../analysis/result/result';
+import { runResult, totalDuration, type Mark } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outages';
 import { roleState } from '../../run/subjects';
-import type { Outage, Run, Subject } from '../../run/trace';
+import { subjectKey, type Outage, type Run, type Subject } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { formatSome } from '../../util/text';
 import { cautionsIn, describeBack, describeResult, describeStop, withVerb } from '../result/headline';

@@ -3,7 +3,7 @@
  * rows that end alike are merged.
  */
 
-import { runResult, subjectKey } from '../../analysis/result/result';
+import { runResult } from '../../analysis/result/result';
 import { stateLook } from '../../diagram/paint/states';
 import type { Cluster } from '../../model/cluster';
 import { isVirtualMachine, type Group } from '../../model/elements';
@@ -13,7 +13,7 @@ import { historyOf, type History } from '../../run/history';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
-import { subjectOf, type Run, type Subject } from '../../run/trace';
+import { subjectKey, subjectOf, type Run, type Subject } from '../../run/trace';
 import { countOf, formatState } from '../../util/text';
 import { formatOutageTotal } from '../result/reasons';
 

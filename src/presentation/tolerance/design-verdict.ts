@@ -1,8 +1,7 @@
 /** The one verdict on a design. Pages, side bar, commands and the report show it, and add no judgement of their own. */
 import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
-import { describeReason } from '../../analysis/failures/losses';
+import { describeReason, type Loss } from '../../analysis/failures/losses';
 import { servicesOf, type Service } from '../../analysis/failures/services';
-import type { Loss } from '../../analysis/failures/simulator';
 import type { UntestedFaults } from '../../analysis/failures/untested';
 import { partsOfPoints } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';

@@ -9,10 +9,9 @@ import type { Design } from '../../../model/design';
 import { isShareHost, providersOfWitness } from '../../../model/needs/storage';
 import { startingMachines } from '../../../model/owners';
 import { tieOf } from '../../../model/ties';
-import { describeReason } from '../../failures/losses';
+import { describeReason, type Loss } from '../../failures/losses';
 import type { DownReason } from '../../failures/reasons';
 import type { Service } from '../../failures/services';
-import type { Loss } from '../../failures/simulator';
 import type { Counterexample } from '../../tolerance/verify';
 import {
   toleratesPlace,
