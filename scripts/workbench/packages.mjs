@@ -1,6 +1,6 @@
 // Provides the packages that the VS Code server imports. The install script of code-server, which would compile some of
 // them, is not run.
-import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { removeTree } from '../lib/file-tree.mjs';
@@ -18,9 +18,11 @@ export function linkPackages(packages) {
   if (existsSync(link)) return vscode;
   try {
     // A broken link does not exist for `existsSync`, but would prevent the new link.
-    removeTree(link);
+    if (lstatSync(link, { throwIfNoEntry: false }) && !existsSync(link)) removeTree(link);
     symlinkSync(path.relative(vscode, packages), link, 'junction');
   } catch (error) {
+    // Test suites start at the same time, so another one can have created it.
+    if (existsSync(link)) return vscode;
     throw new PlainError(
       `The VS Code server needs the link ${link}, which could not be created (${error.code}). ` +
         'Move the project to a local drive that allows links, or use "npm run desktop".',

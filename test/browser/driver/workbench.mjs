@@ -65,8 +65,9 @@ async function start(isRestricted = false) {
 /** Ends the servers and the browsers, if a test started them. */
 export async function closeWorkbench() {
   for (const other of drawing) await other.close();
-  for (const started of [running, runningRestricted]) {
-    const { workbench, browser } = (await started) ?? {};
+  // A start that failed has failed its tests already, and must not keep the other server running.
+  for (const started of await Promise.allSettled([running, runningRestricted])) {
+    const { workbench, browser } = (started.status === 'fulfilled' && started.value) || {};
     await browser?.close();
     await workbench?.stop();
   }
