@@ -148,6 +148,7 @@ describe('import and compare', () => {
       () => (existsSync(script) ? readFileSync(script, 'utf8') : ''),
       (content) => content.includes(`\r\n    ${command}\r\n`),
     );
+    await page.locator('[id="status.editor.mode"]', { hasText: 'PowerShell' }).waitFor({ state: 'attached' });
   });
 
   it('names the design that is less safe, and simulates the failure in it', async () => {
