@@ -9,6 +9,7 @@ export const exampleNames = [
   'availability-group',
   'stretched-sites',
   'storage-replica',
+  'sql-two-sites',
   'guests',
   'gpu-and-tpm',
   'node-in-reserve',
