@@ -4,8 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { mixedDesign } from './generate';
-import { figureOf, type Figure } from './measure';
-import type { Places } from './rivals/measure';
+import { figureOf, type Figure, type Places } from './measure';
 
 /** The designs, as numbers of nodes and virtual machines. */
 export const commandSizes = [

@@ -5,8 +5,7 @@ import { readDesign, type Design } from '../src/model/design';
 import { warmUp } from '../src/server/features/simulation/warm-up';
 import { measureColdStarts } from './cold-start';
 import { generateDesign } from './generate';
-import { figureOf, processorTime, type Figure } from './measure';
-import type { Places } from './rivals/measure';
+import { figureOf, processorTime, type Figure, type Places } from './measure';
 
 /** Repetitions, and the node failures of the long run: with 8,000 virtual machines it has 100,000 events. */
 const sizes = { sessions: 5, colds: 3, steps: 200, jumps: 40, losses: 50 } as const;

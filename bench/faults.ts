@@ -7,9 +7,7 @@ import type { Run } from '../src/run/trace';
 import { simulate } from '../src/simulation/simulate';
 import { generateDesign } from './generate';
 import { inputOf, longRun } from './losses';
-import { figureOf, processorTime, time, type Figure } from './measure';
-import type { Places } from './rivals/measure';
-import { measurePacemaker } from './rivals/pacemaker';
+import { figureOf, processorTime, time, type Figure, type Places } from './measure';
 
 /** How often each run is measured, and losses of a node in the long run; that is repeated more often, since the first dozen are slower. */
 const sizes = { runs: 5, losses: 100, longRuns: 25 } as const;
@@ -78,6 +76,5 @@ export async function measureFaults(nodes: number, machines: number, places: Pla
     rateOf(places.bundles, nodes, machines, sizes.losses),
     rateOf(places.bundles, usual.nodes, usual.machines, usual.losses),
     ...bytesPerEvent(run(long)),
-    ...measurePacemaker(join(places.bundles, 'designs')),
   ];
 }

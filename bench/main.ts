@@ -8,10 +8,10 @@ import { measureDebug } from './debug';
 import { measureDiagrams } from './diagrams';
 import { measureFaults } from './faults';
 import { generateWith } from './generate';
-import { tableOf, type Figure } from './measure';
+import { tableOf, type Figure, type Places } from './measure';
 import { pageOf } from './page';
 import { measureProperties } from './properties';
-import { measureRivals, type Places } from './rivals/measure';
+import { measurePacemaker } from './rivals/pacemaker';
 import { measureScram } from './rivals/scram';
 import { measureServing } from './serving';
 import { measureTimeline } from './timeline';
@@ -28,7 +28,7 @@ const parts: Readonly<Record<string, (nodes: number, machines: number, places: P
     timeline: measureTimeline,
     diagrams: measureDiagrams,
     scram: measureScram,
-    rivals: measureRivals,
+    pacemaker: measurePacemaker,
   };
 
 async function main(): Promise<void> {
@@ -43,7 +43,6 @@ async function main(): Promise<void> {
       examples: { type: 'string', default: 'examples' },
       target: { type: 'string', default: 'bench.json' },
       generator: { type: 'string' },
-      others: { type: 'string', default: 'bench/rivals/others' },
       page: { type: 'string' },
       harness: { type: 'string', default: 'test/webview/harness' },
     },
@@ -55,11 +54,7 @@ async function main(): Promise<void> {
   const figures: Figure[] = [];
   for (const [name, measure] of Object.entries(parts)) {
     if (!wanted.has(name)) continue;
-    const own = await measure(nodes, machines, {
-      others: values.others,
-      bundles: __dirname,
-      harness: values.harness,
-    });
+    const own = await measure(nodes, machines, { bundles: __dirname, harness: values.harness });
     figures.push(...own);
     process.stdout.write(`\n${name}\n${tableOf(own)}\n`);
   }

@@ -11,6 +11,14 @@ export interface Figure {
   readonly processor?: number;
 }
 
+/** The folders that a part of the benchmark needs. */
+export interface Places {
+  /** The built language server and command. */
+  readonly bundles: string;
+  /** The panel in a page and the browser to open it with (test/webview/harness). */
+  readonly harness: string;
+}
+
 /** The value at a share (0 to 1) of the ordered values. */
 function quantile(ordered: readonly number[], share: number): number {
   return ordered[Math.min(ordered.length - 1, Math.floor(share * ordered.length))] ?? Number.NaN;

@@ -1,5 +1,6 @@
 import { commandFigureName, commandSizes, maxTimesCheck, measuredCommands } from './commands';
 import type { Figure } from './measure';
+import { lossFigureName, pacemakerSizes } from './rivals/pacemaker';
 
 /** The machine of a measurement, and the size of its design. */
 export interface Setting {
@@ -46,19 +47,32 @@ function commandRow(label: string, figures: readonly Figure[], date: string): st
   return cells.length === commandSizes.length ? `| \`${label}\` | ${cells.join(' | ')} | ${date} |` : undefined;
 }
 
+/** Returns the row of one cluster in the comparison with Pacemaker. */
+function pacemakerRow(size: readonly number[], label: string, figures: readonly Figure[], date: string) {
+  const [theirs, ours] = (['crm_simulate', 'hacluster'] as const).map(
+    (program) => figures.find(({ name }) => name === lossFigureName(program, size))?.median,
+  );
+  if (theirs === undefined || ours === undefined) return undefined;
+  return `| ${label} | ${format(theirs)} ms | ${format(ours)} ms | ${(theirs / ours).toFixed(1)} | ${date} |`;
+}
+
 /** Returns docs/speed.md with the new figures. Rows that were not measured stay as they are on the `former` page. */
 export function pageOf(setting: Setting, figures: readonly Figure[], former: string): string {
   const { nodes, machines, machine, date } = setting;
+  const formerRow = (first: string): string | [] =>
+    former.split('\n').find((line) => line.startsWith(`| ${first} `)) ?? [];
+  const sizeLabel = ([count, vms]: readonly [number, number]): string => `${count} nodes, ${format(vms)} VMs`;
   const rows = headlines.flatMap(([name, what]) => {
     const figure = figures.find((one) => one.name === name) ?? figures.find((one) => one.name.startsWith(name));
-    if (figure) return rowOf(what, figure, date);
-    return former.split('\n').find((line) => line.startsWith(`| ${what} `)) ?? [];
+    return figure ? rowOf(what, figure, date) : formerRow(what);
   });
   const commandRows = Object.keys(measuredCommands).flatMap(
-    (label) =>
-      commandRow(label, figures, date) ?? former.split('\n').find((line) => line.startsWith(`| \`${label}\` `)) ?? [],
+    (label) => commandRow(label, figures, date) ?? formerRow(`\`${label}\``),
   );
-  const sizes = commandSizes.map(([count, vms]) => `${count} nodes, ${format(vms)} VMs`);
+  const sizes = commandSizes.map(sizeLabel);
+  const pacemakerRows = pacemakerSizes.flatMap(
+    (size) => pacemakerRow(size, sizeLabel(size), figures, date) ?? formerRow(sizeLabel(size)),
+  );
   return [
     '# Speed',
     `Measured on ${machine.processors} shared processors (${machine.model}) with Node.js ${machine.node}. \`npm run bench -- --page docs/speed.md\` measures again and updates this page. \`--only\` selects parts (see \`scripts/bench.mjs\`), \`--nodes\` and \`--vms\` the size of the design.`,
@@ -71,5 +85,12 @@ export function pageOf(setting: Setting, figures: readonly Figure[], former: str
       '\n',
     ),
     'The designs (`mixedDesign` in `bench/generate.ts`) have virtual machines of 1 to 32 GB on Cluster Shared Volumes, which take 70 % of the memory that is left after a node has failed. A cluster with little free memory or with many constraints takes longer, because fewer combinations of faults can be [proved harmless](../ARCHITECTURE.md#verdicts) without a run.',
+    '## Beside Pacemaker',
+    '`crm_simulate --run` of Pacemaker, the cluster manager of Linux, and `hacluster simulate` each read a cluster with the same nodes and virtual machines, and work out the loss of one node. Each figure is the median processor time of the whole process in three runs. `crm_simulate` decides once where everything goes; `hacluster` also checks the design and follows the failover in time. The aim is to be 10 times faster with 64 nodes.',
+    [
+      '| cluster | `crm_simulate` | `hacluster simulate` | times faster | measured |',
+      '| --- | --- | --- | --- | --- |',
+      ...pacemakerRows,
+    ].join('\n'),
   ].join('\n\n');
 }

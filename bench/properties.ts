@@ -3,8 +3,7 @@
 import { join } from 'node:path';
 import { formChangeRequest, formRequest, type FormTarget } from '../src/protocol/properties';
 import { generateDesign } from './generate';
-import { figureOf, type Figure } from './measure';
-import type { Places } from './rivals/measure';
+import { figureOf, type Figure, type Places } from './measure';
 import { startServer, uri } from './serving';
 
 const runs = 20;

@@ -17,8 +17,7 @@ import {
 import { isRecord } from '../src/protocol/parse';
 import { languageId } from '../src/protocol/server';
 import { generateDesign } from './generate';
-import { figureOf, time, type Figure } from './measure';
-import type { Places } from './rivals/measure';
+import { figureOf, time, type Figure, type Places } from './measure';
 
 export const uri = 'file:///bench.hacluster';
 

@@ -11,8 +11,7 @@ import type { Run } from '../src/run/trace';
 import { simulate } from '../src/simulation/simulate';
 import { stretches } from './debug';
 import { generateDesign } from './generate';
-import { figureOf, processorTime, type Figure } from './measure';
-import type { Places } from './rivals/measure';
+import { figureOf, processorTime, type Figure, type Places } from './measure';
 import { identity, measurePanel, nowhere } from './timeline-panel';
 
 /** Repetitions, and the node failures of the run: with 8,000 virtual machines it has 100,000 events. */

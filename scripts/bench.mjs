@@ -1,6 +1,6 @@
 // npm run bench [-- OPTIONS]: measures speed, prints tables and writes out/bench.json.
 //   --nodes 64 --vms 8000   size of the design; --generator SCRIPT prints it instead of bench/generate.ts
-//   --only core,server      some parts: core, server, properties, simulation, commands, debug, timeline, diagrams, scram, rivals, fuzz
+//   --only core,server      some parts: core, server, properties, simulation, commands, debug, timeline, diagrams, scram, pacemaker, fuzz
 //   --fuzz 100000           number of damaged designs that are parsed and checked
 //   --page docs/speed.md    updates the page with the most important figures
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -9,18 +9,13 @@ import { build } from 'esbuild';
 import * as prettier from 'prettier';
 import { bundles } from './lib/bundles.mjs';
 import { elkBesideBundle, elkInside } from './lib/split-bundles.mjs';
-import { ensureInstalled } from './lib/install.mjs';
-import { PlainError } from './lib/plain-error.mjs';
 import { inProject, root } from './lib/project.mjs';
 import { runMain, runToEnd } from './lib/run.mjs';
-
-const others = inProject('bench/rivals/others');
 
 /** The benchmark and the programs it starts. */
 const programs = [
   { entryPoints: ['bench/main.ts'], outfile: inProject('out/bench/main.js'), format: 'cjs' },
   { entryPoints: ['bench/rate.ts'], outfile: inProject('out/bench/rate.js'), format: 'cjs' },
-  { entryPoints: ['bench/rivals/own.ts'], outfile: inProject('out/bench/own.mjs'), format: 'esm' },
   // The language server and the command line as users have them.
   ...bundles
     .filter(({ outfile = '' }) => ['dist/server.js', 'dist/cli.js', 'dist/cli-worker.js'].includes(outfile))
@@ -34,13 +29,7 @@ const programs = [
   },
 ];
 
-const { values: given } = parseArgs({ options: { only: { type: 'string' }, page: { type: 'string' } }, strict: false });
-
-/** Checks whether the comparison with other tools should run. `--only` can exclude it. */
-function wantsRivals() {
-  const asked = String(given.only ?? 'rivals').split(',');
-  return asked.includes('rivals');
-}
+const { values: given } = parseArgs({ options: { page: { type: 'string' } }, strict: false });
 
 /**
  * Formats a page.
@@ -51,27 +40,16 @@ async function format(page) {
   writeFileSync(page, await prettier.format(readFileSync(page, 'utf8'), { ...options, filepath: page }));
 }
 
-/** Installs the tools to compare with. If this fails, everything else is still measured. */
-function installRivals() {
-  try {
-    ensureInstalled(others, 'the parsers and the language server to compare with (40 MB, once)');
-  } catch (error) {
-    if (!(error instanceof PlainError)) throw error;
-    console.error(`${error.message}\nThe benchmark continues without them.`);
-  }
-}
-
 await runMain(async () => {
   mkdirSync(inProject('out/bench'), { recursive: true });
   const settings = { absWorkingDir: root, bundle: true, platform: 'node', target: 'node20', logLevel: 'warning' };
   for (const program of programs) {
     await build({ ...settings, mainFields: ['module', 'main'], plugins: [elkBesideBundle], ...program });
   }
-  if (wantsRivals()) installRivals();
   const harness = inProject('test/webview/harness');
   const places = [
     ...['--examples', inProject('examples'), '--target', inProject('out/bench.json')],
-    ...['--others', others, '--harness', harness],
+    ...['--harness', harness],
   ];
   const main = inProject('out/bench/main.js');
   process.exitCode = runToEnd(process.execPath, ['--expose-gc', main, ...places, ...process.argv.slice(2)]);

@@ -1,70 +1,56 @@
+/** The loss of one node beside Pacemaker's `crm_simulate` on equal clusters, both as whole processes. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createDocument } from '../../src/language/document';
-import type { Cluster } from '../../src/model/cluster';
 import { readDesign } from '../../src/model/design';
-import { inputOfScenario } from '../../src/run/input';
-import { simulate } from '../../src/simulation/simulate';
 import { ownDesign } from '../generate';
-import { figureOf, processorTime, type Figure } from '../measure';
+import { figureOf, type Figure, type Places } from '../measure';
 import { cibOf } from './cib';
 import { processorTimeOf } from './processes';
 
-/** Clusters that both simulate, and how often. */
-const sizes = [
-  { nodes: 16, machines: 1000 },
-  { nodes: 64, machines: 1000 },
+/** The clusters, as numbers of nodes and virtual machines. */
+export const pacemakerSizes = [
+  [16, 1000],
+  [64, 1000],
 ] as const;
+
 const runs = 3;
 
-/** Processor time in ms that `crm_simulate` needs to compute what follows the loss of a node; undefined if it fails or takes too long. */
-function crmSimulate(file: string, node: string): number | undefined {
-  return processorTimeOf('crm_simulate', ['--run', '--xml-file', file, '--node-fail', node]);
+/** Returns the name of the figure of one program on one cluster. */
+export function lossFigureName(program: 'crm_simulate' | 'hacluster', [nodes, machines]: readonly number[]): string {
+  return `${program}, loss of one node, ${nodes} nodes, ${machines} machines`;
 }
 
-/** Whether the distribution's `crm_simulate` is here. */
-function isInstalled(): boolean {
-  return spawnSync('crm_simulate', ['--version']).status === 0;
+function measure(name: string, program: string, args: readonly string[]): Figure {
+  const times = Array.from({ length: runs }, () => {
+    const ms = processorTimeOf(program, args);
+    if (ms === undefined) throw new Error(`${program} ${args.join(' ')} failed or took too long.`);
+    return ms;
+  });
+  return figureOf(name, 'ms', times);
 }
 
-function read(text: string): Cluster {
-  return readDesign([createDocument('bench.hacluster', text)]).cluster;
-}
-
-/** Processor time in ms to read the design and simulate its first scenario, the loss of a node, from scratch. */
-function readAndSimulate(text: string): number {
-  return processorTime(() => {
-    const cluster = read(text);
-    const scenario = cluster.scenarios.all[0];
-    return scenario && simulate(cluster, inputOfScenario(scenario));
-  }).ms;
-}
-
-/**
- * The loss of one node beside Pacemaker's `crm_simulate` on equal clusters, where that is installed. It reads the cluster and
- * computes what follows (`--run`; carrying that out with `--simulate` takes minutes); we read it and carry out every step in
- * time. Its time is that of a process, ours is without the start of Node.
- */
-export function measurePacemaker(folder: string): readonly Figure[] {
-  if (!isInstalled()) {
+/** `crm_simulate --run` only decides what has to be done. Carrying that out with `--simulate` takes minutes. */
+export function measurePacemaker(_nodes: number, _machines: number, { bundles }: Places): Promise<readonly Figure[]> {
+  if (spawnSync('crm_simulate', ['--version']).status !== 0) {
     process.stdout.write('\nLeft out: crm_simulate, which is not installed: apt-get install pacemaker-cli-utils\n');
-    return [];
+    return Promise.resolve([]);
   }
+  const folder = join(bundles, 'designs');
   mkdirSync(folder, { recursive: true });
-  return sizes.flatMap(({ nodes, machines }) => {
-    const text = ownDesign(nodes, machines);
-    const cluster = read(text);
-    const file = join(folder, `cib-${nodes}-${machines}.xml`);
-    writeFileSync(file, cibOf(cluster));
-    const what = `${nodes} nodes, ${machines} machines: read, and follow the loss of one node`;
-    const theirs = Array.from({ length: runs }, () => crmSimulate(file, cluster.nodes.all[0]?.name ?? ''));
-    const known = theirs.filter((ms) => ms !== undefined);
-    const ours = Array.from({ length: runs }, () => readAndSimulate(text));
-    if (known.length < runs) process.stdout.write(`\nLeft out: crm_simulate did not manage ${file}\n`);
+  const [design, cib] = [join(folder, 'loss.hacluster'), join(folder, 'loss.xml')];
+  const figures = pacemakerSizes.flatMap((size) => {
+    const text = ownDesign(size[0], size[1]);
+    const { cluster } = readDesign([createDocument(design, text)]);
+    writeFileSync(design, text);
+    writeFileSync(cib, cibOf(cluster));
+    const node = cluster.nodes.all[0]?.name ?? '';
+    const own = [join(bundles, 'cli.js'), 'simulate', design, '--at', `0s fail node ${node}`];
     return [
-      ...(known.length < runs ? [] : [figureOf(`crm_simulate, ${what}`, 'ms', known)]),
-      figureOf(`this project, ${what}`, 'ms', ours),
+      measure(lossFigureName('crm_simulate', size), 'crm_simulate', ['--run', '--xml-file', cib, '--node-fail', node]),
+      measure(lossFigureName('hacluster', size), process.execPath, own),
     ];
   });
+  return Promise.resolve(figures);
 }

@@ -9,8 +9,7 @@ import type { Cluster } from '../../src/model/cluster';
 import { readDesign } from '../../src/model/design';
 import { runToEnd } from '../../src/util/slices';
 import { ownDesign } from '../generate';
-import { figureOf, processorTime, type Figure } from '../measure';
-import type { Places } from './measure';
+import { figureOf, processorTime, type Figure, type Places } from '../measure';
 import { processorTimeOf } from './processes';
 
 /** Clusters, the most faults of a set, and what is compared: the whole process, or the calculation alone. */
