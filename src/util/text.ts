@@ -97,3 +97,8 @@ export function formatState(state: string): string {
 export function withArticle(keyword: string): string {
   return `${/^(?:[aeio]|nlb)/.test(keyword) ? 'an' : 'a'} ${keyword}`;
 }
+
+/** Returns the plural of a regular noun: `nodes`, `switches`. */
+export function pluralOf(noun: string): string {
+  return /(?:s|ch)$/.test(noun) ? `${noun}es` : `${noun}s`;
+}

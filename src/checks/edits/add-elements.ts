@@ -4,7 +4,7 @@ import { blockSchema, mayContain, type BlockName } from '../../language/schema/s
 import { subjectKinds } from '../../language/schema/actions';
 import type { Design } from '../../model/design';
 import { namespaces, type Namespace } from '../../model/kinds';
-import { formatCount, formatList } from '../../util/text';
+import { formatCount, formatList, pluralOf } from '../../util/text';
 import { firstNamed } from '../queries/names';
 import type { DesignEdit } from './change-element';
 import { addBlocks, addInnerBlocks, inLineBreaksOf, type WrittenValues } from './new-blocks';
@@ -119,10 +119,6 @@ function templateFor(
     offered: new UnusedValues(cluster),
     unused,
   });
-}
-
-function pluralOf(noun: string): string {
-  return /(?:s|ch)$/.test(noun) ? `${noun}es` : `${noun}s`;
 }
 
 /** Returns a name and values that cause no error, or what has to be added first. */

@@ -1,5 +1,6 @@
 /** Describes the type, range and default of an attribute, for hovers and the language reference. */
 
+import { pluralOf } from '../../util/text';
 import type { AttributeSchema } from '../schema/types';
 import { writeDuration, writeSize, writeSpeed } from '../schema/units';
 import { versions, type Version } from '../schema/version';
@@ -21,7 +22,7 @@ export function describeType(schema: AttributeSchema): string {
     case 'reference':
       return schema.to.replaceAll('_', ' ');
     case 'references':
-      return `list of ${schema.to === 'group' ? 'role' : schema.to.replaceAll('_', ' ')}s`;
+      return `list of ${pluralOf(schema.to === 'group' ? 'role' : schema.to.replaceAll('_', ' '))}`;
     case 'string':
       return 'text';
     case 'strings':

@@ -23,7 +23,7 @@ import type {
   FormSectionView,
   FormTarget,
 } from '../../protocol/properties';
-import { capitalised, formatCount, formatSome } from '../../util/text';
+import { capitalised, formatCount, formatSome, pluralOf } from '../../util/text';
 import { attributeField, differentValues, emptyField, maxChoices } from './fields';
 import { FormFindings } from './findings';
 import { blockAtStep, commonBlocksOf, innerBlocksIn, subjectsOf, type Subject } from './subjects';
@@ -247,10 +247,6 @@ const otherIcons: Readonly<Record<Exclude<BlockName, ShapeKind>, ShapeKind>> = {
 function iconOf(keyword: BlockName): ShapeKind {
   const hasOther = (one: BlockName): one is keyof typeof otherIcons => one in otherIcons;
   return hasOther(keyword) ? otherIcons[keyword] : keyword;
-}
-
-function pluralOf(noun: string): string {
-  return /(?:s|ch)$/.test(noun) ? `${noun}es` : `${noun}s`;
 }
 
 function headingOf(blocks: Subject): Pick<Form, 'title' | 'subtitle'> {

@@ -1,0 +1,72 @@
+/** Runs every `$ hacluster` sample of the manual, and compares what it prints. `…` in a sample stands for any text. */
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { put, run, temporaryFolder } from '../cli/run';
+import { collected, importCollected, machineResources } from '../interchange/import/collected';
+import { workbook } from '../interchange/import/workbooks';
+
+const root = path.resolve(import.meta.dirname, '../..');
+const read = (...file: readonly string[]): string => readFileSync(path.join(root, ...file), 'utf8');
+const folder = temporaryFolder();
+
+const lab = read('examples', 'three-node-lab.hacluster');
+const inventory = [
+  ['VM', 'Powerstate', 'CPUs', 'Memory', 'Provisioned MiB'],
+  ...['vcenter01', 'WEB', 'SQL'].map((name) => [name, 'poweredOn', 4, 16384, 102400]),
+];
+
+/** The files that samples name beside the examples, as the manual describes them. */
+const files = {
+  'lab.hacluster': lab,
+  'rates.hacluster': lab.replace(/^node .*\{$/gm, '$&\n  mtbf = 500d\n  mttr = 4h'),
+  'smaller.hacluster': lab.replaceAll('= 64GB', '= 32GB'),
+  'RVTools_export_all.xlsx': workbook({ vInfo: inventory }),
+  'prod.hacluster': importCollected(collected()).text,
+  'collected.json': JSON.stringify(collected({ Resources: machineResources('SQL', { PossibleOwners: ['HV01'] }) })),
+};
+for (const name of readdirSync(path.join(root, 'examples'))) put(folder, name, read('examples', name));
+for (const [name, content] of Object.entries(files)) put(folder, name, content);
+
+interface Command {
+  readonly line: string;
+  readonly output: string;
+}
+
+/** The blocks of samples, each with its commands. A command can read what the one before it has written. */
+const samples = ['README.md', ...readdirSync(path.join(root, 'docs')).map((page) => `docs/${page}`)]
+  .filter((page) => page.endsWith('.md'))
+  .flatMap((page) =>
+    [...read(page).matchAll(/^```\w*\n(\$ hacluster [^]*?)^```/gm)].map(([, block = '']) => {
+      const commands = [...block.matchAll(/^\$ hacluster (.*)\n((?:(?!\$ ).*\n)*)/gm)].map(
+        ([, line = '', output = '']): Command => ({ line, output }),
+      );
+      return [`${page}: ${commands[0]?.line ?? ''}`, commands] as const;
+    }),
+  );
+
+function argumentsOf(line: string): readonly string[] {
+  return [...line.matchAll(/"([^"]*)"|(\S+)/g)]
+    .map(([, quoted, plain]) => quoted ?? plain ?? '')
+    .map((word) => (/^[\w-]+\.[a-z]\w+$/.test(word) ? path.join(folder, word) : word));
+}
+
+function patternOf(output: string): RegExp {
+  const escaped = output.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  return new RegExp(`^${escaped.replace(/^ *…\n/gm, '(?:.*\\n)*').replaceAll('…', '.*')}$`);
+}
+
+describe('the samples of the manual', () => {
+  it('are found', () => {
+    expect(samples.length).toBeGreaterThan(10);
+  });
+
+  it.each(samples)('%s', async (_, commands) => {
+    for (const { line, output } of commands) {
+      const { status, stdout, stderr } = await run(argumentsOf(line));
+      expect(status, stderr).toBeLessThan(2);
+      const printed = stdout.replaceAll(folder + path.sep, '');
+      if (output !== '') expect(printed, printed).toMatch(patternOf(output));
+    }
+  });
+});
