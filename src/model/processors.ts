@@ -14,12 +14,38 @@ export function processorDifference(one: ClusterNode, other: ClusterNode): 'manu
   return generation.toLowerCase() === otherGeneration.toLowerCase() ? undefined : 'generation';
 }
 
+/** The processors of a node, as far as they are declared. */
+export interface Processors {
+  /** Logical processors. */
+  readonly processors?: number | undefined;
+  readonly cores?: number | undefined;
+}
+
+/** Logical processors of a core with simultaneous multithreading. It applies if only one of the two numbers is declared. */
+const threadsPerCore = 2;
+
+/** Returns the physical cores of a node; undefined if it declares neither these nor its logical processors. */
+export function coresOf({ processors, cores }: Processors): number | undefined {
+  return cores ?? (processors && Math.ceil(processors / threadsPerCore));
+}
+
+/** Returns the logical processors of a node; undefined if it declares neither these nor its cores. */
+export function logicalProcessorsOf({ processors, cores }: Processors): number | undefined {
+  return processors ?? (cores && cores * threadsPerCore);
+}
+
+/** Virtual processors for each core with which new hardware is planned: the default of the sizer of ODIN for Azure Local. */
+export const usualPerCore = 4;
+
+/** The same as a `processor_ratio`, for nodes with two logical processors in each core. */
+export const usualRatio = usualPerCore / threadsPerCore;
+
 /**
  * Checks whether a node has fewer logical processors than a virtual machine has virtual ones. An undeclared number
  * counts as enough.
  */
 export function lacksProcessors(node: ClusterNode, machine: VirtualMachine): boolean {
-  return machine.values.processors > (node.values.processors ?? Infinity);
+  return machine.values.processors > (logicalProcessorsOf(node.values) ?? Infinity);
 }
 
 /**

@@ -39,7 +39,7 @@ describe("an administrator's word gets one error, whose fix writes the word of t
     ['disk D', 'lun D'],
     ['vhd "', 'disk "'],
     ['vhd "', 'vhdx "'],
-    ['processors = 16', 'cores = 16'],
+    ['processors = 2', 'cores = 2'],
     ['processors = 2', 'cpus = 2'],
     ['processors = 2', 'vCPU = 2'],
     ['processors = 2', 'ProcessorCount = 2'],

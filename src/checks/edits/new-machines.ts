@@ -8,6 +8,7 @@ import { bytesPerMb, machineOverheadMb } from '../../model/memory';
 import { nodesWithPath } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
 import { formatSpace } from '../../model/pool-space';
+import { logicalProcessorsOf } from '../../model/processors';
 import { groupBy } from '../../util/arrays';
 import { nodesByFreeMemory } from './change-element';
 import { requireAll } from './dependency';
@@ -149,7 +150,7 @@ export const machineTemplate: TemplateOf = (context) => {
   const owner = parent ? cluster.groups.get(keyOf(parent))?.values.owner?.name : near('node');
   const first = free.find(({ node }) => node.key === owner?.toLowerCase()) ?? free[0];
   const model = usualMachine(cluster);
-  const fewest = Math.min(...cluster.nodes.all.map(({ values }) => values.processors ?? Infinity));
+  const fewest = Math.min(...cluster.nodes.all.map(({ values }) => logicalProcessorsOf(values) ?? Infinity));
   const place = new PlaceChoice(context);
   const last = cluster.virtualMachines.all.at(-1)?.name ?? '';
   const diskSize = {

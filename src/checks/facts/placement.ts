@@ -10,6 +10,7 @@ import {
 } from '../../model/elements';
 import { machineMb } from '../../model/memory';
 import { machinesOf, ownerListsOf, shouldRun, startingMachines, startingNode } from '../../model/owners';
+import { logicalProcessorsOf } from '../../model/processors';
 import { ofEach, concatenated } from '../../util/arrays';
 import { classKeysOf } from '../edits/anti-affinity';
 import { elementsIn, groupsIn, machineBlockWith, standaloneMachinesIn } from '../queries/elements';
@@ -170,9 +171,10 @@ export const nodeFacts: FactTable<NodeFacts> = {
   logicalProcessors: {
     about: ['node'],
     collect: (bound) =>
-      ofEach(elementsIn(bound, 'node'), ({ values }) =>
-        values.processors === undefined ? [] : [[anyKey, values.processors] as const],
-      ),
+      ofEach(elementsIn(bound, 'node'), ({ values }) => {
+        const logical = logicalProcessorsOf(values);
+        return logical === undefined ? [] : [[anyKey, logical] as const];
+      }),
   },
   linuxWithDynamicAddress: {
     about: ['guest_os='],

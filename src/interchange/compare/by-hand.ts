@@ -42,6 +42,7 @@ const settings: Readonly<Record<string, string>> = {
     'Connect the virtual switches to adapters in this network with Set-VMSwitch, one node after the other: it interrupts their network.',
   'node memory': hardware,
   'node processors': hardware,
+  'node cores': hardware,
   'node processor_vendor': hardware,
   'node processor_generation': hardware,
   'node devices': `Correct the design, or change the devices of the node. ${poolAdvice}`,

@@ -33,7 +33,7 @@ export const measured: ReadonlySet<string> = new Set(['memory_demand', 'used_siz
 /** Attributes that are for planning, or that no import has. An import may have a value for them, which is not a difference. */
 const planned: ReadonlySet<string> = new Set([
   'tolerates', 'regroup_time', 'memory_reserve', 'boot_time', 'online_time', 'offline_time', 'mtbf', 'mttr',
-  'witness_site', 'domain_controllers', 'processor_ratio', 'local_account',
+  'witness_site', 'domain_controllers', 'processor_ratio', 'local_account', 'cores',
 ]); // prettier-ignore
 
 /** Kinds of elements that no import has, or that it has under names of its own. Those of a design are reported as unknown. */

@@ -95,7 +95,16 @@ export const fabricBlocks = {
         type: 'integer',
         min: 1,
         max: 2048,
-        doc: 'Logical processors of the node.',
+        doc: 'Logical processors of the node. A node that only states its cores has two for each.',
+      },
+      cores: {
+        label: 'Cores',
+        section: 'Hardware',
+        type: 'integer',
+        min: 1,
+        max: 2048,
+        defaultText: 'half its logical processors',
+        doc: 'Physical cores in all sockets of the node.',
       },
       processor_vendor: {
         label: 'Processor vendor',

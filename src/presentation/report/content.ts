@@ -9,6 +9,7 @@ import type { Cluster } from '../../model/cluster';
 import { isOtherRole, type Adapter, type Server, type Switch } from '../../model/elements';
 import { isConnected } from '../../model/networks';
 import { disksOfMachine } from '../../model/owners';
+import { logicalProcessorsOf } from '../../model/processors';
 import { availabilityGroupOf } from '../../model/replicas';
 import { countOf, formatList, formatNumber } from '../../util/text';
 import { describeAssumption } from '../assumptions';
@@ -122,7 +123,7 @@ function inventorySection(cluster: Cluster, { hosts }: ReportedFailures): Report
       rows: nodes.all.map((node) => [
         node.name,
         formatSize(node.values.memory),
-        `${node.values.processors ?? ''}`,
+        `${logicalProcessorsOf(node.values) ?? ''}`,
         names(networks.all.filter((network) => isConnected(node, network))),
       ]),
     },

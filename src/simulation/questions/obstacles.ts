@@ -4,7 +4,7 @@
  */
 import type { VirtualMachine } from '../../model/elements';
 import { isOnShare } from '../../model/needs/storage';
-import { lacksProcessors, processorDifference } from '../../model/processors';
+import { lacksProcessors, logicalProcessorsOf, processorDifference } from '../../model/processors';
 import { hasDevices, missingDevice } from '../../model/ties';
 import { countOf } from '../../util/text';
 import type { ForNode } from '../../run/placements';
@@ -152,7 +152,7 @@ export function processorsObstacle(machine: VirtualMachine | undefined, { node }
   if (!machine || !lacksProcessors(node, machine)) return undefined;
   return {
     reason: 'too_few_processors',
-    text: `${node.name} has ${countOf(node.values.processors ?? 0, 'logical processor')}, but ${machine.name} needs ${machine.values.processors}`,
+    text: `${node.name} has ${countOf(logicalProcessorsOf(node.values) ?? 0, 'logical processor')}, but ${machine.name} needs ${machine.values.processors}`,
     details: ruleDetails['enough-processors'],
   };
 }

@@ -72,6 +72,12 @@ const rows: readonly Row[] = [
   },
   {
     code: 'vm/too-many-processors',
+    what: 'more than twice the cores of a node that only states these',
+    text: `${fabric}node Tiny { memory = 8GB  cores = 1 }\nvirtual_machine V { host = Tiny  memory = 1GB  processors = «3» }`,
+    says: ['Give it at most 2.'],
+  },
+  {
+    code: 'vm/too-many-processors',
     what: 'not as many as it has',
     text: withProcessors('group V { virtual_machine V { memory = 1GB  processors = 2 } }'),
   },

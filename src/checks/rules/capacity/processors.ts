@@ -2,7 +2,7 @@
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode } from '../../../model/elements';
-import { processorRatio } from '../../../model/processors';
+import { logicalProcessorsOf, processorRatio } from '../../../model/processors';
 import { countOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
@@ -25,7 +25,7 @@ function onNodes(declaration: BoundDeclaration, design: Checked): readonly Found
     return [
       {
         message: `The virtual machines that start on ${node.name} have ${countOf(virtualOn(design, node), 'processor')} for its ${logicalOf(node) ?? 0}, more than ${formatRatio(design.cluster)} for each: busy virtual machines have to wait for each other.`,
-        place: writtenValueOf(node, 'processors'),
+        place: writtenValueOf(node, node.values.processors === undefined ? 'cores' : 'processors'),
       },
     ];
   });
@@ -67,7 +67,7 @@ function virtualOn({ facts }: Checked, { key }: ClusterNode): number {
 }
 
 function logicalOf({ values }: ClusterNode): number | undefined {
-  return values.processors;
+  return logicalProcessorsOf(values);
 }
 
 function sumOf(values: readonly number[]): number {

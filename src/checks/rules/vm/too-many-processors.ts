@@ -2,7 +2,7 @@
 
 import { isVirtualMachine, type ClusterNode, type VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
-import { lacksProcessors } from '../../../model/processors';
+import { lacksProcessors, logicalProcessorsOf } from '../../../model/processors';
 import { ofEach, concatenated } from '../../../util/arrays';
 import { shortListOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
@@ -37,14 +37,14 @@ function onNodes(machine: VirtualMachine, nodes: readonly ClusterNode[]): readon
   const tooSmall = nodes.filter((node) => lacksProcessors(node, machine));
   if (tooSmall.length === 0) return [];
   const names = tooSmall.map(({ name }) => name);
-  const fewest = Math.min(...tooSmall.map(({ values }) => values.processors ?? 0));
+  const fewest = Math.min(...tooSmall.map(({ values }) => logicalProcessorsOf(values) ?? 0));
   return [
     {
       message: `${machine.name} has ${machine.values.processors} virtual processors, more than the logical processors of ${shortListOf(names, maxShown)}: it cannot start there. Give it at most ${fewest}.`,
       ...(tooSmall.length === nodes.length && machine.values.state === 'running' && { severity: 'error' }),
       place: writtenValueOf(machine, 'processors'),
       related: tooSmall.slice(0, maxShown).map((node) => ({
-        place: writtenValueOf(node, 'processors'),
+        place: writtenValueOf(node, node.values.processors === undefined ? 'cores' : 'processors'),
         message: `The processors of ${node.name} are declared here.`,
       })),
     },

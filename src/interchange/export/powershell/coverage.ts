@@ -98,7 +98,7 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
     block: 'scripted',
     attributes: {
       ...each('scripted', 'node_weight', 'site', 'rack'),
-      ...each(hardware, 'memory', 'processors', 'processor_vendor', 'processor_generation', 'local_volumes'),
+      ...each(hardware, 'memory', 'processors', 'cores', 'processor_vendor', 'processor_generation', 'local_volumes'),
       ...each(software, 'features', 'updates'),
       networks: connections,
       ...each('own note', 'virtual_switches', 'devices'),
