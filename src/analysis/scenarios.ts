@@ -63,8 +63,9 @@ const isListed: Readonly<Record<SubjectKind, boolean>> = {
   workload: true,
   guest_cluster: true,
   nlb_cluster: true,
-  // These share their block: the adapters of all nodes one in `defaults`, and a copy that of its disk.
+  // These share their block: the adapters of all nodes one in `defaults`, a link that of a site, and a copy that of its disk.
   adapter: false,
+  link: false,
   replica: false,
 };
 

@@ -66,6 +66,7 @@ const lists: readonly (readonly [
   ['Switches', 'switch', ({ cluster }) => cluster.switches.all],
   ['Adapters', 'adapter', ({ cluster }) => declaredSubjects.adapter(cluster).all],
   ['Servers', 'server', ({ cluster }) => cluster.servers.all],
+  ['Links between sites', 'link', ({ cluster }) => declaredSubjects.link(cluster).all],
   ['Replicas', 'replica', ({ cluster }) => declaredSubjects.replica(cluster).all],
   ['Workloads', 'workload', ({ cluster }) => cluster.workloads.all],
   ['Guest clusters', 'guest_cluster', ({ cluster }) => cluster.guestClusters.all],

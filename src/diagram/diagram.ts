@@ -12,6 +12,7 @@ export type ShapeKind =
   | 'switch'
   | 'adapter'
   | 'server'
+  | 'link'
   | 'outside'
   | 'availability_group'
   | 'replica'

@@ -89,6 +89,7 @@ export const kindNames: Readonly<Record<ShapeKind, string>> = {
   network: 'Network',
   switch: 'Switch',
   adapter: 'Adapter',
+  link: 'Link between sites',
   server: 'Server',
   outside: 'Outside',
   availability_group: 'Availability group',

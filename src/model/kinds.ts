@@ -20,7 +20,7 @@ interface KindRow {
    * Each value includes the ones below it.
    *
    * - `location`: nodes are in it, and fail with it.
-   * - `fault`: it can fail. Verdicts try `fail KIND`.
+   * - `fault`: it can fail. Verdicts try `fail KIND`, or for a link `disconnect site`.
    * - `state`: it has a state in a run, and events can be about it.
    * - `none`: a run is never about it.
    */
@@ -40,6 +40,7 @@ export const elementKinds = {
   switch:          { label: 'switch',          plural: 'switches',         collection: 'switches',        slot: 'SWITCH',          inRun: 'fault' },
   adapter:         { label: 'adapter',         plural: 'adapters',         collection: 'adapters',        slot: 'ADAPTER',         inRun: 'fault' },
   server:          { label: 'server',          plural: 'servers',          collection: 'servers',         slot: 'SERVER',          inRun: 'fault' },
+  link:            { label: 'link',            plural: 'links',            collection: null,              slot: null,              inRun: 'fault' },
   cluster:         { label: 'cluster',         plural: 'clusters',         collection: null,              slot: null,              inRun: 'state' },
   group:           { label: 'role',            plural: 'roles',            collection: 'groups',          slot: 'GROUP',           inRun: 'state' },
   affinity_rule:   { label: 'affinity rule',   plural: 'affinity rules',   collection: 'affinityRules',   slot: null,              inRun: 'none' },

@@ -79,6 +79,7 @@ const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> 
   switch: { actions: ['fail', 'restart'], edits: named, views: [] },
   server: { actions: ['fail', 'restart'], edits: named, views: [] },
   adapter: { actions: ['fail'], edits: ['delete'], views: [] },
+  link: { actions: [], edits: [], views: [] },
   replica: { actions: ['forceFailover'], edits: ['delete'], views: [] },
   guest_cluster: { actions: [], edits: named, views: ['showInDependencies'] },
   nlb_cluster: { actions: [], edits: named, views: ['showInDependencies'] },

@@ -9,7 +9,7 @@ import type { AssumptionFix, PlaceMessage } from './pages';
 
 /** Elements that can fail, as `hacluster verify --kinds` names them. The compiler holds this to `FaultKind` of the model. */
 export type FailingKind =
-  'node' | 'disk' | 'storage' | 'network' | 'witness' | 'site' | 'rack' | 'switch' | 'adapter' | 'server';
+  'node' | 'disk' | 'storage' | 'network' | 'witness' | 'site' | 'rack' | 'switch' | 'adapter' | 'server' | 'link';
 
 /** The failures to simulate. */
 export interface ToleranceChoice {

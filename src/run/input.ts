@@ -9,6 +9,7 @@ import { durationOf } from '../model/duration';
 import type { Scenario } from '../model/elements';
 import { findGroup, guestOf } from '../model/guest-clusters';
 import { labelOfKind } from '../model/kinds';
+import { linkOfSites, type SiteLink } from '../model/links';
 import {
   adapterSubject,
   declaredSubject,
@@ -104,12 +105,25 @@ export function nameInSlot(phrase: ActionPhrase, slot: string): string {
   return phrase.arguments.find((argument) => argument.slot === slot)?.words[0]?.text ?? '';
 }
 
-/** Returns a message if an action names an adapter that its node does not have, or a replica that does not exist. */
+/** Returns the link between the two sites that an action names; undefined for any other action. */
+export function linkOfAction(cluster: Cluster, phrase: ActionPhrase): SiteLink | undefined {
+  const [one, other] = sitesIn(phrase);
+  return other === undefined ? undefined : linkOfSites(cluster, one, other);
+}
+
+function sitesIn(phrase: ActionPhrase): readonly (string | undefined)[] {
+  return phrase.arguments.filter(({ slot }) => slot === 'SITE').map(({ words }) => words[0]?.text.toLowerCase());
+}
+
+/** Returns a message if an action names an adapter that its node does not have, or a link or replica that does not exist. */
 function unknownPart(cluster: Cluster, phrase: ActionPhrase): string | undefined {
   const [node, adapter] = [nameInSlot(phrase, 'NODE'), nameInSlot(phrase, 'ADAPTER')];
   const isOnKnownNode = adapter !== '' && declaredSubject(cluster, 'node', node) !== undefined;
   if (isOnKnownNode && !declaredSubject(cluster, 'adapter', adapterSubject(node, adapter).name))
     return `${node} has no adapter '${adapter}'.`;
+  const [site, otherSite] = sitesIn(phrase);
+  if (site !== undefined && site === otherSite)
+    return `A link is between two different sites, but '${nameInSlot(phrase, 'SITE')}' is named twice.`;
   if (phrase.form !== 'force failover') return undefined;
   const [name, replica] = [nameInSlot(phrase, 'NAME'), nameInSlot(phrase, 'REPLICA')];
   if (!replicatedSubject(cluster, name))

@@ -7,6 +7,7 @@ import type { Cluster } from '../model/cluster';
 import { isAvailabilityGroup, type VirtualMachine } from '../model/elements';
 import { allGroups, findGroup, guestOf } from '../model/guest-clusters';
 import { kindsBySlot } from '../model/kinds';
+import { siteLinks } from '../model/links';
 import { machineMb, nodeMb } from '../model/memory';
 import { usableReplicaOf } from '../model/replicas';
 import type { ClusterState } from './state';
@@ -100,6 +101,8 @@ export const declaredSubjects: Readonly<Record<SubjectKind, (cluster: Cluster) =
   switch: ({ switches }) => switches,
   adapter: declaredAdapters,
   server: ({ servers }) => servers,
+  // A link has no declaration of its own: it comes with the second of its sites.
+  link: (cluster) => listed(siteLinks(cluster).map(({ name, sites }) => declaredAs(subjectOf('link', name), sites[1]))),
   replica: declaredReplicas,
 };
 
@@ -226,6 +229,7 @@ const inService: Partial<Record<SubjectKind, string>> = {
   switch: 'up',
   adapter: 'up',
   server: 'up',
+  link: 'up',
   workload: 'serving',
   guest_cluster: 'serving',
   nlb_cluster: 'serving',

@@ -3,7 +3,7 @@ import type { ActionId } from '../language/schema/actions';
 import type { ActionPhrase } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { quorumSetup } from '../model/quorum';
-import { nameInSlot, type TimedAction } from '../run/input';
+import { linkOfAction, nameInSlot, type TimedAction } from '../run/input';
 import { adapterSubject, declaredSubject, kindsOfSlots, replicatedSubject } from '../run/subjects';
 import { subjectOf, type Subject } from '../run/trace';
 import { failDevice, repairDevice, restartDevice } from './cluster/devices';
@@ -18,6 +18,7 @@ import {
   setLinkFault,
   setNetworkFault,
   setPathFault,
+  setSiteLinkFault,
   setStorageFault,
   setWitnessFault,
 } from './cluster/faults';
@@ -92,6 +93,8 @@ const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
   'repair network': ['reconnection', onFault('NETWORK', setNetworkFault, false)],
   'disconnect network': ['fault', onLink(true)],
   'connect network': ['reconnection', onLink(false)],
+  'disconnect site': ['fault', onSiteLink(true)],
+  'connect site': ['reconnection', onSiteLink(false)],
   partition: ['fault', partition],
   'heal partition': ['reconnection', ({ engine, cause }) => healPartition(engine, cause)],
 
@@ -262,6 +265,13 @@ function onLink(failed: boolean): Handler {
   return onNode((engine, node, cause, phrase) => setLinkFault(engine, node, keyOf(phrase, 'NETWORK'), failed, cause));
 }
 
+function onSiteLink(failed: boolean): Handler {
+  return ({ engine, phrase, cause }) => {
+    const link = linkOfAction(engine.cluster, phrase);
+    if (link) setSiteLinkFault(engine, link, failed, cause);
+  };
+}
+
 function onDomain(kind: 'site' | 'rack', failed: boolean): Handler {
   return ({ engine, phrase, cause }) => setDomainFault(engine, kind, keyOf(phrase, kind.toUpperCase()), failed, cause);
 }
@@ -278,6 +288,8 @@ function actionSubject(cluster: Cluster, phrase: ActionPhrase): Subject {
     const written = adapterSubject(nameInSlot(phrase, 'NODE'), nameInSlot(phrase, 'ADAPTER'));
     return declaredSubject(cluster, 'adapter', written.name) ?? written;
   }
+  const link = linkOfAction(cluster, phrase);
+  if (link) return subjectOf('link', link.name);
   const replicated = replicatedSubject(cluster, nameInSlot(phrase, 'NAME'));
   if (replicated) return replicated;
   const kind = first && kindsOfSlots[first.slot];

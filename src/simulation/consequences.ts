@@ -99,7 +99,7 @@ export const consequences: Consequences = {
   /** A node has its path to a storage again. Follows `storageChanged`. */
   pathAvailable: failBackOverPath,
 
-  /** A network, the connection of a node to one, or a partition has changed. */
+  /** A network, the connection of a node to one, a link between sites or a partition has changed. */
   networkChanged(engine, cause, carriesHeartbeats) {
     engine.outsideChanges += 1;
     const event = recordNetworks(engine, cause);

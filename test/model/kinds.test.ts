@@ -27,6 +27,7 @@ import { clusterOf } from '../support/design';
 const text = String.raw`cluster the_cluster { quorum { witness = "the_witness" } }
 network the_network
 site the_site
+site Second
 rack the_rack { site = the_site }
 switch the_switch
 server the_server
@@ -95,6 +96,7 @@ const places: readonly Place[] = [
         [...declaredPlaces(cluster)].map(([id]) => id),
         kind,
       ),
+    except: ['link'],
   },
   {
     file: 'src/diagram/anchors.ts',
@@ -107,26 +109,30 @@ const places: readonly Place[] = [
         kind,
       );
     },
-    except: ['replica'],
+    except: ['link', 'replica'],
   },
   {
     file: 'src/presentation/side-bar/sections.ts',
     does: 'has a row for',
     kinds: faultKinds,
     has: (kind) => hasId(elementsOfRows(sideBarSections({ cluster }, new Map())), kind),
+    except: ['link'],
   },
   {
     file: 'src/protocol/element-menu.ts',
     does: 'has a menu for',
     kinds: allKinds,
     has: (kind) => elementMenu({ element: `${kind}:${nameOf(kind)}`, kind }, false) !== 'goToText',
-    except: ['cluster'],
+    except: ['cluster', 'link'],
   },
   {
     file: 'src/server/features/simulation/faults.ts',
     does: 'offers the failure of',
     kinds: faultKinds,
-    has: (kind) => faultChoices(cluster).some(({ action }) => `${action} `.startsWith(`fail ${kind} `)),
+    has: (kind) =>
+      faultChoices(cluster).some(({ action }) =>
+        `${action} `.startsWith(kind === 'link' ? 'disconnect site ' : `fail ${kind} `),
+      ),
   },
   {
     file: 'src/extension/features/simulation/hovered-name.ts',
@@ -134,7 +140,7 @@ const places: readonly Place[] = [
     kinds: kindsWithState,
     has: (kind) => hoveredNameAt(`${kind} A {`, kind.length + 1)?.expression === `${kind} A`,
     // A name alone means a resource first. The others have no name of their own after the keyword.
-    except: ['resource', 'witness', 'cluster', 'adapter', 'replica'],
+    except: ['resource', 'witness', 'cluster', 'adapter', 'link', 'replica'],
   },
   {
     file: 'src/interchange/export/design.ts',
@@ -143,7 +149,7 @@ const places: readonly Place[] = [
     // A name can also be in an attribute of another element.
     has: (kind) =>
       new RegExp(`(?:[[{,]|"name":|"witness":)"${nameOf(kind)}"`).test(JSON.stringify(designToJson(cluster))),
-    except: ['scenario'],
+    except: ['link', 'scenario'],
   },
   {
     file: 'src/interchange/compare/elements.ts',

@@ -3,7 +3,7 @@
 import type { FailingKind } from '../../src/protocol/tolerance';
 
 /** Kinds whose action takes just the name of the element. */
-type NamedKind = Exclude<FailingKind, 'witness' | 'adapter'>;
+type NamedKind = Exclude<FailingKind, 'witness' | 'adapter' | 'link'>;
 
 /** By the kind in the id of an element: the action that makes it fail. */
 const actions: Readonly<Record<NamedKind, string> & Record<string, string>> = {

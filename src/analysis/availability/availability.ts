@@ -71,7 +71,7 @@ export function ratedFaults(cluster: Cluster, faults: readonly Fault[]): readonl
   const elementOf = (fault: Fault): { readonly values: Pick<DeviceElement['values'], 'mtbf' | 'mttr'> } | undefined => {
     const { kind, key } = fault;
     if (kind === 'switch' || kind === 'adapter' || kind === 'server') return failsWith(cluster, fault).devices[0];
-    return kind === 'witness' ? undefined : elements[kind].get(key);
+    return kind === 'witness' || kind === 'link' ? undefined : elements[kind].get(key);
   };
   return faults.flatMap((fault) => {
     const { mtbf = 0, mttr = availabilityAssumptions.mttr_ms } = elementOf(fault)?.values ?? {};

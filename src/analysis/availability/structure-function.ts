@@ -68,7 +68,7 @@ function fromState(proof: SurvivalProof, of: Subject, own: readonly GroupTraits[
       // Some nodes of a site or rack may be in the set already, and no two devices have the same connections.
       const damage = proof.damageOf(fault);
       const isLocation = fault.kind !== 'node' && damage.nodes.length > 0;
-      if (isLocation || damage.devices.length > 0) return `${fault.kind} ${fault.key}`;
+      if (isLocation || damage.isLink || damage.devices.length > 0) return `${fault.kind} ${fault.key}`;
       const { nodes, networks: lost, hasWitness, isPredictable, movingMb, largestMb } = damage;
       return JSON.stringify([
         nodes.map(({ node, isUp, votes, capacityMb, freeMb }) => [

@@ -130,6 +130,7 @@ const canSplit: Readonly<Record<FaultKind, boolean>> = {
   adapter: true,
   site: true,
   rack: true,
+  link: true,
 };
 
 function nodeWithoutVote(cluster: Cluster, kinds: readonly FaultKind[]): string | undefined {
@@ -150,7 +151,10 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): As
   const canLoseDomain = (): boolean =>
     !areNeedsMet(cluster, needsOfDomain(cluster), ({ kind }) => kinds.some((one) => one === kind));
   return {
-    sites: kinds.includes('site') ? missingSites(cluster) : { storages: [], witness: undefined, devices: [] },
+    sites:
+      kinds.includes('site') || kinds.includes('link')
+        ? missingSites(cluster)
+        : { storages: [], witness: undefined, devices: [] },
     withoutRack: hasRacks ? standing.filter(({ values }) => !values.rack) : [],
     undeclaredComputers: undeclaredComputers(cluster, kinds),
     withoutOwner: kinds.some((kind) => kind === 'node' || canSplit[kind]) ? neededWithoutOwner(cluster) : [],

@@ -4,6 +4,7 @@ import type { ActionPhrase } from '../../language/tree';
 import { adaptersOf, type CablingPart } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Storage } from '../../model/elements';
+import { siteLinks } from '../../model/links';
 import { failsWith, type FailingElement } from '../../model/needs/failures';
 import { providerKey, providersOfWitness } from '../../model/needs/storage';
 import { reaches } from '../../model/owners';
@@ -18,7 +19,7 @@ import type { FaultKind } from '../../model/kinds';
 
 /** The failure of one element; `name` is the declared spelling. */
 export interface Fault extends FailingElement {
-  /** An adapter is named `NIC1 on HV-01`. */
+  /** An adapter is named `NIC1 on HV-01`, and a link `London to Leeds`. */
   readonly name: string;
 }
 
@@ -50,16 +51,19 @@ const elements: Readonly<Record<FaultKind, (cluster: Cluster, kinds: readonly Fa
   switch: ({ switches }) => switches.all,
   adapter: (cluster) => adaptersOf(cluster).map((adapter) => faultOfPart(cluster, adapter)),
   server: ({ servers }) => servers.all,
+  link: (cluster) =>
+    siteLinks(cluster).map(({ name, key, sites: [one, other] }) => ({ name, key, sites: [one.name, other.name] })),
 };
 
 /** Returns the faults of some kinds, in the order of the kinds and of the file. */
 export function possibleFaults(cluster: Cluster, kinds: readonly FaultKind[]): readonly Fault[] {
   return [...new Set(kinds)].flatMap((kind) => {
-    const all = elements[kind](cluster, kinds).map(({ name, key, adapter }) => ({
+    const all = elements[kind](cluster, kinds).map(({ name, key, adapter, sites }) => ({
       kind,
       name,
       key,
       ...(adapter && { adapter }),
+      ...(sites && { sites }),
     }));
     return [...new Map(all.map((fault) => [fault.key, fault])).values()];
   });
@@ -83,7 +87,20 @@ export function actionPhrase(form: string, words: readonly (readonly [slot: stri
   };
 }
 
-function actionOf(verb: 'fail' | 'repair', { kind, name, adapter }: Fault, time_ms: number): TimedAction {
+function actionOf(verb: 'fail' | 'repair', { kind, name, adapter, sites }: Fault, time_ms: number): TimedAction {
+  if (sites) {
+    const [form, joint] = verb === 'fail' ? ['disconnect site', 'from'] : ['connect site', 'to'];
+    const phrase = actionPhrase(
+      form,
+      sites.map((site) => ['SITE', site]),
+    );
+    return {
+      time_ms,
+      phrase,
+      text: `${form} ${writeName(sites[0])} ${joint} site ${writeName(sites[1])}`,
+      place: undefined,
+    };
+  }
   const form = `${verb} ${kind}`;
   if (adapter) {
     const phrase = actionPhrase(form, [

@@ -34,6 +34,8 @@ export interface FaultImpact {
   readonly networks: readonly string[];
   readonly devices: readonly DeviceElement[];
   readonly hasWitness: boolean;
+  /** Whether it is a link between sites. Only a run shows which side continues, and with what. */
+  readonly isLink: boolean;
   /** Whether all groups that it moves are portable, and it stops no virtual machine outside the cluster. */
   readonly isPredictable: boolean;
   /** Memory of the groups that it moves, MB, and their highest priority. */
@@ -152,6 +154,7 @@ export class SurvivalProof {
       networks: networks.map(({ key }) => key),
       devices,
       hasWitness: failed.hasWitness,
+      isLink: fault.kind === 'link',
       isPredictable: moving.every((one) => one.isPortable) && !nodes.some(({ node }) => withUnclustered.has(node.key)),
       movingMb: sum(moving, ({ needsMb }) => needsMb),
       priority: moving.reduce((highest, { priority }) => Math.max(highest, priority), 0),
@@ -173,12 +176,13 @@ export class SurvivalProof {
     return this.nodes.filter((node) => !damages.some(({ nodes }) => nodes.includes(node)));
   }
 
-  /** Checks whether the remaining nodes have quorum; undefined if networks or devices are lost that they may need. */
+  /** Checks whether the remaining nodes have quorum; undefined if links, networks or devices are lost that they may need. */
   keepsQuorum(damages: readonly FaultImpact[]): boolean | undefined {
     const { state, traits, simulator } = this;
     const { cluster } = simulator;
     const left = this.#remaining(damages);
     if (left[0] === undefined) return false;
+    if (damages.some(({ isLink }) => isLink)) return undefined;
     const devices = damages.flatMap((damage) => damage.devices);
     if (devices.length > 0 && !traits.areSpare(devices)) return undefined;
     const lost = damages.flatMap(({ networks }) => networks);

@@ -5,6 +5,7 @@ import { isOnShare, storageKeysOf } from '../../model/needs/storage';
 import { machinesOf, nodesLackingProcessors, nodesThatCanTake, possibleOwners, shouldRun } from '../../model/owners';
 import { lacksProcessors } from '../../model/processors';
 import { availabilityGroupOf } from '../../model/replicas';
+import { siteOf } from '../../model/sites';
 import { candidatesOf } from '../../run/placements';
 import { endState, type ClusterState } from '../../run/state';
 import { replicaSubject } from '../../run/subjects';
@@ -184,10 +185,13 @@ export function needsAnyDisk(cluster: Cluster, service: Service, disks: Readonly
   return user !== undefined && [...storageKeysOf(cluster, user)].some((key) => disks.has(key));
 }
 
-/** Returns the keys of the disks with a replica or with storage paths that are unavailable at the end of a run. */
+/** Returns the keys of the disks with a replica, with storage paths or in a site that are unavailable at the end of a run. */
 export function disksLostInRun(cluster: Cluster, run: Run): readonly string[] {
   const { replicatedDisks, storagesWithPaths } = structureOf(cluster).infrastructure;
-  const behindPaths = storagesWithPaths.flatMap(({ key }) =>
+  const mayLosePaths = cluster.storages.all.filter(
+    (one) => storagesWithPaths.includes(one) || (cluster.sites.all.length > 1 && siteOf(cluster, one) !== undefined),
+  );
+  const behindPaths = mayLosePaths.flatMap(({ key }) =>
     cluster.disks.all.filter(({ values }) => values.storage?.key === key),
   );
   return [...replicatedDisks.map(({ disk }) => disk), ...behindPaths]

@@ -154,6 +154,7 @@ export const stateProperties: Readonly<Record<SubjectKind, readonly StatePropert
   switch: ['state'],
   adapter: ['state'],
   server: ['state'],
+  link: ['state'],
   replica: ['state'],
 };
 

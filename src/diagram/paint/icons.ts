@@ -73,6 +73,7 @@ const icons: Readonly<Record<ShapeKind, readonly Stroke[]>> = {
   switch: [rect(1, 4.5, 14, 7, 1), path('M4 7.5v1.2M6.7 7.5v1.2M9.3 7.5v1.2M12 7.5v1.2')],
   adapter: [path('M2.5 3.5h11v7H11v2H5v-2H2.5zM5.5 3.5V6M8 3.5V6M10.5 3.5V6')],
   server: [rect(4, 1.5, 8, 13, 1), path('M6.2 4.5h3.6M6.2 7h3.6M8 11.8h.01')],
+  link: [rect(1, 5.5, 4, 5, 0.8), rect(11, 5.5, 4, 5, 0.8), path('M5 8h6')],
   outside: [path('M4.5 12.5a3 3 0 0 1-.4-6 4 4 0 0 1 7.7 0 3 3 0 0 1-.3 6z')],
   availability_group: [platterTop, platterSide, path('M5.6 9.8l1.7 1.7 3.1-3.3')],
   replica: [rect(5.5, 5.5, 8.5, 8.5, 1), path('M3.5 10.5H3a1 1 0 0 1-1-1V3a1 1 0 0 1 1-1h6.5a1 1 0 0 1 1 1v.5')],

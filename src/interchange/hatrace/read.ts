@@ -160,6 +160,7 @@ const subjectKind = word<SubjectKind>({
   switch: true,
   adapter: true,
   server: true,
+  link: true,
   replica: true,
 });
 

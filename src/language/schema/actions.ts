@@ -112,6 +112,12 @@ const forms = [
     doc: 'The node is connected to the network again.',
   },
   {
+    id: 'disconnect site',
+    pattern: 'disconnect site SITE from site SITE',
+    doc: 'The link between two sites fails: heartbeats, replication and storage traffic between them stop. Both still reach their clients, and a witness in a third place.',
+  },
+  { id: 'connect site', pattern: 'connect site SITE to site SITE', doc: 'The link between two sites works again.' },
+  {
     id: 'partition',
     pattern: 'partition NODES from NODES',
     doc: 'The two sets of nodes can no longer communicate.',

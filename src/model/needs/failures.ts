@@ -12,6 +12,8 @@ export interface FailingElement {
   readonly kind: FaultKind;
   readonly key: string;
   readonly adapter?: { readonly name: string; readonly node: string };
+  /** The names of the two sites of a link. */
+  readonly sites?: readonly [string, string];
 }
 
 /** The elements that fail at one instant. */
@@ -79,6 +81,7 @@ const failures: Readonly<Record<FaultKind, (cluster: Cluster, element: FailingEl
     devices: nodes.get(adapter?.node.toLowerCase())?.adapters.filter(({ name }) => name === adapter?.name) ?? [],
   }),
   server: ({ servers }, { key }) => ({ devices: present(servers.get(key)) }),
+  link: () => nothing,
 };
 
 /** Returns an element and everything that fails with it. */

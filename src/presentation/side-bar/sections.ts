@@ -52,6 +52,7 @@ const icons: Readonly<Record<FaultKind, string> & Record<string, string>> = {
   network: 'type-hierarchy-sub',
   switch: 'arrow-swap',
   adapter: 'plug',
+  link: 'arrow-both',
 };
 
 const tones: Readonly<Record<GlyphName, RowTone>> = {

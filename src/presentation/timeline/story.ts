@@ -53,6 +53,7 @@ function subjectName({ kind, name }: Subject): string {
 function describeAction(action: TraceEvent): string {
   const { subject, text } = action;
   const verb = verbOf(action);
+  if (subject.kind === 'link') return `The link ${subject.name} ${verb === verbs['connect'] ? 'is repaired' : 'fails'}`;
   const [, joint, other] = /^(?:dis)?connect\s.+\s(from|to)\s+\w+\s+"?(.+?)"?$/i.exec(text) ?? [];
   if (verb) return `${subjectName(subject)} ${verb[0]}${joint ? ` ${joint} ${other ?? ''}` : ''}`;
   if (/^force\s+quorum\b/i.test(text)) return `Quorum is forced on ${subject.name}`;

@@ -81,6 +81,7 @@ function isOfNodes({ faults }: FatalFailures): boolean {
 
 /** The name of a place or network does not say that it is one, and that of a witness is a path or an account. */
 function nameOf({ kind, name }: Fault): string {
+  if (kind === 'link') return `the link ${name}`;
   return kind === 'witness' ? 'the witness' : isLocation(kind) || kind === 'network' ? `${kind} ${name}` : name;
 }
 

@@ -1,4 +1,5 @@
 /** Single faults in a few words: the verdict on the design, and a row for each fault or for those that end alike. */
+import type { Fault } from '../../analysis/failures/faults';
 import { exemptServices, servicesOf, type Service } from '../../analysis/failures/services';
 import { longestInterruption } from '../../analysis/failures/simulator';
 import {
@@ -98,7 +99,12 @@ function describeResult(result: SingleFault, total: number): string {
   return `${result.action.time_ms > 0 ? 'Worst after rebalancing: ' : ''}${describeEffects(result, total)}${stillDown && `; ${stillDown}`}`;
 }
 
-function rowOf(alike: readonly SingleFault[], total: number): SingleFaultRow {
+function labelOf({ sites }: Cluster, { kind, name }: Fault): string {
+  if (kind === 'link') return sites.all.length === 2 ? 'Link of the sites' : `Link ${name}`;
+  return kind === 'witness' ? 'Witness' : name;
+}
+
+function rowOf(cluster: Cluster, alike: readonly SingleFault[], total: number): SingleFaultRow {
   const sizeOf = ({ lost, unprotected }: SingleFault): number => lost.length + unprotected.length;
   const worst = alike.reduce((one, other) =>
     (sizeOf(other) - sizeOf(one) || longestInterruption(other) - longestInterruption(one)) > 0 ? other : one,
@@ -106,9 +112,8 @@ function rowOf(alike: readonly SingleFault[], total: number): SingleFaultRow {
   const { fault, action, untested } = worst;
   const text = describeResult(worst, total);
   const isSame = alike.every((one) => describeResult(one, total) === text);
-  const name = fault.kind === 'witness' ? 'Witness' : fault.name;
   return {
-    label: alike.length > 1 ? formatCount(alike.length, fault.kind, pluralOfKind(fault.kind)) : name,
+    label: alike.length > 1 ? formatCount(alike.length, fault.kind, pluralOfKind(fault.kind)) : labelOf(cluster, fault),
     faults: alike.map(({ fault: { kind, name } }) => ({ kind, name })),
     outcome: alike.some(({ stillDown }) => stillDown.length > 0) ? 'staysDown' : outcomeOf(worst),
     text: isSame ? text : `${text} (worst: ${fault.name})`,
@@ -140,7 +145,7 @@ export function singleFaultRows(cluster: Cluster, found: SingleFaults): readonly
   return found.results.flatMap((result) => {
     const all = merged.get(result) ?? [result];
     if (all[0] !== result) return [];
-    const row = rowOf(all, servicesOf(cluster).length);
+    const row = rowOf(cluster, all, servicesOf(cluster).length);
     const [whole, ...others] = distinct(all.map(({ fault }) => parts.get(fault)));
     return [whole && others.length === 0 ? { ...row, text: `${row.text} (part of ${whole.name})` } : row];
   });

@@ -5,10 +5,13 @@
 import type { Network } from '../../model/elements';
 import { heartbeatNetworks } from '../../model/heartbeats';
 import { collectionOfKind, type LocationKind } from '../../model/kinds';
+import { describeLink, type SiteLink } from '../../model/links';
 import { failsWith } from '../../model/needs/failures';
 import { carriesHeartbeats, isConnected, networksFailingWith } from '../../model/networks';
 import { quorumSetup } from '../../model/quorum';
 import { subjectOf } from '../../run/trace';
+import { capitalised } from '../../util/text';
+import { lackSiteLink } from '../questions/links';
 import { linkKey, shareNetwork } from '../questions/networks';
 import { pathKey, storageState } from '../questions/storage';
 import { applyPathChanges } from '../resources/storage-paths';
@@ -41,10 +44,12 @@ function describeUnchanged(name: string, failed: boolean): string {
 
 /** Checks whether some interfaces of a working network cannot reach the others. */
 function isPartitioned(engine: Engine, network: Network): boolean {
-  const { links, cabling, withoutNetworks, partitions } = engine.faults;
+  const { links, cabling, withoutNetworks, siteLinks, partitions } = engine.faults;
   const nodes = engine.nodeList.filter(({ node }) => isConnected(node, network));
   const keys = nodes.map(({ node }) => node.key);
   if (keys.some((key) => links.has(linkKey(key, network.key)))) return true;
+  if (siteLinks.size > 0 && nodes.some((one) => nodes.some(({ node }) => lackSiteLink(engine, one.node, node))))
+    return true;
   const [first] = nodes;
   const isRecabled = keys.some((key) => cabling.has(linkKey(key, network.key)));
   if (isRecabled && first && nodes.some((node) => !shareNetwork(engine, first, node, network.key))) return true;
@@ -171,6 +176,21 @@ export function healPartition(engine: Engine, cause: number): void {
   }
   engine.faults.partitions = [];
   engine.consequences.networkChanged(engine, cause, true);
+}
+
+/** Lets the link between two sites fail, or repairs it. */
+export function setSiteLinkFault(engine: Engine, link: SiteLink, failed: boolean, cause: number): void {
+  const { siteLinks } = engine.faults;
+  const [subject, name] = [subjectOf('link', link.name), capitalised(describeLink(link))];
+  if (siteLinks.has(link.key) === failed) {
+    recordRefusal(engine, { kind: 'network', subject, cause, text: describeUnchanged(name, failed) });
+    return;
+  }
+  if (failed) siteLinks.set(link.key, link);
+  else siteLinks.delete(link.key);
+  const text = `${name} ${failed ? 'fails' : 'is up again'}`;
+  const event = recordState(engine, 'network', subject, failed ? 'down' : 'up', cause, text);
+  engine.consequences.networkChanged(engine, event, true);
 }
 
 /** Lets the disk fail, or repairs it. */

@@ -2,7 +2,13 @@
 import type { Cluster } from '../../model/cluster';
 import type { Disk, GuestCluster, Network, Storage } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
-import { ownProviders, providersOfWitness } from '../../model/needs/storage';
+import {
+  isShareHost,
+  ownProviders,
+  providerKey,
+  providersOfWitness,
+  type StorageProvider,
+} from '../../model/needs/storage';
 import { carriesClients, isConnected } from '../../model/networks';
 import { reaches } from '../../model/owners';
 import { storagesOf } from '../../model/replicas';
@@ -12,6 +18,7 @@ import { distinct } from '../../util/arrays';
 import { formatList } from '../../util/text';
 import { updateDomain } from '../cluster/domain';
 import { lacksDomain } from '../questions/domain';
+import { lackSiteLink } from '../questions/links';
 import {
   arePartitioned,
   hasNetwork,
@@ -20,7 +27,7 @@ import {
   inContact,
   reachesOutside,
 } from '../questions/networks';
-import { hostOf, takesGroups } from '../questions/nodes';
+import { hostOf, isUp, nodeOfShareHost, takesGroups } from '../questions/nodes';
 import { hasPathToDisk, pathKey } from '../questions/storage';
 import type { RuleId } from '../rules';
 import { record, type Engine, type GuestRun } from '../state/engine';
@@ -80,6 +87,7 @@ function reachClients(host: Engine, location: MemberLocation): boolean {
  * by design.
  */
 function areInContact(host: Engine, left: MemberLocation, right: MemberLocation): boolean {
+  if (lackSiteLink(host, left.host.node, right.host.node)) return false;
   if (left.networks.length === 0 || right.networks.length === 0) return inContact(host, left.host, right.host);
   const shared = left.networks.filter((network) => right.networks.includes(network));
   if (shared.length === 0) return !hasNoNetwork(host, left) && !hasNoNetwork(host, right);
@@ -206,6 +214,10 @@ const throughHost: ReadonlySet<Storage['values']['kind']> = new Set<Storage['val
   'storage_spaces_direct',
 ]);
 
+function providersOfGuest(host: Cluster, guest: GuestCluster): readonly StorageProvider[] {
+  return distinct([...ownProviders(host, guest), ...providersOfWitness(host, guest.quorum)]);
+}
+
 /**
  * Returns the storage of a guest cluster that its members can only access if their hosts can.
  */
@@ -213,7 +225,7 @@ function storageThroughHost(host: Cluster, guest: GuestCluster): readonly (Disk 
   const isThroughHost = (storage: Storage | undefined): boolean =>
     storage !== undefined &&
     (throughHost.has(storage.values.kind) || (storage.values.networks ?? storage.values.switches) !== undefined);
-  return distinct([...ownProviders(host, guest), ...providersOfWitness(host, guest.quorum)])
+  return providersOfGuest(host, guest)
     .filter((one) => one.kind === 'disk' || one.kind === 'storage')
     .filter((one) => isThroughHost(storagesIn(host, one)[0]));
 }
@@ -258,20 +270,52 @@ export function followHostDomain(host: Engine, guest: GuestRun): void {
   updateDomain(guest.engine, hasDomain, () => lastMoveAfter(host, guest, host.infrastructure.domainChanged));
 }
 
-/** A path between a member and a storage that has changed. */
+/** Returns the paths that members lack because the link to the site of a storage or file share is down. */
+function pathsLostWithLinks(host: Engine, { guest, members }: GuestRun): readonly string[] {
+  if (host.faults.siteLinks.size === 0) return [];
+  const throughHosts: readonly StorageProvider[] = storageThroughHost(host.cluster, guest);
+  return providersOfGuest(host.cluster, guest).flatMap((provider) => {
+    const targets = isShareHost(provider)
+      ? [
+          {
+            key: providerKey(provider),
+            at: provider.kind === 'server' ? provider : nodeOfShareHost(host, provider)?.node,
+          },
+        ]
+      : storagesIn(host.cluster, provider).map((storage) => ({ key: storage.key, at: storage }));
+    const isForwarded = throughHosts.includes(provider) && host.structure.disks.ofProvider(provider).isCsv;
+    return members.flatMap(({ node, machine }) => {
+      const on = hostOf(host, machine);
+      if (!on) return [];
+      const hosts = isForwarded ? [on, ...host.nodeList.filter(isUp)] : [on];
+      return targets
+        .filter(({ at }) => hosts.every((one) => lackSiteLink(host, one.node, at)))
+        .map(({ key }) => pathKey(node.node.key, key));
+    });
+  });
+}
+
+/** A path between a member and a storage, or the host of a file share, that has changed. */
 interface ChangedPath {
   readonly node: NodeRun;
-  readonly storage: Storage;
+  readonly storage: { readonly key: string; readonly label: string };
   readonly isLost: boolean;
 }
 
 function changedPaths(
-  { engine, members }: GuestRun,
+  host: Cluster,
+  { engine, guest, members }: GuestRun,
   before: ReadonlySet<string>,
   lost: ReadonlySet<string>,
 ): readonly ChangedPath[] {
+  const storages = [
+    ...engine.cluster.storages.all.map(({ key, name }) => ({ key, label: `storage ${name}` })),
+    ...providersOfGuest(host, guest)
+      .filter(isShareHost)
+      .map((one) => ({ key: providerKey(one), label: `the file shares of ${one.name}` })),
+  ];
   return members.flatMap(({ node }) =>
-    engine.cluster.storages.all.flatMap((storage) => {
+    storages.flatMap((storage) => {
       const path = pathKey(node.node.key, storage.key);
       const isLost = lost.has(path);
       return before.has(path) === isLost ? [] : [{ node, storage, isLost }];
@@ -281,7 +325,7 @@ function changedPaths(
 
 function describePath({ node, storage, isLost }: ChangedPath): string {
   const does = isLost ? 'cannot access' : 'can access';
-  return `${node.subject.name} ${does} storage ${storage.name}: its host has ${isLost ? 'no' : 'a'} path to it`;
+  return `${node.subject.name} ${does} ${storage.label}: its host has ${isLost ? 'no' : 'a'} path to it`;
 }
 
 /** Returns the last event that has changed one of these paths: a path of the host, or a move to another host. */
@@ -291,22 +335,23 @@ function causeOf(host: Engine, guest: GuestRun, changed: readonly ChangedPath[])
     const on = member && hostOf(host, member.machine);
     return (on && host.pathsChanged.get(pathKey(on.node.key, storage.key))) ?? 0;
   });
-  return lastMoveAfter(host, guest, Math.max(...events));
+  return lastMoveAfter(host, guest, Math.max(...events) || host.networksChanged);
 }
 
 /** Applies the paths of the hosts to the storage that members access through them. */
 export function followHostPaths(host: Engine, guest: GuestRun): void {
   const { engine, members, someHostsLackPaths } = guest;
   const { paths } = engine.faults;
-  if (!someHostsLackPaths && host.faults.paths.size + paths.size === 0) return;
-  const lost = pathsLostWithHosts(host.cluster, guest.guest, (key, disk) => {
+  if (!someHostsLackPaths && host.faults.paths.size + host.faults.siteLinks.size + paths.size === 0) return;
+  const withHosts = pathsLostWithHosts(host.cluster, guest.guest, (key, disk) => {
     const member = members.find(({ node }) => node.node.key === key);
     const on = member && hostOf(host, member.machine);
     if (on === undefined) return true;
     // Other hosts forward a Cluster Shared Volume.
     return (disk.isCsv ? host.nodeList : [on]).some((node) => hasPathToDisk(host, node, disk));
   });
-  const changed = changedPaths(guest, paths, lost);
+  const lost = new Set([...withHosts, ...pathsLostWithLinks(host, guest)]);
+  const changed = changedPaths(host.cluster, guest, paths, lost);
   if (changed.length === 0) return;
   const back = changed.filter(({ isLost }) => !isLost);
   paths.clear();

@@ -5,13 +5,14 @@ import { witnessNeedsDomain } from '../../model/quorum';
 import { firstWithoutDomainAccount } from '../rules';
 import type { Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
+import { lackSiteLink } from './links';
 import { reachesOutside, reachesOverClientNetwork } from './networks';
 import { hostOf, isUp } from './nodes';
 
 /** Checks whether a server outside the cluster is up, and the node reaches it. */
 export function reachesServer(engine: Engine, node: NodeRun, server: Server): boolean {
   const { devicesDown, connectivity } = engine.infrastructure;
-  if (devicesDown.has(server)) return false;
+  if (devicesDown.has(server) || lackSiteLink(engine, node.node, server)) return false;
   // A node without declared networks is part of the outside.
   if (engine.cluster.networks.all.length === 0 && !connectivity.isServerConnected(server)) return false;
   return reachesOverClientNetwork(engine, node, (key) => connectivity.reachesServer(node.node, { key }, server));
@@ -22,7 +23,9 @@ export function reachesController(engine: Engine, node: NodeRun, controller: Ser
   if (controller.kind === 'server') return reachesServer(engine, node, controller);
   const machine = engine.machines.get(controller.key);
   if (machine?.condition !== 'serving') return false;
-  return hostOf(engine, machine) === node || (!engine.cutOffMachines.has(machine) && reachesOutside(engine, node));
+  const host = hostOf(engine, machine);
+  if (lackSiteLink(engine, node.node, host?.node)) return false;
+  return host === node || (!engine.cutOffMachines.has(machine) && reachesOutside(engine, node));
 }
 
 /** Checks whether the node reaches no domain controller. In a design that names none, every node does. */

@@ -9,6 +9,7 @@ import type { Rejection } from '../../run/trace';
 import { firstWithProtectedNetworks, type RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, MigrationLink, NodeRun, ResourceRun } from '../state/records';
+import { lackSiteLink } from './links';
 import { isUp } from './nodes';
 
 /** Returns the key of a node's connection to a network in the table of faults. */
@@ -31,6 +32,7 @@ function hasUplink({ faults: { cabling } }: Engine, { node }: NodeRun, network: 
 /** Checks whether two nodes that are both on a network can communicate over it. */
 export function shareNetwork(engine: Engine, left: NodeRun, right: NodeRun, key: string): boolean {
   if (!works(engine, left, key) || !works(engine, right, key)) return false;
+  if (lackSiteLink(engine, left.node, right.node)) return false;
   const haveUplinks = hasUplink(engine, left, key) && hasUplink(engine, right, key);
   return haveUplinks || engine.infrastructure.connectivity.shareNetwork(left.node, right.node, { key });
 }
@@ -63,7 +65,7 @@ export function hasNoClusterNetwork(engine: Engine, node: NodeRun): boolean {
 /** Checks whether there is any network fault at all. */
 export function hasNetworkFaults({ faults }: Engine): boolean {
   return (
-    faults.networks.size + faults.links.size + faults.cabling.size > 0 ||
+    faults.networks.size + faults.links.size + faults.cabling.size + faults.siteLinks.size > 0 ||
     faults.withoutNetworks.size > 0 ||
     faults.partitions.length > 0
   );
@@ -71,14 +73,14 @@ export function hasNetworkFaults({ faults }: Engine): boolean {
 
 /**
  * Checks whether two running nodes can communicate: over a shared cluster network, or over routers if they share none
- * by design and each has a working network. A node without declared cluster networks is only affected by isolation
- * and partitions.
+ * by design and each has a working network. A node without declared cluster networks is only affected by isolation,
+ * partitions and the links between sites.
  */
 export function inContact(engine: Engine, left: NodeRun, right: NodeRun): boolean {
   if (left === right || !hasNetworkFaults(engine)) return true;
   const { faults, cluster } = engine;
   if (faults.withoutNetworks.has(left.node.key) || faults.withoutNetworks.has(right.node.key)) return false;
-  if (arePartitioned(engine, left, right)) return false;
+  if (arePartitioned(engine, left, right) || lackSiteLink(engine, left.node, right.node)) return false;
   const own = heartbeatNetworks(cluster, left.node);
   const other = heartbeatNetworks(cluster, right.node);
   if (own.length === 0 || other.length === 0) return true;

@@ -1,14 +1,17 @@
 /** Questions about quorum: how nodes divide into sides, which votes a side has, and whether that is a majority. */
 import { countVotes, majorityOf, quorumSetup, type QuorumSetup, type Votes } from '../../model/quorum';
+import { siteOf } from '../../model/sites';
 import type { PropertyUpdate } from '../../run/recorder';
 import { propertyIndex } from '../../run/state';
 import { subjectOf, type StateValue } from '../../run/trace';
 import type { Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
+import type { DiskPart } from '../structure/structure';
 import { lacksDomainForWitness, reachesServer } from './domain';
+import { areSitesDisconnected } from './links';
 import { inContact, reachesOutside } from './networks';
 import { isUp, membersUp, nodeOfShareHost } from './nodes';
-import { canUse, diskOf } from './storage';
+import { canUse, diskOf, isBehindFailedLink } from './storage';
 
 /** Nodes that can all communicate with each other. */
 export type PartitionSide = readonly NodeRun[];
@@ -128,12 +131,17 @@ export function reachesWitness(engine: Engine, nodes: readonly NodeRun[]): boole
 export function canAccessWitness(engine: Engine, nodes: readonly NodeRun[]): boolean {
   const { witness, disk, dynamic } = quorumSetup(engine.cluster);
   if (witness === undefined || engine.faults.witness) return false;
-  if (disk !== undefined) return nodes.some((node) => node.powered && canUse(engine, node, diskOf(engine, disk)));
+  // I/O that is held for a failed link wins no vote.
+  const canLock = (node: NodeRun, part: DiskPart): boolean =>
+    canUse(engine, node, part) && !isBehindFailedLink(engine, node, part);
+  if (disk !== undefined) return nodes.some((node) => node.powered && canLock(node, diskOf(engine, disk)));
   if (dynamic && !engine.running && !nodes.some(({ hasLatestConfiguration }) => hasLatestConfiguration)) return false;
   const { witnessServer: server, witnessShare } = engine.structure.infrastructure;
   const [host] = witnessShare.flatMap(({ provider }) => nodeOfShareHost(engine, provider) ?? []);
+  const site = engine.cluster.settings?.values.witness_site?.key;
   const reaches = (node: NodeRun): boolean => {
-    if (!witnessShare.every((part) => canUse(engine, node, part))) return false;
+    if (!witnessShare.every((part) => canLock(node, part))) return false;
+    if (areSitesDisconnected(engine, siteOf(engine.cluster, node.node), site)) return false;
     if (server) return reachesServer(engine, node, server);
     return node === host || (reachesOutside(engine, node) && (!host || inContact(engine, node, host)));
   };

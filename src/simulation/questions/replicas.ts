@@ -4,6 +4,7 @@ import type { ReplicaRun, ReplicatedDiskRun } from '../state/infrastructure';
 import type { GroupRun, NodeRun } from '../state/records';
 import { replicaVolumeKey } from '../structure/infrastructure';
 import type { DiskPart } from '../structure/structure';
+import { lackSiteLink } from './links';
 import { isUp } from './nodes';
 import { hasPathTo, lacksSource, storageState } from './storage';
 
@@ -69,7 +70,10 @@ export function reachesCopy(engine: Engine, node: NodeRun, disk: DiskPart, { key
 /** Returns the running nodes that can use one of the two copies of a disk. */
 export function nodesOfCopy(engine: Engine, set: ReplicatedDiskRun, copy: ReplicaRun): readonly NodeRun[] {
   if (!isCopyWorking(engine, set, copy)) return [];
-  return engine.nodeList.filter((node) => isUp(node) && reachesCopy(engine, node, set.disk, copy));
+  const storage = engine.cluster.storages.get(copy.key);
+  return engine.nodeList.filter(
+    (node) => isUp(node) && reachesCopy(engine, node, set.disk, copy) && !lackSiteLink(engine, node.node, storage),
+  );
 }
 
 /** Checks whether a node can own a disk that is in no group: one with a replica belongs to a node of its source. */

@@ -17,6 +17,7 @@ import { noUndeclaredNeeds, type FilePlace } from '../structure/dependencies';
 import type { ResourcePart } from '../structure/groups';
 import type { DiskPart, StoragePart } from '../structure/structure';
 import { isOnline, isOrComesOnline } from './groups';
+import { lackSiteLink } from './links';
 import { areAllMembersFrozen, isUp } from './nodes';
 
 /** Returns the key of a node's path to a storage in the table of faults. */
@@ -47,6 +48,13 @@ export function hasPathToDisk(engine: Engine, node: NodeRun, { key, storage, rep
     isCsv || engine.faults.withoutSource.has(key) ? undefined : engine.infrastructure.replicatedDisks.get(key);
   const excluded = set && mayLackData(set.source, set.destination) ? set.destination.key : undefined;
   return [storage, replica].some((copy) => copy?.key !== excluded && hasPathTo(engine, node, copy));
+}
+
+/** Checks whether every copy of a disk is in a site whose link to that of the node is down. */
+export function isBehindFailedLink(engine: Engine, { node }: NodeRun, { storage, replica }: DiskPart): boolean {
+  if (engine.faults.siteLinks.size === 0) return false;
+  const { storages } = engine.cluster;
+  return [storage, replica ?? storage].every((copy) => lackSiteLink(engine, node, storages.get(copy?.key)));
 }
 
 const none: readonly never[] = [];

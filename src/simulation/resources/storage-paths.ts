@@ -8,6 +8,7 @@ import type { Storage } from '../../model/elements';
 import { reaches } from '../../model/owners';
 import { subjectOf, type Subject } from '../../run/trace';
 import { formatList } from '../../util/text';
+import { lackSiteLink } from '../questions/links';
 import { hasLink } from '../questions/networks';
 import { canUse, lostLocalDisk, lostSharedDisk, lostUndeclaredNeed, pathKey } from '../questions/storage';
 import { ruleDetails, type RuleId } from '../rules';
@@ -127,18 +128,23 @@ function resumeIo(engine: Engine, storage: Storage, nodes: readonly NodeRun[], c
 
 /** Finds the nodes that have lost their last path to a storage, or have one again, after a network has changed. */
 export function reviewStoragePaths(engine: Engine, cause: number): void {
-  const { cluster, structure, infrastructure } = engine;
-  for (const storage of structure.infrastructure.storagesWithPaths) {
+  const { cluster, structure, infrastructure, faults } = engine;
+  const { storagesWithPaths } = structure.infrastructure;
+  // Any storage can be behind a link between sites, or have been.
+  const mayLackLink = faults.siteLinks.size + infrastructure.heldPaths.size > 0;
+  for (const storage of mayLackLink ? cluster.storages.all : storagesWithPaths) {
     const networks = storage.values.networks?.flatMap(({ key }) => cluster.networks.get(key) ?? []) ?? [];
     const { connectivity } = infrastructure;
     const nodes = engine.nodeList.filter(({ node }) => reaches(node, storage));
     const isHeld = ({ node }: NodeRun): boolean => infrastructure.heldPaths.has(pathKey(node.key, storage.key));
-    const hasPath = (node: NodeRun): boolean =>
+    const isCabled = (node: NodeRun): boolean =>
       networks.length === 0
         ? connectivity.reachesStorage(node.node, storage)
         : networks.some(
             (one) => hasLink(engine, node, one) && connectivity.reachesStorageOver(node.node, one, storage),
           );
+    const hasPath = (node: NodeRun): boolean =>
+      !lackSiteLink(engine, node.node, storage) && (!storagesWithPaths.includes(storage) || isCabled(node));
     const lost = nodes.filter((node) => !isHeld(node) && !hasPath(node));
     const back = nodes.filter((node) => isHeld(node) && hasPath(node));
     holdIo(engine, storage, lost, cause);

@@ -328,6 +328,7 @@ function initialFaults({
     cabling: new Map(),
     withoutNetworks: new Set(),
     withoutClients: new Set(),
+    siteLinks: new Map(),
     partitions: [],
     witness: false,
   };

@@ -3,6 +3,7 @@
  * functions below turn it into the properties that users see, such as the state and owner of each group.
  */
 import type { ClusterNode } from '../../model/elements';
+import { siteLinks } from '../../model/links';
 import { quorumSetup, type Votes } from '../../model/quorum';
 import type { EventDraft, PropertyUpdate } from '../../run/recorder';
 import {
@@ -104,7 +105,7 @@ function setInfrastructure(engine: Engine, set: Setter): void {
   }
   for (const { name } of cluster.networks.all) set(subjectOf('network', name), 'state', 'up');
   for (const { name, key } of cluster.storages.all) set(subjectOf('storage', name), 'state', storageState(engine, key));
-  for (const { kind, name } of [...cluster.switches.all, ...cluster.servers.all])
+  for (const { kind, name } of [...cluster.switches.all, ...cluster.servers.all, ...siteLinks(cluster)])
     set(subjectOf(kind, name), 'state', 'up');
   for (const { node } of engine.nodeList)
     for (const adapter of node.adapters) set(adapterSubject(node.name, adapter.name), 'state', 'up');

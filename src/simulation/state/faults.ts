@@ -1,4 +1,5 @@
 /** The faults of storage, networks and the witness that exist at one time of a run. */
+import type { SiteLink } from '../../model/links';
 
 /** Current faults, by the keys of the elements. */
 export interface Faults {
@@ -24,6 +25,8 @@ export interface Faults {
   /** Nodes of a guest cluster that cannot reach clients, nor a witness that is not a disk. */
   readonly withoutClients: Set<string>;
 
+  /** Links between sites that are down, by their keys. Only in the host cluster. */
+  readonly siteLinks: Map<string, SiteLink>;
   partitions: Partition[];
   /** A witness that is not a disk has failed. */
   witness: boolean;

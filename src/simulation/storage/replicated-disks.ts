@@ -4,6 +4,7 @@
  * lost, the destination takes over, or the disk waits for the source or an administrator.
  */
 import { formatDuration } from '../../model/duration';
+import { lackSiteLink } from '../questions/links';
 import { inContact } from '../questions/networks';
 import { hasPendingMembershipChange, isUp } from '../questions/nodes';
 import { isCopyWorking, nodesOfCopy, reachesCopy } from '../questions/replicas';
@@ -100,9 +101,13 @@ export function reviewReplicatedDisks(engine: Engine, cause: number): void {
   for (const set of engine.infrastructure.replicatedDisks.values()) {
     const isWritten = engine.running && !engine.faults.disks.has(set.disk.key);
     const primaryNodes = isWritten ? nodesOfCopy(engine, set, set.source) : [];
-    const hasContact = nodesOfCopy(engine, set, set.destination).some((node) =>
-      primaryNodes.some((other) => inContact(engine, node, other)),
-    );
+    const { storages } = engine.cluster;
+    const hasLink = !lackSiteLink(engine, storages.get(set.source.key), storages.get(set.destination.key));
+    const hasContact =
+      hasLink &&
+      nodesOfCopy(engine, set, set.destination).some((node) =>
+        primaryNodes.some((other) => inContact(engine, node, other)),
+      );
     reviewSecondary(engine, set, set.destination, { primaryNodes, hasContact }, cause);
     reviewTakeover(engine, set, cause);
   }

@@ -1,4 +1,4 @@
-/** Storages, switches, servers, sites and racks whose failure alone keeps a service down. Nodes, networks and witnesses have rules of their own. */
+/** Storages, switches, servers, sites, racks and links whose failure alone keeps a service down. Nodes, networks and witnesses have rules of their own. */
 import { analysisFinding } from '../../../checks/codes';
 import { indentationOf, insertion, lineBreakOf, lineStartAt } from '../../../checks/edits/text';
 import { formatSomeNames } from '../../../checks/phrases';
@@ -7,6 +7,7 @@ import { shownSimulationFindings } from '../../../checks/suppressions';
 import type { Finding, Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
+import { describeLink, linkOfSites, type SiteLink } from '../../../model/links';
 import { allLocations } from '../../../model/locations';
 import { failsWith } from '../../../model/needs/failures';
 import { capitalised, formatList } from '../../../util/text';
@@ -21,12 +22,13 @@ import { isTolerant, type ToleranceFailures } from '../tolerance';
 import { advisesWitness } from './not-tolerant';
 
 /** How each kind of fault is reported. `own rules`: other rules explain it better. */
-const findingsByKind: Readonly<Record<FaultKind, 'storage' | 'device' | 'location' | 'own rules'>> = {
+const findingsByKind: Readonly<Record<FaultKind, 'storage' | 'device' | 'location' | 'link' | 'own rules'>> = {
   storage: 'storage',
   switch: 'device',
   server: 'device',
   site: 'location',
   rack: 'location',
+  link: 'link',
   node: 'own rules',
   disk: 'own rules',
   network: 'own rules',
@@ -44,11 +46,15 @@ function waitsForFailover(lost: Reasons): boolean {
 }
 
 /** Returns `Site East is a single point of failure: if it fails, A and B stay down until it is repaired`. */
-function describePoint({ fault, lost }: SingleFault): string {
+function describePoint({ fault, lost }: SingleFault, link?: SiteLink): string {
   const names = formatSomeNames(lost.map(({ service }) => service));
   // An import names its storage "Storage".
   const subject = fault.key === fault.kind ? fault.name : `${capitalised(fault.kind)} ${fault.name}`;
-  return `${subject} is a single point of failure: if it fails, ${names} ${lost.length === 1 ? 'stays' : 'stay'} down until it is repaired${waitsForFailover(lost) ? ' or an administrator forces a failover' : ''}`;
+  return `${link ? capitalised(describeLink(link)) : subject} is a single point of failure: if it fails, ${names} ${lost.length === 1 ? 'stays' : 'stay'} down until it is repaired${waitsForFailover(lost) ? ' or an administrator forces a failover' : ''}`;
+}
+
+function linkOfFault(cluster: Cluster, { sites }: Fault): SiteLink | undefined {
+  return linkOfSites(cluster, sites?.[0].toLowerCase(), sites?.[1].toLowerCase());
 }
 
 export const singlePointCode = 'design/single-point-of-failure';
@@ -69,6 +75,7 @@ export function isAcceptedPoint(design: Design, fault: Fault): boolean {
     storage: () => cluster.storages.get(fault.key),
     device: () => failsWith(cluster, fault).devices[0],
     location: () => allLocations(cluster).find(({ kind, key }) => kind === fault.kind && key === fault.key),
+    link: () => linkOfFault(cluster, fault)?.sites[1],
     'own rules': () => undefined,
   };
   const element = elements[findingsByKind[fault.kind]]();
@@ -92,6 +99,11 @@ export function singlePointAdvice({ profile }: Cluster, { kind, name }: Fault, l
     case 'location':
       if (lost[0]?.why === 'quorum') return 'Distribute the nodes and the witness so that most votes remain.';
       return lost[0]?.why === 'no_replica' ? automaticReplicas : `Provide what they need outside ${name}.`;
+    case 'link':
+      if (lost[0]?.why === 'quorum') return 'Distribute the nodes and the witness so that one site keeps most votes.';
+      return lost[0]?.why === 'no_replica'
+        ? automaticReplicas
+        : 'Provide what they need in the site that keeps quorum.';
     case 'own rules':
       return undefined;
   }
@@ -116,6 +128,14 @@ function deviceFinding(cluster: Cluster, point: SingleFault): readonly Finding[]
   return [singlePointFinding(message, blockHeaderOf(device))];
 }
 
+/** A link has no declaration, so its finding is at the second of its sites. */
+function linkFinding(cluster: Cluster, point: SingleFault): readonly Finding[] {
+  const link = linkOfFault(cluster, point.fault);
+  if (!link || point.lost.length === 0) return [];
+  const message = `${describePoint(point, link)}, because ${describeReason(point.lost)}. ${adviceOn(cluster, point)}`;
+  return [singlePointFinding(message, blockHeaderOf(link.sites[1]))];
+}
+
 /** Sites and racks that fail for the same reason are one finding, at the worst of them. */
 function locationFinding(cluster: Cluster, points: readonly SingleFault[]): readonly Finding[] {
   const [worst, ...others] = points.toSorted((one, other) => other.lost.length - one.lost.length);
@@ -126,7 +146,7 @@ function locationFinding(cluster: Cluster, points: readonly SingleFault[]): read
   return [singlePointFinding(message, blockHeaderOf(element))];
 }
 
-/** Sites and racks are left out if the cluster does not even tolerate the failure of a node: that is reported, or intended. */
+/** Sites, racks and links are left out if the cluster does not even tolerate the failure of a node: that is reported, or intended. */
 export function* singlePointsOfFailure(
   design: Design,
   simulator: FailureSimulator,
@@ -135,7 +155,9 @@ export function* singlePointsOfFailure(
   const { cluster } = design;
   if (cluster.nodes.all.length < 2 || simulator.services.length === 0) return [];
   const hasLocations = cluster.tolerates > 0 && isTolerant(tolerance);
-  const kinds = kindsWithSinglePointFindings.filter((kind) => hasLocations || findingsByKind[kind] !== 'location');
+  const kinds = kindsWithSinglePointFindings.filter(
+    (kind) => hasLocations || !['location', 'link'].includes(findingsByKind[kind]),
+  );
   const { results } = yield* listSingleFaults(simulator, kinds);
   const devices = results.filter(({ fault }) => findingsByKind[fault.kind] === 'device');
   const storages = results.filter(({ fault }) => findingsByKind[fault.kind] === 'storage');
@@ -150,9 +172,13 @@ export function* singlePointsOfFailure(
     if (why && !(why === 'quorum' && isWitnessAdvised))
       byReason.set(why, [...(byReason.get(why) ?? []), { ...point, lost }]);
   }
+  const links = results.filter(
+    ({ fault, lost }) => fault.kind === 'link' && !(lost[0]?.why === 'quorum' && isWitnessAdvised),
+  );
   return [
     ...storages.flatMap((point) => storageFinding(cluster, point)),
     ...devices.flatMap((point) => deviceFinding(cluster, point)),
     ...[...byReason.values()].flatMap((points) => locationFinding(cluster, points)),
+    ...links.flatMap((point) => linkFinding(cluster, point)),
   ];
 }

@@ -28,7 +28,7 @@ const onLocations = locationKinds.flatMap((kind) => [`fail ${kind}`, `repair ${k
 const broken = { changed: 'has already failed', normal: 'has not failed' } as const;
 
 /** The state after `fail KIND`, which `repair KIND` reverses. */
-const failures: Readonly<Record<FaultKind, Omit<ReversibleAction, 'action' | 'reverse'>>> = {
+const failures: Readonly<Record<Exclude<FaultKind, 'link'>, Omit<ReversibleAction, 'action' | 'reverse'>>> = {
   node: {
     changed: 'is already without power',
     normal: 'is up',
@@ -48,7 +48,9 @@ const failures: Readonly<Record<FaultKind, Omit<ReversibleAction, 'action' | 're
 
 /** The states that scenarios can change. */
 export const reversibleActions: readonly ReversibleAction[] = [
-  ...faultKinds.map((kind) => ({ action: `fail ${kind}`, reverse: `repair ${kind}`, ...failures[kind] }) as const),
+  ...faultKinds
+    .filter((kind) => kind !== 'link')
+    .map((kind) => ({ action: `fail ${kind}`, reverse: `repair ${kind}`, ...failures[kind] }) as const),
   {
     action: 'pause node',
     reverse: 'resume node',
@@ -97,6 +99,12 @@ export const reversibleActions: readonly ReversibleAction[] = [
     reverse: 'connect network',
     changed: 'has already lost this connection',
     normal: 'has not lost this connection',
+  },
+  {
+    action: 'disconnect site',
+    reverse: 'connect site',
+    changed: 'has already lost this link',
+    normal: 'has not lost this link',
   },
   { action: 'fail workload', reverse: 'repair workload', ...broken, mayEnd: true },
   { action: 'fail resource', reverse: 'repair resource', ...broken, mayEnd: true },

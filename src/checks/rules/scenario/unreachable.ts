@@ -58,15 +58,18 @@ function stepsOf({ statements }: Scenario): readonly Step[] {
     .sort((one, other) => one.timeMs - other.timeMs);
 }
 
-/** Returns a key for all names in an action. */
+/** Returns a key for all names in an action. The two sites of a link can be named in either order. */
 function subjectOf({ arguments: named }: ActionPhrase): string {
-  return named.flatMap(({ words }) => words.map(({ text }) => text.toLowerCase())).join('\n');
+  const keys = named.flatMap(({ words }) => words.map(({ text }) => text.toLowerCase()));
+  return (named[0]?.slot === 'SITE' ? keys.sort() : keys).join('\n');
 }
 
 function whyChangeHasNoEffect(cluster: Cluster, action: ActionPhrase, before: readonly Step[]): string | undefined {
   const own = reversibleActions.find((one) => action.form === one.action || action.form === one.reverse);
   if (!own || before.some((step) => own.alsoBy?.includes(step.action.form))) return undefined;
   const subject = subjectOf(action);
+  const [site, otherSite] = action.arguments[0]?.slot === 'SITE' ? subject.split('\n') : [];
+  if (site !== undefined && site === otherSite) return 'A link is between two different sites';
   const isOwn = ({ form }: ActionPhrase): boolean => form === own.action || form === own.reverse;
   const last = before.findLast((step) => isOwn(step.action) && subjectOf(step.action) === subject)?.action;
   const isChanged = last ? last.form === own.action : (own.fromStart?.(cluster, subject) ?? false);

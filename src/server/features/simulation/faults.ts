@@ -10,12 +10,13 @@ import {
   type Group,
   type VirtualMachine,
 } from '../../../model/elements';
+import { describeLink, siteLinks } from '../../../model/links';
 import { failsWith } from '../../../model/needs/failures';
 import { possibleOwners } from '../../../model/owners';
 import { availabilityGroupOf } from '../../../model/replicas';
 import type { FaultChoice } from '../../../protocol/simulation';
 import type { ClusterState } from '../../../run/state';
-import { countOf } from '../../../util/text';
+import { capitalised, countOf } from '../../../util/text';
 import {
   actionsOn,
   elementsNeededBy,
@@ -139,6 +140,18 @@ function ofDomains({ cluster, view }: PickerContext, { sites, racks }: FaultScop
   });
 }
 
+function ofSiteLinks({ cluster, stateOf }: PickerContext, { sites }: FaultScope): readonly FaultChoice[] {
+  return (sites.length > 1 ? siteLinks(cluster) : []).flatMap((link) => {
+    const [one, other] = link.sites.map(({ name }) => writeName(name));
+    const name = capitalised(describeLink(link));
+    const choice =
+      stateOf('link', link.name) === 'down'
+        ? { action: `connect site ${one} to site ${other}`, label: `${name} is up again` }
+        : { action: `disconnect site ${one} from site ${other}`, label: `${name} fails` };
+    return described([choice], 'domain');
+  });
+}
+
 function ofMachines({ view }: PickerContext, { machines }: FaultScope): readonly FaultChoice[] {
   return machines
     .slice(0, maxOfAKind)
@@ -228,6 +241,7 @@ const kinds: readonly ((context: PickerContext, scope: FaultScope) => readonly F
   adapterChoices,
   serverChoices,
   ofDomains,
+  ofSiteLinks,
   ofMachines,
   ofWorkloads,
   ({ performed }, { nodes }) => isolationChoices(performed, nodes),

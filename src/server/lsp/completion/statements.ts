@@ -94,6 +94,8 @@ function filterFor(
     words[words.findIndex(({ text }) => text === word) + 1]?.text.toLowerCase() ?? '';
   if (slot === 'NAME') return ({ key }) => failoverTargetsOf(cluster, key).length > 0;
   if (slot === 'REPLICA') return ({ key }) => failoverTargetsOf(cluster, after('of')).some((one) => one.key === key);
+  if (slot === 'SITE' && words.filter(({ text }) => text === 'site').length > 1)
+    return ({ key }) => key !== after('site');
   if (slot !== 'NODE' || words[3]?.text !== 'adapter') return undefined;
   return ({ key }) => cluster.nodes.get(key)?.adapters.some((one) => one.key === after('adapter')) ?? false;
 }

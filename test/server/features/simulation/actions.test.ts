@@ -71,6 +71,8 @@ const examples: Readonly<Record<string, readonly [action: string, ...before: rea
   'connect storage': ['connect node HostA to storage SAN', 'disconnect node HostA from storage SAN'],
   'disconnect network': ['disconnect node HostA from network LAN'],
   'connect network': ['connect node HostA to network LAN', 'disconnect node HostA from network LAN'],
+  'disconnect site': ['disconnect site East from site West'],
+  'connect site': ['connect site East to site West', 'disconnect site East from site West'],
   partition: ['partition [HostA] from [HostB]'],
   'heal partition': ['heal partition', 'partition [HostA] from [HostB]'],
   'fail resource': ['fail resource Data permanently'],
