@@ -8,6 +8,7 @@ import type { ClusterState } from '../run/state';
 import type { Outage, Run, TraceEvent } from '../run/trace';
 import { runToEnd } from '../util/slices';
 import { planActions } from './actions';
+import { possibleInterventions, type Intervention } from './cluster/interventions';
 import { balancePeriodically } from './cluster/load-balancing';
 import { reactToTask } from './consequences';
 import { timings } from './rules';
@@ -123,13 +124,16 @@ export function simulate(cluster: Cluster, input: RunInput): Run {
  */
 export class StepwiseRun {
   readonly #started: StartedRun;
-  readonly #actions: TimedAction[] = [];
+  readonly #actions: TimedAction[];
   readonly #input: RunInput;
 
-  constructor(cluster: Cluster) {
+  /** Begins with the actions of `input`, if there is one. */
+  constructor(cluster: Cluster, input?: RunInput) {
     this.#started = startRun(cluster);
-    this.#input = { scenario: '', seed: 1, actions: this.#actions, expectations: [], until_ms: undefined };
-    balancePeriodically(this.#started.engine);
+    this.#actions = [...(input?.actions ?? [])];
+    this.#input = { scenario: '', seed: 1, ...input, actions: this.#actions, expectations: [], until_ms: undefined };
+    planActions(this.#started.engine, this.#actions);
+    if (input?.periodic !== false) balancePeriodically(this.#started.engine);
   }
 
   get now_ms(): number {
@@ -159,6 +163,11 @@ export class StepwiseRun {
     return this.#started.engine.nodes.get(key)?.powered !== true;
   }
 
+  /** Returns what an administrator could order now without being refused. */
+  interventions(): readonly Intervention[] {
+    return possibleInterventions(this.#started.engine);
+  }
+
   /** Runs up to the last of these actions. They must be later than `now_ms`, unless nothing has run yet. */
   perform(actions: readonly TimedAction[]): void {
     this.#actions.push(...actions);
@@ -167,7 +176,13 @@ export class StepwiseRun {
   }
 
   runUntil(until_ms: number): void {
-    runToEnd(runTasks(this.#started, { ...this.#input, until_ms }));
+    runToEnd(this.runInSlices(until_ms));
+  }
+
+  /** Runs until a time, or until nothing more will happen. */
+  *runInSlices(until_ms?: number): Generator<undefined, void> {
+    const slices = runTasks(this.#started, { ...this.#input, until_ms });
+    while (slices.next().done !== true) yield;
   }
 
   /** Runs until `isDone`, or until only repetitions are left, such as retries and the next load balancing. */

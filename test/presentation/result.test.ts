@@ -3,20 +3,10 @@ import type { Cluster } from '../../src/model/cluster';
 import { describeResult } from '../../src/presentation/result/headline';
 import { resultView, resultReport } from '../../src/presentation/result/result';
 import type { ReportFormat } from '../../src/protocol/result';
-import { inputOfScenario } from '../../src/run/input';
 import type { Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { headOf, machineGroup } from '../simulation/support';
-import { clusterOf } from '../support/design';
-import { reasonsIn } from '../support/result';
-
-/** Simulates a design with one scenario. Its statements are separated by semicolons. */
-function runOf(design: string, statements: string, name = 'S'): readonly [Cluster, Run] {
-  const cluster = clusterOf(`${design}\nscenario "${name}" {\n${statements.replaceAll(';', '\n')}\n}`);
-  const [scenario] = cluster.scenarios.all;
-  if (!scenario) throw new Error('The design of the test has no scenario.');
-  return [cluster, simulate(cluster, inputOfScenario(scenario))];
-}
+import { reasonsIn, runOf, salesDesign as sales } from '../support/result';
 
 function reportOf(simulated: readonly [Cluster, Run], format: ReportFormat = 'markdown'): string {
   return resultReport(...simulated, [], { format, origin: '' });
@@ -42,13 +32,6 @@ const database = (quorum: string): string =>
 const witness = 'quorum { witness = "\\\\DC\\SQL" }';
 
 const resilient = `${headOf({ nodes: 3, version: '2022' })}\n${machineGroup({ name: 'VM1', group: 'owner = HV-01' })}`;
-const sales = `cluster SQL { version = "2022"  quorum { witness = "cloudaccount" } }
-site London
-site Leeds
-node DB1 { memory = 64GB  site = London }
-node DB2 { memory = 64GB  site = London }
-node DR { memory = 64GB  site = Leeds  node_weight = 0 }
-group Sales { owner = DB1  availability_group AG { replica DB1  replica DB2  replica DR { mode = asynchronous } } }`;
 const siteLost = 'at 0s fail site London';
 const forced = `${siteLost}; at 5m force quorum on node DR; at 10m force failover of AG to DR`;
 
@@ -141,7 +124,7 @@ describe('the result of a run', () => {
       `${siteLost}; at 5m force quorum on node DR`,
       'red',
       'Sales stays down',
-      'No replica can take over without an administrator: the replica on DR is asynchronous.',
+      'No replica can take over without an administrator: after forced quorum it needs a forced failover.',
       'An administrator stepped in with “force quorum on node DR”.',
     ],
     [

@@ -221,9 +221,8 @@ function whyUnreachable(state: ClusterState, { name }: Group): OfflineReason | u
   return reason === 'no_domain' || reason === 'disk' ? reason : 'cut_off';
 }
 
-/** Checks whether a group has a replica that waits for an administrator: of a disk, or of an availability group on another running node. */
+/** Checks whether a group has a replica that waits for an administrator: of a disk, or of an availability group on a running node. */
 function hasIdleReplica(cluster: Cluster, state: ClusterState, group: Group): boolean {
-  const owner = String(state.get('group', group.name, 'owner')).toLowerCase();
   const replicas = availabilityGroupOf(group)?.replicas ?? [];
   if (
     group.resources.some(
@@ -231,7 +230,7 @@ function hasIdleReplica(cluster: Cluster, state: ClusterState, group: Group): bo
     )
   )
     return true;
-  return replicas.some(({ key }) => key !== owner && state.get('node', key, 'state') === 'up');
+  return replicas.some(({ key }) => state.get('node', key, 'state') === 'up');
 }
 
 /** Returns why a guest cluster is unavailable: it has no quorum, or the reason of its first role that clients cannot use. */

@@ -6,6 +6,7 @@ import { quorumSetup } from '../../model/quorum';
 import type { PropertyUpdate } from '../../run/recorder';
 import { subjectOf } from '../../run/trace';
 import { countWithVerb, formatList } from '../../util/text';
+import { noteQuorumLoss } from '../groups/availability-groups';
 import { stopWaiting } from '../groups/waiting';
 import { cannotAuthenticate } from '../questions/domain';
 import { inContact } from '../questions/networks';
@@ -137,6 +138,7 @@ export function stopCluster(engine: Engine, cause: number, tallies: readonly Tal
     details: { ...tally, ...(mayOnlyPause && ruleDetails['machines-stop-with-cluster']) },
     sets: [{ subject, property: 'state', value: 'stopped' }, ...tallySettings(engine, tally)],
   });
+  noteQuorumLoss(engine);
   for (const node of engine.nodeList) {
     dropMember(engine, node);
     for (const group of node.incoming) engine.affectedGroups.add(group);
@@ -241,6 +243,7 @@ export function formCluster(engine: Engine, cause: number, forced?: NodeRun): vo
   engine.running = true;
   engine.formedAt = engine.now;
   engine.forcedQuorum = tally.present < tally.needed;
+  for (const set of engine.infrastructure.availabilityGroups.values()) set.needsForcedFailover = engine.forcedQuorum;
   const subject = subjectOf('cluster', engine.cluster.name);
   const event = record(engine, {
     kind: 'quorum',

@@ -3,13 +3,14 @@
  * decided by `whyNotPrimary` (questions/replicas.ts).
  */
 import { inContact } from '../questions/networks';
-import { isUp } from '../questions/nodes';
-import { replicaOn } from '../questions/replicas';
+import { isUp, takesGroups } from '../questions/nodes';
+import { needsForcedFailover, replicaOn, riskOfFailover, type DataRisk } from '../questions/replicas';
 import { record, type Engine } from '../state/engine';
-import { mayLackData } from '../state/infrastructure';
+import type { ReplicaRun } from '../state/infrastructure';
 import type { GroupRun, NodeRun } from '../state/records';
 import { promote, reviewSecondary } from '../storage/replication';
 import { mayMove, moveGroup, type MoveOrder } from './moves';
+import { restartOnOwner, stopWaiting } from './waiting';
 
 /** Makes the replica on the owner of each availability group its primary, and reviews the others. */
 export function reviewAvailabilityGroups(engine: Engine, cause: number): void {
@@ -28,23 +29,50 @@ export function reviewAvailabilityGroups(engine: Engine, cause: number): void {
   }
 }
 
+/** Notes which replicas are down as the cluster stops. Only the others are known to be as it has recorded them. */
+export function noteQuorumLoss({ infrastructure, nodes }: Engine): void {
+  const isRunning = (node: NodeRun | undefined): boolean => node !== undefined && isUp(node);
+  for (const set of infrastructure.availabilityGroups.values())
+    set.unconfirmed = set.replicas.filter(({ key }) => !isRunning(nodes.get(key)));
+}
+
+/** Returns why a forced failover of the group to a replica may lose data; undefined if it loses none. */
+export function riskOfGroupFailover(engine: Engine, group: GroupRun, next: ReplicaRun): DataRisk | undefined {
+  const set = engine.infrastructure.availabilityGroups.get(group.part);
+  return riskOfFailover(replicaOn(engine, group, group.owner), next, set?.needsForcedFailover ? set.unconfirmed : []);
+}
+
+function forcedMoveTo(target: NodeRun): MoveOrder {
+  return { target, mode: 'quick', failoverMode: 'forced' };
+}
+
+/** Checks whether a forced failover of the group to a node would be carried out. After forced quorum, that can be its primary. */
+export function mayForceGroupFailover(engine: Engine, group: GroupRun, target: NodeRun): boolean {
+  if (!replicaOn(engine, group, target)) return false;
+  if (target !== group.owner) return mayMove(engine, group, forcedMoveTo(target));
+  return engine.running && needsForcedFailover(engine, group) && takesGroups(target);
+}
+
 /** Makes the replica on a node the primary on order of an administrator, even if it lacks data. */
 export function forceGroupFailover(engine: Engine, group: GroupRun, target: NodeRun, cause: number): void {
-  const order: MoveOrder = { target, mode: 'quick', failoverMode: 'forced' };
+  const set = engine.infrastructure.availabilityGroups.get(group.part);
   const next = replicaOn(engine, group, target);
-  if (!next || !mayMove(engine, group, order)) {
-    moveGroup(engine, group, order, cause);
+  if (!set || !next || !mayForceGroupFailover(engine, group, target)) {
+    moveGroup(engine, group, forcedMoveTo(target), cause);
     return;
   }
-  const mayLoseData = mayLackData(replicaOn(engine, group, group.owner), next);
-  const { subject, part } = group;
+  const mayLoseData = riskOfGroupFailover(engine, group, next) !== undefined;
+  const stays = target === group.owner;
   const event = record(engine, {
     kind: 'group',
-    subject,
+    subject: group.subject,
     node: next.name,
     cause,
-    text: `${part.availabilityGroup?.name ?? subject.name} is forced to fail over to ${next.name}: ${mayLoseData ? 'data may be' : 'no data is'} lost`,
+    text: `${set.subject.name} is forced to fail over to ${next.name}: ${mayLoseData ? 'data may be' : 'no data is'} lost`,
     details: { may_lose_data: mayLoseData },
+    sets: stays ? stopWaiting(group) : [],
   });
-  moveGroup(engine, group, order, event);
+  set.needsForcedFailover = false;
+  if (stays) restartOnOwner(engine, group, event);
+  else moveGroup(engine, group, forcedMoveTo(target), event);
 }

@@ -12,6 +12,7 @@ import { hasNoActiveDependents, inPlacementOrder, isActive, neededMb } from '../
 import { drawbackOf } from '../questions/networks';
 import { availableMb, exclusionOf, isUp, takesGroups } from '../questions/nodes';
 import { canOwnAndAccess, suitsProcessors } from '../questions/obstacles';
+import { needsForcedFailover } from '../questions/replicas';
 import { lacksPool } from '../questions/storage';
 import { leaveFailed, keepFailed, terminate } from '../resources/resource';
 import { record, type Engine } from '../state/engine';
@@ -155,6 +156,10 @@ export function placeStrandedGroups(engine: Engine, event?: number): void {
     if (cause === null) continue;
     // It is placed when the pool is back (`membershipChanged`).
     if (group.startsWithCluster && lacksPool(engine, group)) continue;
+    if (needsForcedFailover(engine, group)) {
+      queueOrFail(engine, group, failOver(engine, group, 'node failure', cause));
+      continue;
+    }
     if (waitForOwner(engine, group, cause)) continue;
     const home = preferredStart(engine, group);
     if (home) {

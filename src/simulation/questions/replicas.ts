@@ -1,6 +1,6 @@
 /** Questions about replicas: which copy may become the primary, and whether the copies of a disk work. */
 import type { Engine } from '../state/engine';
-import type { ReplicaRun, ReplicatedDiskRun } from '../state/infrastructure';
+import { mayLackData, type ReplicaRun, type ReplicatedDiskRun } from '../state/infrastructure';
 import type { GroupRun, NodeRun } from '../state/records';
 import { replicaVolumeKey } from '../structure/infrastructure';
 import type { DiskPart } from '../structure/structure';
@@ -17,6 +17,30 @@ export type FailoverMode = 'automatic' | 'planned' | 'forced';
 /** Returns the replica of the availability group of a group on a node. */
 export function replicaOn(engine: Engine, { part }: GroupRun, node: NodeRun | undefined): ReplicaRun | undefined {
   return engine.infrastructure.availabilityGroups.get(part)?.replicas.find(({ key }) => key === node?.node.key);
+}
+
+/**
+ * Checks whether a group is an availability group that stays offline, even on its primary, until it is forced to fail
+ * over (*Perform a forced manual failover of an availability group*).
+ */
+export function needsForcedFailover({ infrastructure }: Engine, { part }: GroupRun): boolean {
+  return part.hasReplicas && infrastructure.availabilityGroups.get(part)?.needsForcedFailover === true;
+}
+
+const afterForcedQuorum = 'after forced quorum it needs a forced failover';
+
+/** Why a replica may lack data. `unconfirmed`: its node was down when quorum was lost, so its recorded state proves nothing. */
+export type DataRisk = 'asynchronous' | 'outdated' | 'unconfirmed';
+
+/** Returns why a forced failover from one replica to another may lose data; undefined if it loses none. */
+export function riskOfFailover(
+  primary: ReplicaRun | undefined,
+  next: ReplicaRun,
+  unconfirmed: readonly ReplicaRun[] = [],
+): DataRisk | undefined {
+  if (next === primary) return undefined;
+  if (!mayLackData(primary, next)) return unconfirmed.includes(next) ? 'unconfirmed' : undefined;
+  return next.settings.isSynchronous && primary?.settings.isSynchronous !== false ? 'outdated' : 'asynchronous';
 }
 
 /** Returns why the cluster does not reverse a disk of the group for a node that only has a path to its replica. */
@@ -37,7 +61,9 @@ export function whyNotPrimary(
   node: NodeRun,
   mode: FailoverMode = 'automatic',
 ): string | undefined {
-  if (!group.part.hasReplicas || node === group.owner) return undefined;
+  if (!group.part.hasReplicas) return undefined;
+  if (mode !== 'forced' && needsForcedFailover(engine, group)) return afterForcedQuorum;
+  if (node === group.owner) return undefined;
   if (!group.part.availabilityGroup) return mode === 'automatic' ? whyNotReversed(engine, group, node) : undefined;
   const [primary, next] = [replicaOn(engine, group, group.owner), replicaOn(engine, group, node)];
   if (!next) return `${node.subject.name} has no replica`;
@@ -51,6 +77,7 @@ export function whyNotPrimary(
 
 /** Returns why no running node can take over an availability group by itself; undefined if replicas are not the reason. */
 export function whyNoPartner(engine: Engine, group: GroupRun): string | undefined {
+  if (needsForcedFailover(engine, group)) return afterForcedQuorum;
   const others = engine.nodeList.filter((node) => node !== group.owner && isUp(node) && replicaOn(engine, group, node));
   const reasons = others.map((node) => whyNotPrimary(engine, group, node));
   return reasons.length === 0 || reasons.includes(undefined) ? undefined : [...new Set(reasons)].join(', and ');

@@ -42,6 +42,8 @@ function availabilityGroupRun({ nodes }: Structure, group: GroupPart, owner: str
       const settings = replicas.find(({ key }) => key === node.key);
       return settings ? [replicaRun(name, node, settings, node.key === owner)] : [];
     }),
+    needsForcedFailover: false,
+    unconfirmed: [],
   };
 }
 

@@ -41,6 +41,10 @@ export interface ReplicaSet {
 /** The copies of an availability group. The primary is the one on the owner of the group. */
 export interface AvailabilityGroupRun extends ReplicaSet {
   readonly group: GroupPart;
+  /** The cluster has started with forced quorum, and the group has not been forced to fail over since. */
+  needsForcedFailover: boolean;
+  /** The replicas whose nodes were down when the cluster last stopped. */
+  unconfirmed: readonly ReplicaRun[];
 }
 
 /** The two copies of a disk. */

@@ -113,11 +113,15 @@ export function reviewReplicatedDisks(engine: Engine, cause: number): void {
   }
 }
 
+/** Returns why the destination cannot be forced to take over; undefined if it can. */
+export function whyNotForced(engine: Engine, set: ReplicatedDiskRun): string | undefined {
+  return set.takeover?.isForced ? 'it is already being forced' : whyUnavailable(engine, set);
+}
+
 /** Lets the copy of a disk on a storage take over on order of an administrator, even if it lacks data. */
 export function forceDiskFailover(engine: Engine, set: ReplicatedDiskRun, storage: string, cause: number): void {
   const { subject, source, destination } = set;
-  const obstacle = set.takeover?.isForced ? 'it is already being forced' : whyUnavailable(engine, set);
-  const why = storage === destination.key ? obstacle : `${source.name} is its source`;
+  const why = storage === destination.key ? whyNotForced(engine, set) : `${source.name} is its source`;
   if (why !== undefined) {
     recordRefusal(engine, { kind: 'storage', subject, cause, text: `Disk ${subject.name} cannot fail over: ${why}` });
     return;

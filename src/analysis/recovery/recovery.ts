@@ -1,0 +1,258 @@
+/**
+ * Finds the steps by which an administrator brings back what stays down, by simulating them (docs/stepping.md). Each step
+ * is chosen among the orders that the cluster accepts at that time, and is only kept if it helps.
+ */
+import type { Cluster } from '../../model/cluster';
+import { findGroup, guestOf } from '../../model/guest-clusters';
+import type { TimedAction } from '../../run/input';
+import type { Run } from '../../run/trace';
+import type { ForcedFailover, ForcedQuorum, Intervention } from '../../simulation/cluster/interventions';
+import { StepwiseRun } from '../../simulation/simulate';
+import { groupBy, unique } from '../../util/arrays';
+import { runToEnd } from '../../util/slices';
+import { needsAnyDisk } from '../failures/reasons';
+import { findService, type Service } from '../failures/services';
+import { interventionAction } from './steps';
+
+/** The time that an administrator is assumed to need before each step. */
+export const stepInterval_ms = 300_000;
+
+export type RecoveryStep = Intervention & { readonly action: TimedAction; readonly mayLoseData: boolean };
+
+export interface Recovery {
+  /** At least one. */
+  readonly steps: readonly RecoveryStep[];
+  /** The services that stay down without the steps, and run after them. */
+  readonly restores: readonly Service[];
+  readonly staysDown: readonly Service[];
+  readonly mayLoseData: boolean;
+  /** The time from the last step until all of `restores` are back. */
+  readonly back_ms: number;
+  /** The run with the steps. */
+  readonly run: Run;
+}
+
+/** Returns the services that are down at the end of a run, in their order. */
+export function servicesDownIn(cluster: Cluster, { outages }: Run): readonly Service[] {
+  return outages
+    .flatMap(({ subject, to_ms }) => (to_ms === null ? (findService(cluster, subject) ?? []) : []))
+    .sort((one, other) => one.position - other.position);
+}
+
+/** Returns the time of the first step: a whole number of intervals after the last action, once nodes and services are at rest. */
+function firstStepTime({ input, events, outages }: Run): number {
+  const last_ms = input.actions.reduce((latest, { time_ms }) => Math.max(latest, time_ms), 0);
+  const change = events.findLast(
+    ({ subject, to }) => to !== undefined && (subject.kind === 'node' || subject.kind === 'cluster'),
+  );
+  const rest_ms = outages.reduce(
+    (latest, { from_ms, to_ms }) => Math.max(latest, to_ms ?? from_ms),
+    Math.max(last_ms, change?.time_ms ?? 0),
+  );
+  return last_ms + (Math.floor((rest_ms - last_ms) / stepInterval_ms) + 1) * stepInterval_ms;
+}
+
+/** The order of the steps: each kind can make the later ones possible, or needless. */
+const sequence: readonly Intervention['kind'][] = [
+  'start node',
+  'force quorum',
+  'resume node',
+  'force failover',
+  'start virtual_machine',
+  'online group',
+];
+
+function keyOf(order: Intervention): string {
+  return interventionAction(order, 0).text;
+}
+
+/** Returns the best node of each side that can communicate: a primary, else one with the latest configuration. */
+function bestOfEachSide(orders: readonly ForcedQuorum[]): readonly ForcedQuorum[] {
+  const rank = ({ hasPrimary, hasLatestConfiguration }: ForcedQuorum): number =>
+    2 * Number(hasPrimary) + Number(hasLatestConfiguration);
+  return unique(
+    orders.toSorted((one, other) => rank(other) - rank(one)),
+    ({ node, joining }) => [node, ...joining].sort().join('\n'),
+  );
+}
+
+/** Returns the best target for each disk and availability group: one that loses nothing, else a synchronous one. */
+function bestTargets(orders: readonly ForcedFailover[]): readonly ForcedFailover[] {
+  const rank = ({ risk }: ForcedFailover): number =>
+    [undefined, 'unconfirmed', 'asynchronous', 'outdated'].indexOf(risk);
+  return [...groupBy(orders, ({ name }) => name).values()].map((all) =>
+    all.reduce((best, one) => (rank(one) < rank(best) ? one : best)),
+  );
+}
+
+/** Orders to prefer or to leave out in one attempt, by their keys. */
+interface Choices {
+  /** The node on which to force quorum; by default the best. */
+  readonly quorumOn: string | undefined;
+  readonly excluded: ReadonlySet<string>;
+}
+
+/** Steps that were simulated. They may restore nothing. */
+interface Attempt extends Recovery {
+  readonly choices: Choices;
+  /** The nodes of other sides, on which quorum could have been forced instead. */
+  readonly otherSides: readonly string[];
+}
+
+/** Checks whether one attempt is better: it leaves less down, else it risks less data, else it has fewer steps. */
+function isBetter(one: Attempt, other: Attempt): boolean {
+  const risks = ({ steps }: Attempt): number => steps.filter(({ mayLoseData }) => mayLoseData).length;
+  const excess =
+    one.staysDown.length - other.staysDown.length || risks(one) - risks(other) || one.steps.length - other.steps.length;
+  return excess < 0;
+}
+
+/** A longer list is of no use to a person. What it leaves out counts as staying down. */
+const maxSteps = 100;
+
+/** Maximum number of runs for one side that try to do without a step. */
+const maxOmissions = 16;
+
+class RecoverySearch {
+  readonly #down: ReadonlySet<Service>;
+  readonly #start_ms: number;
+
+  constructor(
+    readonly cluster: Cluster,
+    readonly run: Run,
+    down: readonly Service[],
+  ) {
+    this.#down = new Set(down);
+    this.#start_ms = firstStepTime(run);
+  }
+
+  *find(): Generator<undefined, Recovery | undefined> {
+    const first = yield* this.#attempt({ quorumOn: undefined, excluded: new Set() });
+    if (!first) return undefined;
+    let best = yield* this.#shorten(first);
+    for (const quorumOn of first.otherSides) {
+      const attempt = yield* this.#attempt({ quorumOn, excluded: new Set() });
+      const other = attempt && (yield* this.#shorten(attempt));
+      if (other && isBetter(other, best)) best = other;
+    }
+    const { steps, restores, staysDown, mayLoseData, back_ms, run } = best;
+    const helps = staysDown.length < this.#down.size;
+    return helps ? { steps, restores, staysDown, mayLoseData, back_ms, run } : undefined;
+  }
+
+  /** Returns those of some services that an order is for; undefined if it is for the whole cluster. */
+  #servicesFor(order: Intervention, all: ReadonlySet<Service>): readonly Service[] | undefined {
+    const { cluster } = this;
+    const named = (kind: Service['kind'], name: string): readonly Service[] => {
+      const service = findService(cluster, { kind, name });
+      return service && all.has(service) ? [service] : [];
+    };
+    if (order.kind === 'start virtual_machine') return named('virtual_machine', order.machine);
+    if (order.kind !== 'online group' && order.kind !== 'force failover') return undefined;
+    if (order.kind === 'force failover' && order.of === 'disk') {
+      const disks = new Set([order.name.toLowerCase()]);
+      return [...all].filter((service) => needsAnyDisk(cluster, service, disks));
+    }
+    const group = findGroup(cluster, order.role?.toLowerCase());
+    const guest = guestOf(cluster, group);
+    if (guest) return named('guest_cluster', guest.name);
+    return [
+      ...named('group', group?.name ?? ''),
+      ...(group?.resources.flatMap(({ name }) => named('virtual_machine', name)) ?? []),
+    ];
+  }
+
+  /** Takes every order that may help, one after the other. Returns undefined if there is none. */
+  *#attempt(choices: Choices): Generator<undefined, Attempt | undefined> {
+    const run = new StepwiseRun(this.cluster, this.run.input);
+    const steps: RecoveryStep[] = [];
+    const taken = new Set(choices.excluded);
+    let otherSides: readonly string[] = [];
+    while (steps.length < maxSteps) {
+      const time_ms = this.#start_ms + steps.length * stepInterval_ms;
+      yield* run.runInSlices(time_ms - 1);
+      const orders = this.#openOrders(run.interventions(), taken);
+      const sides = bestOfEachSide(orders.filter((one) => one.kind === 'force quorum'));
+      const order = sides.find(({ node }) => node === choices.quorumOn) ?? sides[0] ?? orders[0];
+      if (!order) break;
+      if (sides.length > 0) otherSides = sides.slice(1).map(({ node }) => node);
+      const action = interventionAction(order, time_ms);
+      steps.push({ ...order, action, mayLoseData: order.kind === 'force failover' && order.risk !== undefined });
+      taken.add(action.text);
+      run.perform([action]);
+      yield;
+    }
+    if (steps.length === 0) return undefined;
+    yield* run.runInSlices();
+    return { ...this.#evaluate(run.finish(), steps), choices, otherSides };
+  }
+
+  /** Returns the orders of the first kind that has any for the services that stay down. */
+  #openOrders(possible: readonly Intervention[], taken: ReadonlySet<string>): readonly Intervention[] {
+    for (const kind of sequence) {
+      const open = possible.filter((one) => one.kind === kind && !taken.has(keyOf(one)));
+      const failovers = open.filter((one) => one.kind === 'force failover').filter(({ isDown }) => isDown);
+      const orders = kind === 'force failover' ? bestTargets(failovers) : open;
+      if (kind === 'force quorum' && orders.length > 0) return orders;
+      const order = orders.find((one) => this.#servicesFor(one, this.#down)?.length !== 0);
+      if (order) return [order];
+    }
+    return [];
+  }
+
+  #evaluate(run: Run, steps: readonly RecoveryStep[]): Recovery {
+    const staysDown = servicesDownIn(this.cluster, run);
+    const left = new Set(staysDown);
+    const restored = new Set([...this.#down].filter((service) => !left.has(service)));
+    const last_ms = steps.at(-1)?.action.time_ms ?? 0;
+    const back_ms = run.outages.reduce((latest, { subject, to_ms }) => {
+      const service = findService(this.cluster, subject);
+      return service && restored.has(service) ? Math.max(latest, (to_ms ?? 0) - last_ms) : latest;
+    }, 0);
+    const mayLoseData = steps.some((step) => step.mayLoseData);
+    return { steps, restores: [...restored], staysDown, mayLoseData, back_ms, run };
+  }
+
+  /** Leaves out the steps for services that they have not restored, then tries to do without each step that may be needless. */
+  *#shorten(attempt: Attempt): Generator<undefined, Attempt> {
+    let best = attempt;
+    const tried = new Set<string>();
+    for (let count = 0; count < maxOmissions; count += 1) {
+      const { steps, choices } = best;
+      const restores = new Set(best.restores);
+      const open = steps.filter(({ action }) => !tried.has(action.text));
+      const futile = open.filter((step) => this.#servicesFor(step, restores)?.length === 0);
+      const omitted = futile.length > 0 ? futile : open.filter((step) => mayBeNeedless(step, steps)).slice(-1);
+      if (omitted.length === 0) break;
+      const texts = omitted.map(({ action }) => action.text);
+      for (const text of texts) tried.add(text);
+      const shorter = yield* this.#attempt({ ...choices, excluded: new Set([...choices.excluded, ...texts]) });
+      if (shorter && isBetter(shorter, best)) best = shorter;
+    }
+    return best;
+  }
+}
+
+/** Checks whether the other steps may do without one: a step for a node, or a start that would have come by itself. */
+function mayBeNeedless({ kind }: RecoveryStep, steps: readonly RecoveryStep[]): boolean {
+  if (kind === 'start node' || kind === 'resume node') return steps.length > 1;
+  const isStart = (one: Intervention['kind']): boolean => one === 'online group' || one === 'start virtual_machine';
+  return isStart(kind) && steps.some((step) => !isStart(step.kind));
+}
+
+const known = new WeakMap<Run, Recovery | undefined>();
+
+/** Like {@link findRecovery}, in slices of some milliseconds. */
+export function* findRecoveryInSlices(cluster: Cluster, run: Run): Generator<undefined, Recovery | undefined> {
+  if (known.has(run)) return known.get(run);
+  const isComplete = !run.bounded && run.input.until_ms === undefined;
+  const down = isComplete ? servicesDownIn(cluster, run) : [];
+  const recovery = down.length > 0 ? yield* new RecoverySearch(cluster, run, down).find() : undefined;
+  known.set(run, recovery);
+  return recovery;
+}
+
+/** Returns the steps that bring back what stays down in a run; undefined if nothing does, no step helps, or the run was ended early. */
+export function findRecovery(cluster: Cluster, run: Run): Recovery | undefined {
+  return runToEnd(findRecoveryInSlices(cluster, run));
+}

@@ -1,0 +1,69 @@
+/** What has to be repaired when no step of an administrator brings a service back. */
+import type { ActionId } from '../../language/schema/actions';
+import type { Cluster } from '../../model/cluster';
+import type { TimedAction } from '../../run/input';
+import type { Run } from '../../run/trace';
+import { StepwiseRun } from '../../simulation/simulate';
+import { timeAfter } from '../failures/simulator';
+import { findRecoveryInSlices, servicesDownIn } from './recovery';
+
+/** The verb that undoes each verb of a failure. */
+const undoingVerbs: Readonly<Record<string, string>> = { fail: 'repair', disconnect: 'connect', isolate: 'rejoin' };
+
+const undoingForms: Readonly<Record<string, ActionId>> = { partition: 'heal partition', 'shutdown node': 'start node' };
+
+/** Returns the action that undoes a failure; undefined if the action is none, or if it does not last. */
+function repairOf({ phrase, text }: TimedAction, time_ms: number): TimedAction | undefined {
+  if (phrase.form === 'fail resource' && !phrase.options.includes('permanently')) return undefined;
+  const [verb = '', ...rest] = phrase.form.split(' ');
+  const undoing = undoingVerbs[verb];
+  const form = undoingForms[phrase.form] ?? (undoing && [undoing, ...rest].join(' '));
+  if (form === undefined) return undefined;
+  const slots = phrase.form === 'partition' ? [] : phrase.arguments;
+  const repair = { ...phrase, form, verb: form.split(' ')[0] ?? form, options: [], arguments: slots };
+  return { time_ms, phrase: repair, text: `undo ${text}`, place: undefined };
+}
+
+/** Returns a key that is equal for actions that do the same. */
+function keyOf({ phrase }: TimedAction): string {
+  const names = phrase.arguments.flatMap(({ words }) => words.map(({ text }) => text.toLowerCase()));
+  return [phrase.form, ...names.sort()].join('\n');
+}
+
+/** Returns the failures of a run that no later action undoes, in the order of their times. */
+export function failuresInEffect({ input }: Run): readonly TimedAction[] {
+  const open = new Map<string, TimedAction>();
+  for (const action of input.actions.toSorted((one, other) => one.time_ms - other.time_ms)) {
+    const repair = repairOf(action, 0);
+    if (repair) open.set(keyOf(repair), action);
+    else open.delete(keyOf(action));
+  }
+  return [...open.values()];
+}
+
+/** Maximum number of failures whose repair is simulated one by one. */
+const maxTried = 6;
+
+/** The failures to repair. `any`: each repair helps by itself; otherwise they only help together. */
+export interface Repairs {
+  readonly failures: readonly TimedAction[];
+  readonly any: boolean;
+}
+
+/** Returns the repairs after which less stays down, with the steps that they make possible; undefined if none helps. */
+export function* findRepairs(cluster: Cluster, run: Run): Generator<undefined, Repairs | undefined> {
+  const down = run.bounded || run.input.until_ms !== undefined ? 0 : servicesDownIn(cluster, run).length;
+  const failures = down > 0 ? failuresInEffect(run) : [];
+  function* helps(some: readonly TimedAction[]): Generator<undefined, boolean> {
+    const repairs = some.flatMap((failure) => repairOf(failure, timeAfter(run)) ?? []);
+    const stepwise = new StepwiseRun(cluster, { ...run.input, actions: [...run.input.actions, ...repairs] });
+    yield* stepwise.runInSlices();
+    const repaired = stepwise.finish();
+    if (servicesDownIn(cluster, repaired).length < down) return true;
+    return ((yield* findRecoveryInSlices(cluster, repaired))?.staysDown.length ?? down) < down;
+  }
+  const helpful: TimedAction[] = [];
+  for (const failure of failures.length <= maxTried ? failures : []) if (yield* helps([failure])) helpful.push(failure);
+  if (helpful.length > 0) return { failures: helpful, any: true };
+  return failures.length > 1 && (yield* helps(failures)) ? { failures, any: false } : undefined;
+}

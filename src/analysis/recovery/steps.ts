@@ -1,0 +1,41 @@
+/** The steps of an administrator as actions of a run. */
+import { writeName } from '../../language/tokens';
+import type { ActionPhrase } from '../../language/tree';
+import type { Cluster } from '../../model/cluster';
+import type { RunInput, TimedAction } from '../../run/input';
+import type { Intervention } from '../../simulation/cluster/interventions';
+import { StepwiseRun } from '../../simulation/simulate';
+import { actionPhrase } from '../failures/faults';
+
+/** Returns the action that gives an order. Its text can be used in a scenario. */
+export function interventionAction(order: Intervention, time_ms: number): TimedAction {
+  const action = (text: string, phrase: ActionPhrase): TimedAction => ({ time_ms, phrase, text, place: undefined });
+  const naming = (slot: string, name: string, words: string = order.kind): TimedAction =>
+    action(`${words} ${writeName(name)}`, actionPhrase(order.kind, [[slot, name]]));
+  switch (order.kind) {
+    case 'force quorum':
+      return naming('NODE', order.node, 'force quorum on node');
+    case 'start node':
+    case 'resume node':
+      return naming('NODE', order.node);
+    case 'online group':
+      return naming('GROUP', order.role);
+    case 'start virtual_machine':
+      return naming('VIRTUAL_MACHINE', order.machine);
+    case 'force failover':
+      return action(
+        `force failover of ${writeName(order.name)} to ${writeName(order.to)}`,
+        actionPhrase(order.kind, [
+          ['NAME', order.name],
+          ['REPLICA', order.to],
+        ]),
+      );
+  }
+}
+
+/** Returns what an administrator could order at a time of a run, after everything else of that instant. Takes one run. */
+export function interventionsAt(cluster: Cluster, input: RunInput, time_ms: number): readonly Intervention[] {
+  const run = new StepwiseRun(cluster, input);
+  run.runUntil(time_ms);
+  return run.interventions();
+}

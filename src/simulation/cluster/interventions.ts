@@ -1,0 +1,150 @@
+/** What an administrator can order when the cluster does not help itself. Only orders that would be carried out are listed. */
+import { mayForceGroupFailover, riskOfGroupFailover } from '../groups/availability-groups';
+import { staysOffline } from '../questions/groups';
+import { inContact } from '../questions/networks';
+import { isBooting, isUp, waitsToJoin } from '../questions/nodes';
+import { obstacleOf } from '../questions/obstacles';
+import { riskOfFailover, type DataRisk } from '../questions/replicas';
+import { lostLocalDisk } from '../questions/storage';
+import type { Engine } from '../state/engine';
+import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
+import { whyNotForced } from '../storage/replicated-disks';
+
+export interface ForcedQuorum {
+  readonly kind: 'force quorum';
+  readonly node: string;
+  /** The other nodes that wait and reach it. They join its cluster. */
+  readonly joining: readonly string[];
+  /** It was a member when the cluster stopped. */
+  readonly hasLatestConfiguration: boolean;
+  /** It has the primary of an availability group. */
+  readonly hasPrimary: boolean;
+}
+
+export interface ForcedFailover {
+  readonly kind: 'force failover';
+  readonly of: 'disk' | 'availability_group';
+  readonly name: string;
+  /** The role of an availability group. */
+  readonly role: string | undefined;
+  /** A storage or node. */
+  readonly to: string;
+  /** Undefined if no data is lost. */
+  readonly risk: DataRisk | undefined;
+  /** The disk has no source, or the availability group is not online. */
+  readonly isDown: boolean;
+}
+
+/** Names are as declared. */
+export type Intervention =
+  | ForcedQuorum
+  | ForcedFailover
+  /** Starts a cluster service that was stopped, or ends a quarantine. */
+  | { readonly kind: 'start node'; readonly node: string; readonly isQuarantined: boolean }
+  | { readonly kind: 'resume node'; readonly node: string }
+  | { readonly kind: 'online group'; readonly role: string }
+  /** For a virtual machine outside the cluster. */
+  | { readonly kind: 'start virtual_machine'; readonly machine: string };
+
+function isReady(node: NodeRun): boolean {
+  return node.powered && !isBooting(node) && !node.shuttingDown;
+}
+
+function onNode(node: NodeRun): readonly Intervention[] {
+  const { name } = node.subject;
+  if (!isReady(node)) return [];
+  if (isUp(node)) return node.paused ? [{ kind: 'resume node', node: name }] : [];
+  const isQuarantined = node.excludedAs === 'quarantined';
+  const isStopped = node.service === 'stopped' && node.excludedAs === undefined;
+  return isQuarantined || isStopped ? [{ kind: 'start node', node: name, isQuarantined }] : [];
+}
+
+/** Quorum is never forced beside a cluster that runs, whether the node can reach that or not. */
+function forcedQuorums(engine: Engine): readonly ForcedQuorum[] {
+  if (engine.running) return [];
+  const primaries = [...engine.infrastructure.availabilityGroups.values()].map(
+    ({ group }) => engine.groups.of(group).owner,
+  );
+  const candidates = engine.nodeList.filter((node) => isReady(node) && node.excludedAs !== 'isolated');
+  return candidates.map((node) => ({
+    kind: 'force quorum',
+    node: node.subject.name,
+    joining: candidates
+      .filter((other) => other !== node && waitsToJoin(other) && inContact(engine, node, other))
+      .map(({ subject }) => subject.name),
+    hasLatestConfiguration: node.hasLatestConfiguration,
+    hasPrimary: primaries.includes(node),
+  }));
+}
+
+function diskFailovers(engine: Engine): readonly ForcedFailover[] {
+  return [...engine.infrastructure.replicatedDisks.values()]
+    .filter((set) => whyNotForced(engine, set) === undefined)
+    .map(({ subject, disk, source, destination }) => ({
+      kind: 'force failover',
+      of: 'disk',
+      name: subject.name,
+      role: undefined,
+      to: destination.name,
+      risk: riskOfFailover(source, destination),
+      isDown: engine.faults.withoutSource.has(disk.key),
+    }));
+}
+
+function groupFailovers(engine: Engine): readonly ForcedFailover[] {
+  return [...engine.infrastructure.availabilityGroups.values()].flatMap((set) => {
+    const group = engine.groups.of(set.group);
+    const isCutOff = engine.recorder.state.get('group', group.subject.name, 'reachable') === false;
+    return set.replicas.flatMap((replica): readonly ForcedFailover[] => {
+      const node = engine.nodes.get(replica.key);
+      if (!node || !isUp(node) || !mayForceGroupFailover(engine, group, node)) return [];
+      return [
+        {
+          kind: 'force failover',
+          of: 'availability_group',
+          name: set.subject.name,
+          role: group.subject.name,
+          to: replica.name,
+          risk: riskOfGroupFailover(engine, group, replica),
+          isDown: group.state !== 'online' || isCutOff,
+        },
+      ];
+    });
+  });
+}
+
+/** Checks whether a group has resources that only an order starts. One that waits for a node starts by itself. */
+function awaitsOrder(engine: Engine, { resources, queued, move, owner }: GroupRun): boolean {
+  const couldStart = (resource: ResourceRun): boolean =>
+    !owner || !isUp(owner) || obstacleOf(engine, resource, owner) === undefined;
+  const hasFailed = (resource: ResourceRun): boolean => resource.state === 'failed' && !queued && couldStart(resource);
+  return !move && resources.some((one) => !staysOffline(one) && (!one.wanted || hasFailed(one)));
+}
+
+function offlineRoles(engine: Engine): readonly Intervention[] {
+  if (!engine.running) return [];
+  return engine.cluster.groups.all.flatMap(({ key, name }): readonly Intervention[] => {
+    if (engine.recorder.state.get('group', name, 'state') === 'online') return [];
+    const group = engine.groups.get(key);
+    return group && awaitsOrder(engine, group) ? [{ kind: 'online group', role: name }] : [];
+  });
+}
+
+function stoppedMachines(engine: Engine): readonly Intervention[] {
+  return engine.localMachines
+    .filter((local) => !local.active && isReady(local.host) && lostLocalDisk(engine, local) === undefined)
+    .map(({ run }) => ({ kind: 'start virtual_machine', machine: run.subject.name }));
+}
+
+/** Returns the orders that would be carried out now. Those for nodes and quorum only exist for the host cluster. */
+export function possibleInterventions(engine: Engine): readonly Intervention[] {
+  const clusters = [engine, ...engine.guests.all().map((guest) => guest.engine)];
+  return [
+    ...engine.nodeList.flatMap(onNode),
+    ...forcedQuorums(engine),
+    ...diskFailovers(engine),
+    ...clusters.flatMap(groupFailovers),
+    ...clusters.flatMap(offlineRoles),
+    ...stoppedMachines(engine),
+  ];
+}

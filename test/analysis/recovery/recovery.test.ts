@@ -1,0 +1,114 @@
+import { describe, expect, it } from 'vitest';
+import { findRecovery } from '../../../src/analysis/recovery/recovery';
+import { findRepairs } from '../../../src/analysis/recovery/repairs';
+import { runToEnd } from '../../../src/util/slices';
+import { headOf, machineGroup } from '../../simulation/support';
+import { edited, replicatedDesign } from '../../support/infrastructure';
+import { runOf, salesDesign as sales } from '../../support/result';
+
+const synchronous = edited(sales, ['replica DR { mode = asynchronous }', 'replica DR']);
+const primaryInLeeds = edited(sales, ['owner = DB1', 'owner = DR']);
+const inLeeds = 'node DR2 { memory = 64GB  site = Leeds  node_weight = 0 }';
+const twoInLeeds = `${edited(sales, ['asynchronous } }', 'asynchronous }  replica DR2 }'])}\n${inLeeds}`;
+const noWitness = edited(
+  sales,
+  ['quorum { witness = "cloudaccount" }', ''],
+  ['DB2 { memory', 'DB2 { node_weight = 0  memory'],
+);
+const votingDr = edited(noWitness, ['Leeds  node_weight = 0', 'Leeds']);
+const metro = edited(replicatedDesign, ['replica SouthSAN }', 'replica SouthSAN { mode = asynchronous } }']);
+const pair = (group = ''): string =>
+  `${headOf({ nodes: 2, version: '2012R2' })}\n${machineGroup({ name: 'VM1', group: `owner = HV-01  ${group}` })}`;
+
+const london = 'at 0s fail site London';
+
+/** Returns the steps, with `!` after those that may lose data, then what they restore and what stays down. */
+function recoveryOf(design: string, statements: string): string {
+  const recovery = findRecovery(...runOf(design, statements));
+  if (!recovery) return 'none';
+  const steps = recovery.steps.map(({ action, mayLoseData }) => action.text + (mayLoseData ? '!' : ''));
+  const names = [recovery.restores, recovery.staysDown].map((some) => some.map(({ name }) => name).join(' '));
+  return [steps.join(', '), ...names].join(' | ').trim();
+}
+
+describe('the steps of a recovery', () => {
+  it.each<readonly [what: string, design: string, statements: string, expected: string]>([
+    ['nothing stays down', sales, 'at 0s fail node DB1', 'none'],
+    ['no node is left', sales, `${london}; at 0s fail node DR`, 'none'],
+    ['an asynchronous replica', sales, london, 'force quorum on node DR, force failover of AG to DR! | Sales |'],
+    ['a synchronized replica', synchronous, london, 'force quorum on node DR, force failover of AG to DR | Sales |'],
+    [
+      'a replica that was down when quorum was lost',
+      synchronous,
+      `${london}; at 0s fail node DR; at 2m repair node DR`,
+      'force quorum on node DR, force failover of AG to DR! | Sales |',
+    ],
+    ['the old primary', primaryInLeeds, london, 'force quorum on node DR, force failover of AG to DR | Sales |'],
+    [
+      'the replica that loses nothing',
+      twoInLeeds,
+      london,
+      'force quorum on node DR, force failover of AG to DR2 | Sales |',
+    ],
+    [
+      'quorum is forced already',
+      sales,
+      `${london}; at 5m force quorum on node DR`,
+      'force failover of AG to DR! | Sales |',
+    ],
+    [
+      'the side of the primary',
+      edited(votingDr, ['owner = DB1', 'owner = DR']),
+      'at 0s isolate node DB1; at 0s partition [DB1, DB2] from [DR]; at 0s fail node DB1',
+      'force quorum on node DR, force failover of AG to DR | Sales |',
+    ],
+    [
+      'no second cluster beside a running one',
+      primaryInLeeds,
+      'at 0s partition [DB1, DB2] from [DR]',
+      'force failover of AG to DB1! | Sales |',
+    ],
+    ['a replicated disk', metro, 'at 0s fail site North', 'force failover of CSV1 to SouthSAN! | ERP |'],
+    ['a disk that has failed itself', metro, 'at 0s fail disk CSV1', 'none'],
+    ['a lost witness', pair(), 'at 0s fail witness; at 0s fail node HV-01', 'force quorum on node HV-02 | VM1 |'],
+    [
+      'a role that is not started',
+      pair('priority = no_auto_start  state = online'),
+      'at 0s fail node HV-01',
+      'online group VM1 | VM1 |',
+    ],
+    ['a paused node', pair(), 'at 0s pause node HV-02; at 1m fail node HV-01', 'resume node HV-02 | VM1 |'],
+    ['a stopped node', pair(), 'at 0s stop node HV-02; at 1m fail node HV-01', 'start node HV-02 | VM1 |'],
+    ['a resource that is broken', pair(), 'at 0s fail resource VM1 permanently', 'none'],
+  ])('%s', (_, design, statements, expected) => {
+    expect(recoveryOf(design, statements)).toBe(expected);
+  });
+
+  it('are 5 minutes apart, and say when the services are back', () => {
+    const recovery = findRecovery(...runOf(sales, 'at 1m fail site London'));
+    const last_ms = 11 * 60_000;
+    expect(recovery?.steps.map(({ action }) => action.time_ms)).toEqual([6 * 60_000, last_ms]);
+    expect(recovery?.run.outages.map(({ to_ms }) => to_ms)).toEqual([last_ms + (recovery?.back_ms ?? NaN)]);
+  });
+});
+
+describe('what has to be repaired', () => {
+  it.each<readonly [design: string, statements: string, expected: string]>([
+    [sales, 'at 0s fail node DB1', ''],
+    [metro, 'at 0s fail node S2; at 1m fail disk CSV1', 'fail disk CSV1'],
+    [
+      metro,
+      'at 0s fail disk CSV1; at 1m repair disk CSV1; at 5m fail storage NorthSAN; at 5m fail storage SouthSAN',
+      'fail storage NorthSAN or fail storage SouthSAN',
+    ],
+    [sales, `${london}; at 0s fail node DR`, 'fail site London or fail node DR'],
+    [
+      metro,
+      'at 0s fail disk CSV1; at 0s fail resource ERP permanently',
+      'fail disk CSV1 and fail resource ERP permanently',
+    ],
+  ])('case %#', (design, statements, expected) => {
+    const { failures = [], any } = runToEnd(findRepairs(...runOf(design, statements))) ?? {};
+    expect(failures.map(({ text }) => text).join(any === true ? ' or ' : ' and ')).toBe(expected);
+  });
+});
