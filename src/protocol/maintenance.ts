@@ -65,8 +65,8 @@ export interface MaintenanceView extends PlanAnswer {
   readonly catchUp: string;
   readonly assumptions: readonly Assumption[];
   readonly updateMinutes: number;
-  /** Null: the design has no networks. */
-  readonly speed: number | null;
+  /** Of live migrations, Gbit/s. */
+  readonly speed: number;
   readonly start: string;
   /** Whether virtual machines return to their host. */
   readonly returns: boolean;

@@ -46,15 +46,13 @@ function Fields({ plan, values, change }: PartProps): VNode {
         max={max.minutes}
         onChange={(updateMinutes) => change({ updateMinutes })}
       />
-      {plan.speed !== null && (
-        <NumberField
-          label="Live migration speed"
-          unit="Gbit/s"
-          value={values.speed ?? plan.speed}
-          max={max.speed}
-          onChange={(speed) => change({ speed })}
-        />
-      )}
+      <NumberField
+        label="Live migration speed"
+        unit="Gbit/s"
+        value={values.speed ?? plan.speed}
+        max={max.speed}
+        onChange={(speed) => change({ speed })}
+      />
     </div>
   );
 }

@@ -219,7 +219,7 @@ export function maintenanceView(
     catchUp: catchUpLabel(cluster, 'repair'),
     assumptions: maintenanceAssumptions(cluster, plan),
     updateMinutes,
-    speed: cluster.networks.all.length === 0 ? null : migrationSpeed(cluster) / megabitsPerGigabit,
+    speed: migrationSpeed(cluster) / megabitsPerGigabit,
     start,
     returns: cluster.profile.drains || steps.some(({ movedFirst }) => movedFirst.length > 0),
     order: describeOrder(plan) ?? null,

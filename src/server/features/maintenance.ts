@@ -1,6 +1,8 @@
 /** Runs the plan behind the page *Plan Maintenance*. */
 import { planMaintenance, type Maintenance } from '../../analysis/maintenance/plan';
+import { addBlocks } from '../../checks/edits/new-blocks';
 import { setAttribute } from '../../checks/edits/text';
+import { UnusedValues } from '../../checks/edits/unused-values';
 import { editedDocument } from '../../checks/fix';
 import { maintenanceChecklist } from '../../interchange/export/checklist';
 import { maintenanceScenario } from '../../interchange/export/maintenance';
@@ -23,10 +25,16 @@ export interface PlannedDesign {
   readonly plan: Maintenance;
 }
 
+/** A design without networks gets one that connects all nodes, as the simulation assumes. */
 function withSpeed(design: Design, speed: number | undefined): Design {
   if (speed === undefined) return design;
+  const { cluster } = design;
   const value = writeSpeed(speed * megabitsPerGigabit);
-  const edits = design.cluster.networks.all.map((network) => setAttribute(network, 'speed', value));
+  const label = new UnusedValues(cluster).name('LAN');
+  const edits =
+    cluster.networks.all.length > 0
+      ? cluster.networks.all.map((network) => setAttribute(network, 'speed', value))
+      : addBlocks(design, [{ keyword: 'network', label, attributes: { speed: value } }]);
   return readDesign(design.documents.map((document) => editedDocument(document, edits)));
 }
 

@@ -3,7 +3,8 @@ import type { Design } from '../../../src/model/design';
 import type { PlanValues } from '../../../src/protocol/planning';
 import { MaintenancePlanner } from '../../../src/server/features/maintenance';
 import { runToEnd } from '../../../src/util/slices';
-import { machineGroup } from '../../simulation/support';
+import { headOf, machineGroup } from '../../simulation/support';
+import { designOf } from '../../support/design';
 import { designWith } from './planning-design';
 
 describe('the answers of Plan Maintenance', () => {
@@ -55,8 +56,14 @@ describe('the answers of Plan Maintenance', () => {
     expect(labelsFor(24 * 60)).toEqual(['22:00', '+1 day', '+2 days', '+3 days']);
   });
 
-  it('takes the speed of the network from the page', () => {
-    const drains = [{}, { speed: 1 }].map((values) => viewOf(designWith([16]), values).steps.map(({ drain }) => drain));
-    expect(drains[0]).not.toEqual(drains[1]);
+  it.each([
+    ['with a network', 'network LAN { speed = 10Gbps }', 10],
+    ['without a network', '', 1],
+  ])('shows the speed that it assumes %s, and takes another from the page', (_, network, speed) => {
+    const machine = machineGroup({ name: 'VM1', group: 'owner = HV-01', memory: '16GB' });
+    const design = designOf([headOf({ nodes: 3, version: '2022' }), network, machine].join('\n'));
+    const [assumed, chosen] = [viewOf(design, {}), viewOf(design, { speed: 25 })];
+    expect([assumed.speed, chosen.speed]).toEqual([speed, 25]);
+    expect(chosen.steps.map(({ drain }) => drain)).not.toEqual(assumed.steps.map(({ drain }) => drain));
   });
 });
