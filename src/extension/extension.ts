@@ -20,6 +20,7 @@ import { registerSimulation } from './features/simulation/simulation';
 import { registerTesting } from './features/testing/testing';
 import { tolerancePage } from './features/tolerance';
 import { registerTraces } from './features/trace';
+import { ChangePreview } from './shared/change-preview';
 import { createDesignServer, type CreateClient } from './shared/client';
 import { createDesigns, isDesign } from './shared/designs';
 import { guard } from './shared/errors';
@@ -70,10 +71,11 @@ export function registerFeatures(context: vscode.ExtensionContext, createClient:
   const designs = createDesigns();
   const selection = new ElementSelection();
   const history = new EditHistory();
+  const changes = new ChangePreview();
   const properties = new PropertiesOpener();
   const memory = context.workspaceState;
-  const services = { extensionUri, version, log, server, designs, selection, history, properties, memory };
-  context.subscriptions.push(log, server, designs, selection, history, properties);
+  const services = { extensionUri, version, log, server, designs, selection, history, changes, properties, memory };
+  context.subscriptions.push(log, server, designs, selection, history, changes, properties);
   context.subscriptions.push(...features.map((register) => register(services)));
 
   const startFor = (document: vscode.TextDocument): void => {

@@ -3,6 +3,7 @@
 import type * as vscode from 'vscode';
 import type { Designs } from './designs';
 import type { Disposable } from './async';
+import type { ChangePreview } from './change-preview';
 import type { DesignServer } from './client';
 import type { EditHistory } from './history';
 import type { PropertiesOpener } from './properties';
@@ -18,6 +19,7 @@ export interface Services {
   readonly designs: Designs;
   readonly selection: ElementSelection;
   readonly history: EditHistory;
+  readonly changes: ChangePreview;
   readonly properties: PropertiesOpener;
   /** Data that is stored with the workspace when the window is closed. */
   readonly memory: vscode.Memento;

@@ -16,7 +16,7 @@ import type { SessionAction } from '../../../protocol/timeline';
 import type { Disposable } from '../../shared/async';
 import { commands } from '../../shared/commands';
 import { requestFromSession } from '../../shared/debugging';
-import { editorOf, revealLine, revealRange } from '../../shared/designs';
+import { revealLine, revealRange } from '../../shared/designs';
 import { UserError } from '../../shared/errors';
 import type { EditHistory } from '../../shared/history';
 import { askForReportFile, reportOptions, saveReportFile } from '../../shared/save';
@@ -73,9 +73,6 @@ export async function performPanelAction(
   }
 }
 
-/** URI scheme of the read-only documents that show a suggested change. */
-const scheme = 'hacluster-change';
-
 /** Acts on the result of a run. */
 export interface ResultDocuments {
   /** Shows the design with a suggested change next to the current text. Nothing is changed. */
@@ -86,7 +83,6 @@ export interface ResultDocuments {
   addScenario(uri: vscode.Uri, run: string): Promise<void>;
   /** Saves the result as a report. */
   report(uri: vscode.Uri, run: string): Promise<void>;
-  dispose(): void;
 }
 
 const endedMessage = 'This simulation is over. Run it again to see its result.';
@@ -98,41 +94,18 @@ async function applyEdits(history: EditHistory, edits: ResultEdits): Promise<str
   return edits.summary;
 }
 
-/** Creates the actions, and the provider of the documents that they open. */
+/** Creates the actions on the result of a run. */
 export function createResultDocuments({
   server,
   version,
   history,
-}: Pick<Services, 'server' | 'version' | 'history'>): ResultDocuments {
-  const texts = new Map<string, string>();
-  const provider = vscode.workspace.registerTextDocumentContentProvider(scheme, {
-    provideTextDocumentContent: (address) => texts.get(address.toString()) ?? '',
-  });
-  const closed = vscode.workspace.onDidCloseTextDocument((document) => {
-    texts.delete(document.uri.toString());
-  });
-  let number = 0;
-  const compare = async (
-    uri: vscode.Uri,
-    title: string,
-    files: readonly { readonly uri: string; readonly text: string }[],
-  ): Promise<void> => {
-    // Do not open them on top of the panel.
-    const viewColumn = editorOf(uri)?.viewColumn ?? vscode.ViewColumn.One;
-    for (const file of files) {
-      const before = vscode.Uri.parse(file.uri);
-      number += 1;
-      // As a design, it would have findings of its own and take over the side bar.
-      const after = before.with({ scheme, path: `${before.path}.txt`, query: String(number) });
-      texts.set(after.toString(), file.text);
-      await vscode.commands.executeCommand('vscode.diff', before, after, title, { preview: true, viewColumn });
-    }
-  };
+  changes,
+}: Pick<Services, 'server' | 'version' | 'history' | 'changes'>): ResultDocuments {
   return {
     showRemedy: async (uri, run, remedy, title) => {
       const files = await server.request(remedyEditRequest, { uri: uri.toString(), run, remedy });
       if (!files) throw new UserError(endedMessage);
-      await compare(uri, title, files);
+      await changes.show(uri, title, files);
     },
     applyRemedy: async (uri, run, remedy) => {
       await applyEdits(history, await server.request(applyRemedyRequest, { uri: uri.toString(), run, remedy }));
@@ -148,10 +121,6 @@ export function createResultDocuments({
       const text = await server.request(resultReportRequest, params);
       if (text === null) throw new UserError(endedMessage);
       await saveReportFile(target, text);
-    },
-    dispose: () => {
-      provider.dispose();
-      closed.dispose();
     },
   };
 }

@@ -60,7 +60,7 @@ export const registerDiagram: Feature = (services) => {
   const { designs, extensionUri, log, selection, server } = services;
   const disposables = createDisposables();
   const runs = disposables.add(createRunControl());
-  const results = disposables.add(createResultDocuments(services));
+  const results = createResultDocuments(services);
   const panels = new Set<DiagramPanel>();
   const activity = designs.follow(panels);
   const current = (): DiagramPanel | undefined => [...panels][0];
