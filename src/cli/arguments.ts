@@ -328,11 +328,11 @@ function addImport(program: Command, onCall: OnCall): void {
 function addExport(program: Command, onCall: OnCall): void {
   program
     .command('export')
-    .description('write a PowerShell script that builds the cluster, the design as data, or a report')
+    .description('write a PowerShell script that builds the cluster, the design as data, a report or a runbook')
     .argument(...fileArgument)
     .addOption(
       new Option('--to <format>', 'output format')
-        .choices(['json', 'powershell', 'markdown', 'html'])
+        .choices(['json', 'powershell', 'markdown', 'html', 'runbook'])
         .makeOptionMandatory(),
     )
     .option('-o, --output <file>', 'write to a file instead of standard output')

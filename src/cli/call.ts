@@ -151,7 +151,7 @@ export interface ExportCall {
   /** Per cent, for the capacity in a report. */
   readonly growth: number | undefined;
   readonly file: string;
-  readonly to: 'json' | 'powershell' | 'markdown' | 'html';
+  readonly to: 'json' | 'powershell' | 'markdown' | 'html' | 'runbook';
   readonly output: string | undefined;
 }
 

@@ -10,6 +10,7 @@ const learn = 'https://learn.microsoft.com/en-us';
 const clusterApi = `${learn}/previous-versions/windows/desktop/mscs`;
 const clustering = `${learn}/windows-server/failover-clustering`;
 const cmdlets = `${learn}/powershell/module/failoverclusters`;
+const availabilityGroups = `${learn}/sql/database-engine/availability-groups/windows`;
 const blog = 'https://techcommunity.microsoft.com/t5/failover-clustering';
 
 /** The documents by subject. */
@@ -50,7 +51,39 @@ export const sources = {
   },
   failoverModes: {
     title: 'Failover and failover modes (Always On availability groups)',
-    url: `${learn}/sql/database-engine/availability-groups/windows/failover-and-failover-modes-always-on-availability-groups`,
+    url: `${availabilityGroups}/failover-and-failover-modes-always-on-availability-groups`,
+  },
+  forcedFailover: {
+    title: 'Perform a forced manual failover of an availability group',
+    url: `${availabilityGroups}/perform-a-forced-manual-failover-of-an-availability-group-sql-server`,
+  },
+  plannedFailover: {
+    title: 'Perform a planned manual failover of an availability group',
+    url: `${availabilityGroups}/perform-a-planned-manual-failover-of-an-availability-group-sql-server`,
+  },
+  resumeDatabase: {
+    title: 'Resume an availability database',
+    url: `${availabilityGroups}/resume-an-availability-database-sql-server`,
+  },
+  availabilityMode: {
+    title: 'Change the availability mode of an availability replica',
+    url: `${availabilityGroups}/change-the-availability-mode-of-an-availability-replica-sql-server`,
+  },
+  forcedQuorum: {
+    title: 'Recover a failover cluster without quorum',
+    url: `${clustering}/recover-failover-cluster-without-quorum`,
+  },
+  forcedQuorum2008: {
+    title: 'Force Quorum in a Single-Site or Multi-Site Failover Cluster',
+    url: 'https://technet.microsoft.com/en-us/library/dd197500(v=ws.10).aspx',
+  },
+  stretchCluster: {
+    title: 'Stretch cluster replication using shared storage',
+    url: `${learn}/windows-server/storage/storage-replica/stretch-cluster-replication-using-shared-storage`,
+  },
+  stretchedClusters: {
+    title: 'Stretched clusters overview',
+    url: `${learn}/azure/azure-local/concepts/stretched-clusters`,
   },
   fileShareWitness: { title: 'Deploy a file share witness', url: `${clustering}/file-share-witness` },
   hostNetwork: {

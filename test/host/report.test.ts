@@ -3,9 +3,9 @@ import * as vscode from 'vscode';
 import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
 
-async function saved(design: vscode.Uri, name: string): Promise<string> {
+async function saved(design: vscode.Uri, name: string, command = 'hacluster.saveReport'): Promise<string> {
   const target = vscode.Uri.joinPath(design, '..', name);
-  await vscode.commands.executeCommand('hacluster.saveReport', design, target);
+  await vscode.commands.executeCommand(command, design, target);
   return new TextDecoder().decode(await vscode.workspace.fs.readFile(target));
 }
 
@@ -17,5 +17,10 @@ describe('the report of a design', () => {
     const page = await saved(document.uri, 'report.html');
     assert.match(page, /^<!doctype html>[^]*<h1[^>]*>\S+ [^<]*the loss of[^]*<svg/);
     assert.match(await saved(document.uri, 'report.md'), /^# \S+: failover cluster report\n/);
+  });
+
+  it('has a runbook that is saved alone', async () => {
+    const { document } = await showFile('reported.hacluster', twoNodes);
+    assert.match(await saved(document.uri, 'runbook.md', 'hacluster.saveRunbook'), /^# \S+: runbook for [^]*Repair /);
   });
 });

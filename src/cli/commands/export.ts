@@ -1,9 +1,9 @@
-/** `hacluster export` and `hacluster report`: write a design as PowerShell, JSON or a report. */
+/** `hacluster export`: writes a design as PowerShell, JSON, a report or a runbook. */
 
 import type { Diagnostic } from '../../interchange/diagnostics';
 import { designToJson } from '../../interchange/export/design';
 import { buildScript } from '../../interchange/export/powershell/script';
-import { simulateForReport, writeReport } from '../../presentation/report/report';
+import { simulateForReport, writeReport, writeRunbook } from '../../presentation/report/report';
 import type { ReportFormat } from '../../protocol/result';
 import { inlineLayout } from '../../diagram/layout/engine';
 import { printedOutcome, formatJson, type CommandOutcome, type ExportCall, type OnProgress } from '../call';
@@ -18,6 +18,12 @@ function errorsBeforeExport(checked: LoadedDesign): readonly Diagnostic[] {
   return errors.filter(({ code }) => code !== 'language/missing-attribute');
 }
 
+const simulating = 'failures simulated';
+
+function originOn(today: string): string {
+  return `Made with HA Cluster Designer ${version} on ${today}.`;
+}
+
 /** A file, and messages for standard error. */
 interface Exported {
   readonly content: string;
@@ -26,8 +32,10 @@ interface Exported {
 
 async function contentOf(checked: LoadedDesign, { to, growth }: ExportCall, onProgress: OnProgress): Promise<Exported> {
   if (to === 'json') return { content: formatJson(designToJson(checked.design.cluster)) };
-  if (to !== 'powershell')
-    return { content: await reportText(checked, to, new Date().toISOString().slice(0, 10), onProgress, growth) };
+  const today = new Date().toISOString().slice(0, 10);
+  if (to === 'runbook')
+    return { content: runWithProgress(writeRunbook(checked.design.cluster, originOn(today)), simulating, onProgress) };
+  if (to !== 'powershell') return { content: await reportText(checked, to, today, onProgress, growth) };
   const { text, missing } = buildScript(checked.design);
   const lines = missing.map((one) => `  - ${one}\n`);
   return { content: text, stderr: lines.length > 0 ? `Not in the script:\n${lines.join('')}` : '' };
@@ -45,8 +53,8 @@ export async function exportCommand(
     output,
     documents.map((document) => document.file),
   );
-  const isReport = to === 'markdown' || to === 'html';
-  const errors = isReport ? errorsBeforeRun(checked) : errorsBeforeExport(checked);
+  const isSimulated = to !== 'json' && to !== 'powershell';
+  const errors = isSimulated ? errorsBeforeRun(checked) : errorsBeforeExport(checked);
   if (errors.length > 0)
     return notRunOutcome(to === 'json' ? 'json' : 'text', documents[0]?.file ?? file, errors, 'Not exported');
   const { content, stderr = '' } = await contentOf(checked, call, onProgress);
@@ -63,11 +71,6 @@ export function reportText(
   onProgress: OnProgress,
   growth = 0,
 ): Promise<string> {
-  const simulated = runWithProgress(
-    simulateForReport(design, findings, new Set(), growth),
-    'failures simulated',
-    onProgress,
-  );
-  const origin = `Made with HA Cluster Designer ${version} on ${today}.`;
-  return writeReport({ ...simulated, origin }, format, inlineLayout());
+  const simulated = runWithProgress(simulateForReport(design, findings, new Set(), growth), simulating, onProgress);
+  return writeReport({ ...simulated, origin: originOn(today) }, format, inlineLayout());
 }

@@ -1,25 +1,46 @@
-/** *Save Report…*: writes the report of a design as HTML or Markdown. */
+/** *Save Report…* and *Save Runbook…*: write documents about a design that can be read without this extension. */
 
 import * as vscode from 'vscode';
-import { designReportRequest } from '../../protocol/result';
+import { designReportRequest, type DesignReportResult } from '../../protocol/result';
+import { runbookRequest } from '../../protocol/runbook';
 import { commands, registerCommand } from '../shared/commands';
 import { UserError } from '../shared/errors';
-import { askForReportFile, reportOptions, saveReportFile } from '../shared/save';
+import { showMarkdown } from '../shared/manual';
+import { askForReportFile, askForRunbookFile, reportOptions, saveReportFile } from '../shared/save';
 import type { Feature, Services } from '../shared/services';
+import { writeWhole } from '../shared/write';
+
+async function textOf(what: 'report' | 'runbook', request: () => Promise<DesignReportResult>): Promise<string> {
+  const title = `Simulating failures for the ${what}…`;
+  const result = await vscode.window.withProgress({ location: vscode.ProgressLocation.Notification, title }, request);
+  if ('refused' in result) throw new UserError(result.refused);
+  return result.text;
+}
 
 async function saveReport({ server, version }: Services, uri: vscode.Uri, given: unknown): Promise<void> {
   const target = given instanceof vscode.Uri ? given : await askForReportFile(uri, 'report');
   if (!target) return;
-  const title = 'Simulating failures for the report…';
-  const report = await vscode.window.withProgress({ location: vscode.ProgressLocation.Notification, title }, () =>
-    server.request(designReportRequest, { uri: uri.toString(), ...reportOptions(target, version) }),
-  );
-  if ('refused' in report) throw new UserError(report.refused);
-  await saveReportFile(target, report.text);
+  const params = { uri: uri.toString(), ...reportOptions(target, version) };
+  await saveReportFile(target, await textOf('report', () => server.request(designReportRequest, params)));
 }
 
-/** Registers the command that saves a report of the design, which can be read without this extension. */
-export const registerReports: Feature = (services) =>
-  registerCommand(services.log, commands.saveReport, 'save the report', (given, target) =>
-    saveReport(services, services.designs.pick(given), target),
+async function saveRunbook({ server, version }: Services, uri: vscode.Uri, given: unknown): Promise<void> {
+  const target = given instanceof vscode.Uri ? given : await askForRunbookFile(uri);
+  if (!target) return;
+  const params = { uri: uri.toString(), origin: reportOptions(target, version).origin };
+  const text = await textOf('runbook', () => server.request(runbookRequest, params));
+  await writeWhole(vscode.workspace.fs, target, new TextEncoder().encode(text));
+  await showMarkdown(target);
+}
+
+export const registerReports: Feature = (services) => {
+  const { log, designs } = services;
+  return vscode.Disposable.from(
+    registerCommand(log, commands.saveReport, 'save the report', (given, target) =>
+      saveReport(services, designs.pick(given), target),
+    ),
+    registerCommand(log, commands.saveRunbook, 'save the runbook', (given, target) =>
+      saveRunbook(services, designs.pick(given), target),
+    ),
   );
+};

@@ -42,6 +42,7 @@ export const commands = {
   planMaintenance: 'hacluster.planMaintenance',
   why: 'hacluster.why',
   saveReport: 'hacluster.saveReport',
+  saveRunbook: 'hacluster.saveRunbook',
   saveTrace: 'hacluster.saveTrace',
   openTrace: 'hacluster.openTrace',
   runTraceAgain: 'hacluster.runTraceAgain',

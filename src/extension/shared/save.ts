@@ -29,15 +29,26 @@ export async function saveBeside(
 
 const reportPanelType = 'hacluster.report';
 
-const filters = { 'HTML page': ['html'], Markdown: ['md'] };
-
-/** Asks where to save a report: at first beside the design or, if it was never saved, in the workspace. */
-export async function askForReportFile(design: vscode.Uri, suffix: string): Promise<vscode.Uri | undefined> {
-  const name = `${fileNameOfUri(design).replace(/\.hacluster$/, '')}-${suffix}.html`;
+/** Asks where to save a document: at first beside the design or, if it was never saved, in the workspace. */
+async function askForFile(
+  design: vscode.Uri,
+  ending: string,
+  options: vscode.SaveDialogOptions,
+): Promise<vscode.Uri | undefined> {
+  const name = `${fileNameOfUri(design).replace(/\.hacluster$/, '')}-${ending}`;
   const folder =
     design.scheme === 'untitled' ? vscode.workspace.workspaceFolders?.[0]?.uri : vscode.Uri.joinPath(design, '..');
   const beside = folder && { defaultUri: vscode.Uri.joinPath(folder, name) };
-  return vscode.window.showSaveDialog({ title: 'Save Report', filters, ...beside });
+  return vscode.window.showSaveDialog({ ...options, ...beside });
+}
+
+export function askForReportFile(design: vscode.Uri, suffix: string): Promise<vscode.Uri | undefined> {
+  const filters = { 'HTML page': ['html'], Markdown: ['md'] };
+  return askForFile(design, `${suffix}.html`, { title: 'Save Report', filters });
+}
+
+export function askForRunbookFile(design: vscode.Uri): Promise<vscode.Uri | undefined> {
+  return askForFile(design, 'runbook.md', { title: 'Save Runbook', filters: { Markdown: ['md'] } });
 }
 
 function isMarkdown({ path }: vscode.Uri): boolean {

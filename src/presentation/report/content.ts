@@ -175,18 +175,21 @@ export function clusterReport(
   diagnostics: readonly Diagnostic[],
   sizing?: Sizing,
   scenarios: readonly ReportedScenario[] = [],
+  runbook?: ReportSection,
 ): ReportDocument {
   const { mark, predicate } = verdictOnFailures(cluster, failures);
+  const failedScenarios = describeFailedScenarios(scenarios);
+  const isDoubtful = mark === 'none' || (mark === 'green' && failedScenarios.length > 0);
   const ofFailures = describeFailures(cluster, failures);
   return {
     kind: 'failover cluster report',
     name: cluster.name,
     subtitle: `Windows Server ${cluster.version}, ${countOf(cluster.nodes.all.length, 'node')}`,
-    mark: mark === 'none' ? 'amber' : mark,
+    mark: isDoubtful ? 'amber' : mark,
     verdict: `${cluster.name} ${predicate}`,
     sentences: [
       ...ofFailures.slice(0, 1),
-      ...describeFailedScenarios(scenarios),
+      ...failedScenarios,
       ...sizingSentences(cluster, sizing),
       ...ofFailures.slice(1),
       ...describeStart(cluster, failures),
@@ -205,6 +208,7 @@ export function clusterReport(
       testsSection(failures),
       ...longestFailoverSections(failures),
       singlePointsSection(cluster, failures),
+      ...(runbook ? [runbook] : []),
       ...scenarioSections(scenarios),
       findingsSection(diagnostics),
       inventorySection(cluster, failures),

@@ -1,4 +1,5 @@
 /** A report as plain text in parts. HTML and Markdown are both written from it. */
+import type { Instruction } from '../recovery/instruction';
 
 /** A table; `numbers` are the columns that are aligned to the right. */
 export interface ReportTable {
@@ -16,6 +17,14 @@ export interface ReportSection {
   readonly list: readonly string[];
   /** Whether the diagram of the cluster belongs here. */
   readonly hasDiagram?: true;
+  /** Numbered steps, after the list. */
+  readonly steps?: readonly Instruction[];
+  readonly sections?: readonly ReportSection[];
+}
+
+/** Returns a section in which all other parts are empty. */
+export function reportSection(title: string, parts: Partial<ReportSection>): ReportSection {
+  return { title, lead: '', tables: [], list: [], ...parts };
 }
 
 /** A number at the top of a report. */
@@ -50,6 +59,7 @@ export const sectionTitles = {
   placement: 'Placement today',
   capacity: 'Capacity',
   tests: 'What was tested',
+  runbook: 'Runbook',
   scenarios: 'Scenarios',
   findings: 'Findings',
 } as const;

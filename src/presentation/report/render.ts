@@ -2,6 +2,7 @@
 import { element as h, escapeXml, toSvgText, type Tree } from '../../diagram/paint/tree';
 import { plainMarkdown as plain } from '../../model/markdown';
 import { capitalised } from '../../util/text';
+import type { Instruction } from '../recovery/instruction';
 import type { ReportDocument, ReportFigure, ReportSection, ReportTable } from './document';
 
 const lightColors =
@@ -30,7 +31,14 @@ h1 { margin: 24px 0 8px; padding-left: 14px; border-left: 4px solid var(--good);
 h1.amber { border-color: var(--warning); }
 h1.red { border-color: var(--bad); }
 h2 { margin: 32px 0 8px; font-size: 16px; line-height: 24px; font-weight: 600; break-after: avoid; }
+h3 { margin: 28px 0 8px; padding-top: 12px; border-top: 1px solid var(--line); font-size: 14px; font-weight: 600; break-after: avoid; }
+h4 { margin: 16px 0 4px; font-size: 13px; font-weight: 600; break-after: avoid; }
 p { margin: 0 0 12px; }
+ol { margin: 0 0 12px; padding-left: 24px; overflow-wrap: anywhere; }
+ol > li { margin-bottom: 12px; break-inside: avoid; }
+ol p { margin: 0 0 4px; font-size: 12px; line-height: 18px; }
+ol .risk { padding-left: 8px; border-left: 3px solid var(--warning); font-weight: 600; }
+pre { margin: 0 0 4px; padding: 6px 10px; border: 1px solid var(--line); border-radius: 4px; background: var(--desk); font: 12px/18px Consolas, ui-monospace, monospace; white-space: pre-wrap; }
 .lead, footer { color: var(--muted); font-size: 12px; line-height: 18px; }
 .figures { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); margin: 20px 0; border: 1px solid var(--line); border-radius: 8px; }
 .figures div { display: grid; grid-row: span 4; grid-template-rows: subgrid; padding: 10px 14px; overflow-wrap: anywhere; }
@@ -68,7 +76,7 @@ ul { margin: 0 0 12px; padding-left: 18px; font-size: 12px; line-height: 18px; }
 }
 @page { size: A4; margin: 14mm; @bottom-right { content: counter(page) " / " counter(pages); color: #616161; font: 10px system-ui, sans-serif; } }
 @media print {
-  :root { color-scheme: light; --text: #3b3b3b; --muted: #616161; --page: #fff; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --warning: #bf8803; --bad: #cd3131; --accent: #005fb8; }
+  :root { color-scheme: light; --text: #3b3b3b; --muted: #616161; --page: #fff; --desk: #f8f8f8; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --warning: #bf8803; --bad: #cd3131; --accent: #005fb8; }
   body { background: none; }
   .layout { display: block; padding: 0; }
   nav { display: none; }
@@ -109,17 +117,33 @@ function listTrees(list: readonly string[]): readonly Tree[] {
   return items.length > 0 ? [h('ul', {}, items)] : [];
 }
 
+function stepTree({ title, precondition, loss, mayLoseData, where, commands, note, page }: Instruction): Tree {
+  const paragraph = (text: string, style?: string): readonly Tree[] => (text ? [h('p', { class: style }, [text])] : []);
+  return h('li', {}, [
+    h('b', {}, [title]),
+    ...paragraph(precondition),
+    ...paragraph(loss, mayLoseData ? 'risk' : undefined),
+    ...(commands.length > 0 ? [...paragraph(`${where}:`), h('pre', {}, [commands.join('\n')])] : []),
+    ...paragraph(note),
+    ...paragraph(page ? `Microsoft: ${page.title}, ${page.url}` : '', 'lead'),
+  ]);
+}
+
+/** `heading` has the level of the section. Those of its own sections are one deeper. */
 function sectionTree(
-  { title, lead, tables, list, hasDiagram }: ReportSection,
-  number: number,
+  { lead, tables, list, hasDiagram, steps = [], sections = [] }: ReportSection,
+  heading: Tree,
   diagrams: readonly Tree[],
 ): Tree {
+  const deeper = heading.tag === 'h2' ? 'h3' : 'h4';
   return h('section', {}, [
-    h('h2', { id: `s${number}` }, [`${number} ${title}`]),
+    heading,
     ...(lead ? [h('p', { class: 'lead' }, [lead])] : []),
     ...(hasDiagram ? diagrams.map((diagram) => h('div', { class: 'picture' }, [diagram])) : []),
     ...tables.map(tableTree),
     ...listTrees(list),
+    ...(steps.length > 0 ? [h('ol', {}, steps.map(stepTree))] : []),
+    ...sections.map((section) => sectionTree(section, h(deeper, {}, [section.title]), diagrams)),
   ]);
 }
 
@@ -160,7 +184,9 @@ export function htmlReport(report: ReportDocument, diagrams: readonly Tree[], or
         { class: 'figures' },
         figures.map((figure) => figureTree(figure, sections)),
       ),
-      ...sections.map((section, index) => sectionTree(section, index + 1, diagrams)),
+      ...sections.map((section, index) =>
+        sectionTree(section, h('h2', { id: `s${index + 1}` }, [`${index + 1} ${section.title}`]), diagrams),
+      ),
       h('footer', {}, [origin]),
     ]),
   ]);
@@ -186,13 +212,38 @@ function tableLines({ head, numbers, rows }: ReportTable): readonly string[] {
   return [line(head.map(plain)), line(rule), ...rows.map((row) => line(row.map(plain))), ''];
 }
 
-function sectionLines({ title, lead, tables, list }: ReportSection): readonly string[] {
+/** The fence is longer than any run of backticks in the commands, so that no name ends the block. */
+function codeLines({ language, commands }: Instruction): readonly string[] {
+  const runs = commands.flatMap((command) => command.match(/`+/g) ?? []);
+  const fence = '`'.repeat(runs.reduce((longest, run) => Math.max(longest, run.length + 1), 3));
+  return [fence + language, ...commands, fence];
+}
+
+function stepLines(step: Instruction, index: number): readonly string[] {
+  const { title, precondition, loss, mayLoseData, where, commands, note, page } = step;
+  const number = `${index + 1}. `;
+  const paragraph = (text: string): readonly (readonly string[])[] => (text ? [[plain(text)]] : []);
+  const blocks = [
+    ...paragraph(precondition),
+    ...(mayLoseData ? [[`**${plain(loss)}**`]] : paragraph(loss)),
+    ...(commands.length > 0 ? [...paragraph(`${where}:`), codeLines(step)] : []),
+    ...paragraph(note),
+    ...(page ? [[`Microsoft: [${page.title}](${page.url})`]] : []),
+  ];
+  const indented = blocks.flatMap((lines) => [...lines.map((line) => ' '.repeat(number.length) + line), '']);
+  return [`${number}**${plain(title.trim())}**`, '', ...indented];
+}
+
+function sectionLines(section: ReportSection, level: number): readonly string[] {
+  const { title, lead, tables, list, steps = [], sections = [] } = section;
   return [
-    `## ${plain(title)}`,
+    `${'#'.repeat(level)} ${plain(title)}`,
     '',
     ...(lead ? [plain(lead), ''] : []),
     ...tables.flatMap(tableLines),
     ...(list.length > 0 ? [...list.map((text) => `- ${plain(text)}`), ''] : []),
+    ...steps.flatMap(stepLines),
+    ...sections.flatMap((one) => sectionLines(one, level + 1)),
   ];
 }
 
@@ -216,8 +267,13 @@ export function markdownReport(report: ReportDocument, origin: string): string {
     ...(list.length > 0 ? [...list.map((text) => `* ${plain(text)}`), ''] : []),
     ...figures.map(figureLine),
     '',
-    ...sections.flatMap(sectionLines),
+    ...sections.flatMap((section) => sectionLines(section, 2)),
     plain(origin),
     '',
   ].join('\n');
+}
+
+/** Writes one section as a Markdown document of its own. */
+export function markdownSection(section: ReportSection, origin: string): string {
+  return [...sectionLines(section, 1), plain(origin), ''].join('\n');
 }

@@ -1,10 +1,11 @@
-/** Creates the report of a design: runs its simulations, and writes it as HTML or Markdown. */
+/** Creates the report of a design: runs its simulations, and writes it as HTML or Markdown. Its runbook is also written alone. */
 import { sizeCluster, sizingRequest, type Sizing } from '../../analysis/capacity/sizing';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import { simulationFindings } from '../../analysis/rules/rules';
 import { withLaterFindings } from '../../checks/suppressions';
 import { reportedFailures, type ReportedFailures } from '../../analysis/tolerance/report';
+import { listSingleFaults } from '../../analysis/tolerance/single-faults';
 import type { ViewName } from '../../diagram/diagram';
 import { drawDiagram } from '../../diagram/draw';
 import { imageOf } from '../../diagram/paint/paint';
@@ -13,11 +14,14 @@ import type { Finding } from '../../language/declaration';
 import { hasAdapters } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
+import { faultKinds } from '../../model/kinds';
 import type { ReportFormat } from '../../protocol/result';
 import type { LayoutEngine } from '../../diagram/layout/engine';
 import { sourceAtStart } from '../diagram-source';
 import { clusterReport } from './content';
-import { htmlReport, markdownReport } from './render';
+import type { ReportSection } from './document';
+import { htmlReport, markdownReport, markdownSection } from './render';
+import { runbookSection } from './runbook';
 import { reportedScenarios, type ReportedScenario } from './scenarios';
 
 /** The data of a report. `origin`: name of the program and date. */
@@ -27,6 +31,7 @@ export interface ReportSource {
   /** Undefined if the design has no nodes. */
   readonly sizing: Sizing | undefined;
   readonly scenarios: readonly ReportedScenario[];
+  readonly runbook: ReportSection;
   readonly files: readonly FileDiagnostics[];
   readonly origin: string;
 }
@@ -42,7 +47,9 @@ export function* simulateForReport(
   growth = 0,
 ): Generator<Progress, Omit<ReportSource, 'origin'>, undefined> {
   const { cluster, documents } = design;
-  const failures = yield* reportedFailures(new FailureSimulator(cluster));
+  const simulator = new FailureSimulator(cluster);
+  const failures = yield* reportedFailures(simulator);
+  const runbook = yield* runbookSection(simulator, failures);
   const sizing =
     cluster.nodes.all.length > 0 ? yield* sizeCluster(cluster, sizingRequest(cluster, { growth })) : undefined;
   const scenarios = yield* reportedScenarios(cluster);
@@ -50,7 +57,14 @@ export function* simulateForReport(
   const isKnown = ({ code, message }: Finding): boolean =>
     hidden.has(code) || found.some((one) => one.code === code && one.message === message);
   const further = simulated.filter((finding) => !isKnown(finding));
-  return { cluster, failures, sizing, scenarios, files: diagnosticsOf(documents, withLaterFindings(found, further)) };
+  return {
+    cluster,
+    failures,
+    sizing,
+    scenarios,
+    runbook,
+    files: diagnosticsOf(documents, withLaterFindings(found, further)),
+  };
 }
 
 /** Width of the diagrams on the page, in px. */
@@ -58,15 +72,23 @@ const diagramWidth = 860;
 
 /** Creates the report of a design. */
 export async function writeReport(
-  { cluster, failures, sizing, scenarios, files, origin }: ReportSource,
+  { cluster, failures, sizing, scenarios, runbook, files, origin }: ReportSource,
   format: ReportFormat,
   layout: LayoutEngine,
 ): Promise<string> {
   const diagnostics = files.flatMap((file) => file.diagnostics);
-  const report = clusterReport(cluster, failures, diagnostics, sizing, scenarios);
+  const report = clusterReport(cluster, failures, diagnostics, sizing, scenarios, runbook);
   if (format === 'markdown') return markdownReport(report, origin);
   const source = sourceAtStart(cluster);
   const views: readonly ViewName[] = hasAdapters(cluster) ? ['overview', 'network'] : ['overview'];
   const images = views.map(async (view) => imageOf(await drawDiagram(source, { view, width: diagramWidth }, layout)));
   return htmlReport(report, await Promise.all(images), origin);
+}
+
+/** Simulates the single failures of a design, and writes its runbook as Markdown. */
+export function* writeRunbook(cluster: Cluster, origin: string): Generator<Progress, string, undefined> {
+  const simulator = new FailureSimulator(cluster);
+  const runbook = yield* runbookSection(simulator, yield* listSingleFaults(simulator, faultKinds));
+  const title = `${cluster.name}: runbook for Windows Server ${cluster.version}`;
+  return markdownSection({ ...runbook, title }, origin);
 }

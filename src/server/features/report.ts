@@ -1,32 +1,46 @@
-/** Answers *Save Report…*. */
+/** Answers *Save Report…* and *Save Runbook…*. */
 
-import type { LayoutEngine } from '../../diagram/layout/engine';
-import { simulateForReport, writeReport } from '../../presentation/report/report';
-import { designReportRequest, type DesignReportParams, type DesignReportResult } from '../../protocol/result';
+import { simulateForReport, writeReport, writeRunbook } from '../../presentation/report/report';
+import { designReportRequest } from '../../protocol/result';
+import { runbookRequest } from '../../protocol/runbook';
 import { inSlices } from '../jobs/scheduling';
 import type { ServerContext } from '../requests';
 import { simulationProblemOf, type Workspace } from '../workspace/workspace';
 
-/** Creates the report of an open design. The failures are simulated in slices, so that other requests can run. */
-async function designReport(
+/** Simulates an open design in slices, so that other requests can run. `what` names the document for the user. */
+async function simulateOpenDesign<T>(
   workspace: Workspace,
-  layout: LayoutEngine,
-  { uri, format, origin }: DesignReportParams,
-): Promise<DesignReportResult> {
+  uri: string,
+  what: 'report' | 'runbook',
+  simulate: (analysis: ReturnType<Workspace['analyse']>) => Generator<unknown, T, undefined>,
+): Promise<{ readonly result: T } | { readonly refused: string }> {
   await workspace.ready(uri);
   const open = workspace.get(uri);
   if (!open) return { refused: 'The design is not open.' };
   const analysis = workspace.analyse(open);
   const problem = simulationProblemOf(analysis);
   if (problem !== undefined) return { refused: problem };
-  const simulated = await inSlices(
-    () => simulateForReport(analysis.design, analysis.findings, analysis.hidden),
+  const result = await inSlices(
+    () => simulate(analysis),
     () => workspace.get(uri) === open,
   );
-  if (!simulated) return { refused: 'The design has changed while the report was written. Save the report again.' };
-  return { text: await writeReport({ ...simulated, origin }, format, layout) };
+  if (result !== undefined) return { result };
+  return { refused: `The design has changed while the ${what} was written. Save the ${what} again.` };
 }
 
 export function serveReport({ requests, workspace, layout }: ServerContext): void {
-  requests.handle(designReportRequest, 'The report of the design', (params) => designReport(workspace, layout, params));
+  requests.handle(designReportRequest, 'The report of the design', async ({ uri, format, origin }) => {
+    const simulated = await simulateOpenDesign(workspace, uri, 'report', ({ design, findings, hidden }) =>
+      simulateForReport(design, findings, hidden),
+    );
+    return 'refused' in simulated
+      ? simulated
+      : { text: await writeReport({ ...simulated.result, origin }, format, layout) };
+  });
+  requests.handle(runbookRequest, 'The runbook of the design', async ({ uri, origin }) => {
+    const written = await simulateOpenDesign(workspace, uri, 'runbook', ({ design }) =>
+      writeRunbook(design.cluster, origin),
+    );
+    return 'refused' in written ? written : { text: written.result };
+  });
 }

@@ -22,6 +22,13 @@ describe('hacluster export', () => {
     expect(stderr).toMatch(/^Not in the script:\n {2}- Windows Server 2008/);
   });
 
+  it('writes a runbook, unless the design has errors', async () => {
+    const { status, stdout } = await run(['export', design, '--to', 'runbook']);
+    expect(status).toBe(0);
+    expect(stdout).toMatch(/^# C: runbook for Windows Server 2008\n[^]*\nMade with HA Cluster Designer .*\n$/);
+    expect(await run(['export', '-', '--to', 'runbook'], `${soundDesign}\nnode {`)).toMatchObject({ status: 1 });
+  });
+
   it('exports a design that lacks a required value', async () => {
     const lacking = soundDesign.replace('node "HostA" { memory = 8GB }', 'node "HostA" { }');
     const { status, stdout } = await run(['export', '-', '--to', 'json'], lacking);

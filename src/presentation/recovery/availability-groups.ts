@@ -1,0 +1,105 @@
+/** The instructions for an availability group: its forced failover, and the way back to its first primary. */
+import { sources } from '../../language/sources';
+import type { AvailabilityGroup } from '../../model/elements';
+import type { ForcedFailover } from '../../simulation/cluster/interventions';
+import { formatList } from '../../util/text';
+import { inSqlServer, instruction, sentences, sqlIdentifier, sqlString, type Instruction } from './instruction';
+
+/** A forced failover, and the storage or node that had the primary before it. */
+export interface Failover extends ForcedFailover {
+  readonly from: string;
+}
+
+function alter(name: string): string {
+  return `ALTER AVAILABILITY GROUP ${sqlIdentifier(name)}`;
+}
+
+function replicaOn({ replicas }: AvailabilityGroup, node: string) {
+  return replicas.find(({ key }) => key === node.toLowerCase());
+}
+
+function lossOf(group: AvailabilityGroup, { from, to, risk }: Failover): string {
+  if (risk === undefined && from === to) return `No data is lost: ${to} has the last primary replica.`;
+  if (risk === undefined)
+    return `No data is lost if is_failover_ready is 1 for each database on ${to}. Look it up first, in sys.dm_hadr_database_replica_cluster_states.`;
+  const why = {
+    asynchronous: `the replica on ${replicaOn(group, to)?.isSynchronous ? from : to} is asynchronous`,
+    outdated: `the replica on ${to} has fallen behind`,
+    unconfirmed: `${to} was down when quorum was lost`,
+  }[risk];
+  return `Data may be lost: ${why}. Transactions that have not reached ${to} will be missing.`;
+}
+
+export function forceGroupInstruction(group: AvailabilityGroup, step: Failover): Instruction {
+  const { name, from, to, risk } = step;
+  const note = sentences(
+    from === to && 'After forced quorum, even the last primary needs this command.',
+    group.replicas.length > 1 &&
+      `The other replicas are then suspended, and the transaction logs on ${to} grow until you resume them.`,
+  );
+  return instruction({
+    title: `Force ${name} to fail over to ${to}`,
+    precondition:
+      from === to
+        ? 'Only if no other replica has become the primary since.'
+        : `Only if no client can reach the old primary on ${from}: otherwise both copies are changed.`,
+    loss: lossOf(group, step),
+    mayLoseData: risk !== undefined,
+    ...inSqlServer(to, [`${alter(name)} FORCE_FAILOVER_ALLOW_DATA_LOSS;`], note),
+    page: sources.forcedFailover,
+  });
+}
+
+/** Returns the instruction that resumes the replicas which a forced failover has suspended; none if there are no others. */
+export function resumeInstructions(
+  group: AvailabilityGroup,
+  { name, from, to, risk }: Failover,
+): readonly Instruction[] {
+  const others = group.replicas.filter((one) => one !== replicaOn(group, to)).map((one) => one.name);
+  if (others.length === 0) return [];
+  const mayLoseData = risk !== undefined;
+  const note =
+    'Run it for each database, with its name between the brackets. A replica that has kept running need not wait for the others.';
+  return [
+    instruction({
+      title: `Resume the databases of ${name} on ${formatList(others)}`,
+      precondition: mayLoseData
+        ? `To save what only ${from} has received, first create a database snapshot of each suspended database.`
+        : '',
+      loss: `This discards every transaction that ${to} has never received.`,
+      mayLoseData,
+      ...inSqlServer(formatList(others), ['ALTER DATABASE [name of the database] SET HADR RESUME;'], note),
+      page: sources.resumeDatabase,
+    }),
+  ];
+}
+
+/** Returns the instructions that move the primary from one node back to another, without loss. */
+export function groupFailbackInstructions(group: AvailabilityGroup, from: string, to: string): readonly Instruction[] {
+  const { name } = group;
+  const failover = instruction({
+    title: `Fail ${name} back to ${to}`,
+    precondition: `Only when each database on ${to} is SYNCHRONIZED (synchronization_state_desc in sys.dm_hadr_database_replica_states).`,
+    loss: 'No data is lost, but clients are disconnected.',
+    ...inSqlServer(to, [`${alter(name)} FAILOVER;`]),
+    page: sources.plannedFailover,
+  });
+  const asynchronous = [from, to].filter((node) => replicaOn(group, node)?.isSynchronous === false);
+  if (asynchronous.length === 0) return [failover];
+  const setMode = (mode: 'synchronous' | 'asynchronous', primary: string, note: string): Instruction => {
+    const commands = asynchronous.map(
+      (node) =>
+        `${alter(name)} MODIFY REPLICA ON ${sqlString(node)} WITH (AVAILABILITY_MODE = ${mode.toUpperCase()}_COMMIT);`,
+    );
+    return instruction({
+      title: `Make ${name} ${mode} on ${formatList(asynchronous)}`,
+      ...inSqlServer(primary, commands, `For a named instance, add a backslash and its name after the node. ${note}`),
+      page: sources.availabilityMode,
+    });
+  };
+  return [
+    setMode('synchronous', from, 'Each commit then waits for the other replica.'),
+    failover,
+    setMode('asynchronous', to, 'This restores the mode of the design.'),
+  ];
+}

@@ -1,0 +1,61 @@
+/** The instructions for disks with Storage Replica: a forced failover, and the way back to their first storage. */
+import { literal } from '../../interchange/export/powershell/text';
+import { sources } from '../../language/sources';
+import type { Cluster } from '../../model/cluster';
+import type { Disk } from '../../model/elements';
+import { reaches } from '../../model/owners';
+import { formatSome } from '../../util/text';
+import type { Failover } from './availability-groups';
+import { inPowerShell, instruction, onElement, sentences, type Instruction } from './instruction';
+
+/** No command for this step could be confirmed. */
+export function forceDiskInstruction({ name, from, to, risk }: Failover): Instruction {
+  const why = risk === 'asynchronous' ? 'is asynchronous' : 'has fallen behind';
+  const page = sources.stretchedClusters;
+  return instruction({
+    title: `Force ${name} to fail over to ${to}`,
+    precondition: `Only if ${from} cannot be brought back in time, and nothing writes to ${name} there any more.`,
+    loss:
+      risk === undefined
+        ? `No data is lost if the replica on ${to} was in sync until the failure.`
+        : `Data may be lost: the replica on ${to} ${why}. Writes that have not reached it will be missing.`,
+    mayLoseData: risk !== undefined,
+    note: `Bring the replica of ${name} on ${to} online by hand, on a node that uses ${to}. No command for this is confirmed: read Microsoft’s “${page.title}”. Then bring the roles online that do not start by themselves.`,
+    page,
+  });
+}
+
+function moveCommand(cluster: Cluster, disk: Disk, node: string): readonly string[] {
+  const role = cluster.groups.get(cluster.diskResources.get(disk.key)?.group);
+  const to = `-Node ${literal(node)}`;
+  if (disk.values.shared_volume) return [`${onElement('Move', 'ClusterSharedVolume', disk.name)} ${to}`];
+  return role ? [`${onElement('Move', 'ClusterGroup', role.name)} ${to}`] : [];
+}
+
+/** Returns the instruction that makes the own storage of some disks their source again; none if no node uses it. */
+export function diskFailbackInstructions(cluster: Cluster, disks: readonly Disk[]): readonly Instruction[] {
+  const storage = cluster.storages.get(disks[0]?.values.storage?.key);
+  const node = cluster.nodes.all.find((one) => one.values.state === 'up' && reaches(one, storage));
+  if (!storage || !node) return [];
+  const commands = [...new Set(disks.flatMap((disk) => moveCommand(cluster, disk, node.name)))];
+  if (commands.length === 0) return [];
+  const namesOf = (some: readonly Disk[]): string => formatSome(some.map(({ name }) => name));
+  const asynchronous = disks.filter(({ replica }) => !replica?.isSynchronous);
+  const hasAsynchronous = asynchronous.length > 0;
+  const note = hasAsynchronous ? 'Then start the roles that you have stopped.' : '';
+  return [
+    instruction({
+      title: `Move ${namesOf(disks)} back to ${storage.name}`,
+      precondition: sentences(
+        `Wait until ${node.name} is Up, and the replication to ${storage.name} is complete.`,
+        hasAsynchronous &&
+          `Then stop the roles that write to ${namesOf(asynchronous)}, and wait for their last writes.`,
+      ),
+      loss: hasAsynchronous
+        ? `Asynchronous writes that have not reached ${storage.name} by then can be lost.`
+        : 'No data is lost, but the roles that use the disks can be interrupted.',
+      ...inPowerShell(cluster.version, node.name, commands, note),
+      page: sources.stretchCluster,
+    }),
+  ];
+}

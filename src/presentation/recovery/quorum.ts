@@ -1,0 +1,109 @@
+/** The instructions for forced quorum: forcing it, letting the other nodes return, and restoring the votes. */
+import { literal } from '../../interchange/export/powershell/text';
+import { isAtLeast } from '../../language/schema/version';
+import { sources } from '../../language/sources';
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode } from '../../model/elements';
+import { quorumSetup } from '../../model/quorum';
+import type { ForcedQuorum } from '../../simulation/cluster/interventions';
+import { formatList } from '../../util/text';
+import { inPowerShell, instruction, nodeNames, sentences, weightCommands, type Instruction } from './instruction';
+
+const listNodes = 'Get-ClusterNode | Format-Table Name, State, NodeWeight';
+
+/** Returns `DB1 is` or `DB1 and DB2 are`. */
+function withVerb(names: readonly string[]): string {
+  return `${formatList(names)} ${names.length === 1 ? 'is' : 'are'}`;
+}
+
+/** Returns the nodes that are not part of the forced cluster. */
+function missingNodes({ nodes }: Cluster, { node, joining }: ForcedQuorum): readonly ClusterNode[] {
+  return nodes.all.filter(({ name }) => name !== node && !joining.includes(name));
+}
+
+/** Returns the names of the missing nodes that run in the design. */
+function returningNodes(cluster: Cluster, step: ForcedQuorum): readonly string[] {
+  return missingNodes(cluster, step).flatMap(({ name, values }) => (values.state === 'down' ? [] : [name]));
+}
+
+/** Returns the nodes that get a vote while quorum is forced, and those that lose theirs. */
+function changedVotes(
+  cluster: Cluster,
+  step: ForcedQuorum,
+): { readonly given: readonly string[]; readonly taken: readonly string[] } {
+  if (!isAtLeast(cluster.version, '2012') || quorumSetup(cluster).model === 'disk_only')
+    return { given: [], taken: [] };
+  const hasVote = (name: string): boolean => cluster.nodes.get(name.toLowerCase())?.values.node_weight !== 0;
+  const given = [step.node, ...step.joining].filter((one) => !hasVote(one));
+  return { given, taken: returningNodes(cluster, step).filter(hasVote) };
+}
+
+function preconditionOf(cluster: Cluster, step: ForcedQuorum): string {
+  const missing = missingNodes(cluster, step).map(({ name }) => name);
+  return sentences(
+    missing.length > 0 &&
+      `Only if ${withVerb(missing)} really off, not just out of reach: otherwise two clusters can run. On a node that has power, stop and disable the cluster service.`,
+    'If a repair can bring quorum back in time, prefer that.',
+  );
+}
+
+export function forceQuorumInstruction(cluster: Cluster, step: ForcedQuorum): Instruction {
+  const { version } = cluster;
+  const { node, joining } = step;
+  const common = {
+    title: `Force quorum on ${node}`,
+    precondition: preconditionOf(cluster, step),
+    loss: `Changes to the configuration of the cluster that ${node} has not received are lost.`,
+  };
+  if (!isAtLeast(version, '2012')) {
+    const page = sources.forcedQuorum2008;
+    const note = `Start the cluster service on ${node} with forced quorum, as Microsoft describes in “${page.title}”.`;
+    return instruction({ ...common, note, page });
+  }
+  const { given, taken } = changedVotes(cluster, step);
+  const commands = [
+    `Stop-ClusterNode -Name ${literal(node)}`,
+    `Start-ClusterNode -Name ${literal(node)} ${version === '2012' ? '-FixQuorum' : '-ForceQuorum'}`,
+    ...(joining.length > 0 ? [`Start-ClusterNode -Name ${nodeNames(joining)} -PreventQuorum`] : []),
+    ...weightCommands(given, 1),
+    ...weightCommands(taken, 0),
+    listNodes,
+  ];
+  const note = `Ignore a message that a service is already stopped or running. Continue when ${withVerb([node, ...joining])} Up.`;
+  return instruction({ ...common, ...inPowerShell(version, node, commands, note), page: sources.forcedQuorum });
+}
+
+/** Returns the instruction that lets the missing nodes join the forced cluster; none if no node is missing. */
+export function rejoinInstructions(cluster: Cluster, step: ForcedQuorum): readonly Instruction[] {
+  const { version } = cluster;
+  const { node } = step;
+  const missing = returningNodes(cluster, step);
+  if (missing.length === 0) return [];
+  const names = formatList(missing);
+  const common = {
+    title: `Let ${names} join the running cluster`,
+    precondition: `Repair the network to ${node} first, and only then let ${names} start. The cluster service starts with Windows, and without contact it can form a second cluster with old data.`,
+  };
+  if (!isAtLeast(version, '2012')) {
+    const note = `Enable the cluster service where you have disabled it. Start one node at a time, and see on ${node} that it has joined before you start the next.`;
+    return [instruction({ ...common, note, page: sources.forcedQuorum2008 })];
+  }
+  const start = [`Start-ClusterNode -Name ${nodeNames(missing)} -PreventQuorum`, listNodes];
+  const note = `Enable the cluster service where you have disabled it, and leave out a node that has joined by itself. Continue when ${withVerb(missing)} Up.`;
+  return [instruction({ ...common, ...inPowerShell(version, node, start, note), page: sources.forcedQuorum })];
+}
+
+/** Returns the instruction that restores the votes of the design; none if they were not changed. */
+export function voteInstructions(cluster: Cluster, step: ForcedQuorum): readonly Instruction[] {
+  const { given, taken } = changedVotes(cluster, step);
+  if (given.length + taken.length === 0) return [];
+  const commands = [...weightCommands(taken, 1), ...weightCommands(given, 0), listNodes];
+  return [
+    instruction({
+      title: 'Restore the votes of the design',
+      precondition: 'Only when the nodes are Up again, and in this order: otherwise the cluster can lose quorum again.',
+      ...inPowerShell(cluster.version, step.node, commands),
+      page: sources.quorum,
+    }),
+  ];
+}

@@ -1,0 +1,164 @@
+/** A recovery in words and commands: its steps, and the way back. The panel, `simulate`, the runbook and the report show these. */
+import type { Recovery } from '../../analysis/recovery/recovery';
+import { failuresInEffect } from '../../analysis/recovery/repairs';
+import { commentText, literal } from '../../interchange/export/powershell/text';
+import type { Cluster } from '../../model/cluster';
+import { isAvailabilityGroup, type AvailabilityGroup } from '../../model/elements';
+import { findGroup, guestOf } from '../../model/guest-clusters';
+import { failoverTargetsOf, hasAvailabilityGroup } from '../../model/replicas';
+import type { TimedAction } from '../../run/input';
+import { endState, type ClusterState } from '../../run/state';
+import { replicaSubject } from '../../run/subjects';
+import type { Run } from '../../run/trace';
+import type { ForcedFailover, Intervention } from '../../simulation/cluster/interventions';
+import { distinct, groupBy } from '../../util/arrays';
+import { formatSome } from '../../util/text';
+import {
+  forceGroupInstruction,
+  groupFailbackInstructions,
+  resumeInstructions,
+  type Failover,
+} from './availability-groups';
+import { diskFailbackInstructions, forceDiskInstruction } from './disks';
+import { inPowerShell, instruction, onElement, type Instruction } from './instruction';
+import { forceQuorumInstruction, rejoinInstructions, voteInstructions } from './quorum';
+
+export interface RecoveryInstructions {
+  /** One for each step of the recovery, in their order. */
+  readonly steps: readonly Instruction[];
+  /** What restores the design after the repair. These steps are not simulated; there can be none. */
+  readonly wayBack: { readonly title: string; readonly steps: readonly Instruction[] };
+}
+
+function isPrimary(state: ClusterState, replicated: string, holder: string): boolean {
+  return state.get('replica', replicaSubject(replicated, holder).name, 'state') === 'primary';
+}
+
+function failoverOf(cluster: Cluster, step: ForcedFailover, failed: ClusterState): Failover {
+  const holders = failoverTargetsOf(cluster, step.name.toLowerCase());
+  const primary = holders.find(({ name }) => isPrimary(failed, step.name, name));
+  return { ...step, from: !primary || primary.key === step.to.toLowerCase() ? step.to : primary.name };
+}
+
+/** Returns the availability group of a failover; undefined for a disk. */
+function groupOf({ resources }: Cluster, { of, name }: ForcedFailover): AvailabilityGroup | undefined {
+  const resource = of === 'disk' ? undefined : resources.get(name.toLowerCase());
+  return resource && isAvailabilityGroup(resource) ? resource : undefined;
+}
+
+/** `member`: a node of the running cluster; undefined if there is none. */
+function startNodeInstruction(cluster: Cluster, node: string, isQuarantined: boolean, member = node): Instruction {
+  const start = `Start-ClusterNode -Name ${literal(node)}${isQuarantined ? ' -ClearQuarantine' : ''}`;
+  return instruction({
+    title: isQuarantined ? `End the quarantine of ${node}` : `Start the cluster service on ${node}`,
+    precondition: isQuarantined
+      ? `Remove the cause first: ${node} has left the cluster several times within an hour.`
+      : `Only if the work for which ${node} was stopped is finished. If it is off, switch it on first.`,
+    ...inPowerShell(cluster.version, member, [start]),
+  });
+}
+
+function startRoleInstruction(cluster: Cluster, role: string, recovered: ClusterState): Instruction {
+  const version = guestOf(cluster, findGroup(cluster, role.toLowerCase()))?.values.version ?? cluster.version;
+  const owner = String(recovered.get('group', role, 'owner') ?? 'a node that is Up');
+  return instruction({
+    title: `Bring ${role} online`,
+    precondition: `If ${role} has failed, remove the cause first. If it was taken offline, make sure that it may run again.`,
+    ...inPowerShell(version, owner, [onElement('Start', 'ClusterGroup', role)]),
+  });
+}
+
+function startMachineInstruction({ version, nodes, virtualMachines }: Cluster, machine: string): Instruction {
+  const title = `Start ${machine}`;
+  const host = nodes.get(virtualMachines.get(machine.toLowerCase())?.values.host?.key)?.name ?? 'its host';
+  // Hyper-V has cmdlets from 2012 on.
+  if (version === '2008' || version === '2008R2')
+    return instruction({ title, note: `Start it in Hyper-V Manager on ${host}.` });
+  return instruction({ title, ...inPowerShell(version, host, [onElement('Start', 'VM', machine)]) });
+}
+
+function stepInstruction(cluster: Cluster, step: Intervention, failed: ClusterState, recovered: ClusterState) {
+  const member = cluster.nodes.all.find(({ name }) => failed.get('node', name, 'state') === 'up')?.name;
+  switch (step.kind) {
+    case 'force quorum':
+      return forceQuorumInstruction(cluster, step);
+    case 'force failover': {
+      const [group, failover] = [groupOf(cluster, step), failoverOf(cluster, step, failed)];
+      return group ? forceGroupInstruction(group, failover) : forceDiskInstruction(failover);
+    }
+    case 'start node':
+      return startNodeInstruction(cluster, step.node, step.isQuarantined, member);
+    case 'resume node':
+      return instruction({
+        title: `Resume ${step.node}`,
+        precondition: `Only if the work for which ${step.node} was paused is finished.`,
+        ...inPowerShell(cluster.version, step.node, [`Resume-ClusterNode -Name ${literal(step.node)}`]),
+      });
+    case 'online group':
+      return startRoleInstruction(cluster, step.role, recovered);
+    case 'start virtual_machine':
+      return startMachineInstruction(cluster, step.machine);
+  }
+}
+
+/** Returns the instructions that move availability groups, disks and other roles back to where they were at first. */
+function failbackInstructions(cluster: Cluster, first: ClusterState, now: ClusterState): readonly Instruction[] {
+  const ofGroups = cluster.resources.all.filter(isAvailabilityGroup).flatMap((group) => {
+    const [to, from] = [first, now].map((state) =>
+      group.replicas.find(({ name }) => isPrimary(state, group.name, name)),
+    );
+    return from && to && from !== to ? groupFailbackInstructions(group, from.name, to.name) : [];
+  });
+  const reversed = cluster.disks.all.filter(({ name, replica }) => replica && isPrimary(now, name, replica.name));
+  const byStorage = groupBy(reversed, ({ values }) => values.storage?.key);
+  const ofDisks = [...byStorage.values()].flatMap((disks) => diskFailbackInstructions(cluster, disks));
+  const moved = cluster.groups.all.filter((group) => {
+    const [before, after] = [first, now].map((state) => state.get('group', group.name, 'owner'));
+    const hasMovedWithDisk = reversed.some(({ key }) => cluster.diskResources.get(key)?.group === group.key);
+    return before !== null && before !== after && !hasAvailabilityGroup(group) && !hasMovedWithDisk;
+  });
+  const ofRoles = instruction({
+    title: `Return ${formatSome(moved.map(({ name }) => name))} to where ${moved.length === 1 ? 'it' : 'they'} ran`,
+    loss: 'A move interrupts a role, unless it is a live migration.',
+    note: 'In Failover Cluster Manager, move each role that has not returned by itself.',
+  });
+  return [...ofGroups, ...ofDisks, ...(moved.length > 0 ? [ofRoles] : [])];
+}
+
+function wayBackSteps(cluster: Cluster, run: Run, { steps, run: recovered }: Recovery): readonly Instruction[] {
+  const quorum = steps.findLast((step) => step.kind === 'force quorum');
+  const failovers = steps.filter((step) => step.kind === 'force failover');
+  if (!quorum && failovers.length === 0) return [];
+  return [
+    ...(quorum ? rejoinInstructions(cluster, quorum) : []),
+    ...failovers.flatMap((step) => {
+      const group = groupOf(cluster, step);
+      return group ? resumeInstructions(group, failoverOf(cluster, step, endState(run))) : [];
+    }),
+    ...failbackInstructions(cluster, run.initial, endState(recovered)),
+    ...(quorum ? voteInstructions(cluster, quorum) : []),
+  ];
+}
+
+/** Returns what a failure has taken away. */
+function formatLost({ phrase: { form, verb, arguments: slots } }: TimedAction): string {
+  if (form === 'fail witness') return 'the witness';
+  if (form === 'disconnect site') return 'the link';
+  if (verb !== 'fail' && verb !== 'shutdown') return 'the connection';
+  return slots.flatMap(({ words }) => words.map(({ text }) => text)).join(' on ');
+}
+
+function wayBackTitle(run: Run): string {
+  const names = distinct(failuresInEffect(run).map(formatLost));
+  if (names.length === 0) return 'Afterwards';
+  return commentText(`When ${formatSome(names)} ${names.length === 1 ? 'is' : 'are'} back`);
+}
+
+/** Puts a recovery into words. `run`: the run in which services stay down, without the steps. */
+export function describeRecovery(cluster: Cluster, run: Run, recovery: Recovery): RecoveryInstructions {
+  const [failed, recovered] = [endState(run), endState(recovery.run)];
+  return {
+    steps: recovery.steps.map((step) => stepInstruction(cluster, step, failed, recovered)),
+    wayBack: { title: wayBackTitle(run), steps: wayBackSteps(cluster, run, recovery) },
+  };
+}

@@ -1,0 +1,229 @@
+/** The runbook of a design: what an administrator does after each single failure that keeps services down. */
+import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
+import { describeReason } from '../../analysis/failures/losses';
+import type { Service } from '../../analysis/failures/services';
+import { longestInterruption, type FailureSimulator } from '../../analysis/failures/simulator';
+import type { Progress } from '../../analysis/progress';
+import { maxSearchedFailures, sortByRecovery, type RecoverableFailure } from '../../analysis/runbook';
+import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
+import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
+import type { FaultKind } from '../../model/kinds';
+import { isPool } from '../../model/pools';
+import { endState } from '../../run/state';
+import { groupBy } from '../../util/arrays';
+import { capitalised, formatCount, formatList, formatSome } from '../../util/text';
+import { describeAssumption, skippedKinds, untestedFailures } from '../assumptions';
+import { describeRecovery, type RecoveryInstructions } from '../recovery/recovery';
+import { afterSettling, formatFault, formatServiceNames } from '../verdict';
+import { reportSection, sectionTitles, type ReportSection } from './document';
+
+/** Services or failures that are named in a sentence or cell. */
+const maxNames = 12;
+
+/** What the runbook says about one failure that steps recover. */
+interface Procedure extends RecoveryInstructions {
+  readonly fault: Fault;
+  readonly down: string;
+  readonly signs: readonly string[];
+  readonly losses: readonly string[];
+}
+
+function withVerb(services: readonly Pick<Service, 'name'>[], singular: string, plural: string): string {
+  return `${formatServiceNames(services, maxNames)} ${services.length === 1 ? singular : plural}`;
+}
+
+function downAfter({ lost, unprotected }: SingleFault): readonly Service[] {
+  return [...lost.map(({ service }) => service), ...unprotected];
+}
+
+/** Returns `A stays down: the cluster has lost quorum.`, once for each reason. */
+function describeDown({ lost, unprotected }: SingleFault): readonly string[] {
+  const byReason = [...groupBy(lost, ({ why }) => why).values()].map((losses) => {
+    const services = losses.map(({ service }) => service);
+    return `${withVerb(services, 'stays', 'stay')} down: ${describeReason(losses)}.`;
+  });
+  if (unprotected.length === 0) return byReason;
+  return [
+    ...byReason,
+    `${withVerb(unprotected, 'is', 'are')} not protected by a failover, and ${unprotected.length === 1 ? 'stays' : 'stay'} down.`,
+  ];
+}
+
+function signsOf(cluster: Cluster, { failure, outcome }: RecoverableFailure): readonly string[] {
+  const { fault, action, interrupted } = failure;
+  const failed = elementsFailedBy(cluster, [fault]).nodes;
+  const off = cluster.nodes.all.filter(({ key }) => failed.has(key));
+  const left = cluster.nodes.all.filter(({ key, values }) => !failed.has(key) && values.state !== 'down');
+  const state = endState(outcome.run);
+  const members = left.filter(({ name }) => ['up', 'paused'].includes(String(state.get('node', name, 'state'))));
+  const excluded = left.filter((node) => !members.includes(node));
+  const services = interrupted.map(({ service }) => service);
+  return [
+    fault.sites && `${formatList(fault.sites)} both have power, but cannot reach each other.`,
+    off.length > 0 ? `${withVerb(off, 'does', 'do')} not answer.` : 'No node has lost power.',
+    off.length > 0 &&
+      cluster.sites.all.length > 1 &&
+      'From another site, a failed link can look the same although everything still runs. Check on site, or over another connection.',
+    !outcome.isClusterRunning &&
+      `${withVerb(left, 'runs', 'run')}, but the cluster does not. Look for event 1177, quorum was lost, in the System log.`,
+    outcome.isClusterRunning &&
+      `The cluster still has quorum on ${formatServiceNames(members, maxNames)}. Do not force quorum.`,
+    outcome.isClusterRunning && excluded.length > 0 && `${withVerb(excluded, 'has', 'have')} left the cluster.`,
+    ...describeDown(failure),
+    services.length > 0 &&
+      `${withVerb(services, 'is', 'are')} interrupted for up to ${formatRounded(longestInterruption(failure))}, and ${services.length === 1 ? 'needs' : 'need'} no step.`,
+    action.time_ms > 0 && `This is the outcome ${afterSettling}.`,
+  ].filter((sign) => typeof sign === 'string');
+}
+
+function lossesOf({ failure, recovery }: RecoverableFailure): readonly string[] {
+  const { steps, restores, staysDown, back_ms } = recovery;
+  const atRisk = steps.flatMap((step) => (step.kind === 'force failover' && step.mayLoseData ? [step.name] : []));
+  const when = back_ms > 0 ? `${formatRounded(back_ms)} after` : 'with';
+  return [
+    atRisk.length > 0
+      ? `The latest changes to ${formatSome(atRisk, maxNames)} may be lost. Tell the owners of the data.`
+      : 'The steps lose no stored data, if their conditions are met.',
+    `In the simulation, ${withVerb(restores, 'is', 'are')} back ${when} step ${steps.length}.`,
+    ...(staysDown.length > 0
+      ? [`${withVerb(staysDown, 'stays', 'stay')} down even then. ${describeRepair([failure.fault])}`]
+      : []),
+  ];
+}
+
+function procedureOf(cluster: Cluster, recoverable: RecoverableFailure): Procedure {
+  const { failure, outcome, recovery } = recoverable;
+  return {
+    fault: failure.fault,
+    down: formatServiceNames(downAfter(failure)),
+    signs: signsOf(cluster, recoverable),
+    losses: lossesOf(recoverable),
+    ...describeRecovery(cluster, outcome.run, recovery),
+  };
+}
+
+function formatFaults(faults: readonly Fault[]): string {
+  const names = faults.slice(0, maxNames).map(formatFault);
+  const others = faults.length - names.length;
+  return formatList(others > 0 ? [...names, `one of ${others} more`] : names, 'or');
+}
+
+const kindsWithData: ReadonlySet<FaultKind> = new Set(['disk', 'storage', 'server', 'site', 'rack']);
+
+function describeRepair(faults: readonly Fault[]): string {
+  const hasData = faults.some(({ kind }) => kindsWithData.has(kind));
+  const what = faults.length === 1 ? formatFaults(faults) : 'the one that has failed';
+  return `Repair ${what}.${hasData ? ' If data is destroyed, restore it from a backup.' : ''}`;
+}
+
+/** Failures with the same signs, steps and way back. */
+type Alike = readonly [Procedure, ...Procedure[]];
+
+function titleOf(alike: Alike): string {
+  return `${capitalised(formatFaults(alike.map(({ fault }) => fault)))} fails`;
+}
+
+function procedureSection(alike: Alike): ReportSection {
+  const [{ signs, steps, losses, wayBack }] = alike;
+  const check = 'If you see something else, these steps may be wrong for it.';
+  return reportSection(titleOf(alike), {
+    sections: [
+      reportSection('How to recognize it', { lead: check, list: signs }),
+      reportSection('Steps', { steps }),
+      reportSection('What is lost', { list: losses }),
+      reportSection(alike.length === 1 ? wayBack.title : 'When it is back', {
+        lead: wayBack.steps.length === 0 ? 'No further step is needed.' : '',
+        steps: wayBack.steps,
+      }),
+    ],
+  });
+}
+
+function indexRow(alike: Alike): readonly string[] {
+  const [{ down, steps }] = alike;
+  const data = steps.some(({ mayLoseData }) => mayLoseData) ? 'may be lost' : 'is kept';
+  return [titleOf(alike), down, `${steps.length}`, data];
+}
+
+const poolAfterRepair =
+  'A pool of Storage Spaces Direct that has lost its quorum may not return by itself. Start all its nodes, bring the pool online, make it writable if it is read-only, and bring its virtual disks online.';
+
+function repairSections({ storages }: Cluster, failures: readonly SingleFault[]): readonly ReportSection[] {
+  const alike = groupBy(failures, (one) => describeDown(one).join(' '));
+  const rows = [...alike].map(([down, all]) => {
+    const faults = all.map(({ fault }) => fault);
+    return [capitalised(formatFaults(faults)), down, describeRepair(faults)];
+  });
+  const lead =
+    'The simulation found no step that brings these services back. After the repair, bring roles online that do not start by themselves.';
+  const list = storages.all.some(isPool) ? [poolAfterRepair] : [];
+  const table = { head: ['Failure', 'What happens', 'What to do'], numbers: [], rows };
+  return rows.length > 0 ? [reportSection('Failures that need a repair', { lead, tables: [table], list })] : [];
+}
+
+function gapsOf(
+  { lostAtRest, results, skipped }: SingleFaults,
+  notSearched: readonly SingleFault[],
+): readonly string[] {
+  const downAnyway = lostAtRest.map(({ service }) => service);
+  const faults = notSearched.map(({ fault }) => formatFault(fault));
+  return [
+    ...(downAnyway.length > 0
+      ? [`${withVerb(downAnyway, 'is', 'are')} down even without a failure. Correct the design.`]
+      : []),
+    ...(faults.length > 0
+      ? [
+          `Services also stay down after a failure of ${formatSome(faults, maxNames)}. No steps were searched for these: the search ends after ${maxSearchedFailures} failures, and skips runs that are too long.`,
+        ]
+      : []),
+    ...[
+      ...skippedKinds(skipped, 'the design has too many'),
+      ...untestedFailures(results.flatMap(({ untested }) => untested ?? [])),
+    ].map(describeAssumption),
+  ];
+}
+
+function describeNeeds(withSteps: number, withRepair: number, hasGaps: boolean): string {
+  const failures = (count: number): string =>
+    `${formatCount(count, 'single failure')} ${count === 1 ? 'needs' : 'need'}`;
+  if (withSteps > 0)
+    return `${failures(withSteps)} steps by an administrator${withRepair > 0 ? `, and ${withRepair} more ${withRepair === 1 ? 'needs' : 'need'} a repair` : ''}.`;
+  if (withRepair > 0) return `${failures(withRepair)} a repair. No steps were found that help before it.`;
+  return hasGaps
+    ? 'No steps were found, but this runbook is incomplete: see what it does not cover.'
+    : 'No single failure needs an administrator: the cluster recovers from each by itself.';
+}
+
+const cautions = [
+  'Read a section to its end before you begin. Run one command at a time, and stop if one fails: this is not a script.',
+  'The commands come from Microsoft’s documentation and were not run. The steps were simulated on the design; the way back was not. Rehearse both.',
+  'The names and the placement are those of the design. Compare them with the cluster first.',
+];
+
+const severalFailures =
+  'Several failures at once, and a failure during maintenance. Simulate such a case: its result lists the steps.';
+
+/** Searches the steps for the single failures of a design, and returns its runbook. */
+export function* runbookSection(
+  simulator: FailureSimulator,
+  failures: SingleFaults,
+): Generator<Progress, ReportSection, undefined> {
+  const { cluster } = simulator;
+  const found = yield* sortByRecovery(simulator, failures.results, (one) => procedureOf(cluster, one));
+  const keyOf = ({ signs, steps, losses, wayBack }: Procedure): string =>
+    JSON.stringify([signs, steps, losses, wayBack.steps]);
+  const merged = [...groupBy(found.recoverable, keyOf).values()];
+  const gaps = gapsOf(failures, found.notSearched);
+  const index = { head: ['Section', 'Stays down', 'Steps', 'Data'], numbers: [2], rows: merged.map(indexRow) };
+  return reportSection(sectionTitles.runbook, {
+    lead: describeNeeds(found.recoverable.length, found.needRepair.length, gaps.length > 0),
+    tables: merged.length > 0 ? [index] : [],
+    list: merged.length > 0 ? cautions : [],
+    sections: [
+      ...merged.map(procedureSection),
+      ...repairSections(cluster, found.needRepair),
+      reportSection('Not covered', { list: [...gaps, severalFailures] }),
+    ],
+  });
+}

@@ -1,0 +1,92 @@
+import { describe, expect, it } from 'vitest';
+import { clusterReport } from '../../src/presentation/report/content';
+import { htmlReport, markdownReport } from '../../src/presentation/report/render';
+import { simulateForReport, writeRunbook } from '../../src/presentation/report/report';
+import { runToEnd } from '../../src/util/slices';
+import { clusterOf, designOf } from '../support/design';
+import { databaseDesign, rackDesign, replicaDesign } from './recovery/designs';
+
+function runbookOf(design: string): string {
+  return runToEnd(writeRunbook(clusterOf(design), ''));
+}
+
+function reportOf(design: string) {
+  const { cluster, failures, sizing, scenarios, runbook } = runToEnd(simulateForReport(designOf(design), []));
+  return clusterReport(cluster, failures, [], sizing, scenarios, runbook);
+}
+
+const sound = `cluster C { version = "2022" }
+defaults { node { memory = 64GB } }
+node A
+node B
+node C
+group Files { owner = A  resource Service { type = "Generic Service" } }`;
+
+/** Each role has a disk of its own. */
+function withDisks(count: number): string {
+  const roles = Array.from(
+    { length: count },
+    (_, index) =>
+      `disk D${index} { storage = SAN }\ngroup G${index} { owner = A  physical_disk D${index}  file_server F${index} { depends_on = D${index} } }`,
+  );
+  return [sound, 'storage SAN', ...roles].join('\n');
+}
+
+const rackInSite = databaseDesign().replaceAll('{ site = London }', '{ rack = R1 }') + '\nrack R1 { site = London }';
+
+describe('the runbook', () => {
+  it.each<readonly [string, string, RegExp]>([
+    [
+      'has the four parts for a lost site',
+      databaseDesign(),
+      /\n## Site London fails\n\n### How to recognize it\n[^#]*event 1177[^#]*### Steps\n[^#]*### What is lost\n[^#]*Sales may be lost[^#]*### When London is back\n/,
+    ],
+    ['says that nothing was run', databaseDesign(), /come from Microsoft’s documentation and were not run/],
+    ['warns that a link looks like a site', databaseDesign(), /a failed link can look the same/],
+    ['has an index', databaseDesign(), /\| Site London fails \| Role \| 2 \| may be lost \|/],
+    ['warns against needless forced quorum', replicaDesign(), /still has quorum on S1\. Do not force quorum/],
+    ['merges equal failures', rackInSite, /\n## Site London or rack R1 fails\n(?![^]*\n## Rack)/],
+    [
+      'says what stays down after the steps',
+      rackDesign().replace('host = D', 'host = A'),
+      /Local stays down even then\. Repair rack R1/,
+    ],
+    ['lists repairs', withDisks(1), /\| Storage SAN.* \| G0 stays down: .* \| Repair .*restore it from a backup/],
+    ['names what is not protected', rackDesign(), /\| Node D \| Local is not protected/],
+    ['states its limit', withDisks(101), /failure of disk D99 and disk D100\. No steps were searched for these/],
+    ['says if nothing needs an administrator', sound, /\n\nNo single failure needs an administrator/],
+    [
+      'does not say so if a role never starts',
+      `${sound}\ngroup Big { virtual_machine Big { memory = 1TB } }`,
+      /this runbook is incomplete[^]*Big is down even without a failure/,
+    ],
+  ])('%s', (_, design, expected) => {
+    expect(runbookOf(design)).toMatch(expected);
+  });
+
+  it('is a chapter of the report', () => {
+    const report = reportOf(databaseDesign());
+    expect(markdownReport(report, '')).toMatch(/\n## Runbook\n[^]*\n### Site London fails\n\n#### How to recognize it/);
+    expect(htmlReport(report, [], '')).toMatch(/ Runbook<\/h2>[^]*<h3>Site London fails[^]*<pre>Stop-ClusterNode/);
+  });
+
+  it('keeps names as text', () => {
+    const design = databaseDesign({ dr: '<b>|[x](y)', name: '```<script>' });
+    const markdown = runbookOf(design);
+    expect(markdown).toContain('````sql\n   ALTER AVAILABILITY GROUP [```<script>] FORCE');
+    const prose = markdown.replace(/^ +(`{3,})\w+\n[^]*?^ +\1$/gm, '');
+    expect(prose).toContain(String.raw`\<b\>\|\[x\]\(y\)`);
+    expect(prose).not.toMatch(/<b>|<script>|``|\[x\]/);
+    expect(htmlReport(reportOf(design), [], '')).not.toMatch(/<script|<b>\|/);
+  });
+});
+
+describe('the mark of a report', () => {
+  it.each([
+    ['online', 'green'],
+    ['offline', 'amber'],
+  ])('with a scenario that expects the role %s is %s', (state, mark) => {
+    const scenario = `scenario S {\n at 0s fail node B\n expect Files ${state}\n}`;
+    expect(reportOf(`${sound}\n${scenario}`).mark).toBe(mark);
+  });
+});
