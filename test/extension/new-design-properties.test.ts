@@ -7,10 +7,13 @@ import { simulationFindings } from '../../src/analysis/rules/rules';
 import { verifyTolerance } from '../../src/analysis/tolerance/verify';
 import { checkDesign } from '../../src/checks/check';
 import {
+  clusterKinds,
   connectionChoices,
   defaultAnswers,
   isOnSan,
   maxMachinesThatFit,
+  nodeChoices,
+  releaseChoices,
   releases,
   storageChoices,
   witnessChoices,
@@ -37,7 +40,7 @@ const sizes = [
 
 /** Hundreds of virtual machines take long, so the maximum on large clusters is tried with two releases only. */
 function machineCounts(release: Release, nodes: NewDesignAnswers['nodes']): readonly number[] {
-  const max = maxMachinesThatFit({ release, nodes });
+  const max = maxMachinesThatFit({ kind: 'hyper-v', release, nodes });
   const triesMax = nodes.count <= 4 || (nodes.count === 16 && ['2008R2', '2025'].includes(release.version));
   return [0, 1, 5, ...(triesMax ? [max] : [])];
 }
@@ -85,11 +88,13 @@ function problemsOf(answers: NewDesignAnswers): readonly string[] {
   const design = readDesign([document]);
   const checked = checkDesign(design);
   const findings = [...checked, ...runToEnd(simulationFindings(design, checked))];
-  const [scenario] = design.cluster.scenarios.all;
-  const input = scenario && inputOfScenario(scenario);
-  const verdicts = input ? simulate(design.cluster, input).verdicts : [];
+  const verdicts = design.cluster.scenarios.all.flatMap(
+    (one) => simulate(design.cluster, inputOfScenario(one)).verdicts,
+  );
+  // Either site of Storage Replica can run everything.
+  const kinds = ['node', answers.kind === 'storage-replica' ? 'site' : 'switch'] as const;
   const { counterexamples } = runToEnd(
-    verifyTolerance(new FailureSimulator(design.cluster), { failures: 1, kinds: ['node', 'switch'], ordered: false }),
+    verifyTolerance(new FailureSimulator(design.cluster), { failures: 1, kinds, ordered: false }),
   );
   const { cluster } = design;
   const untested = untestedAmong(cluster, possibleFaults(cluster, faultKinds));
@@ -110,6 +115,24 @@ describe('a new design has no errors or warnings, leaves nothing untested or ass
     );
     expect(problems).toEqual([]);
   });
+});
+
+it.each(releaseChoices('storage-replica'))('so does a new design with two sites: $name', (release) => {
+  const replicated = [
+    { count: 4, memoryGb: 16 },
+    { count: 6, memoryGb: 64 },
+    ...(release === releases[0] ? [{ count: 64, memoryGb: 64 }] : []),
+  ].flatMap((nodes) => {
+    const common = { ...defaultAnswers, kind: 'storage-replica', release, nodes } as const;
+    if (nodes.count === 64) return { ...common, witness: 'cloud' } as const;
+    return [...variantsOf(common), ...[0, maxMachinesThatFit(common)].map((machines) => ({ ...common, machines }))];
+  });
+  const nodes = { count: 3, memoryGb: 64 };
+  const databases = variantsOf({ ...defaultAnswers, kind: 'availability-group', release, nodes, machines: 0 });
+  const problems = [...replicated, ...databases].flatMap((answers) =>
+    problemsOf(answers).map((problem) => `${JSON.stringify({ ...answers, release: undefined })}: ${problem}`),
+  );
+  expect(problems).toEqual([]);
 });
 
 it.each([
@@ -134,7 +157,9 @@ it.each([
   expect(verdicts).toMatchObject([{ passed: false }]);
 });
 
-it.each(['hyper-v', 'sql-server', 'file-server'] as const)('the lines of a %s design fit half a window', (kind) => {
-  const lines = newDesignText({ ...defaultAnswers, kind }).split('\n');
+it.each(clusterKinds)('the lines of a %s design fit half a window', (kind) => {
+  const lines = newDesignText({ ...defaultAnswers, kind, nodes: nodeChoices(kind)[0] ?? defaultAnswers.nodes }).split(
+    '\n',
+  );
   expect(lines.filter((line) => line.length > 54)).toEqual([]);
 });

@@ -74,7 +74,17 @@ describe('typed answers', () => {
     ['264', nodeCount],
     ['many', nodeForm],
   ])('nodes: %s', (text, expected) => {
-    expect(readNodes(text, newest)).toEqual(expected);
+    expect(readNodes(text, { kind: 'hyper-v', release: newest })).toEqual(expected);
+  });
+
+  it.each([
+    ['storage-replica', '6 x 128GB', true],
+    ['storage-replica', '5 x 128GB', false],
+    ['storage-replica', '2 x 128GB', false],
+    ['availability-group', '3 x 1TB', true],
+    ['availability-group', '4 x 1TB', false],
+  ] as const)('nodes for %s: %s is valid: %s', (kind, text, isValid) => {
+    expect('value' in readNodes(text, { kind, release: newest })).toBe(isValid);
   });
 
   it.each([
@@ -85,7 +95,7 @@ describe('typed answers', () => {
     ['-1', 2, 16, { problem: 'Type a number from 0 to 21.' }],
     ['501', 64, 512, { problem: 'Type a number from 0 to 500.' }],
   ])('virtual machines: %s on %i nodes of %i GB', (text, count, memoryGb, expected) => {
-    expect(readMachineCount(text, { release: newest, nodes: { count, memoryGb } })).toEqual(expected);
+    expect(readMachineCount(text, { kind: 'hyper-v', release: newest, nodes: { count, memoryGb } })).toEqual(expected);
   });
 
   it.each([

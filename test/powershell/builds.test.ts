@@ -7,6 +7,7 @@ import {
   connectionChoices,
   defaultAnswers,
   exampleNames,
+  releaseChoices,
   releases,
   storageChoices,
   witnessChoices,
@@ -31,6 +32,12 @@ const choices = releases
         ...storageChoices(common).map((storage) => ({ ...common, storage, machines: count === 2 ? 2 : 0 })),
       ];
     }),
+  )
+  .concat(
+    releaseChoices('storage-replica').flatMap((release): readonly NewDesignAnswers[] => [
+      { ...defaultAnswers, release, kind: 'storage-replica', nodes: { count: 4, memoryGb: 64 } },
+      { ...defaultAnswers, release, kind: 'availability-group', nodes: { count: 3, memoryGb: 64 }, machines: 0 },
+    ]),
   )
   .map((answers, index): NewDesignAnswers => {
     // Connections and witnesses take turns.

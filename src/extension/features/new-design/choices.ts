@@ -18,8 +18,18 @@ export const exampleNames = [
   'luns-and-mount-points',
 ];
 
-/** The workload of a new cluster. */
-export type ClusterKind = 'hyper-v' | 'sql-server' | 'file-server';
+/** The workload of a new cluster, in the order of the list. The last two are in two sites. */
+export const clusterKinds = ['hyper-v', 'sql-server', 'file-server', 'storage-replica', 'availability-group'] as const;
+
+export type ClusterKind = (typeof clusterKinds)[number];
+
+export function hasTwoSites(kind: ClusterKind): boolean {
+  return kind === 'storage-replica' || kind === 'availability-group';
+}
+
+export function hasMachines(kind: ClusterKind): kind is 'hyper-v' | 'storage-replica' {
+  return kind === 'hyper-v' || kind === 'storage-replica';
+}
 
 /** Cluster Shared Volumes on a SAN, Storage Spaces Direct, a share of a file server, or disks on a SAN that move with their role. */
 export type StorageKind = 'csv' | 'direct' | 'smb' | 'disks';
@@ -45,7 +55,7 @@ export interface NodeSizing {
   readonly memoryGb: number;
 }
 
-/** The answers from which a new design is written. Only a Hyper-V cluster has virtual machines and a choice of storage. */
+/** The answers from which a new design is written. Only a Hyper-V cluster in one site has a choice of storage. */
 export interface NewDesignAnswers {
   readonly kind: ClusterKind;
   readonly release: Release;
@@ -90,11 +100,18 @@ export const releases: readonly [Release, ...Release[]] = [
   { version: '2008', name: 'Windows Server 2008', ...since2008 },
 ];
 
+/** Returns the releases for a kind of cluster. Sites and Storage Replica exist from 2016 on. */
+export function releaseChoices(kind: ClusterKind): readonly Release[] {
+  return releases.filter(({ version }) => !hasTwoSites(kind) || version >= '2016');
+}
+
 /** The start of the names of the nodes and of the proposed cluster name. */
 export const namePrefixes: Readonly<Record<ClusterKind, string>> = {
   'hyper-v': 'HV',
   'sql-server': 'SQL',
   'file-server': 'FS',
+  'storage-replica': 'HV',
+  'availability-group': 'SQL',
 };
 
 /** The answers of a user who takes the first choice of every list. */
@@ -123,11 +140,18 @@ export const commonNodes: readonly NodeSizing[] = [
   { count: 8, memoryGb: 512 },
 ];
 
+/** Returns the listed sizes for a kind of cluster. */
+export function nodeChoices(kind: ClusterKind): readonly NodeSizing[] {
+  if (!hasTwoSites(kind)) return commonNodes;
+  const sizes = (count: number): readonly NodeSizing[] => [64, 256, 512].map((memoryGb) => ({ count, memoryGb }));
+  return kind === 'availability-group' ? sizes(3) : [...sizes(4), { count: 8, memoryGb: 512 }];
+}
+
 /** The numbers of virtual machines that are listed, if they fit. */
 export const commonMachineCounts: readonly number[] = [defaultAnswers.machines, 5, 10, 25, 50, 100, 0];
 
 /** The answers that limit the storage and the virtual machines. */
-export type Hardware = Pick<NewDesignAnswers, 'release' | 'nodes'>;
+export type Hardware = Pick<NewDesignAnswers, 'kind' | 'release' | 'nodes'>;
 
 const maxPoolNodes = 16;
 
@@ -137,8 +161,8 @@ export function storageChoices({ release, nodes }: Hardware): readonly StorageKi
 }
 
 /** Whether the disks are on a SAN, which the nodes reach over a connection of their choice. */
-export function isOnSan({ storage }: Pick<NewDesignAnswers, 'storage'>): boolean {
-  return storage === 'csv' || storage === 'disks';
+export function isOnSan({ kind, storage }: Pick<NewDesignAnswers, 'kind' | 'storage'>): boolean {
+  return kind !== 'availability-group' && (storage === 'csv' || storage === 'disks');
 }
 
 /** Every node needs two cables of its own to a SAS enclosure, which has few ports. */
@@ -156,6 +180,8 @@ export function isBefore2012R2({ release }: Hardware): boolean {
 
 /** Returns the kinds of witness that the cluster can have; none if a witness would make the number of votes even. */
 export function witnessChoices(answers: Hardware & Pick<NewDesignAnswers, 'storage'>): readonly WitnessKind[] {
+  // A disk would fail with one of the sites.
+  if (hasTwoSites(answers.kind)) return ['cloud', 'share'];
   // From 2012 R2 on, dynamic quorum removes the vote of the witness when it is not needed.
   if (isBefore2012R2(answers) && answers.nodes.count % 2 === 1) return [];
   return answers.release.witnesses.filter((kind) => kind !== 'disk' || isOnSan(answers));
@@ -183,10 +209,15 @@ const overheadMb = 64;
 
 const smallestMachineMb = 512;
 
-/** Returns how many virtual machines of a size fit in the memory of all nodes but one. */
+/** Returns how many nodes are left after the loss of one node or, with two sites, of one site. */
+function nodesLeft({ kind, nodes }: Hardware): number {
+  return hasTwoSites(kind) ? nodes.count / 2 : nodes.count - 1;
+}
+
+/** Returns how many virtual machines of a size fit in the memory of the nodes that are left. */
 function machinesThatFit(hardware: Hardware, machineMb: number): number {
-  const { count, memoryGb } = hardware.nodes;
-  return (count - 1) * Math.floor(((memoryGb - reserveGb(hardware.nodes)) * 1024) / (machineMb + overheadMb));
+  const { memoryGb } = hardware.nodes;
+  return nodesLeft(hardware) * Math.floor(((memoryGb - reserveGb(hardware.nodes)) * 1024) / (machineMb + overheadMb));
 }
 
 /** Returns the memory of each virtual machine in MB: 4 GB, or less if they would not all fit after a node has failed. */
@@ -197,26 +228,44 @@ export function machineMemoryMb(answers: NewDesignAnswers): number {
 /** More virtual machines than this come from an import. */
 const maxNewMachines = 500;
 
-/** Returns the highest number of virtual machines that still run after one node has failed. */
+/** Returns the highest number of virtual machines that still run after one node or site has failed. */
 export function maxMachinesThatFit(hardware: Hardware): number {
   const byProcessors = (nodeProcessors(hardware) * processorRatio) / machineProcessors;
   const onOneNode = Math.min(hardware.release.maxMachinesOnNode, byProcessors);
-  return Math.min(maxNewMachines, (hardware.nodes.count - 1) * onOneNode, machinesThatFit(hardware, smallestMachineMb));
+  return Math.min(maxNewMachines, nodesLeft(hardware) * onOneNode, machinesThatFit(hardware, smallestMachineMb));
 }
 
 /** A typed answer, or the message that says what to type instead. */
 export type ParsedAnswer<T> = { readonly value: T } | { readonly problem: string };
 
+/** Returns an example of a typed size that suits a kind of cluster. */
+export function typedNodes(kind: ClusterKind): string {
+  if (!hasTwoSites(kind)) return '5 x 384GB';
+  return kind === 'availability-group' ? '3 x 384GB' : '6 x 384GB';
+}
+
+/** Returns what to type instead of a number of nodes that does not suit the cluster. */
+function nodeCountProblem(count: number, { kind, release }: Omit<Hardware, 'nodes'>): string | undefined {
+  const { name, maxNodes } = release;
+  if (kind === 'availability-group')
+    return count === 3 ? undefined : 'This design starts with 3 nodes. You can add others afterwards.';
+  if (kind === 'storage-replica' && (count < 4 || count > maxNodes || count % 2 === 1))
+    return `Type an even number from 4 to ${maxNodes}: each site gets half of the nodes.`;
+  return count < 2 || count > maxNodes ? `A failover cluster of ${name} has 2 to ${maxNodes} nodes.` : undefined;
+}
+
 /** Reads a text such as `4 x 64GB`, `3 nodes with 1.5 TB`, or only the number of nodes. */
-export function readNodes(text: string, { name, maxNodes }: Release): ParsedAnswer<NodeSizing> {
+export function readNodes(text: string, answers: Omit<Hardware, 'nodes'>): ParsedAnswer<NodeSizing> {
   const pattern =
     /^(\d+)\s*(?:hosts?|nodes?)?(?:\s*(?:[x×*,\s]|with|of)\s*(\d+(?:\.\d+)?)\s*(?:([GT])B?)?(?: each)?)?$/i;
   const parts = pattern.exec(text.trim());
-  if (!parts) return { problem: 'Type the number of nodes and the memory of each, such as 5 x 384GB.' };
+  if (!parts)
+    return { problem: `Type the number of nodes and the memory of each, such as ${typedNodes(answers.kind)}.` };
   const count = Number(parts[1]);
   const size = Number(parts[2] ?? defaultAnswers.nodes.memoryGb);
   const memoryGb = Math.round(size * (parts[3]?.toUpperCase() === 'T' ? 1024 : 1));
-  if (count < 2 || count > maxNodes) return { problem: `A failover cluster of ${name} has 2 to ${maxNodes} nodes.` };
+  const problem = nodeCountProblem(count, answers);
+  if (problem !== undefined) return { problem };
   if (memoryGb < 16 || memoryGb > 24 * 1024) return { problem: 'Type a memory of 16GB to 24TB for each node.' };
   return { value: { count, memoryGb } };
 }
@@ -226,7 +275,8 @@ export function readMachineCount(text: string, hardware: Hardware): ParsedAnswer
   const max = maxMachinesThatFit(hardware);
   const digits = /^(\d+)\s*(?:vms?|virtual machines?)?$/i.exec(text.trim())?.[1];
   if (digits !== undefined && Number(digits) <= max) return { value: Number(digits) };
-  const reason = digits !== undefined && max < maxNewMachines ? ': more cannot run after one node has failed' : '';
+  const lost = hasTwoSites(hardware.kind) ? 'site' : 'node';
+  const reason = digits !== undefined && max < maxNewMachines ? `: more cannot run after one ${lost} has failed` : '';
   return { problem: `Type a number from 0 to ${max}${reason}.` };
 }
 
@@ -239,7 +289,12 @@ export function readClusterName(text: string): ParsedAnswer<string> {
 
 /** The address and the name by which clients reach the role of a SQL Server or file server cluster. */
 export const roleAddress = '10.0.0.50';
-export const roleComputerNames = { 'sql-server': 'SQLDB', 'file-server': 'SHARES' } as const;
+export const addressInSecondSite = '10.1.0.50';
+export const roleComputerNames = {
+  'sql-server': 'SQLDB',
+  'file-server': 'SHARES',
+  'availability-group': 'SQLDB',
+} as const;
 
 /** Returns the computer in a path `\\server\share`: its address, or its name without the domain. */
 export function computerOfShare(path: string): string {
@@ -249,9 +304,10 @@ export function computerOfShare(path: string): string {
 
 /** Checks whether a computer is a node, virtual machine or role of the new design. */
 function isInCluster(computer: string, { kind }: Pick<NewDesignAnswers, 'kind'>): boolean {
-  const role = kind === 'hyper-v' ? String.raw`VM-\d{2,3}` : roleComputerNames[kind];
+  const role = hasMachines(kind) ? String.raw`VM-\d{2,3}` : roleComputerNames[kind];
   const isNamed = new RegExp(String.raw`^(?:${namePrefixes[kind]}-\d\d|${role})$`, 'i').test(computer);
-  return isNamed || (kind !== 'hyper-v' && computer === roleAddress);
+  const addresses = kind === 'availability-group' ? [roleAddress, addressInSecondSite] : [roleAddress];
+  return isNamed || (!hasMachines(kind) && addresses.includes(computer));
 }
 
 /** Reads the path of a file share outside the cluster. `/` stands for `\`. */

@@ -1,282 +1,152 @@
-/** Writes the text of a new design: formatted, narrow enough for half a window, and with a scenario that passes. */
+/** Writes the text of a new design: formatted, narrow enough for half a window, and with scenarios that pass. */
 import {
+  addressInSecondSite,
   computerOfShare,
-  isBefore2012R2,
-  machineMemoryMb,
-  machineProcessors,
   namePrefixes,
-  nodeProcessors,
-  reserveGb,
   roleAddress,
   roleComputerNames,
-  witnessChoices,
+  type ClusterKind,
   type NewDesignAnswers,
-  type WitnessKind,
 } from './choices';
+import {
+  adaptersOf,
+  block,
+  clusterBlock,
+  fileServer,
+  mainSite,
+  nameOf,
+  networksOf,
+  nodeDefaults,
+  numberedNames,
+  secondSite,
+  sqlServer,
+  storageBlock,
+  storageNetworks,
+  storagePaths,
+  virtualMachines,
+  witnessOf,
+  witnessParagraphs,
+  type Paragraph,
+  type Workload,
+} from './paragraphs';
 
-/** Lines of the text that belong together. Paragraphs are separated by an empty line. */
-type Paragraph = readonly string[];
+type Layout = (answers: NewDesignAnswers, nodes: readonly string[]) => readonly Paragraph[];
 
-/** The disks and groups of a design, and the name of a role on the first node. */
-interface Workload {
-  readonly disks: readonly Paragraph[];
-  readonly groups: readonly Paragraph[];
-  readonly firstRole: string | undefined;
-}
-
-/** Returns a block with one attribute on each line, aligned as the formatter does, followed by further lines. */
-function block(header: string, attributes: Readonly<Record<string, string | number>>, ...lines: Paragraph): Paragraph {
-  const width = Math.max(...Object.keys(attributes).map((name) => name.length));
-  const written = Object.entries(attributes).map(([name, value]) => `${name.padEnd(width)} = ${value}`);
-  return [`${header} {`, ...[...written, ...lines].map((line) => (line === '' ? '' : `  ${line}`)), '}'];
-}
-
-/** Returns names such as `VM-01` and `VM-02`, with numbers of equal length. */
-function numberedNames(prefix: string, count: number): readonly string[] {
-  const digits = Math.max(2, String(count).length);
-  return Array.from({ length: count }, (_, index) => `${prefix}-${String(index + 1).padStart(digits, '0')}`);
-}
-
-/** Puts a name that the user has typed in quotation marks, if it needs them. It contains none. */
-function nameOf(text: string): string {
-  return /^[a-z][\w-]*$/i.test(text) ? text : `"${text}"`;
-}
-
-function witnessOf(answers: NewDesignAnswers): WitnessKind | undefined {
-  const choices = witnessChoices(answers);
-  return choices.includes(answers.witness) ? answers.witness : choices[0];
-}
-
-function clusterBlock(answers: NewDesignAnswers): Paragraph {
-  const witness = witnessOf(answers);
-  const values = { disk: 'Quorum', share: `"${answers.witnessShare}"`, cloud: `"${answers.cloudAccount}"` };
-  return block(
-    `cluster "${answers.name}"`,
-    { version: `"${answers.release.version}"`, tolerates: '1  # nodes that may fail' },
-    witness === undefined ? 'quorum { model = node_majority }' : `quorum { witness = ${values[witness]} }`,
-  );
-}
-
-/** Returns the declaration of what holds the witness, so that its failure is tested too. */
-function witnessParagraphs(answers: NewDesignAnswers): readonly Paragraph[] {
-  const witness = witnessOf(answers);
-  if (witness === 'disk') return [['disk Quorum { storage = SAN  lun = 0  size = 1GB }']];
-  const computer = computerOfShare(answers.witnessShare);
-  const isStorage =
-    answers.storage === 'smb' && computerOfShare(answers.storageShare).toLowerCase() === computer.toLowerCase();
-  return witness === 'share' && !isStorage ? [[`server ${nameOf(computer)}`]] : [];
-}
-
-/** One of the two separate paths from a node to its storage. A SAS cable has no switch. */
-interface StoragePath {
-  readonly network: string;
-  readonly subnet: string | undefined;
-  readonly adapter: string;
-  readonly switch: string | undefined;
-}
-
-const connections = {
-  iscsi: { prefix: 'iSCSI', isEthernet: true },
-  smb: { prefix: 'SMB', isEthernet: true },
-  fibre_channel: { prefix: 'FC', isEthernet: false },
-  sas: { prefix: 'SAS', isEthernet: false },
-} as const;
-
-function connectionOf({ storage, connection }: NewDesignAnswers): keyof typeof connections {
-  return storage === 'smb' ? storage : connection;
-}
-
-function storagePaths(answers: NewDesignAnswers): readonly StoragePath[] {
-  if (answers.storage === 'direct') return [];
-  const connection = connectionOf(answers);
-  const { prefix, isEthernet } = connections[connection];
-  return ['A', 'B'].map((letter, index) => ({
-    network: `${prefix}-${letter}`,
-    subnet: isEthernet ? `"192.168.${61 + index}.0/24"` : undefined,
-    adapter: isEthernet ? `NIC${index + 3}` : `HBA${index + 1}`,
-    switch: connection === 'sas' ? undefined : `Switch${index + 3}`,
-  }));
-}
-
-/** A storage with shares has the name of their computer, by which paths lead to it. */
-function storageName({ storage, storageShare }: NewDesignAnswers): string {
-  return storage === 'smb' ? nameOf(computerOfShare(storageShare)) : 'SAN';
-}
-
-function storageBlock(answers: NewDesignAnswers): Paragraph {
-  if (answers.storage === 'direct') return ['storage Pool { kind = storage_spaces_direct }'];
-  const paths = storagePaths(answers);
-  const switches = paths.flatMap((path) => path.switch ?? []);
-  return block(`storage ${storageName(answers)}`, {
-    kind: connectionOf(answers),
-    networks: `[${paths.map(({ network }) => network).join(', ')}]`,
-    ...(switches.length > 0 && { switches: `[${switches.join(', ')}]` }),
-  });
-}
-
-function networksOf(answers: NewDesignAnswers): readonly Paragraph[] {
-  const paths = storagePaths(answers);
-  return [
-    block('network LAN', { subnet: '"10.0.0.0/24"', role: 'cluster_and_client' }),
-    block('network Heartbeat', { subnet: '"192.168.50.0/24"', role: 'cluster' }),
-    ...paths.map(({ network, subnet }) => block(`network ${network}`, { ...(subnet && { subnet }), role: 'none' })),
-    ['Switch1', 'Switch2', ...paths.flatMap((path) => path.switch ?? [])].map((name) => `switch ${name}`),
-  ];
-}
-
-/** Each node has two cables for clients and two to its storage, so the cluster survives the failure of any one. */
-function adaptersOf(answers: NewDesignAnswers): Paragraph {
-  return [
-    ...[1, 2].flatMap((number) =>
-      block(`adapter NIC${number}`, { switch: `Switch${number}`, networks: '[LAN, Heartbeat]' }),
-    ),
-    ...storagePaths(answers).flatMap((path) =>
-      block(`adapter ${path.adapter}`, { ...(path.switch && { switch: path.switch }), networks: `[${path.network}]` }),
-    ),
-  ];
-}
-
-function nodeDefaults(answers: NewDesignAnswers): Paragraph {
-  const hardware = {
-    memory: `${answers.nodes.memoryGb}GB`,
-    memory_reserve: `${reserveGb(answers.nodes)}GB  # for Windows itself`,
-    processors: nodeProcessors(answers),
-  };
-  return [
-    '# All nodes have this hardware.',
-    ...block('defaults', {}, ...block('node', hardware, ...adaptersOf(answers))),
-  ];
-}
-
-/** A disk, and the path of its volume. */
-interface Disk {
-  readonly path: string;
-  readonly lines: Paragraph;
-}
-
-function diskOnSan(name: string, lun: number, size: string, volume: string): Paragraph {
-  return block(`disk ${name}`, { storage: 'SAN', lun, size }, `volume ${volume}`);
-}
-
-const vhdGb = 40;
-
-/** Returns the size of a volume for some virtual machines and one more, with a fifth left free. */
-function volumeSize(machines: number): string {
-  return `${Math.ceil(((machines + 1) * vhdGb * 1.25) / 1024)}TB`;
-}
-
-function fileShare(answers: NewDesignAnswers): readonly Disk[] {
-  const { storageShare: path, machines } = answers;
-  const attributes = { storage: storageName(answers), size: volumeSize(machines) };
-  return [{ path, lines: block('disk VMs', attributes, `volume "${path}"`) }];
-}
-
-/** Returns one Cluster Shared Volume for every 25 virtual machines, but not more than there are nodes. */
-function sharedVolumes({ nodes, machines, storage }: NewDesignAnswers): readonly Disk[] {
-  const count = Math.max(1, Math.min(nodes.count, Math.ceil(machines / 25)));
-  const size = volumeSize(machines / count);
-  return Array.from({ length: count }, (_, index) => {
-    const path = `C:\\ClusterStorage\\Volume${index + 1}`;
-    const place = storage === 'direct' ? { storage: 'Pool' } : { storage: 'SAN', lun: index + 1 };
-    return {
-      path,
-      lines: block(`disk CSV${index + 1}`, { ...place, size, shared_volume: 'true' }, `volume "${path}"`),
-    };
-  });
-}
-
-/** A to C are reserved, and D is often the DVD drive. */
-const driveLetters = 'EFGHIJKLMNOPQRSTUVWXYZ';
-
-/** Returns a disk for each virtual machine. The volumes have GUIDs if there are not enough drive letters. */
-function ownDisks({ machines }: NewDesignAnswers): readonly Disk[] {
-  const hasLetters = machines <= driveLetters.length;
-  return Array.from({ length: machines }, (_, index) => {
-    const guid = `{00000000-0000-0000-0000-${String(index + 1).padStart(12, '0')}}`;
-    const path = hasLetters ? `${driveLetters.charAt(index)}:` : `\\\\?\\Volume${guid}`;
-    const volume = hasLetters ? `"${path}"` : `{ guid = "${guid}" }`;
-    return { path, lines: diskOnSan(`LUN${index + 1}`, index + 1, '60GB', volume) };
-  });
-}
-
-function virtualMachines(answers: NewDesignAnswers, nodes: readonly string[]): Workload {
-  const names = numberedNames('VM', answers.machines);
-  const disks = { csv: sharedVolumes, direct: sharedVolumes, smb: fileShare, disks: ownDisks }[answers.storage](
-    answers,
-  );
-  const memoryMb = machineMemoryMb(answers);
-  const memory = memoryMb >= 1024 ? `${memoryMb / 1024}GB` : `${memoryMb}MB`;
-  const format = answers.release.version.startsWith('2008') ? 'vhd' : 'vhdx';
-  // Generation 2 (UEFI) exists from 2012 R2 on.
-  const generation = isBefore2012R2(answers) ? {} : { generation: 2 };
-  const groups = names.map((name, index) => {
-    const file = `${disks[index % disks.length]?.path ?? ''}\\${name}\\os.${format}`;
-    const vhd = block(`vhd "${file}"`, { size: `${vhdGb}GB` });
-    const machine = block(`virtual_machine ${name}`, { memory, processors: machineProcessors, ...generation }, ...vhd);
-    return block(`group ${name}`, { owner: nodes[index % nodes.length] ?? '' }, '', ...machine);
-  });
-  return { disks: disks.map(({ lines }) => lines), groups, firstRole: names[0] };
-}
-
-/** The resources have the names that SQL Server Setup gives those of a default instance. */
-function sqlServer(owner: string): Workload {
-  const [address, name] = ['"SQL IP Address 1 (SQLDB)"', '"SQL Network Name (SQLDB)"'];
-  const group = block(
-    'group SQL',
-    { owner },
-    '',
-    'physical_disk Data',
-    'physical_disk Logs',
-    ...block(`ip_address ${address}`, { address: `"${roleAddress}"` }),
-    ...block(`network_name ${name}`, { computer_name: `"${roleComputerNames['sql-server']}"`, depends_on: address }),
-    '',
-    ...block('resource "SQL Server"', { type: '"SQL Server"', depends_on: `${name} and\n      Data and Logs` }),
-    ...block('resource "SQL Server Agent"', { type: '"SQL Server Agent"', depends_on: '"SQL Server"' }),
-  );
-  const disks = [diskOnSan('Data', 1, '1TB', '"S:"'), diskOnSan('Logs', 2, '250GB', '"L:"')];
-  return { disks, groups: [group], firstRole: 'SQL' };
-}
-
-function fileServer(owner: string): Workload {
-  const name = roleComputerNames['file-server'];
-  const group = block(
-    'group Files',
-    { owner },
-    '',
-    'physical_disk Data',
-    `ip_address Address { address = "${roleAddress}" }`,
-    `network_name ${name} { depends_on = Address }`,
-    '',
-    ...block('file_server "File Server"', { depends_on: `${name} and Data` }),
-    ...block('file_share Users', { path: String.raw`"F:\Users"`, depends_on: '"File Server"' }),
-  );
-  return { disks: [diskOnSan('Data', 1, '2TB', '"F:"')], groups: [group], firstRole: 'Files' };
-}
-
-function workloadOf(answers: NewDesignAnswers, nodes: readonly string[]): Workload {
-  if (answers.kind === 'hyper-v') return virtualMachines(answers, nodes);
-  return (answers.kind === 'sql-server' ? sqlServer : fileServer)(nodes[0] ?? '');
-}
-
-function scenario(node: string, role: string | undefined): Paragraph {
+function scenario(kind: 'node' | 'site', name: string, role: string | undefined): Paragraph {
   const expected = role === undefined ? 'cluster running' : `outage of ${role} below 10m`;
-  return block(`scenario "${node} fails"`, {}, `at 0s fail node ${node}`, `expect ${expected}`);
+  return block(`scenario "${name} fails"`, {}, `at 0s fail ${kind} ${name}`, `expect ${expected}`);
 }
+
+function oneSite(answers: NewDesignAnswers, nodes: readonly string[], workload: Workload): readonly Paragraph[] {
+  return [
+    clusterBlock(answers),
+    nodeDefaults(answers, adaptersOf(answers)),
+    nodes.map((name) => `node ${name}`),
+    ...workload.groups,
+    storageBlock(answers),
+    ...witnessParagraphs(answers),
+    ...workload.disks,
+    ...networksOf(answers),
+    scenario('node', nodes[0] ?? '', workload.firstRole),
+  ];
+}
+
+/** Returns the two sites. A file share witness is in a third, so that it fails with neither. */
+function siteParagraphs(answers: NewDesignAnswers): readonly Paragraph[] {
+  const sites = [`site ${mainSite}`, `site ${secondSite}`];
+  if (witnessOf(answers) !== 'share') return [sites];
+  const server = block(`server ${nameOf(computerOfShare(answers.witnessShare))}`, { site: 'West' });
+  return [sites, ['# The witness has to be in a third site.', 'site West'], server];
+}
+
+/** Each site has half of the nodes and a SAN. The networks reach both, so that virtual machines keep their addresses. */
+const storageReplica: Layout = (answers, nodes) => {
+  const [main, second] = [nodes.slice(0, nodes.length / 2), nodes.slice(nodes.length / 2)];
+  const sites = [
+    [mainSite, main],
+    [secondSite, second],
+  ] as const;
+  const { disks, groups, firstRole } = virtualMachines(answers, main);
+  const networks = `[${storagePaths(answers)
+    .map(({ network }) => network)
+    .join(', ')}]`;
+  return [
+    clusterBlock(answers, { preferred_site: mainSite }),
+    ...siteParagraphs(answers),
+    nodeDefaults(answers, [], 'virtual_machine { virtual_switches = ["LAN"] }'),
+    sites.flatMap(([site, names]) => names.map((name) => `node ${name} { site = ${site} }`)),
+    ...groups,
+    ...sites.map(([site, names]) =>
+      block(`storage ${site}SAN`, { kind: answers.connection, site, nodes: `[${names.join(', ')}]`, networks }),
+    ),
+    ...disks,
+    block('network LAN', { subnet: '"10.0.0.0/24"', role: 'cluster_and_client', virtual_switches: '["LAN"]' }),
+    block('network Replication', { subnet: '"192.168.50.0/24"', role: 'cluster', speed: '10Gbps' }),
+    ...storageNetworks(answers),
+    scenario('node', main[0] ?? '', firstRole),
+    scenario('site', mainSite, firstRole),
+  ];
+};
+
+/** The main site has the primary, a synchronous replica and all votes of nodes. Each site has its own subnets. */
+const availabilityGroup: Layout = (answers, [primary = '', partner = '', remote = '']) => {
+  const name = roleComputerNames['availability-group'];
+  const inSite = (site: string): Record<string, string> => ({ site, networks: `[${site}-LAN, ${site}-Cluster]` });
+  const group = block(
+    'group AG1',
+    { owner: `${primary}  # has the primary replica` },
+    '',
+    `ip_address IP-${mainSite} { address = "${roleAddress}" }`,
+    `ip_address IP-${secondSite} { address = "${addressInSecondSite}" }`,
+    ...block(`network_name ${name}`, { depends_on: `IP-${mainSite} or IP-${secondSite}` }),
+    '',
+    ...block(
+      'availability_group AG1',
+      { depends_on: name },
+      '',
+      `replica ${primary}`,
+      `replica ${partner}`,
+      `replica ${remote} { mode = asynchronous }`,
+    ),
+  );
+  return [
+    clusterBlock(answers),
+    ...siteParagraphs(answers),
+    nodeDefaults(answers),
+    block(`node ${primary}`, inSite(mainSite)),
+    block(`node ${partner}`, inSite(mainSite)),
+    [
+      `# Without a vote, it cannot cost ${mainSite} its quorum.`,
+      ...block(`node ${remote}`, { ...inSite(secondSite), node_weight: 0 }),
+    ],
+    group,
+    ...[mainSite, secondSite].flatMap((site, index) => [
+      block(`network ${site}-LAN`, { subnet: `"10.${index}.0.0/24"`, role: 'cluster_and_client' }),
+      block(`network ${site}-Cluster`, { subnet: `"10.${index}.1.0/24"`, role: 'cluster' }),
+    ]),
+    scenario('node', primary, 'AG1'),
+    block(
+      `scenario "${mainSite} fails, and is recovered"`,
+      {},
+      `at 0s fail site ${mainSite}`,
+      `at 5m force quorum on node ${remote}`,
+      `# ${remote} is asynchronous: data may be lost.`,
+      `at 10m force failover of AG1 to ${remote}`,
+      `expect group AG1 online on ${remote} within 1m`,
+    ),
+  ];
+};
+
+const layouts: Readonly<Record<ClusterKind, Layout>> = {
+  'hyper-v': (answers, nodes) => oneSite(answers, nodes, virtualMachines(answers, nodes)),
+  'sql-server': (answers, nodes) => oneSite(answers, nodes, sqlServer(nodes[0] ?? '')),
+  'file-server': (answers, nodes) => oneSite(answers, nodes, fileServer(nodes[0] ?? '')),
+  'storage-replica': storageReplica,
+  'availability-group': availabilityGroup,
+};
 
 /** Returns the text of a design that has no errors or warnings and survives the failure of any one node. */
 export function newDesignText(answers: NewDesignAnswers): string {
-  const nodes = numberedNames(namePrefixes[answers.kind], answers.nodes.count);
-  const { disks, groups, firstRole } = workloadOf(answers, nodes);
-  const paragraphs = [
-    clusterBlock(answers),
-    nodeDefaults(answers),
-    nodes.map((name) => `node ${name}`),
-    ...groups,
-    storageBlock(answers),
-    ...witnessParagraphs(answers),
-    ...disks,
-    ...networksOf(answers),
-    scenario(nodes[0] ?? '', firstRole),
-  ];
+  const paragraphs = layouts[answers.kind](answers, numberedNames(namePrefixes[answers.kind], answers.nodes.count));
   return `${paragraphs.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }

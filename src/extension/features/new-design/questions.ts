@@ -1,21 +1,25 @@
 /** Asks the questions of New Design… in one quick pick. Each is a list, so the mouse is enough, and takes a typed answer. */
 import * as vscode from 'vscode';
 import {
+  clusterKinds,
   commonMachineCounts,
-  commonNodes,
   connectionChoices,
   defaultAnswers,
+  hasMachines,
+  hasTwoSites,
   isOnSan,
   matchingChoices,
   maxMachinesThatFit,
   namePrefixes,
+  nodeChoices,
   readCloudAccount,
   readClusterName,
   readMachineCount,
   readNodes,
   readShare,
-  releases,
+  releaseChoices,
   storageChoices,
+  typedNodes,
   witnessChoices,
   type Connection,
   type WitnessKind,
@@ -47,17 +51,27 @@ const kindRows: Readonly<Record<ClusterKind, Row>> = {
   'hyper-v': {
     label: '$(vm) Hyper-V cluster',
     detail: 'Virtual machines that restart on another node',
-    words: ['virtual machines', 'vms'],
+    words: ['hyper-v', 'virtual machines', 'vms'],
   },
   'sql-server': {
     label: '$(database) SQL Server cluster',
     detail: 'A failover cluster instance with disks for data and logs',
-    words: ['mssql', 'fci'],
+    words: ['sql server', 'mssql', 'fci'],
   },
   'file-server': {
     label: '$(folder) File server cluster',
     detail: 'File shares on a disk that moves between the nodes',
     words: ['files', 'shares', 'smb'],
+  },
+  'storage-replica': {
+    label: '$(globe) Two sites: Hyper-V with Storage Replica',
+    detail: 'Each site has a SAN, and can run all virtual machines',
+    words: ['stretched', 'metro', 'disaster recovery'],
+  },
+  'availability-group': {
+    label: '$(globe) Two sites: SQL Server availability group',
+    detail: 'A synchronous replica in the main site, and an asynchronous one in the other',
+    words: ['always on', 'ag', 'disaster recovery'],
   },
 };
 
@@ -112,25 +126,29 @@ function openQuestion<T>(
 }
 
 function askKind(): Question {
-  const choices = (['hyper-v', 'sql-server', 'file-server'] as const).map((kind): Row & Choice => ({
+  const choices = clusterKinds.map((kind): Row & Choice => ({
     ...kindRows[kind],
-    answer: kind === 'hyper-v' ? { kind } : { kind, storage: 'disks', machines: 0 },
+    answer: hasMachines(kind) ? { kind } : { kind, storage: 'disks', machines: 0 },
   }));
   return closedQuestion('Select what the cluster runs', choices);
 }
 
-function askRelease(): Question {
-  const choices = releases.map((release) => ({ label: release.name, words: [release.version], answer: { release } }));
+function askRelease({ kind }: NewDesignAnswers): Question {
+  const choices = releaseChoices(kind).map((release) => ({
+    label: release.name,
+    words: [release.version],
+    answer: { release },
+  }));
   return closedQuestion('Select the release of the nodes', choices);
 }
 
-function askNodes({ release }: NewDesignAnswers): Question {
+function askNodes({ kind, release }: NewDesignAnswers): Question {
   const choiceOf = (nodes: NodeSizing): Choice => ({
     label: `${nodes.count} nodes with ${nodes.memoryGb} GB each`,
     answer: { nodes },
   });
-  const prompt = 'Select the nodes, or type others, such as 5 x 384GB';
-  return openQuestion(prompt, commonNodes, choiceOf, (text) => readNodes(text, release));
+  const prompt = `Select the nodes${hasTwoSites(kind) ? ' of both sites' : ''}, or type others, such as ${typedNodes(kind)}`;
+  return openQuestion(prompt, nodeChoices(kind), choiceOf, (text) => readNodes(text, { kind, release }));
 }
 
 function askStorage(answers: NewDesignAnswers): Question {
@@ -141,6 +159,8 @@ function askStorage(answers: NewDesignAnswers): Question {
 function askConnection(answers: NewDesignAnswers): Question {
   const choices = connectionChoices(answers).map((connection) => ({
     ...connectionRows[connection],
+    // A design with two sites has no switches yet.
+    ...(hasTwoSites(answers.kind) && { detail: 'Two paths from each node to the SAN of its site' }),
     answer: { connection },
   }));
   return closedQuestion('Select how the nodes are connected to the SAN', choices);
@@ -154,7 +174,10 @@ function askStorageShare(answers: NewDesignAnswers): Question {
 
 function askWitness(answers: NewDesignAnswers): Question {
   const choices = witnessChoices(answers).map((witness) => ({ ...witnessRows[witness], answer: { witness } }));
-  return closedQuestion('Select the witness, whose vote decides a tie between the nodes', choices);
+  const prompt = hasTwoSites(answers.kind)
+    ? 'Select the witness, which has to be outside both sites'
+    : 'Select the witness, whose vote decides a tie between the nodes';
+  return closedQuestion(prompt, choices);
 }
 
 function askWitnessShare(answers: NewDesignAnswers): Question {
@@ -198,7 +221,7 @@ function questionsFor(answers: NewDesignAnswers): readonly Ask[] {
     kind === 'hyper-v' && askStorage,
     isOnSan(answers) && askConnection,
     storage === 'smb' && askStorageShare,
-    kind === 'hyper-v' && askMachines,
+    hasMachines(kind) && askMachines,
     hasWitness && askWitness,
     hasWitness && witness === 'share' && askWitnessShare,
     hasWitness && witness === 'cloud' && askCloudAccount,

@@ -1,0 +1,267 @@
+/** The paragraphs from which the text of a new design is put together. */
+import {
+  computerOfShare,
+  isBefore2012R2,
+  machineMemoryMb,
+  machineProcessors,
+  nodeProcessors,
+  reserveGb,
+  roleAddress,
+  roleComputerNames,
+  witnessChoices,
+  type NewDesignAnswers,
+  type WitnessKind,
+} from './choices';
+
+/** Lines of the text that belong together. Paragraphs are separated by an empty line. */
+export type Paragraph = readonly string[];
+
+/** The disks and groups of a design, and the name of a role on the first node. */
+export interface Workload {
+  readonly disks: readonly Paragraph[];
+  readonly groups: readonly Paragraph[];
+  readonly firstRole: string | undefined;
+}
+
+/** Returns a block with one attribute on each line, aligned as the formatter does, followed by further lines. */
+export function block(
+  header: string,
+  attributes: Readonly<Record<string, string | number>>,
+  ...lines: Paragraph
+): Paragraph {
+  const width = Math.max(...Object.keys(attributes).map((name) => name.length));
+  const written = Object.entries(attributes).map(([name, value]) => `${name.padEnd(width)} = ${value}`);
+  return [`${header} {`, ...[...written, ...lines].map((line) => (line === '' ? '' : `  ${line}`)), '}'];
+}
+
+/** Returns names such as `VM-01` and `VM-02`, with numbers of equal length. */
+export function numberedNames(prefix: string, count: number): readonly string[] {
+  const digits = Math.max(2, String(count).length);
+  return Array.from({ length: count }, (_, index) => `${prefix}-${String(index + 1).padStart(digits, '0')}`);
+}
+
+/** Puts a name that the user has typed in quotation marks, if it needs them. It contains none. */
+export function nameOf(text: string): string {
+  return /^[a-z][\w-]*$/i.test(text) ? text : `"${text}"`;
+}
+
+export function witnessOf(answers: NewDesignAnswers): WitnessKind | undefined {
+  const choices = witnessChoices(answers);
+  return choices.includes(answers.witness) ? answers.witness : choices[0];
+}
+
+export function clusterBlock(answers: NewDesignAnswers, more: Readonly<Record<string, string>> = {}): Paragraph {
+  const witness = witnessOf(answers);
+  const values = { disk: 'Quorum', share: `"${answers.witnessShare}"`, cloud: `"${answers.cloudAccount}"` };
+  return block(
+    `cluster "${answers.name}"`,
+    { version: `"${answers.release.version}"`, tolerates: '1  # nodes that may fail', ...more },
+    witness === undefined ? 'quorum { model = node_majority }' : `quorum { witness = ${values[witness]} }`,
+  );
+}
+
+/** Returns the declaration of what holds the witness, so that its failure is tested too. */
+export function witnessParagraphs(answers: NewDesignAnswers): readonly Paragraph[] {
+  const witness = witnessOf(answers);
+  if (witness === 'disk') return [['disk Quorum { storage = SAN  lun = 0  size = 1GB }']];
+  const computer = computerOfShare(answers.witnessShare);
+  const isStorage =
+    answers.storage === 'smb' && computerOfShare(answers.storageShare).toLowerCase() === computer.toLowerCase();
+  return witness === 'share' && !isStorage ? [[`server ${nameOf(computer)}`]] : [];
+}
+
+/** One of the two separate paths from a node to its storage. A SAS cable has no switch. */
+interface StoragePath {
+  readonly network: string;
+  readonly subnet: string | undefined;
+  readonly adapter: string;
+  readonly switch: string | undefined;
+}
+
+const connections = {
+  iscsi: { prefix: 'iSCSI', isEthernet: true },
+  smb: { prefix: 'SMB', isEthernet: true },
+  fibre_channel: { prefix: 'FC', isEthernet: false },
+  sas: { prefix: 'SAS', isEthernet: false },
+} as const;
+
+function connectionOf({ storage, connection }: NewDesignAnswers): keyof typeof connections {
+  return storage === 'smb' ? storage : connection;
+}
+
+export function storagePaths(answers: NewDesignAnswers): readonly StoragePath[] {
+  if (answers.storage === 'direct') return [];
+  const connection = connectionOf(answers);
+  const { prefix, isEthernet } = connections[connection];
+  return ['A', 'B'].map((letter, index) => ({
+    network: `${prefix}-${letter}`,
+    subnet: isEthernet ? `"192.168.${61 + index}.0/24"` : undefined,
+    adapter: isEthernet ? `NIC${index + 3}` : `HBA${index + 1}`,
+    switch: connection === 'sas' ? undefined : `Switch${index + 3}`,
+  }));
+}
+
+/** A storage with shares has the name of their computer, by which paths lead to it. */
+function storageName({ storage, storageShare }: NewDesignAnswers): string {
+  return storage === 'smb' ? nameOf(computerOfShare(storageShare)) : 'SAN';
+}
+
+export function storageBlock(answers: NewDesignAnswers): Paragraph {
+  if (answers.storage === 'direct') return ['storage Pool { kind = storage_spaces_direct }'];
+  const paths = storagePaths(answers);
+  const switches = paths.flatMap((path) => path.switch ?? []);
+  return block(`storage ${storageName(answers)}`, {
+    kind: connectionOf(answers),
+    networks: `[${paths.map(({ network }) => network).join(', ')}]`,
+    ...(switches.length > 0 && { switches: `[${switches.join(', ')}]` }),
+  });
+}
+
+export function storageNetworks(answers: NewDesignAnswers): readonly Paragraph[] {
+  return storagePaths(answers).map(({ network, subnet }) =>
+    block(`network ${network}`, { ...(subnet && { subnet }), role: 'none' }),
+  );
+}
+
+export function networksOf(answers: NewDesignAnswers): readonly Paragraph[] {
+  const paths = storagePaths(answers);
+  return [
+    block('network LAN', { subnet: '"10.0.0.0/24"', role: 'cluster_and_client' }),
+    block('network Heartbeat', { subnet: '"192.168.50.0/24"', role: 'cluster' }),
+    ...storageNetworks(answers),
+    ['Switch1', 'Switch2', ...paths.flatMap((path) => path.switch ?? [])].map((name) => `switch ${name}`),
+  ];
+}
+
+/** Each node has two cables for clients and two to its storage, so the cluster survives the failure of any one. */
+export function adaptersOf(answers: NewDesignAnswers): Paragraph {
+  return [
+    ...[1, 2].flatMap((number) =>
+      block(`adapter NIC${number}`, { switch: `Switch${number}`, networks: '[LAN, Heartbeat]' }),
+    ),
+    ...storagePaths(answers).flatMap((path) =>
+      block(`adapter ${path.adapter}`, { ...(path.switch && { switch: path.switch }), networks: `[${path.network}]` }),
+    ),
+  ];
+}
+
+export function nodeDefaults(answers: NewDesignAnswers, adapters: Paragraph = [], ...others: Paragraph): Paragraph {
+  const hardware = {
+    memory: `${answers.nodes.memoryGb}GB`,
+    memory_reserve: `${reserveGb(answers.nodes)}GB  # for Windows itself`,
+    processors: nodeProcessors(answers),
+  };
+  return [
+    '# All nodes have this hardware.',
+    ...block('defaults', {}, ...block('node', hardware, ...adapters), ...others),
+  ];
+}
+
+/** A disk, and the path of its volume. */
+interface Disk {
+  readonly path: string;
+  readonly lines: Paragraph;
+}
+
+function diskOnSan(name: string, lun: number, size: string, volume: string): Paragraph {
+  return block(`disk ${name}`, { storage: 'SAN', lun, size }, `volume ${volume}`);
+}
+
+const vhdGb = 40;
+
+/** Returns the size of a volume for some virtual machines and one more, with a fifth left free. */
+function volumeSize(machines: number): string {
+  return `${Math.ceil(((machines + 1) * vhdGb * 1.25) / 1024)}TB`;
+}
+
+function fileShare(answers: NewDesignAnswers): readonly Disk[] {
+  const { storageShare: path, machines } = answers;
+  const attributes = { storage: storageName(answers), size: volumeSize(machines) };
+  return [{ path, lines: block('disk VMs', attributes, `volume "${path}"`) }];
+}
+
+/** The names of two sites. The roles start in the first. */
+export const [mainSite, secondSite] = ['North', 'South'] as const;
+
+/** Returns one Cluster Shared Volume for every 25 virtual machines, but not more than there are nodes. */
+function sharedVolumes({ kind, nodes, machines, storage }: NewDesignAnswers): readonly Disk[] {
+  const [san, ...replica] = kind === 'storage-replica' ? [`${mainSite}SAN`, `replica ${secondSite}SAN`] : ['SAN'];
+  const count = Math.max(1, Math.min(nodes.count, Math.ceil(machines / 25)));
+  const size = volumeSize(machines / count);
+  return Array.from({ length: count }, (_, index) => {
+    const path = `C:\\ClusterStorage\\Volume${index + 1}`;
+    const place = storage === 'direct' ? { storage: 'Pool' } : { storage: san, lun: index + 1 };
+    return {
+      path,
+      lines: block(`disk CSV${index + 1}`, { ...place, size, shared_volume: 'true' }, `volume "${path}"`, ...replica),
+    };
+  });
+}
+
+/** A to C are reserved, and D is often the DVD drive. */
+const driveLetters = 'EFGHIJKLMNOPQRSTUVWXYZ';
+
+/** Returns a disk for each virtual machine. The volumes have GUIDs if there are not enough drive letters. */
+function ownDisks({ machines }: NewDesignAnswers): readonly Disk[] {
+  const hasLetters = machines <= driveLetters.length;
+  return Array.from({ length: machines }, (_, index) => {
+    const guid = `{00000000-0000-0000-0000-${String(index + 1).padStart(12, '0')}}`;
+    const path = hasLetters ? `${driveLetters.charAt(index)}:` : `\\\\?\\Volume${guid}`;
+    const volume = hasLetters ? `"${path}"` : `{ guid = "${guid}" }`;
+    return { path, lines: diskOnSan(`LUN${index + 1}`, index + 1, '60GB', volume) };
+  });
+}
+
+export function virtualMachines(answers: NewDesignAnswers, nodes: readonly string[]): Workload {
+  const names = numberedNames('VM', answers.machines);
+  const disks = { csv: sharedVolumes, direct: sharedVolumes, smb: fileShare, disks: ownDisks }[answers.storage](
+    answers,
+  );
+  const memoryMb = machineMemoryMb(answers);
+  const memory = memoryMb >= 1024 ? `${memoryMb / 1024}GB` : `${memoryMb}MB`;
+  const format = answers.release.version.startsWith('2008') ? 'vhd' : 'vhdx';
+  // Generation 2 (UEFI) exists from 2012 R2 on.
+  const generation = isBefore2012R2(answers) ? {} : { generation: 2 };
+  const groups = names.map((name, index) => {
+    const file = `${disks[index % disks.length]?.path ?? ''}\\${name}\\os.${format}`;
+    const vhd = block(`vhd "${file}"`, { size: `${vhdGb}GB` });
+    const machine = block(`virtual_machine ${name}`, { memory, processors: machineProcessors, ...generation }, ...vhd);
+    return block(`group ${name}`, { owner: nodes[index % nodes.length] ?? '' }, '', ...machine);
+  });
+  return { disks: disks.map(({ lines }) => lines), groups, firstRole: names[0] };
+}
+
+/** The resources have the names that SQL Server Setup gives those of a default instance. */
+export function sqlServer(owner: string): Workload {
+  const [address, name] = ['"SQL IP Address 1 (SQLDB)"', '"SQL Network Name (SQLDB)"'];
+  const group = block(
+    'group SQL',
+    { owner },
+    '',
+    'physical_disk Data',
+    'physical_disk Logs',
+    ...block(`ip_address ${address}`, { address: `"${roleAddress}"` }),
+    ...block(`network_name ${name}`, { computer_name: `"${roleComputerNames['sql-server']}"`, depends_on: address }),
+    '',
+    ...block('resource "SQL Server"', { type: '"SQL Server"', depends_on: `${name} and\n      Data and Logs` }),
+    ...block('resource "SQL Server Agent"', { type: '"SQL Server Agent"', depends_on: '"SQL Server"' }),
+  );
+  const disks = [diskOnSan('Data', 1, '1TB', '"S:"'), diskOnSan('Logs', 2, '250GB', '"L:"')];
+  return { disks, groups: [group], firstRole: 'SQL' };
+}
+
+export function fileServer(owner: string): Workload {
+  const name = roleComputerNames['file-server'];
+  const group = block(
+    'group Files',
+    { owner },
+    '',
+    'physical_disk Data',
+    `ip_address Address { address = "${roleAddress}" }`,
+    `network_name ${name} { depends_on = Address }`,
+    '',
+    ...block('file_server "File Server"', { depends_on: `${name} and Data` }),
+    ...block('file_share Users', { path: String.raw`"F:\Users"`, depends_on: '"File Server"' }),
+  );
+  return { disks: [diskOnSan('Data', 1, '2TB', '"F:"')], groups: [group], firstRole: 'Files' };
+}
