@@ -1,6 +1,6 @@
 /** Checks whether a disk is suitable as a witness. */
 
-import { sizeUnits, writeSize } from '../../language/schema/units';
+import { sizeUnits, formatSize } from '../../language/schema/units';
 import type { Disk } from '../../model/elements';
 import { reaches } from '../../model/owners';
 import { hostVolumeOf } from '../../model/paths';
@@ -30,7 +30,7 @@ export function witnessObstaclesOf(design: Checked, disk: Disk): readonly string
     values.clustered ? undefined : 'is not in the cluster',
     values.shared_volume ? 'is a Cluster Shared Volume' : undefined,
     isTooSmallForWitness(disk)
-      ? `has ${writeSize(values.size ?? 0)}, but a witness needs at least ${writeSize(minWitnessBytes)}`
+      ? `has ${formatSize(values.size ?? 0)}, but a witness needs at least ${formatSize(minWitnessBytes)}`
       : undefined,
     home.kind === 'group' ? `is a resource of role ${home.group.name} and moves with it` : undefined,
     machines.length > 0 ? `contains files of ${formatList(machines)}` : undefined,

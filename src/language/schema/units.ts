@@ -62,6 +62,11 @@ export function writeSize(bytes: number): string {
   return bytes % 1024 === 0 ? write(sizeUnits, bytes, 'KB') : `${Math.ceil(bytes / 1024)}KB`;
 }
 
+/** Formats a size for a sentence, without rounding it: `1180 GB`. */
+export function formatSize(bytes: number): string {
+  return writeSize(bytes).replace(/(?<=\d)(?=[A-Z])/, ' ');
+}
+
 /** Formats a duration as in a design, with the largest unit that needs no decimals: `90s`, `6h`. */
 export function writeDuration(ms: number): string {
   return ms === 0 ? '0s' : write(durationUnits, ms, 'ms');

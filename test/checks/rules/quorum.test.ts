@@ -169,7 +169,7 @@ const rows: readonly Row[] = [
     code: wrong,
     what: 'too small',
     text: design('2008', 'quorum { witness = «W» }', 2, `${san}disk W { storage = SAN1  size = 511MB }\n`),
-    says: ['512MB'],
+    says: ['512 MB'],
   },
   {
     code: wrong,

@@ -140,7 +140,7 @@ const rows: readonly Row[] = [
     code: over,
     what: 'memory and processors of a virtual machine',
     text: machine('2008R2', '    memory = 2GB  maximum_memory = «65GB»  processors = «5»\n'),
-    says: ['64GB', '4 virtual processors'],
+    says: ['64 GB', '4 virtual processors'],
   },
   {
     code: over,

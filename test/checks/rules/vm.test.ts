@@ -116,8 +116,8 @@ const rows: readonly Row[] = [
     what: 'memory and processors that only generation 2 supports',
     text: `${version('2022', fabric)}virtual_machine A { memory = «2TB»  maximum_memory = «3TB»  processors = «65» }\n`,
     says: [
-      'generation 1 virtual machine supports at most 1TB of memory',
-      '3TB',
+      'generation 1 virtual machine supports at most 1 TB of memory',
+      '3 TB',
       '64 virtual processors on Windows Server 2022',
     ],
   },

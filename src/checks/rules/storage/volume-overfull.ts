@@ -1,6 +1,6 @@
 /** The rule `storage/volume-overfull`, explained in docs/rules/storage/volume-overfull.md. */
 
-import { writeSize } from '../../../language/schema/units';
+import { formatSize } from '../../../language/schema/units';
 import type { Disk } from '../../../model/elements';
 import type { PathValue } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
@@ -61,11 +61,6 @@ function overfull(design: Checked, disk: Disk): readonly Found[] {
   if (max <= size) return [];
   const message = `The virtual hard disks on disk ${disk.name} can grow to ${formatSize(max)}, but it has only ${formatSize(size)}: when it is full, the virtual machines on it are paused.`;
   return [{ message, place, related: largest(vhds), severity: 'info' }];
-}
-
-/** Formats a size for a sentence, without rounding it: `1180 GB`. */
-function formatSize(bytes: number): string {
-  return writeSize(bytes).replace(/(?<=\d)(?=[A-Z])/, ' ');
 }
 
 function sizeOf(vhds: readonly StoredFile[]): number {

@@ -1,7 +1,7 @@
 /** The rule `version/limit`, explained in docs/rules/version/limit.md. */
 
 import type { Place } from '../../../language/declaration';
-import { writeSize } from '../../../language/schema/units';
+import { formatSize } from '../../../language/schema/units';
 import type { Version } from '../../../language/schema/version';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import { diskFormatOf, diskFormats } from '../../../model/disk-formats';
@@ -146,7 +146,7 @@ function oversized(machine: VirtualMachine, { cluster: { profile } }: Checked): 
   for (const attribute of ['memory', 'minimum_memory', 'maximum_memory'] as const) {
     const size = values[attribute];
     if (size === undefined || size <= max.memory) continue;
-    report(`${writeSize(max.memory)} of memory`, writeSize(size), writtenValueOf(machine, attribute));
+    report(`${formatSize(max.memory)} of memory`, formatSize(size), writtenValueOf(machine, attribute));
   }
   if (values.processors > max.processors) {
     const place = writtenValueOf(machine, 'processors');
@@ -171,7 +171,7 @@ function largeDisks({ vhds }: VirtualMachine): readonly Found[] {
     return [
       {
         severity: isRefused ? 'error' : 'warning',
-        message: `A ${format.name} file can have at most ${writeSize(format.recommendedMax)}: ${vhd.path.text} with ${writeSize(size)} ${consequence}.`,
+        message: `A ${format.name} file can have at most ${formatSize(format.recommendedMax)}: ${vhd.path.text} with ${formatSize(size)} ${consequence}.`,
         place: writtenValueOf(vhd, 'size'),
       },
     ];

@@ -1,6 +1,6 @@
 /** The rule `vm/generation`, explained in docs/rules/vm/generation.md. */
 
-import { writeSize } from '../../../language/schema/units';
+import { formatSize } from '../../../language/schema/units';
 import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { VirtualMachine } from '../../../model/elements';
@@ -25,13 +25,13 @@ const limited: readonly Limited[] = [
     limit: 'memory',
     measure: ({ values }) => values.memory,
     placeOf: (machine) => writtenValueOf(machine, 'memory'),
-    describe: (bytes) => `${writeSize(bytes)} of memory`,
+    describe: (bytes) => `${formatSize(bytes)} of memory`,
   },
   {
     limit: 'memory',
     measure: ({ values }) => values.maximum_memory,
     placeOf: (machine) => writtenValueOf(machine, 'maximum_memory'),
-    describe: (bytes) => `${writeSize(bytes)} of memory`,
+    describe: (bytes) => `${formatSize(bytes)} of memory`,
   },
   {
     limit: 'processors',
