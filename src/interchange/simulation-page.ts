@@ -48,6 +48,7 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
     },
   ],
   Quorum: [
+    { what: 'restart of a cluster service that has lost quorum', value: formatDuration(timings.serviceRestart) },
     {
       what: 'wait for the witness after the loss of its owner, from 2012',
       value: formatDuration(latest.witnessArbitrationDelay),
@@ -143,6 +144,10 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
     },
     setting('replica', 'repair_time', 'an outdated replica catches up'),
     { what: 'the replica of a disk takes over', value: formatDuration(timings.replicaTakeover) },
+    {
+      what: 'virtual machines follow a volume to another site, from 2016',
+      value: formatDuration(timings.followVolume),
+    },
     setting('availability_group', 'online_time', 'the new primary of an availability group comes online'),
   ],
   'Domain controllers': [setting('server', 'boot_time', 'start of a server outside the cluster')],

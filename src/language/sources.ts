@@ -169,6 +169,7 @@ export const sources = {
     title: 'Failover Clustering topology overview',
     url: `${clustering}/topologies`,
   },
+  faultDomains: { title: 'Fault domain awareness', url: `${clustering}/fault-domains` },
   volumeResiliency: {
     title: 'Fault tolerance and storage efficiency',
     url: `${learn}/windows-server/storage/storage-spaces/fault-tolerance`,

@@ -5,7 +5,7 @@
 import type { Cluster } from './cluster';
 import type { ClusterNode, Disk, Storage } from './elements';
 import { reaches } from './owners';
-import { defaultResiliency, isPool, poolsOf, type Pool, type Resiliency } from './pools';
+import { defaultResiliency, isPool, poolsOf, racksOfVolume, type Pool, type Resiliency } from './pools';
 import { usableReplicaOf } from './replicas';
 
 /** The hardware on which the efficiency of a volume depends. */
@@ -63,6 +63,27 @@ export function footprintFactor(
   return factors[resiliency];
 }
 
+/** The racks that each piece of a mirror is in. Parity is assumed to use all of them. */
+const mirrorCopies: Readonly<Partial<Record<Resiliency, number>>> = { two_way_mirror: 2, three_way_mirror: 3 };
+
+/**
+ * Like `footprintFactor`, for a pool that may count racks. Their number then decides the efficiency of parity. A rack
+ * holds only one copy of the same data, so drives of a rack that is much larger than the others cannot be filled.
+ */
+function factorInPool(resiliency: Resiliency, pool: Pool, hardware: PoolHardware): number {
+  const racks = racksOfVolume(resiliency, pool);
+  if (!racks) return footprintFactor(resiliency, hardware);
+  const width = mirrorCopies[resiliency] ?? racks.length;
+  const sizes = racks.map(({ length }) => length).sort((left, right) => right - left);
+  // Even if the largest racks have a copy of everything, the others have to hold the rest.
+  const limits = Array.from({ length: width }, (_, largest) => {
+    const others = sizes.slice(largest).reduce((sum, size) => sum + size, 0);
+    return (others * width) / (width - largest);
+  });
+  const usableShare = Math.min(...limits) / hardware.servers;
+  return footprintFactor(resiliency, { ...hardware, servers: racks.length }) / usableShare;
+}
+
 /** The volumes of a pool that have one resiliency. */
 export interface VolumeSpace {
   readonly resiliency: Resiliency;
@@ -104,13 +125,13 @@ export function poolSpace(pool: Pool, sizeOf = (disk: Disk): number => disk.valu
   const volumes = [...new Set(pool.volumes.map(({ resiliency }) => resiliency))].map((resiliency) => {
     const disks = pool.volumes.filter((one) => one.resiliency === resiliency).map(({ disk }) => disk);
     const size = disks.reduce((sum, disk) => sum + sizeOf(disk), 0);
-    return { resiliency, disks, size, footprint: Math.round(size * footprintFactor(resiliency, hardware)) };
+    return { resiliency, disks, size, footprint: Math.round(size * factorInPool(resiliency, pool, hardware)) };
   });
   const size = volumes.reduce((sum, one) => sum + one.size, 0);
   const footprint = volumes.reduce((sum, one) => sum + one.footprint, 0);
   const raw = hardware.servers * drives * driveSize;
   const reserve = Math.min(hardware.servers, maxReserveDrives) * driveSize;
-  const factor = size > 0 ? footprint / size : footprintFactor(defaultResiliency(pool), hardware);
+  const factor = size > 0 ? footprint / size : factorInPool(defaultResiliency(pool), pool, hardware);
   return { pool, drives, driveSize, raw, reserve, volumes, footprint, usable: Math.round((raw - reserve) / factor) };
 }
 

@@ -14,7 +14,7 @@ interface Layout {
   /** Describes the required number of servers, which `fits` checks. */
   readonly requires: string;
   readonly fits: (servers: number) => boolean;
-  /** Number of servers that can fail. */
+  /** Number of fault domains that can fail: servers, or racks if there are three or more. */
   readonly spares: number;
   /**
    * If there are two racks: the possible distributions of the copies. Different data of a volume can be distributed
@@ -58,13 +58,15 @@ function atLeast(fewest: number): Pick<Layout, 'requires' | 'fits'> {
   return { requires: `at least ${fewest} servers`, fits: (servers) => servers >= fewest };
 }
 
-type Racks = readonly [readonly ClusterNode[], readonly ClusterNode[]];
+type Racks = readonly (readonly ClusterNode[])[];
 
 /** The servers of a Storage Spaces Direct pool, which are the nodes with its disks. */
 export interface PoolServers {
   readonly servers: readonly ClusterNode[];
-  /** The servers by rack, if copies of the data must be in different racks. */
-  readonly racks: Racks | undefined;
+  /** The servers by rack, if each of two racks has copies of all data. */
+  readonly racks: readonly [readonly ClusterNode[], readonly ClusterNode[]] | undefined;
+  /** The servers by rack, if they are in three or more: each rack is then one fault domain. */
+  readonly faultDomains?: Racks;
 }
 
 /** Checks whether a storage is a Storage Spaces Direct pool. */
@@ -72,20 +74,37 @@ export function isPool({ values }: Pick<Storage, 'values'>): boolean {
   return values.kind === 'storage_spaces_direct';
 }
 
-/** Returns the servers of a pool. It is spread over racks if the release supports that, and all servers are in two racks. */
+/** Returns the servers of a pool. Its racks count if every server is in one; two racks only if the release supports that. */
 export function serversOf({ nodes, profile }: Cluster, storage: Storage, all = nodes.all): PoolServers {
   const servers = all.filter((node) => reaches(node, storage));
-  const [first, second] = new Set(servers.map(({ values }) => values.rack?.key));
-  const isSpread = profile.rackAwarePools && isInTwoRacks({ servers });
-  const inRack = (key: string | undefined): readonly ClusterNode[] =>
-    servers.filter(({ values }) => values.rack?.key === key);
-  return { servers, racks: isSpread ? [inRack(first), inRack(second)] : undefined };
+  const byRack = serversByRack(servers);
+  if (byRack.length > 2) return { servers, racks: undefined, faultDomains: byRack };
+  const [first, second] = byRack;
+  return { servers, racks: profile.rackAwarePools && first && second ? [first, second] : undefined };
+}
+
+/** Returns no racks if a server is in none. */
+function serversByRack(servers: readonly ClusterNode[]): Racks {
+  const keys = new Set(servers.map(({ values }) => values.rack?.key));
+  if (keys.has(undefined)) return [];
+  return [...keys].map((key) => servers.filter(({ values }) => values.rack?.key === key));
+}
+
+/** Returns the three or more racks over which a volume is spread; undefined if there are too few for its resiliency. */
+export function racksOfVolume(resiliency: Resiliency, { faultDomains }: PoolServers): Racks | undefined {
+  const { fits, needsRacks } = layouts[resiliency];
+  return faultDomains && !needsRacks && fits(faultDomains.length) ? faultDomains : undefined;
+}
+
+/** Checks whether a pool has enough servers for a resiliency, but its three or more racks are too few. */
+export function lacksRacks(resiliency: Resiliency, pool: PoolServers): boolean {
+  const isSupported = whyResiliencyUnsupported(resiliency, pool) === undefined;
+  return isSupported && pool.faultDomains !== undefined && !racksOfVolume(resiliency, pool);
 }
 
 /** Checks whether all servers of a pool are in two racks, also if the release does not spread the pool over them. */
 export function isInTwoRacks({ servers }: Pick<PoolServers, 'servers'>): boolean {
-  const racks = new Set(servers.map(({ values }) => values.rack?.key));
-  return racks.size === 2 && !racks.has(undefined);
+  return serversByRack(servers).length === 2;
 }
 
 /** Returns the resiliency that a volume has if the design names none. */
@@ -108,10 +127,13 @@ export function whyResiliencyUnsupported(
 /** Checks whether all data of a volume is still available if some servers fail. */
 export function volumeSurvives(
   resiliency: Resiliency,
-  { servers, racks }: PoolServers,
+  pool: PoolServers,
   isMissing: (server: ClusterNode) => boolean,
 ): boolean {
+  const { servers, racks } = pool;
   const { spares, inRacks } = layouts[resiliency];
+  const faultDomains = racksOfVolume(resiliency, pool);
+  if (faultDomains) return faultDomains.filter((rack) => rack.some(isMissing)).length <= spares;
   const missingIn = (some: readonly ClusterNode[]): number => some.filter(isMissing).length;
   if (!racks || !inRacks) return missingIn(servers) <= Math.min(spares, servers.length - 1);
   // If a rack has fewer servers than copies, some servers have several copies.
@@ -146,11 +168,13 @@ const spares = [
 
 /**
  * Returns how many nodes a pool needs; `witness` is true if the cluster's witness is available
- * (*Understanding cluster and pool quorum*; rule `pool-spares`).
+ * (*Understanding cluster and pool quorum*; rules `pool-spares` and `pool-racks`).
  */
-export function neededInPool({ servers: { length }, racks }: PoolServers, witness: boolean): number {
+export function neededInPool({ servers: { length }, racks, faultDomains }: PoolServers, witness: boolean): number {
   if (racks) return Math.max(1, Math.min(...racks.map((rack) => rack.length)) - 1);
   const row = spares.find((one) => length >= one.nodes);
   if (!row) return length;
+  // With up to five nodes, the table decides: it needs at least half of them, too.
+  if (faultDomains && length > 5) return Math.ceil(length / 2);
   return length - (witness ? row.withWitness : row.alone);
 }

@@ -80,6 +80,11 @@ export const assumptionRules = {
     text: 'A repaired witness only votes again when its resource is restarted. The intervals count from its failure, however short that was.',
     source: sources.clusterProperties,
   },
+  'service-restart': {
+    section: 'Quorum',
+    text: 'A cluster service that has stopped for lack of quorum starts again after 1 min at the earliest, unless an administrator starts it or the node restarts. This is an estimate: Microsoft publishes no figure.',
+    source: sources.systemEvents,
+  },
   'vote-highest-number': {
     section: 'Quorum',
     text: 'If one node must lose its vote, Windows chooses at random; the simulation takes the node with the highest number.',
@@ -245,6 +250,11 @@ export const assumptionRules = {
     text: 'A Storage Spaces Direct pool tolerates the loss of one node, or of two if it has five or more nodes, or four and a witness. If all its nodes are in two racks (from 2025 on), it tolerates the loss of a rack and, with two or more nodes in each, one more node. The cluster needs its own quorum, too.',
     source: sources.poolQuorum,
   },
+  'pool-racks': {
+    section: 'Storage',
+    text: 'A pool whose nodes are all in three or more racks counts racks instead of nodes: a three-way mirror tolerates failures in any two racks, and a two-way mirror in one. The pool needs half of its nodes, and with four nodes in all, three unless there is a witness. The half was seen in one lab, with time between the failures. The cluster needs its own quorum, too.',
+    source: sources.volumeResiliency,
+  },
   'repair-first': {
     section: 'Storage',
     text: 'While a node of a pool is down, its copies of the volumes become outdated. They count again when the node has returned and the repair is done: until then, a further loss can make volumes unavailable.',
@@ -264,6 +274,11 @@ export const assumptionRules = {
     section: 'Replicas',
     text: 'The replica of a disk needs 30 s to take over, and does not wait for a domain controller. An asynchronous one is always behind, so by default it waits for an administrator. A disk that is not a Cluster Shared Volume only comes online at its replica after a reversal, which an asynchronous or outdated one does not allow.',
     source: sources.storageReplica,
+  },
+  'follows-volume': {
+    section: 'Replicas',
+    text: 'From 2016 on, 10 min after the source of a replicated Cluster Shared Volume has changed its site, its virtual machines move there live, each to the node with the most free memory. One stays if no node there can take it then, or if another of its volumes has its source in its site. The time is an estimate, the longer of two that were observed.',
+    source: sources.faultDomains,
   },
   'needs-domain': {
     section: 'Domain controllers',

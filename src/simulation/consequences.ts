@@ -9,7 +9,7 @@
  * - a node: its resources stop (`failNode`) → `contactChanged` → `votesChanged` → `membershipChanged` → `advanceGroups`
  * - a network: `networkChanged` → `contactChanged` if it carries heartbeats; `leaveLostNetwork` for virtual machines
  * - a switch or adapter: `deviceChanged` → `networkChanged`; the last path to a storage → `storageChanged` after a timeout
- * - the source of a replicated disk: `storageChanged` → `followReplicas` lets the replica take over → `storageChanged`
+ * - the source of a replicated disk: `storageChanged` → `followReplicas` lets the replica take over → `storageChanged`, `sourceChanged`
  * - the host of a file share: `reviewShareHosts` → `storageChanged`
  * - a domain controller: `reviewDomain` → `domainChanged`
  * - the witness: `storageChanged` → `reviewWitness` → `votesChanged`; pools follow with `witnessChanged`
@@ -31,6 +31,7 @@ import { continueEvacuations, evacuate, monitorGroupsAgain } from './cluster/res
 import { reviewRoleAccess } from './cluster/role-access';
 import { reviewShareHosts } from './cluster/share-hosts';
 import { continueShutdowns, stopEmptyNodes, stopPostponedNodes, switchOffHosts } from './cluster/start-and-stop';
+import { planToFollowVolume } from './cluster/storage-affinity';
 import { reviewWitness } from './cluster/witness';
 import { reviewAvailabilityGroups } from './groups/availability-groups';
 import {
@@ -147,6 +148,9 @@ export const consequences: Consequences = {
     engine.retryWaitingAfter = cause;
     engine.guests.markAllAffected();
   },
+
+  /** The other copy of a replicated disk has become its source. Follows `storageChanged`. */
+  sourceChanged: planToFollowVolume,
 
   /** A node has failed, or nodes have lost or regained contact: they are removed after missed heartbeats, or join. */
   contactChanged: reviewContact,

@@ -40,6 +40,10 @@ export const timings = {
   replicaTimeout: 10_000,
   /** Time that the replica of a disk needs to take over. */
   replicaTakeover: 30_000,
+  /** Time after which virtual machines follow a replicated Cluster Shared Volume to another site. */
+  followVolume: 600_000,
+  /** Time after which a cluster service starts again that has stopped for lack of quorum. */
+  serviceRestart: 60_000,
   /** Time for which clients of a scale-out file server wait for an answer (SessTimeout). */
   smbTimeout: 60_000,
   /** Maximum number of events; a longer run is cut off and reports it. */
@@ -75,6 +79,9 @@ export const firstWithProtectedNetworks = '2012R2';
 
 /** First release in which a virtual machine that loses its storage is paused instead of failing. */
 export const firstWithStorageResiliency = '2016';
+
+/** First release in which virtual machines follow their Cluster Shared Volume to another site. */
+export const firstWithStorageAffinity = '2016';
 
 /** First release in which the cluster can monitor an application inside a virtual machine. */
 export const firstWithApplicationMonitoring = '2012';

@@ -71,7 +71,7 @@ function parameters(rarity: number, nodes: readonly [least: number, most: number
     ),
     witness: fc.constantFrom('share', 'share', 'share', 'disk', 'cloud', 'none', ...(rarity < 10 ? ['machine'] : [])),
     storage: sometimes(rarity / 2, 'kind = iscsi', 'kind = storage_spaces_direct', 'nodes = [H1, H2]'),
-    layout: sometimes(3, 'sites', 'sites with storage', 'racks'),
+    layout: sometimes(3, 'sites', 'sites with storage', 'racks', 'three racks'),
     networks: fc.constantFrom(0, 2, 2, 3),
     nodes: fc.array(node, { minLength: nodes[0], maxLength: nodes[1] }),
     machines: fc.array(machine, { maxLength: 12, size: 'max' }),
@@ -119,8 +119,9 @@ function textOf([design, choices]: readonly [Parameters, InfrastructureChoices |
     disk: 'Witness',
     cloud: '"account"',
   }[supported(design.witness)];
+  const racks = layout === 'three racks' ? ['R1', 'R2', 'R3'] : ['R1', 'R2'];
   const location = (at: number): string =>
-    hasSites ? `site = ${at % 2 ? 'West' : 'East'}` : layout && `rack = R${(at % 2) + 1}`;
+    hasSites ? `site = ${at % 2 ? 'West' : 'East'}` : layout && `rack = ${racks[at % racks.length] ?? ''}`;
   const machineText = (machine: Parameters['machines'][number], at: number): string => {
     const name = `V${at + 1}`;
     const owner = `H${((machine.owner ?? 0) % nodes.length) + 1}`;
@@ -153,7 +154,7 @@ function textOf([design, choices]: readonly [Parameters, InfrastructureChoices |
   const guestDisk = guest === 'storage' ? 'physical_disk GuestData' : '';
   return [
     `cluster C { version = "${version}"  ${supported(design.setting)}  ${more.cluster}  ${witness ? `quorum { witness = ${witness} }` : ''} }`,
-    hasSites ? 'site East { }\nsite West { }' : layout && 'rack R1 { }\nrack R2 { }',
+    hasSites ? 'site East { }\nsite West { }' : layout && racks.map((rack) => `rack ${rack} { }`).join('\n'),
     ...[
       'network LAN { role = cluster_and_client  virtual_switches = [External] }',
       'network Heartbeat { role = cluster }',
@@ -188,8 +189,18 @@ group SQL { ${role}  physical_disk Data  ${networks > 0 ? 'ip_address Address { 
     .join('\n');
 }
 
+/** Pools that count racks, and volumes that can change their site, would be rare otherwise. */
+const inLocations = fc.oneof(
+  parameters(20, [6, 7]).map((one) => ({ ...one, storage: 'kind = storage_spaces_direct', layout: 'three racks' })),
+  parameters(20, [4, 5]).map((one) => ({ ...one, storage: '', layout: 'sites with storage' })),
+);
+
 /** Half of the designs are larger and more uniform: there, shortcuts take the place of runs. */
-const anyParameters = fc.oneof(parameters(6, [2, 4]), parameters(20, [4, 7]));
+const anyParameters = fc.oneof(
+  { arbitrary: parameters(6, [2, 4]), weight: 4 },
+  { arbitrary: parameters(20, [4, 7]), weight: 3 },
+  { arbitrary: inLocations, weight: 1 },
+);
 
 /** The text of a design that can be simulated, without switches, replicas and domain controllers. */
 export const anyPlainDesign: fc.Arbitrary<string> = fc.tuple(anyParameters, fc.constant(undefined)).map(textOf);

@@ -5,11 +5,15 @@ import { poolsOf, type Resiliency } from '../../src/model/pools';
 import { clusterOf } from '../support/design';
 
 /** Returns raw space, reserve, footprint, usable and missing space in TB. `volumes`: the resiliency of each volume of 12 TB. */
-function stepsTb(nodes: number, volumes: readonly Resiliency[]): readonly number[] {
+function stepsTb(nodes: number, volumes: readonly Resiliency[], racks = ''): readonly number[] {
   const cluster = clusterOf(
     [
       'cluster C { version = "2025" }',
-      ...Array.from({ length: nodes }, (_, index) => `node N${index} { memory = 64GB }`),
+      ...Array.from(
+        { length: nodes },
+        (_, index) => `node N${index} { memory = 64GB  ${racks && `rack = ${racks.charAt(index)}`} }`,
+      ),
+      ...Array.from(new Set(racks), (rack) => `rack ${rack}`),
       'storage Pool { kind = storage_spaces_direct  drives = 16  drive_size = 2TB  drive_type = hdd  cache_size = 3TB }',
       ...volumes.map(
         (resiliency, index) => `disk V${index} { storage = Pool  size = 12TB  resiliency = ${resiliency} }`,
@@ -34,6 +38,18 @@ describe('the space of a pool', () => {
     ['more than four nodes still reserve four drives', 7, ['three_way_mirror'], [224, 8, 36, 72, -180]],
   ])('%s', (_, nodes, volumes, expected) => {
     expect(stepsTb(nodes, volumes)).toEqual(expected);
+  });
+
+  it.each<readonly [racks: string, Resiliency, footprint: number]>([
+    ['AABBCC', 'three_way_mirror', 36],
+    // Each rack has one copy, so one node of A stays empty.
+    ['AABC', 'three_way_mirror', 48],
+    ['AABC', 'two_way_mirror', 24],
+    ['AAAABC', 'two_way_mirror', 36],
+    // Eight servers alone would need 18 TB.
+    ['AABBCCDD', 'dual_parity', 24],
+  ])('in the racks %s, a %s of 12 TB takes %i TB', (racks, resiliency, footprint) => {
+    expect(stepsTb(racks.length, [resiliency], racks)[2]).toBe(footprint);
   });
 
   it.each<

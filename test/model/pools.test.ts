@@ -15,7 +15,7 @@ function poolOf(count: number, racks = '', version = '2025'): PoolServers {
     const rack = racks.charAt(index).trim();
     return `node ${name} { memory = 8GB ${rack === '' ? '' : `rack = ${rack}`} }`;
   });
-  const declared = ['X', 'Y', 'Z'].filter((rack) => racks.includes(rack)).map((rack) => `rack ${rack} { }`);
+  const declared = ['W', 'X', 'Y', 'Z'].filter((rack) => racks.includes(rack)).map((rack) => `rack ${rack} { }`);
   const head = `cluster C { version = "${version}" }\nstorage Pool { kind = storage_spaces_direct }`;
   const cluster = clusterOf([head, ...declared, ...nodes].join('\n'));
   const [pool] = cluster.storages.all;
@@ -38,6 +38,12 @@ describe('volumes of Storage Spaces Direct', () => {
     ['four_copies', poolOf(4, 'XXYY'), 'AB CD AC ABC BCD', 'ABCD'],
     ['four_copies', poolOf(6, 'XXXYYY'), 'ABC ABCD ADE', 'ABDE ABCDE'],
     ['two_way_mirror', poolOf(2, 'XY'), 'A B', 'AB'],
+    // Three racks count instead of servers, unless they are too few or a server is in none.
+    ['two_way_mirror', poolOf(6, 'XXYYZZ', '2016'), 'AB EF', 'AC'],
+    ['three_way_mirror', poolOf(6, 'XXYYZZ'), 'ABC ABCD AF', 'ACE'],
+    ['dual_parity', poolOf(6, 'XXYYZZ'), 'AB AC', 'ABC'],
+    ['dual_parity', poolOf(6, 'WWXXYZ'), 'ABCD', 'AEF'],
+    ['three_way_mirror', poolOf(6, 'XXYYZ'), 'AB', 'ABC'],
   ])('%s: %#', (resiliency, pool, survived, lost) => {
     const after = (servers: string): boolean => volumeSurvives(resiliency, pool, ({ name }) => servers.includes(name));
     expect(survived.split(' ').filter((servers) => !after(servers))).toEqual([]);

@@ -8,7 +8,7 @@ import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
 import { cabledArray, guests, onShareOf } from '../support/needs';
 import { farmDesign, guestDesign } from './guests-support';
-import { converged, stretched, twoPaths, virtualDomain } from './infrastructure-designs';
+import { converged, sql, stretched, threeRacks, twoPaths, virtualDomain } from './infrastructure-designs';
 import { headOf, inputOf, machineGroup, runOf, serviceGroup } from './support';
 
 const two = headOf({ nodes: 2 });
@@ -285,6 +285,9 @@ describe('rules of our own', () => {
     ['storage-switches', cabledArray('networks = [iSCSI]  site = North'), ['0s fail switch SanNorth']],
     ['replica-outdated', stretched, ['0s fail site South']],
     ['replica-takeover', stretched, ['0s fail site North']],
+    ['follows-volume', stretched, ['0s fail storage NorthSAN']],
+    ['pool-racks', threeRacks, ['0s fail node A1', '0s fail node B1', '0s fail node C2']],
+    ['service-restart', sql, ['0s isolate node DB2', '30s rejoin node DB2']],
     ['needs-domain', virtualDomain, ['0s crash virtual_machine DC']],
     ['witness-needs-domain', virtualDomain.replace('witness = Witness', 'witness = "cloud"'), ['0s fail node H1']],
   ];

@@ -100,6 +100,15 @@ ${machineOn('ERP', 'N1')}
 ${machineOn('Archive', 'N2', '8GB', '', 2)}
 `;
 
+/** A pool of six nodes in three racks, with a three-way mirror. */
+export const threeRacks = `cluster HCI { version = "2022"  quorum { witness = "cloud" } }
+${['A', 'B', 'C'].map((rack) => `rack ${rack}\nnode ${rack}1 { rack = ${rack} }\nnode ${rack}2 { rack = ${rack} }`).join('\n')}
+defaults { node { memory = 64GB } }
+storage Pool { kind = storage_spaces_direct }
+disk CSV1 { storage = Pool  ${volume(1)} }
+${machineOn('APP', 'C1')}
+`;
+
 /** An availability group with two automatic replicas and an asynchronous one. */
 export const sql = `cluster SQL { version = "2022"  quorum { witness = "cloud" } }
 network LAN

@@ -45,7 +45,7 @@ const rows: readonly Row[] = [
   ['2016: the owner restarts (real: 4.2 s)', design('2016', 3, '', role), ['0s restart node N1'], 'group Role', 'online', [4]],
   ['2016: a node without virtual machines stops at once', design('2016', 3, '', role), ['0s isolate node N1'], 'node N1', 'down', [10]],
   ['2016: the third loss quarantines at once', design('2016', 3, '', role), [...twoLosses, '20m isolate node N1', '21m rejoin node N1'], 'node N1', 'quarantined', [20 * minutes + 10]],
-  ['2016: the quarantine ends two hours later', design('2016', 3, '', role), [...twoLosses, '20m fail node N1', '30m repair node N1'], 'node N1', 'up', [minutes, 11 * minutes, 140 * minutes + 10]],
+  ['2016: the quarantine ends two hours later', design('2016', 3, '', role), [...twoLosses, '20m fail node N1', '30m repair node N1'], 'node N1', 'up', [minutes + 10, 11 * minutes + 10, 140 * minutes + 10]],
   ['a cluster that stops quarantines nobody', design('2016', 3, '', role), [...twoLosses, '20m fail node N1', '20m fail node N2'], 'node N1', 'quarantined', []],
   ['virtual machines leave a quarantined node when it is back', design('2016', 3, '', machine), [...twoLosses, '20m fail node N1', '21m repair node N1'], 'resource VM', 'online', [21 * minutes + 20.5]],
   ['2016: a third loss of a node is beyond the threshold, and the role fails over', design('2016', 3, disk, role), ['0s fail node N1', '5m repair node N1', '10m fail node N2', '15m repair node N2', '20m fail node N1'], 'group Role', 'online', [12, 10 * minutes + 12, 20 * minutes + 12]],

@@ -98,9 +98,9 @@ const examples: readonly Example[] = [
     design: designOf({ version: '2012R2', nodes: 5, groups: [service('S', 'owner = HV-05')] }),
     lines: [
       ...lostThree,
-      'at 1m force quorum on node HV-04',
+      'at 2m force quorum on node HV-04',
       'expect S online on HV-05 within 1s',
-      'at 2m fail node HV-04',
+      'at 3m fail node HV-04',
       'expect cluster running always',
       'expect S online on HV-05 always',
     ],

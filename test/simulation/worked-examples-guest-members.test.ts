@@ -78,14 +78,14 @@ const examples: readonly Example[] = [
       'at 0s partition [HV-01] from [HV-02, HV-03]',
       'at 6s save virtual_machine A',
       'at 9s heal partition',
-      'expect App owned by A at 10s',
-      'expect Svc online on B at 13s',
+      'expect App owned by A at 64s',
+      'expect Svc online on B at 67s',
     ],
   },
   {
     says: 'also where the last one is paused on an isolated host',
     design: patient,
-    lines: ['at 0s isolate node HV-01', 'expect App owned by A at 14s', 'expect Svc online on B at 17s'],
+    lines: ['at 0s isolate node HV-01', 'expect App owned by A at 64s', 'expect Svc online on B at 67s'],
   },
   {
     says: 'or when the witness gives it the majority',
@@ -108,8 +108,8 @@ const examples: readonly Example[] = [
       'at 6s fail disk GW',
       'at 6s save virtual_machine A',
       'at 9s heal partition',
-      'at 30s start virtual_machine A',
-      'expect Svc online on A at 32s',
+      'at 70s start virtual_machine A',
+      'expect Svc online on A at 72s',
     ],
   },
   {

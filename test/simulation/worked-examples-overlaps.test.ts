@@ -183,7 +183,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'nodes that reach each other and have a majority form the cluster as soon as it has stopped for others',
+    says: 'nodes that reach each other and have a majority form the cluster a minute after it has stopped for others',
     design: designOf({
       version: '2008',
       nodes: 3,
@@ -194,8 +194,9 @@ const examples: readonly Example[] = [
       'at 0s fail node HV-03',
       'at 60s isolate node HV-01',
       'at 62s repair node HV-03',
-      'expect cluster running within 5s',
-      'expect S online within 5s',
+      'expect cluster stopped at 124s',
+      'expect cluster running at 125s',
+      'expect S online at 127s',
     ],
   },
   {

@@ -52,7 +52,7 @@ const examples: readonly Example[] = [
       'at 0s isolate node HV-01',
       'expect X serving at 19s',
       'expect X offline at 20s',
-      'at 1m rejoin node HV-01',
+      'at 2m rejoin node HV-01',
       'expect X serving within 0s',
     ],
   },

@@ -12,6 +12,7 @@ import {
   haveLostContact,
   isBooting,
   isFailedMember,
+  isServiceRestarting,
   isUp,
   membersUp,
   pairKey,
@@ -26,8 +27,9 @@ import {
   addToMembership,
   dropMember,
   endLostContact,
-  goDown,
+  planServiceRestart,
   removeMember,
+  stopWithoutQuorum,
   terminateRunningGroups,
 } from './node-changes';
 import { formCluster, reportWaiting, stopCluster } from './quorum';
@@ -89,6 +91,10 @@ export function joinCluster(engine: Engine, node: NodeRun, cause: number): void 
     noteMembershipChange(engine, event);
     // The members of a guest cluster may all be paused with their virtual machines: waiting nodes can then replace them.
     if (areAllMembersFrozen(engine)) noteVoteChange(engine, event);
+    return;
+  }
+  if (isServiceRestarting(engine, node)) {
+    planServiceRestart(engine, node, cause);
     return;
   }
   if (node.member) {
@@ -349,7 +355,7 @@ export function followQuorumDisk(engine: Engine, cause: number): void {
     dropMember(engine, node);
     const { name } = node.subject;
     const text = `${name} stops its cluster service: it cannot access disk witness ${witness ?? ''}, which has the only vote`;
-    const event = goDown(engine, node, cause, text);
+    const event = stopWithoutQuorum(engine, node, cause, text);
     noteVoteChange(engine, event);
     noteMembershipChange(engine, event);
   }

@@ -2,6 +2,7 @@
  * The basic changes of a node, which the other files of this folder share: it goes down, stops its heartbeats, leaves
  * the membership or joins it.
  */
+import { formatDuration } from '../../model/duration';
 import type { PropertyUpdate } from '../../run/recorder';
 import type { DetailValue, NodeState } from '../../run/trace';
 import { cancelIncomingMoves } from '../groups/live-migration';
@@ -9,9 +10,9 @@ import { terminateGroup } from '../groups/stranded';
 import { stopLocalMachine } from '../machines/unclustered';
 import { isActive } from '../questions/groups';
 import { membersUp, pairKey, quarantineThreshold } from '../questions/nodes';
-import { timings } from '../rules';
+import { ruleDetails, timings } from '../rules';
 import { record, recordRefusal, type Engine } from '../state/engine';
-import { cancel, noteContactChange } from '../state/planning';
+import { cancel, noteContactChange, schedule } from '../state/planning';
 import type { GroupRun, NodeRun } from '../state/records';
 
 function recordedState(engine: Engine, node: NodeRun): string {
@@ -150,6 +151,35 @@ export function goDown(engine: Engine, node: NodeRun, cause: number, text: strin
     for (const local of engine.localMachines) if (local.host === node) stopLocalMachine(engine, local, id);
   }
   return id;
+}
+
+/** Like `goDown`, for a cluster service that stops for lack of quorum: it starts again later (rule `service-restart`). */
+export function stopWithoutQuorum(engine: Engine, node: NodeRun, cause: number, text: string, note?: NodeNote): number {
+  clearServiceRestart(node);
+  if (node.service === 'waiting') node.restartsAt = engine.now + timings.serviceRestart;
+  return goDown(engine, node, cause, text, note);
+}
+
+/** Plans the restart of the cluster service, which is all that keeps the node from joining or forming the cluster. */
+export function planServiceRestart(engine: Engine, node: NodeRun, cause: number): void {
+  if (node.serviceRestart) return;
+  const { subject } = node;
+  const delay = node.restartsAt - engine.now;
+  const text = `${subject.name} starts its cluster service again in ${formatDuration(delay)}`;
+  const details = ruleDetails['service-restart'];
+  const event = record(engine, { kind: 'node', subject, node: subject.name, cause, text, details });
+  node.serviceRestart = schedule(engine, delay, { class: 'membership' }, () => {
+    node.serviceRestart = undefined;
+    engine.outsideChanges += 1;
+    noteContactChange(engine, event);
+  });
+}
+
+/** Ends the wait for the restart: an administrator has started or stopped the service, or the node is off. */
+export function clearServiceRestart(node: NodeRun): void {
+  cancel(node.serviceRestart);
+  node.serviceRestart = undefined;
+  node.restartsAt = 0;
 }
 
 /** Makes the node a running member again. Returns the event. */

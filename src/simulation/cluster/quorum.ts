@@ -10,7 +10,7 @@ import { noteQuorumLoss } from '../groups/availability-groups';
 import { stopWaiting } from '../groups/waiting';
 import { cannotAuthenticate } from '../questions/domain';
 import { inContact } from '../questions/networks';
-import { isUp, membersUp, nodesAfter, waitsToJoin } from '../questions/nodes';
+import { isServiceRestarting, isUp, membersUp, nodesAfter, waitsToJoin } from '../questions/nodes';
 import {
   arbitrate,
   countAmong,
@@ -34,7 +34,13 @@ import { cancel, noteMembershipChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
 import { setUngroupedDisksOnline } from '../storage/disks';
 import { reviewPool } from '../storage/pools';
-import { addToMembership, dropMember, goDown, terminateRunningGroups } from './node-changes';
+import {
+  addToMembership,
+  dropMember,
+  planServiceRestart,
+  stopWithoutQuorum,
+  terminateRunningGroups,
+} from './node-changes';
 import { recordWitness, witnessRule } from './witness';
 
 function changesAnything(engine: Engine, settings: readonly PropertyUpdate[]): boolean {
@@ -145,7 +151,7 @@ export function stopCluster(engine: Engine, cause: number, tallies: readonly Tal
     if (node.excludedAs === 'quarantined') terminateRunningGroups(engine, node, event);
     if (!isUp(node)) continue;
     node.service = node.stopping ? 'stopped' : 'waiting';
-    goDown(engine, node, event, `${node.subject.name} stops its cluster service: the cluster has no quorum`);
+    stopWithoutQuorum(engine, node, event, `${node.subject.name} stops its cluster service: the cluster has no quorum`);
   }
   setUngroupedDisksOnline(engine, false, event);
   engine.consequences.clusterStopped(engine, event);
@@ -179,8 +185,12 @@ interface FormingSide {
 }
 
 /** Returns the nodes that wait to form the cluster, grouped by which can communicate, with the votes of each side. */
-function waitingSides(engine: Engine, forced?: NodeRun): Arbitration & { readonly sides: readonly PartitionSide[] } {
-  const waiting = engine.nodeList.filter(
+function waitingSides(
+  engine: Engine,
+  forced?: NodeRun,
+  nodes = engine.nodeList,
+): Arbitration & { readonly sides: readonly PartitionSide[] } {
+  const waiting = nodes.filter(
     (node) =>
       waitsToJoin(node) && (forced !== undefined || (mayBeMember(engine, node) && !cannotAuthenticate(engine, node))),
   );
@@ -190,14 +200,28 @@ function waitingSides(engine: Engine, forced?: NodeRun): Arbitration & { readonl
 
 /**
  * Returns the nodes that can form the cluster: a side with a majority of the votes last counted, or the side of the
- * node that is forced to start.
+ * node that is forced to start. This includes nodes whose service has yet to start again.
  */
-export function formingSide(engine: Engine, forced: NodeRun | undefined): FormingSide | undefined {
-  const { sides, winner, tallies } = waitingSides(engine, forced);
+export function formingSide(
+  engine: Engine,
+  forced: NodeRun | undefined,
+  among = engine.nodeList,
+): FormingSide | undefined {
+  const { sides, winner, tallies } = waitingSides(engine, forced, among);
   const own = forced && sides.find((side) => side.includes(forced));
   const nodes = own ?? winner;
   const tally = nodes && tallies.get(nodes);
   return tally && { nodes, tally };
+}
+
+/** Like `formingSide`, without the nodes whose service has yet to start again. Plans the restart of these. */
+function sideToFormNow(engine: Engine, cause: number, forced: NodeRun | undefined): FormingSide | undefined {
+  const forming = formingSide(engine, forced);
+  const restarting = forming?.nodes.filter((node) => isServiceRestarting(engine, node)) ?? [];
+  if (restarting.length === 0) return forming;
+  for (const node of restarting) planServiceRestart(engine, node, cause);
+  const started = engine.nodeList.filter((node) => !isServiceRestarting(engine, node));
+  return formingSide(engine, forced, started);
 }
 
 /** Reports that a node waits for others to form the cluster, unless they come at the same instant. */
@@ -211,10 +235,11 @@ export function reportWaiting(engine: Engine, node: NodeRun, cause: number): voi
         text: `${about.node} cannot form the cluster without a domain controller`,
         details: ruleDetails['needs-domain'],
       });
-    const { sides, tallies } = waitingSides(engine);
+    const { sides, tallies, winner } = waitingSides(engine);
     const side = sides.find((one) => one.includes(node)) ?? [];
     const tally = tallies.get(side);
-    if (!tally) return;
+    // A side with a majority only waits for a cluster service to start again, which has its own event.
+    if (!tally || side === winner) return;
     const { present, votes, needed } = tally;
     const current = engine.nodeList.filter(({ hasLatestConfiguration }) => hasLatestConfiguration);
     const names = formatList(
@@ -237,7 +262,7 @@ export function reportWaiting(engine: Engine, node: NodeRun, cause: number): voi
  * without one, too (*Configure and manage quorum*).
  */
 export function formCluster(engine: Engine, cause: number, forced?: NodeRun): void {
-  const forming = formingSide(engine, forced);
+  const forming = sideToFormNow(engine, cause, forced);
   if (!forming) return;
   const { nodes, tally } = forming;
   engine.running = true;

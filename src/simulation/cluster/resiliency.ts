@@ -22,7 +22,7 @@ import { nodesPerQuarantinedNode, type RuleId } from '../rules';
 import { record, type Engine } from '../state/engine';
 import { afterGroups, cancel, noteMembershipChange, schedule } from '../state/planning';
 import type { GroupRun, NodeRun } from '../state/records';
-import { endDrain, goDown, setNodeState, setStopping } from './node-changes';
+import { endDrain, goDown, setNodeState, setStopping, stopWithoutQuorum } from './node-changes';
 
 const { resiliency_default_period, resiliency_level } = clusterBlocks.cluster.attributes;
 
@@ -152,7 +152,7 @@ function isolate(engine: Engine, node: NodeRun, kept: readonly GroupRun[], tally
   for (const group of others.toSorted(inFileOrder)) terminateGroup(engine, group, id);
   const longest = Math.max(...kept.map((group) => resiliencyPeriod(engine, group)));
   node.isolationEnd = schedule(engine, longest, afterGroups(engine), () => {
-    goDown(engine, node, id, `${node.subject.name} was isolated for too long and stops its cluster service`);
+    stopWithoutQuorum(engine, node, id, `${node.subject.name} was isolated for too long and stops its cluster service`);
   });
   return id;
 }
@@ -172,7 +172,7 @@ export function loseMembership(engine: Engine, node: NodeRun, tally: Tally, caus
   const kept = resilientGroups(engine, node);
   if (kept.length > 0) return isolate(engine, node, kept, tally, cause);
   const text = `${node.subject.name} stops its cluster service: its partition has ${tally.present} of ${tally.votes} votes, ${countWithVerb(tally.needed)} needed`;
-  return goDown(engine, node, cause, text, { details: { ...tally } });
+  return stopWithoutQuorum(engine, node, cause, text, { details: { ...tally } });
 }
 
 /** Monitors the group again. Returns the event, or `cause` if the group was not reported as unmonitored. */

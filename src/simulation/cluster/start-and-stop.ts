@@ -12,7 +12,15 @@ import { cancel, noteContactChange, noteMembershipChange, noteVoteChange, schedu
 import type { NodeRun } from '../state/records';
 import { beginDrain, continueDrains } from './drain';
 import { joinCluster } from './membership';
-import { dropMember, goDown, refuseOnNode, setNodeState, setStopping, stopHeartbeats } from './node-changes';
+import {
+  clearServiceRestart,
+  dropMember,
+  goDown,
+  refuseOnNode,
+  setNodeState,
+  setStopping,
+  stopHeartbeats,
+} from './node-changes';
 import { formCluster, recount } from './quorum';
 import { clearQuarantine, endQuarantine, resilientGroups } from './resiliency';
 
@@ -24,6 +32,7 @@ export function failNode(engine: Engine, node: NodeRun, cause: number, how = 'lo
   }
   const wasUp = isUp(node);
   cancel(node.bootEnd);
+  clearServiceRestart(node);
   engine.postponedStops.delete(node);
   if (engine.shutdowns.delete(node)) node.shuttingDown = false;
   node.powered = false;
@@ -101,6 +110,7 @@ export function startNode(engine: Engine, node: NodeRun, cause: number): void {
     refuseOnNode(engine, node, cause, 'is isolated: it rejoins when it can communicate with the other nodes again');
   else {
     endQuarantine(engine, node, cause);
+    clearServiceRestart(node);
     startService(engine, node, cause);
   }
 }
@@ -121,6 +131,7 @@ export function forceQuorum(engine: Engine, node: NodeRun, cause: number): void 
     refuseOnNode(engine, node, cause, 'is still booting: its cluster service starts afterwards');
   else {
     endQuarantine(engine, node, cause);
+    clearServiceRestart(node);
     node.service = 'waiting';
     engine.outsideChanges += 1;
     formCluster(engine, cause, node);
@@ -138,6 +149,7 @@ function stopWaitingNode(engine: Engine, node: NodeRun, cause: number): void {
   }
   const what = node.excludedAs ? 'stops its cluster service' : 'no longer waits to join the cluster';
   clearQuarantine(node);
+  clearServiceRestart(node);
   node.service = 'stopped';
   engine.outsideChanges += 1;
   noteMembershipChange(engine, goDown(engine, node, cause, `${node.subject.name} ${what}`));

@@ -99,7 +99,7 @@ export function reviewPausedCluster(engine: Engine, cause: number): void {
 
 /**
  * Lets waiting nodes form the cluster while all members are paused, if they have a majority without them. They first
- * wait until enough heartbeats are missed.
+ * wait until enough heartbeats are missed, and their cluster services have started again.
  */
 export function replacePausedMembers(engine: Engine, cause: number): void {
   const forming = formingSide(engine, undefined);
@@ -109,7 +109,7 @@ export function replacePausedMembers(engine: Engine, cause: number): void {
     const since = silentSince ?? engine.now;
     return forming.nodes.map((other) => since + detectionTime(heartbeatBetween(engine.cluster, node, other.node)));
   });
-  const wait = Math.max(...missedAt) - engine.now;
+  const wait = Math.max(...missedAt, ...forming.nodes.map(({ restartsAt }) => restartsAt)) - engine.now;
   if (wait > 0) {
     schedule(engine, wait, { class: 'membership' }, () => {
       // While all members are paused, `votesChanged` calls this function again.

@@ -21,6 +21,11 @@ export function waitsToJoin({ powered, service, excludedAs }: NodeRun): boolean 
   return powered && service === 'waiting' && excludedAs !== 'quarantined';
 }
 
+/** Checks whether the cluster service of the node has stopped for lack of quorum, and has yet to start again. */
+export function isServiceRestarting({ now }: Engine, { restartsAt }: NodeRun): boolean {
+  return restartsAt > now;
+}
+
 /** Returns the nodes that follow one in a list, then those up to and including it. */
 export function nodesAfter(nodes: readonly NodeRun[], node: NodeRun | undefined): readonly NodeRun[] {
   const next = node ? nodes.indexOf(node) + 1 : 0;

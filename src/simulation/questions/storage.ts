@@ -60,7 +60,7 @@ export function isBehindFailedLink(engine: Engine, { node }: NodeRun, { storage,
 const none: readonly never[] = [];
 
 /** Returns the storage of the group that does not move with it, such as Cluster Shared Volumes and file shares. */
-function sharedDisksOf({ cluster }: Engine, { part }: GroupRun): readonly DiskPart[] {
+export function sharedDisksOf({ cluster }: Engine, { part }: GroupRun): readonly DiskPart[] {
   return part.parts.flatMap((one) => one.sharedDisks(cluster));
 }
 

@@ -98,6 +98,8 @@ function nodeRun(
     migrations: 0,
     migrationsRevision: 0,
     bootEnd: undefined,
+    restartsAt: 0,
+    serviceRestart: undefined,
     groups,
     incoming: new GroupList(),
     revision: 0,

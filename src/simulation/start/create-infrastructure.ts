@@ -30,6 +30,7 @@ function replicatedDiskRun({ disks }: Structure, { disk, own, other, replica }: 
     destination,
     takeover: undefined,
     isWaitReported: false,
+    machinesFollow: undefined,
   };
 }
 

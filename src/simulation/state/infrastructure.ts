@@ -56,6 +56,8 @@ export interface ReplicatedDiskRun extends ReplicaSet {
   takeover: { readonly task: Task; readonly isForced: boolean } | undefined;
   /** It was reported that the destination cannot take over. */
   isWaitReported: boolean;
+  /** When virtual machines follow the disk to the site of its new source. */
+  machinesFollow: Task | undefined;
 }
 
 /** How clients reach a role without virtual machines, beyond what its state says. */

@@ -5,6 +5,7 @@
 import type { Network } from '../../model/elements';
 import type { NodeState } from '../../run/trace';
 import type { Engine } from './engine';
+import type { ReplicatedDiskRun } from './infrastructure';
 import type { NodeRun, ResourceRun } from './records';
 
 /**
@@ -180,6 +181,7 @@ export interface Consequences {
   readonly deviceChanged: ClusterReaction;
   readonly domainChanged: (engine: Engine, cause: number, isLost: boolean) => void;
   readonly replicaCaughtUp: ClusterReaction;
+  readonly sourceChanged: (engine: Engine, disk: ReplicatedDiskRun, cause: number) => void;
   /** Nodes have lost or regained contact, or one has failed. */
   readonly contactChanged: ClusterReaction;
   readonly witnessChanged: ClusterReaction;

@@ -28,6 +28,10 @@ export interface NodeRun extends Load {
   bootEnd: Task | undefined;
   /** Its cluster service; `waiting`: it cannot join or form the cluster yet. */
   service: 'running' | 'waiting' | 'stopped';
+  /** Its service has stopped for lack of quorum, and cannot join or form the cluster before this time in ms. */
+  restartsAt: number;
+  /** Planned end of that wait; only once nothing else keeps the node out. */
+  serviceRestart: Task | undefined;
   /** Its cluster service is being stopped cleanly; it takes no groups. */
   stopping: boolean;
   /** The host, or the virtual machine of a guest node, shuts down; it takes no groups. */

@@ -1,7 +1,7 @@
 /** Pools of Storage Spaces Direct: their quorum, volumes and repairs. */
 import { formatDuration } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
-import { neededInPool, volumeSurvives, type Pool } from '../../model/pools';
+import { neededInPool, racksOfVolume, volumeSurvives, type Pool } from '../../model/pools';
 import { subjectOf, type Subject } from '../../run/trace';
 import { countWithVerb, formatList } from '../../util/text';
 import { isUp, membersUp } from '../questions/nodes';
@@ -88,7 +88,7 @@ function reviewQuorum(engine: Engine, pool: Pool, cause: number): number | undef
     ...(from === to ? {} : { from, to }),
     cause,
     text: quorumText(engine, pool, tally, isLost),
-    details: { nodes: pool.servers.length, ...tally, ...ruleDetails['pool-spares'] },
+    details: { nodes: pool.servers.length, ...tally, ...ruleDetails[pool.faultDomains ? 'pool-racks' : 'pool-spares'] },
     sets: [{ subject, property: 'state', value: to }],
   });
 }
@@ -107,13 +107,19 @@ function hasAllData(engine: Engine, pool: Pool, volume: Volume): boolean {
   return volumeSurvives(volume.resiliency, pool, isMissing);
 }
 
+/** Returns the available servers whose copies of these volumes are not repaired yet. */
+function outdatedServers(engine: Engine, pool: Pool, volumes: readonly Volume[]): readonly ClusterNode[] {
+  return pool.servers.filter(
+    (server) =>
+      isServerAvailable(engine, pool, server) &&
+      volumes.some((volume) => engine.outdatedCopies.has(copyKey(server, volume))),
+  );
+}
+
 function lossText(engine: Engine, pool: Pool, volumes: readonly Volume[]): string {
   const names = (servers: readonly ClusterNode[]): string => formatList(servers.map(({ name }) => name));
   const missing = pool.servers.filter((server) => !isServerAvailable(engine, pool, server));
-  const behind = pool.servers.filter(
-    (server) =>
-      !missing.includes(server) && volumes.some((volume) => engine.outdatedCopies.has(copyKey(server, volume))),
-  );
+  const behind = outdatedServers(engine, pool, volumes);
   const reasons = [
     ...(missing.length > 0 ? [`without ${names(missing)}`] : []),
     ...(behind.length > 0 ? [`before ${names(behind)} ${behind.length > 1 ? 'are' : 'is'} repaired`] : []),
@@ -146,7 +152,10 @@ function reviewVolumes(engine: Engine, pool: Pool, cause: number): number | unde
       ? lossText(engine, pool, lost)
       : `Pool ${name} can provide ${formatList(back.map(({ disk }) => disk.name))} again`;
   const subject = subjectOf('storage', name);
-  return record(engine, { kind: 'storage', subject, cause, text, details: ruleDetails['repair-first'] });
+  const isByRacks =
+    lost.some(({ resiliency }) => racksOfVolume(resiliency, pool)) && outdatedServers(engine, pool, lost).length === 0;
+  const details = ruleDetails[isByRacks ? 'pool-racks' : 'repair-first'];
+  return record(engine, { kind: 'storage', subject, cause, text, details });
 }
 
 /**

@@ -38,7 +38,9 @@ function beginTakeover(engine: Engine, set: ReplicatedDiskRun, cause: number, is
   const task = schedule(engine, timings.replicaTakeover, { class: 'storage' }, () => {
     set.takeover = undefined;
     [set.source, set.destination] = [set.destination, set.source];
-    engine.consequences.storageChanged(engine, promote(engine, set, set.source, cause), false);
+    const event = promote(engine, set, set.source, cause);
+    engine.consequences.storageChanged(engine, event, false);
+    engine.consequences.sourceChanged(engine, set, event);
   });
   set.takeover = { task, isForced };
 }

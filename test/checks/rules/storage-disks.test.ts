@@ -41,6 +41,12 @@ const rows: readonly Row[] = [
   },
   {
     code: fewRacks,
+    what: 'for parity in three racks',
+    text: inRacks('AABBC', '2022', mirror('«dual_parity»')),
+    says: ['in three racks. Windows will probably refuse to create it. Use three_way_mirror'],
+  },
+  {
+    code: fewRacks,
     what: 'for the default before 2025',
     text: inRacks('AAB', '2022', '«disk V» { storage = Pool }'),
     says: ['keep the server as its fault domain'],

@@ -269,6 +269,18 @@ disk SAN { storage = S  size = 2TB }`,
   });
 
   it.each([
+    ['three_way_mirror', /Has to be StorageRack[^]*'New-Volume/],
+    ['dual_parity', /V: parity needs four racks/],
+  ])('says how to prepare a pool in three racks: %s', (resiliency, has) => {
+    const nodes = ['R', 'R', 'S', 'T'].map((rack, index) => `node N${index} { rack = ${rack} }`);
+    const { text } = buildScript(
+      designOf(`cluster C { version = "2022" }\nrack R\nrack S\nrack T\n${nodes.join('\n')}
+storage P { kind = storage_spaces_direct }\ndisk V { storage = P  size = 1TB  resiliency = ${resiliency} }`),
+    );
+    expect(text).toMatch(has);
+  });
+
+  it.each([
     ['2025', 'four_copies', /Update-StoragePool[^]*29 or more[^]*StorageRack[^]*-NumberOfDataCopies 4/, /ScaleUnit/],
     ['2025', 'three_way_mirror', /V: a three-way mirror needs three racks/, /'New-Volume/],
     ['2022', 'three_way_mirror', /keep the server as its fault domain[^]*StorageScaleUnit[^]*'New-Volume/, /Update-/],

@@ -2,26 +2,31 @@
 
 import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
-import { defaultResiliency, isInTwoRacks, isPool, serversOf } from '../../../model/pools';
+import { defaultResiliency, isInTwoRacks, isPool, lacksRacks, serversOf } from '../../../model/pools';
 import { ofEach } from '../../../util/arrays';
 import { disksIn } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
-/** Finds three-way mirrors in a pool whose servers are in two racks. */
+/** Finds three-way mirrors in a pool whose servers are in two racks, and parity in three. */
 export const tooFewRacks: DeclarationRule = {
   code: 'storage/too-few-racks',
   severity: 'warning',
   about: ['disk'],
   oncePerPlace: true,
-  check: (bound, { cluster }) => ofEach(disksIn(bound), (disk) => mirrorInTwoRacks(cluster, disk)),
+  check: (bound, { cluster }) => ofEach(disksIn(bound), (disk) => inTooFewRacks(cluster, disk)),
 };
 
-function mirrorInTwoRacks(cluster: Cluster, disk: Disk): readonly Found[] {
+function inTooFewRacks(cluster: Cluster, disk: Disk): readonly Found[] {
   const storage = cluster.storages.get(disk.values.storage?.key);
   if (!storage || !isPool(storage)) return [];
   const pool = serversOf(cluster, storage);
   const resiliency = disk.values.resiliency ?? defaultResiliency(pool);
+  const place = writtenValueOf(disk, 'resiliency');
+  if (lacksRacks(resiliency, pool)) {
+    const message = `Disk ${disk.name} has parity, which needs four fault domains, but the servers of pool ${storage.name} are in three racks. Windows will probably refuse to create it. Use three_way_mirror.`;
+    return [{ message, place }];
+  }
   // Fewer than three servers are reported by storage/resiliency-unsupported.
   if (resiliency !== 'three_way_mirror' || pool.servers.length < 3 || !isInTwoRacks(pool)) return [];
   const advice = pool.racks
@@ -30,7 +35,7 @@ function mirrorInTwoRacks(cluster: Cluster, disk: Disk): readonly Found[] {
   return [
     {
       message: `Disk ${disk.name} is a three-way mirror, which needs three fault domains, but the servers of pool ${storage.name} are in two racks. ${advice}`,
-      place: writtenValueOf(disk, 'resiliency'),
+      place,
     },
   ];
 }

@@ -6,6 +6,7 @@ import {
   defaultResiliency,
   isInTwoRacks,
   isPool,
+  lacksRacks,
   serversOf,
   type PoolServers,
   type Resiliency,
@@ -51,10 +52,13 @@ export const findPool = [
   '$pool = ($pools | Where-Object { $_.IsClustered -and -not $_.IsPrimordial }).FriendlyName',
 ];
 
-/** What the administrator has to do and check in `$pool` before these volumes are created, if its servers are in two racks. */
+/** What the administrator has to do and check in `$pool` before these volumes are created, if its servers are in racks. */
 export function rackSteps(volumes: readonly Disk[], cluster: Cluster): readonly string[] {
-  const inRacks = volumes.map((disk) => layoutOf(disk, cluster)).filter(isInTwoRacks);
+  const all = volumes.map((disk) => layoutOf(disk, cluster));
+  const inRacks = all.filter(isInTwoRacks);
   const faultDomain = '(Get-StoragePool -FriendlyName $pool).FaultDomainAwarenessDefault';
+  if (all.some(({ faultDomains }) => faultDomains))
+    return ['# The design counts on copies in different racks.', `${faultDomain}  # Has to be StorageRack.`];
   if (inRacks.some(({ racks }) => racks))
     return [
       '# Two racks need flash drives, and the update KB5072033 or a later one on every node.',
@@ -73,8 +77,10 @@ export function rackSteps(volumes: readonly Disk[], cluster: Cluster): readonly 
 /** The command that creates a volume in `$pool` and adds it to the cluster, or a comment that says why there is none. */
 export function newVolume(disk: Disk, cluster: Cluster): string {
   const { size, shared_volume: isShared } = disk.values;
-  const { resiliency, racks } = layoutOf(disk, cluster);
-  if (racks && resiliency === 'three_way_mirror')
+  const { resiliency, ...pool } = layoutOf(disk, cluster);
+  if (lacksRacks(resiliency, pool))
+    return `# ${commentText(disk.name)}: parity needs four racks. Choose three_way_mirror in the design.`;
+  if (pool.racks && resiliency === 'three_way_mirror')
     return `# ${commentText(disk.name)}: a three-way mirror needs three racks. Choose two_way_mirror or four_copies in the design.`;
   const system = isShared ? 'CSVFS_ReFS' : 'ReFS';
   const layout = layouts[resiliency](size === undefined ? '(Read-Host Size)' : writeSize(size));
