@@ -1,7 +1,4 @@
-/**
- * Creates the `Engine` of a cluster and the records of its nodes, groups, resources and virtual machines, with their
- * first values.
- */
+/** Creates the `Engine` of a cluster, and the first records of its nodes, groups, resources and virtual machines. */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { machineMb, nodeMb } from '../../model/memory';
@@ -354,10 +351,7 @@ function resourcesOf(structure: Structure, groups: Engine['groups']): Engine['re
   };
 }
 
-/**
- * Creates the run of a cluster. Groups, resources and virtual machines are created on demand, as `contents` describes
- * them.
- */
+/** Creates the run of a cluster. Its groups, resources and virtual machines are created on demand from `contents`. */
 export function buildEngine(cluster: Cluster, shared: SharedByClusters, contents: InitialContents): Engine {
   const { queue, recorder, clock, consequences } = shared;
   const structure = structureOf(cluster);
