@@ -14,6 +14,7 @@ import {
 } from '../model/elements';
 import { allGroups } from '../model/guest-clusters';
 import { collectionOfKind, locationKinds } from '../model/kinds';
+import { siteLinks } from '../model/links';
 import { allLocations } from '../model/locations';
 import { quorumSetup } from '../model/quorum';
 import { groupBy } from '../util/arrays';
@@ -208,6 +209,8 @@ export function* declaredPlaces(cluster: Cluster): Generator<Declares> {
   }
   for (const device of [...cluster.switches.all, ...cluster.servers.all, ...adaptersOf(cluster)])
     yield [deviceId(cluster, device), placeOf(device)];
+  // A link has no declaration, so it gets that of its first site.
+  for (const { sites } of siteLinks(cluster)) yield [ids.link(sites[0].name, sites[1].name), placeOf(sites[0])];
   for (const rule of cluster.affinityRules.all) yield [`${rule.kind}:${rule.name}`, placeOf(rule)];
   for (const scenario of cluster.scenarios.all) yield [ids.scenario(scenario.name), placeOf(scenario)];
   for (const service of machineClustersOf(cluster)) yield [machineClusterId(service), placeOf(service)];

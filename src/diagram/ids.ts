@@ -31,6 +31,8 @@ export const ids = {
   outside: 'outside:',
   scenario: (name: string) => `scenario:${name}`,
   site: (name: string) => `site:${name}`,
+  /** The link between two sites, which are in the order of the file. */
+  link: (site: string, other: string) => `link:${site}/${other}`,
   rack: (name: string) => `rack:${name}`,
   storage: (name: string) => `storage:${name}`,
   disk: (name: string) => `disk:${name}`,

@@ -58,7 +58,7 @@ export function sceneOf({ cluster, findings, state, run }: DiagramSource, view: 
   return buildScene(cluster, view, isSimulated ? state : undefined, findings);
 }
 
-/** The data that all steps of a run share. `stops` are the events in which a node goes down. */
+/** The data that all steps of a run share. `stops` are the events in which a node goes down, or changes while it is down. */
 interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
   readonly stops: readonly (NodeStop & { readonly node: string; readonly step: number })[];
   readonly beforeActions: ClusterState;
@@ -68,13 +68,21 @@ interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
 
 const runs = new WeakMap<Run, RunFacts>();
 
+/** A run records such a node as down, like one without power. Only the text after its name tells them apart. */
+const withoutQuorum = /^ (stops its cluster service:|was isolated for too long|waits to |cannot form the cluster)/;
+
 function factsOf(run: Run): RunFacts {
   const changing = new Set<string>();
   const stops: RunFacts['stops'][number][] = [];
-  for (const { id, time_ms, subject, to, cause, changes } of run.events) {
+  for (const event of run.events) {
+    const { id, kind, time_ms, subject, to, changes } = event;
     for (const change of changes) if (change.property !== 'votes') changing.add(change.subject.name.toLowerCase());
-    if (subject.kind !== 'node' || subject.cluster !== undefined || to !== 'down') continue;
-    stops.push({ node: subject.name, step: id, time_ms, byQuorum: eventOf(run.events, cause ?? 0)?.kind === 'quorum' });
+    if (kind !== 'node' || subject.kind !== 'node' || subject.cluster !== undefined) continue;
+    const { name: node } = subject;
+    const lacksQuorum = withoutQuorum.test(event.text.slice(node.length));
+    const isOrdered = event.details?.['refused'] !== true && eventOf(run.events, event.cause ?? 0)?.kind === 'action';
+    if (to === 'down' || (to === undefined && (lacksQuorum || isOrdered)))
+      stops.push({ node, step: id, time_ms, lacksQuorum });
   }
   const open = run.outages.filter(({ to_ms }) => to_ms === null);
   const lasting = new Map(open.map(({ subject, from_ms }) => [subjectKey(subject), from_ms]));

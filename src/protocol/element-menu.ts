@@ -44,6 +44,8 @@ export interface MenuSubject {
   /** The kind of the shape. It tells a virtual machine from other resources. */
   readonly kind: string;
   readonly state?: string | undefined;
+  /** Whether the cluster would now accept the `forced` item of its kind. */
+  readonly canForce?: boolean | undefined;
   /** The most severe of its findings. */
   readonly findings?: { readonly severity: string } | undefined;
 }
@@ -51,6 +53,7 @@ export interface MenuSubject {
 interface KindMenu {
   /** Actions while the element works. */
   readonly actions: readonly ElementAction[];
+  readonly forced?: 'forceQuorum' | 'forceFailover';
   /** Items that change the text. A running simulation would not follow them, so they are hidden then. */
   readonly edits: readonly MenuItem[];
   readonly views: readonly MenuItem[];
@@ -63,15 +66,16 @@ const bothViews = ['showInDependencies', 'showInStorage'] as const;
 const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> = {
   node: {
     actions: ['fail', 'drain', 'shutDown', 'restart', 'isolate'],
+    forced: 'forceQuorum',
     edits: ['addVirtualMachine', 'changeMemory', ...named],
     views: ['showInStorage'],
   },
-  group: { actions: ['fail', 'moveTo'], edits: ['changeOwner', ...named], views: bothViews },
-  resource: { actions: ['fail'], edits: ['rename', 'delete'], views: ['showInDependencies'] },
+  group: { actions: ['fail', 'moveTo'], forced: 'forceFailover', edits: ['changeOwner', ...named], views: bothViews },
+  resource: { actions: ['fail'], forced: 'forceFailover', edits: ['rename', 'delete'], views: ['showInDependencies'] },
   virtual_machine: { actions: ['fail', 'shutDown'], edits: ['changeMemory', ...named], views: bothViews },
   workload: { actions: ['fail'], edits: ['rename', 'delete'], views: ['showInDependencies'] },
   storage: { actions: ['fail'], edits: ['addDisk', ...named], views: bothViews },
-  disk: { actions: ['fail'], edits: named, views: bothViews },
+  disk: { actions: ['fail'], forced: 'forceFailover', edits: named, views: bothViews },
   network: { actions: ['fail'], edits: named, views: ['showInDependencies'] },
   witness: { actions: ['fail'], edits: ['delete'], views: ['showInDependencies'] },
   site: { actions: ['fail'], edits: ['addNode', ...named], views: [] },
@@ -79,8 +83,8 @@ const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> 
   switch: { actions: ['fail', 'restart'], edits: named, views: [] },
   server: { actions: ['fail', 'restart'], edits: named, views: [] },
   adapter: { actions: ['fail'], edits: ['delete'], views: [] },
-  link: { actions: [], edits: [], views: [] },
-  replica: { actions: ['forceFailover'], edits: ['delete'], views: [] },
+  link: { actions: ['fail'], edits: [], views: [] },
+  replica: { actions: [], forced: 'forceFailover', edits: ['delete'], views: [] },
   guest_cluster: { actions: [], edits: named, views: ['showInDependencies'] },
   nlb_cluster: { actions: [], edits: named, views: ['showInDependencies'] },
   affinity_rule: { actions: [], edits: named, views: [] },
@@ -104,6 +108,8 @@ function actionsIn(state: string | undefined, actions: readonly ElementAction[])
     case 'stopped':
     case 'quarantined':
       return ['repair', ...actions.filter((action) => action === 'moveTo')];
+    case 'no_quorum':
+      return ['fail'];
     case 'isolated':
       return ['repair', 'fail'];
     case 'paused':
@@ -115,7 +121,7 @@ function actionsIn(state: string | undefined, actions: readonly ElementAction[])
 }
 
 /** Returns the items for an element, separated by spaces, as the `when` clauses in package.json expect them. */
-export function elementMenu({ element, kind, state, findings }: MenuSubject, isSimulating: boolean): string {
+export function elementMenu({ element, kind, state, findings, canForce }: MenuSubject, isSimulating: boolean): string {
   const prefix = element.slice(0, element.indexOf(':'));
   const menu = prefix === 'resource' && kind === 'virtual_machine' ? clusteredMachine : menus[prefix];
   if (!menu) return 'goToText';
@@ -123,7 +129,8 @@ export function elementMenu({ element, kind, state, findings }: MenuSubject, isS
   const edits = needsFix ? ['fix', ...menu.edits] : menu.edits;
   // A simulated repair does not help an element that is down because of an error in the design.
   const actions = actionsIn(state, menu.actions).filter((action) => !needsFix || action !== 'repair');
-  return [...actions, ...(isSimulating ? [] : edits), ...menu.views, 'goToText'].join(' ');
+  const forced = canForce === true && menu.forced ? [menu.forced] : [];
+  return [...actions, ...forced, ...(isSimulating ? [] : edits), ...menu.views, 'goToText'].join(' ');
 }
 
 /**

@@ -123,3 +123,24 @@ export function clusterWith({ nodes, machines, volumes, prefix = '' }: ClusterSi
     groups.join('\n'),
   );
 }
+
+/** Like `clusterWith`, with a number of nodes in each site. With `racks`, the nodes of a site take turns in that many racks. */
+export function sitesWith(counts: readonly number[], machines: number, { racks = 0, prefix = '' } = {}): string {
+  const places = counts.flatMap((count, site) =>
+    Array.from({ length: count }, (_, at) =>
+      racks > 0 ? `rack = "${prefix}Rack${site + 1}-${(at % racks) + 1}"` : `site = "${prefix}Site${site + 1}"`,
+    ),
+  );
+  const locations = counts.flatMap((_, site) => [
+    `site "${prefix}Site${site + 1}"`,
+    ...Array.from(
+      { length: racks },
+      (__, at) => `rack "${prefix}Rack${site + 1}-${at + 1}" { site = "${prefix}Site${site + 1}" }`,
+    ),
+  ]);
+  const design = clusterWith({ nodes: places.length, machines, volumes: 2, prefix });
+  return lines(
+    design.replaceAll('memory = 2TB', (memory) => `${memory}  ${places.shift() ?? ''}`),
+    ...locations,
+  );
+}

@@ -15,7 +15,7 @@ import {
   switchless,
   wrongCable,
 } from './cabled-designs';
-import { clusterWith, designs, type ClusterSize } from './designs';
+import { clusterWith, designs, sitesWith, type ClusterSize } from './designs';
 import { diagramAfter, draw, sourceOf, stepsOf, views } from './draw';
 import { examples, exampleText } from './examples';
 import { fitProblems } from './fit';
@@ -40,6 +40,17 @@ const sizes: readonly ClusterSize[] = [
   { nodes: 64, machines: 8000, volumes: 64 },
 ];
 
+const withSites: readonly (readonly [name: string, text: string])[] = [
+  ['sites of 2 and 1 nodes', sitesWith([2, 1], 5)],
+  ['sites of 4 nodes', sitesWith([4, 4], 30)],
+  ['sites of 8 nodes and 8,000 VMs', sitesWith([8, 8], 8000)],
+  ['three sites', sitesWith([1, 1, 1], 3)],
+  ['three sites of 2 nodes', sitesWith([2, 2, 2], 8)],
+  ['five sites', sitesWith([1, 1, 1, 1, 1], 5)],
+  ['racks in sites', sitesWith([4, 4], 8, { racks: 2 })],
+  [`sites named ${longName}`, sitesWith([2, 1], 3, { prefix: longName })],
+];
+
 const all: readonly (readonly [name: string, text: string])[] = [
   ...examples.map((name) => [name, exampleText(name)] as const),
   ['full hosts', fullHosts],
@@ -52,6 +63,7 @@ const all: readonly (readonly [name: string, text: string])[] = [
   [`racks named ${longName}`, racks(2, 2, longName)],
   ['replicated disks', stretched],
   ['an availability group', availabilityGroup],
+  ...withSites,
   ...sizes.map((size) => [JSON.stringify(size), clusterWith(size)] as const),
 ];
 
@@ -79,6 +91,21 @@ describe('nothing is too wide, overlaps, is shortened or is too small', () => {
       for (const width of widths)
         expect(await problemsOf(source, view, width, text.length > large ? 0 : 2)).toEqual([]);
   });
+
+  it.each(all.filter(([, text]) => text.length < large && /^site [^]*^site /m.test(text)))(
+    'in %s after the loss of a site, of the link, and of quorum',
+    async (_, text) => {
+      const [one = '', other = ''] = clusterOf(text).sites.all.map(({ name }) => `site "${name}"`);
+      const runs = [
+        [`0s fail ${other}`],
+        [`0s disconnect ${one} from ${other}`],
+        [`0s fail ${one}`, '0s fail witness'],
+      ];
+      for (const source of runs.flatMap((actions) => stepsOf(text, actions).slice(-1)))
+        for (const view of ['overview', 'storage'] as const)
+          for (const width of widths) expect(await problemsOf(source, view, width, 1)).toEqual([]);
+    },
+  );
 
   it('in random designs, most of which have errors', async () => {
     const cases = [designs, fc.constantFrom(...views), fc.constantFrom(...widths)] as const;

@@ -63,7 +63,7 @@ describe('the Overview', () => {
     [lab, ['0s disconnect node LAB-01 from storage Array'], 'storage:Array', 'no path from LAB-01'],
     [lab, ['0s disconnect node LAB-01 from network Cluster'], 'network:Cluster', '2 of 3 nodes'],
     [sql, ['0s fail witness', '1m fail node SQL-NODE-02', '1m fail network LAN'], 'network:LAN', 'down'],
-    [exampleText('two-nodes-2008'), ['0s fail node HostA', '2m fail witness'], 'node:HostB', 'down: no quorum'],
+    [exampleText('two-nodes-2008'), ['0s fail node HostA', '2m fail witness'], 'node:HostB', 'up, but no quorum'],
     [
       exampleText('two-nodes-2008'),
       ['0s fail node HostA', '2m fail witness'],
@@ -77,7 +77,7 @@ describe('the Overview', () => {
 
   it.each([
     [exampleText('two-nodes-2008'), ['0s fail witness'], 'disk:Witness', 'failed'],
-    [sql, ['0s fail node SQL-NODE-01', '0s fail node SQL-NODE-02'], 'witness:\\\\DC01\\Witness', undefined],
+    [sql, ['0s fail node SQL-NODE-01', '0s fail node SQL-NODE-02'], 'witness:\\\\DC01\\Witness', 'too_few_votes'],
     [
       sql.replace('{ depends_on = "FS IP Address" }', '{ depends_on = "File Data" }'),
       ['0s fail witness'],

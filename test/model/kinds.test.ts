@@ -27,13 +27,13 @@ import { clusterOf } from '../support/design';
 const text = String.raw`cluster the_cluster { quorum { witness = "the_witness" } }
 network the_network
 site the_site
-site Second
+site End_of_the_link
 rack the_rack { site = the_site }
 switch the_switch
 server the_server
 defaults { node { memory = 64GB  adapter the_adapter { switch = the_switch  networks = [the_network] } } }
 node the_node { rack = the_rack }
-node the_replica
+node the_replica { site = End_of_the_link }
 storage the_storage
 disk the_disk { storage = the_storage  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
 group the_group { resource the_resource { type = "Custom" } }
@@ -96,7 +96,6 @@ const places: readonly Place[] = [
         [...declaredPlaces(cluster)].map(([id]) => id),
         kind,
       ),
-    except: ['link'],
   },
   {
     file: 'src/diagram/anchors.ts',
@@ -116,14 +115,13 @@ const places: readonly Place[] = [
     does: 'has a row for',
     kinds: faultKinds,
     has: (kind) => hasId(elementsOfRows(sideBarSections({ cluster }, new Map())), kind),
-    except: ['link'],
   },
   {
     file: 'src/protocol/element-menu.ts',
     does: 'has a menu for',
     kinds: allKinds,
     has: (kind) => elementMenu({ element: `${kind}:${nameOf(kind)}`, kind }, false) !== 'goToText',
-    except: ['cluster', 'link'],
+    except: ['cluster'],
   },
   {
     file: 'src/server/features/simulation/faults.ts',

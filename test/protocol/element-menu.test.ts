@@ -21,11 +21,20 @@ describe('the context menu of an element', () => {
       false,
       'repair moveTo changeOwner changeMemory rename duplicate delete showInDependencies showInStorage goToText',
     ],
-    ['replica:Data/Far', 'replica', 'outdated', true, 'forceFailover goToText'],
+    ['replica:Data/Far', 'replica', 'outdated', true, 'goToText'],
     ['affinity_rule:R', 'affinity_rule', undefined, false, 'rename duplicate delete goToText'],
     ['file:c:\\a.vhdx', 'vhd', undefined, false, 'goToText'],
   ])('%s (%s, %s, simulating: %s) has: %s', (element, kind, state, isSimulating, items) => {
     expect(elementMenu({ element, kind, state }, isSimulating)).toBe(items);
+  });
+
+  it.each([
+    ['node:DR', 'no_quorum', true, 'fail forceQuorum showInStorage goToText'],
+    ['node:DR', 'no_quorum', false, 'fail showInStorage goToText'],
+    ['replica:Data/Far', 'outdated', true, 'forceFailover goToText'],
+    ['group:Sales', 'stays_down', true, 'repair moveTo forceFailover showInDependencies showInStorage goToText'],
+  ])('%s (%s, can be forced: %s) has: %s', (element, state, canForce, items) => {
+    expect(elementMenu({ element, kind: element.split(':')[0] ?? '', state, canForce }, true)).toBe(items);
   });
 
   it('offers a fix instead of a repair for a role that an error keeps offline', () => {

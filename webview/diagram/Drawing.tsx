@@ -94,8 +94,8 @@ export function Drawing({ uri, diagram, selection, step, act, send }: DrawingPro
   const [drag, press] = useRoleDrag(diagram, ({ element }, node) => {
     if (element !== undefined) send({ type: 'drop', id: element, node: node.name });
   });
-  const menuOf = ({ element, kind, state, findings }: Shape): string | undefined =>
-    element === undefined ? undefined : menuContext(uri, { element, kind, state, findings }, isSimulating);
+  const menuOf = ({ element, kind, state, findings, canForce }: Shape): string | undefined =>
+    element === undefined ? undefined : menuContext(uri, { element, kind, state, findings, canForce }, isSimulating);
   const [focused, setFocused] = useState<string>();
   const byId = useMemo(() => new Map(shapes.map((shape) => [shape.id, shape])), [shapes]);
   const tabStop = byId.get(focused ?? '') ?? shapes[0];

@@ -41,7 +41,7 @@ function Dependents({
 }
 
 /** Neither the Dependencies nor the Storage view shows these. */
-const onlyInCabling: readonly string[] = ['switch', 'adapter', 'server'];
+const onlyInCabling: readonly string[] = ['switch', 'adapter', 'server', 'link'];
 
 interface SelectionProps {
   readonly state: PanelState;

@@ -31,6 +31,8 @@ export function faultOf(element: string): string | undefined {
   const [kind, name] = [element.slice(0, colon), element.slice(colon + 1)];
   if (kind === 'witness') return 'fail witness';
   const slash = name.indexOf('/');
+  if (kind === 'link')
+    return `disconnect site ${quoted(name.slice(0, slash))} from site ${quoted(name.slice(slash + 1))}`;
   if (kind === 'adapter')
     return `fail adapter ${quoted(name.slice(slash + 1))} on node ${quoted(name.slice(0, slash))}`;
   return Object.hasOwn(actions, kind) ? `${actions[kind] ?? ''} ${quoted(name)}` : undefined;

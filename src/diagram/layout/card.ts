@@ -9,6 +9,7 @@ import type { ColorRole } from '../paint/theme';
  * - `ghost` is the place that something has left; `moved` is its new place.
  * - `adapter` is a small card at the edge of a node; `adapter-name` is the same without an icon.
  * - `pill` marks the owner of a disk; `gate` is AND or OR; `plain` and the gray `note` have no box; `link` is text that can be clicked.
+ * - `line` is small text without icon and glyph: "name: detail".
  */
 export type CardStyle =
   | 'card'
@@ -22,6 +23,7 @@ export type CardStyle =
   | 'plain'
   | 'note'
   | 'link'
+  | 'line'
   | 'adapter'
   | 'adapter-name';
 
@@ -87,12 +89,13 @@ const metrics: Readonly<Record<CardStyle, readonly [left: number, right: number,
   plain: [29, 4, 22],
   note: [27, 2, 22],
   link: [2, 18, 22],
+  line: [3, 1, 16],
   adapter: [25, 14, 22],
   'adapter-name': [6, 15, 22],
 };
 
 function nameStyle({ style = 'card', bold = false }: Card): TextStyle {
-  if (style === 'adapter' || style === 'adapter-name') return { size: 11 };
+  if (style === 'adapter' || style === 'adapter-name' || style === 'line') return { size: 11 };
   if (style === 'pill' || style === 'gate' || style === 'link') return { size: 11, bold: style !== 'link' };
   return { size: 12, bold: bold || style === 'frame' || style === 'outline' || style === 'bar' };
 }
@@ -122,6 +125,11 @@ export function layOutText(card: Card, width: number, reserved = 0): CardText {
   const [left, right, oneLine] = metrics[card.style ?? 'card'];
   const available = width - left - right - reserved;
   const style = nameStyle(card);
+  if (card.style === 'line') {
+    const texts = wrapText(`${name}: ${detail}`, available, style);
+    const lines = texts.map((text, index) => ({ ...style, text, isDetail: true, y: 12 + index * oneLine }));
+    return { x: left, height: lines.length * oneLine, lines };
+  }
   const fitsBehind = (text: string): boolean =>
     textWidth(name, style) + detailGap + textWidth(text, detailStyle) <= available;
   const choices = { auto: [detail], below: [], behind: [detail, detail.split(' · ')[0] ?? ''] }[detailPlace];

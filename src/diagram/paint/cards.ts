@@ -27,6 +27,7 @@ const boxes: Readonly<Record<CardStyle, BoxLook>> = {
   plain: { fill: undefined, line: undefined, radius: 4 },
   note: { fill: undefined, line: undefined, radius: 4 },
   link: { fill: undefined, line: undefined, radius: 4 },
+  line: { fill: undefined, line: undefined, radius: 3 },
   adapter: { fill: 'card', line: 'card-line', radius: 4 },
   'adapter-name': { fill: 'card', line: 'card-line', radius: 4 },
 };
@@ -95,16 +96,16 @@ function chevron(x: number, y: number, isUp: boolean): Tree {
 /** Returns the icon, or the chevron of something that folds. */
 function paintIcon(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
   const { style, toggle, kind, width } = card;
-  if (style === 'gate' || style === 'adapter-name') return [];
+  if (style === 'gate' || style === 'adapter-name' || style === 'line') return [];
   if (style === 'link') return [chevron(width - 9, height / 2, toggle?.unfolded === true)];
   if (toggle && (toggle.unfolded || style === 'plain')) return [chevron(x - 14, height / 2, toggle.unfolded)];
   return [icon(kind, x - 22, height / 2 - 8, isInverted(card) ? 'canvas' : isFormer(card) ? 'muted' : 'text', ink)];
 }
 
 /** An adapter only has a state if it does not work, and only space for a cross. */
-function paintState({ kind, state, width }: PlacedCard, { x, height }: CardText): readonly Tree[] {
+function paintState({ kind, state, style, width }: PlacedCard, { x, height }: CardText): readonly Tree[] {
   const look = stateLook(state);
-  if (!look) return [];
+  if (!look || style === 'line') return [];
   return [
     kind === 'adapter' ? noPathCross(width - 9, height / 2) : stateGlyph(look, width - x + 8, height / 2 - 7, ink),
   ];

@@ -66,7 +66,7 @@ function curveOf(points: readonly Point[]): string {
 }
 
 /** Paints a line with its dot and arrowhead. */
-function paintLine({ points, style, start, end, emphasis, isCurved = false }: Line): readonly Tree[] {
+export function paintLine({ points, style, start, end, emphasis, isCurved = false }: Line): readonly Tree[] {
   const corners = isCurved ? points : cornersOf(points);
   const [first, before, last] = [corners[0], corners.at(-2), corners.at(-1)];
   if (!first || !before || !last) return [];

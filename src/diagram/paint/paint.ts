@@ -4,6 +4,7 @@ import { countOf } from '../../util/text';
 import { addFindings } from '../anchors';
 import type { Diagram, FindingCount, Shape } from '../diagram';
 import type { Canvas, PlacedCard } from '../layout/blocks';
+import { forcibleElements } from '../views/forcing';
 import type { ViewInput } from '../views/input';
 import { kindNames } from '../labels';
 import { isFormer, paintCard } from './cards';
@@ -30,9 +31,11 @@ function accessibleName(card: PlacedCard, findings: FindingCount | undefined): s
 /** Paints a canvas, and lists its cards as shapes. */
 export function paint(
   canvas: Canvas,
-  { options, findings: counts, matches, selected }: ViewInput,
+  input: ViewInput,
   { title, width, height }: Pick<Diagram, 'title' | 'width' | 'height'>,
 ): Pick<Diagram, 'shapes' | 'drawing'> {
+  const { options, findings: counts, matches, selected } = input;
+  const forcible = forcibleElements(input);
   const shapes: Shape[] = [];
   const groups: Tree[] = [];
   const uses = new Map<string, number>();
@@ -60,6 +63,7 @@ export function paint(
       state,
       findings,
       toggle,
+      canForce: forcible.has(card.element ?? ''),
       isMatch,
       moveTargets: card.moveTargets,
       ...box,

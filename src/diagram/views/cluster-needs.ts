@@ -35,9 +35,14 @@ function clusterVertices(input: ViewInput): readonly (readonly Vertex[])[] {
   const need = (vertex: Vertex): VertexNeed => ({ to: vertex.id, style: 'implied' });
   const choice =
     networks.length > 1 ? [{ id: 'core:networks', card: undefined, needs: networks.map(need), enough: 1 }] : [];
-  const card = {
+  const waiting = cluster.nodes.all.filter((node) => input.nodeState(node) === 'no_quorum');
+  const card: Card = {
     ...elementCard(id, 'cluster', cluster.name || 'Cluster', hasQuorum ? 'running' : 'down'),
     detail: formatCount(cluster.nodes.all.length, 'node'),
+    ...(waiting.length > 0 && {
+      detail: `${waiting.length > 1 ? formatCount(waiting.length, 'node') : (waiting[0]?.name ?? '')} up, but no quorum`,
+      detailColor: 'partial',
+    }),
   };
   return [
     [{ id, card, needs: [...(choice.length > 0 ? choice : networks), quorum].map(need) }],

@@ -5,17 +5,25 @@ import { membersOf } from '../../model/guest-clusters';
 import { isConnected } from '../../model/networks';
 import { countVotes, majorityOf, quorumSetup } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
+import { siteOf } from '../../model/sites';
 import { formatCount } from '../../util/text';
 import { ids, machineClusterId, type MachineCluster } from '../ids';
 import type { Card } from '../layout/card';
 import type { ShapeKind } from '../diagram';
 import { joinDetails } from '../labels';
+import { worstState } from '../paint/states';
 import { steadyCache, type ViewInput } from './input';
 import { isDomainController, roleOf, stateDetail } from './roles';
 
 /** The card of a declared element. */
 export function elementCard(id: string, kind: ShapeKind, name: string, state: string | undefined): Card {
   return { id, element: id, kind, name, state };
+}
+
+/** Returns the state of a site, rack or cluster from those of its nodes. */
+export function stateOfNodes(nodeStates: readonly string[]): string | undefined {
+  const states = new Set(nodeStates);
+  return !states.has('down') ? worstState([...states]) : states.size === 1 ? 'down' : 'partial_online';
 }
 
 /** The role of a network, in words. */
@@ -26,12 +34,14 @@ export const networkRoles: Readonly<Record<Network['values']['role'], string>> =
   cluster_and_client: 'cluster and clients',
 };
 
-/** A network is without a link if every node on it has lost its link. */
+/** A network is without a link if every node on it is down or has lost its link. */
 export function networkCard(network: Network, input: ViewInput): Card {
   const { name } = network;
   const own = input.observed('network', name) ?? 'up';
   const nodes = input.source.run ? input.cluster.nodes.all.filter((node) => isConnected(node, network)) : [];
-  const isUnlinked = own === 'up' && nodes.length > 0 && !nodes.some((node) => isOnNetwork(node, network, input));
+  const isLinked = (node: ClusterNode): boolean =>
+    input.nodeState(node) !== 'down' && isOnNetwork(node, network, input);
+  const isUnlinked = own === 'up' && nodes.length > 0 && !nodes.some(isLinked);
   return elementCard(ids.network(name), 'network', name, isUnlinked ? 'no_link' : own);
 }
 
@@ -74,9 +84,16 @@ const storageKinds: Readonly<Record<Storage['values']['kind'], string>> = {
   third_party: 'third party',
 };
 
-export function storageCard({ name, values }: Storage, input: ViewInput): Card {
-  const state = input.observed('storage', name) ?? 'online';
-  const site = input.cluster.sites.get(values.site?.key);
+/** Returns the state that is shown for a storage: the observed one, or `unreachable`. */
+export function storageState({ name, key }: Storage, input: ViewInput): string {
+  const own = input.observed('storage', name) ?? 'online';
+  return own !== 'failed' && input.unreachableStorages.has(key) ? 'unreachable' : own;
+}
+
+export function storageCard(storage: Storage, input: ViewInput): Card {
+  const { name, values } = storage;
+  const state = storageState(storage, input);
+  const site = input.cluster.sites.get(siteOf(input.cluster, storage));
   return {
     ...elementCard(ids.storage(name), 'storage', name, state),
     detail: joinDetails(storageKinds[values.kind], site?.name),
@@ -109,7 +126,8 @@ export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
   const storage = stateView.sourceStorageOf(disk);
   const hasFailed = isWitness && input.observed('witness', disk.name) === 'failed';
   const own = hasFailed ? 'failed' : (input.observed('disk', disk.name) ?? stateView.diskState(disk));
-  const state = own === 'online' && input.failedDisks.has(disk.key) ? 'failed' : own;
+  const isLost = own === 'online' && input.failedDisks.has(disk.key);
+  const state = !isLost ? own : storage && storageState(storage, input) === 'unreachable' ? 'unreachable' : 'failed';
   return {
     id,
     name: disk.name,
@@ -127,6 +145,7 @@ const mapDisks = steadyCache<OwnedDisk>();
 /** Returns all disks with their current owners and states. */
 export function ownedDisksOf(input: ViewInput): readonly OwnedDisk[] {
   const { disks, diskResources } = input.cluster;
+  if (input.failedDisks.size > 0) return disks.all.map((disk) => ownedDisk(disk, input));
   const isSteady = (
     { disk: { key, replica }, storage, owner = '' }: OwnedDisk,
     changing: ReadonlySet<string>,

@@ -3,8 +3,9 @@
 import type { Finding } from '../../language/declaration';
 import { Connectivity } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import type { Disk, Group, Storage } from '../../model/elements';
+import type { ClusterNode, Disk, Group, Site, Storage } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
+import { siteOf } from '../../model/sites';
 import type { RunInput } from '../../run/input';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
@@ -16,10 +17,11 @@ import type { LayoutBlock } from '../layout/blocks';
 import { stateViewOf, type StateView } from '../state-view';
 import { missingDependencies } from './missing-dependencies';
 
-/** The time at which a node went down, and whether it had lost quorum. */
+/** The time at which a node went down. */
 export interface NodeStop {
   readonly time_ms: number;
-  readonly byQuorum: boolean;
+  /** Whether the host runs, and only waits to form or join the cluster. */
+  readonly lacksQuorum: boolean;
 }
 
 /** The run that a diagram shows a step of. */
@@ -54,6 +56,8 @@ export interface DiagramSource {
 export interface ViewInput {
   readonly source: DiagramSource;
   readonly cluster: Cluster;
+  /** The sites that have nodes, in the order of their first nodes. */
+  readonly sites: readonly Site[];
   readonly options: DiagramOptions;
   /** The width without the margins, in px. */
   readonly width: number;
@@ -70,13 +74,17 @@ export interface ViewInput {
   readonly unfolded: ReadonlySet<string>;
   /** The connections through the switches and adapters that work. */
   readonly connectivity: Connectivity;
-  /** Keys of the disks that have failed in the run, alone or with the storage that is their source. */
+  /** Keys of the storages that work, but to which no running host has a path any more. */
+  readonly unreachableStorages: ReadonlySet<string>;
+  /** Keys of the disks that have failed in the run, or whose source storage has failed or is unreachable. */
   readonly failedDisks: ReadonlySet<string>;
   readonly missingIn: ReturnType<typeof missingDependencies>;
+  /** Returns the state that is shown for a node: `no_quorum` instead of `down` if its host runs. */
+  readonly nodeState: (node: ClusterNode) => string;
   /** Returns the observed state of an element; undefined if there is no state. */
   observed(kind: SubjectKind, name: string): string | undefined;
   /** Whether an action has disconnected a node from a network or storage. All are given by key. */
-  isDisconnected(node: string, kind: 'network' | 'storage', key: string): boolean;
+  readonly isDisconnected: (node: string, kind: 'network' | 'storage', key: string) => boolean;
 }
 
 /** A view that is ready to be placed. */
@@ -151,13 +159,42 @@ function disconnections(actions: DiagramRun['actions']): ReadonlySet<string> {
   return cut;
 }
 
-function failedDisksOf({ cluster, state, run }: DiagramSource, stateView: StateView): ReadonlySet<string> {
+function shownNodeState(node: ClusterNode, { run }: DiagramSource, stateView: StateView): string {
+  const recorded = stateView.nodeState(node);
+  if (recorded !== 'down') return recorded;
+  // A node that the design declares as up, and that has never stopped, could not form the cluster.
+  return (run?.stops.get(node.name)?.lacksQuorum ?? node.values.state !== 'down') ? 'no_quorum' : recorded;
+}
+
+function unreachableStoragesOf(
+  { cluster, run }: DiagramSource,
+  { connectivity, nodeState, isDisconnected }: Pick<ViewInput, 'connectivity' | 'nodeState' | 'isDisconnected'>,
+): ReadonlySet<string> {
+  if (!run) return new Set();
+  const isUsable = (node: ClusterNode, storage: Storage): boolean =>
+    nodeState(node) !== 'down' &&
+    connectivity.reachesStorage(node, storage) &&
+    !isDisconnected(node.key, 'storage', storage.key);
+  const unused = cluster.storages.all.filter((storage) => !cluster.nodes.all.some((node) => isUsable(node, storage)));
+  const designed = unused.length > 0 ? new Connectivity(cluster) : undefined;
+  const lost = unused.filter((storage) => cluster.nodes.all.some((node) => designed?.reachesStorage(node, storage)));
+  return new Set(lost.map(({ key }) => key));
+}
+
+function failedDisksOf(
+  { cluster, state, run }: DiagramSource,
+  stateView: StateView,
+  unreachable: ReadonlySet<string>,
+): ReadonlySet<string> {
   if (!state || !run) return new Set();
   const hasFailed = (element: Disk | Storage | undefined): boolean =>
     element !== undefined &&
     run.changing.has(element.key) &&
     state.get(element.kind, element.name, 'state') === 'failed';
-  const failed = cluster.disks.all.filter((disk) => hasFailed(disk) || hasFailed(stateView.sourceStorageOf(disk)));
+  const failed = cluster.disks.all.filter((disk) => {
+    const storage = stateView.sourceStorageOf(disk);
+    return hasFailed(disk) || hasFailed(storage) || unreachable.has(storage?.key ?? '');
+  });
   return new Set(failed.map(({ key }) => key));
 }
 
@@ -174,9 +211,17 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
   }
   const cut = disconnections(run?.actions ?? []);
   const stateView = stateViewOf(cluster, state);
+  const paths: Pick<ViewInput, 'connectivity' | 'nodeState' | 'isDisconnected'> = {
+    connectivity: new Connectivity(cluster, (part) => stateView.isDeviceDown(part)),
+    nodeState: (node) => shownNodeState(node, source, stateView),
+    isDisconnected: (node, kind, key) => cut.size > 0 && cut.has(`${kind}\n${node}\n${key}`),
+  };
+  const unreachableStorages = unreachableStoragesOf(source, paths);
   return {
+    ...paths,
     source,
     cluster,
+    sites: [...new Set(cluster.nodes.all.flatMap((node) => cluster.sites.get(siteOf(cluster, node)) ?? []))],
     options,
     width: options.width - 2 * margins.side,
     stateView,
@@ -187,10 +232,9 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
     matches,
     pinned,
     unfolded: new Set(options.unfolded),
-    connectivity: new Connectivity(cluster, (part) => stateView.isDeviceDown(part)),
-    failedDisks: failedDisksOf(source, stateView),
+    unreachableStorages,
+    failedDisks: failedDisksOf(source, stateView, unreachableStorages),
     missingIn: missingDependencies(cluster, findings),
     observed: (kind, name) => state && observedState(cluster, state, { kind, name }),
-    isDisconnected: (node, kind, key) => cut.size > 0 && cut.has(`${kind}\n${node}\n${key}`),
   };
 }

@@ -217,7 +217,7 @@ function cableStyle({ from, to }: CableLink, { proposed }: Cabling, input: ViewI
       : end !== undefined && stateView.isDeviceDown(end);
   const isOff = (end: LinkEnd): boolean => {
     const node = end?.kind === 'adapter' ? cluster.nodes.get(end.node) : undefined;
-    return node !== undefined && stateView.nodeState(node) === 'down';
+    return node !== undefined && input.nodeState(node) === 'down';
   };
   if (hasFailed(from) || hasFailed(to)) return 'failed';
   if (isOff(from) || isOff(to)) return 'broken';

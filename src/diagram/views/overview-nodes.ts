@@ -8,7 +8,7 @@ import { groupBy } from '../../util/arrays';
 import { formatCount, formatNumber } from '../../util/text';
 import { mergeAlike, type MergedEntry } from '../filter/merge';
 import { ids } from '../ids';
-import { formatNameRange, formatBytes } from '../labels';
+import { formatNameRange, formatBytes, joinDetails } from '../labels';
 import {
   cardBlock,
   columnsFor,
@@ -25,9 +25,10 @@ import { moveArrows, type MoveEnd } from '../layout/moves';
 import { label, memoryBar } from '../paint/marks';
 import { worstState } from '../paint/states';
 import { textWidth } from '../paint/text';
-import { elementCard } from './elements';
-import type { NodeStop, ViewInput } from './input';
-import { isAvailabilityGroupRole, isOnEveryNode, secondaryCards } from './replicas';
+import { elementCard, stateOfNodes, votesOf } from './elements';
+import type { ViewInput } from './input';
+import { linkedSites, type ShownLink } from './overview-sites';
+import { hasReplicaLines, isAvailabilityGroupRole, isOnEveryNode, secondaryCards } from './replicas';
 import { ghostCard, ghostOf, isGhost, memoryOf, movableRoleCard, roleKey, stateDetail, type Role } from './roles';
 
 /** A node with the roles that are on it, and those that have left it in this run. */
@@ -59,6 +60,8 @@ export interface Terminal {
 export interface NodeArea {
   readonly block: LayoutBlock;
   readonly terminals: readonly Terminal[];
+  /** Whether the links between the sites are drawn in the block. */
+  readonly hasLinks: boolean;
   /** Draws the moves of the run, after the block has been placed. */
   drawMoves(canvas: Canvas): void;
 }
@@ -66,7 +69,7 @@ export interface NodeArea {
 /** All sizes are in px. */
 const minNodeWidth = 132;
 const minRoleWidth = 150;
-const minOneLineWidth = 205;
+const minOneLineWidth = 195;
 /** Longer names wrap, so that they do not take away columns. */
 const maxNameWidth = 230;
 const roleGap = 5;
@@ -77,7 +80,7 @@ const nodesInRange = 8;
 const maxReceivingNodes = 5;
 
 /** Returns every node with its roles. */
-export function nodesWithRoles({ cluster, stateView }: ViewInput, roles: readonly Role[]): readonly NodeWithRoles[] {
+export function nodesWithRoles({ cluster, nodeState }: ViewInput, roles: readonly Role[]): readonly NodeWithRoles[] {
   const owned = roles.filter((role) => !isOnEveryNode(role));
   // A former primary replica keeps its card as a secondary, so it needs no placeholder.
   const stays = groupBy(
@@ -96,7 +99,7 @@ export function nodesWithRoles({ cluster, stateView }: ViewInput, roles: readonl
       id: ids.node(node.name),
       name: node.name,
       node,
-      state: stateView.nodeState(node),
+      state: nodeState(node),
       roles: all,
       spreadRoles,
     };
@@ -139,8 +142,21 @@ function formatMemory(usedMb: number, totalMb: number): string {
   return `${formatNumber(Math.round(usedMb / unitMb))} of ${formatNumber(Math.round(totalMb / unitMb))} ${unit}`;
 }
 
-function describeStop(stop: NodeStop | undefined): string | undefined {
-  return stop && (stop.byQuorum ? 'down: no quorum' : `down since ${formatRounded(stop.time_ms)}`);
+/** Returns what the nodes of a card contribute to the quorum, if that is unusual. */
+function quorumNotes(hosts: readonly NodeWithRoles[], input: ViewInput): readonly string[] {
+  if (!hosts.every(({ state }) => state === 'up')) return [];
+  if (votesOf(input).isForced) return ['forced quorum'];
+  return hosts.every(({ node }) => node.values.node_weight === 0) ? ['no vote'] : [];
+}
+
+/** A line of text has room for its longest detail, so that a node keeps its width in a run. */
+function secondaryWidth(card: Card): number {
+  return card.style === 'line' ? naturalWidth({ ...card, detail: 'asynchronous' }) : wordWidth(card);
+}
+
+/** Returns the primary replica of an availability group as a line of text. */
+function primaryLine(card: Card): Card {
+  return { ...card, style: 'line', detail: 'primary', detailColor: undefined, ...stateDetail(card.state) };
 }
 
 /** Returns the line below the name of a node: its state if that is unusual, else its memory. */
@@ -154,7 +170,10 @@ function statusLine(
   if (trouble) {
     const color = trouble.detailColor;
     const [stop, other] = new Set(
-      hosts.map(({ name, state }) => describeStop(state === 'down' ? source.run?.stops.get(name) : undefined)),
+      hosts.map(({ name, state }) => {
+        const since_ms = state === 'down' ? source.run?.stops.get(name)?.time_ms : undefined;
+        return since_ms === undefined ? undefined : `down since ${formatRounded(since_ms)}`;
+      }),
     );
     const detail =
       stop !== undefined && other === undefined && textWidth(stop, detailStyle) <= width - 3 ? stop : trouble.detail;
@@ -197,14 +216,24 @@ export function roleEntries(
 /** A site, a rack or a node. `minWidth` is the width of one column of nodes in it. */
 interface Part extends Terminal {
   readonly minWidth: number;
+  /** The nodes or racks directly inside it. */
+  readonly parts: readonly Part[];
   blockOf(width: number): LayoutBlock;
 }
 
 /** Lays out the nodes of the Overview. */
-export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, folding: Folding): NodeArea {
+export function nodeArea(
+  hosts: readonly NodeWithRoles[],
+  links: readonly ShownLink[],
+  input: ViewInput,
+  folding: Folding,
+): NodeArea {
   const { cluster, source } = input;
   const hasMachines = cluster.virtualMachines.all.length > 0;
-  const innerGap = source.run ? 14 : 8;
+  // Arrows need space between the nodes. An availability group that is a line of text moves without one.
+  const isLine = (role: Role): boolean => hasReplicaLines(input) && isAvailabilityGroupRole(role);
+  const hasArrows = source.run !== undefined && !hosts.every(({ roles }) => roles.every(isLine));
+  const [innerGap, inset] = hasArrows ? [14, 10] : [8, padding];
   /** The entries of the roles on each node card, by the id of the card. */
   const shown = new Map<string, readonly MergedEntry<Role>[]>();
 
@@ -212,6 +241,7 @@ export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, fold
     entries.map((entry) => {
       const card = isGhost(entry.members[0]) ? ghostCard(entry) : movableRoleCard(entry, input);
       const isMachine = card.kind === 'virtual_machine';
+      if (card.kind === 'availability_group' && hasReplicaLines(input)) return primaryLine(card);
       if (entry.members[0].problem !== undefined) return card;
       if (folding.secondLines === true) return { ...card, detailPlace: 'behind' };
       if (entry.toggle) return card;
@@ -264,14 +294,21 @@ export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, fold
         ...secondaries.map((one): Card => ({ ...one, detailPlace })),
       ];
       const status = hasMachines || state !== 'up' ? statusLine(members, roles, inner, input) : undefined;
-      const list = grid(cards, { width: inner, columns, gap: roleGap }, cardBlock);
-      return frame({ ...card, description: status?.text }, width, stack([status?.block, list], roleGap));
+      const boxes = cards.filter(({ style }) => style !== 'line');
+      const notes = quorumNotes(members, input);
+      const lines = [
+        ...cards.filter(({ style }) => style === 'line').map((one) => cardBlock(one, inner)),
+        ...notes.map((note) => markBlock(inner, 16, (x, y) => [label(note, x + 3, y + 12)])),
+      ];
+      const list = grid(boxes, { width: inner, columns, gap: roleGap }, cardBlock);
+      const content = stack([stack([status?.block, list], roleGap), stack(lines, 0)], boxes.length > 0 ? 3 : 0);
+      return frame({ ...card, description: joinDetails(status?.text, ...notes) }, width, content);
     };
     const minWidth = Math.min(
       maxNameWidth,
-      Math.max(minNodeWidth, nameWidth(card), ...named, ...secondaries.map((one) => wordWidth(one) + 2 * padding)),
+      Math.max(minNodeWidth, nameWidth(card), ...named, ...secondaries.map((one) => secondaryWidth(one) + 2 * padding)),
     );
-    return { id, hosts: members, minWidth, blockOf };
+    return { id, hosts: members, minWidth, parts: [], blockOf };
   };
 
   const widestOf = (parts: readonly Part[]): number => Math.max(...parts.map(({ minWidth }) => minWidth));
@@ -281,13 +318,12 @@ export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, fold
   };
   const framePart = (card: Card, parts: readonly Part[]): Part => {
     const all = parts.flatMap((part) => part.hosts);
-    const inset = source.run ? 10 : padding;
-    const states = new Set(all.map(({ state }) => state));
-    const state = !states.has('down') ? worstState([...states]) : states.size === 1 ? 'down' : 'partial_online';
+    const state = stateOfNodes(all.map((host) => host.state));
     const whole: Card = { ...card, state, style: 'outline', detailPlace: 'behind' };
     return {
       id: card.id,
       hosts: all,
+      parts,
       minWidth: Math.max(widestOf(parts) + 2 * inset, Math.min(maxNameWidth, nameWidth(whole))),
       blockOf: (width) => frame(whole, width, partsGrid(parts, width - 2 * inset, innerGap), { inset }),
     };
@@ -311,9 +347,19 @@ export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, fold
     (gap) => columnsFor(parts.length, input.width, widestOf(parts), gap) >= parts.length,
   );
   const clusterCard = elementCard(ids.cluster(cluster.name), 'cluster', cluster.name || 'Cluster', undefined);
-  const terminals =
-    rowGap === undefined ? [framePart({ ...clusterCard, detail: formatCount(hosts.length, 'node') }, parts)] : parts;
-  const block = partsGrid(terminals, input.width, rowGap ?? 0);
+  const sites = parts.map((part) => ({
+    ...part,
+    columns: part.parts.length,
+    columnWidth: widestOf(part.parts) + innerGap,
+    hasRacks: part.parts.some((inner) => inner.parts.length > 0),
+  }));
+  const isSites = sites.every(({ id }, index) => id === ids.site(input.sites[index]?.name ?? ''));
+  const linked = isSites ? linkedSites(sites, links, input.width) : undefined;
+  const isWrapped = !linked && rowGap === undefined;
+  const terminals = isWrapped
+    ? [framePart({ ...clusterCard, detail: formatCount(hosts.length, 'node') }, parts)]
+    : parts;
+  const block = linked ?? partsGrid(terminals, input.width, rowGap ?? 0);
 
   const drawMoves = (canvas: Canvas): void => {
     const boxes = new Map(canvas.cards.map((card) => [card.id, card]));
@@ -340,5 +386,5 @@ export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, fold
       ),
     );
   };
-  return { block, terminals, drawMoves };
+  return { block, terminals, hasLinks: linked !== undefined, drawMoves };
 }

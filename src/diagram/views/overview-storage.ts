@@ -28,6 +28,7 @@ import { detailStyle, type Card } from '../layout/card';
 import { label } from '../paint/marks';
 import { worstState } from '../paint/states';
 import { wrapText } from '../paint/text';
+import type { ColorRole } from '../paint/theme';
 import {
   countDisks,
   ownedDisksOf,
@@ -164,18 +165,31 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
   const isWitness = witness !== undefined && disk === undefined;
   const own = isWitness ? (input.observed('witness', witness) ?? 'online') : 'online';
   // A witness that works gets no tick while the cluster has no quorum.
-  const quorum = isForced ? 'forced' : hasQuorum ? 'online' : isWitness ? undefined : 'failed';
+  const quorum = isForced ? 'forced' : hasQuorum ? 'online' : isWitness ? 'too_few_votes' : 'failed';
   const state = own === 'online' ? quorum : own;
   const id = ids.witness(witness ?? '');
   const name = !isWitness ? 'Quorum' : witnessKinds[model] === 'account' ? 'Cloud witness' : 'Witness';
   const card: Card = { ...elementCard(id, 'witness', name, state), element: input.cluster.quorum && id };
-  const color = isForced ? 'partial' : hasQuorum ? 'muted' : 'failed';
+  const color: ColorRole = stateDetail(quorum)?.detailColor ?? 'muted';
   const place = witness === undefined ? 'no witness' : isWitness ? witness : `witness on disk “${witness}”`;
   const description = own === 'online' ? place : `${place}: ${own}`;
+  const tally = isForced ? votes : `${votes}, ${needed} needed`;
   const blockOf = (width: number): LayoutBlock => {
+    if (input.sites.length > 1) {
+      const site = isWitness ? input.cluster.sites.get(input.cluster.settings?.values.witness_site?.key) : undefined;
+      const trouble = stateDetail(own);
+      const detail = joinDetails(
+        trouble?.detail,
+        isForced ? 'The cluster runs with forced quorum' : tally,
+        site && `in ${site.name}`,
+      );
+      return cardBlock(
+        { ...card, bold: true, detail, detailColor: trouble?.detailColor ?? color, description: place },
+        width,
+      );
+    }
     if (folding.storage === true) return cardBlock({ ...card, bold: true, detail: votes, detailColor: color }, width);
     const inner = width - 2 * padding;
-    const tally = isForced ? votes : `${votes}, ${needed} needed`;
     const lines = [
       ...wrapText(description, inner - 4, detailStyle).map((text) => ({ text, color: 'text' }) as const),
       ...wrapText(tally, inner - 4, detailStyle).map((text) => ({ text, color }) as const),
@@ -183,25 +197,34 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
     const texts = markBlock(inner, lines.length * 16 + 2, (x, y) =>
       lines.map((one, index) => label(one.text, x + 3, y + 12 + index * 16, one)),
     );
-    const own = frame({ ...card, style: 'frame', description: joinDetails(witness, tally) }, width, texts);
+    const box = frame({ ...card, style: 'frame', description: joinDetails(witness, tally) }, width, texts);
     // It grows to the height of its neighbor only if that leaves little empty space.
     return {
-      ...own,
+      ...box,
       place: (canvas, x, y, height = 0) =>
-        own.place(canvas, x, y, height - own.height <= 24 ? Math.max(height, own.height) : own.height),
+        box.place(canvas, x, y, height - box.height <= 24 ? Math.max(height, box.height) : box.height),
     };
   };
   return { id, isConnected: isWitness, blockOf };
 }
 
-/** Returns the storages and the witness, and the ids of the boxes in the first row that the nodes are connected to. */
-export function storageArea(
-  input: ViewInput,
-  folding: Folding,
-): { readonly block: LayoutBlock; readonly connected: readonly string[] } {
+export interface StorageArea {
+  readonly block: LayoutBlock;
+  /** The ids of the boxes in the first row that the nodes are connected to. */
+  readonly connected: readonly string[];
+  /** With several sites, the witness is not in the block, but a line of its own below it. */
+  readonly witnessLine?: LayoutBlock | undefined;
+}
+
+/** Lays out the storages and the witness. */
+export function storageArea(input: ViewInput, folding: Folding): StorageArea {
   const { cluster, width } = input;
   const disks = groupBy(ownedDisksOf(input), ({ storage }) => storage?.key);
-  const all = cluster.storages.all.map((storage) => ({ ...storageCard(storage, input), storage }));
+  // A storage stands below its site, as far as possible.
+  const positionOf = (storage: Storage): number => input.sites.findIndex(({ key }) => key === siteOf(cluster, storage));
+  const all = cluster.storages.all
+    .toSorted((one, other) => positionOf(one) - positionOf(other))
+    .map((storage) => ({ ...storageCard(storage, input), storage }));
   const keyOf = ({ storage, state }: (typeof all)[number]): string => `${storage.values.kind}/${state ?? ''}`;
   const storages = mergeAlike(all, input, { scope: 'storage', over: maxCards, keyOf }).map(
     ({ id, members, toggle }): LowerBox => {
@@ -220,7 +243,8 @@ export function storageArea(
       return { id, isConnected: true, blockOf: (each) => cardBlock(card, each) };
     },
   );
-  const quorum = quorumBox(input, folding);
+  const witness = quorumBox(input, folding);
+  const [quorum, witnessLine] = input.sites.length > 1 ? [undefined, witness?.blockOf(width)] : [witness, undefined];
   const connectedOf = (boxes: readonly LowerBox[]) =>
     boxes.filter(({ isConnected }) => isConnected).map(({ id }) => id);
   const [only, second] = storages.filter(({ isConnected }) => isConnected);
@@ -238,7 +262,7 @@ export function storageArea(
   );
   const columns = columnsFor(boxes.length, width, minBoxWidth, gap);
   const block = grid(boxes, { width, columns, gap }, (box, each) => box.blockOf(each));
-  return { block, connected: connectedOf(boxes.slice(0, columns)) };
+  return { block, connected: connectedOf(boxes.slice(0, columns)), witnessLine };
 }
 
 /** A guest cluster with its roles, or an NLB cluster.  */

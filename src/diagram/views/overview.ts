@@ -6,6 +6,7 @@
 import { adaptersOf } from '../../model/cabling';
 import type { Network } from '../../model/elements';
 import { isConnected } from '../../model/networks';
+import { reaches } from '../../model/owners';
 import { siteOf } from '../../model/sites';
 import { formatCount, formatNumber } from '../../util/text';
 import type { Box } from '../diagram';
@@ -34,6 +35,7 @@ import {
   type NodeWithRoles,
   type Terminal,
 } from './overview-nodes';
+import { linkCards, shownLinks } from './overview-sites';
 import { serviceArea, storageArea } from './overview-storage';
 import { isOnEveryNode } from './replicas';
 import { movableRoleCard, roleNoun, rolesOf, stateDetail, type Role } from './roles';
@@ -168,6 +170,15 @@ function drawBus(canvas: Canvas, upper: readonly (Box & { readonly isDown: boole
     });
 }
 
+/** Returns the id of the site whose nodes alone have a path to a storage. */
+function onlySiteOf(storageId: string | undefined, { cluster }: ViewInput): string | undefined {
+  const storage = cluster.storages.all.find(({ name }) => ids.storage(name) === storageId);
+  const users = cluster.nodes.all.filter((node) => storage && reaches(node, storage));
+  const [only, other] = new Set(users.map((node) => siteOf(cluster, node) ?? ''));
+  const site = other === undefined ? cluster.sites.get(only) : undefined;
+  return site && ids.site(site.name);
+}
+
 /** Roles whose owner is unknown, or that have none. */
 function unplacedArea(roles: readonly Role[], input: ViewInput, folding: Folding): LayoutBlock | undefined {
   const names = new Set<string | undefined>(input.cluster.nodes.all.map(({ name }) => name));
@@ -226,7 +237,8 @@ function layOut(
   const networks = cluster.networks.all.map((network) => ({ ...networkCard(network, input), network }));
   const over = folding.networks === true ? 1 : maxNetworks;
   const bars = mergeAlike(networks, input, { scope: 'networks', over, keyOf: ({ state }) => state ?? '' });
-  const nodes = hosts.length === 0 ? undefined : nodeArea(hosts, input, folding);
+  const links = shownLinks(input);
+  const nodes = hosts.length === 0 ? undefined : nodeArea(hosts, links, input, folding);
   const storage = storageArea(input, folding);
   const isTight = folding.secondLines === true;
   const upper = stack(
@@ -242,7 +254,14 @@ function layOut(
   const connected = stack([upper, storage.block], isTight ? 18 : 30);
   const devices = cardGrid(deviceCards(input), width);
   const whole = stack(
-    [devices, connected, unplacedArea(roles, input, folding), serviceArea(input, folding)],
+    [
+      devices,
+      connected,
+      storage.witnessLine,
+      cardGrid(nodes?.hasLinks === true ? [] : linkCards(links, input), width),
+      unplacedArea(roles, input, folding),
+      serviceArea(input, folding),
+    ],
     isTight ? 8 : 14,
   );
   return {
@@ -256,20 +275,26 @@ function layOut(
         const box = boxes.get(id);
         return box ? [{ ...box, isDown: own.every(({ state }) => state === 'down') }] : [];
       });
-      drawBus(
-        canvas,
-        terminals,
-        storage.connected.flatMap((id) => boxes.get(id) ?? []),
-      );
+      const lower = storage.connected.flatMap((id) => boxes.get(id) ?? []);
+      // Sites that each have a storage of their own share no bus.
+      const isBySite =
+        lower.length === terminals.length &&
+        terminals.every(({ id }, index) => id === onlySiteOf(lower[index]?.id, input));
+      if (isBySite)
+        for (const [index, box] of terminals.entries()) drawBus(canvas, [box], lower.slice(index, index + 1));
+      else drawBus(canvas, terminals, lower);
       nodes.drawMoves(canvas);
     },
   };
 }
 
 /** Returns a sentence without a period, such as "285 of 300 VMs run on 12 nodes". */
-function summarize(roles: readonly Role[], hosts: readonly NodeWithRoles[], { cluster }: ViewInput): string {
-  const up = hosts.filter(({ state }) => state !== 'down').length;
-  const used = new Set(hosts.flatMap(({ node }) => siteOf(cluster, node) ?? [])).size;
+function summarize(
+  roles: readonly Role[],
+  hosts: readonly NodeWithRoles[],
+  { cluster, sites: { length: used } }: ViewInput,
+): string {
+  const up = hosts.filter(({ state }) => state !== 'down' && state !== 'no_quorum').length;
   const sites = used > 1 ? ` in ${used} sites` : '';
   const nodes = `${up < hosts.length ? `${up} of ` : ''}${formatCount(hosts.length, 'node')}${sites}`;
   if (roles.length === 0) return `${cluster.name || 'The cluster'} has ${nodes} and no roles`;

@@ -4,29 +4,37 @@ import type { ClusterNode, Disk, Replica, Storage } from '../../model/elements';
 import { carriesClients } from '../../model/networks';
 import { availabilityGroupOf, storagesOf } from '../../model/replicas';
 import { formatCount } from '../../util/text';
-import { replicaSubject } from '../../run/subjects';
 import { mergeAlike } from '../filter/merge';
 import { ids } from '../ids';
 import type { Card } from '../layout/card';
 import { worstState } from '../paint/states';
 import { elementCard, isOnNetwork } from './elements';
 import type { ViewInput } from './input';
+import { replicaState, type ReplicaHolder } from './replication';
 import { isScaleOut, stateDetail, type Role } from './roles';
 
 /** More cards in one place are merged. */
 const maxCards = 4;
 
-/** `owner` is the name of the disk or availability group, `place` that of the storage or node with the copy. */
-function replicaCard(owner: string, place: string, replica: Replica, isDown: boolean, input: ViewInput): Card {
-  const state = isDown ? 'down' : (input.observed('replica', replicaSubject(owner, place).name) ?? 'secondary');
-  const problem = stateDetail(state);
+/** `owner` is the name of the disk or availability group. */
+function replicaCard(owner: string, place: ReplicaHolder, replica: Replica, input: ViewInput): Card {
+  const state = replicaState(owner, place, input);
+  const problem = state === 'offline' ? undefined : stateDetail(state);
   const mode = replica.isSynchronous ? 'synchronous' : 'asynchronous';
-  return {
-    ...elementCard(ids.replica(owner, place), 'replica', owner, state),
+  const card: Card = {
+    ...elementCard(ids.replica(owner, place.name), 'replica', owner, state),
     detail: problem ? `replica ${problem.detail}` : `${replica.isSynchronous ? 'sync' : 'async'} replica`,
     detailColor: problem?.detailColor,
-    description: `${mode}, ${replica.isAutomatic ? 'automatic' : 'manual'} failover, on ${place}`,
+    description: `${mode}, ${replica.isAutomatic ? 'automatic' : 'manual'} failover, on ${place.name}`,
   };
+  return place.kind === 'node' && hasReplicaLines(input)
+    ? { ...card, style: 'line', detail: problem?.detail ?? mode }
+    : card;
+}
+
+/** Sites leave their nodes little width, so the Overview writes the replicas of availability groups as lines of text. */
+export function hasReplicaLines({ options, sites }: ViewInput): boolean {
+  return options.view === 'overview' && sites.length > 1;
 }
 
 function mergeCards(cards: readonly Card[], scope: string, input: ViewInput): readonly Card[] {
@@ -44,11 +52,10 @@ function mergeCards(cards: readonly Card[], scope: string, input: ViewInput): re
 /** Returns the cards of the replicas that a storage holds. A disk itself is shown in the storage that is its source. */
 export function diskReplicaCards(storage: Storage, input: ViewInput): readonly Card[] {
   const { cluster } = input;
-  const isDown = input.observed('storage', storage.name) === 'failed';
   const isHere = (disk: Disk): boolean =>
     storagesOf(cluster, disk).includes(storage) && input.stateView.sourceStorageOf(disk) !== storage;
   const cards = cluster.disks.all.flatMap((disk) =>
-    disk.replica && isHere(disk) ? [replicaCard(disk.name, storage.name, disk.replica, isDown, input)] : [],
+    disk.replica && isHere(disk) ? [replicaCard(disk.name, storage, disk.replica, input)] : [],
   );
   return mergeCards(cards, storage.name, input);
 }
@@ -93,8 +100,8 @@ export function secondaryCards(
     return nodes.flatMap((node) => {
       const replica = availabilityGroup.replicas.find(({ key }) => key === node.key);
       if (!replica || node.name === role.node) return [];
-      const isDown = input.stateView.nodeState(node) === 'down';
-      return [{ ...replicaCard(availabilityGroup.name, node.name, replica, isDown, input), name }];
+      if (hasReplicaLines(input) && input.nodeState(node) === 'down') return [];
+      return [{ ...replicaCard(availabilityGroup.name, node, replica, input), name }];
     });
   });
   return mergeCards(cards, scope, input);

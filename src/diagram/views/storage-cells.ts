@@ -68,7 +68,7 @@ function cellsOf({ disks, users, storage }: StorageRow, input: ViewInput): reado
   };
   const pathOf = (node: ClusterNode): Cell['path'] => {
     if (!storage) return undefined;
-    if (hasWorkingPath(node, storage, input)) return stateView.nodeState(node) === 'down' ? 'down' : 'path';
+    if (hasWorkingPath(node, storage, input)) return input.nodeState(node) === 'down' ? 'down' : 'path';
     if (disks.length > 0 && disks.every(({ disk }) => hasPathToCopy(node, disk, input))) return 'replica';
     if (isRedirected(node)) return 'redirected';
     return owners.includes(node) ? 'none' : 'unneeded';
@@ -224,30 +224,35 @@ function namedCell(row: StorageRow, cell: Cell, width: number, input: ViewInput)
   );
 }
 
-function cellText(roles: readonly Role[], isOwner: boolean, hasWords: boolean): string {
-  if (!hasWords) return roles.length > 0 || isOwner ? String(roles.length) : '';
-  return joinDetails(
-    isOwner ? 'owner' : undefined,
-    roles.length > 0 ? formatCount(roles.length, roleNoun(roles)) : undefined,
-  );
+/** The least width of a column in which a pill can say "owner". */
+export const minOwnerColumn = 46;
+
+/** Returns the text of a cell, and that below its pill if both do not fit side by side. */
+function cellTexts({ roles, owned }: Cell, width: number, hasWords: boolean): readonly [text: string, below?: string] {
+  const count = roles.length === 0 ? '' : hasWords ? formatCount(roles.length, roleNoun(roles)) : String(roles.length);
+  if (owned.length === 0) return [count];
+  if (width < minOwnerColumn) return [String(roles.length)];
+  return hasWords || count === '' ? [joinDetails('owner', count || undefined)] : ['owner', count];
 }
 
 /** A cell with the number of roles, in a pill if the node owns the disk. Its color is that of the worst state. */
-function countCell({ owned, roles, path, lostDisks, lostRoles }: Cell, width: number, hasWords: boolean): LayoutBlock {
+function countCell(cell: Cell, width: number, hasWords: boolean): LayoutBlock {
+  const { owned, roles, path, lostDisks, lostRoles } = cell;
   const look = stateLook(worstState([...new Set(roles.filter((role) => !isOff(role)).map(({ state }) => state))]));
   const hasArrived = [...owned, ...roles].some(({ from }) => from !== undefined);
   const trouble = path === 'none' ? 'failed' : look && look.glyph !== 'online' ? look.role : undefined;
   const color = trouble ?? (hasArrived ? 'accent-text' : undefined);
-  const count = hasWords && path === 'redirected' ? pathWords.redirected : cellText(roles, owned.length > 0, hasWords);
+  const [count, below] = hasWords && path === 'redirected' ? [pathWords.redirected] : cellTexts(cell, width, hasWords);
   const wide = Math.min(
     width - 2,
-    Math.max(24, Math.ceil(textWidth(count, { ...detailStyle, bold: true })) + (hasWords ? 14 : 8)),
+    Math.max(24, Math.ceil(textWidth(count, { ...detailStyle, bold: true })) + (width < minOwnerColumn ? 8 : 14)),
   );
-  return markBlock(width, 20, (left, y) => {
+  return markBlock(width, below === undefined ? 20 : 35, (left, y) => {
     const x = left + width / 2;
     const text = (fill: 'canvas' | 'text' | NonNullable<typeof color>) =>
       count === '' ? [] : [label(count, x, y + 14, { color: fill, anchor: 'middle', bold: fill !== 'text' })];
-    if (owned.length > 0) return [filledBox(x - wide / 2, y, wide, 20, color ?? 'muted'), ...text('canvas')];
+    const second = below === undefined ? [] : [label(below, x, y + 33, { color: color ?? 'text', anchor: 'middle' })];
+    if (owned.length > 0) return [filledBox(x - wide / 2, y, wide, 20, color ?? 'muted'), ...text('canvas'), ...second];
     if (count !== '') return text(color ?? 'text');
     if (lostDisks.length + lostRoles.length === 0) return pathSign(path, x, y + 10);
     const box = { x: x - wide / 2, y: y + 0.5, width: wide, height: 19, rx: 9.5 };

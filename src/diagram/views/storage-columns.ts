@@ -95,11 +95,11 @@ export function columnHeads(
   disks: readonly OwnedDisk[],
   input: ViewInput,
 ): LayoutBlock {
-  const { cluster, stateView } = input;
+  const { cluster } = input;
   const owned = groupBy(disks, ({ owner }) => owner);
   const gap = hasNames ? 8 : 2;
   const cardOf = (node: ClusterNode): Card => {
-    const state = stateView.nodeState(node);
+    const state = input.nodeState(node);
     const own = owned.get(node.name) ?? [];
     const detail =
       own.length === 0
@@ -132,7 +132,7 @@ export function columnHeads(
       if (!storage || second) return;
       for (const [index, node] of cluster.nodes.all.entries()) {
         const x = left + matrixInset + Math.round(((edges[index] ?? 0) + (edges[index + 1] ?? 0)) / 2);
-        const style = hasWorkingPath(node, storage, input) && stateView.nodeState(node) !== 'down' ? 'link' : 'broken';
+        const style = hasWorkingPath(node, storage, input) && input.nodeState(node) !== 'down' ? 'link' : 'broken';
         canvas.lines.push({
           points: [
             { x, y: y + all.height - 1 },

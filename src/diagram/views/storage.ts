@@ -10,6 +10,8 @@ import { cardBlock, cardGrid, frame, stack, type LayoutBlock } from '../layout/b
 import { naturalWidth, layOutText, type Card } from '../layout/card';
 import { legend, type LegendItem } from '../layout/legend';
 import { filledBox, pathRing, stroke } from '../paint/marks';
+import { stateGlyph, stateLook } from '../paint/states';
+import { panelInk } from '../paint/theme';
 import {
   countDisks,
   diskNoun,
@@ -22,8 +24,16 @@ import {
 } from './elements';
 import type { View, ViewInput } from './input';
 import { diskReplicaCards } from './replicas';
+import { replicationArrows } from './storage-replication';
 import { roleCard, roleKey, roleNoun, roleOf, rolesOf, stateDetail, type Role } from './roles';
-import { describePaths, listedCells, matrixCells, type StorageColumns, type StorageRow } from './storage-cells';
+import {
+  describePaths,
+  listedCells,
+  matrixCells,
+  minOwnerColumn,
+  type StorageColumns,
+  type StorageRow,
+} from './storage-cells';
 import { columnHeads, matrixInset, storageColumnsOf } from './storage-columns';
 import { contentList, diskContentsOf, countContents, locationsOf, mountPointsOf } from './storage-contents';
 
@@ -200,6 +210,7 @@ function storageFrame(storage: Storage | undefined, disks: readonly OwnedDisk[],
   const card: Card = {
     ...base,
     detail: joinDetails(
+      stateDetail(base.state)?.detail,
       base.detail,
       disks.length > 0 ? countDisks(disks) : replicas.length > 0 ? 'only replicas' : 'no disks',
     ),
@@ -257,6 +268,8 @@ function summarize(disks: readonly OwnedDisk[], input: ViewInput): View['sentenc
   const used = new Set(owned.map(({ storage }) => storage));
   const failed = [...used].find((storage) => storage && input.observed('storage', storage.name) === 'failed');
   if (failed) return { lead, rest: `; ${failed.name} has failed.` };
+  const lost = [...used].find((storage) => input.unreachableStorages.has(storage?.key ?? ''));
+  if (lost) return { lead, rest: `; no running node has a path to ${lost.name}.` };
   // Disks with the same storage and replica have the same paths, so one of them is enough.
   const samples = unique(owned, ({ disk }) => [disk.values.storage?.key, disk.replica?.key]);
   const cut = nodes.all.filter((node) => samples.some(({ disk }) => !hasPathToCopy(node, disk, input)));
@@ -278,12 +291,19 @@ function legendOf({ columns, users }: Matrix, hasMoves: boolean): readonly Legen
     return isShown ? [{ text: 'A role appears under the node that it runs on, in every disk that it uses.' }] : moves;
   }
   if (columns.hasWords) return [{ text: 'has a path', sign: pathRing }, ...moves];
+  const owner: LegendItem = { text: 'owner', sign: (x, y) => filledBox(x - 10, y - 6, 20, 12, 'muted') };
   return [
-    { text: 'owner', sign: (x, y) => filledBox(x - 10, y - 6, 20, 12, 'muted') },
+    ...((columns.edges[1] ?? 0) <= minOwnerColumn ? [owner] : []),
     { text: 'has a path', sign: pathRing },
     { text: 'A number counts the roles on the node that use the disk.' },
     ...moves,
   ];
+}
+
+/** The nodes above narrow columns have no room for the words of their state. */
+function quorumLegend({ cluster, nodeState }: ViewInput): readonly LegendItem[] {
+  const look = stateLook(cluster.nodes.all.map(nodeState).find((state) => state === 'no_quorum'));
+  return look ? [{ text: look.word, sign: (x, y) => stateGlyph(look, x - 7, y - 7, panelInk) }] : [];
 }
 
 /** Builds the Storage view. */
@@ -307,10 +327,18 @@ export function storageView(input: ViewInput): View {
   const byStorage = groupBy(witnessLast, ({ storage }) => storage);
   const matrix: Matrix = { input, columns: storageColumnsOf(input, roles), users, mountPoints: mountPointsOf(cluster) };
   const storages = [...cluster.storages.all, ...(byStorage.has(undefined) ? [undefined] : [])];
-  const frames = storages.map((storage) => storageFrame(storage, byStorage.get(storage) ?? [], matrix));
+  const arrows = replicationArrows(disks, input);
+  const frames = storages.flatMap((storage) => [
+    storageFrame(storage, byStorage.get(storage) ?? [], matrix),
+    storage && arrows.get(storage),
+  ]);
   const hasMoves = disks.some(({ from }) => from !== undefined) || roles.some(({ from }) => from !== undefined);
   const body = stack(
-    [...frames, rootsFrame([...roots.values()], matrix), legend(legendOf(matrix, hasMoves), width)],
+    [
+      ...frames,
+      rootsFrame([...roots.values()], matrix),
+      legend([...(matrix.columns ? quorumLegend(input) : []), ...legendOf(matrix, hasMoves)], width),
+    ],
     10,
   );
   const heads = matrix.columns && columnHeads(matrix.columns, disks, input);

@@ -37,7 +37,7 @@ function userOf(role: Role, { cluster }: ViewInput): NetworkUser {
 
 function nodeCards(network: Network, isDown: boolean, input: ViewInput): readonly Card[] {
   const stateOf = (node: ClusterNode): string => {
-    const own = input.stateView.nodeState(node);
+    const own = input.nodeState(node);
     return own !== 'down' && (isDown || !isOnNetwork(node, network, input)) ? 'no_link' : own;
   };
   const cards = input.cluster.nodes.all
@@ -68,10 +68,17 @@ function storageCards(network: Network, isDown: boolean, input: ViewInput): read
     });
 }
 
-function roleCards(network: Network, users: readonly NetworkUser[], input: ViewInput): readonly Card[] {
+/** A role that keeps running through another network has no tick in one that is down. */
+function roleCards(
+  network: Network,
+  isDown: boolean,
+  users: readonly NetworkUser[],
+  input: ViewInput,
+): readonly Card[] {
   const roles = users.filter(({ networks }) => networks.includes(network)).map(({ role }) => role);
   return mergeAlike(roles, input, { scope: `roles:${network.name}`, over: maxCards, keyOf: roleKey }).map((entry) => {
-    const card = roleCard(entry, input.cluster);
+    const own = roleCard(entry, input.cluster);
+    const card = isDown && own.state === 'online' ? { ...own, state: undefined } : own;
     return card.detailColor ? card : { ...card, detail: card.description ?? card.detail };
   });
 }
@@ -87,6 +94,7 @@ function networkFrame(network: Network, users: readonly NetworkUser[], input: Vi
   const base = networkCard(network, input);
   const trouble = stateDetail(base.state);
   const isDown = base.state !== 'up';
+  const isLost = isDown && base.state !== 'partitioned';
   const { subnet, role, speed } = network.values;
   const section = (title: string, cards: readonly Card[]): LayoutBlock | undefined => {
     if (cards.length === 0) return undefined;
@@ -95,10 +103,10 @@ function networkFrame(network: Network, users: readonly NetworkUser[], input: Vi
   };
   const missing = cluster.nodes.all.filter((node) => !isConnected(node, network)).map(({ name }) => name);
   const content = [
-    section('Nodes', nodeCards(network, isDown, input)),
+    section('Nodes', nodeCards(network, isLost, input)),
     missing.length > 0 ? legend([{ text: `Not connected: ${formatSome(missing)}` }], inner) : undefined,
     section('Storage', storageCards(network, isDown, input)),
-    section('Roles', roleCards(network, users, input)),
+    section('Roles', roleCards(network, isLost, users, input)),
   ];
   const detail = joinDetails(
     trouble?.detail,

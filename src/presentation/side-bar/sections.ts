@@ -2,9 +2,12 @@
 
 import { ids, machineClustersOf, resourceId } from '../../diagram/ids';
 import { joinDetails, resourceKinds, resourceTypeName } from '../../diagram/labels';
-import { stateLook, type GlyphName } from '../../diagram/paint/states';
+import { stateLook } from '../../diagram/paint/states';
 import { networkRoles, ownedDisksOf, serviceCard, storageCard, type OwnedDisk } from '../../diagram/views/elements';
-import { viewInputOf, type DiagramSource, type ViewInput } from '../../diagram/views/input';
+import { forcibleElements } from '../../diagram/views/forcing';
+import { viewInputOf, type DiagramSource } from '../../diagram/views/input';
+import { shownLinks } from '../../diagram/views/overview-sites';
+import { replicaState } from '../../diagram/views/replication';
 import { memoryOf, resourceState, roleOf, rolesOf, type Role } from '../../diagram/views/roles';
 import {
   isAvailabilityGroup,
@@ -14,7 +17,7 @@ import {
   type Replica,
   type Resource,
 } from '../../model/elements';
-import type { FaultKind, LocationKind } from '../../model/kinds';
+import type { LocationKind } from '../../model/kinds';
 import { allLocations, locationOfNode, nestedLocationKinds, type Location } from '../../model/locations';
 import { mbPerGb, nodeMb } from '../../model/memory';
 import { quorumSetup } from '../../model/quorum';
@@ -23,105 +26,38 @@ import type { RowTone, SideBarRow } from '../../protocol/side-bar';
 import { adapterSubject, replicaSubject } from '../../run/subjects';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatNumber, formatSome } from '../../util/text';
+import { elementRow, entryOf, plainRow, type TreeInput } from './rows';
 import { lazyEntry, type TreeEntry } from './tree';
 import { scenarioVerdict, type ScenarioOutcome } from './verdicts';
 
-/** VS Code icons by the kind of an element. */
-const icons: Readonly<Record<FaultKind, string> & Record<string, string>> = {
-  virtual_machine: 'vm',
-  workload: 'window',
-  group: 'package',
-  service: 'gear',
-  file_server: 'folder-library',
-  file_share: 'folder',
-  ip_address: 'globe',
-  network_name: 'tag',
-  guest_cluster: 'layers',
-  nlb_cluster: 'layers',
-  affinity_rule: 'link',
-  node: 'server',
-  site: 'location',
-  rack: 'multiple-windows',
-  server: 'server-environment',
-  storage: 'archive',
-  disk: 'database',
-  shared_volume: 'database',
-  replica: 'copy',
-  availability_group: 'database',
-  witness: 'law',
-  network: 'type-hierarchy-sub',
-  switch: 'arrow-swap',
-  adapter: 'plug',
-  link: 'arrow-both',
-};
-
-const tones: Readonly<Record<GlyphName, RowTone>> = {
-  online: 'normal',
-  offline: 'off',
-  failed: 'bad',
-  pending: 'warning',
-  partial: 'warning',
-  paused: 'warning',
-  isolated: 'warning',
-  queued: 'warning',
-};
-
-interface Element {
-  readonly id: string;
-  readonly kind: string;
-  readonly name: string;
-  readonly state: string | undefined;
-}
-
-/** An error in the declaration of an element follows its state. Only a state makes the row red. */
-function elementRow(input: ViewInput, { id, kind, name, state }: Element, description: string): SideBarRow {
-  const isSimulating = input.source.run !== undefined;
-  const finding = isSimulating ? undefined : input.findings.get(id);
-  const hasError = finding?.severity === 'error';
-  const ofState = tones[stateLook(state)?.glyph ?? 'online'];
-  const tone = hasError && ofState === 'normal' ? 'warning' : ofState;
-  return {
-    key: id,
-    element: id,
-    label: name,
-    description: hasError ? joinDetails(description, formatCount(finding.count, 'problem')) : description,
-    detail: hasError ? finding.message : undefined,
-    icon: tone === 'bad' ? 'error' : (icons[kind] ?? 'circle-small'),
-    tone,
-    menu: elementMenu({ element: id, kind, state, findings: finding }, isSimulating),
-  };
-}
-
-/** The row of an element whose state is only shown when it does not work. */
-function plainRow(input: ViewInput, element: Element, description?: string): SideBarRow {
-  const look = stateLook(element.state);
-  return elementRow(input, element, joinDetails(look?.glyph === 'online' ? undefined : look?.word, description));
-}
-
-function entryOf(row: SideBarRow, children: readonly TreeEntry[], fold?: 'expanded'): TreeEntry {
-  return children.length > 0 ? lazyEntry({ ...row, children: fold ?? 'collapsed' }, () => children) : { row };
-}
-
 /** `owner` is the name of the disk or availability group. */
-function replicaEntry(input: ViewInput, owner: string, { name, isSynchronous, isAutomatic }: Replica): TreeEntry {
+function replicaEntry(input: TreeInput, owner: string, replica: Replica): TreeEntry {
+  const { name, key, isSynchronous, isAutomatic } = replica;
   const subject = replicaSubject(owner, name);
-  const state = input.observed(subject.kind, subject.name);
+  const { nodes, storages } = input.cluster;
+  const holder = input.cluster.disks.get(owner.toLowerCase())?.replica === replica ? storages.get(key) : nodes.get(key);
+  const state =
+    holder && input.source.state ? replicaState(owner, holder, input) : input.observed(subject.kind, subject.name);
   const description = joinDetails(
     state,
     isSynchronous ? 'synchronous' : 'asynchronous',
     isAutomatic ? 'automatic' : 'manual',
   );
-  const row = elementRow(input, { id: ids.replica(owner, name), kind: 'replica', name, state }, description);
+  const row = elementRow(
+    input,
+    { id: ids.replica(owner, holder?.name ?? name), kind: 'replica', name, state },
+    description,
+  );
   return { row: { ...row, label: `Replica on ${name}`, tone: state === 'outdated' ? 'warning' : row.tone } };
 }
 
-function workloadEntries(input: ViewInput, resource: Resource | undefined): readonly TreeEntry[] {
+function workloadEntries(input: TreeInput, resource: Resource | undefined): readonly TreeEntry[] {
   return (resource && isVirtualMachine(resource) ? resource.workloads : []).map(({ name }) => ({
     row: plainRow(input, { id: ids.workload(name), kind: 'workload', name, state: input.observed('workload', name) }),
   }));
 }
 
-function resourceEntry(input: ViewInput, role: Role, resource: Resource): TreeEntry {
+function resourceEntry(input: TreeInput, role: Role, resource: Resource): TreeEntry {
   const { name, kind } = resource;
   const element = {
     id: resourceId(resource),
@@ -138,7 +74,7 @@ function resourceEntry(input: ViewInput, role: Role, resource: Resource): TreeEn
 }
 
 /** A role that is one virtual machine has the row of that machine. Resources that the design does not declare are left out. */
-function roleEntry(input: ViewInput, role: Role): TreeEntry {
+function roleEntry(input: TreeInput, role: Role): TreeEntry {
   const { id, info, node, state, problem } = role;
   const place = [stateLook(state)?.word, node && `on ${node}`].filter((word) => word !== undefined).join(' ');
   const description = joinDetails(problem ?? place, info.group ? undefined : 'not clustered');
@@ -153,7 +89,7 @@ function roleEntry(input: ViewInput, role: Role): TreeEntry {
   ]);
 }
 
-function serviceEntries(input: ViewInput): readonly TreeEntry[] {
+function serviceEntries(input: TreeInput): readonly TreeEntry[] {
   return machineClustersOf(input.cluster).map((service) => {
     const { id, state, detail } = serviceCard(service, input);
     const groups = service.kind === 'guest_cluster' ? service.groups : [];
@@ -169,7 +105,7 @@ const affinities = {
   different_fault_domain: 'in different fault domains',
 } as const;
 
-function ruleEntries(input: ViewInput): readonly TreeEntry[] {
+function ruleEntries(input: TreeInput): readonly TreeEntry[] {
   return input.cluster.affinityRules.all.map(({ kind, name, values }) => {
     const roles = formatSome((values.groups ?? []).map((group) => group.name));
     const description = `${roles} ${values.kind ? affinities[values.kind] : ''}`.trim();
@@ -177,7 +113,7 @@ function ruleEntries(input: ViewInput): readonly TreeEntry[] {
   });
 }
 
-function adapterEntry(input: ViewInput, node: ClusterNode, { name, values }: Adapter): TreeEntry {
+function adapterEntry(input: TreeInput, node: ClusterNode, { name, values }: Adapter): TreeEntry {
   const subject = adapterSubject(node.name, name);
   const element = {
     id: ids.adapter(node.name, name),
@@ -191,8 +127,8 @@ function adapterEntry(input: ViewInput, node: ClusterNode, { name, values }: Ada
   };
 }
 
-function nodeEntry(input: ViewInput, node: ClusterNode, roles: readonly Role[]): TreeEntry {
-  const state = input.stateView.nodeState(node);
+function nodeEntry(input: TreeInput, node: ClusterNode, roles: readonly Role[]): TreeEntry {
+  const state = input.nodeState(node);
   const gb = (mb: number): string => formatNumber(Math.round(mb / mbPerGb));
   const usedMb = roles.reduce((sum, role) => sum + memoryOf(role), 0);
   // A node whose memory is missing or wrong has a finding that says so.
@@ -207,8 +143,8 @@ function nodeEntry(input: ViewInput, node: ClusterNode, roles: readonly Role[]):
 }
 
 /** Returns the nodes inside their sites and racks. Sites and racks without nodes come last. */
-function nodeEntries(input: ViewInput, roles: readonly Role[]): readonly TreeEntry[] {
-  const { cluster, stateView } = input;
+function nodeEntries(input: TreeInput, roles: readonly Role[]): readonly TreeEntry[] {
+  const { cluster } = input;
   const rolesOn = groupBy(roles, ({ node }) => node);
   const empty = allLocations(cluster).filter(
     (location) => !cluster.nodes.all.some((node) => locationOfNode(cluster, node, location.kind) === location),
@@ -221,7 +157,8 @@ function nodeEntries(input: ViewInput, roles: readonly Role[]): readonly TreeEnt
     inner: readonly LocationKind[],
   ): TreeEntry => {
     const { kind, name } = location;
-    const state = nodes.length > 0 && nodes.every((node) => stateView.nodeState(node) === 'down') ? 'down' : 'up';
+    const [only = 'up', other] = new Set(nodes.map(input.nodeState));
+    const state = other === undefined && (only === 'down' || only === 'no_quorum') ? only : 'up';
     const row = plainRow(
       input,
       { id: ids[kind](name), kind, name, state },
@@ -240,7 +177,7 @@ function nodeEntries(input: ViewInput, roles: readonly Role[]): readonly TreeEnt
   return [...nested(cluster.nodes.all, nestedLocationKinds), ...emptyIn(undefined)];
 }
 
-function diskEntry(input: ViewInput, owned: OwnedDisk): TreeEntry {
+function diskEntry(input: TreeInput, owned: OwnedDisk): TreeEntry {
   const { disk, owner, kind } = owned;
   const row = plainRow(
     input,
@@ -257,7 +194,7 @@ function foldOf(count: number): 'expanded' | 'collapsed' {
   return count <= maxExpanded ? 'expanded' : 'collapsed';
 }
 
-function storageEntries(input: ViewInput): readonly TreeEntry[] {
+function storageEntries(input: TreeInput): readonly TreeEntry[] {
   const { cluster } = input;
   const disks = groupBy(ownedDisksOf(input), ({ disk }) => disk.values.storage?.key);
   const storages = cluster.storages.all.map((storage): TreeEntry => {
@@ -281,13 +218,16 @@ function storageEntries(input: ViewInput): readonly TreeEntry[] {
   return [...storages, { row: plainRow(input, element, witness) }];
 }
 
-function networkEntries(input: ViewInput): readonly TreeEntry[] {
+function networkEntries(input: TreeInput): readonly TreeEntry[] {
   const { networks, switches, servers } = input.cluster;
   const entry = (kind: 'network' | 'switch' | 'server', name: string, description: string): TreeEntry => ({
     row: plainRow(input, { id: ids[kind](name), kind, name, state: input.observed(kind, name) }, description),
   });
   return [
     ...networks.all.map(({ name, values }) => entry('network', name, networkRoles[values.role])),
+    ...shownLinks(input).map(({ card: { id, kind, name, state } }) => ({
+      row: plainRow(input, { id, kind, name, state }, 'link'),
+    })),
     ...switches.all.map(({ name }) => entry('switch', name, 'switch')),
     ...servers.all.map(({ name }) => entry('server', name, 'server')),
   ];
@@ -308,7 +248,7 @@ function additions({ run }: DiagramSource, ...items: readonly MenuItem[]): strin
 }
 
 /** Collapsed at first, so that all sections of a small design fit above the Properties view. It says what is hidden in it. */
-function networkSection(input: ViewInput): TreeEntry {
+function networkSection(input: TreeInput): TreeEntry {
   const entries = networkEntries(input);
   const affected = entries.map(({ row }) => row).filter(({ tone }) => tone !== 'normal');
   const count = formatNumber(input.cluster.networks.all.length);
@@ -323,7 +263,7 @@ function networkSection(input: ViewInput): TreeEntry {
   return section(row, entries.length, () => entries);
 }
 
-function scenarioSection({ cluster, source }: ViewInput, outcomes: ReadonlyMap<string, ScenarioOutcome>): TreeEntry {
+function scenarioSection({ cluster, source }: TreeInput, outcomes: ReadonlyMap<string, ScenarioOutcome>): TreeEntry {
   const entries = cluster.scenarios.all.map(({ name, key }): TreeEntry => {
     const element = ids.scenario(name);
     const menu = elementMenu({ element, kind: 'scenario' }, source.run !== undefined);
@@ -343,7 +283,8 @@ export function sideBarSections(
   source: DiagramSource,
   outcomes: ReadonlyMap<string, ScenarioOutcome>,
 ): readonly TreeEntry[] {
-  const input = viewInputOf(source, { view: 'overview', width: 0 });
+  const view = viewInputOf(source, { view: 'overview', width: 0 });
+  const input = { ...view, forcible: forcibleElements(view) };
   const { cluster } = input;
   const roles = rolesOf(input);
   const storages = storageEntries(input);
@@ -352,7 +293,8 @@ export function sideBarSections(
     joinDetails(formatNumber(all), problems > 0 ? `${formatNumber(problems)} ${word}` : undefined);
   const notOnline = roles.filter(({ info, state }) => info.isWanted && state !== 'online').length;
   const nodes = cluster.nodes.all;
-  const notUp = nodes.filter((node) => input.stateView.nodeState(node) !== 'up').length;
+  const withoutQuorum = nodes.filter((node) => input.nodeState(node) === 'no_quorum').length;
+  const notUp = nodes.filter((node) => input.nodeState(node) !== 'up').length - withoutQuorum;
   return [
     section(
       {
@@ -368,7 +310,10 @@ export function sideBarSections(
       {
         label: 'Nodes',
         icon: 'server',
-        description: counted(nodes.length, notUp, 'not up'),
+        description: joinDetails(
+          counted(nodes.length, notUp, 'not up'),
+          withoutQuorum > 0 ? `${formatNumber(withoutQuorum)} without quorum` : undefined,
+        ),
         menu: additions(source, 'addToNodes', 'addNode'),
       },
       nodes.length || allLocations(cluster).length,

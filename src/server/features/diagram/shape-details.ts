@@ -7,6 +7,7 @@ import { stateLook } from '../../../diagram/paint/states';
 import { networkCard, ownedDisk, storageCard } from '../../../diagram/views/elements';
 import { groupOfElement, viewInputOf, type DiagramSource, type ViewInput } from '../../../diagram/views/input';
 import { adapterProblem } from '../../../diagram/views/network-nodes';
+import { shownLinks } from '../../../diagram/views/overview-sites';
 import { resourceState, roleOf } from '../../../diagram/views/roles';
 import { adaptersOf } from '../../../model/cabling';
 import type { ShapeDetailsResult, ShapeFinding } from '../../../protocol/diagram';
@@ -28,8 +29,10 @@ function statusOf(id: string, input: ViewInput): Status | undefined {
   switch (kind) {
     case 'node': {
       const node = cluster.nodes.get(key);
-      return node && { kind, state: input.stateView.nodeState(node) };
+      return node && { kind, state: input.nodeState(node) };
     }
+    case 'link':
+      return { kind, state: shownLinks(input).find(({ card }) => card.id === id)?.card.state };
     case 'network': {
       const network = cluster.networks.get(key);
       return network && { kind, state: networkCard(network, input).state };

@@ -1,11 +1,12 @@
 /** Turns an item of the context menu into an action of the design language. */
 
-import { parseId } from '../../../diagram/ids';
+import { ids, parseId } from '../../../diagram/ids';
 import { groupOfElement } from '../../../diagram/views/input';
 import { writeName } from '../../../language/tokens';
 import type { ActionPhrase } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
 import { isConfiguration, isDiskResource, type Group, type Resource } from '../../../model/elements';
+import { siteLinks } from '../../../model/links';
 import type { ElementAction } from '../../../protocol/element-menu';
 import { lastPerformed } from '../simulation/actions';
 
@@ -66,6 +67,12 @@ export function actionText(
   if (kind === 'adapter' || kind === 'replica') {
     const [owner = '', part = ''] = name.split('/').map(writeName);
     return kind === 'adapter' ? `${action} adapter ${part} on node ${owner}` : `force failover of ${owner} to ${part}`;
+  }
+  if (kind === 'link') {
+    const link = siteLinks(cluster).find(({ sites }) => ids.link(sites[0].name, sites[1].name) === element);
+    const [one, other] = link?.sites.map((site) => writeName(site.name)) ?? [];
+    if (one === undefined || other === undefined) return undefined;
+    return action === 'fail' ? `disconnect site ${one} from site ${other}` : `connect site ${one} to site ${other}`;
   }
   if (kind === 'group' && action === 'fail') {
     const resource = group && mainResourceOf(group);

@@ -1,0 +1,54 @@
+/** Finds the elements whose menu offers *Force Quorum* or *Force Failover*: those for which the cluster would accept it now. */
+
+import type { ClusterNode, Disk, Group } from '../../model/elements';
+import { availabilityGroupOf, storagesOf } from '../../model/replicas';
+import { ids } from '../ids';
+import { hasWorkingPath, votesOf } from './elements';
+import type { ViewInput } from './input';
+
+/** Whether the disk itself has failed, rather than the storage of one of its copies. */
+function hasFailed({ key }: Disk, { source }: ViewInput): boolean {
+  const last = source.run?.actions.findLast(
+    ({ phrase }) => phrase.form.endsWith(' disk') && phrase.arguments[0]?.words[0]?.text.toLowerCase() === key,
+  );
+  return last?.phrase.form === 'fail disk';
+}
+
+function isMember(node: ClusterNode, { stateView }: ViewInput): boolean {
+  return ['up', 'paused', 'draining'].includes(stateView.nodeState(node));
+}
+
+function diskTargets(disk: Disk, input: ViewInput): readonly string[] {
+  const { cluster, stateView } = input;
+  const target = storagesOf(cluster, disk).find((storage) => storage !== stateView.sourceStorageOf(disk));
+  if (!target || input.observed('storage', target.name) === 'failed' || hasFailed(disk, input)) return [];
+  const isUsable = cluster.nodes.all.some((node) => isMember(node, input) && hasWorkingPath(node, target, input));
+  return isUsable ? [ids.replica(disk.name, target.name), ids.disk(disk.name)] : [];
+}
+
+function groupTargets(group: Group, input: ViewInput): readonly string[] {
+  const { cluster, stateView } = input;
+  const availabilityGroup = availabilityGroupOf(group);
+  if (!availabilityGroup) return [];
+  const { name, replicas } = availabilityGroup;
+  // After forced quorum, the group waits for a forced failover even on its primary.
+  const isWaiting =
+    stateView.groupState(group) !== 'online' &&
+    input.source.run?.actions.some(({ phrase }) => phrase.form === 'force quorum') === true;
+  const targets = replicas
+    .flatMap(({ key }) => cluster.nodes.get(key) ?? [])
+    .filter((node) => stateView.nodeState(node) === 'up' && (isWaiting || node.name !== stateView.ownerOf(group)))
+    .map((node) => ids.replica(name, node.name));
+  return targets.length === 0 ? [] : [...targets, ids.group(group.name), ids.resource(name)];
+}
+
+/** Returns the ids of the nodes that can force quorum, or of the replicas, disks and roles that can be forced to fail over. */
+export function forcibleElements(input: ViewInput): ReadonlySet<string> {
+  const { nodes, disks, groups } = input.cluster;
+  if (!votesOf(input).hasQuorum)
+    return new Set(nodes.all.filter((node) => input.nodeState(node) === 'no_quorum').map(({ name }) => ids.node(name)));
+  return new Set([
+    ...disks.all.flatMap((disk) => (disk.replica ? diskTargets(disk, input) : [])),
+    ...groups.all.flatMap((group) => groupTargets(group, input)),
+  ]);
+}
