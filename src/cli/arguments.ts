@@ -316,6 +316,8 @@ function addImport(program: Command, onCall: OnCall): void {
           command.error(
             'error: --host-memory, --host-processors and --host-reserve describe new nodes: add --hosts with their number',
           );
+        if (hostMemory !== undefined && hostReserve !== undefined && hostReserve >= hostMemory)
+          command.error('error: --host-reserve must be less than --host-memory');
         const newHosts =
           hosts === undefined
             ? undefined

@@ -223,23 +223,34 @@ function without(draft: Draft, defaults: Draft): Draft {
 export function withDefaults(drafts: readonly Draft[], version: Version): readonly Draft[] {
   const defaults = defaultsOf(drafts, version);
   if (!defaults) return drafts;
-  const [cluster, ...others] = drafts.map((draft) => without(draft, defaults));
-  return [...(cluster ? [cluster] : []), defaults, ...others];
+  const [cluster, ...others] = drafts
+    .filter(({ keyword }) => keyword !== 'defaults')
+    .map((draft) => without(draft, defaults));
+  const known = drafts.find(({ keyword }) => keyword === 'defaults')?.blocks ?? [];
+  return [...(cluster ? [cluster] : []), { ...defaults, blocks: [...known, ...(defaults.blocks ?? [])] }, ...others];
 }
 
-/** Writes a design in canonical layout. Attributes with the default value of `version` are left out. */
-export function writeDesign(heading: readonly string[], all: readonly Draft[], version: Version): string {
-  const lines = all.flatMap((draft, index) => {
-    const [first, ...rest] = linesOf(draft, version);
-    const isNewKind = all[index - 1]?.keyword !== draft.keyword;
-    return first ? [{ ...first, blankBefore: isNewKind || draft.keyword === 'group' }, ...rest] : [];
-  });
-  return writeLines([...heading.map((line) => lineOf(`# ${plainText(line)}`.trimEnd(), 0)), ...lines]);
+/**
+ * Writes a design in canonical layout, in parts that a blank line separates, so that a caller can stop at a limit. Attributes with the default
+ * value of `version` are left out.
+ */
+export function* writeDesign(heading: string, all: readonly Draft[], version: Version): Generator<string> {
+  let lines = [lineOf(`# ${plainText(heading)}`.trimEnd(), 0)];
+  for (const [index, draft] of all.entries()) {
+    if (all[index - 1]?.keyword !== draft.keyword || draft.keyword === 'group') {
+      yield `${writeLines(lines)}\n`;
+      lines = [];
+    }
+    for (const line of linesOf(draft, version)) lines.push(line);
+  }
+  yield writeLines(lines);
 }
 
 /** Hands out names that are unique without regard to case. */
 export class UniqueNames {
   readonly #taken: Set<string>;
+  /** The last number that each name has got. */
+  readonly #numbers = new Map<string, number>();
 
   constructor(taken: readonly string[]) {
     this.#taken = new Set(taken.map((name) => name.toLowerCase()));
@@ -250,8 +261,9 @@ export class UniqueNames {
     const names = wanted.map(plainText);
     const last = names.at(-1) ?? '';
     let name = names.find((one) => !this.#taken.has(one.toLowerCase()));
-    for (let number = 2; name === undefined; number += 1) {
+    for (let number = (this.#numbers.get(last.toLowerCase()) ?? 1) + 1; name === undefined; number += 1) {
       const next = `${last} ${number}`;
+      this.#numbers.set(last.toLowerCase(), number);
       if (!this.#taken.has(next.toLowerCase())) name = next;
     }
     this.#taken.add(name.toLowerCase());

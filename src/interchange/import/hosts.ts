@@ -1,9 +1,11 @@
 /** Applies the choices of the user to an import: new hosts, and the name and release of the new cluster. */
 import { bytesPerMb, formatMemory, recommendedReserve } from '../../model/memory';
+import { usualRatio } from '../../model/processors';
 import { countOf } from '../../util/text';
 import type { Version } from '../../language/schema/version';
 import type { Draft } from './draft';
 import { withoutDanglingReferences } from './cluster/cluster';
+import { withInfrastructure } from './infrastructure';
 import type { Remark, ImportReport } from './remark';
 
 /** New hosts in place of those in the input. */
@@ -11,7 +13,13 @@ export interface NewHosts {
   readonly count: number;
   /** Memory of each in bytes; undefined if the user did not state it. */
   readonly memory: number | undefined;
+  /** Logical processors of each; twice the cores unless it is stated. */
   readonly processors: number | undefined;
+  readonly cores?: number | undefined;
+  /** Virtual processors to plan for each logical one; undefined for the usual number. */
+  readonly processorRatio?: number | undefined;
+  /** Nodes that may fail; undefined for the number in the input. */
+  readonly tolerates?: number | undefined;
   /** Memory that each keeps for itself, in bytes; undefined for the recommended amount. */
   readonly reserve?: number | undefined;
   /** Name of the first one. The others count on from its number. */
@@ -32,12 +40,36 @@ function asPlanned(draft: Draft): Draft {
   return { ...draft, assumed: [], blocks: (draft.blocks ?? []).map(asPlanned) };
 }
 
+/** Writes into the cluster block what new hardware is planned with. */
+function withPlanning(cluster: Draft, hosts: NewHosts, report: ImportReport): Draft {
+  const { processorRatio = usualRatio, tolerates } = hosts;
+  const { values, notes = [] } = cluster;
+  if (hosts.processorRatio === undefined)
+    report.add(
+      'assumed',
+      'processor_ratio',
+      `New nodes are planned with ${2 * usualRatio} virtual processors for each core, which has two logical processors: processor_ratio = ${usualRatio}.`,
+    );
+  const isChosen = tolerates !== undefined && tolerates !== (values?.['tolerates'] ?? 1);
+  if (isChosen) report.withdraw('assumed', 'tolerates');
+  return {
+    ...cluster,
+    notes: notes.filter((note) => !(isChosen && note.startsWith('tolerates:'))),
+    values: { ...values, ...(isChosen && { tolerates }), processor_ratio: processorRatio },
+  };
+}
+
 /**
- * Replaces the nodes of a design by equal new ones, HV01 and so on. It first drops all references to nodes, because the
+ * Replaces the nodes of a design by equal new ones, HV01 and so on, with their infrastructure. It first drops all references to nodes, because the
  * old ones may have had the same names.
  */
-export function withNewHosts(drafts: readonly Draft[], hosts: NewHosts, report: ImportReport): readonly Draft[] {
-  const { first = 'HV01', count } = hosts;
+export function withNewHosts(
+  drafts: readonly Draft[],
+  hosts: NewHosts,
+  version: Version,
+  report: ImportReport,
+): readonly Draft[] {
+  const { first = 'HV01', count, cores, processors = cores && 2 * cores } = hosts;
   const [, beginning = first, digits = ''] = /^(.*?)(\d{1,9})$/.exec(first) ?? [];
   const reserve = hosts.reserve ?? (hosts.memory && recommendedReserve(hosts.memory));
   if (hosts.reserve === undefined && reserve !== undefined)
@@ -49,7 +81,7 @@ export function withNewHosts(drafts: readonly Draft[], hosts: NewHosts, report: 
   const nodes = Array.from({ length: count }, (_, index): Draft => ({
     keyword: 'node',
     label: `${beginning}${String((digits === '' ? 1 : Number(digits)) + index).padStart(digits.length, '0')}`,
-    values: { memory: hosts.memory, memory_reserve: reserve, processors: hosts.processors },
+    values: { memory: hosts.memory, memory_reserve: reserve, processors, cores },
     notes: hosts.memory === undefined ? ['memory: not stated (--host-memory)'] : [],
   }));
   const kept = drafts.filter(({ keyword }) => !old.has(keyword)).map(asPlanned);
@@ -67,9 +99,9 @@ export function withNewHosts(drafts: readonly Draft[], hosts: NewHosts, report: 
       'nodes',
       'The memory of the new nodes is missing. Add --host-memory, for example --host-memory 768GB.',
     );
-  const networks = others.filter(({ keyword }) => keyword === 'network');
-  const rest = others.filter(({ keyword }) => keyword !== 'network');
-  return [...(cluster ? [cluster] : []), ...networks, ...nodes, ...rest];
+  return cluster
+    ? withInfrastructure(withPlanning(cluster, hosts, report), [...nodes, ...others], version, report)
+    : [];
 }
 
 /** Gives the cluster the name and release that the user has chosen, and drops the remarks that ask for them. */

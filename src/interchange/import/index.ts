@@ -12,8 +12,10 @@ import { chooseClusters } from './inventory/choice';
 import { inventoryDrafts } from './inventory/drafts';
 import type { Inventory, InventoryMachine } from './inventory/elements';
 import { readInventory } from './inventory/inventory';
+import { leastTextLength } from './inventory/storage';
 import { InputReader, type InputFile } from './read/inputs';
 import { ImportError, ImportReport, type Remark } from './remark';
+import { withStoppedMemory } from './stopped';
 import { totalsOfImport, type ImportTotals } from './totals';
 
 export type { NewHosts } from './hosts';
@@ -91,7 +93,7 @@ export function importBlocks(files: readonly InputFile[], options: ImportOptions
       'Each node keeps 2 GB of memory for itself. If yours need more, set their memory_reserve.',
     );
   const drafts = hosts
-    ? withNewHosts(found, hosts, report)
+    ? withNewHosts(found, hosts, planned.version ?? versionIn(found), report)
     : withoutDanglingReferences(found, (kind, name) => {
         report.collect('missing', name, (names) => `Used, but not in the input: ${kind} ${names}.`);
       });
@@ -100,7 +102,7 @@ export function importBlocks(files: readonly InputFile[], options: ImportOptions
     heading: `Imported from ${names}.`,
     hosts: oldHosts,
     totals: totalsOfImport(drafts, listed),
-    ...withNewCluster(drafts, report.remarks(), planned),
+    ...withNewCluster(withStoppedMemory(drafts, report), report.remarks(), planned),
   };
 }
 
@@ -128,6 +130,11 @@ function refuseTooMany(machines: number): void {
     );
 }
 
+function refuseTooLarge(characters: number): void {
+  if (characters > fileLimits.bytes)
+    throw new ImportError(`The design would be larger than ${fileLimits.shown}, the size limit. ${importFewer}`);
+}
+
 function convertInventory(
   inventory: Inventory,
   wanted: readonly string[],
@@ -137,6 +144,7 @@ function convertInventory(
   const chosen = chooseClusters(inventory, wanted, hosts !== undefined, report);
   const listed = withoutExcluded(chosen.machines, ({ name }) => name, exclude, report);
   refuseTooMany(listed.length);
+  refuseTooLarge(listed.reduce((sum, machine) => sum + leastTextLength(machine), 0));
   return { drafts: inventoryDrafts({ ...chosen, machines: listed }, hosts, report), listed };
 }
 
@@ -160,13 +168,16 @@ function versionIn([cluster]: readonly Draft[]): Version {
 
 /** Writes imported blocks as a design in which each block is complete. */
 export function writeBlocks(heading: string, drafts: readonly Draft[]): string {
-  return writeDesign([heading], drafts, versionIn(drafts));
+  return [...writeDesign(heading, drafts, versionIn(drafts))].join('');
 }
 
 /** Writes an import as the beginning of a new design. Throws `ImportError` if that could not be opened. */
 export function writeImport({ heading, drafts }: Pick<ImportedBlocks, 'heading' | 'drafts'>): string {
-  const text = writeBlocks(heading, withDefaults(withoutCommonValues(drafts), versionIn(drafts)));
-  if (text.length > fileLimits.bytes)
-    throw new ImportError(`The design would be larger than ${fileLimits.shown}, the size limit. ${importFewer}`);
+  const version = versionIn(drafts);
+  let text = '';
+  for (const part of writeDesign(heading, withDefaults(withoutCommonValues(drafts), version), version)) {
+    text += part;
+    refuseTooLarge(text.length);
+  }
   return text;
 }

@@ -30,7 +30,7 @@ interface Collected extends Omit<Remark, 'subject' | 'text'> {
 
 /** The import report while it is written. */
 export class ImportReport {
-  readonly #entries: Collected[] = [];
+  #entries: Collected[] = [];
   readonly #collected = new Map<string, Collected>();
 
   add(kind: Remark['kind'], subject: string, text: string): void {
@@ -48,6 +48,11 @@ export class ImportReport {
     const entry: Collected = { kind, subjects: [subject], sentence };
     this.#collected.set(key, entry);
     this.#entries.push(entry);
+  }
+
+  /** Drops the remarks about a subject that a later step has settled. */
+  withdraw(kind: Remark['kind'], subject: string): void {
+    this.#entries = this.#entries.filter((one) => one.kind !== kind || one.subjects.join() !== subject);
   }
 
   remarks(): readonly Remark[] {

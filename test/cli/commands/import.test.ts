@@ -134,6 +134,11 @@ describe('hacluster import', () => {
       /there is no cluster LAB\. The input has 1 cluster: HVCL \(2 nodes\)/,
     ],
     ['memory without hosts', [input, '--host-memory', '768GB'], /add --hosts with their number/],
+    [
+      'a reserve above the memory',
+      [input, '--hosts', '2', '--host-memory', '16GB', '--host-reserve', '32GB'],
+      /must be less than/,
+    ],
     ['more hosts than a cluster can have', [input, '--hosts', '65'], /A cluster has 1 to 64 nodes/],
     ['memory without a unit', [input, '--hosts', '2', '--host-memory', '768'], /Expected a size with its unit/],
   ])('refuses %s', async (_, args, message) => {

@@ -140,7 +140,7 @@ describe('a table of virtual machines', () => {
   ])('is read from %s', (tool, sheets) => {
     const result = importSheets(sheets);
     expect(result.totals).toEqual({ ...two, storage: 122_880, storage_in_use: 61_440 });
-    expect(result.text).toContain('node "esx1" { memory = 256GB  processors = 32 }');
+    expect(result.text).toContain('node "esx1" { memory = 256GB  processors = 32');
     expect(reportOf(result)).toContain(`export.xlsx is read as ${tool}.`);
   });
 
@@ -167,7 +167,7 @@ describe('a table of virtual machines', () => {
       'Name,vCPU,Speicher\nA,2,8',
       'list.csv has no column for the memory of virtual machines. Its columns are Name, vCPU and Speicher.',
     ],
-    ['System,vCPU,RAM\nA,2,8', 'list.csv has no column for the names of virtual machines.'],
+    ['System,RAM\nA,8', 'list.csv has no column for the names of virtual machines.'],
   ])('is refused with the column that is unclear: %j', (text, message) => {
     expect(() => importCsv(text)).toThrow(message);
   });
@@ -218,7 +218,7 @@ describe('a typed table', () => {
     ['Disk (GB)', '100\n,,500', 100, 'Left out: 1 row with storage, but without a name.'],
     ['Disk (GB),Used (GB)', '100,300', 100, 'Much more storage is in use than the disks have'],
     ['Qty', '10', null, 'The column Qty of list.csv is not read: each row counts as one virtual machine.'],
-    ['Sockets,Cores', '2,4', null, 'the cores count as all processors'],
+    ['Sockets,Cores', '2,4', null, 'Cores counts as all processors'],
   ])('loses nothing without a word: %s with %j', (columns, cells, gb, said) => {
     const result = importCsv(`Name,RAM (GB),${columns}\nA,16,${cells}`);
     expect(result.totals.storage).toBe(gb && gb * 1024);

@@ -13,7 +13,9 @@ describe('an import of an inventory', () => {
     const result = importSheets(whole);
     expect(result.text).toBe(joined);
     expect(reportOf(result)).toContain('left_out: Left out as templates: TPL.');
-    expect(reportOf(result)).toContain('left_out: Unused datastores that only one of the imported hosts sees: local.');
+    expect(reportOf(result)).toContain(
+      'left_out: Datastores that hold no disk of an imported virtual machine, and do not count: local.',
+    );
   });
 
   it.each<readonly [string, string, (value: number) => string]>([
@@ -164,14 +166,15 @@ describe('an import of an inventory', () => {
       expect(() => importSheets(two, { cluster })).toThrow(/^A design is one cluster\. .*--hosts 6/);
   });
 
-  it.each<readonly [count: number, replaced: string, needsWitness: boolean]>([
+  it.each<readonly [count: number, replaced: string, hasWitness: boolean]>([
     [1, 'by 1 new node.', false],
     [2, 'by 2 new nodes.', true],
-    [3, 'by 3 new nodes.', false],
-  ])('says what %i new hosts need', (count, replaced, needsWitness) => {
+    [3, 'by 3 new nodes.', true],
+  ])('says what %i new hosts need', (count, replaced, hasWitness) => {
     const result = importSheets(whole, { hosts: { count, memory: 2 ** 39, processors: 32 } });
     expect(reportOf(result)).toContain(`2 hosts of the input are replaced ${replaced}`);
-    expect(reportOf(result).includes('A cluster of two nodes needs a witness')).toBe(needsWitness);
+    expect(result.text.includes('quorum { witness = ')).toBe(hasWitness);
+    expect(reportOf(result)).not.toContain('needs a witness');
   });
 
   it.each([

@@ -67,8 +67,8 @@ cluster "PROD" {
   # networks: not in the input
 }
 
-node "esx1" { memory = 128GB  processors = 32 }
-node "esx2" { memory = 128GB  processors = 32 }
+node "esx1" { memory = 128GB  processors = 32  cores = 16 }
+node "esx2" { memory = 128GB  processors = 32  cores = 16 }
 
 storage "Storage" {
   # kind: not in the input

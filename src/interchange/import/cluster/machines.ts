@@ -29,7 +29,8 @@ export interface MachineBlock {
   readonly disks: ReadonlySet<string>;
 }
 
-const states: Readonly<Record<number, string>> = { 2: 'running', 3: 'off', 6: 'saved', 9: 'paused' };
+/** The states of a virtual machine in Hyper-V, by their numbers. */
+export const machineStates: Readonly<Record<number, string>> = { 2: 'running', 3: 'off', 6: 'saved', 9: 'paused' };
 
 const filePath = /^(?:[A-Z]:\\|\\\\)/i;
 
@@ -157,7 +158,7 @@ export function machineBlock(
       (names) =>
         `ISO files mounted in ${names} are not part of the design. Eject them, so that the virtual machine can start on every node.`,
     );
-  const state = enumProperty(machine, 'State', states);
+  const state = enumProperty(machine, 'State', machineStates);
   const timeout = numberProperty(machine, 'AutomaticCriticalErrorActionTimeout');
   const monitored = recordsProperty(machine, 'NetworkAdapters').flatMap(
     (one) => flagProperty(one, 'ClusterMonitored') ?? [],

@@ -28,6 +28,8 @@ export interface InventoryField {
   readonly isCount?: true;
   /** Names that only match with a unit: `Disks (GB)` is a size, `Disks` a number. */
   readonly namesWithUnit?: string;
+  /** If no column has one of its names, it is found among words that say nothing else, as in `VM Memory Allocated`. */
+  readonly isLoose?: true;
 }
 
 const machineName = 'VM, VM Name, Virtual Machine, Virtual Machine Name';
@@ -47,20 +49,32 @@ const machineKey = {
   ...place,
 } as const;
 
+const virtualProcessors =
+  'vCPUs, vCPU, Virtual CPU, Virtual CPUs, Num vCPU, Num vCPUs, vCPU Count, Number of vCPUs, Virtual Processors';
+
+const sockets = {
+  title: 'sockets',
+  isCount: true,
+  isLoose: true,
+  names: 'Sockets, CPU Sockets, Num Sockets, vSockets',
+} as const;
+
 const processors = {
   title: 'processors',
   isCount: true,
+  isLoose: true,
   names:
-    'vCPUs, vCPU, Virtual CPU, Virtual CPUs, Num vCPU, Num vCPUs, vCPU Count, Virtual Processors, Processor Count, CPU Count, Num CPU, ' +
-    'Num CPUs, Number of CPUs, Number of vCPUs, CPUs, CPU, Processors, vCores, Cores, CPU Cores, Num Cores, Number of Cores, Prozessoren, Kerne',
+    `${virtualProcessors}, Processor Count, CPU Count, Num CPU, ` +
+    'Num CPUs, Number of CPUs, CPUs, CPU, Max CPU, Processors, vCores, Cores, CPU Cores, Num Cores, Number of Cores, Prozessoren, Kerne',
 } as const;
 
 const memory = {
   title: 'memory',
   usual: machineMemory,
+  isLoose: true,
   names:
     'Memory, Provisioned Memory, Memory Startup, Startup Memory, Startup RAM, Configured Memory, Allocated Memory, Memory Size, ' +
-    'Memory Capacity, Total Memory, RAM, vRAM, vMemory, Mem, RAM Size, Total RAM, Arbeitsspeicher, Mémoire, Memoria',
+    'Memory Capacity, Total Memory, RAM, vRAM, vMemory, Max Mem, Mem, RAM Size, Total RAM, Arbeitsspeicher, Mémoire, Memoria',
 } as const;
 
 /** Azure Migrate has a column for each disk, up to this number. */
@@ -84,27 +98,47 @@ export const inventoryFields = {
     ...machineKey,
     name: {
       title: 'name',
+      isLoose: true,
       names: `${machineName}, Name, Server Name, Server, Machine, Machine Name, Display Name, Guest, Host Name, Computer Name, Host, Nom, Nombre`,
     },
+    uuid: { names: 'VM UUID, Instance UUID, UUID, VM GUID, GUID, BIOS UUID, SMBIOS UUID, ID' },
+    connection: { names: 'Connection State' },
     state: {
       title: 'state',
+      isLoose: true,
       names: 'Power State, Virtual Machine State, State, VM State, Power, Power Status, VM Status, Status, Zustand',
     },
     isRunning: { title: 'state', names: 'Is Running, Running, Powered On' },
     processors,
+    sockets,
+    coresPerProcessor: {
+      title: 'cores of each processor',
+      isCount: true,
+      isLoose: true,
+      names: 'Cores per vCPU, Cores per CPU, Cores per Processor, Cores vCPU, Kerne pro CPU, Kerne pro Prozessor',
+    },
+    coresPerSocket: {
+      title: 'cores of each socket',
+      isCount: true,
+      isLoose: true,
+      names: 'Cores per Socket, vCPUs per Socket, CPUs per Socket, Cores Socket, Cores p/s, Kerne pro Sockel',
+    },
+    threadsPerCore: { title: 'threads of each core', isCount: true, isLoose: true, names: 'Threads per Core' },
     memory,
     assignedMemory: { title: 'memory in use', usual: machineMemory, names: 'Memory Assigned, Assigned Memory' },
     storage: {
       title: 'storage',
       usual: diskSize,
+      isLoose: true,
       names:
         'Total Disk Capacity, Virtual Disk Size, Provisioned Space, Provisioned Storage, Total Storage, Storage Size, Total Disk Size, Total Disk, ' +
-        'Disk Size, Disk Space, Disk Capacity, Total Size, VHD Size, Capacity, Storage, Disk, HDD, Festplatte',
-      namesWithUnit: 'Disks, Size',
+        'Disk Size, Disk Space, Disk Capacity, Total Size, VHD Size, Capacity, Storage, Max Disk, Disk, HDD, Festplatte',
+      namesWithUnit: 'Disks, Size, VHD, VHDX, VMDK, vDisk, Hard Disk, Drive, Space, Speicherplatz',
     },
-    provisioned: { title: 'provisioned storage', usual: diskSize, names: 'Provisioned' },
+    provisioned: { title: 'provisioned storage', usual: diskSize, isLoose: true, names: 'Provisioned' },
     storageInUse: {
       title: 'storage in use',
+      isLoose: true,
       usual: diskSize,
       names: 'In Use, Storage In Use, Virtual Disk Used, Used Space, Used Storage, Storage Used, Disk Used, Used Disk',
       namesWithUnit: 'Consumed, Used',
@@ -121,7 +155,7 @@ export const inventoryFields = {
         'OS according to the VMware Tools, OS Tools, OS according to the configuration file, VM OS, Guest OS, OS Name, Operating System, OS',
     },
     firmware: { names: 'Firmware, Boot Type, Generation' },
-    serverType: { names: 'Server Type' },
+    serverType: { names: 'Server Type, Type' },
   },
   processors: { ...machineKey, processors },
   memory: { ...machineKey, memory: { ...memory, names: `Size, ${memory.names}` } },
@@ -137,19 +171,28 @@ export const inventoryFields = {
     lun: { names: 'Raw LUN ID' },
   },
   hosts: {
-    name: { title: 'name', names: 'Host, Host Name, Name, Host IP, Node, Server, Server Name' },
+    name: { title: 'name', isLoose: true, names: 'Host, Host Name, Name, Host IP, Node, Server, Server Name' },
     ...place,
     memory: {
       ...memory,
       usual: hostMemory,
-      names: '# Memory, Memory, Memory Size, Memory Total, Total Memory, Memory Capacity, RAM',
+      names:
+        '# Memory, Memory, Memory Size, Memory Total, Total Memory, Memory Capacity, RAM, Max Mem, Mem, Arbeitsspeicher',
     },
     threads: {
       title: 'logical processors',
       isCount: true,
-      names: 'CPU Threads, Threads, Logical Processors, Logical Processor Count',
+      isLoose: true,
+      names: 'CPU Threads, Threads, Logical Processors, Logical Processor Count, Logical CPUs, Logical Cores',
     },
-    cores: { title: 'cores', isCount: true, names: '# Cores, Num CPU Cores, CPU Cores, Cores' },
+    cores: { title: 'cores', isCount: true, isLoose: true, names: '# Cores, Num CPU Cores, CPU Cores, Cores, Kerne' },
+    sockets: { ...sockets, names: `${sockets.names}, # CPU, CPUs` },
+    coresPerSocket: {
+      title: 'cores of each socket',
+      isCount: true,
+      isLoose: true,
+      names: 'Cores per Socket, Cores per CPU, Cores per Processor',
+    },
     hasHyperThreading: { names: 'HT Active, Hyperthreading Active' },
     processorModel: { names: 'CPU Model, CPU Description, Processor Type' },
     isInMaintenance: { names: 'In Maintenance Mode, Maintenance Mode' },
@@ -170,18 +213,40 @@ export const inventoryFields = {
   },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, InventoryField>>>>;
 
-/** Columns in a list of virtual machines that are not read, although they can multiply its totals. `beside`: only if it has one of these. */
-export const factorColumns: readonly { readonly names: string; readonly beside?: string; readonly advice: string }[] = [
-  {
-    names: 'Qty, Quantity, Count, VM Count, Number of VMs, Instances, Anzahl',
-    advice: 'each row counts as one virtual machine. If a row stands for several, give each its own row.',
-  },
-  {
-    names: 'Sockets, CPU Sockets, Num Sockets',
-    beside: 'Cores, CPU Cores, Num Cores, Number of Cores, Kerne',
-    advice: 'the cores count as all processors. If they are those of one socket, add a column vCPU with the product.',
-  },
-];
+/** Words around the name of a loose field that do not change its meaning. */
+export const fillerWords = {
+  machines: 'VM, Virtual Machine, Virtual, Guest, Server, Machine, Instance',
+  hosts: 'Host, Node, Server, Physical, Installed, ESX, ESXi, Hypervisor',
+  any: 'Total, Configured, Allocated, Assigned, Provisioned, Current, Max, Maximum, Of',
+  counts: 'Num, Number, No, Count, Qty, Anzahl',
+  sizes: 'Size, Capacity, Amount, Space, Allocation',
+} as const;
+
+/** Columns that are the use of the moment if the table also has them with `Max` in front, as Proxmox does. */
+export const usageColumns = 'Mem, CPU, Disk';
+
+/** Columns for the number of equal virtual machines in a row. They are not read. */
+export const quantityColumns = 'Qty, Quantity, Count, VM Count, Number of VMs, Instances, Anzahl';
+
+/** The keys of columns that seem to be about processors, memory or storage. */
+export const relevantColumn =
+  /cpu|core|kern|socket|thread|pro[cz]essor|mem|^v?ram|ram$|speicher|disk|drive|storage|vhd|vmdk|hdd|ssd|size|capacity/;
+
+/** The keys of columns in which the rows of one virtual machine differ, if a list has a row for each adapter or disk. */
+export const deviceColumns = {
+  adapter: /mac(?!hine)|adapter|^v?nic|network|vlan|subnet|switch|portgroup|^ip|ip(?:v[46])?(?:address(?:es)?)?$/,
+  disk: /disk|drive|vhd|vmdk|volume|datastore|container|controller|path|file|scsi|lun|label|thin|format/,
+} as const;
+
+/** What tells a list of hosts from a list of virtual machines. Both have names, processors and memory. */
+export const listSigns = {
+  machineColumns: `${machineName}, ${virtualProcessors}, vCores, vRAM, VM ID, VM UUID, Guest OS, VM OS`,
+  hostColumns:
+    /^(?:cpu|processor)(?:model|type|description)$|^(?:total|cpu|num|numberof)?threads$|^logical(?:cpu|processor|core)|hyperthreading|^htactive$|^(?:hypervisor|esxi?|ahv)version$|^(?:num|numberof|total|running)vms$|^vmcount$|^servicetag$|maintenancemode$/,
+  /** Names of sheets that can only mean hosts, unlike `Session hosts`. */
+  hostSheet:
+    /^(?:(?:old|current|physical|cluster|vmware|esxi?|hyperv|ahv|nutanix|proxmox|kvm|xen|vm)*(?:hosts?|nodes?|hypervisors?|esxi?)(?:list|info|inventory|ahv|esxi?|hyperv)*|physicalservers?|hardware)$/,
+} as const;
 
 export type TableKind = keyof typeof inventoryFields;
 export type FieldName<Kind extends TableKind> =
@@ -197,7 +262,7 @@ interface TableSigns {
 }
 
 /**
- * How the kinds of tables are recognized, in this order. Any other table with a name and memory is a list of virtual machines.
+ * How the kinds of tables are recognized, in this order. Any other table with memory is a list of virtual machines or of hosts: see `listSigns`.
  */
 export const tableSigns: Readonly<Record<TableKind, TableSigns>> = {
   machines: { sheet: /vInfo|VMs/, columns: ['VM, Power State, CPUs, Memory'] },
@@ -210,7 +275,7 @@ export const tableSigns: Readonly<Record<TableKind, TableSigns>> = {
   processors: { sheet: /vCPU/, columns: ['VM, CPUs, Sockets, Max'] },
   memory: { sheet: /vMemory/, columns: ['VM, Size, Overhead', 'VM, Size, Reservation'] },
   hosts: {
-    sheet: /vHosts?|ESXi? Hosts|Hosts/,
+    sheet: /vHosts?|ESXi? Hosts/,
     columns: ['Host, # Memory, # Cores', 'Name, Memory Total', 'Host Name, CPU Sockets, CPU Cores'],
     never: ['VM', 'VM Name'],
   },
@@ -248,6 +313,7 @@ export const inventoryTools: readonly InventoryTool[] = [
     columns: ['Virtual Machine State', 'CPU Count, Is Highly Available'],
     units: { MB: 'Memory', bytes: 'Total Size' },
   },
+  { title: 'a list from Proxmox', columns: ['VM ID, Max Mem'], units: { bytes: 'Max Mem, Max Disk' } },
   { title: 'a list from PowerCLI', columns: ['Name, Num CPU'] },
   rvtools,
 ];
@@ -277,7 +343,8 @@ const unitAtEnd = /^(.+?)(?:in)?([kmgt]i?b|bytes)$/;
 const unitInBrackets = /[([]\s*(?:in |en )?(\w+)\s*[)\]]/i;
 const unitAtStart = /^\s*([KMGT]i?B)\s+(?:of\s+)?/i;
 
-function keyOf(text: string): string {
+/** Returns a name in lower case, with only its letters and digits. */
+export function columnKey(text: string): string {
   return text
     .normalize('NFKD')
     .replace('#', 'num')
@@ -289,13 +356,13 @@ function keyOf(text: string): string {
 export function parseHeader(text: string): ColumnHeader {
   for (const pattern of [unitInBrackets, unitAtStart]) {
     const unit = unitNamed(pattern.exec(text)?.[1] ?? '');
-    if (unit) return { key: keyOf(text.replace(pattern, '')), unit };
+    if (unit) return { key: columnKey(text.replace(pattern, '')), unit };
   }
-  const [, key = keyOf(text), unit = ''] = unitAtEnd.exec(keyOf(text)) ?? [];
+  const [, key = columnKey(text), unit = ''] = unitAtEnd.exec(columnKey(text)) ?? [];
   return { key, unit: unitNamed(unit) };
 }
 
 /** Returns the keys of a list of names in the tables above. */
 export function columnKeys(names: string | undefined): readonly string[] {
-  return names?.split(',').map(keyOf) ?? [];
+  return names?.split(',').map(columnKey) ?? [];
 }

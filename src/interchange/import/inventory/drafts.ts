@@ -29,7 +29,11 @@ const notes = {
     'missing',
     (names) => `The hosts of ${names} are not among those in the input: these virtual machines have no owner.`,
   ],
-  noMemory: ['missing', (names) => `The memory of ${names} is not in the input.`],
+  noMemory: [
+    'missing',
+    (names) =>
+      `The memory of ${names} is not in the input. Add it to the design. To leave one out, add --exclude with its name.`,
+  ],
   noProcessors: ['missing', (names) => `The processors of ${names} are not in the input: 1 applies.`],
   stopped: [
     'assumed',
@@ -69,12 +73,12 @@ function nodeNames(hosts: readonly InventoryHost[]): ReadonlyMap<InventoryHost, 
   return new Map(hosts.map((host, index) => [host, isUnique ? (short[index] ?? host.name) : host.name]));
 }
 
-function nodeBlock({ memory, processors, vendor, isPaused }: InventoryHost, label: string): Draft {
+function nodeBlock({ memory, processors, cores, vendor, isPaused }: InventoryHost, label: string): Draft {
   return {
     keyword: 'node',
     label,
     notes: memory === undefined ? ['memory: not in the input'] : [],
-    values: { memory, processors, processor_vendor: vendor, state: isPaused ? 'paused' : undefined },
+    values: { memory, processors, cores, processor_vendor: vendor, state: isPaused ? 'paused' : undefined },
   };
 }
 
@@ -184,7 +188,8 @@ function reportNewCluster(
   const how = 'To plan with new nodes, state their number and memory, for example: --hosts 6 --host-memory 768GB';
   if (!newHosts && hosts.length === 0) report.add('missing', 'hosts', `The hosts are not in the input. ${how}`);
   else if (!newHosts) report.add('assumed', 'hosts', `The nodes are the hosts of the input (${hosts.length}). ${how}`);
-  report.add('missing', 'networks', 'Networks and quorum belong to the new cluster: add them to the design.');
+  if (!newHosts)
+    report.add('missing', 'networks', 'Networks and quorum belong to the new cluster: add them to the design.');
   if (needsWitness)
     report.add(
       'missing',
@@ -223,9 +228,9 @@ export function inventoryDrafts(
     ];
     reportNotes(label, [...host.notes, ...own], report);
   }
-  const disks = storage.blocks();
+  const disks = storage.blocks(newHosts !== undefined);
   const tolerates = toleranceOf(inventory, report);
-  const needsWitness = (newHosts?.count ?? hosts.length) === 2;
+  const needsWitness = !newHosts && hosts.length === 2;
   reportNewCluster(inventory, newHosts, needsWitness, report);
   const cluster: Draft = {
     keyword: 'cluster',
@@ -234,7 +239,7 @@ export function inventoryDrafts(
       ...(name === undefined ? ['name: not in the input'] : []),
       'version: not in the input',
       `quorum: not in the input${needsWitness ? `. Two nodes need a witness: ${witness}` : ''}`,
-      'networks: not in the input',
+      ...(newHosts ? [] : ['networks: not in the input']),
       ...(disks.length > 0 ? [] : ['disks: not in the input']),
       ...(tolerates === undefined ? [] : ['tolerates: the Failover Level of VMware']),
     ],

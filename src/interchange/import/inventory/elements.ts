@@ -53,6 +53,7 @@ export interface InventoryHost extends InventoryLocation {
   readonly name: string;
   readonly memory: number | undefined;
   readonly processors: number | undefined;
+  readonly cores: number | undefined;
   readonly isPaused: boolean;
   readonly vendor: string | undefined;
   readonly notes: readonly InventoryNote[];

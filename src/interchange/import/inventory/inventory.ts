@@ -1,15 +1,26 @@
 /** Joins the tables of an inventory to virtual machines, hosts, datastores and clusters. */
+import { formatSome } from '../../../util/text';
 import { ImportError, type ImportReport } from '../remark';
 import { rvtools, type TableKind, type InventoryTool } from './columns';
 import type { Inventory, InventoryCluster, InventoryHost, InventoryNote } from './elements';
-import { MachineReader, idKey, vcenterOf, withoutSums } from './machines';
-import { inventoryToolOf, type InventorySheet } from './sheets';
+import { idKey, vcenterOf } from './join';
+import { settleLists } from './lists';
+import { MachineReader } from './machines';
+import { machineRows } from './rows';
+import { inventoryToolOf, sheetLabel, type InventorySheet } from './sheets';
+import { withoutSums } from './sums';
 import { TableReader, type InventoryRow } from './table';
 
 /** The rows of a sheet. */
 interface Table<Kind extends TableKind> {
   readonly source: InventorySheet;
   readonly rows: readonly InventoryRow<Kind>[];
+}
+
+/** The sheets of one kind. `copies`: the rows that a copied or summarized sheet repeats from the original one. */
+interface Tables<Kind extends TableKind> {
+  readonly tables: readonly Table<Kind>[];
+  readonly copies: readonly InventoryRow<Kind>[];
 }
 
 /** The sheets of a workbook, or the CSV files of a folder. */
@@ -21,12 +32,15 @@ class Export {
     private readonly report: ImportReport,
   ) {
     this.tool = inventoryToolOf(sheets);
-    const [first] = sheets.filter(({ kind }) => kind === 'machines');
-    if (first)
+    const lists = sheets.filter(({ kind }) => kind === 'machines').map(({ sheet }) => sheet);
+    const [first] = lists;
+    if (first && (this.tool || lists.length === 1))
+      report.add('assumed', 'format', `${first.file} is read as ${this.tool?.title ?? 'a table of virtual machines'}.`);
+    else if (first)
       report.add(
         'assumed',
         'format',
-        `${first.sheet.file} is read as ${this.tool?.title ?? 'a table of virtual machines'}.`,
+        `${formatSome(lists.map(sheetLabel), 8)} are read as tables of virtual machines.`,
       );
   }
 
@@ -37,11 +51,8 @@ class Export {
       .map((source) => ({ source, rows: new TableReader(source, this.tool, this.report).rows() }));
   }
 
-  /** Reads the sheets of one kind, and sets apart the rows that a copied or summarized sheet repeats from the original one. */
-  read<Kind extends TableKind>(
-    kind: Kind,
-    keysOf: (row: InventoryRow<Kind>) => readonly string[],
-  ): { tables: readonly Table<Kind>[]; copies: readonly InventoryRow<Kind>[] } {
+  /** Reads the sheets of one kind, and sets apart the copies. */
+  read<Kind extends TableKind>(kind: Kind, keysOf: (row: InventoryRow<Kind>) => readonly string[]): Tables<Kind> {
     const all = this.tables(kind);
     const known = new Set(all.filter(({ source }) => source.isNamed).flatMap(({ rows }) => rows.flatMap(keysOf)));
     const isCopy = (row: InventoryRow<Kind>): boolean => known.has(keysOf(row)[0] ?? '');
@@ -99,9 +110,10 @@ const noHyperThreading: InventoryNote = [
 function hostOf(row: InventoryRow<'hosts'>, clusterNames: ReadonlyMap<string, string>): readonly InventoryHost[] {
   const name = row.text('name');
   if (name === undefined) return [];
+  const [sockets, perSocket] = [row.number('sockets'), row.number('coresPerSocket')];
   const [threads, cores, hasHyperThreading] = [
     row.number('threads'),
-    row.number('cores'),
+    row.number('cores') ?? (sockets && perSocket && sockets * perSocket),
     row.flag('hasHyperThreading'),
   ];
   const model = row.text('processorModel') ?? '';
@@ -111,6 +123,7 @@ function hostOf(row: InventoryRow<'hosts'>, clusterNames: ReadonlyMap<string, st
       name,
       memory: row.number('memory'),
       processors: threads ?? (cores && cores * (hasHyperThreading ? 2 : 1)),
+      cores,
       isPaused: row.flag('isInMaintenance') === true,
       cluster: clusterNames.get(cluster ?? '') ?? cluster,
       vcenter: vcenterOf(row),
@@ -141,9 +154,13 @@ export function readInventory(sheets: readonly InventorySheet[], report: ImportR
   ];
   const rowsOf = <Kind extends TableKind>(tables: readonly Table<Kind>[]): readonly InventoryRow<Kind>[] =>
     tables.flatMap(({ rows }) => rows);
-  const exports = exportsOf(sheets, report).map((one) => ({
+  const withMachineRows = ({ tables, copies }: Tables<'machines'>): Tables<'machines'> => ({
+    tables: tables.map(({ source, rows }) => ({ source, rows: machineRows(rows, source, report) })),
+    copies,
+  });
+  const exports = exportsOf(settleLists(sheets, report), report).map((one) => ({
     isRvtools: one.tool === rvtools,
-    machines: one.read('machines', byMachine),
+    machines: withMachineRows(one.read('machines', byMachine)),
     processors: rowsOf(one.tables('processors')),
     memory: rowsOf(one.tables('memory')),
     disks: rowsOf(one.read('disks', byMachine).tables),

@@ -5,64 +5,9 @@ import { entryOf } from '../read/record';
 import type { ImportReport } from '../remark';
 import { maxDiskColumns, powerStateWords } from './columns';
 import type { InventoryDisk, InventoryMachine, InventoryNote } from './elements';
+import { idKey, nameKey, rowFinder, vcenterOf, type MachineRow } from './join';
+import { withoutSums } from './sums';
 import type { InventoryRow } from './table';
-
-/** A row that belongs to a virtual machine. */
-interface MachineRow {
-  readonly text: (field: 'name' | 'id' | 'vcenter' | 'cluster' | 'host') => string | undefined;
-}
-
-/** Returns the vCenter server of a row. Ids and names of clusters are only unique in one. */
-export function vcenterOf(row: { readonly text: (field: 'vcenter') => string | undefined }): string | undefined {
-  const server = row.text('vcenter');
-  return server === undefined || /^[\d.]+$/.test(server) ? server : server.replace(/\..*$/, '');
-}
-
-/** Returns the id of the virtual machine in a row, together with its vCenter server. */
-export function idKey(row: MachineRow): string {
-  return `${row.text('id') ?? ''}@${vcenterOf(row) ?? ''}`;
-}
-
-function nameKey(row: MachineRow): string {
-  return row.text('name')?.toLowerCase() ?? '';
-}
-
-const wordForSums =
-  /^(?:grand ?total|(?:sub)?total|sum|summe|gesamt(?:summe|ergebnis)?|ergebnis|somme|totale|totaal|suma)s?\b[^a-z]*$/i;
-
-/**
- * Leaves out the rows with the sums of a table. They have none of the `descriptive` fields, and a word for sums or, in any language, more memory
- * than all the rows that have such a field.
- */
-export function withoutSums<
-  Field extends string,
-  T extends {
-    readonly text: (field: Field | 'name') => string | undefined;
-    readonly number: (field: 'memory') => number | undefined;
-  },
->(rows: readonly T[], descriptive: readonly Field[], report: ImportReport): readonly T[] {
-  const isDescribed = (row: T): boolean => descriptive.some((field) => row.text(field) !== undefined);
-  const described = rows.filter(isDescribed);
-  const largest =
-    described.length === 0 ? Infinity : described.reduce((max, row) => Math.max(max, row.number('memory') ?? 0), 0);
-  const [last = 0, ...others] = rows.map((row) => row.number('memory') ?? 0).reverse();
-  const lastName = rows.at(-1)?.text('name');
-  const mayBeSum =
-    described.length === 0 && others.length > 2 && last > 0 && last === others.reduce((sum, one) => sum + one);
-  if (mayBeSum && lastName !== undefined && !wordForSums.test(lastName))
-    report.add(
-      'assumed',
-      lastName,
-      `The last row, ${lastName}, has the memory of all others together. It counts: if it is their sum, delete it.`,
-    );
-  return rows.filter((row) => {
-    const name = row.text('name');
-    const isSum =
-      name !== undefined && !isDescribed(row) && (wordForSums.test(name) || (row.number('memory') ?? 0) > largest);
-    if (isSum) report.collect('left_out', name, (names) => `Left out as totals: ${names}.`);
-    return !isSum;
-  });
-}
 
 /** The rows of the other sheets. `copies` are those of further lists of the same virtual machines. */
 export interface DetailRows {
@@ -127,9 +72,12 @@ function rulesOf(row: InventoryRow<'machines'>, kind: RegExp): readonly string[]
 }
 
 /** Returns why a row is not a virtual machine to plan for; undefined if it is one. */
-function reasonToLeaveOut(row: InventoryRow<'machines'>): string | undefined {
+function reasonToLeaveOut(row: InventoryRow<'machines'>, memory: number | undefined): string | undefined {
   if (row.flag('isTemplate')) return 'templates';
   if (row.flag('isPlaceholder')) return 'SRM placeholders';
+  if (/^(?:host|hypervisor|esxi?(?: host)?)$/i.test(row.text('serverType') ?? '')) return 'hosts';
+  const isLost = /^(?:inaccessible|orphaned|invalid)$/i.test(row.text('connection') ?? '');
+  if (isLost && memory === undefined) return 'inaccessible virtual machines without memory';
   const isAgent = /^vCLS\b/i.test(row.text('name') ?? '') || /(?:^|\/)vCLS$/i.test(row.text('folder') ?? '');
   return isAgent ? 'vCLS agents' : undefined;
 }
@@ -185,21 +133,21 @@ function reportUnnamed(rows: readonly InventoryRow<'machines'>[], report: Import
 
 /** Finds the rows of a virtual machine in the other sheets, and joins them. */
 export class MachineReader {
-  readonly #byId: ReadonlyMap<string | undefined, readonly MachineRow[]>;
-  readonly #byName: ReadonlyMap<string | undefined, readonly MachineRow[]>;
   readonly #find: { readonly [Sheet in keyof DetailRows]: (machine: MachineRow) => DetailRows[Sheet] };
-  readonly #disksByLun: ReadonlyMap<string | undefined, readonly MachineRow[]>;
+  /** The LUNs that several virtual machines have. */
+  readonly #sharedLuns: ReadonlySet<string | undefined>;
 
   /** `machines`: the rows of all lists of virtual machines. */
   constructor(machines: readonly MachineRow[], { copies, processors, memory, disks }: DetailRows) {
-    this.#byId = groupBy(machines, idKey);
-    this.#byName = groupBy(machines, nameKey);
-    this.#disksByLun = groupBy(disks, (row) => row.text('lun'));
+    const isShared = (rows: readonly MachineRow[]): boolean =>
+      new Set(rows.map((one) => `${idKey(one)} ${nameKey(one)}`)).size > 1;
+    const byLun = groupBy(disks, (row) => row.text('lun'));
+    this.#sharedLuns = new Set([...byLun].flatMap(([lun, rows]) => (lun !== undefined && isShared(rows) ? lun : [])));
     this.#find = {
-      copies: this.#finder(copies),
-      processors: this.#finder(processors),
-      memory: this.#finder(memory),
-      disks: this.#finder(disks),
+      copies: rowFinder(machines, copies),
+      processors: rowFinder(machines, processors),
+      memory: rowFinder(machines, memory),
+      disks: rowFinder(machines, disks),
     };
   }
 
@@ -242,45 +190,20 @@ export class MachineReader {
     }
   }
 
-  /** Rows are found by id, because names can repeat. Merged exports can repeat ids, too: then the name decides. */
-  #finder<T extends MachineRow>(rows: readonly T[]): (machine: MachineRow) => readonly T[] {
-    if (rows.length === 0) return () => [];
-    const [byId, byName] = [groupBy(rows, (row) => row.text('id')), groupBy(rows, nameKey)];
-    const isRepeated = (all: readonly MachineRow[] = []): boolean => all.length > 1;
-    return (machine) => {
-      const [id, name, vcenter] = [machine.text('id'), nameKey(machine), vcenterOf(machine)];
-      const found = ((id === undefined ? undefined : byId.get(id)) ?? []).filter(
-        (row) => vcenter === undefined || (vcenterOf(row) ?? vcenter) === vcenter,
-      );
-      if (found.length > 0)
-        return isRepeated(this.#byId.get(idKey(machine))) ? found.filter((row) => nameKey(row) === name) : found;
-      const isAtSamePlace = (row: T): boolean =>
-        (['cluster', 'host'] as const).every(
-          (field) => row.text(field) === undefined || row.text(field) === machine.text(field),
-        );
-      const all = byName.get(name) ?? [];
-      const named = isRepeated(this.#byName.get(name)) ? all.filter(isAtSamePlace) : all;
-      const ids = new Set(named.map((row) => row.text('id')));
-      return ids.size === 1 && (id === undefined || ids.has(undefined)) ? named : [];
-    };
-  }
-
   #diskOf(row: InventoryRow<'disks'>): InventoryDisk {
     const lun = row.text('lun');
+    const path = row.text('path', /^\[|\\/);
     const isRaw = row.flag('isRaw') === true;
-    const users = new Set(
-      isRaw && lun !== undefined ? this.#disksByLun.get(lun)?.map((one) => `${idKey(one)} ${nameKey(one)}`) : [],
-    );
     // Some exports have the number of the enumeration: 1 is virtual sharing, 2 physical sharing.
     const isShared =
       /multiwriter/i.test(row.text('sharingMode') ?? '') ||
       /^(?:physical|virtual|[12]$)/i.test(row.text('sharedBus') ?? '');
     return {
       size: row.number('size'),
-      path: row.text('path'),
+      path,
       isRaw,
       isThin: row.flag('isThin') === true,
-      shared: isShared || users.size > 1 ? (lun ?? row.text('path') ?? '') : undefined,
+      shared: isShared || (isRaw && this.#sharedLuns.has(lun)) ? (lun ?? path ?? '') : undefined,
     };
   }
 
@@ -332,7 +255,7 @@ export class MachineReader {
       disks,
       unlistedStorage: hasOneDisk || listed.length > 0 ? undefined : provisioned,
       storageInUse: number('storageInUse'),
-      leftOutAs: reasonToLeaveOut(row),
+      leftOutAs: reasonToLeaveOut(row, memory),
       notes: own.filter((note) => typeof note === 'object'),
     };
   }

@@ -1,15 +1,19 @@
 /** Finds out which table of an inventory a sheet is, which columns hold its fields, and which tool wrote it. */
 import { formatSome } from '../../../util/text';
-import type { Sheet } from '../read/csv';
+import { plainText } from '../draft';
+import type { Cell, Sheet } from '../read/csv';
 import {
+  fillerWords,
   inventoryFields,
   ignoredSheets,
   columnKeys,
+  listSigns,
   parseHeader,
   rvtools,
   tableSigns,
   inventoryTools,
   unitNamed,
+  usageColumns,
   type InventoryField,
   type ColumnHeader,
   type TableKind,
@@ -70,47 +74,94 @@ function hasAll(headers: readonly Column[], sets: readonly string[]): boolean {
 /** RVTools puts the custom attributes of vCenter between these two columns. They can have the name of any other column. */
 const aroundCustom = ['annotation', 'datacenter'] as const;
 
+/** Returns a test for the columns that have a name of a field among filler words. */
+function looseMatcher(field: InventoryField, kind: 'machines' | 'hosts'): (column: Column) => boolean {
+  const own = field.usual ? [fillerWords.sizes] : field.isCount ? [fillerWords.counts] : [];
+  const fillers = `(?:${[fillerWords[kind], fillerWords.any, ...own].flatMap(columnKeys).join('|')}){0,3}`;
+  const patternOf = (names: readonly string[]): RegExp => new RegExp(`^${fillers}(?:${names.join('|')})${fillers}$`);
+  const names = columnKeys(field.names);
+  const [plain, withUnit] = [patternOf(names), patternOf([...names, ...columnKeys(field.namesWithUnit)])];
+  return ({ key, unit }) => (unit ? field.usual !== undefined && withUnit.test(key) : plain.test(key));
+}
+
 function columnsOf(headers: readonly Column[], kind: TableKind): InventorySheet['columns'] {
   const [from = -1, to = -1] = aroundCustom.map((key) => headers.findLastIndex((one) => one.key === key));
   const isCustom = ({ index }: Column): boolean => from >= 0 && index > from && index < to;
-  const free = new Set(headers);
+  const isUsage = ({ key }: Column): boolean =>
+    columnKeys(usageColumns).includes(key) && headers.some((one) => one.key === `max${key}`);
+  const free = new Set(headers.filter((one) => !isUsage(one)));
+  const fields = Object.entries<InventoryField>(inventoryFields[kind]);
   const found = new Map<string, readonly Column[]>();
-  for (const [name, field] of Object.entries<InventoryField>(inventoryFields[kind])) {
+  const take = (name: string, all: readonly Column[]): void => {
+    // The other names of a virtual machine, such as Host Name, can also mean its host.
+    const own = all.slice(0, name === 'name' ? 1 : undefined);
+    for (const one of own) free.delete(one);
+    if (own.length > 0) found.set(name, own);
+  };
+  for (const [name, field] of fields) {
     const named = (names: string | undefined): readonly Column[] =>
       [...new Set(columnKeys(names))].flatMap((key) => [...free].filter((one) => one.key === key));
     const all = [...named(field.names), ...named(field.namesWithUnit).filter(({ unit }) => unit)];
-    const regular = all.filter((one) => !isCustom(one));
-    // The other names of a virtual machine, such as Host Name, can also mean its host.
-    const own = (regular.length > 0 ? regular : all).slice(0, name === 'name' ? 1 : undefined);
-    for (const one of own) free.delete(one);
-    if (own.length > 0) found.set(name, own);
+    // Beside a size, Disk is the name or number of a disk.
+    const isLabel = ({ key, unit }: Column): boolean => key === 'disk' && !unit && all.length > 1;
+    const regular = all.filter((one) => !isCustom(one) && !isLabel(one));
+    take(name, regular.length > 0 ? regular : all);
   }
-  return found;
+  if (kind !== 'machines' && kind !== 'hosts') return found;
+  for (const [name, field] of fields) {
+    // Beside the assigned memory, another column is more likely a limit of dynamic memory.
+    if (!field.isLoose || found.has(name) || (name === 'memory' && found.has('assignedMemory'))) continue;
+    const matches = looseMatcher(field, kind);
+    take(
+      name,
+      [...free].filter((one) => !isCustom(one) && matches(one)),
+    );
+  }
+  return new Map(fields.flatMap(([name]) => (found.has(name) ? [[name, found.get(name) ?? []] as const] : [])));
 }
 
-/** Finds out which table of an inventory a sheet is; undefined if it is none. */
+/** Returns a sheet as a table of another kind. */
+export function withKind(table: InventorySheet, kind: TableKind): InventorySheet {
+  return { ...table, kind, columns: columnsOf(table.headers, kind) };
+}
+
+/** Checks whether a table has a column for memory. */
+export function hasMemory({ columns }: InventorySheet): boolean {
+  return columns.has('memory') || columns.has('assignedMemory');
+}
+
+/**
+ * Finds out which table of an inventory a sheet is; undefined if it is none. A list that no tool has written counts as one of virtual machines,
+ * until `settleLists` has seen it beside the other sheets.
+ */
 export function recognizeSheet(original: Sheet): InventorySheet | undefined {
   if (ignoredSheets.test(original.name)) return undefined;
   const sheet = withoutUnitRow(original);
   const headers = headersOf(sheet);
-  const as = (kind: TableKind, isNamed: boolean): InventorySheet => ({
-    kind,
-    sheet,
-    isNamed,
-    headers,
-    columns: columnsOf(headers, kind),
-  });
-  const hasMemory = ({ columns }: InventorySheet): boolean => columns.has('memory') || columns.has('assignedMemory');
   const possible = kinds.filter((kind) => !hasAll(headers, tableSigns[kind].never ?? []));
   const named = possible.find((kind) =>
     new RegExp(`(?:^|tab|[^a-z])(?:${tableSigns[kind].sheet.source})$`, 'i').test(sheet.name.trim()),
   );
   const signed = possible.find((kind) => hasAll(headers, tableSigns[kind].columns));
-  const found = as(named ?? signed ?? 'machines', named !== undefined);
-  // People call any list VMs or Hosts, so only the names of RVTools count without a column for memory.
+  const kind = named ?? signed ?? 'machines';
+  const found = { kind, sheet, isNamed: named !== undefined, headers, columns: columnsOf(headers, kind) };
+  // People call any list VMs, so only the names of RVTools count without a column for memory.
   const needsMemory =
     signed === undefined && !(named && prefixes.some((one) => sheet.name.toLowerCase().includes(one.toLowerCase())));
-  return found.columns.has('name') && (!needsMemory || hasMemory(found)) ? found : undefined;
+  if (found.columns.has('name') && !needsMemory) return found;
+  if (!hasMemory(found)) {
+    // Only hosts have a column such as Installed RAM.
+    const hosts = withKind(found, 'hosts');
+    return kind === 'machines' && hosts.columns.has('name') && hasMemory(hosts) && !hasMachineColumn(hosts)
+      ? hosts
+      : undefined;
+  }
+  return found.columns.has('name') || kind === 'machines' ? found : undefined;
+}
+
+/** Checks whether a table has a column that only virtual machines have. */
+export function hasMachineColumn({ headers }: InventorySheet): boolean {
+  return headers.some(({ key }) => columnKeys(listSigns.machineColumns).includes(key));
 }
 
 /** Checks whether a sheet is from a workbook, where it has a name of its own. */
@@ -125,12 +176,24 @@ export function sheetLabel(sheet: Sheet): string {
 export function describeLackingColumn(sheet: Sheet): string | undefined {
   const columns = columnsOf(headersOf(sheet), 'machines');
   if (!columns.has('processors') && !columns.has('memory')) return undefined;
-  const [what, example] = columns.has('name') ? ['memory', 'Memory (GB)'] : ['names', 'Name'];
-  const titles = formatSome(
-    sheet.header.filter((title) => title !== ''),
+  const [what, example] = columns.has('memory') ? ['names', 'Name'] : ['memory', 'Memory (GB)'];
+  return `${sheetLabel(sheet)} has no column for the ${what} of virtual machines. Its columns are ${formatTitles(sheet)}. Call one of them "${example}".`;
+}
+
+/** Lists the first columns of a sheet. */
+export function formatTitles({ header }: Sheet): string {
+  return formatSome(
+    header.filter((title) => title !== '').map((title) => plainText(title).slice(0, 40)),
     8,
   );
-  return `${sheetLabel(sheet)} has no column for the ${what} of virtual machines. Its columns are ${titles}. Call one of them "${example}".`;
+}
+
+/** Returns the text of a cell. */
+export function cellText(cell: Cell): string {
+  // macOS can write an accent as a separate character.
+  return String(cell ?? '')
+    .trim()
+    .normalize();
 }
 
 /** Returns the program that wrote the sheets of one export; undefined if it is not known. */

@@ -1,4 +1,5 @@
 /** Turns the disks and datastores of an inventory into virtual hard disks and Cluster Shared Volumes. */
+import { groupBy } from '../../../util/arrays';
 import { formatList, formatNumber } from '../../../util/text';
 import { shareBlocks } from '../cluster/disks';
 import type { Draft } from '../draft';
@@ -7,6 +8,7 @@ import { hostFinder } from './choice';
 import type { Datastore, Inventory, InventoryDisk, InventoryMachine } from './elements';
 
 const megabyte = 1024 ** 2;
+const gigabyte = 1024 ** 3;
 const storage = 'Storage';
 
 /** The Cluster Shared Volume for disks whose datastore is unknown. */
@@ -35,15 +37,30 @@ function datastoreOf({ path = '' }: InventoryDisk): string | undefined {
 const sizeOf = (disks: readonly InventoryDisk[]): number => disks.reduce((sum, { size = 0 }) => sum + size, 0);
 
 /**
- * Returns the part of a disk that is in use; undefined if that is unknown or all of it. An inventory has one figure for each virtual machine. It is
+ * Returns the part of each disk that is in use, if that is known and not all of it. An inventory has one figure for each virtual machine. It is
  * spread over the thin disks, or over all files if the input names none as thin.
  */
-function usedSizeOf(disk: InventoryDisk, { disks, storageInUse }: InventoryMachine): number | undefined {
+function usedSizesOf({ disks, storageInUse }: InventoryMachine): ReadonlyMap<InventoryDisk, number | undefined> {
+  if (storageInUse === undefined) return new Map();
   const files = disks.filter(({ isRaw }) => !isRaw);
   const growing = files.some(({ isThin }) => isThin) ? files.filter(({ isThin }) => isThin) : files;
-  if (storageInUse === undefined || disk.size === undefined || !growing.includes(disk)) return undefined;
   const share = (storageInUse - (sizeOf(files) - sizeOf(growing))) / sizeOf(growing);
-  return share < 1 ? Math.max(1, Math.round((disk.size * share) / megabyte)) * megabyte : undefined;
+  const used = (size: number): number => Math.max(1, Math.round((size * share) / megabyte)) * megabyte;
+  return new Map(share < 1 ? growing.map((disk) => [disk, disk.size && used(disk.size)]) : []);
+}
+
+const shortestGroup = 'group "" {\n  virtual_machine "" {\n    memory = 1GB\n  }\n}\n\n';
+const shortestDisk = '    vhd "" { size = 1GB }\n';
+
+/** Returns how many characters a virtual machine takes in a design at least, without writing it. */
+export function leastTextLength({ name, disks }: InventoryMachine): number {
+  const pathLength = (disk: InventoryDisk): number =>
+    hasRealPath(disk)
+      ? (disk.path ?? '').length
+      : `C:\\ClusterStorage\\${datastoreOf(disk) ?? defaultVolume}\\${name}\\disk1.vhdx`.length;
+  return disks
+    .filter(({ size, shared }) => size !== undefined && shared === undefined)
+    .reduce((sum, disk) => sum + shortestDisk.length + pathLength(disk), shortestGroup.length + 2 * name.length);
 }
 
 /** Writes the disks of the virtual machines in an inventory, and then the storage that they need. */
@@ -51,6 +68,8 @@ export class InventoryStorage {
   /** The virtual hard disks that several virtual machines open, by what identifies them in the input. */
   readonly #shared = new Map<string, Draft>();
   readonly #rawDisks: Draft[] = [];
+  /** The bytes of the files on each volume, by its name in lower case; NaN if a file has no size. */
+  readonly #stored = new Map<string, number>();
 
   constructor(
     private readonly inventory: Inventory,
@@ -62,6 +81,7 @@ export class InventoryStorage {
     this.#reportMachine(machine);
     const vhds: Draft[] = [];
     const passthrough: Draft[] = [];
+    const usedSizes = usedSizesOf(machine);
     const before = this.#rawDisks.length;
     for (const disk of machine.disks) {
       const { size, isRaw, isThin, shared, path = '' } = disk;
@@ -86,27 +106,30 @@ export class InventoryStorage {
         label: hasRealPath(disk) ? path : `${madeUp}.${shared === undefined ? 'vhdx' : 'vhds'}`,
         values: {
           size,
-          used_size: usedSizeOf(disk, machine),
+          used_size: usedSizes.get(disk),
           kind: isThin && shared === undefined ? 'dynamic' : undefined,
         },
       };
+      const volume = (datastoreOf(disk) ?? defaultVolume).toLowerCase();
+      if (!known && !isRaw && !onShare.test(path))
+        this.#stored.set(volume, (this.#stored.get(volume) ?? 0) + (size ?? NaN));
       if (shared) this.#shared.set(shared, vhd);
       vhds.push(vhd);
     }
     return [...vhds, ...passthrough];
   }
 
-  /** Returns the storage block and its disks; none if the input has no sizes. Call it after `disksOf`. */
-  blocks(): readonly Draft[] {
+  /** Returns the storage block and its disks; none if the input has no sizes. Call it after `disksOf`. `isNew`: for new nodes. */
+  blocks(isNew: boolean): readonly Draft[] {
     this.#reportPaths();
-    const disks = [...this.#volumes(), ...this.#rawDisks];
+    const disks = [...this.#volumes(isNew), ...this.#rawDisks];
     const paths = this.inventory.machines.flatMap((machine) => machine.disks.flatMap(({ path }) => path ?? []));
     const system: Draft = { keyword: 'storage', label: storage, notes: ['kind: not in the input'] };
     return [...(disks.length > 0 ? [system, ...disks] : []), ...shareBlocks(paths, this.report)];
   }
 
-  /** A Cluster Shared Volume for each datastore that the virtual machines use or several hosts see. */
-  #volumes(): readonly Draft[] {
+  /** A Cluster Shared Volume for each datastore that the virtual machines use. A new one is as large as its files. */
+  #volumes(isNew: boolean): readonly Draft[] {
     const { machines, isRvtools } = this.inventory;
     const files = machines.flatMap(({ disks }) =>
       disks.filter(({ isRaw, path = '' }) => !isRaw && !onShare.test(path)),
@@ -116,24 +139,30 @@ export class InventoryStorage {
     );
     const known = this.#datastores(used);
     for (const { name } of known) used.delete(name.toLowerCase());
+    const all = [...known, ...[...used.values()].map((name) => ({ name, size: undefined }))].map((one) => {
+      const stored = isNew ? this.#stored.get(one.name.toLowerCase()) : undefined;
+      if (!stored) return one;
+      this.report.collect(
+        'assumed',
+        one.name,
+        (names) => `New volumes are as large as the virtual disks on them, without room to grow: ${names}.`,
+      );
+      return { ...one, size: Math.ceil(stored / gigabyte) * gigabyte };
+    });
+    const unsized = all.filter(({ size }) => size === undefined).map(({ name }) => name);
     const advice =
       isRvtools && this.inventory.datastores.length === 0
         ? 'The sheet vDatastore of RVTools has it.'
         : 'Add it to the design.';
-    if (used.size > 0)
-      this.report.add(
-        'missing',
-        'datastores',
-        `The size of ${formatList([...used.values()])} is not in the input. ${advice}`,
-      );
-    const all = [...known, ...[...used.values()].map((name) => ({ name, size: undefined }))];
+    if (unsized.length > 0)
+      this.report.add('missing', 'datastores', `The size of ${formatList(unsized)} is not in the input. ${advice}`);
     const unlisted = machines.reduce((sum, { unlistedStorage = 0 }) => sum + unlistedStorage, 0);
     if (all.length === 0 && unlisted > 0) {
       all.push({ name: defaultVolume, size: unlisted });
       this.report.add(
         'assumed',
         defaultVolume,
-        `The datastores are not in the input: one Cluster Shared Volume, ${defaultVolume}, has the size of all provisioned storage.`,
+        `The input does not say which datastores hold the virtual machines: one Cluster Shared Volume, ${defaultVolume}, has the size of all provisioned storage.`,
       );
     }
     return all.map(({ name, size }): Draft => ({
@@ -149,20 +178,18 @@ export class InventoryStorage {
   #datastores(used: ReadonlyMap<string, string>): readonly Pick<Datastore, 'name' | 'size'>[] {
     const findHost = hostFinder(this.inventory.hosts);
     const ownHosts = ({ hosts }: Datastore): number => hosts.filter((host) => findHost(host)).length;
-    const byName = new Map<string, Datastore[]>();
-    for (const one of this.inventory.datastores)
-      byName.set(one.name.toLowerCase(), [...(byName.get(one.name.toLowerCase()) ?? []), one]);
+    const byName = groupBy(this.inventory.datastores, ({ name }) => name.toLowerCase());
     return [...byName].flatMap(([key, all]) => {
       const own = all.filter((one) => ownHosts(one) > 0);
       const [first, ...others] = own.length > 0 ? own : all;
       if (!first) return [];
-      if (used.has(key) || own.some((one) => ownHosts(one) > 1))
+      if (used.has(key))
         return { name: first.name, size: others.reduce((sum, one) => sum && one.size && sum + one.size, first.size) };
-      if (own.length > 0)
+      if (own.length > 0 || first.hosts.length === 0)
         this.report.collect(
           'left_out',
           first.name,
-          (names) => `Unused datastores that only one of the imported hosts sees: ${names}.`,
+          (names) => `Datastores that hold no disk of an imported virtual machine, and do not count: ${names}.`,
         );
       return [];
     });

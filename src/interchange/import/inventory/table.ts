@@ -4,10 +4,11 @@ import type { Cell } from '../read/csv';
 import { isTrueWord } from '../read/record';
 import { ImportError, type ImportReport } from '../remark';
 import {
-  factorColumns,
   inventoryFields,
   columnKeys,
   inventoryUnits,
+  quantityColumns,
+  relevantColumn,
   type InventoryField,
   type FieldName,
   type TableKind,
@@ -15,13 +16,15 @@ import {
   type InventoryUnit,
 } from './columns';
 import { NumberColumn, numberInCell, type DecimalSign } from './numbers';
-import { isWorkbook, sheetLabel, type Column, type InventorySheet } from './sheets';
+import { cellText, isWorkbook, sheetLabel, type Column, type InventorySheet } from './sheets';
 
 const megabyte = 1024 ** 2;
 
 /** A row of an inventory. Each value is from the first column of the field that has one. */
 export interface InventoryRow<Kind extends TableKind> {
-  readonly text: (field: FieldName<Kind>) => string | undefined;
+  readonly cells: readonly Cell[];
+  /** `prefer`: which text to take if the field has several columns. */
+  readonly text: (field: FieldName<Kind>, prefer?: RegExp) => string | undefined;
   /** Sizes are in bytes, rounded down to whole MB. Undefined also for 0. */
   readonly number: (field: FieldName<Kind>) => number | undefined;
   readonly flag: (field: FieldName<Kind>) => boolean | undefined;
@@ -49,12 +52,8 @@ function isUnusual(numbers: NumberColumn, { usual }: InventoryField, unit: Inven
   return fitting.length > 0 && !fitting.includes(unit);
 }
 
-function textOf(cell: Cell): string {
-  // macOS can write an accent as a separate character.
-  return String(cell ?? '')
-    .trim()
-    .normalize();
-}
+/** More columns that are not read are only counted, unless they look relevant. */
+const maxUnread = { any: 5, relevant: 30 } as const;
 
 /** Reads the rows of a sheet, and reports which columns it takes and how. */
 export class TableReader<Kind extends TableKind> {
@@ -66,7 +65,7 @@ export class TableReader<Kind extends TableKind> {
   /** Throws `ImportError` if the unit or the separator of a column is ambiguous. */
   constructor(
     private readonly table: InventorySheet<Kind>,
-    tool: InventoryTool | undefined,
+    private readonly tool: InventoryTool | undefined,
     private readonly report: ImportReport,
   ) {
     const { sheet, kind, columns } = table;
@@ -113,12 +112,12 @@ export class TableReader<Kind extends TableKind> {
 
   #rowOf(cells: readonly Cell[]): InventoryRow<Kind> {
     const { columns } = this.table;
-    const text = (name: string): string | undefined =>
-      columns
-        .get(name)
-        ?.map(({ index }) => textOf(cells[index]))
-        .find((value) => value !== '');
+    const text = (name: string, prefer?: RegExp): string | undefined => {
+      const texts = columns.get(name)?.map(({ index }) => cellText(cells[index]));
+      return (prefer && texts?.find((value) => prefer.test(value))) ?? texts?.find((value) => value !== '');
+    };
     return {
+      cells,
       text,
       number: (name) =>
         columns
@@ -203,16 +202,16 @@ export class TableReader<Kind extends TableKind> {
         (examples) => `The separator is the decimal sign in numbers such as ${examples}.`,
       );
     const example = this.#cellsOf(column).find(
-      (cell) => textOf(cell) !== '' && numberOf(cell, field, format) === undefined,
+      (cell) => cellText(cell) !== '' && numberOf(cell, field, format) === undefined,
     );
     if (example === undefined) return;
-    const advice = textOf(example).startsWith('#')
+    const advice = cellText(example).startsWith('#')
       ? 'If a column is too narrow in Excel, widen it and save the file again.'
       : 'These cells are not read.';
     this.report.add(
       'missing',
       column.title,
-      `The column ${column.title} of ${this.#place} has cells without a usable number, for example ${textOf(example)}. ${advice}`,
+      `The column ${column.title} of ${this.#place} has cells without a usable number, for example ${cellText(example)}. ${advice}`,
     );
   }
 
@@ -229,18 +228,26 @@ export class TableReader<Kind extends TableKind> {
       for (const other of usual || isCount ? others : []) this.#reportConflictingColumn(name, column, other);
     }
     const used = new Set([...columns.values()].flat());
-    const unused = kind === 'machines' ? headers.filter((one) => !used.has(one) && one.title !== '') : [];
-    // Sizes come first, because they are the most likely to matter.
-    const notRead = [...unused.filter(({ unit }) => unit), ...unused.filter(({ unit }) => !unit)].map(
-      ({ title }) => title,
-    );
+    const isList = kind === 'machines' || kind === 'hosts';
+    const unused = isList ? headers.filter((one) => !used.has(one) && one.title !== '') : [];
+    const relevant = unused.filter((one) => this.#looksRelevant(one));
+    const notRead = [...new Set([...relevant, ...unused])].map(({ title }) => title);
+    const named = Math.max(maxUnread.any, Math.min(relevant.length, maxUnread.relevant));
     const sentences = [
       `Columns of ${isWorkbook(sheet) ? sheet.name : sheet.file}: ${main.join(', ')}.`,
       ...(additional.length > 0 ? [`Also read: ${formatSome(additional, 5)}.`] : []),
-      ...(notRead.length > 0 ? [`Not read: ${formatSome(notRead, 5)}.`] : []),
+      ...(notRead.length > 0 ? [`Not read: ${formatSome(notRead, named)}.`] : []),
     ];
     this.report.add('assumed', 'columns', sentences.join(' '));
-    for (const column of unused) this.#reportFactor(column);
+    if (kind === 'machines') for (const column of unused) this.#reportQuantity(column);
+    if (kind === 'machines' && !this.tool)
+      for (const { title } of relevant)
+        this.report.collect(
+          'left_out',
+          title,
+          (names) =>
+            `Columns of ${this.#place} that seem to be about processors, memory or storage, but are not read: ${names}. If one should count, call it "vCPU", "Memory (GB)" or "Disk 1 (GB)", with its own unit.`,
+        );
     if (sheet.hidden)
       this.report.add(
         'assumed',
@@ -249,13 +256,21 @@ export class TableReader<Kind extends TableKind> {
       );
   }
 
+  /** Checks whether a column has numbers that seem to be about processors, memory or storage. */
+  #looksRelevant({ key, unit, index }: Column): boolean {
+    const hasNumbers = (): boolean => this.table.sheet.rows.some((row) => numberInCell(row[index], '.', undefined));
+    return (unit !== undefined || relevantColumn.test(key)) && hasNumbers();
+  }
+
   /** Reports a column that is not read if it can multiply the totals. */
-  #reportFactor(column: Column): void {
-    const { advice, beside } = factorColumns.find(({ names }) => columnKeys(names).includes(column.key)) ?? {};
-    const processors = this.table.columns.get('processors')?.[0]?.key ?? '';
-    if (advice === undefined || (beside !== undefined && !columnKeys(beside).includes(processors))) return;
+  #reportQuantity(column: Column): void {
+    if (!columnKeys(quantityColumns).includes(column.key)) return;
     if (this.#cellsOf(column).some((cell) => (numberInCell(cell, '.', undefined) ?? 0) > 1))
-      this.report.add('left_out', column.title, `The column ${column.title} of ${this.#place} is not read: ${advice}`);
+      this.report.add(
+        'left_out',
+        column.title,
+        `The column ${column.title} of ${this.#place} is not read: each row counts as one virtual machine. If a row stands for several, give each its own row.`,
+      );
   }
 
   /** Reports a second column for a field if its numbers differ by more than rounding. */

@@ -3,13 +3,30 @@ import { isBinary } from '../../../language/file-problems';
 import { importLimits } from '../../../util/limits';
 import { formatNumber } from '../../../util/text';
 import { clusterIn, type FileTables } from '../cluster/choice';
+import { machineStates } from '../cluster/machines';
 import { ignoredSheets } from '../inventory/columns';
-import { describeLackingColumn, recognizeSheet, type InventorySheet } from '../inventory/sheets';
+import {
+  describeLackingColumn,
+  formatTitles,
+  hasMemory,
+  recognizeSheet,
+  type InventorySheet,
+} from '../inventory/sheets';
 import { ImportError, type ImportReport } from '../remark';
 import { readClixml } from './clixml';
 import { readCsv, type Cell, type CsvFile, type Sheet } from './csv';
 import { readJson } from './json';
-import { isFields, isList, numberProperty, textProperty, firstProperty, type Fields, type InputValue } from './record';
+import {
+  isCutOff,
+  listProperty,
+  isFields,
+  isList,
+  numberProperty,
+  textProperty,
+  firstProperty,
+  type Fields,
+  type InputValue,
+} from './record';
 import { findTables, typeNameKey } from './tables';
 import { isArchive, readWorkbook, unpack } from './workbook';
 
@@ -50,6 +67,8 @@ const anyFiles = /\.(?:json|xml|clixml|csv|tsv|xlsx|xlsm)$/i;
 export class InputReader {
   readonly #files: FileTables[] = [];
   readonly #sheets: InventorySheet[] = [];
+  /** The files with only the output of Get-VM, as tables. */
+  readonly #lists = new Map<FileTables, InventorySheet>();
 
   constructor(
     private readonly decode: (bytes: Uint8Array) => string,
@@ -74,6 +93,24 @@ export class InputReader {
       throw new ImportError(
         `The input has more than ${formatNumber(importLimits.rows)} virtual machines, the limit. Export one cluster at a time.`,
       );
+    return this.#withAddedColumns();
+  }
+
+  /** People add the size of the disks to Get-VM. Only an inventory reads such a column, so it is one unless other cmdlets come with it. */
+  #withAddedColumns(): Inputs {
+    const lists = [...this.#lists.values()];
+    const hasSizes = ({ columns }: InventorySheet): boolean =>
+      ['storage', 'provisioned', 'storageInUse', 'disk1', 'disk2'].some((field) => columns.has(field));
+    if (lists.length === this.#files.length && lists.some(hasSizes))
+      return { files: [], sheets: [...this.#sheets, ...lists] };
+    for (const { sheet, headers } of lists)
+      for (const { title } of headers.filter(({ key, unit }) => unit !== undefined || /disk|vhd|storage/.test(key)))
+        this.report.collect(
+          'left_out',
+          title,
+          (names) =>
+            `Columns of ${sheet.file} that Get-VM does not have are not read: ${names}. For the size of the disks, call the column "Disk (GB)", and import this file by itself.`,
+        );
     return { files: this.#files, sheets: this.#sheets };
   }
 
@@ -140,7 +177,7 @@ export class InputReader {
     const sheets = readWorkbook(bytes, name, this.decode, (sheet) => !ignoredSheets.test(sheet));
     const unknown = sheets.filter((sheet) => !this.#addSheet(sheet));
     if (unknown.length === sheets.length)
-      return sheets.map(describeLackingColumn).find(Boolean) ?? `${name} has no known table. ${sources}`;
+      return sheets.map(describeLackingColumn).find(Boolean) ?? describeUnknown(name, sheets[0]);
     for (const sheet of unknown.filter(({ rows }) => rows.length > 0)) {
       const lacking = describeLackingColumn(sheet);
       if (lacking === undefined)
@@ -192,18 +229,20 @@ export class InputReader {
     );
     const sheet = tables.size > 0 && hasBytes ? undefined : sheetOf();
     const table = sheet && recognizeSheet(sheet);
-    if (table && (tables.size === 0 || table.columns.has('memory') || table.columns.has('assignedMemory')))
-      this.#sheets.push(table);
-    else if (tables.size === 0)
-      return (sheet && describeLackingColumn(sheet)) ?? `${file} has no known table. ${sources}`;
+    if (table && (tables.size === 0 || (hasMemory(table) && table.columns.has('name')))) this.#sheets.push(table);
+    else if (tables.size === 0) return (sheet && describeLackingColumn(sheet)) ?? describeUnknown(file, sheet);
     else {
       const head = isFields(value) ? firstProperty(value, 'Collected') : undefined;
-      this.#files.push({
+      const found = {
         name: file,
         tables,
         cluster: clusterIn(tables),
         collected: isFields(head) ? textProperty(head, 'At') : undefined,
-      });
+      };
+      this.#files.push(found);
+      const isList = tables.size === 1 && tables.get('VMs')?.length === records.length && !records.some(hasHardDrives);
+      const list = isList ? recognizeSheet(withStateWords(sheet ?? sheetOf())) : undefined;
+      if (list?.kind === 'machines') this.#lists.set(found, list);
     }
     return undefined;
   }
@@ -212,9 +251,30 @@ export class InputReader {
 /** The properties in which Hyper-V has the memory of virtual machines and hosts. */
 const memoryProperties = ['MemoryStartup', 'MemoryAssigned', 'MemoryCapacity', 'TotalPhysicalMemory'] as const;
 
-/** Makes a table of objects, with a column for each property of the first one. */
+function describeUnknown(file: string, sheet: Sheet | undefined): string {
+  const titles = sheet && sheet.rows.length > 0 && sheet.header.length > 1 ? formatTitles(sheet) : '';
+  return `${file} has no known table. ${sources}${titles && ` None of its columns is known as memory or processors: ${titles}.`}`;
+}
+
+function hasHardDrives(machine: Fields): boolean {
+  return listProperty(machine, 'HardDrives').some((drive) => !isCutOff(drive));
+}
+
+/** ConvertTo-Json writes the state of a virtual machine as a number. */
+function withStateWords(sheet: Sheet): Sheet {
+  const column = sheet.header.findIndex((title) => title.toLowerCase() === 'state');
+  const withWord = (cell: Cell, index: number): Cell =>
+    index === column ? (machineStates[Number(cell)] ?? cell) : cell;
+  return { ...sheet, rows: sheet.rows.map((row) => row.map(withWord)) };
+}
+
+/** The columns of a table of objects are the properties of this many first ones, up to a number. */
+const sampled = { records: 1000, columns: 300 } as const;
+
+/** Makes a table of objects. They can differ: Proxmox lists its nodes and storage among the virtual machines. */
 function sheetOfRecords(records: readonly Fields[], file: string): Sheet {
-  const header = [...(records[0]?.keys() ?? [])].filter((key) => key !== typeNameKey);
+  const keys = new Set(records.slice(0, sampled.records).flatMap((record) => [...record.keys()]));
+  const header = [...keys].filter((key) => key !== typeNameKey).slice(0, sampled.columns);
   const cellOf = (record: Fields, key: string): Cell => {
     const value = record.get(key);
     return typeof value === 'number' ? value : textProperty(record, key);

@@ -1,0 +1,86 @@
+/** Gives a new cluster the witness, networks and switches that its input lacks. Each is marked as assumed. */
+import { speedUnits } from '../../language/schema/units';
+import { isAtLeast, type Version } from '../../language/schema/version';
+import { formatList } from '../../util/text';
+import { UniqueNames, type Draft } from './draft';
+import type { ImportReport } from './remark';
+
+const gigabits = 10;
+const speed = gigabits * speedUnits.Gbps;
+
+const switches = ['Switch1', 'Switch2'] as const;
+
+/** Returns the cluster with a file share witness, and the server of the share. A witness of the input stays. */
+function withWitness(cluster: Draft, others: readonly Draft[], report: ImportReport): readonly [Draft, ...Draft[]] {
+  const { blocks = [], notes = [] } = cluster;
+  if (blocks.some(({ keyword, values }) => keyword === 'quorum' && values?.['witness'])) return [cluster];
+  // A virtual machine, role or storage of the same name would count as the computer of the share.
+  const taken = others.flatMap((draft) => [draft, ...(draft.blocks ?? [])]).flatMap(({ label }) => label ?? []);
+  const server = new UniqueNames(taken).take('WITNESS', 'WITNESS-SERVER');
+  const witness = `\\\\${server}\\Quorum`;
+  report.withdraw('missing', 'quorum');
+  report.add(
+    'assumed',
+    'quorum',
+    `The new cluster has a witness: the file share ${witness}, on a server outside the cluster. Put in your own, and remove assumed.`,
+  );
+  return [
+    {
+      ...cluster,
+      notes: notes.filter((note) => !note.startsWith('quorum:')),
+      blocks: [
+        { keyword: 'quorum', values: { witness }, assumed: ['witness'] },
+        ...blocks.filter(({ keyword }) => keyword !== 'quorum'),
+      ],
+    },
+    { keyword: 'server', label: server, notes: ['assumed: holds the witness'] },
+  ];
+}
+
+/** Returns the networks of the input with a speed, or two new ones. */
+function networksOf(found: readonly Draft[], report: ImportReport): readonly Draft[] {
+  const madeUp: readonly Draft[] = [
+    { keyword: 'network', label: 'LAN', notes: ['assumed: for clients'] },
+    { keyword: 'network', label: 'Migration', notes: ['assumed: for live migration'], values: { role: 'cluster' } },
+  ];
+  const networks = found.length > 0 ? found.map((one) => ({ ...one, notes: ['assumed: speed'] })) : madeUp;
+  report.withdraw('missing', 'cluster networks');
+  report.add(
+    'assumed',
+    'networks',
+    `Each new node has a cable to each of two switches, with ${formatList(networks.map(({ label = '' }) => label))} on both at ${gigabits} Gbps. Change this to what you plan.`,
+  );
+  return networks.map((one) => ({ ...one, values: { ...one.values, speed } }));
+}
+
+/** Adds the infrastructure to a design with new nodes. The adapters are in `defaults`, so that further nodes have them, too. */
+export function withInfrastructure(
+  cluster: Draft,
+  blocks: readonly Draft[],
+  version: Version,
+  report: ImportReport,
+): readonly Draft[] {
+  const others = blocks.filter(({ keyword }) => keyword !== 'network');
+  const nodes = others.filter(({ keyword }) => keyword === 'node');
+  // Before 2012 R2, a witness always has a vote, so it only helps an even number of nodes.
+  const isUseful = nodes.length > 1 && (nodes.length % 2 === 0 || isAtLeast(version, '2012R2'));
+  const [settings, ...servers] = isUseful ? withWitness(cluster, others, report) : [cluster];
+  const networks = networksOf(
+    blocks.filter(({ keyword }) => keyword === 'network'),
+    report,
+  );
+  const adapters = switches.map((name, index): Draft => ({
+    keyword: 'adapter',
+    label: `NIC${index + 1}`,
+    values: { switch: name, networks: networks.map(({ label = '' }) => label) },
+  }));
+  return [
+    settings,
+    { keyword: 'defaults', blocks: [{ keyword: 'node', notes: ['assumed: the adapters'], blocks: adapters }] },
+    ...nodes,
+    ...servers,
+    ...switches.map((label): Draft => ({ keyword: 'switch', label, notes: ['assumed: with a cable to each node'] })),
+    ...networks,
+    ...others.filter(({ keyword }) => keyword !== 'node'),
+  ];
+}

@@ -1,0 +1,72 @@
+import { describe, expect, it } from 'vitest';
+import { checkDesign } from '../../../src/checks/check';
+import type { ImportedDesign, NewHosts } from '../../../src/interchange/import';
+import { createDocument } from '../../../src/language/document';
+import { format } from '../../../src/language/format/format';
+import { readDesign } from '../../../src/model/design';
+import { collected, fileOf, importCollected, imported, reportOf } from './collected';
+import { importSheets, whole } from './workbooks';
+
+const hosts: NewHosts = { count: 2, memory: 2 ** 38, processors: 32 };
+
+const designOf = ({ text }: ImportedDesign) => readDesign([createDocument('new.hacluster', text)]);
+
+const problemsOf = (result: ImportedDesign): readonly string[] =>
+  checkDesign(designOf(result)).flatMap(({ severity, message }) => (severity === 'info' ? [] : message));
+
+describe('an import onto new nodes', () => {
+  it.each<readonly [what: string, result: ImportedDesign, networks: readonly string[], isWitnessAssumed: boolean]>([
+    ['an inventory', importSheets(whole, { hosts }), ['LAN', 'Migration'], true],
+    ['a real cluster', importCollected(collected(), { hosts }), ['LAN', 'Heartbeat'], false],
+  ])('has a witness, networks with a speed and two switches: %s', (_, result, networks, isWitnessAssumed) => {
+    const { cluster } = designOf(result);
+    expect(problemsOf(result)).toEqual([]);
+    expect(cluster.quorum?.values.witness).toBeDefined();
+    expect(cluster.quorum?.values.assumed).toEqual(isWitnessAssumed ? ['witness'] : undefined);
+    expect(cluster.networks.all.map(({ name, values }) => [name, values.speed])).toEqual(
+      networks.map((name) => [name, 10_000]),
+    );
+    expect(cluster.switches.all).toHaveLength(2);
+    expect(cluster.settings?.values.processor_ratio).toBe(2);
+    expect(reportOf(result)).toContain('assumed: Each new node has a cable to each of two switches');
+    expect(reportOf(result)).not.toMatch(/missing: .*(?:quorum|witness|networks)/i);
+    expect(format(createDocument('new.hacluster', result.text))).toBe(result.text);
+  });
+
+  it.each([
+    [3, '2012', false],
+    [4, '2012', true],
+    [3, '2012R2', true],
+  ] as const)('of %i nodes with %s has a witness: %s', (count, version, hasWitness) => {
+    const { text } = importSheets(whole, { hosts: { ...hosts, count }, planned: { version } });
+    expect(text.includes('witness = ')).toBe(hasWitness);
+  });
+
+  it('writes the cores, ratio and failures that the user has chosen', () => {
+    const chosen = { ...hosts, count: 4, processors: undefined, cores: 24, processorRatio: 3, tolerates: 2 };
+    const { cluster } = designOf(importSheets(whole, { hosts: chosen }));
+    expect(cluster.settings?.values).toMatchObject({ processor_ratio: 3, tolerates: 2 });
+    expect(cluster.nodes.all[3]?.values).toMatchObject({ cores: 24, processors: 48 });
+  });
+
+  it('makes each volume as large as its disks', () => {
+    const { disks } = designOf(importSheets(whole, { hosts })).cluster;
+    expect(disks.all.map(({ values }) => values.size)).toEqual([100 * 2 ** 30, 40 * 2 ** 30]);
+  });
+
+  it('does not put the witness on a virtual machine of the same name', () => {
+    const { text } = imported([fileOf('list.csv', 'Name,RAM GB\nWitness,4')], { hosts });
+    expect(text).toContain(String.raw`witness = "\\WITNESS-SERVER\Quorum"`);
+  });
+
+  it.each([
+    ['Name,State,vCPU,RAM GB\nA,on,1,8\nB,off,1,0', 'assumed: 1 GB stands in for the missing memory'],
+    ['Name,State,ProcessorCount,MemoryAssigned\nA,Running,1,8589934592\nB,Off,1,0', 'assumed: 1 GB stands in'],
+    ['Name,State,Connection state,RAM GB\nA,on,connected,8\nB,off,orphaned,0', 'Left out as inaccessible'],
+  ])('is not blocked by a stopped virtual machine without memory: %j', (text, said) => {
+    const result = imported([fileOf('list.csv', text)], { hosts });
+    expect(problemsOf(result)).toEqual([]);
+    expect(result.totals.memory).toBe(8192);
+    expect(reportOf(result)).toContain(said);
+  });
+});
