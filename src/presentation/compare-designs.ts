@@ -32,6 +32,7 @@ import {
   describeStayingDown,
   describeUnprotected,
   formatAction,
+  faultName,
   formatFault,
   formatServiceCount,
   formatServiceNames,
@@ -67,7 +68,7 @@ function formatAny({ kind, count }: KindVerdict): string {
 /** Returns what is not survived: `the loss of HV-01`, or `the loss of 3 of its 5 nodes`. */
 function describeNotSurvived({ kind, count, failures }: KindVerdict): string {
   const fatal = failures.filter(({ result }) => result === 'not_survived');
-  const names = fatal.map(({ faults }) => formatList(faults.map(({ name }) => name)));
+  const names = fatal.map(({ faults }) => formatList(faults.map(faultName)));
   if (kind === 'witness') return 'does not survive the loss of the witness';
   if (count > 1) return `does not survive the loss of ${names[0] ?? `${count} nodes`} at once`;
   if (fatal.length > 1 && fatal.length === failures.length) return `survives no ${kind} failure`;
@@ -248,7 +249,7 @@ function singlePointsCell({ singlePoints, verdicts }: Safety): ComparedCell {
     return isComplete ? { state: 'online', text: 'none' } : { state: 'unknown', text: 'none among those tested' };
   const byKind = [...groupBy(singlePoints, ({ kind }) => kind)].sort(([, one], [, other]) => one.length - other.length);
   const parts = byKind.map(([kind, faults]) =>
-    faults.length === 1 ? faults[0].name : formatCount(faults.length, kind, pluralOfKind(kind)),
+    faults.length === 1 ? faultName(faults[0]) : formatCount(faults.length, kind, pluralOfKind(kind)),
   );
   const state = singlePoints.some(({ kind }) => kind === 'node') ? 'failed' : 'pending';
   const isCounted = parts.length === 1 && singlePoints.length > 1;

@@ -54,6 +54,17 @@ export function formatFault({ kind, name }: Pick<Fault, 'kind' | 'name'>): strin
   return kind === 'witness' ? 'the witness' : `${kind} ${name}`;
 }
 
+/** Returns the name of a failed element. That of a link alone would read like two sites. */
+export function faultName({ kind, name }: Pick<Fault, 'kind' | 'name'>): string {
+  return kind === 'link' ? `link ${name}` : name;
+}
+
+/** Returns the name of a failed element at the head of a row: `HV-01`, `Witness` or `Link of the sites`. */
+export function faultLabel({ sites }: Cluster, { kind, name }: Pick<Fault, 'kind' | 'name'>): string {
+  if (kind === 'link') return sites.all.length === 2 ? 'Link of the sites' : `Link ${name}`;
+  return kind === 'witness' ? 'Witness' : name;
+}
+
 /** Returns an action as `--at` and a scenario take it: `1h fail node HV-01`. */
 export function formatAction({ time_ms, text }: TimedAction): string {
   return `${writeDuration(time_ms)} ${text}`;

@@ -55,8 +55,12 @@ export const anyActions: fc.Arbitrary<(cluster: Cluster) => readonly string[]> =
     let time_s = 0;
     return steps.map(({ list, action, after_s, repairs }, index) => {
       const some = lists[list % lists.length] ?? [];
-      const failure = repairs ? texts.findLast((text) => /^fail (?!resource)/.test(text)) : undefined;
-      texts.push(failure?.replace('fail', 'repair') ?? some[action % some.length] ?? '');
+      const failure = repairs ? texts.findLast((text) => /^fail (?!resource)|^disconnect site/.test(text)) : undefined;
+      texts.push(
+        failure?.replace(/^fail/, 'repair').replace(/^disconnect (.+) from /, 'connect $1 to ') ??
+          some[action % some.length] ??
+          '',
+      );
       time_s += index === 0 ? 0 : after_s;
       return `at ${time_s}s ${texts.at(-1) ?? ''}`;
     });

@@ -90,15 +90,16 @@ describe('the description of needs', () => {
       const about = findings
         .filter(({ code }) => code === 'design/single-point-of-failure' || code === 'storage/site-missing')
         .map(({ message }) => message);
-      const isUnnamed = ({ name }: Fault): boolean =>
-        !about.some((message) => new RegExp(`\\b${name}\\b`).test(message));
+      const isUnnamed = ({ name, sites }: Fault): boolean =>
+        !about.some((message) => new RegExp(`\\b${sites?.join(' and ') ?? name}\\b`).test(message));
       const unnamed = results
         .filter(({ fault, lost }) => lost.length > 0 && isUnnamed(fault))
         .map(({ fault }) => fault);
-      // A site or rack can be left to the finding about a storage in it, about quorum or about nodes.
+      // A site, rack or link can be left to the finding about a storage in it, about quorum or about nodes.
       const hasOthers = findings.some(({ code, severity }) => severity !== 'hint' && /^(quorum|design)\//.test(code));
       const isBroken = findings.some(({ severity }) => severity === 'error' || severity === 'warning');
-      const isLocation = (fault: Fault): boolean => failsWith(design.cluster, fault).nodes.length > 0;
+      const isLocation = (fault: Fault): boolean =>
+        fault.kind === 'link' || failsWith(design.cluster, fault).nodes.length > 0;
       expect(unnamed.filter((fault) => !(isLocation(fault) && (hasOthers || isBroken)))).toEqual([]);
     });
     fc.assert(property, { numRuns: propertyRuns(40) });

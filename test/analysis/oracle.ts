@@ -8,7 +8,8 @@ import { endState } from '../../src/run/state';
 import type { Run, Subject } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 
-function actionOf({ kind, name, adapter }: Fault, minute: number): string {
+function actionOf({ kind, name, adapter, sites }: Fault, minute: number): string {
+  if (sites) return `${minute}m disconnect site ${sites.join(' from site ')}`;
   if (adapter) return `${minute}m fail adapter ${adapter.name} on node ${adapter.node}`;
   return `${minute}m fail ${kind} ${kind === 'witness' ? '' : name}`;
 }

@@ -95,6 +95,7 @@ const action = fc.oneof(
   fc.tuple(node, fc.constantFrom(...networks)).map(([on, of]) => `disconnect node ${on} from network ${of}`),
   fc.tuple(node, fc.constantFrom(...networks)).map(([on, of]) => `connect node ${on} to network ${of}`),
   fc.constantFrom('fail site East', 'repair site East', 'fail witness', 'repair witness'),
+  { arbitrary: fc.constantFrom('disconnect site East from site West', 'connect site West to site East'), weight: 2 },
   node.map((on) => `force quorum on node ${on}`),
   fc.tuple(group, node).map(([of, to]) => `move group ${of} to ${to}`),
   fc.constantFrom(...machines).map((of) => `crash virtual_machine ${of}`),

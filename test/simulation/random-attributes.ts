@@ -123,7 +123,7 @@ export function randomAttributes(
     });
 }
 
-/** What administrators do to hosts, and what happens to a rack and to the network of the virtual machines. */
+/** What administrators do to hosts, and what happens to a rack, to the link between the sites and to the network of the virtual machines. */
 export function randomActions(nodes: readonly string[], network = 'Clients'): fc.Arbitrary<string> {
   const host = fc.constantFrom(...nodes);
   return fc.oneof(
@@ -132,6 +132,7 @@ export function randomActions(nodes: readonly string[], network = 'Clients'): fc
     host.map((on) => `disconnect node ${on} from network ${network}`),
     host.map((on) => `connect node ${on} to network ${network}`),
     fc.constantFrom('fail rack R1', 'repair rack R1', `fail network ${network}`, `repair network ${network}`),
+    fc.constantFrom('disconnect site East from site West', 'connect site West to site East'),
   );
 }
 

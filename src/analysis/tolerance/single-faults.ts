@@ -1,6 +1,8 @@
 /** Simulates each fault alone, and finds the single points of failure. */
 import type { Cluster } from '../../model/cluster';
 import type { TimedAction } from '../../run/input';
+import { endState } from '../../run/state';
+import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { faultKinds, type FaultKind } from '../../model/kinds';
 import { elementsFailedBy, possibleFaults, isCabledNetwork, isRedundant, type Fault } from '../failures/faults';
 import type { Loss } from '../failures/losses';
@@ -21,6 +23,8 @@ export interface SingleFault {
   readonly interrupted: readonly Interruption[];
   /** Services that are down even without a fault, and still are after this one. */
   readonly stillDown: readonly Service[];
+  /** After the loss of a link that keeps nothing down: for each replica that falls behind, the node or storage that has it. */
+  readonly outdatedOn: readonly string[];
   /** Set if nothing is lost only because the design does not describe the effect of the fault. */
   readonly untested: UntestedFaults | undefined;
   /** Whether the user has accepted it as a single point of failure. This changes no verdict. */
@@ -40,6 +44,15 @@ export interface SingleFaults {
 
 /** A kind with more elements is only simulated on request: it would take minutes. */
 export const maxFaultsOfKind = 500;
+
+function holdersOfOutdated({ cluster, atRest }: FailureSimulator, outcome: FailureOutcome): readonly string[] {
+  const isOutdated = ({ run }: FailureOutcome, name: string): boolean =>
+    endState(run).get('replica', name, 'state') === 'outdated';
+  return declaredSubjects
+    .replica(cluster)
+    .all.filter(({ name }) => isOutdated(outcome, name) && !isOutdated(atRest, name))
+    .flatMap(({ name }) => holderOfReplica(cluster, name)?.name ?? []);
+}
 
 /** Simulates each fault of some kinds alone, except for networks that adapters carry. `onOutcome` can read more from each run. */
 export function* listSingleFaults(
@@ -64,7 +77,8 @@ export function* listSingleFaults(
     const untested = lost.length === 0 ? untestedAmong(cluster, [fault])[0] : undefined;
     const stillDown = [...outcome.down, ...outcome.unprotected].filter((service) => downAnyway.has(service));
     const { interrupted } = outcome;
-    if (action) results.push({ fault, action, lost, unprotected, interrupted, stillDown, untested });
+    const outdatedOn = fault.kind === 'link' && lost.length === 0 ? holdersOfOutdated(simulator, outcome) : [];
+    if (action) results.push({ fault, action, lost, unprotected, interrupted, stillDown, outdatedOn, untested });
     onOutcome?.(outcome);
   }
   return { lostAtRest: lossesOf(atRest), results, redundant: [...redundant], skipped };

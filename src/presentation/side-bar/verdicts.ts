@@ -15,7 +15,7 @@ import type { SideBarRow, VerdictRow } from '../../protocol/side-bar';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import type { DesignVerdict } from '../tolerance/design-verdict';
 import { describeParts, pluralOfKind } from '../tolerance/verdict';
-import { describeWhyUntested, formatServiceCount } from '../verdict';
+import { describeWhyUntested, faultName, formatServiceCount } from '../verdict';
 
 const titles = {
   tolerance: 'Failure tolerance',
@@ -69,15 +69,19 @@ function toleranceRow(cluster: Cluster, { lostAtRest }: SingleFaults, verdict: D
   }
   const label = mark === 'red' || survived === undefined ? 'Does not survive' : `Survives ${survived}`;
   if (!headline.startsWith(label)) return row(headline);
-  const rest = headline.slice(label.length).replace(/^,? /, '');
-  return row(label, rest.replace('but not the loss of', 'not').replace(' or of ', ' or '));
+  const rest = headline.slice(label.length).replace(/^[,.]? /, '');
+  return row(
+    label,
+    rest.replace('but not the loss of', 'not').replace('The loss of ', '').replaceAll(' or of ', ' or '),
+  );
 }
 
 function pointLabel({ fault, isAccepted }: SingleFault): string {
-  return isAccepted ? `${fault.name} (accepted)` : fault.name;
+  return isAccepted ? `${faultName(fault)} (accepted)` : faultName(fault);
 }
 
-function elementOf({ kind, name, adapter }: Fault): string {
+function elementOf({ kind, name, adapter, sites }: Fault): string {
+  if (sites) return `link:${sites.join('/')}`;
   return adapter ? ids.adapter(adapter.node, adapter.name) : `${kind}:${name}`;
 }
 
@@ -86,7 +90,7 @@ function pointRow({ fault, lost, isAccepted }: SingleFault, mark: keyof typeof m
   const description = `${parts && `${parts} · `}${formatServiceCount(services, 'VM')} down${isAccepted ? ' · accepted' : ''}`;
   const detail = `If it fails, these stay down: ${formatSome(services.map(({ name }) => name))}.`;
   const element = elementOf(fault);
-  return { key: element, element, menu: 'fail goToText', ...marks[mark], label: fault.name, description, detail };
+  return { key: element, element, menu: 'fail goToText', ...marks[mark], label: faultName(fault), description, detail };
 }
 
 /** The page lists all single points of failure. */

@@ -80,8 +80,8 @@ function isOfNodes({ faults }: FatalFailures): boolean {
 }
 
 /** The name of a place or network does not say that it is one, and that of a witness is a path or an account. */
-function nameOf({ kind, name }: Fault): string {
-  if (kind === 'link') return `the link ${name}`;
+function nameOf({ kind, name, sites }: Fault): string {
+  if (sites) return `the link between ${formatList(sites)}`;
   return kind === 'witness' ? 'the witness' : isLocation(kind) || kind === 'network' ? `${kind} ${name}` : name;
 }
 
@@ -135,12 +135,13 @@ function namedAmong(cluster: Cluster, fatal: readonly FatalFailures[]): readonly
   return singles.length > 0 ? singles : fatal.slice(0, 1);
 }
 
-/** Returns `, nor of SAN` or `, nor of 3 other elements`, to follow the nodes that are not survived. */
+/** Returns `, nor of SAN` or `, nor of site North or 3 other elements`, to follow the nodes that are not survived. */
 function describeBesideNodes(cluster: Cluster, fatal: readonly FatalFailures[]): string {
   const faults = singlesAmong(cluster, fatal).flatMap((one) => (isOfNodes(one) ? [] : one.faults));
-  const [first] = faults;
-  if (!first) return '';
-  return `, nor of ${faults.length === 1 ? nameOf(first) : formatCount(faults.length, 'other element')}`;
+  const named = faults.length === 1 ? faults[0] : faults.find(({ kind }) => isLocation(kind));
+  const rest = faults.length - (named ? 1 : 0);
+  const parts = [...(named ? [nameOf(named)] : []), ...(rest > 0 ? [formatCount(rest, 'other element')] : [])];
+  return parts.length === 0 ? '' : `, nor of ${parts.join(' or ')}`;
 }
 
 function describeLoss(named: readonly FatalFailures[], { faults: all, ordered }: TestedFailures): string {

@@ -18,7 +18,7 @@ import type { Run, Subject } from '../../run/trace';
 import { capitalised, formatCount, formatList } from '../../util/text';
 import { linksTo, type LineOf } from '../links';
 import { outageSteps } from '../outage-steps';
-import { afterSettling, describeWhyUntested, formatAction, serviceNoun } from '../verdict';
+import { afterSettling, describeWhyUntested, faultLabel, faultName, formatAction, serviceNoun } from '../verdict';
 import { effectTone } from './grouping';
 import { describeEffect, faultsIn, untestedIn, type ToleranceResults } from './verdict';
 
@@ -80,7 +80,7 @@ function scenarioOf(
   service: Service,
   effect: Effect | undefined,
 ): string {
-  const what = faults.length === 0 ? 'No failure' : `Loss of ${formatList(faults.map(({ name }) => name))}`;
+  const what = faults.length === 0 ? 'No failure' : `Loss of ${formatList(faults.map(faultName))}`;
   const title = `${what}: ${service.name}`;
   let name = title;
   for (let number = 2; scenarios.get(name.toLowerCase()); number += 1) name = `${title} (${number})`;
@@ -93,10 +93,7 @@ function scenarioOf(
 
 function describeSets({ plan, found }: ToleranceResults, { position }: Service): readonly string[] {
   const sets = smallestSetsOf(found, position).map(
-    (faults) =>
-      faultsIn(plan, { faults })
-        .map(({ name }) => name)
-        .join(' + ') || 'no failure',
+    (faults) => faultsIn(plan, { faults }).map(faultName).join(' + ') || 'no failure',
   );
   const rest = sets.length - maxShown.sets;
   return rest > 0 ? [...sets.slice(0, maxShown.sets), `… and ${rest} more`] : sets;
@@ -134,7 +131,7 @@ export function toleranceDetails(
   const start_ms = effect?.start_ms ?? 0;
   const outcome = simulator.failAt(faults, start_ms);
   const { run } = outcome;
-  const names = formatList(faults.map(({ name }) => name));
+  const names = formatList(faults.map((one) => (one.kind === 'link' ? faultLabel(cluster, one) : one.name)));
   const what = faults.length === 0 ? 'Without a failure' : `${names} ${faults.length === 1 ? 'fails' : 'fail'}`;
   const untested = effect ? undefined : untestedIn(results).find((one) => includesAll(faults, one));
   const unaffected = `${service.name} ${untested ? 'was not tested' : 'is not affected'}`;

@@ -10,7 +10,7 @@ import type { ToleranceFact, ToleranceList, ToleranceVerdict } from '../../proto
 import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import { availabilityVerdict, describeCauses, estimateAssumptions, formatDowntime } from '../availability';
-import { formatFault, formatServiceCount } from '../verdict';
+import { faultLabel, faultName, formatFault, formatServiceCount } from '../verdict';
 import type { TableGrouping } from './grouping';
 import {
   describeParts,
@@ -60,7 +60,7 @@ function pointFact(results: ToleranceResults, { columns }: TableGrouping, point:
   const isAccepted = results.isAccepted(fault);
   const action = isShortage ? 'fixCapacity' : advice === undefined || isAccepted ? undefined : 'acceptPoint';
   return {
-    name: fault.name,
+    name: fault.kind === 'link' ? faultLabel(cluster, fault) : fault.name,
     text: `${isAll ? `all ${count}` : names} down${isAccepted ? ' · accepted' : ''}`,
     share: null,
     causes:
@@ -84,7 +84,7 @@ function pointsVerdict(
   const { found, state } = results;
   if (typeof state === 'object' || !['online', 'pending', 'failed'].includes(overall.state)) return overall;
   if (points.length > 0) {
-    const names = points.length > maxShown.names ? '' : `: ${formatList(points.map(({ fault }) => fault.name))}`;
+    const names = points.length > maxShown.names ? '' : `: ${formatList(points.map(({ fault }) => faultName(fault)))}`;
     return {
       state: overall.state,
       title: `${formatCount(points.length, 'single point of failure', 'single points of failure')}${names}`,

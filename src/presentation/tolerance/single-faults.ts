@@ -1,5 +1,4 @@
 /** Single faults in a few words: the verdict on the design, and a row for each fault or for those that end alike. */
-import type { Fault } from '../../analysis/failures/faults';
 import { exemptServices, servicesOf, type Service } from '../../analysis/failures/services';
 import { longestInterruption } from '../../analysis/failures/simulator';
 import {
@@ -13,9 +12,16 @@ import { formatRounded } from '../../model/duration';
 import type { Assumption } from '../../protocol/assumptions';
 import type { SingleFaultRow } from '../../protocol/overview';
 import { distinct } from '../../util/arrays';
-import { formatCount } from '../../util/text';
+import { formatCount, formatSome } from '../../util/text';
 import { designAssumptions, redundantData, skippedKinds, untestedFailures } from '../assumptions';
-import { afterSettling, describeWhyUntested, formatAction, formatServiceCount, formatServiceNames } from '../verdict';
+import {
+  afterSettling,
+  describeWhyUntested,
+  faultLabel,
+  formatAction,
+  formatServiceCount,
+  formatServiceNames,
+} from '../verdict';
 import { designVerdict, type DesignVerdict, type TestedFailures } from './design-verdict';
 import { pluralOfKind } from './verdict';
 
@@ -82,6 +88,13 @@ export function describeStillDown({ stillDown, lost, unprotected }: SingleFault)
   return `${formatServiceNames(stillDown, 2)} ${stillDown.length === 1 ? 'stays' : 'stay'} down${too}`;
 }
 
+/** Returns `; the replica on DR falls behind`; empty if none does. */
+function describeOutdated({ outdatedOn }: SingleFault): string {
+  if (outdatedOn.length === 0) return '';
+  const names = formatSome(distinct(outdatedOn), 2);
+  return outdatedOn.length === 1 ? `; the replica on ${names} falls behind` : `; the replicas on ${names} fall behind`;
+}
+
 function describeEffects(result: SingleFault, total: number): string {
   const { lost, unprotected, untested, interrupted } = result;
   const down = [...lost.map(({ service }) => service), ...unprotected];
@@ -96,12 +109,7 @@ function describeEffects(result: SingleFault, total: number): string {
 /** An outcome that needs the placement after load balancing says so, because the diagram shows the placement as written. */
 function describeResult(result: SingleFault, total: number): string {
   const stillDown = describeStillDown(result);
-  return `${result.action.time_ms > 0 ? 'Worst after rebalancing: ' : ''}${describeEffects(result, total)}${stillDown && `; ${stillDown}`}`;
-}
-
-function labelOf({ sites }: Cluster, { kind, name }: Fault): string {
-  if (kind === 'link') return sites.all.length === 2 ? 'Link of the sites' : `Link ${name}`;
-  return kind === 'witness' ? 'Witness' : name;
+  return `${result.action.time_ms > 0 ? 'Worst after rebalancing: ' : ''}${describeEffects(result, total)}${describeOutdated(result)}${stillDown && `; ${stillDown}`}`;
 }
 
 function rowOf(cluster: Cluster, alike: readonly SingleFault[], total: number): SingleFaultRow {
@@ -113,7 +121,8 @@ function rowOf(cluster: Cluster, alike: readonly SingleFault[], total: number): 
   const text = describeResult(worst, total);
   const isSame = alike.every((one) => describeResult(one, total) === text);
   return {
-    label: alike.length > 1 ? formatCount(alike.length, fault.kind, pluralOfKind(fault.kind)) : labelOf(cluster, fault),
+    label:
+      alike.length > 1 ? formatCount(alike.length, fault.kind, pluralOfKind(fault.kind)) : faultLabel(cluster, fault),
     faults: alike.map(({ fault: { kind, name } }) => ({ kind, name })),
     outcome: alike.some(({ stillDown }) => stillDown.length > 0) ? 'staysDown' : outcomeOf(worst),
     text: isSame ? text : `${text} (worst: ${fault.name})`,

@@ -13,7 +13,7 @@ import type {
   ToleranceTone,
 } from '../../protocol/tolerance';
 import { formatNumber } from '../../util/text';
-import { afterSettling, formatServiceCount, serviceNouns } from '../verdict';
+import { afterSettling, faultLabel, formatServiceCount, serviceNouns } from '../verdict';
 import { groupTable, effectTone, type TableGrouping } from './grouping';
 import { downtimeList, singlePointList, singlePointsIn } from './lists';
 import {
@@ -80,7 +80,7 @@ function rankOf(faults: readonly Fault[], { effects }: FailureEffects, isUnteste
 }
 
 function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): readonly ToleranceRow[] {
-  const { plan } = results;
+  const { cluster, plan } = results;
   const columnOf = new Map(columns.flatMap((column, position) => column.map((service) => [service, position])));
   const untested = untestedIn(results);
   const ranked = rows.map((alike) => {
@@ -108,7 +108,7 @@ function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): re
       byColumn.set(column, effects);
     }
     const kind = faults.length === 1 ? faults[0]?.kind : undefined;
-    const names = faults.map((one) => (one.kind === 'witness' ? 'Witness' : one.name)).join(' + ');
+    const names = faults.map((one) => faultLabel(cluster, one)).join(' + ');
     const count = `${formatNumber(alike.length)} ${kind ? pluralOfKind(kind) : 'combinations'}`;
     return {
       id: first.faults.join('+'),

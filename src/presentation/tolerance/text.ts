@@ -6,9 +6,17 @@ import type { MoveFailure, MoveTest } from '../../analysis/moves/moves';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { worseAfterSettling, type Counterexample, type Verification } from '../../analysis/tolerance/verify';
 import { possibleFaults } from '../../analysis/failures/faults';
+import { locationKinds, type FaultKind } from '../../model/kinds';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../util/text';
-import { assumed, assumptionLines, designAssumptions, redundantData, untestedFailures } from '../assumptions';
+import {
+  assumed,
+  assumptionLines,
+  designAssumptions,
+  redundantData,
+  skippedKinds,
+  untestedFailures,
+} from '../assumptions';
 import {
   afterSettling,
   describeStayingDown,
@@ -134,6 +142,9 @@ function verdictLines({ cluster, services }: FailureSimulator, verification: Ver
   return [`${cluster.name} ${predicate}.`, ...(cluster.nodes.all.length === 0 ? [verdict.sentence] : [])];
 }
 
+/** A design with sites or racks is built to survive their loss, so a verdict says if it leaves them out. */
+const kindsOfPlaces: readonly FaultKind[] = [...locationKinds, 'link'];
+
 /** Formats a verification. `file` is the name of the design, for the commands that show the counterexamples. */
 export function verificationText(
   simulator: FailureSimulator,
@@ -147,6 +158,9 @@ export function verificationText(
   const isBlamedOnBalancer = counterexamples.some(({ isAfterSettling }) => isAfterSettling) && simulator.isBalanced;
   const isChecked = checked > 0 && counterexamples[0]?.faults.length !== 0;
   const failedMoves = (moves ?? []).filter(({ why }) => why !== undefined).length;
+  const placesLeftOut = isChecked
+    ? kindsOfPlaces.filter((kind) => !kinds.includes(kind) && possibleFaults(cluster, [kind]).length > 0)
+    : [];
   const ofMoves = `${formatNumber(failedMoves)} of ${formatCount(moves?.length ?? 0, 'move')} in ${cluster.name} ${failedMoves === 1 ? 'fails' : 'fail'}.`;
   const sum = `${describeChecked(checked, failures, possibleFaults(cluster, kinds), ordered)}: ${formatNumber(survived)} survived.`;
   return [
@@ -159,6 +173,7 @@ export function verificationText(
     ...(moves ? moveLines(moves) : []),
     ...assumptionLines([
       ...designAssumptions(cluster, kinds),
+      ...skippedKinds(placesLeftOut, `add them with --kinds ${[...kinds, ...placesLeftOut].join(',')}`),
       ...redundantData(
         cluster,
         counterexamples.flatMap(({ faults }) => (faults.length === 1 ? faults : [])),

@@ -5,6 +5,7 @@ import { addFailureRates } from '../../checks/edits/failure-rates';
 import { blockHeaderOf } from '../../checks/queries/syntax';
 import type { Finding, Fix, Place } from '../../language/declaration';
 import { collectionOfKind } from '../../model/kinds';
+import { siteLinks } from '../../model/links';
 import { assumptionEditsRequest } from '../../protocol/assumptions';
 import type { AssumptionFix } from '../../protocol/pages';
 import { placedEdits, plannedFiles, rangeIn } from '../lsp/edits';
@@ -30,7 +31,9 @@ function offerOf({ design, findings }: Analysis, { action, kind, name }: Assumpt
     return edits[0] && { question: '', fixes: [{ title: 'Add mtbf', preferred: false, edits }], place: edits[0].place };
   }
   const known = kinds.find((one) => one === kind);
-  const element = known ? collectionOfKind(cluster, known).get(name.toLowerCase()) : cluster.settings;
+  // The finding about a link is at the second of its sites.
+  const ofLink = kind === 'link' ? siteLinks(cluster).find((link) => link.name === name)?.sites[1] : undefined;
+  const element = known ? collectionOfKind(cluster, known).get(name.toLowerCase()) : (ofLink ?? cluster.settings);
   if (!element) return undefined;
   const place = blockHeaderOf(element);
   if (action === 'acceptPoint') {

@@ -3,7 +3,9 @@
 import { adaptersOf, farEnd, hasAdapters } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
 import type { Adapter, ClusterNode, Network } from '../../../model/elements';
+import { carriesHeartbeats, isConnected } from '../../../model/networks';
 import { heartbeatPathsOf, isCablingValid, pairsSeparatedBy, wrongCable } from '../../../model/single-paths';
+import { areInDifferentSites } from '../../../model/sites';
 import { networkLinksOf } from '../../queries/nodes';
 import type { DesignRule, Found } from '../../rule';
 import { mayMissSome } from '../../queries/unparsed';
@@ -27,10 +29,20 @@ const partitioned = 'the cluster is partitioned, and nodes without quorum stop a
 /** Reports single networks without adapters. Networks with adapters are checked by their adapters and switches. */
 function singleNetworks(cluster: Cluster): readonly Found[] {
   const cut = new Map<Network, Set<ClusterNode>>();
+  const networks = cluster.networks.all.filter(carriesHeartbeats);
   for (const { nodes, carriers } of networkLinksOf(cluster)) {
-    const [only, ...others] = carriers;
-    if (!only || others.length > 0 || nodes[0].adapterNetworks.has(only.key)) continue;
-    cut.set(only, new Set([...(cut.get(only) ?? []), ...nodes]));
+    // Heartbeats between sites without a common network are routed, over the networks of each.
+    const isRouted = carriers.length === 0 && areInDifferentSites(cluster, ...nodes);
+    const ends = isRouted
+      ? nodes.map((node) => ({ node, own: networks.filter((one) => isConnected(node, one)) }))
+      : [{ node: nodes[0], own: carriers }];
+    if (ends.some(({ own }) => own.length === 0)) continue;
+    for (const {
+      node,
+      own: [only, ...others],
+    } of ends)
+      if (only && others.length === 0 && !node.adapterNetworks.has(only.key))
+        cut.set(only, new Set([...(cut.get(only) ?? []), ...nodes]));
   }
   return [...cut].map(([network, nodes]) => ({
     message: `${network.name} is the only network for heartbeats between ${formatNodes([...nodes])}: if it fails, ${partitioned}. Add a second cluster network.`,
