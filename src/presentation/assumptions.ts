@@ -1,5 +1,5 @@
 /** What a verdict assumes and which failures it leaves out: a short sentence for each, with its fix. */
-import { assumptionsOf } from '../analysis/failures/assumptions';
+import { assumptionsOf, evenlyDividedLinks } from '../analysis/failures/assumptions';
 import { isRedundant, type Fault } from '../analysis/failures/faults';
 import type { UntestedFaults } from '../analysis/failures/untested';
 import type { Cluster } from '../model/cluster';
@@ -95,6 +95,12 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
       (name) => `Without a witness, one node has no vote: here ${name}, but the cluster can choose another.`,
       'Add a witness.',
       () => goTo(settings),
+    ),
+    ...about(
+      kinds.includes('link') ? evenlyDividedLinks(cluster) : [],
+      (names) => `If the link ${names} fails, either site can keep quorum. Here, the order of the nodes decides.`,
+      '',
+      () => null,
     ),
     ...about(
       found.dependingOnWitnessOwner.filter(({ kind }) => kind === 'cluster'),

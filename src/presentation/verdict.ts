@@ -7,6 +7,7 @@ import {
   type ServiceKind,
 } from '../analysis/failures/services';
 import type { UntestedFaults } from '../analysis/failures/untested';
+import type { RecoverySummary } from '../analysis/tolerance/recoverable';
 import { writeDuration } from '../language/schema/units';
 import type { Cluster } from '../model/cluster';
 import type { VirtualMachine } from '../model/elements';
@@ -68,6 +69,12 @@ export function faultLabel({ sites }: Cluster, { kind, name }: Pick<Fault, 'kind
 /** Returns an action as `--at` and a scenario take it: `1h fail node HV-01`. */
 export function formatAction({ time_ms, text }: TimedAction): string {
   return `${writeDuration(time_ms)} ${text}`;
+}
+
+/** Returns `2 steps recover it, data may be lost`, to follow the services that stay down. */
+export function describeRecoverySteps({ steps, restored, stillDown, mayLoseData }: RecoverySummary): string {
+  const what = stillDown > 0 ? `${formatNumber(restored)} of them` : restored === 1 ? 'it' : 'them';
+  return `${formatCount(steps, 'step')} ${steps === 1 ? 'recovers' : 'recover'} ${what}${mayLoseData ? ', data may be lost' : ''}`;
 }
 
 /** The phrase after a fault that is only a problem once the load balancer has changed the placement. */

@@ -30,6 +30,8 @@ export interface SingleFaultRow {
   readonly faults: readonly { readonly kind: FailingKind; readonly name: string }[];
   readonly outcome: 'keepsRunning' | 'interrupted' | 'staysDown' | 'notTested';
   readonly text: string;
+  /** Whether steps of an administrator bring back services that stay down. */
+  readonly needsAdministrator: boolean;
   /** A longer explanation, for the tooltip; often empty. */
   readonly detail: string;
   /** The action that shows the outcome, with its time: `0s fail node HV-01`. Of several faults, the worst. */

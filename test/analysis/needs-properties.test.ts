@@ -1,7 +1,7 @@
 /** Holds the simulation and the verdicts to the description of needs in src/model/needs/, on random designs. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { assumptionsOf } from '../../src/analysis/failures/assumptions';
+import { assumptionsOf, evenlyDividedLinks } from '../../src/analysis/failures/assumptions';
 import { faultAction, possibleFaults, type Fault } from '../../src/analysis/failures/faults';
 import type { Service } from '../../src/analysis/failures/services';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
@@ -119,6 +119,7 @@ describe('the description of needs', () => {
           possibleFaults(simulator.cluster, [kind]).every((fault) => simulator.fail([fault]).down.length === 0),
         );
         const isNamed = simulators.every(({ cluster }) => {
+          if (kind === 'link' && evenlyDividedLinks(cluster).length > 0) return true;
           const { dependingOnWitnessOwner, nodeWithoutVote, withoutOwner } = assumptionsOf(cluster, [kind]);
           return dependingOnWitnessOwner.length > 0 || nodeWithoutVote !== undefined || withoutOwner.length > 0;
         });

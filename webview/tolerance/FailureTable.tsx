@@ -40,9 +40,9 @@ function contentOf(row: ToleranceRow | undefined, cell: VisibleCell | undefined)
 }
 
 function headOf(row: ToleranceRow | undefined): { readonly title: string; readonly content: ComponentChildren } {
-  const { name = '', detail = '', down = 0 } = row ?? {};
+  const { name = '', detail = '', down = 0, recovery = '' } = row ?? {};
   const outcome = down === null ? 'not tested' : `${formatCount(down, 'role')} down`;
-  return { title: [name, detail, outcome].filter((part) => part !== '').join(', '), content: name };
+  return { title: [name, detail, outcome, recovery].filter((part) => part !== '').join(', '), content: name };
 }
 
 /** Sizes in px. The narrowest column holds `not protected`, or `1,000 stay down` if services share it. */
@@ -119,6 +119,15 @@ function Failures({ state: { selected, words }, table, send, dispatch }: Failure
           {fold.title}
         </button>
       )}
+      {rows
+        .filter(({ recovery }) => recovery !== '')
+        .slice(0, maxRows)
+        .map(({ id, name, recovery }) => (
+          <p key={id} class="recovery">
+            <b>{name}</b>
+            {` needs an administrator: ${recovery}.`}
+          </p>
+        ))}
       {table.notes.map((note) => (
         <p key={note} class="quiet">
           {note}

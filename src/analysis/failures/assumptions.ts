@@ -17,10 +17,11 @@ import { resolvePath } from '../../model/paths';
 import { isPool } from '../../model/pools';
 import { countVotes, isSharePath, quorumSetup, witnessNeedsDomain } from '../../model/quorum';
 import { providersOfShare } from '../../model/shares';
+import { siteLinks, type SiteLink } from '../../model/links';
 import { siteOf } from '../../model/sites';
 import { structureOf } from '../../simulation/structure/structure';
 import { distinct, ofEach, unique } from '../../util/arrays';
-import { isAssumedMirrored } from './faults';
+import { elementsFailedBy, isAssumedMirrored } from './faults';
 
 /** Elements that name no site in a cluster with several, so that no failure of a site takes them down. */
 export interface MissingSites {
@@ -138,6 +139,20 @@ function nodeWithoutVote(cluster: Cluster, kinds: readonly FaultKind[]): string 
   const { victim } = countVotes(cluster, quorumSetup(cluster), members, true);
   const matters = (kind: FaultKind): boolean => canSplit[kind] || (kind === 'node' && members.length === 2);
   return kinds.some(matters) ? cluster.nodes.get(victim)?.name : undefined;
+}
+
+/**
+ * Returns the links after whose loss either site can keep quorum, because they have equal votes and the witness is in
+ * neither. No attribute of a design settles that: in a run, the order of the nodes does.
+ */
+export function evenlyDividedLinks(cluster: Cluster): readonly SiteLink[] {
+  const voting = cluster.nodes.all.filter(({ values }) => values.state !== 'down' && values.node_weight !== 0);
+  const hasWitness = quorumSetup(cluster).witness !== undefined;
+  return siteLinks(cluster).filter(({ sites }) => {
+    const [one = 0, other = 0] = sites.map(({ key }) => voting.filter((node) => siteOf(cluster, node) === key).length);
+    if (one === 0 || one !== other) return false;
+    return one + other < voting.length || (hasWitness && !elementsFailedBy(cluster, sites).hasWitness);
+  });
 }
 
 /** Returns what a verdict about some kinds of faults assumes. */

@@ -48,7 +48,7 @@ export function longestInterruption({ interrupted }: Pick<FailureOutcome, 'inter
 }
 
 /** Returns the outcome that keeps the most services down, or else has the longest interruption; of equal ones the first. */
-function worstOutcome<T extends Pick<FailureOutcome, 'down' | 'interrupted'>>(first: T, ...others: T[]): T {
+export function worstOutcome<T extends Pick<FailureOutcome, 'down' | 'interrupted'>>(first: T, ...others: T[]): T {
   const excess = (one: T, other: T): number =>
     one.down.length - other.down.length || longestInterruption(one) - longestInterruption(other);
   return others.reduce((worst, one) => (excess(one, worst) > 0 ? one : worst), first);

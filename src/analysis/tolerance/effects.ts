@@ -7,7 +7,8 @@ import type { Loss } from '../failures/losses';
 import { SurvivalProof } from '../failures/proof';
 import type { DownReason } from '../failures/reasons';
 import { servicesOf, type Service } from '../failures/services';
-import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
+import { worstOutcome, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
+import { summarizeRecovery, type RecoverySummary } from './recoverable';
 import { findNotTolerated } from './single-faults';
 
 /** What some faults do to one service, from the start that is worse for it. */
@@ -31,6 +32,8 @@ export interface FailureEffects {
   /** Positions in {@link EffectsPlan.faults}; none for the design without a fault. */
   readonly faults: readonly number[];
   readonly effects: readonly Effect[];
+  /** What an administrator can do. Only searched for a single fault. */
+  readonly recovery?: RecoverySummary | undefined;
 }
 
 /** The faults to simulate: every combination of up to `failures` elements of these kinds. */
@@ -123,31 +126,40 @@ export function* failureEffects(
   /** The services that each reported set keeps down, by the positions of its faults. */
   const downBy = new Map([['', new Set(servicesDown({ effects: atRest }))]]);
   const proofs = request.failures > 1 ? SurvivalProof.fromStarts(simulator) : undefined;
-  const report = (positions: readonly number[]): FailureEffects | undefined => {
+  let done = 0;
+  function* report(positions: readonly number[]): Generator<EffectsStep, FailureEffects | undefined, undefined> {
     const set = positions.flatMap((one) => faults[one] ?? []);
     const isFatal = (position: number): boolean => downBy.get(`${position}`)?.size === services.length;
     if (set.length > 1 && (positions.some(isFatal) || proofs?.every((proof) => proof.addsNoLoss(set))))
       return undefined;
-    const effects = effectsOf(simulator.starts.map((time_ms) => simulator.failAt(set, time_ms)));
+    const [first_ms, ...later] = simulator.starts;
+    const outcomes = [
+      simulator.failAt(set, first_ms),
+      ...later.map((time_ms) => simulator.failAt(set, time_ms)),
+    ] as const;
+    const effects = effectsOf(outcomes);
     const down = servicesDown({ effects });
     const isNew = (service: number): boolean =>
       !someSubset(positions, (part) => downBy.get(part.join(' '))?.has(service) === true);
     if (set.length > 1 && !down.some(isNew)) return undefined;
     downBy.set(positions.join(' '), new Set(down));
-    return { faults: positions, effects };
-  };
+    if (set.length > 1) return { faults: positions, effects };
+    const recovery = yield* summarizeRecovery(simulator, worstOutcome(...outcomes), { done, found: undefined });
+    return { faults: positions, effects, ...(recovery && { recovery }) };
+  }
   const combined = [...faults.entries()].filter(([, { kind }]) => !alone.includes(kind)).map(([position]) => position);
-  let done = 0;
   for (let size = 1; size <= request.failures; size += 1)
-    for (const set of faultCombinations(size === 1 ? [...faults.keys()] : combined, size))
-      yield { done: (done += 1), found: report(set) };
+    for (const set of faultCombinations(size === 1 ? [...faults.keys()] : combined, size)) {
+      const found = yield* report(set);
+      yield { done: (done += 1), found };
+    }
   if (request.failures >= simulator.cluster.tolerates || !request.kinds.includes('node')) return;
   const search = findNotTolerated(simulator);
   let step = search.next();
   for (; !step.done; step = search.next()) yield { done, found: undefined };
   const nodes = step.value?.faults ?? [];
   const positions = nodes.map(({ key }) => faults.findIndex((one) => one.kind === 'node' && one.key === key));
-  if (nodes.length > request.failures) yield { done, found: report(positions) };
+  if (nodes.length > request.failures) yield { done, found: yield* report(positions) };
 }
 
 /** Returns the smallest combinations that keep a service down, those with the fewest faults first. */

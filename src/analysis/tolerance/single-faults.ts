@@ -1,9 +1,12 @@
 /** Simulates each fault alone, and finds the single points of failure. */
 import type { Cluster } from '../../model/cluster';
+import type { ClusterNode } from '../../model/elements';
+import { failsWith } from '../../model/needs/failures';
 import type { TimedAction } from '../../run/input';
 import { endState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { faultKinds, type FaultKind } from '../../model/kinds';
+import { evenlyDividedLinks } from '../failures/assumptions';
 import { elementsFailedBy, possibleFaults, isCabledNetwork, isRedundant, type Fault } from '../failures/faults';
 import type { Loss } from '../failures/losses';
 import type { Service } from '../failures/services';
@@ -11,6 +14,7 @@ import { lossesOf, type FailureOutcome, type FailureSimulator, type Interruption
 import { untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
 import { checkNodeFailures } from './node-failures';
+import { summarizeRecovery, type RecoverySummary } from './recoverable';
 import type { Counterexample } from './verify';
 
 /** The worst outcome of one fault, without its run. `lost` and `unprotected` leave out the services that are down anyway. */
@@ -25,8 +29,12 @@ export interface SingleFault {
   readonly stillDown: readonly Service[];
   /** After the loss of a link that keeps nothing down: for each replica that falls behind, the node or storage that has it. */
   readonly outdatedOn: readonly string[];
+  /** After the loss of a link that either site could survive: the name of the one that keeps quorum in the run. */
+  readonly continuingSite: string | undefined;
   /** Set if nothing is lost only because the design does not describe the effect of the fault. */
   readonly untested: UntestedFaults | undefined;
+  /** What an administrator can do; undefined if no step helps, or if that was not asked for. */
+  readonly recovery: RecoverySummary | undefined;
   /** Whether the user has accepted it as a single point of failure. This changes no verdict. */
   readonly isAccepted?: boolean;
 }
@@ -54,11 +62,24 @@ function holdersOfOutdated({ cluster, atRest }: FailureSimulator, outcome: Failu
     .flatMap(({ name }) => holderOfReplica(cluster, name)?.name ?? []);
 }
 
-/** Simulates each fault of some kinds alone, except for networks that adapters carry. `onOutcome` can read more from each run. */
+function siteThatContinues({ cluster }: FailureSimulator, { run }: FailureOutcome, link: Fault): string | undefined {
+  const isUp = ({ name }: ClusterNode): boolean => endState(run).get('node', name, 'state') === 'up';
+  const sites = evenlyDividedLinks(cluster).find(({ key }) => key === link.key)?.sites;
+  return sites?.find((site) => failsWith(cluster, site).nodes.some(isUp))?.name;
+}
+
+interface SingleFaultOptions {
+  /** Whether to search for the steps of an administrator, which takes further runs. */
+  readonly withRecovery?: boolean;
+  /** Can read more from each run. */
+  readonly onOutcome?: ((outcome: FailureOutcome) => void) | undefined;
+}
+
+/** Simulates each fault of some kinds alone, except for networks that adapters carry. */
 export function* listSingleFaults(
   simulator: FailureSimulator,
   kinds: readonly FaultKind[],
-  onOutcome?: (outcome: FailureOutcome) => void,
+  { withRecovery = false, onOutcome }: SingleFaultOptions = {},
 ): Generator<Progress, SingleFaults, undefined> {
   const { cluster, atRest } = simulator;
   const all = possibleFaults(cluster, kinds).filter((fault) => !isCabledNetwork(cluster, fault));
@@ -69,7 +90,8 @@ export function* listSingleFaults(
   const downAnyway = new Set(atRest.down);
   const results: SingleFault[] = [];
   for (const [done, fault] of faults.entries()) {
-    yield { done, total: faults.length };
+    const progress = { done, total: faults.length };
+    yield progress;
     const outcome = simulator.fail([fault]);
     const [action] = outcome.run.input.actions;
     const lost = lossesOf(outcome).filter(({ service }) => !downAnyway.has(service));
@@ -78,7 +100,21 @@ export function* listSingleFaults(
     const stillDown = [...outcome.down, ...outcome.unprotected].filter((service) => downAnyway.has(service));
     const { interrupted } = outcome;
     const outdatedOn = fault.kind === 'link' && lost.length === 0 ? holdersOfOutdated(simulator, outcome) : [];
-    if (action) results.push({ fault, action, lost, unprotected, interrupted, stillDown, outdatedOn, untested });
+    const continuingSite = fault.kind === 'link' ? siteThatContinues(simulator, outcome, fault) : undefined;
+    const recovery = withRecovery ? yield* summarizeRecovery(simulator, outcome, progress) : undefined;
+    if (action)
+      results.push({
+        fault,
+        action,
+        lost,
+        unprotected,
+        interrupted,
+        stillDown,
+        outdatedOn,
+        continuingSite,
+        untested,
+        recovery,
+      });
     onOutcome?.(outcome);
   }
   return { lostAtRest: lossesOf(atRest), results, redundant: [...redundant], skipped };
@@ -105,7 +141,7 @@ export function* designFailures(
   simulator: FailureSimulator,
   onOutcome?: (outcome: FailureOutcome) => void,
 ): Generator<Progress, DesignFailures, undefined> {
-  const single = yield* listSingleFaults(simulator, faultKinds, onOutcome);
+  const single = yield* listSingleFaults(simulator, faultKinds, { withRecovery: true, onOutcome });
   return { ...single, notTolerated: yield* findNotTolerated(simulator) };
 }
 

@@ -3,6 +3,7 @@ import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
 import { describeReason, type Loss } from '../../analysis/failures/losses';
 import { servicesOf, type Service } from '../../analysis/failures/services';
 import type { UntestedFaults } from '../../analysis/failures/untested';
+import type { RecoverySummary } from '../../analysis/tolerance/recoverable';
 import { partsOfPoints } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
@@ -12,6 +13,7 @@ import { capitalised, formatCount, formatList, formatNumber } from '../../util/t
 import {
   afterSettling,
   describeDownAtRest,
+  describeRecoverySteps,
   describeUnprotected,
   formatServiceCount,
   formatServiceNames,
@@ -23,6 +25,8 @@ export interface FatalFailures {
   readonly faults: readonly Fault[];
   readonly lost: readonly Loss[];
   readonly isAfterSettling: boolean;
+  /** What an administrator can do; undefined if no step helps, or if that was not searched for. */
+  readonly recovery?: RecoverySummary | undefined;
 }
 
 /** What was simulated, and its results. */
@@ -54,7 +58,7 @@ export interface DesignVerdict {
    * down, or one is not protected. None: there is nothing to judge.
    */
   readonly mark: 'green' | 'amber' | 'red' | 'none';
-  /** `Survives any one node, but not the loss of SAN` */
+  /** `Survives any one node, but not the loss of SAN`, or `Survives any one node. The loss of London needs an administrator` */
   readonly headline: string;
   /** The headline as it follows the name of the cluster: `survives any one node, but …`. */
   readonly predicate: string;
@@ -86,17 +90,18 @@ function nameOf({ kind, name, sites }: Fault): string {
 }
 
 /** Returns `SAN or site North`, `any node`, `5 of 64 nodes` or `site North or 3 other elements`. */
-function formatAlternatives(faults: readonly Fault[], all: readonly Fault[]): string {
+function formatAlternatives(faults: readonly Fault[], all: readonly Fault[], name = nameOf): string {
   const places = faults.filter(({ kind }) => isLocation(kind));
-  const others = faults.filter(({ kind }) => !isLocation(kind));
-  const [first] = [...places, ...others];
+  const links = faults.filter(({ kind }) => kind === 'link');
+  const others = faults.filter(({ kind }) => !isLocation(kind) && kind !== 'link');
+  const [first] = [...places, ...links, ...others];
   const isOneKind = faults.every(({ kind }) => kind === first?.kind);
   const count = all.filter(({ kind }) => kind === first?.kind).length;
   if (first && isOneKind && faults.length === count && count > 2) return `any ${first.kind}`;
-  if (!first || faults.length <= maxNamed) return formatList([...others, ...places].map(nameOf), 'or');
+  if (!first || faults.length <= maxNamed) return formatList([...others, ...places, ...links].map(name), 'or');
   return isOneKind
     ? `${formatNumber(faults.length)} of ${formatNumber(count)} ${elementKinds[first.kind].plural}`
-    : `${nameOf(first)} or of ${formatCount(faults.length - 1, 'other element')}`;
+    : `${name(first)} or of ${formatCount(faults.length - 1, 'other element')}`;
 }
 
 /** Names the largest failures of which every one is survived. Beside nodes, only sites and racks with nodes are worth naming. */
@@ -171,6 +176,13 @@ function describeFatal(cluster: Cluster, { faults, lost, isAfterSettling }: Fata
   return `If ${names} ${faults.length === 1 ? 'fails' : 'fail'}${when}, ${who} ${isOne ? 'stays' : 'stay'} down${example} because ${reason}`;
 }
 
+/** Returns `The loss of London needs an administrator`. */
+function describeRecoverable(recoverable: readonly FatalFailures[], { faults: all }: TestedFailures): string {
+  const faults = recoverable.flatMap((one) => one.faults);
+  const names = formatAlternatives(faults, all, (fault) => (fault.kind === 'site' ? fault.name : nameOf(fault)));
+  return `The loss of ${names} needs an administrator`;
+}
+
 function describeLongest({ longest }: TestedFailures): string {
   if (!longest) return longest === null ? 'Nothing is interrupted' : '';
   const { outage_ms, service, faults } = longest;
@@ -212,7 +224,8 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
   const worst = named.reduce((one, other) => (other.lost.length > one.lost.length ? other : one));
   const notSurvived = describeLoss(named, tested) + (ofNodes.length > 0 ? describeBesideNodes(cluster, fatal) : '');
   const clauses = [
-    describeFatal(cluster, worst, named.length === 1),
+    describeFatal(cluster, worst, named.length === 1 && !worst.recovery),
+    worst.recovery ? describeRecoverySteps(worst.recovery) : '',
     unprotected.length > 0
       ? `${formatServiceNames(unprotected)} ${unprotected.length === 1 ? 'is' : 'are'} not protected`
       : '',
@@ -221,9 +234,14 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
   if (ofNodes.some((one) => one.faults.length === 1))
     return verdict(mark, `does not survive ${notSurvived}`, clauses, { notSurvived });
   const except = unprotected.length > 0 ? ` except for ${formatServiceCount(unprotected, 'VM')}` : '';
-  const predicate =
-    mark === 'red' || survived === undefined
-      ? `does not survive ${notSurvived}`
-      : `survives ${survived}${except}, but not ${notSurvived}`;
+  if (mark === 'red' || survived === undefined)
+    return verdict(mark, `does not survive ${notSurvived}`, clauses, { survived, notSurvived });
+  const recoverable = named.filter(({ recovery }) => recovery?.stillDown === 0);
+  const others = named.filter((one) => !recoverable.includes(one));
+  const predicate = [
+    `survives ${survived}${except}`,
+    others.length > 0 ? `, but not ${describeLoss(others, tested)}` : '',
+    recoverable.length > 0 ? `. ${describeRecoverable(recoverable, tested)}` : '',
+  ].join('');
   return verdict(mark, predicate, clauses, { survived, notSurvived });
 }

@@ -18,7 +18,15 @@ import type { Run, Subject } from '../../run/trace';
 import { capitalised, formatCount, formatList } from '../../util/text';
 import { linksTo, type LineOf } from '../links';
 import { outageSteps } from '../outage-steps';
-import { afterSettling, describeWhyUntested, faultLabel, faultName, formatAction, serviceNoun } from '../verdict';
+import {
+  afterSettling,
+  describeRecoverySteps,
+  describeWhyUntested,
+  faultLabel,
+  faultName,
+  formatAction,
+  serviceNoun,
+} from '../verdict';
 import { effectTone } from './grouping';
 import { describeEffect, faultsIn, untestedIn, type ToleranceResults } from './verdict';
 
@@ -135,10 +143,14 @@ export function toleranceDetails(
   const what = faults.length === 0 ? 'Without a failure' : `${names} ${faults.length === 1 ? 'fails' : 'fail'}`;
   const untested = effect ? undefined : untestedIn(results).find((one) => includesAll(faults, one));
   const unaffected = `${service.name} ${untested ? 'was not tested' : 'is not affected'}`;
+  const { recovery } = failure;
+  const ofRecovery = recovery && effect?.why ? [`It needs an administrator: ${describeRecoverySteps(recovery)}.`] : [];
   const outage = run.outages.findLast(({ subject }) => subject.kind === service.kind && subject.name === service.name);
   return {
     title: `${what}${start_ms > 0 ? ` ${afterSettling}` : ''}: ${effect ? describeEffect([service], effectTone(effect), effect.outage_ms) : unaffected}`,
-    sentences: untested ? [describeWhyUntested(untested)] : describeOutcome(simulator, outcome, service, start_ms > 0),
+    sentences: untested
+      ? [describeWhyUntested(untested)]
+      : [...describeOutcome(simulator, outcome, service, start_ms > 0), ...ofRecovery],
     steps:
       effect && outage
         ? outageSteps(run, outage).map(({ after_ms, text }) => ({ time: formatRounded(after_ms), text }))

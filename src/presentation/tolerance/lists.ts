@@ -10,7 +10,7 @@ import type { ToleranceFact, ToleranceList, ToleranceVerdict } from '../../proto
 import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import { availabilityVerdict, describeCauses, estimateAssumptions, formatDowntime } from '../availability';
-import { faultLabel, faultName, formatFault, formatServiceCount } from '../verdict';
+import { describeRecoverySteps, faultLabel, faultName, formatFault, formatServiceCount } from '../verdict';
 import type { TableGrouping } from './grouping';
 import {
   describeParts,
@@ -61,7 +61,7 @@ function pointFact(results: ToleranceResults, { columns }: TableGrouping, point:
   const action = isShortage ? 'fixCapacity' : advice === undefined || isAccepted ? undefined : 'acceptPoint';
   return {
     name: fault.kind === 'link' ? faultLabel(cluster, fault) : fault.name,
-    text: `${isAll ? `all ${count}` : names} down${isAccepted ? ' · accepted' : ''}`,
+    text: `${isAll ? `all ${count}` : names} down${failure.recovery ? `: ${describeRecoverySteps(failure.recovery)}` : ''}${isAccepted ? ' · accepted' : ''}`,
     share: null,
     causes:
       first?.why && service

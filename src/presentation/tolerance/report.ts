@@ -11,6 +11,7 @@ import { outageSteps } from '../outage-steps';
 import { sectionTitles, type ReportSection } from '../report/document';
 import {
   afterSettling,
+  describeRecoverySteps,
   describeStayingDown,
   formatFault,
   formatNumberRange,
@@ -36,7 +37,8 @@ function waitIn(loss: NodeLoss | undefined): number {
 }
 
 /** A repair is not enough for a group that only an administrator starts. */
-function formatUntil(down: readonly Service[]): string {
+function formatUntil(down: readonly Service[], { recovery }: SingleFault): string {
+  if (recovery?.stillDown === 0) return 'until an administrator acts';
   return down.some(({ group }) => group?.values.priority === 'no_auto_start')
     ? 'until repair and manual start'
     : 'until repair';
@@ -99,11 +101,12 @@ export function describeFailures(cluster: Cluster, failures: ReportedFailures): 
 
 /** Says why services stay down after a fault, or why their outage lasts so long. */
 function describeCause(result: SingleFault, { nodes }: ReportedFailures): string {
-  const { fault, action, lost, unprotected } = result;
+  const { fault, action, lost, unprotected, recovery } = result;
   const waited_ms = waitIn(nodes.find((one) => one.fault === fault));
   const when = action.time_ms > 0 ? ` (${afterSettling})` : '';
-  if (lost[0]) return describeReason(lost) + when;
-  if (unprotected.length > 0) return 'not protected';
+  const steps = recovery ? `; ${describeRecoverySteps(recovery)}` : '';
+  if (lost[0]) return describeReason(lost) + when + steps;
+  if (unprotected.length > 0) return `not protected${steps}`;
   return (
     (waited_ms > 0 ? `waits ${formatRounded(waited_ms)} for the node, then starts elsewhere` : 'starts elsewhere') +
     when
@@ -137,7 +140,7 @@ function testRow(name: string, results: readonly SingleFault[], failures: Report
   return [
     name,
     affected,
-    down.length > 0 ? formatUntil(down) : `up to ${formatRounded(longestInterruption(worst))}`,
+    down.length > 0 ? formatUntil(down, worst) : `up to ${formatRounded(longestInterruption(worst))}`,
     why + andStillDown,
   ];
 }
@@ -220,7 +223,7 @@ export function singlePointsSection(cluster: Cluster, failures: ReportedFailures
     title: 'Single points of failure',
     lead:
       points.length > 0
-        ? 'Nothing else can take over for these. Each keeps what is named here down, at least until it is repaired.'
+        ? 'Nothing else can take over for these. Each keeps what is named here down, at least until it is repaired or an administrator acts.'
         : `None: no single failure that was tested keeps a ${exempt.length > 0 ? 'protected ' : ''}role down${failures.lostAtRest.length > 0 ? ' that would run without it' : ''}.`,
     tables: points.length > 0 ? [{ head: ['Element', 'Kind', 'Down', 'Which', 'Why'], numbers: [2], rows }] : [],
     list:

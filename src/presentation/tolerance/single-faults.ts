@@ -16,6 +16,7 @@ import { formatCount, formatSome } from '../../util/text';
 import { designAssumptions, redundantData, skippedKinds, untestedFailures } from '../assumptions';
 import {
   afterSettling,
+  describeRecoverySteps,
   describeWhyUntested,
   faultLabel,
   formatAction,
@@ -33,9 +34,10 @@ export function verdictOnFailures(
   cluster: Cluster,
   { lostAtRest, results, notTolerated }: DesignFailures,
 ): DesignVerdict {
-  const singles = results.map(({ fault, lost, action }) => ({
+  const singles = results.map(({ fault, lost, action, recovery }) => ({
     faults: [fault],
     lost,
+    recovery,
     isAfterSettling: action.time_ms > 0,
   }));
   const longest = results
@@ -96,10 +98,10 @@ function describeOutdated({ outdatedOn }: SingleFault): string {
 }
 
 function describeEffects(result: SingleFault, total: number): string {
-  const { lost, unprotected, untested, interrupted } = result;
+  const { lost, unprotected, untested, interrupted, recovery } = result;
   const down = [...lost.map(({ service }) => service), ...unprotected];
   if (down.length > 0)
-    return `${subjectWith(down, total, ['stays', 'stay'])} down${lost.length === 0 ? ' (not protected)' : ''}`;
+    return `${subjectWith(down, total, ['stays', 'stay'])} down${lost.length === 0 ? ' (not protected)' : ''}${recovery ? `: ${describeRecoverySteps(recovery)}` : ''}`;
   if (untested) return 'Not tested';
   if (interrupted.length === 0) return result.stillDown.length > 0 ? 'No further outage' : 'No outage';
   const services = interrupted.map(({ service }) => service);
@@ -109,7 +111,8 @@ function describeEffects(result: SingleFault, total: number): string {
 /** An outcome that needs the placement after load balancing says so, because the diagram shows the placement as written. */
 function describeResult(result: SingleFault, total: number): string {
   const stillDown = describeStillDown(result);
-  return `${result.action.time_ms > 0 ? 'Worst after rebalancing: ' : ''}${describeEffects(result, total)}${describeOutdated(result)}${stillDown && `; ${stillDown}`}`;
+  const condition = result.continuingSite === undefined ? '' : ` (if ${result.continuingSite} keeps quorum)`;
+  return `${result.action.time_ms > 0 ? 'Worst after rebalancing: ' : ''}${describeEffects(result, total)}${describeOutdated(result)}${stillDown && `; ${stillDown}`}${condition}`;
 }
 
 function rowOf(cluster: Cluster, alike: readonly SingleFault[], total: number): SingleFaultRow {
@@ -126,6 +129,7 @@ function rowOf(cluster: Cluster, alike: readonly SingleFault[], total: number): 
     faults: alike.map(({ fault: { kind, name } }) => ({ kind, name })),
     outcome: alike.some(({ stillDown }) => stillDown.length > 0) ? 'staysDown' : outcomeOf(worst),
     text: isSame ? text : `${text} (worst: ${fault.name})`,
+    needsAdministrator: worst.recovery !== undefined,
     detail: untested
       ? describeWhyUntested(untested)
       : action.time_ms > 0
@@ -147,7 +151,7 @@ export function singleFaultRows(cluster: Cluster, found: SingleFaults): readonly
   const parts = partsOfPoints(cluster, found.results);
   const alike = new Map<string, SingleFault[]>();
   for (const result of found.results) {
-    const key = `${result.fault.kind} ${outcomeOf(result)} ${result.lost.length > 0 ? 'fails' : ''}`;
+    const key = `${result.fault.kind} ${outcomeOf(result)} ${result.lost.length > 0 ? 'fails' : ''} ${result.recovery?.mayLoseData ?? ''}`;
     alike.set(key, [...(alike.get(key) ?? []), result]);
   }
   const merged = new Map([...alike.values()].flatMap((all) => (isMerged(all) ? all.map((one) => [one, all]) : [])));

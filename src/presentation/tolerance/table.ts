@@ -13,7 +13,7 @@ import type {
   ToleranceTone,
 } from '../../protocol/tolerance';
 import { formatNumber } from '../../util/text';
-import { afterSettling, faultLabel, formatServiceCount, serviceNouns } from '../verdict';
+import { afterSettling, describeRecoverySteps, faultLabel, formatServiceCount, serviceNouns } from '../verdict';
 import { groupTable, effectTone, type TableGrouping } from './grouping';
 import { downtimeList, singlePointList, singlePointsIn } from './lists';
 import {
@@ -116,6 +116,7 @@ function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): re
       name: alike.length > 1 ? count : names || 'No failure',
       detail: alike.length > 1 ? `such as ${names}` : (kind ?? ''),
       down: isUntested ? null : first.effects.filter(({ outcome }) => outcome !== 'interrupted').length,
+      recovery: first.recovery && first.effects.some(({ why }) => why) ? describeRecoverySteps(first.recovery) : '',
       cells: [...byColumn].map(([column, effects]) => cellOf(plan, column, effects)),
     };
   });

@@ -83,7 +83,8 @@ function testedIn(results: ToleranceResults): TestedFailures {
       const service = plan.services[position];
       return service && why ? [{ service, why, missing }] : [];
     });
-    return { faults: faultsIn(plan, failure), lost, isAfterSettling: down.every(({ start_ms }) => start_ms > 0) };
+    const isAfterSettling = down.every(({ start_ms }) => start_ms > 0);
+    return { faults: faultsIn(plan, failure), lost, isAfterSettling, recovery: failure.recovery };
   });
   let longest: TestedFailures['longest'] = null;
   for (const failure of found)

@@ -6,6 +6,8 @@ const vm1 = goodGroup('VM1', 'LUN1', 'F:');
 const base = fabric + disks + vm1;
 const cluster = (version: string): string => `cluster "C" { version = "${version}"  tolerates = 0 }\n`;
 const node = (name: string, rest = ''): string => `node ${name} { memory = 32GB${rest} }\n`;
+const twoSites = (east: string, west: string): string =>
+  `${cluster('2022')}site East\nsite West\n${node('A', `  site = East  networks = ${east}`)}${node('B', `  site = West  networks = ${west}`)}`;
 const role = 'node/hyper-v-role-missing';
 const update = 'node/update-missing';
 const differ = 'node/updates-differ';
@@ -181,6 +183,17 @@ const rows: readonly Row[] = [
     what: 'one network between some of the nodes',
     text: `${cluster('2022')}${node('A', '  networks = [L, H]')}${node('B', '  networks = [L, H]')}${node('C', '  networks = [H]')}network L { }\n«network H» { }\n`,
     says: ['between A, C and B'],
+  },
+  {
+    code: path,
+    what: 'one routed network in each site',
+    text: `${twoSites('[E]', '[W]')}«network E» { }\n«network W» { }\n`,
+    says: ['E is the only network for heartbeats between A and B', 'W is the only network'],
+  },
+  {
+    code: path,
+    what: 'two routed networks in each site',
+    text: `${twoSites('[E, E2]', '[W, W2]')}network E { }\nnetwork E2 { }\nnetwork W { }\nnetwork W2 { }\n`,
   },
   { code: path, what: 'not with a single node', text: `${cluster('2022')}${node('A')}network L { }\n` },
 

@@ -1,0 +1,148 @@
+import { describe, expect, it } from 'vitest';
+import { findCutSets } from '../../src/analysis/availability/cut-sets';
+import { possibleFaults } from '../../src/analysis/failures/faults';
+import { SurvivalProof } from '../../src/analysis/failures/proof';
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { failureEffects, planEffects } from '../../src/analysis/tolerance/effects';
+import { designFailures } from '../../src/analysis/tolerance/single-faults';
+import { verifyTolerance } from '../../src/analysis/tolerance/verify';
+import { faultKinds, type FaultKind } from '../../src/model/kinds';
+import { designAssumptions } from '../../src/presentation/assumptions';
+import { failureVerdicts } from '../../src/presentation/side-bar/verdicts';
+import { singleFaultRows, verdictOnFailures } from '../../src/presentation/tolerance/single-faults';
+import { toleranceTable } from '../../src/presentation/tolerance/table';
+import { verificationText } from '../../src/presentation/tolerance/text';
+import { runToEnd } from '../../src/util/slices';
+import { machineOn, stretched } from '../simulation/infrastructure-designs';
+import { clusterOf } from '../support/design';
+
+const sql = `cluster SQL { version = "2025"  quorum { witness = "account" } }
+site London
+site Leeds
+defaults { node { memory = 256GB } }
+node DB1 { site = London }
+node DB2 { site = London }
+node DR { site = Leeds  node_weight = 0 }
+group Sales { owner = DB1  availability_group AG { replica DB1  replica DB2  replica DR { mode = asynchronous } } }`;
+
+/** Two nodes in each site, and a storage in West. */
+const wide = (
+  settings: string,
+): string => String.raw`cluster Wide { version = "2022"  ${settings}  quorum { witness = "\\FILES\Witness" } }
+site East
+site West
+defaults { node { memory = 128GB } }
+node E1 { site = East }
+node E2 { site = East }
+node W1 { site = West }
+node W2 { site = West }
+storage SAN { site = West }
+disk CSV1 { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
+${machineOn('APP', 'W1')}`;
+
+const replicated = stretched.replace('network LAN\n', '');
+
+const withSingleArray = String.raw`${replicated}storage Old { site = South }
+disk CSV3 { storage = Old  shared_volume = true  volume "C:\ClusterStorage\Volume3" }
+${machineOn('Legacy', 'S1', '8GB', '', 3)}`;
+
+function answersOf(design: string) {
+  const cluster = clusterOf(design);
+  const simulator = new FailureSimulator(cluster);
+  const failures = runToEnd(designFailures(simulator));
+  const verdict = verdictOnFailures(cluster, failures);
+  const request = { failures: 1, kinds: faultKinds };
+  const plan = planEffects(cluster, request);
+  const found = [...failureEffects(simulator, request)].flatMap((one) => one.found ?? []);
+  const results = {
+    cluster,
+    failures: 1,
+    kinds: [],
+    plan,
+    found,
+    done: plan.total,
+    words: '',
+    isAccepted: () => false,
+  };
+  const { table } = toleranceTable(1, { ...results, downtimes: 'no mtbf', state: 'done' });
+  return {
+    verdict,
+    table,
+    rows: singleFaultRows(cluster, failures),
+    sideBar: failureVerdicts(cluster, failures, verdict),
+  };
+}
+
+describe('the verdict on a design with sites', () => {
+  // prettier-ignore
+  it.each([
+    ['an availability group', sql, 'Survives any one node. The loss of London needs an administrator'],
+    ['an asynchronous replica', replicated, 'Survives any one node. The loss of NorthSAN, North or the link between North and South needs an administrator'],
+    ['a storage that nothing replaces', withSingleArray, 'Survives any one node, but not the loss of Old or site South. The loss of NorthSAN, North or the link between North and South needs an administrator'],
+  ])('is the same on the page and in the side bar: %s', (_, design, headline) => {
+    const { verdict, table, sideBar } = answersOf(design);
+    expect(verdict).toMatchObject({ mark: 'amber', headline });
+    expect(table.verdict).toMatchObject({ title: headline, detail: verdict.sentence });
+    expect(sideBar[0]?.detail).toContain(headline);
+  });
+
+  it('is short in the side bar', () => {
+    expect(answersOf(sql).sideBar[0]).toMatchObject({
+      label: 'Survives any one node',
+      description: 'London needs an administrator',
+    });
+  });
+
+  // prettier-ignore
+  it.each([
+    [sql, 'London', 'Sales stays down: 2 steps recover it, data may be lost', true],
+    [sql, 'Leeds', 'No outage', false],
+    [sql, 'Link of the sites', 'No outage; the replica on DR falls behind', false],
+    [wide('witness_site = West'), 'Link of the sites', 'No outage', false],
+    [wide(''), 'Link of the sites', 'APP stays down (if East keeps quorum)', false],
+    [wide('witness_site = West'), 'West', 'APP stays down', false],
+    [wide('witness_site = East'), 'East', 'APP stays down: 1 step recovers it', true],
+    [`${wide('witness_site = West')}\nsite North`, 'Link East to North', 'No outage', false],
+  ].map(([design, ...rest]) => [...rest, design] as [string, string, boolean, string]))('has the row %s: %s', (label, text, needsAdministrator, design) => {
+    expect(answersOf(design).rows.find((row) => row.label === label)).toMatchObject({ text, needsAdministrator });
+  });
+
+  it('says in the table which failures need an administrator', () => {
+    const rows = answersOf(sql).table.rows.filter(({ recovery }) => recovery !== '');
+    expect(rows).toMatchObject([{ name: 'London', recovery: '2 steps recover it, data may be lost' }]);
+  });
+
+  it.each<[readonly FaultKind[], string | undefined]>([
+    [['node'], 'Failures of sites and links are left out: add them with --kinds node,site,link.'],
+    [['site'], 'Failures of links are left out: add them with --kinds site,link.'],
+    [['site', 'link'], undefined],
+  ])('says what verify leaves out with the kinds %s', (kinds, sentence) => {
+    const simulator = new FailureSimulator(clusterOf(sql));
+    const verification = runToEnd(verifyTolerance(simulator, { failures: 1, kinds, ordered: false }));
+    expect(/Failures of .*/.exec(verificationText(simulator, verification, undefined, 'a'))?.[0]).toBe(sentence);
+  });
+
+  it.each([
+    ['', true],
+    ['witness_site = West', false],
+  ])('names a link whose loss the order of the nodes decides (%s)', (settings, isNamed) => {
+    const texts = designAssumptions(clusterOf(wide(settings)), ['link']).map(({ text }) => text);
+    expect(texts.some((text) => text.includes('either site can keep quorum'))).toBe(isNamed);
+  });
+});
+
+describe('the shortcuts', () => {
+  const simulator = new FailureSimulator(clusterOf(wide('witness_site = East')));
+
+  it('prove nothing about a link', () => {
+    const [proof] = SurvivalProof.fromStarts(simulator) ?? [];
+    const isProved = (kind: FaultKind) => proof?.addsNoLoss(possibleFaults(simulator.cluster, [kind]).slice(0, 1));
+    expect([isProved('node'), isProved('link')]).toEqual([true, false]);
+  });
+
+  it('leave a link among the cut sets', () => {
+    const of = { kind: 'virtual_machine', name: 'APP' } as const;
+    const { sets } = runToEnd(findCutSets(simulator, { of, order: 1, kinds: ['witness', 'link'] }));
+    expect(sets).toMatchObject([[{ kind: 'link', name: 'East to West' }]]);
+  });
+});
