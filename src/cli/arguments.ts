@@ -194,6 +194,11 @@ function addCapacity(program: Command, onCall: OnCall): void {
       'nodes that can fail at once (default: tolerates in the design, at least 1)',
       wholeNumber,
     )
+    .option(
+      '--kinds <kinds>',
+      'kinds of failures to survive, for example node,site (default: nodes, and the sites and racks that are survived now)',
+      parseFaultKinds,
+    )
     .option('--vm-memory <size>', 'memory of each further virtual machine (default: the most common size)', parseMemory)
     .option(
       '--vm-processors <count>',

@@ -101,6 +101,8 @@ export interface CapacityCall {
   readonly format: 'text' | 'json';
   /** Hosts that may fail at once; undefined: as many as the design tolerates, at least one. */
   readonly failures: number | undefined;
+  /** Undefined: nodes, and the sites and racks that the design survives today. */
+  readonly kinds: readonly FaultKind[] | undefined;
   /** Bytes; undefined: the most common size in the design. */
   readonly vmMemory: number | undefined;
   readonly vmProcessors: number | undefined;

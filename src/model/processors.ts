@@ -40,6 +40,11 @@ export const usualPerCore = 4;
 /** The same as a `processor_ratio`, for nodes with two logical processors in each core. */
 export const usualRatio = usualPerCore / threadsPerCore;
 
+/** Converts virtual processors for each core to those for each logical processor of a node. */
+export function ratioFor(node: Processors, perCore: number): number {
+  return (perCore * (coresOf(node) ?? 1)) / (logicalProcessorsOf(node) ?? threadsPerCore);
+}
+
 /**
  * Checks whether a node has fewer logical processors than a virtual machine has virtual ones. An undeclared number
  * counts as enough.

@@ -1,5 +1,5 @@
 /** Every verdict knows what ties a virtual machine to a node. */
-import { describeNodeAssumptions } from '../../src/presentation/capacity/verdict';
+import { nodeAssumptions } from '../../src/presentation/capacity/verdict';
 import { runOf } from '../simulation/support';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -95,7 +95,7 @@ describe('verdicts about a TPM or a device', () => {
 
   it('capacity says which devices it counts on', () => {
     const cluster = clusterOf(withGpus([cad]));
-    expect(describeNodeAssumptions(cluster, runToEnd(sizeCluster(cluster)).needed).join(' ')).toContain(
+    expect(nodeAssumptions(cluster, runToEnd(sizeCluster(cluster)).needed)[0]?.text).toContain(
       'This counts on 2 nodes with GPU',
     );
   });

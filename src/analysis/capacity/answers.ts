@@ -7,10 +7,12 @@ import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { shouldRun } from '../../model/owners';
 import { stoppedMachines } from '../failures/services';
 import type { Progress } from '../progress';
-import { smallestHostMb, type HostsNeeded } from './hosts-needed';
+import type { Remarks } from './decisive';
+import { smallestHostMb } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { capacityRequest, findCapacity, withNodeMemory, type Capacity, type CapacityRequest } from './more-machines';
-import { sizeCluster, sizingRequest, withRecommendedReserve, type Sizing, type SizingChoices } from './sizing';
+import { explainSizing, type Sizing, type SizingChoices } from './sizing';
+import type { Tolerance } from './tolerance';
 
 /** The user's choices; the defaults of the others come from the design. Memory in bytes. */
 export interface CapacityQuestions extends SizingChoices {
@@ -23,10 +25,12 @@ export interface CapacityQuestions extends SizingChoices {
 /** The nodes and storage that a design needs. */
 export interface SizingAnswers {
   readonly sizing: Sizing;
-  /** The least memory per node with which the same number of nodes is enough, MB; undefined if no number is enough. */
+  readonly remarks: Remarks;
+  /**
+   * The least memory per node with which the same number of nodes is enough, MB. Undefined if no number is enough, or if
+   * this one is not with the recommended reserve.
+   */
   readonly smallestMb: number | undefined;
-  /** The nodes that are needed with the recommended `memory_reserve`, if these are more. */
-  readonly recommended: HostsNeeded | undefined;
   /** Undefined if no virtual machine is stopped, or the design does not survive as it is. */
   readonly started: AllStartedResult | undefined;
 }
@@ -42,10 +46,10 @@ export interface MoreAnswers {
 /** Answers which nodes and storage a design needs. */
 export function* answerSizing(design: Design, choices: SizingChoices): Generator<Progress, SizingAnswers, undefined> {
   const { cluster } = design;
-  const sizing = yield* sizeCluster(cluster, sizingRequest(cluster, choices));
-  const started = sizing.limit ? undefined : yield* verifyAllStarted(design, sizing.needed.failures);
-  const recommended = yield* withRecommendedReserve(cluster, sizing.needed, choices);
-  return { sizing, started, recommended, smallestMb: yield* smallestHostMb(cluster, sizing.needed) };
+  const { remarks, ...sizing } = yield* explainSizing(cluster, choices);
+  const started = sizing.limit ? undefined : yield* verifyAllStarted(design, sizing.needed);
+  const smallestMb = remarks.recommendedReserve ? undefined : yield* smallestHostMb(cluster, sizing.needed);
+  return { sizing, remarks, started, smallestMb };
 }
 
 /** Answers how many more virtual machines fit. A `reader` that has read the design saves time. */
@@ -60,7 +64,11 @@ export function* answerMore(
   const replaced = replace && {
     host: replace.node.name,
     memory: replace.memory,
-    capacity: yield* findCapacity(withNodeMemory(documents, replace.node, replace.memory), request, reader),
+    capacity: yield* findCapacity(
+      withNodeMemory(documents, replace.node, replace.memory),
+      { ...request, kinds: now.kinds },
+      reader,
+    ),
   };
   return { request, now, replaced };
 }
@@ -84,10 +92,10 @@ function withStarted({ documents, cluster }: Design, stopped: readonly VirtualMa
 /** Verifies the design with all virtual machines running. Undefined if all run already. */
 export function* verifyAllStarted(
   design: Design,
-  failures: number,
+  tolerance: Tolerance,
 ): Generator<Progress, AllStartedResult | undefined, undefined> {
   const stopped = stoppedMachines(design.cluster);
   if (stopped.length === 0) return undefined;
   const { cluster } = readDesign(withStarted(design, stopped));
-  return { count: stopped.length, limit: yield* createLimitFinder(failures)(cluster) };
+  return { count: stopped.length, limit: yield* createLimitFinder(tolerance)(cluster) };
 }

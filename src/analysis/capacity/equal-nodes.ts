@@ -2,13 +2,18 @@
 import type { Cluster } from '../../model/cluster';
 import { collectionOf } from '../../model/collection';
 import type { ClusterNode, Storage } from '../../model/elements';
+import type { LocationKind } from '../../model/kinds';
 import { locationsKey } from '../../model/locations';
 import { nodeMb } from '../../model/memory';
 import { possibleOwners, reaches } from '../../model/owners';
 import { withNodes } from '../../model/paths';
+import { logicalProcessorsOf } from '../../model/processors';
+import { availabilityGroupOf } from '../../model/replicas';
+import { siteOf } from '../../model/sites';
 import { withoutDevices } from '../../model/ties';
 import { groupBy } from '../../util/arrays';
 import { withOwners } from '../placement/with-owners';
+import { locationsWithNodes } from './tolerance';
 
 /** Returns the node with the most memory for virtual machines. */
 function largestNode(nodes: readonly ClusterNode[]): ClusterNode | undefined {
@@ -22,13 +27,30 @@ export interface NodeSize {
   readonly reserve: number;
   /** Logical processors; undefined if they are not known. */
   readonly processors: number | undefined;
+  /** Undefined: half as many as `processors`. */
+  readonly cores?: number | undefined;
 }
 
 /** Returns the memory of the largest node of a design, and the highest number of processors in any node. */
 export function nodeSizeOf({ nodes }: Cluster): NodeSize {
   const { memory = 0, memory_reserve: reserve = 0 } = largestNode(nodes.all)?.values ?? {};
-  const processors = nodes.all.flatMap(({ values }) => values.processors ?? []);
-  return { memory, reserve, processors: processors.length > 0 ? Math.max(...processors) : undefined };
+  const logicalOf = ({ values }: ClusterNode): number => logicalProcessorsOf(values) ?? 0;
+  const [strongest] = nodes.all.toSorted((one, other) => logicalOf(other) - logicalOf(one));
+  const { processors, cores } = strongest?.values ?? {};
+  return { memory, reserve, processors: logicalProcessorsOf({ processors, cores }), cores };
+}
+
+/** Counts the nodes in each site or rack that has any. */
+export function nodesByLocation(
+  cluster: Cluster,
+  kind: LocationKind,
+): readonly { readonly name: string; readonly count: number }[] {
+  return locationsWithNodes(cluster, kind).map(({ name, nodes }) => ({ name, count: nodes.length }));
+}
+
+/** For a node of a cluster of equal nodes: returns the node of the design that it is, or that it is a copy of. */
+export function templateOf({ nodes }: Cluster, { block }: ClusterNode): ClusterNode | undefined {
+  return nodes.all.find((one) => one.block === block);
 }
 
 /** Returns unused names for additional nodes. */
@@ -39,19 +61,29 @@ function extraNodeNames({ nodes }: Cluster, count: number): readonly string[] {
   return names;
 }
 
-/** Groups the nodes that share all their locations. */
-function byLocation(cluster: Cluster, nodes: readonly ClusterNode[]): readonly (readonly ClusterNode[])[] {
-  return [...groupBy(nodes, (node) => locationsKey(cluster, node)).values()];
+/** Groups the nodes that share all their locations. The site with the fewest nodes comes first, and in it the rack with the fewest. */
+function emptiestFirst(cluster: Cluster, nodes: readonly ClusterNode[]): readonly (readonly ClusterNode[])[] {
+  const sites = groupBy(nodes, (node) => siteOf(cluster, node));
+  const inSite = ([node]: readonly [ClusterNode, ...ClusterNode[]]): number =>
+    sites.get(siteOf(cluster, node))?.length ?? 0;
+  return [...groupBy(nodes, (node) => locationsKey(cluster, node)).values()].sort(
+    (one, other) => inSite(one) - inSite(other) || one.length - other.length,
+  );
 }
 
 /**
  * Returns the nodes that the design can do without, in the order in which they are removed: the last of the fullest rack or
- * site first, and those with devices last. Every group keeps enough possible owners to fail over, and a virtual machine outside the cluster keeps its host.
+ * site first, and those with devices last. Every group keeps enough possible owners to fail over, an availability group all its
+ * replicas, and a virtual machine outside the cluster its host.
  */
 function removableNodes(cluster: Cluster, failures: number): readonly ClusterNode[] {
   const { nodes, groups, virtualMachines } = cluster;
   const lists = [
     ...new Set(groups.all.map((group) => possibleOwners(cluster, group))),
+    ...groups.all
+      .flatMap((group) => availabilityGroupOf(group)?.replicas ?? [])
+      .flatMap(({ target }) => nodes.get(target.key) ?? [])
+      .map((node) => [node]),
     ...virtualMachines.all.flatMap(({ group, values }) => {
       const host = group === '' ? nodes.get(values.host?.key) : undefined;
       return host ? [[host]] : [];
@@ -62,8 +94,9 @@ function removableNodes(cluster: Cluster, failures: number): readonly ClusterNod
     lists.some((list) => list.includes(node) && list.filter((one) => !removed.has(one)).length <= failures + 1);
   for (;;) {
     const left = nodes.all.filter((node) => !removed.has(node));
-    const fullestLast = byLocation(cluster, left).toSorted((one, other) => one.length - other.length);
-    const spare = fullestLast.flat().filter((node) => !isNeeded(node));
+    const spare = emptiestFirst(cluster, left)
+      .flat()
+      .filter((node) => !isNeeded(node));
     const next = spare.findLast(({ values }) => !values.devices?.length) ?? spare.at(-1);
     if (!next || left.length === 1) return [...removed];
     removed.add(next);
@@ -84,13 +117,13 @@ function commonDevices({ nodes }: Cluster): readonly string[] {
 
 /** Each additional node is a copy of the largest one in the rack or site with the fewest nodes. */
 function addedNodes(cluster: Cluster, count: number): readonly AddedNode[] {
-  const locations = byLocation(cluster, cluster.nodes.all).map((nodes) => ({ nodes, size: nodes.length }));
+  // An additional node counts as a second entry of the one that it copies.
+  const counted = [...cluster.nodes.all];
   const devices = commonDevices(cluster);
   return extraNodeNames(cluster, count).flatMap((name) => {
-    const [location] = locations.toSorted((one, other) => one.size - other.size);
-    const like = location && largestNode(location.nodes);
+    const like = largestNode(emptiestFirst(cluster, counted)[0] ?? []);
     if (!like) return [];
-    location.size += 1;
+    counted.push(like);
     const key = name.toLowerCase();
     const adapters = like.adapters.map((adapter) => ({ ...adapter, node: key }));
     return [{ node: { ...like, name, key, adapters, values: { ...like.values, node_weight: 1, devices } }, like }];
@@ -116,8 +149,8 @@ function withOtherNodes(cluster: Cluster, nodes: readonly ClusterNode[], added: 
   };
 }
 
-function resized(node: ClusterNode, id: number, { memory, reserve, processors }: NodeSize): ClusterNode {
-  return { ...node, id, values: { ...node.values, memory, memory_reserve: reserve, processors, state: 'up' } };
+function resized(node: ClusterNode, id: number, { memory, reserve, processors, cores }: NodeSize): ClusterNode {
+  return { ...node, id, values: { ...node.values, memory, memory_reserve: reserve, processors, cores, state: 'up' } };
 }
 
 /** Returns the design with one more node. Its other nodes and the owners of its groups stay as they are. */
@@ -140,9 +173,11 @@ export function equalNodes(cluster: Cluster, failures: number): EqualNodes {
   const existing = cluster.nodes.all;
   const unplaced = withOwners(cluster, () => undefined);
   const removable = removableNodes(cluster, failures);
+  let further: readonly AddedNode[] = [];
   const build = (count: number, size: NodeSize): Cluster => {
+    if (count > existing.length + further.length) further = addedNodes(cluster, count - existing.length);
     const removed = removable.slice(0, Math.max(0, existing.length - count));
-    const added = addedNodes(cluster, count - existing.length);
+    const added = further.slice(0, Math.max(0, count - existing.length));
     const nodes = [...existing.filter((node) => !removed.includes(node)), ...added.map(({ node }) => node)].map(
       (node, index) => resized(node, index + 1, size),
     );

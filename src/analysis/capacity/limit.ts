@@ -1,4 +1,4 @@
-/** Finds what limits the capacity of a design: the first loss of nodes that it does not survive. */
+/** Finds what limits the capacity of a design: the first loss that it does not survive. */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { machineMb } from '../../model/memory';
@@ -6,13 +6,14 @@ import { nodesThatCanTake } from '../../model/owners';
 import { createMissingSwitchFinder } from '../../model/virtual-switches';
 import type { TimedAction } from '../../run/input';
 import { endState } from '../../run/state';
-import type { Fault } from '../failures/faults';
+import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
 import type { DownReason } from '../failures/reasons';
 import type { Service } from '../failures/services';
 import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
 import { freeMemoryIn, groupMemoryMb, type FreeMemory } from '../placement/snapshot';
 import type { Progress } from '../progress';
-import { findCounterexample } from '../tolerance/verify';
+import { findCounterexample, verifyTolerance, type Counterexample } from '../tolerance/verify';
+import { otherKinds, type Tolerance } from './tolerance';
 
 export interface CapacityLimit {
   /** Empty if a service is down even without a failure. */
@@ -66,26 +67,37 @@ function limitOf(cluster: Cluster, { faults, run, down, whyDown }: FailureOutcom
 /** Verifies a cluster. Returns undefined if it survives. */
 export type LimitFinder = (cluster: Cluster) => Generator<Progress, CapacityLimit | undefined, undefined>;
 
+/** The few sites and racks come first, because their loss is the harder one. */
+function* firstCounterexample(
+  simulator: FailureSimulator,
+  tolerance: Tolerance,
+): Generator<Progress, Counterexample | undefined, undefined> {
+  const kinds = otherKinds(tolerance);
+  const others = yield* verifyTolerance(simulator, { failures: 1, kinds, ordered: false }, true);
+  return others.counterexamples[0] ?? (yield* findCounterexample(simulator, tolerance.failures));
+}
+
 /**
- * Returns a function that verifies variants of one design against the loss of any `failures` nodes. The loss that the
+ * Returns a function that verifies variants of one design. The loss that the
  * last variant did not survive is tried first. Progress accumulates over all variants.
  */
-export function createLimitFinder(failures: number): LimitFinder {
+export function createLimitFinder(tolerance: Tolerance): LimitFinder {
   let suspect: readonly Fault[] = [];
   let done = 0;
   return function* (cluster) {
     yield { done, total: done + 1 };
     const simulator = new FailureSimulator(cluster);
-    const isSuspected = suspect.length > 0 && suspect.every(({ key }) => cluster.nodes.get(key));
+    const possible = new Set(possibleFaults(cluster, tolerance.kinds).map((fault) => faultsKey([fault])));
+    const isSuspected = suspect.length > 0 && suspect.every((fault) => possible.has(faultsKey([fault])));
     const known =
       limitOf(cluster, simulator.atRest) ?? (isSuspected ? limitOf(cluster, simulator.fail(suspect)) : undefined);
     if (known) return known;
     const before = done;
-    const work = findCounterexample(simulator, failures);
+    const work = firstCounterexample(simulator, tolerance);
     let step = work.next();
     for (; !step.done; step = work.next()) {
-      done = before + step.value.done;
-      yield { done, total: before + step.value.total };
+      done = Math.max(done, before + step.value.done);
+      yield { done, total: Math.max(done, before + step.value.total) };
     }
     if (!step.value) return undefined;
     suspect = step.value.faults;

@@ -7,6 +7,7 @@ import type { Cluster } from '../../model/cluster';
 import { createDesignReader, type Design, type DesignReader } from '../../model/design';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { bytesPerMb, machineOverheadMb, mbPerGb } from '../../model/memory';
+import { processorRatio, ratioFor } from '../../model/processors';
 import { faultCombinations } from '../failures/combinations';
 import { possibleFaults, type Fault } from '../failures/faults';
 import { initiallyRunningMachines } from '../failures/services';
@@ -14,18 +15,20 @@ import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { ownerIn, placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { proposeDistributions } from './distribution';
+import { nodeSizeOf } from './equal-nodes';
 import { createExtender, extraNames, type MachineSize, type ExtraOwners } from './extra-machines';
 import { createLimitFinder, type CapacityLimit } from './limit';
-import { processorSupply, type ProcessorSupply } from './resources';
+import { processorSupply, virtualPerCore, type ProcessorSupply } from './resources';
 import { findBoundary } from './search';
+import { locationLosses, nodeFailuresOf, toleranceOf, type Tolerance, type ToleranceRequest } from './tolerance';
 import { virtualProcessors } from './totals';
 
-export interface CapacityRequest extends MachineSize {
-  /** Nodes that may fail at once. */
-  readonly failures: number;
+export interface CapacityRequest extends MachineSize, ToleranceRequest {
+  /** Virtual processors for each core; undefined: the ratio of the design. */
+  readonly perCore?: number | undefined;
 }
 
-export interface Capacity {
+export interface Capacity extends Tolerance {
   /** The verdict of `verify` on the design as it is. If it does not survive, no more fit. */
   readonly survives: boolean;
   /** How many more fit with `placement`. */
@@ -82,11 +85,12 @@ function usualProcessors(cluster: Cluster, memory: number): number {
 /** Completes a request with what the design suggests. */
 export function capacityRequest(
   cluster: Cluster,
-  chosen: { readonly [Name in keyof CapacityRequest]?: number | undefined },
+  chosen: { readonly [Name in keyof CapacityRequest]?: CapacityRequest[Name] | undefined },
 ): CapacityRequest {
-  const { failures = Math.max(1, cluster.tolerates), vmMemory = usualMemory(cluster) } = chosen;
-  const { vmProcessors = processorSupply(cluster, failures) && usualProcessors(cluster, vmMemory) } = chosen;
-  return { failures, vmMemory, vmProcessors };
+  const { kinds, perCore, vmMemory = usualMemory(cluster) } = chosen;
+  const areDeclared = virtualPerCore(cluster) !== undefined;
+  const { vmProcessors = areDeclared ? usualProcessors(cluster, vmMemory) : undefined } = chosen;
+  return { failures: nodeFailuresOf(cluster, chosen), kinds, perCore, vmMemory, vmProcessors };
 }
 
 /** Returns the documents of a design after setting the memory of a node, in bytes. */
@@ -111,11 +115,13 @@ export function countsByNode({ placement }: Capacity): readonly { readonly node:
 /** Maximum number of losses that distributions are planned for. The result is still verified against all losses. */
 const maxPlannedLosses = 2100;
 
-function plannedLosses(cluster: Cluster, failures: number): readonly (readonly Fault[])[] {
+function plannedLosses(cluster: Cluster, tolerance: Tolerance): readonly (readonly Fault[])[] {
   const nodes = possibleFaults(cluster, ['node']);
-  const losses: (readonly Fault[])[] = [];
-  for (const set of faultCombinations(nodes, Math.min(failures, nodes.length)))
-    if (losses.push(set) === maxPlannedLosses) break;
+  const losses: (readonly Fault[])[] = locationLosses(cluster, tolerance).map((location) =>
+    nodes.filter(({ key }) => location.nodes.some((node) => node.key === key)),
+  );
+  for (const set of faultCombinations(nodes, Math.min(tolerance.failures, nodes.length)))
+    if (losses.push(set) >= maxPlannedLosses) break;
   return losses;
 }
 
@@ -139,7 +145,7 @@ function ownersChosen(before: Cluster, extended: Cluster, count: number): readon
 }
 
 /**
- * Finds out how many more virtual machines can be added so that the design survives the loss of any `failures` nodes and keeps its
+ * Finds out how many more virtual machines can be added so that the design survives what is asked for and keeps its
  * ratio of processors: first placed by the cluster, then with owners. A `reader` that has read a similar design saves time.
  */
 export function* findCapacity(
@@ -149,12 +155,14 @@ export function* findCapacity(
 ): Generator<Progress, Capacity, undefined> {
   const design = reader.read(documents);
   const { cluster } = design;
-  const { failures, vmProcessors = 1 } = request;
-  const supply = processorSupply(cluster, failures);
+  const { vmProcessors = 1, perCore } = request;
+  const tolerance = yield* toleranceOf(cluster, request);
+  const ratio = perCore === undefined ? processorRatio(cluster) : ratioFor(nodeSizeOf(cluster), perCore);
+  const supply = processorSupply(cluster, { ...tolerance, ratio });
   const used = virtualProcessors(cluster);
   const byProcessors = supply ? Math.max(0, Math.floor((supply.virtual - used) / vmProcessors)) : Infinity;
   const maxCount = Math.min(byProcessors, maxClusterMachines - cluster.virtualMachines.all.length);
-  const found = yield* fitMachines(design, request, maxCount, reader);
+  const found = { ...tolerance, ...(yield* fitMachines(design, { ...request, ...tolerance }, maxCount, reader)) };
   const isByProcessors = supply && !found.limit && found.more === byProcessors;
   return isByProcessors ? { ...found, processors: { supply, used: used + found.more * vmProcessors } } : found;
 }
@@ -162,20 +170,20 @@ export function* findCapacity(
 /** Finds how many of `maxCount` extra virtual machines get memory. */
 function* fitMachines(
   design: Design,
-  request: CapacityRequest,
+  request: MachineSize & Tolerance,
   maxCount: number,
   reader: DesignReader,
-): Generator<Progress, Capacity, undefined> {
+): Generator<Progress, Omit<Capacity, keyof Tolerance>, undefined> {
   const { cluster } = design;
-  const { failures, vmMemory } = request;
-  const findLimit = createLimitFinder(failures);
+  const { vmMemory } = request;
+  const findLimit = createLimitFinder(request);
   const none = { more: 0, placement: [], withoutPlacement: 0, bound: 0, tooMany: [] };
   const asItIs = yield* findLimit(cluster);
   if (asItIs || maxCount <= 0) return { ...none, survives: !asItIs, limit: asItIs };
 
   const snapshot = placementSnapshot(cluster, stateAtStart(new FailureSimulator(cluster).atRest.run));
   const needsMb = vmMemory / bytesPerMb + machineOverheadMb;
-  const losses = plannedLosses(cluster, failures);
+  const losses = plannedLosses(cluster, request);
   const { bound, evenly, candidates } = proposeDistributions(snapshot, { needsMb, maxCount, losses });
   const extend = createExtender(design, request, reader);
 

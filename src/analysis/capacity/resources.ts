@@ -2,32 +2,51 @@
 import type { Cluster } from '../../model/cluster';
 import type { Disk } from '../../model/elements';
 import { missingSpace, poolSpace, poolsWithReplicas, type PoolSpace } from '../../model/pool-space';
-import { processorRatio } from '../../model/processors';
-import type { DemandTotals } from './totals';
+import { coresOf, logicalProcessorsOf } from '../../model/processors';
+import { afterWorstLoss, type Remaining, type Tolerance } from './tolerance';
+import { virtualProcessors, type DemandTotals } from './totals';
 
-/** The processors of a cluster after the loss of its largest nodes. */
-export interface ProcessorSupply {
+/** The failures after which processors are counted, and the virtual processors for each logical one. */
+export interface ProcessorRequirements extends Tolerance {
+  readonly ratio: number;
+}
+
+/** The processors of a cluster after its worst loss. */
+export interface ProcessorSupply extends Pick<Remaining, 'loss'> {
   /** Logical processors of the remaining nodes. */
   readonly logical: number;
+  readonly cores: number;
   readonly ratio: number;
   /** The virtual processors that they can run at this ratio. */
   readonly virtual: number;
 }
 
-/** Returns the processors that are left after the loss of any `failures` nodes; undefined unless all nodes that are up declare theirs. */
-export function processorSupply(cluster: Cluster, failures: number): ProcessorSupply | undefined {
-  const up = cluster.nodes.all.filter(({ values }) => values.state === 'up');
-  const counts = up.flatMap(({ values }) => values.processors ?? []).sort((one, other) => other - one);
-  if (counts.length < up.length || counts.length <= failures) return undefined;
-  const logical = counts.slice(failures).reduce((sum, count) => sum + count, 0);
-  const ratio = processorRatio(cluster);
-  return { logical, ratio, virtual: Math.floor(logical * ratio) };
+/** Returns the processors that are left after the worst loss; undefined unless all nodes that are up declare theirs. */
+export function processorSupply(cluster: Cluster, requirements: ProcessorRequirements): ProcessorSupply | undefined {
+  const { ratio } = requirements;
+  if (cluster.nodes.all.some(({ values }) => values.state === 'up' && coresOf(values) === undefined)) return undefined;
+  const remaining = afterWorstLoss(cluster, requirements, ({ values }) => logicalProcessorsOf(values) ?? 0);
+  const { nodes, amount: logical, loss } = remaining;
+  const cores = nodes.reduce((sum, { values }) => sum + (coresOf(values) ?? 0), 0);
+  // A ratio that comes from one for each core is not exact in binary.
+  const virtual = Math.floor(Number((logical * ratio).toPrecision(12)));
+  return nodes.length === 0 ? undefined : { logical, cores, ratio, virtual, loss };
 }
 
-/** Returns the space of the pools that declare their drives. A volume counts with its size, or with its contents if these are larger. */
-export function poolSpaces(cluster: Cluster, { byDisk }: DemandTotals): readonly PoolSpace[] {
-  const sizeOf = ({ key, values }: Disk): number => Math.max(values.size ?? 0, byDisk.get(key) ?? 0);
-  return poolsWithReplicas(cluster).flatMap((pool) => poolSpace(pool, sizeOf) ?? []);
+/** Returns the virtual processors for each core while no node fails; undefined unless all nodes that are up declare their processors. */
+export function virtualPerCore(cluster: Cluster): number | undefined {
+  const supply = processorSupply(cluster, { failures: 0, kinds: [], ratio: 1 });
+  return supply && virtualProcessors(cluster) / supply.cores;
+}
+
+/** Returns the size of a volume, or of its contents if these are larger. */
+export function volumeSize({ key, values }: Disk, { byDisk }: DemandTotals): number {
+  return Math.max(values.size ?? 0, byDisk.get(key) ?? 0);
+}
+
+/** Returns the space of the pools that declare their drives. */
+export function poolSpaces(cluster: Cluster, totals: DemandTotals): readonly PoolSpace[] {
+  return poolsWithReplicas(cluster).flatMap((pool) => poolSpace(pool, (disk) => volumeSize(disk, totals)) ?? []);
 }
 
 /** Too few processors, or too little space in a pool. */
@@ -39,9 +58,9 @@ export type ResourceShortage =
 export function resourceShortages(
   cluster: Cluster,
   totals: DemandTotals,
-  failures: number,
+  requirements: ProcessorRequirements,
 ): readonly ResourceShortage[] {
-  const supply = processorSupply(cluster, failures);
+  const supply = processorSupply(cluster, requirements);
   const needed = totals.processors;
   return [
     ...(supply && supply.virtual < needed ? [{ kind: 'processors', supply, needed } as const] : []),

@@ -1,43 +1,64 @@
 /** Compares the nodes that a design needs with those that it has, and proposes nodes for an inventory. */
 import { sizeUnits } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
+import type { FaultKind } from '../../model/kinds';
 import { bytesPerMb, machineMb, recommendedReserve, serverMemoryGb } from '../../model/memory';
-import { processorRatio } from '../../model/processors';
+import { logicalProcessorsOf, processorRatio, ratioFor, usualPerCore } from '../../model/processors';
 import { initiallyRunningMachines } from '../failures/services';
 import type { Progress } from '../progress';
+import { findRemarks, type Remarks } from './decisive';
 import { nodeSizeOf, withOneMoreNode, type NodeSize } from './equal-nodes';
 import { hostsNeeded, type HostsNeeded, type SizingRequest } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { resourceShortages, type ResourceShortage } from './resources';
+import { afterWorstLoss, nodeFailuresOf, toleranceOf } from './tolerance';
 import { demandTotalsOf } from './totals';
 
 /** The user's choices for the sizing. Memory in bytes, growth in per cent. */
 export interface SizingChoices {
   readonly failures?: number | undefined;
+  /** Undefined: nodes, and the sites and racks that the design survives today. */
+  readonly kinds?: readonly FaultKind[] | undefined;
   readonly memory?: number | undefined;
   readonly reserve?: number | undefined;
+  /** Logical processors. */
   readonly processors?: number | undefined;
+  readonly cores?: number | undefined;
+  /** Virtual processors for each core. */
+  readonly perCore?: number | undefined;
   readonly growth?: number | undefined;
 }
 
-/** Completes the choices with the largest node of the design, and with its `tolerates`, but at least one failure. */
+/** Completes the choices with the largest node of the design, its ratio of processors, and its `tolerates`, but at least one failure. */
 export function sizingRequest(cluster: Cluster, choices: SizingChoices = {}): SizingRequest {
   const own = nodeSizeOf(cluster);
-  const { memory = own.memory, processors = own.processors, growth = 0 } = choices;
+  const { memory = own.memory, growth = 0, perCore, kinds } = choices;
   // A reserve that follows the recommendation grows with the node.
   const { reserve = own.reserve === recommendedReserve(own.memory) ? recommendedReserve(memory) : own.reserve } =
     choices;
-  return {
-    node: { memory, reserve, processors },
-    failures: choices.failures ?? Math.max(1, cluster.tolerates),
-    growth,
-  };
+  const source = logicalProcessorsOf(choices) === undefined ? own : choices;
+  const node = { memory, reserve, processors: logicalProcessorsOf(source), cores: source.cores };
+  const ratio = perCore === undefined ? processorRatio(cluster) : ratioFor(node, perCore);
+  return { node, failures: nodeFailuresOf(cluster, choices), kinds, growth, ratio };
+}
+
+/**
+ * Completes the choices for new hardware: it keeps at least the recommended reserve and, unless the design states a ratio, has the usual
+ * virtual processors for each core.
+ */
+export function newNodesRequest(cluster: Cluster, choices: SizingChoices = {}): SizingRequest {
+  const { memory, reserve } = sizingRequest(cluster, choices).node;
+  return sizingRequest(cluster, {
+    ...choices,
+    reserve: choices.reserve ?? Math.max(reserve, recommendedReserve(memory)),
+    perCore: choices.perCore ?? (cluster.settings?.values.processor_ratio === undefined ? usualPerCore : undefined),
+  });
 }
 
 /** The nodes that are needed, and what the design lacks with its own nodes and without growth. */
 export interface Sizing {
   readonly needed: HostsNeeded;
-  /** The loss of nodes that the design does not survive. */
+  /** The loss that the design does not survive. */
   readonly limit: CapacityLimit | undefined;
   readonly shortages: readonly ResourceShortage[];
   /**
@@ -49,17 +70,17 @@ export interface Sizing {
 
 function* findCountAsPlaced(
   cluster: Cluster,
-  { count = Infinity, shortage, node, growth, failures, totals }: HostsNeeded,
+  needed: HostsNeeded,
   isEnough: boolean,
 ): Generator<Progress, number | undefined, undefined> {
+  const { count = Infinity, shortage, node, growth, totals } = needed;
   const own = nodeSizeOf(cluster);
   const isOwnSize = own.memory === node.memory && own.reserve === node.reserve && own.processors === node.processors;
   const fewer = cluster.nodes.all.length + (isEnough ? 0 : 1);
   if (!isOwnSize || growth > 0 || shortage?.kind !== 'failure' || fewer >= count) return undefined;
-  if (isEnough) return fewer;
-  const larger = withOneMoreNode(cluster, node);
-  if (resourceShortages(larger, totals, failures).length > 0) return undefined;
-  return (yield* createLimitFinder(failures)(larger)) ? undefined : fewer;
+  const asPlaced = isEnough ? cluster : withOneMoreNode(cluster, node);
+  if (resourceShortages(asPlaced, totals, needed).length > 0) return undefined;
+  return !isEnough && (yield* createLimitFinder(needed)(asPlaced)) ? undefined : fewer;
 }
 
 /** Finds the nodes that a design needs, and verifies those that it has. */
@@ -67,31 +88,33 @@ export function* sizeCluster(
   cluster: Cluster,
   request = sizingRequest(cluster),
 ): Generator<Progress, Sizing, undefined> {
-  const limit = yield* createLimitFinder(request.failures)(cluster);
-  const shortages = resourceShortages(cluster, demandTotalsOf(cluster), request.failures);
+  const tolerance = yield* toleranceOf(cluster, request);
+  const limit = yield* createLimitFinder(tolerance)(cluster);
+  const ratio = processorRatio(cluster);
+  const shortages = resourceShortages(cluster, demandTotalsOf(cluster), { ...tolerance, ratio });
   const needed = yield* hostsNeeded(cluster, request);
   const countAsPlaced = yield* findCountAsPlaced(cluster, needed, !limit && shortages.length === 0);
   return { needed, limit, shortages, countAsPlaced };
 }
 
-/**
- * Counts the nodes again with the reserve that an import gives to new nodes. Undefined unless the user has chosen their memory but not their
- * reserve, and more of them are needed then.
- */
-export function* withRecommendedReserve(
+export interface ExplainedSizing extends Sizing {
+  readonly remarks: Remarks;
+}
+
+/** Finds the nodes that a design needs, and what decides their number. */
+export function* explainSizing(
   cluster: Cluster,
-  { node, failures, growth, count }: HostsNeeded,
-  choices: SizingChoices,
-): Generator<Progress, HostsNeeded | undefined, undefined> {
-  const reserve = recommendedReserve(node.memory);
-  if (choices.memory === undefined || choices.reserve !== undefined) return undefined;
-  if (count === undefined || node.reserve >= reserve) return undefined;
-  const needed = yield* hostsNeeded(cluster, { node: { ...node, reserve }, failures, growth });
-  return (needed.count ?? Infinity) > count ? needed : undefined;
+  choices: SizingChoices = {},
+): Generator<Progress, ExplainedSizing, undefined> {
+  const sizing = yield* sizeCluster(cluster, sizingRequest(cluster, choices));
+  return { ...sizing, remarks: yield* findRemarks(cluster, sizing.needed, choices) };
 }
 
 /** Logical processors that servers are sold with. */
 const serverProcessors = [16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512, 768, 1024, 2048] as const;
+
+/** More nodes are proposed rather than more logical processors than this in each. Our own choice: two sockets of 64 cores. */
+const maxProposedProcessors = 256;
 
 /**
  * Returns how many nodes of a size are proposed at most before the next larger size is. Our own choice: few small
@@ -131,20 +154,24 @@ export function* proposeNodes(
   cluster: Cluster,
   choices: SizingChoices = {},
 ): Generator<Progress, ProposedNodes | undefined, undefined> {
-  const { failures, growth } = sizingRequest(cluster, choices);
-  const { memory = usualMemory(cluster, failures), reserve = recommendedReserve(memory), processors } = choices;
-  const { count, totals } = yield* hostsNeeded(cluster, { node: { memory, reserve, processors }, failures, growth });
-  if (count === undefined) return undefined;
-  const minProcessors = requiredProcessors(cluster, totals, count - failures);
-  return {
-    count,
-    memory,
-    reserve,
-    processors: processors ?? serverProcessors.find((one) => one >= minProcessors) ?? minProcessors,
-  };
+  const { memory = usualMemory(cluster, nodeFailuresOf(cluster, choices)), reserve = recommendedReserve(memory) } =
+    choices;
+  const chosen = logicalProcessorsOf(choices);
+  const most = chosen ?? Math.max(maxProposedProcessors, demandTotalsOf(cluster).maxProcessors);
+  const found = yield* hostsNeeded(
+    cluster,
+    newNodesRequest(cluster, { ...choices, memory, reserve, processors: most }),
+  );
+  const needed = found.withoutWitness ?? found;
+  if (needed.count === undefined) return undefined;
+  const least = requiredProcessors(needed);
+  const processors = chosen ?? serverProcessors.find((one) => one >= least) ?? least;
+  return { count: needed.count, memory, reserve, processors };
 }
 
-/** Returns the logical processors that each of the remaining nodes needs. */
-export function requiredProcessors(cluster: Cluster, totals: HostsNeeded['totals'], remaining: number): number {
-  return Math.max(totals.maxProcessors, Math.ceil(totals.processors / processorRatio(cluster) / remaining));
+/** Returns the logical processors that each node of an answer needs. */
+export function requiredProcessors(needed: HostsNeeded): number {
+  const { built, totals, ratio } = needed;
+  const remaining = Math.max(1, afterWorstLoss(built, needed).nodes.length);
+  return Math.max(1, totals.maxProcessors, Math.ceil(totals.processors / ratio / remaining));
 }

@@ -1,14 +1,15 @@
 /** What the virtual machines and roles of a design need in total: memory, processors and disk space, today or after growth. */
 import type { Cluster } from '../../model/cluster';
-import { collectionOf } from '../../model/collection';
-import { isVirtualMachine, type Resource, type VirtualMachine } from '../../model/elements';
+import type { VirtualMachine } from '../../model/elements';
 import { bytesPerMb, machineMb } from '../../model/memory';
+import { providersOf } from '../../model/needs/storage';
 import { resolvePath } from '../../model/paths';
 import { initiallyRunningMachines } from '../failures/services';
+import { withMachineValues } from './variants';
 
 /** Disk space in bytes. */
 export interface StorageTotals {
-  /** The sizes of all virtual hard disks, and of the disks that have none with a size. */
+  /** The sizes of all virtual hard disks, and of the disks in use that have none with a size. */
   readonly provisioned: number;
   /** The same with `used_size` where it is declared; undefined if it is declared nowhere. */
   readonly inUse: number | undefined;
@@ -18,6 +19,8 @@ export interface StorageTotals {
   readonly byDisk: ReadonlyMap<string, number>;
   /** Number of virtual hard disks that are not counted, because they have no size. */
   readonly uncounted: number;
+  /** Names of the disks with a size that no virtual machine or role uses. They are not counted. */
+  readonly unused: readonly string[];
 }
 
 /** Memory and processors are those of the running virtual machines. Disk space includes the stopped ones. */
@@ -35,6 +38,14 @@ function grow(amount: number, percent: number): number {
   return Math.ceil(amount + (amount * percent) / 100);
 }
 
+/** Returns the keys of the disks that hold files of a virtual machine or role, or are attached to one. */
+function disksInUse(cluster: Cluster): ReadonlySet<string> {
+  const users = [...cluster.resources.all, ...cluster.virtualMachines.all.filter(({ group }) => group === '')];
+  return new Set(
+    users.flatMap((user) => providersOf(cluster, user).flatMap(({ kind, key }) => (kind === 'disk' ? key : []))),
+  );
+}
+
 function storageTotals(cluster: Cluster, growth: number): StorageTotals {
   const files = new Map(
     cluster.virtualMachines.all.flatMap(({ vhds, key, group }) =>
@@ -50,8 +61,12 @@ function storageTotals(cluster: Cluster, growth: number): StorageTotals {
   const sized = [...files.values()].filter(({ size, used }) => (size ?? used) !== undefined);
   const withFiles = new Set(sized.map(({ disk }) => disk));
   const witness = cluster.quorum?.values.witness?.key;
-  const whole = cluster.disks.all
-    .filter(({ key, values }) => !withFiles.has(key) && key !== witness && values.size !== undefined)
+  const others = cluster.disks.all.filter(
+    ({ key, values }) => !withFiles.has(key) && key !== witness && values.size !== undefined,
+  );
+  const needed = others.length > 0 ? disksInUse(cluster) : new Set();
+  const whole = others
+    .filter(({ key }) => needed.has(key))
     .map(({ key, values }) => ({ disk: key, size: values.size, used: undefined }));
   const byDisk = new Map<string, number>();
   let [provisioned, inUse] = [0, 0];
@@ -67,6 +82,7 @@ function storageTotals(cluster: Cluster, growth: number): StorageTotals {
     isUsePartial: [...sized, ...whole].some(({ used }) => used === undefined),
     byDisk: new Map([...byDisk].map(([disk, size]) => [disk, grow(size, growth)])),
     uncounted: [...files.values()].filter(({ disk }) => !countedWhole.has(disk)).length - sized.length,
+    unused: others.filter(({ key }) => !needed.has(key)).map(({ name }) => name),
   };
 }
 
@@ -99,14 +115,5 @@ function grownMachine(machine: VirtualMachine, growth: number): VirtualMachine {
 
 /** Returns a cluster in which every virtual machine has more memory by `growth` per cent. */
 export function withGrownMemory(cluster: Cluster, growth: number): Cluster {
-  if (growth === 0) return cluster;
-  const { groups, resources, virtualMachines } = cluster;
-  const grown = new Map(virtualMachines.all.map((machine) => [machine, grownMachine(machine, growth)]));
-  const replace = (one: Resource): Resource => (isVirtualMachine(one) ? (grown.get(one) ?? one) : one);
-  return {
-    ...cluster,
-    groups: collectionOf(groups.all.map((group) => ({ ...group, resources: group.resources.map(replace) }))),
-    resources: collectionOf(resources.all.map(replace)),
-    virtualMachines: collectionOf([...grown.values()]),
-  };
+  return growth === 0 ? cluster : withMachineValues(cluster, (machine) => grownMachine(machine, growth).values);
 }

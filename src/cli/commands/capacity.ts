@@ -1,6 +1,12 @@
 /** `hacluster capacity`: says which nodes and how much storage are needed, and how many more virtual machines fit. */
 import { answerMore, answerSizing, type MoreAnswers, type SizingAnswers } from '../../analysis/capacity/answers';
-import { isLimitedByQuorum, limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import type { Decisive } from '../../analysis/capacity/decisive';
+import {
+  isLimitedByQuorum,
+  limitingFactorOf,
+  smallestHostMb,
+  type HostsNeeded,
+} from '../../analysis/capacity/hosts-needed';
 import type { CapacityLimit } from '../../analysis/capacity/limit';
 import { countsByNode, type Capacity } from '../../analysis/capacity/more-machines';
 import { poolSpaces, processorSupply } from '../../analysis/capacity/resources';
@@ -8,7 +14,7 @@ import { exemptServices } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader } from '../../model/design';
 import { bytesPerMb } from '../../model/memory';
-import { processorRatio } from '../../model/processors';
+import { coresOf } from '../../model/processors';
 import { capacityText, type CapacityTopic } from '../../presentation/capacity/text';
 import { formatAction } from '../../presentation/verdict';
 import {
@@ -50,7 +56,14 @@ function toMb(bytes: number): number {
   return Math.round(bytes / bytesPerMb);
 }
 
-function resourcesReport({ totals, built, failures, usableMb }: HostsNeeded): object {
+function decisiveReport(one: Decisive): object {
+  const names = one.kind === 'machines' ? one.names : one.kind === 'rule' ? [one.name] : [];
+  return { kind: one.kind, names, hosts_without: one.count };
+}
+
+function resourcesReport(hosts: HostsNeeded): object {
+  const { totals, built, usableMb, ratio } = hosts;
+  const supply = processorSupply(built, hosts);
   const pools = poolSpaces(built, totals).map(({ pool, raw, reserve, footprint, usable }) => ({
     name: pool.storage.name,
     nodes: pool.servers.length,
@@ -63,8 +76,9 @@ function resourcesReport({ totals, built, failures, usableMb }: HostsNeeded): ob
     memory: { needed_mb: totals.memoryMb, usable_per_host_mb: usableMb },
     processors: {
       needed: totals.processors,
-      ratio: processorRatio(built),
-      available: processorSupply(built, failures)?.virtual ?? null,
+      ratio,
+      available: supply?.virtual ?? null,
+      per_core: supply ? Math.round((100 * totals.processors) / supply.cores) / 100 : null,
     },
     storage: {
       provisioned_mb: toMb(totals.provisioned),
@@ -74,27 +88,35 @@ function resourcesReport({ totals, built, failures, usableMb }: HostsNeeded): ob
   };
 }
 
+/** The keys that describe the nodes are about `hosts_needed`, so about the design without an added witness. */
 function report(
   cluster: Cluster,
-  { started, sizing, smallestMb }: SizingAnswers,
+  { started, sizing: { needed }, remarks }: SizingAnswers,
   { request, now, replaced }: MoreAnswers,
+  smallestMb: number | undefined,
 ): object {
-  const hosts = sizing.needed;
+  const hosts = needed.withoutWitness ?? needed;
   return {
     version: 1,
     failures: request.failures,
+    kinds: needed.kinds,
     vm_memory: request.vmMemory / bytesPerMb,
     vm_processors: request.vmProcessors ?? null,
     ...capacityReport(now),
     unprotected: exemptServices(cluster).map(({ kind, name, unprotected }) => ({ kind, name, why: unprotected })),
     stopped: started ? { count: started.count, fit: started.limit === undefined } : null,
     hosts_needed: hosts.count ?? null,
+    hosts_needed_with_witness: needed.count ?? null,
+    hosts_needed_with_recommended_reserve: (remarks.recommendedReserve ?? needed).count ?? null,
+    hosts_needed_with_usual_ratio: (remarks.usualRatio ?? needed).count ?? null,
+    decided_by: remarks.decisive.map(decisiveReport),
     hosts_for_quorum: isLimitedByQuorum(hosts),
     limited_by: limitingFactorOf(hosts) ?? null,
     growth: hosts.growth,
     host_memory: hosts.node.memory / bytesPerMb,
     host_reserve: hosts.node.reserve / bytesPerMb,
     host_processors: hosts.node.processors ?? null,
+    host_cores: coresOf(hosts.node) ?? null,
     smallest_host_memory: smallestMb ?? null,
     ...resourcesReport(hosts),
     replaced: replaced
@@ -136,7 +158,13 @@ export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgres
   const answers = runWithProgress(answerSizing(design, questions), 'failures simulated', onProgress);
   const more = (): MoreAnswers =>
     runWithProgress(answerMore(design, questions, reader), 'failures simulated with more virtual machines', onProgress);
-  if (call.format === 'json') return printedOutcome(formatJson(report(cluster, answers, more())), true);
+  if (call.format === 'json') {
+    const { needed } = answers.sizing;
+    const smallestMb =
+      (needed.withoutWitness ? undefined : answers.smallestMb) ??
+      runWithProgress(smallestHostMb(cluster, needed.withoutWitness ?? needed), 'failures simulated', onProgress);
+    return printedOutcome(formatJson(report(cluster, answers, more(), smallestMb)), true);
+  }
   return printedOutcome(
     capacityText(cluster, answers, isOnlySizing(call) ? undefined : more(), firstTopic(call)),
     true,

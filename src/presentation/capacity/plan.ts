@@ -1,8 +1,10 @@
 /** Converts the results of the capacity analysis to the views of the page *Plan Capacity*. */
+import type { Remarks } from '../../analysis/capacity/decisive';
 import type { MemoryUse } from '../../analysis/capacity/extra-machines';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
 import type { Sizing } from '../../analysis/capacity/sizing';
+import { afterWorstLoss } from '../../analysis/capacity/tolerance';
 import type { AllStartedResult } from '../../analysis/capacity/answers';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
@@ -10,24 +12,25 @@ import { bytesPerMb, formatMemory, mbPerGb, nodeMb } from '../../model/memory';
 import type { CapacityHosts, CapacityMore, CapacityReplaced, HostBar } from '../../protocol/capacity';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { PlanReason } from '../../protocol/pages';
-import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
+import { capitalised, formatCount, formatNumber } from '../../util/text';
 import { assumed } from '../assumptions';
 import { describeUncountedMemory } from '../verdict';
+import { remarkLines } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import {
   describeAllStarted,
   describeFailure,
   describePlacement,
-  describeRecommendedReserve,
   describeSmaller,
   describeWhyNotMore,
+  formatLost,
   formatMachineSize,
   paragraph,
   formatSurvives,
   whyNotFewer,
   whyNotToday,
 } from './sentences';
-import { describeNodeAssumptions, sizingVerdict } from './verdict';
+import { nodeAssumptions, sizingVerdict } from './verdict';
 
 const bytesPerGb = mbPerGb * bytesPerMb;
 
@@ -46,7 +49,7 @@ function moreVerdict(cluster: Cluster, found: Capacity, request: CapacityRequest
   if (!survives && limit)
     return { state: 'failed', title: 'No more VMs', detail: `${capitalised(describeFailure(limit))}.` };
   const size = formatMachineSize(request);
-  const survival = formatSurvives(cluster, request.failures);
+  const survival = formatSurvives(cluster, found);
   if (more === 0)
     return {
       state: 'pending',
@@ -109,8 +112,7 @@ export function moreMachinesView(cluster: Cluster, answer: MoreAnswer): Capacity
     .toSorted((one, other) => one.freeMb - other.freeMb)
     .slice(0, maxShown.bars)
     .toSorted((one, other) => one.node.id - other.node.id);
-  const lost = limit?.after.map(({ name }) => name) ?? [];
-  const when = lost.length === 0 ? 'without a failure' : `after the failover from ${formatList(lost)}`;
+  const when = limit?.after.length ? `after the failover from ${formatLost(limit)}` : 'without a failure';
   return {
     part: 'more',
     about: `${cluster.name}, ${formatCount(cluster.nodes.all.length, 'node')}, ${formatCount(cluster.virtualMachines.all.length, 'VM')}`,
@@ -179,10 +181,11 @@ export function replacedNodeView(cluster: Cluster, answer: ReplacedAnswer): Capa
   };
 }
 
-function hostsRow({ count, failures, node, usableMb, totals }: HostsNeeded): CapacityHosts['rows'][number] {
+function hostsRow(needed: HostsNeeded): CapacityHosts['rows'][number] {
+  const { count, built, node, usableMb, totals } = needed;
   const memory = node.memory / bytesPerGb;
   if (count === undefined) return { memory, hosts: null, free: null };
-  const left = count - failures;
+  const left = afterWorstLoss(built, needed).nodes.length;
   const why = `${formatCount(left, 'remaining node')} ${left === 1 ? 'has' : 'have'} ${formatMemory(left * usableMb)} for VMs, and all running VMs need ${formatMemory(totals.memoryMb)}. Each node keeps ${formatMemory(node.memory / bytesPerMb - usableMb)} for itself.`;
   return { memory, hosts: count, free: { text: formatMemory(Math.max(0, left * usableMb - totals.memoryMb)), why } };
 }
@@ -195,9 +198,10 @@ export function hostsNeededView(
   sizing: Sizing,
   smallestMb: number | undefined,
   sizes: readonly HostsNeeded[],
-  recommended: HostsNeeded | undefined,
+  remarks: Remarks,
 ): CapacityHosts {
   const { needed } = sizing;
+  const smaller = !remarks.recommendedReserve && describeSmaller(needed, smallestMb);
   return {
     part: 'hosts',
     verdict: sizingVerdict(cluster, sizing),
@@ -209,8 +213,8 @@ export function hostsNeededView(
     title: resourcesTitle(needed),
     resources: resourceRows(needed),
     pools: poolSteps(needed),
-    note: describeRecommendedReserve(needed, recommended) ?? describeSmaller(needed, smallestMb) ?? null,
-    assumptions: [...describeNodeAssumptions(cluster, needed), ...describeUncountedMemory(cluster)].map(assumed),
+    note: paragraph(...remarkLines(cluster, needed, remarks), smaller) || null,
+    assumptions: [...nodeAssumptions(cluster, needed), ...describeUncountedMemory(cluster).map(assumed)],
     rows: sizes.map(hostsRow),
   };
 }

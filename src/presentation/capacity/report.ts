@@ -1,5 +1,5 @@
 /** Capacity in the report of a design: what is needed, and the memory of each node today and after the loss of one node. */
-import type { Sizing } from '../../analysis/capacity/sizing';
+import type { ExplainedSizing } from '../../analysis/capacity/sizing';
 import { describeReason } from '../../analysis/failures/losses';
 import { servicesOf } from '../../analysis/failures/services';
 import type { FreeMemory } from '../../analysis/placement/snapshot';
@@ -8,11 +8,13 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, formatMemory, machineMb, machineOverheadMb, nodeMb } from '../../model/memory';
 import { formatSome } from '../../util/text';
+import { describeAssumption } from '../assumptions';
 import { sectionTitles, type ReportFigure, type ReportSection } from '../report/document';
 import { describeUncountedMemory, formatServiceCount, formatServiceNames } from '../verdict';
+import { remarkLines, remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import { paragraph, describeLimiting, reasonLines } from './sentences';
-import { describeNeedAlone, describeNodeAssumptions, sizingVerdict } from './verdict';
+import { describeNeedAlone, nodeAssumptions, sizingVerdict } from './verdict';
 
 /** The memory today, or after the failure of a node. */
 interface MemoryCase {
@@ -49,13 +51,15 @@ function areAlike(losses: readonly NodeLoss[], valueOf: (loss: NodeLoss) => numb
 }
 
 /** Returns the sentence about what is needed, for the top of the report; nothing if the design has no services. */
-export function sizingSentences(cluster: Cluster, sizing: Sizing | undefined): readonly string[] {
+export function sizingSentences(cluster: Cluster, sizing: ExplainedSizing | undefined): readonly string[] {
   if (!sizing || servicesOf(cluster).length === 0) return [];
-  return [paragraph(describeNeedAlone(cluster, sizing), describeLimiting(sizing.needed))];
+  const { needed, remarks } = sizing;
+  const titles = remarksOf(cluster, needed, remarks).map(({ title }) => `${title}.`);
+  return [paragraph(describeNeedAlone(cluster, sizing), describeLimiting(needed), ...titles)];
 }
 
 /** Returns the section *What is needed*; nothing if the design has no services. */
-export function sizingSections(cluster: Cluster, sizing: Sizing | undefined): readonly ReportSection[] {
+export function sizingSections(cluster: Cluster, sizing: ExplainedSizing | undefined): readonly ReportSection[] {
   if (!sizing || servicesOf(cluster).length === 0) return [];
   const { needed } = sizing;
   const { title, detail } = sizingVerdict(cluster, sizing);
@@ -69,7 +73,11 @@ export function sizingSections(cluster: Cluster, sizing: Sizing | undefined): re
     numbers: [1],
     rows: pool.steps.map(({ name, size, why }) => [name, size, why]),
   }));
-  const list = [...reasonLines(sizing), ...describeNodeAssumptions(cluster, needed)];
+  const list = [
+    ...remarkLines(cluster, needed, sizing.remarks),
+    ...reasonLines(sizing),
+    ...nodeAssumptions(cluster, needed).map(describeAssumption),
+  ];
   return [{ title: 'What is needed', lead: `${title}. ${detail}`, tables: [resources, ...pools], list }];
 }
 

@@ -1,15 +1,18 @@
 /** The three resources that capacity counts, each with its demand and its supply, and the steps from the drives of a pool to its usable space. */
-import { limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
-import { poolSpaces, processorSupply } from '../../analysis/capacity/resources';
+import { limitingDevices, limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { poolSpaces, processorSupply, volumeSize } from '../../analysis/capacity/resources';
 import { requiredProcessors } from '../../analysis/capacity/sizing';
+import { afterWorstLoss } from '../../analysis/capacity/tolerance';
 import { sizeUnits } from '../../language/schema/units';
+import type { Disk } from '../../model/elements';
 import { machineOverheadMb, nodeMb, formatMemory } from '../../model/memory';
 import { formatSpace, usualMirrorShare, type PoolSpace, type VolumeSpace } from '../../model/pool-space';
 import { isPool } from '../../model/pools';
-import { processorRatio } from '../../model/processors';
+import { coresOf, usualPerCore, usualRatio } from '../../model/processors';
 import type { PoolSteps, ResourceRow } from '../../protocol/capacity';
+import { distinct } from '../../util/arrays';
 import { formatCount, formatNumber, formatSome } from '../../util/text';
-import { limitingDevices, paragraph } from './sentences';
+import { formatAllowedPerCore, formatLoss, formatPerCore, paragraph } from './sentences';
 
 type Row = Omit<ResourceRow, 'isLimit'>;
 
@@ -18,9 +21,8 @@ function shareOf(needed: number, available: number): number {
 }
 
 function memoryRow(needed: HostsNeeded): Row {
-  const { totals, built, failures, usableMb } = needed;
-  const sizesMb = built.nodes.all.map((node) => Math.max(0, nodeMb(node))).sort((one, other) => other - one);
-  const haveMb = sizesMb.slice(failures).reduce((sum, mb) => sum + mb, 0);
+  const { totals, built, usableMb } = needed;
+  const haveMb = afterWorstLoss(built, needed, (node) => Math.max(0, nodeMb(node))).amount;
   const { running, memoryMb } = totals;
   return {
     name: 'Memory',
@@ -37,41 +39,52 @@ function memoryRow(needed: HostsNeeded): Row {
 }
 
 function processorsRow(needed: HostsNeeded): Row {
-  const { totals, built, failures } = needed;
-  const supply = processorSupply(built, failures);
+  const { totals, built } = needed;
+  const supply = processorSupply(built, needed);
   const row = { name: 'Processors', needed: `${formatNumber(totals.processors)} virtual` };
   if (!supply) {
-    const minProcessors = Math.max(
-      1,
-      requiredProcessors(built, totals, Math.max(1, built.nodes.all.length - failures)),
-    );
+    const isOwnRatio = built.settings?.values.processor_ratio !== undefined;
+    const ratio = isOwnRatio ? needed.ratio : Math.min(needed.ratio, usualRatio);
+    const cores = coresOf({ processors: requiredProcessors({ ...needed, ratio }) }) ?? 1;
     return {
       ...row,
       available: null,
       share: null,
-      why: `The nodes declare no processors. Each needs at least ${minProcessors}, at ${processorRatio(built)} virtual ones for each.`,
+      why: `The nodes declare no cores. Each needs at least ${cores}, at ${formatPerCore((ratio * usualPerCore) / usualRatio)} virtual processors for each.`,
     };
   }
+  const perCore = totals.processors / supply.cores;
+  const isUsual = perCore <= usualPerCore && supply.virtual > supply.cores * usualPerCore;
   return {
     ...row,
     available: formatNumber(supply.virtual),
     share: shareOf(totals.processors, supply.virtual),
-    why: `${formatNumber(supply.logical)} logical processors, at ${supply.ratio} virtual ones for each.`,
+    why: `${formatCount(supply.cores, 'core')} with ${formatCount(supply.logical, 'logical processor')}. Each core carries ${formatPerCore(perCore)} and may carry ${formatAllowedPerCore(supply)}${isUsual ? `; the usual ${usualPerCore} would do too` : ''}.`,
   };
 }
 
+/** Returns the space that a pool has for volumes of its own. The replicas of others are no further space. */
+function ownSpace({ pool, volumes, usable }: PoolSpace, sizeOf: (disk: Disk) => number): number {
+  const disks = volumes.flatMap((one) => one.disks);
+  const replicas = disks.filter(({ values }) => values.storage?.key !== pool.storage.key);
+  if (replicas.length > 0 && replicas.length === disks.length) return 0;
+  return Math.max(0, usable - replicas.reduce((sum, disk) => sum + sizeOf(disk), 0));
+}
+
 function storageRow({ totals, built }: HostsNeeded): Row {
-  const { provisioned, inUse, isUsePartial, uncounted, byDisk } = totals;
+  const { provisioned, inUse, isUsePartial, uncounted, unused, byDisk } = totals;
   const spaces = poolSpaces(built, totals);
+  const sizeOf = (disk: Disk): number => volumeSize(disk, totals);
   const counted = new Set(spaces.map(({ pool }) => pool.storage.key));
   const disks = [...byDisk.keys()]
     .flatMap((key) => built.disks.get(key) ?? [])
     .filter(({ values }) => !counted.has(values.storage?.key ?? ''));
   const available = disks.reduce(
     (sum, { values }) => sum + (values.size ?? NaN),
-    spaces.reduce((sum, { usable }) => sum + usable, 0),
+    spaces.reduce((sum, space) => sum + ownSpace(space, sizeOf), 0),
   );
-  const volumes = spaces.flatMap((space) => space.volumes).reduce((sum, { size }) => sum + size, 0);
+  const inPools = distinct(spaces.flatMap(({ pool }) => pool.volumes.map(({ disk }) => disk)));
+  const volumes = inPools.reduce((sum, disk) => sum + sizeOf(disk), 0);
   const isKnown = available > 0;
   // Rounding must not make enough space look too little.
   const isJustEnough = provisioned <= available && available - provisioned < sizeUnits.TB / 10;
@@ -88,13 +101,15 @@ function storageRow({ totals, built }: HostsNeeded): Row {
     available: isKnown ? formatSpace(available, isJustEnough ? Math.ceil : Math.floor) : null,
     share: isKnown ? shareOf(provisioned, available) : null,
     why: paragraph(
-      provisioned === 0 && 'The design declares no size of a disk.',
+      provisioned === 0 && `The design declares no size of a disk${unused.length > 0 ? ' that is in use' : ''}.`,
       provisioned > 0 && `As provisioned${isKnown ? `, against ${holders.join(' and ')}` : ''}.`,
       isKnown && provisioned > available && `${formatSpace(provisioned - available, Math.ceil)} missing.`,
       volumes > provisioned && `With their free space, the volumes have ${formatSpace(volumes)}.`,
       inUse !== undefined &&
         `${formatSpace(inUse, Math.ceil)} in use${isUsePartial ? ', if disks without used_size are full' : ''}.`,
       provisioned > 0 && uncounted > 0 && `Not counted: ${formatCount(uncounted, 'virtual hard disk')} without a size.`,
+      unused.length > 0 &&
+        `${formatSome(unused)} ${unused.length === 1 ? 'holds no VM and does' : 'hold no VM and do'} not count.`,
       withoutDrives.length > 0 &&
         `Set drives and drive_size in ${formatSome(withoutDrives)} to check the size of the pool.`,
     ),
@@ -154,7 +169,10 @@ export function poolSteps({ built, totals }: HostsNeeded): readonly PoolSteps[] 
 }
 
 /** Returns `With 6 nodes, after the loss of one`, the caption of `resourceRows`. */
-export function resourcesTitle({ built, failures }: HostsNeeded): string {
-  const loss = failures === 0 ? '' : `, after the loss of ${failures === 1 ? 'one' : failures}`;
-  return `With ${formatCount(built.nodes.all.length, 'node')}${loss}`;
+export function resourcesTitle(needed: HostsNeeded): string {
+  const { built, failures } = needed;
+  const { loss } = afterWorstLoss(built, needed);
+  const ofNodes = failures === 1 ? 'one' : `${failures}`;
+  const lost = loss === 'node' ? failures > 0 && ofNodes : formatLoss(loss, failures);
+  return `With ${formatCount(built.nodes.all.length, 'node')}${lost ? `, after the loss of ${lost}` : ''}`;
 }

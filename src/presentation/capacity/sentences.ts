@@ -3,9 +3,9 @@ import type { NodeSize } from '../../analysis/capacity/equal-nodes';
 import type { MachineSize } from '../../analysis/capacity/extra-machines';
 import {
   isLimitedByQuorum,
+  limitingDevices,
   limitingFactorOf,
   type HostsNeeded,
-  type NodeShortage,
 } from '../../analysis/capacity/hosts-needed';
 import type { CapacityLimit } from '../../analysis/capacity/limit';
 import {
@@ -14,18 +14,21 @@ import {
   type Capacity,
   type CapacityRequest,
 } from '../../analysis/capacity/more-machines';
+import type { NodeShortage } from '../../analysis/capacity/node-counts';
 import type { ProcessorSupply, ResourceShortage } from '../../analysis/capacity/resources';
 import type { Sizing } from '../../analysis/capacity/sizing';
+import { locationsWithNodes, otherKinds, type Remaining, type Tolerance } from '../../analysis/capacity/tolerance';
 import type { AllStartedResult } from '../../analysis/capacity/answers';
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import { exemptServices, servicesOf } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
-import { bytesPerMb, formatMemory, machineOverheadMb, mbPerGb } from '../../model/memory';
+import { locationKinds } from '../../model/kinds';
+import { bytesPerMb, formatMemory, machineOverheadMb, mbPerGb, serverMemoryGb } from '../../model/memory';
 import { formatSpace } from '../../model/pool-space';
+import { coresOf } from '../../model/processors';
 import type { PlanReason } from '../../protocol/pages';
-import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../util/text';
-import { afterSettling, describeUnprotected, serviceNouns } from '../verdict';
+import { afterSettling, describeUnprotected, formatFault, serviceNouns } from '../verdict';
 
 /** The term for a virtual machine: in full on the command line, `VM` on pages. */
 export type MachineWord = 'virtual machine' | 'VM';
@@ -42,29 +45,50 @@ export function formatAnyNodes(count: number): string {
   return `any ${numberWords[count] ?? count} ${count === 1 ? 'node' : 'nodes'}`;
 }
 
+/** Returns `any one node or site`, or `any two nodes or any one site`. */
+export function formatTolerated(tolerance: Tolerance): string {
+  const { failures, kinds } = tolerance;
+  const others = otherKinds(tolerance);
+  if (others.length === 0) return formatAnyNodes(failures);
+  return failures > 1
+    ? `${formatAnyNodes(failures)} or any one ${formatList(others, 'or')}`
+    : `any one ${formatList(kinds, 'or')}`;
+}
+
 /** Returns `survives any one node`, with the services that this leaves out. */
-export function formatSurvives(cluster: Cluster, failures: number): string {
-  if (failures === 0) return 'runs while no node fails';
-  return `survives ${formatAnyNodes(failures)}${describeUnprotected(exemptServices(cluster))}`;
+export function formatSurvives(cluster: Cluster, tolerance: Tolerance): string {
+  if (tolerance.kinds.length === 0) return 'runs while no node fails';
+  return `survives ${formatTolerated(tolerance)}${describeUnprotected(exemptServices(cluster))}`;
 }
 
 /** Says that a design survives. */
-export function describeSurvival(cluster: Cluster, failures: number): string {
+export function describeSurvival(cluster: Cluster, tolerance: Tolerance): string {
   if (servicesOf(cluster).length === 0) return 'The design has no roles yet, so it has nothing to lose.';
-  return `The design ${formatSurvives(cluster, failures)}.`;
+  return `The design ${formatSurvives(cluster, tolerance)}.`;
+}
+
+/** Returns `HV-01 and HV-02`, or `site East`. */
+export function formatLost({ after }: Pick<CapacityLimit, 'after'>): string {
+  return formatList(after.map((fault) => (fault.kind === 'node' ? fault.name : formatFault(fault))));
+}
+
+/** Returns `a node`, `2 nodes` or `a site`; undefined if nothing fails. */
+export function formatLoss(loss: Remaining['loss'], failures: number): string | undefined {
+  if (loss !== 'node') return `a ${loss}`;
+  return failures === 0 ? undefined : failures === 1 ? 'a node' : `${failures} nodes`;
 }
 
 /** Says that a design does not survive, as a part of a sentence; `describeLimit` says why. */
-export function describeFailure({ after }: CapacityLimit): string {
-  if (after.length === 0) return 'the design does not run even without a failure';
-  return `the design does not survive the loss of ${formatList(after.map(({ name }) => name))}`;
+export function describeFailure(limit: CapacityLimit): string {
+  if (limit.after.length === 0) return 'the design does not run even without a failure';
+  return `the design does not survive the loss of ${formatLost(limit)}`;
 }
 
 /** Says which service stays down after which loss, and why. */
 export function describeLimit(limit: CapacityLimit): string {
   const { after, actions, service, others, why, needsMb, largestFreeMb, nodes } = limit;
   const isLater = (actions[0]?.time_ms ?? 0) > 0;
-  const lost = formatList(after.map(({ name }) => name));
+  const lost = formatLost(limit);
   const when =
     after.length === 0
       ? 'Without any failure'
@@ -123,29 +147,37 @@ export function describeAllStarted({ count, limit }: AllStartedResult, machine: 
     : `If the ${those} started, the design would still survive.`;
 }
 
-/** Returns `768 GB and 64 processors`. */
-export function formatNodeSize({ memory, processors }: NodeSize): string {
-  return `${formatMemory(memory / bytesPerMb)}${processors === undefined ? '' : ` and ${formatCount(processors, 'processor')}`}`;
+/** A server reports up to this share less memory than it is sold with. */
+const firmwareShare = 0.01;
+
+/** Returns `768 GB and 64 cores`. A node that reports 766.7 GB is named as it is ordered. */
+export function formatNodeSize(size: Omit<NodeSize, 'reserve'>): string {
+  const mb = size.memory / bytesPerMb;
+  const sold = serverMemoryGb.map((gb) => gb * mbPerGb).find((one) => one >= mb && one * (1 - firmwareShare) <= mb);
+  const cores = coresOf(size);
+  return `${formatMemory(sold ?? mb)}${cores === undefined ? '' : ` and ${formatCount(cores, 'core')}`}`;
 }
 
 /** Returns `8 GB and 2 processors`. */
 export function formatMachineSize({ vmMemory, vmProcessors }: MachineSize): string {
-  return formatNodeSize({ memory: vmMemory, reserve: 0, processors: vmProcessors });
+  const processors = vmProcessors === undefined ? '' : ` and ${formatCount(vmProcessors, 'processor')}`;
+  return `${formatMemory(vmMemory / bytesPerMb)}${processors}`;
 }
 
-/** Returns `5 remaining nodes`, or `6 nodes` if none fails. */
-function formatRemaining(count: number, failures: number): string {
-  return formatCount(count, failures === 0 ? 'node' : 'remaining node');
+/** Formats virtual processors for each core: `4`, `2.5`. Rounds up, so that too many never look like the limit. */
+export function formatPerCore(perCore: number): string {
+  return `${Math.ceil(Number((perCore * 10).toPrecision(9))) / 10}`;
 }
 
-function describeProcessorShortage(
-  { logical, ratio, virtual }: ProcessorSupply,
-  needed: string,
-  failures: number,
-): string {
-  const nodes =
-    failures === 0 ? 'The nodes' : `After the loss of ${failures === 1 ? 'a node' : `${failures} nodes`}, the others`;
-  return `${nodes} have ${formatCount(logical, 'logical processor')}: enough for ${formatNumber(virtual)} virtual ones at ${ratio} for each, but ${needed} needed.`;
+/** Returns the virtual processors for each core that a supply allows. */
+export function formatAllowedPerCore({ logical, ratio, cores }: ProcessorSupply): string {
+  return formatPerCore((logical * ratio) / cores);
+}
+
+function describeProcessorShortage(supply: ProcessorSupply, needed: string, failures: number): string {
+  const loss = formatLoss(supply.loss, failures);
+  const nodes = loss === undefined ? 'The nodes' : `After the loss of ${loss}, the others`;
+  return `${nodes} have ${formatCount(supply.cores, 'core')}: enough for ${formatNumber(supply.virtual)} virtual processors at ${formatAllowedPerCore(supply)} for each, but ${needed} needed.`;
 }
 
 /** Says how many processors or how much pool space a cluster has, and how much it needs. */
@@ -158,23 +190,23 @@ export function describeResourceShortage(shortage: ResourceShortage, failures: n
 
 /** Says why a number of nodes is not enough. */
 function describeShortage(shortage: NodeShortage, { needed: { failures }, countAsPlaced }: Sizing): string {
-  const remaining = formatRemaining(shortage.count - failures, failures);
+  const remaining = (left: number): string => formatCount(left, left === shortage.count ? 'node' : 'remaining node');
   switch (shortage.kind) {
     case 'memory':
-      return `${remaining} would have ${formatMemory(shortage.haveMb)} for virtual machines, and ${formatMemory(shortage.needsMb)} have to run there.`;
+      return `${remaining(shortage.left)} would have ${formatMemory(shortage.haveMb)} for virtual machines, and ${formatMemory(shortage.needsMb)} have to run there.`;
     case 'processors':
     case 'pool':
       return describeResourceShortage(shortage, failures);
     case 'volume':
       return `Disk ${shortage.disk} cannot be a ${shortage.resiliency}: ${shortage.reason}.`;
     case 'named':
-      return 'The design needs these nodes as possible owners, or for virtual machines outside the cluster.';
+      return 'The design needs these nodes as possible owners, for replicas, or for virtual machines outside the cluster.';
     case 'failure':
       return paragraph(
         describeLimit(shortage.limit),
         shortage.couldBePacked &&
           countAsPlaced === undefined &&
-          `${remaining} could hold all virtual machines, but the cluster does not place them that way.`,
+          `${remaining(shortage.left)} could hold all virtual machines, but the cluster does not place them that way.`,
       );
   }
 }
@@ -189,18 +221,6 @@ export function describeSmaller({ count, node }: HostsNeeded, smallestMb: number
   return `${formatCount(count, 'node')} of ${formatMemory(smallestMb)} would be enough too, with little to spare.`;
 }
 
-/** Warns that new nodes with the recommended reserve need more than the answer says; undefined if they do not. */
-export function describeRecommendedReserve(
-  needed: HostsNeeded,
-  recommended: HostsNeeded | undefined,
-): string | undefined {
-  if (!recommended) return undefined;
-  const [own, usual] = [needed, recommended].map(({ node }) => formatMemory(node.reserve / bytesPerMb));
-  const need =
-    recommended.count === undefined ? 'no number is enough' : `you need ${formatCount(recommended.count, 'node')}`;
-  return `This counts a memory_reserve of ${own}, as in the design. If each node keeps the recommended ${usual}, as new nodes of an import do, ${need}.`;
-}
-
 /** Marks a sentence about the design as it is written, if the nodes were counted with growth. */
 export function withoutGrowth({ growth }: Pick<HostsNeeded, 'growth'>, text: string): string {
   return growth > 0 ? `Without growth, ${text.charAt(0).toLowerCase()}${text.slice(1)}` : text;
@@ -212,14 +232,6 @@ const limits = {
   storage: 'The volumes in the pool are the limit.',
   design: undefined,
 } as const;
-
-/** Returns the devices of the virtual machine that decides the number of nodes. More nodes without them are of no use to it. */
-export function limitingDevices({ shortage, built }: HostsNeeded): readonly string[] {
-  const limit = shortage?.kind === 'failure' ? shortage.limit : undefined;
-  const lacksNode = limit?.why === 'no_device' || (limit?.why === 'memory' && limit.nodes !== undefined);
-  const machine = lacksNode ? built.virtualMachines.get(limit.service.name.toLowerCase()) : undefined;
-  return distinct(machine?.values.assigned_devices ?? []);
-}
 
 /** Names what decides the number of nodes; undefined if no resource does. */
 export function describeLimiting(needed: HostsNeeded): string | undefined {
@@ -236,7 +248,14 @@ function describeNested({ count, built }: HostsNeeded): string | undefined {
     : undefined;
 }
 
-/** Says why one node fewer is not enough; undefined if no smaller cluster tolerates the failures at all. */
+/** Says why the number below the answer was skipped. */
+function describeHalves({ count, shortage, built }: HostsNeeded): string | undefined {
+  const kind = locationKinds.find((one) => locationsWithNodes(built, one).length === 2);
+  const isSkipped = count !== undefined && shortage !== undefined && shortage.count < count - 1;
+  return kind && isSkipped ? `Both ${kind}s need the same number of nodes.` : undefined;
+}
+
+/** Says why the next smaller cluster is not enough; undefined if no smaller cluster tolerates the failures at all. */
 export function whyNotFewer(sizing: Sizing): PlanReason | undefined {
   const { needed, countAsPlaced } = sizing;
   const { shortage, count } = needed;
@@ -249,6 +268,7 @@ export function whyNotFewer(sizing: Sizing): PlanReason | undefined {
       describeLimiting(needed),
       describeShortage(shortage, sizing),
       describeNested(needed),
+      describeHalves(needed),
     ),
   };
 }

@@ -9,13 +9,13 @@ import { bytesPerMb, formatMemory } from '../../model/memory';
 import { formatCount, formatNumber } from '../../util/text';
 import { assumed, assumptionLines } from '../assumptions';
 import { describeDynamicMemory } from '../verdict';
+import { remarkLines } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import {
   describeAllStarted,
   describeFailure,
   describeLimit,
   describePlacement,
-  describeRecommendedReserve,
   describeSmaller,
   describeWhyNotMore,
   formatMachineSize,
@@ -25,7 +25,7 @@ import {
   whyNotToday,
   withoutGrowth,
 } from './sentences';
-import { describeNodeAssumptions, sizingVerdict } from './verdict';
+import { nodeAssumptions, sizingVerdict } from './verdict';
 
 /** The topic that is printed first. */
 export type CapacityTopic = 'hosts' | 'more' | 'replaced';
@@ -36,10 +36,7 @@ function moreText(cluster: Cluster, found: Capacity, request: CapacityRequest): 
   if (!survives && limit) return `No more virtual machines fit: ${describeFailure(limit)}.\n${describeLimit(limit)}`;
   if (more === 0) return `No more virtual machines of ${size} fit.\n${describeWhyNotMore(found, request)}`;
   const fit = `${formatCount(more, 'more virtual machine')} of ${size} ${more === 1 ? 'fits' : 'fit'}`;
-  const answer = paragraph(
-    `${fit}: the design still ${formatSurvives(cluster, request.failures)}.`,
-    describePlacement(found),
-  );
+  const answer = paragraph(`${fit}: the design still ${formatSurvives(cluster, found)}.`, describePlacement(found));
   return `${answer}\nWhy not ${formatNumber(tooManyOf(found))}? ${describeWhyNotMore(found, request)}`;
 }
 
@@ -68,17 +65,14 @@ function tables(needed: HostsNeeded): readonly string[] {
   ];
 }
 
-function hostsText(cluster: Cluster, { sizing, started, smallestMb, recommended }: SizingAnswers): readonly string[] {
+function hostsText(cluster: Cluster, { sizing, started, smallestMb, remarks }: SizingAnswers): readonly string[] {
   const { needed } = sizing;
   const { title, detail } = sizingVerdict(cluster, sizing);
   const verdict = `${title}.\n${detail}`;
   if (servicesOf(cluster).length === 0) return [verdict, whyNotToday(sizing)?.text ?? ''];
-  const reasons = [describeRecommendedReserve(needed, recommended), ...reasonLines(sizing)];
-  const notes = [
-    !recommended && describeSmaller(needed, smallestMb),
-    started && describeAllStarted(started, 'virtual machine'),
-  ];
-  return [verdict, reasons.filter(Boolean).join('\n'), ...tables(needed), notes.filter(Boolean).join('\n')];
+  const reasons = [...remarkLines(cluster, needed, remarks), ...reasonLines(sizing)];
+  const notes = [describeSmaller(needed, smallestMb), started && describeAllStarted(started, 'virtual machine')];
+  return [verdict, reasons.join('\n'), ...tables(needed), notes.filter(Boolean).join('\n')];
 }
 
 function moreTexts(
@@ -102,19 +96,17 @@ export function capacityText(
   more: MoreAnswers | undefined,
   first: CapacityTopic,
 ): string {
-  const { needed, countAsPlaced } = answers.sizing;
+  const { needed } = answers.sizing;
+  const isOwnCluster = needed.count === cluster.nodes.all.length && needed.node.memory === nodeSizeOf(cluster).memory;
   const others = more ? moreTexts(cluster, more, first) : {};
   const paragraphs = [...new Set([first, 'hosts', 'more', 'replaced'] as const)].flatMap((topic) => {
     const text = others[topic];
     if (topic === 'hosts') return hostsText(cluster, answers);
     if (text === undefined) return [];
     // After the table of other nodes, the answer would seem to be about those.
-    const isAfterOthers =
-      topic === 'more' &&
-      first === 'hosts' &&
-      (countAsPlaced !== undefined || needed.node.memory !== nodeSizeOf(cluster).memory);
-    return isAfterOthers ? `With the nodes that you have: ${text}` : withoutGrowth(needed, text);
+    const isAfterOthers = topic === 'more' && first === 'hosts' && !isOwnCluster;
+    return withoutGrowth(needed, isAfterOthers ? `With the nodes that you have: ${text}` : text);
   });
-  const assumptions = [...describeNodeAssumptions(cluster, needed), ...describeDynamicMemory(cluster)].map(assumed);
+  const assumptions = [...nodeAssumptions(cluster, needed), ...describeDynamicMemory(cluster).map(assumed)];
   return [paragraphs.filter(Boolean).join('\n\n'), ...assumptionLines(assumptions), ''].join('\n');
 }

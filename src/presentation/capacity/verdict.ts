@@ -1,28 +1,53 @@
 /** The sentence that answers "what do I need?", and the verdict around it. Command line, page, report, side bar and import all use these. */
-import { nodeSizeOf, type NodeSize } from '../../analysis/capacity/equal-nodes';
+import { nodesByLocation, nodeSizeOf, type NodeSize } from '../../analysis/capacity/equal-nodes';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { sizeCluster, type Sizing } from '../../analysis/capacity/sizing';
+import { otherKinds, spreadKinds } from '../../analysis/capacity/tolerance';
+import { possibleFaults } from '../../analysis/failures/faults';
 import { servicesOf } from '../../analysis/failures/services';
+import { untestedAmong } from '../../analysis/failures/untested';
 import type { Progress } from '../../analysis/progress';
 import { withoutMemory } from '../../analysis/tolerance/compare';
 import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { formatSpace } from '../../model/pool-space';
+import type { Assumption } from '../../protocol/assumptions';
 import type { PageVerdictView } from '../../protocol/interchange';
 import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
+import { assumed, designAssumptions, untestedFailures } from '../assumptions';
 import { describeFailure, describeSurvival, formatNodeSize, formatSurvives } from './sentences';
 
-/** Returns `you need 6 nodes of 768 GB and 64 processors, and 142 TB of storage`. */
-function formatNeed({ count, node, totals: { provisioned } }: HostsNeeded): string {
-  const size = formatNodeSize(node);
-  const storage = provisioned > 0 ? `, and ${formatSpace(provisioned, Math.ceil)} of storage` : '';
-  return count === undefined
-    ? `no number of nodes of ${size} is enough`
-    : `you need ${formatCount(count, 'node')} of ${size}${storage}`;
+/** Returns `2 in each site` or `3 in East and 2 in West`; undefined unless the nodes are in several sites or racks. */
+function formatSpread({ built }: HostsNeeded): string | undefined {
+  const [kind] = spreadKinds(built);
+  if (!kind) return undefined;
+  const locations = nodesByLocation(built, kind);
+  const counts = distinct(locations.map(({ count }) => count));
+  const isComplete = locations.reduce((sum, { count }) => sum + count, 0) === built.nodes.all.length;
+  if (counts.length === 1 && isComplete)
+    return `${counts[0]} in each ${locations.length === 2 ? kind : `of ${locations.length} ${kind}s`}`;
+  return locations.length === 2 && isComplete
+    ? formatList(locations.map(({ name, count }) => `${count} in ${name}`))
+    : `spread over ${locations.length} ${kind}s`;
 }
 
-function describeNeed(needed: HostsNeeded): string {
+/** Returns `you need 6 nodes of 768 GB and 64 cores, and 142 TB of storage`. */
+function formatNeed(needed: HostsNeeded): string {
+  const { count, node, totals, withoutWitness } = needed;
+  const size = formatNodeSize(node);
+  if (count === undefined) return `no number of nodes of ${size} is enough`;
+  const nodes = formatCount(count, 'node');
+  const parts = [
+    withoutWitness ? `${nodes} and a witness, with ${size} in each node` : `${nodes} of ${size}`,
+    formatSpread(needed),
+    totals.provisioned > 0 && `and ${formatSpace(totals.provisioned, Math.ceil)} of storage`,
+  ];
+  return `you need ${parts.filter(Boolean).join(', ')}`;
+}
+
+/** Returns the headline, without a full stop. */
+export function describeNeed(needed: HostsNeeded): string {
   return needed.growth > 0 ? `With ${needed.growth}% growth, ${formatNeed(needed)}` : capitalised(formatNeed(needed));
 }
 
@@ -62,13 +87,25 @@ function describeDevices(cluster: Cluster, { built }: HostsNeeded): readonly str
   return [`This counts on ${formatList(parts) || 'nodes without devices'}; more devices are not tried.`];
 }
 
-/** Says what the number of nodes assumes about their devices and cables. */
-export function describeNodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly string[] {
-  return [...describeDevices(cluster, needed), ...describeDirectCables(cluster, needed)];
+/** Lists what the number of nodes assumes about their devices, cables and locations, and the failures that it leaves out. */
+export function nodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly Assumption[] {
+  const kinds = otherKinds(needed);
+  const ignored = spreadKinds(cluster).filter((kind) => !kinds.includes(kind));
+  const texts = [
+    ...describeDevices(cluster, needed),
+    ...describeDirectCables(cluster, needed),
+    ...(ignored.length > 0 ? [`The nodes are not counted for the loss of a ${formatList(ignored, 'or')}.`] : []),
+  ];
+  return [
+    ...texts.map(assumed),
+    ...(kinds.length > 0 ? designAssumptions(needed.built, kinds) : []),
+    ...untestedFailures(untestedAmong(cluster, possibleFaults(cluster, kinds))),
+  ];
 }
 
-function hasOnly({ nodes }: Cluster, { memory, processors }: NodeSize): boolean {
-  return nodes.all.every(({ values }) => values.memory === memory && values.processors === processors);
+function hasOnly({ nodes }: Cluster, size: NodeSize): boolean {
+  const said = formatNodeSize(size);
+  return nodes.all.every(({ values }) => formatNodeSize({ ...values, memory: values.memory ?? 0 }) === said);
 }
 
 function isEnoughToday({ limit, shortages }: Sizing): boolean {
@@ -76,14 +113,14 @@ function isEnoughToday({ limit, shortages }: Sizing): boolean {
 }
 
 /** Returns `You have 4 nodes`, with their size if it is not that of the answer. */
-function describeOwnNodes(cluster: Cluster, { node }: HostsNeeded): string {
+function describeOwnNodes(cluster: Cluster, { node, withoutWitness }: HostsNeeded): string {
   const nodes = cluster.nodes.all;
   const own = nodeSizeOf(cluster);
   const size = hasOnly(cluster, node) ? '' : ` of ${hasOnly(cluster, own) ? formatNodeSize(own) : 'different sizes'}`;
   const away = nodes
     .filter(({ values }) => values.state !== 'up')
     .map(({ name, values }) => `${name} is ${values.state}`);
-  return `You have ${formatCount(nodes.length, 'node')}${size}${away.length > 0 ? `, of which ${formatList(away)}` : ''}`;
+  return `You have ${formatCount(nodes.length, 'node')}${size}${withoutWitness ? ' without a witness' : ''}${away.length > 0 ? `, of which ${formatList(away)}` : ''}`;
 }
 
 const lacking = { processors: 'too few processors', pool: 'too little space in the pool' } as const;
@@ -95,11 +132,11 @@ function describeLacking({ shortages }: Sizing): string {
 /** Says in one sentence how the design does with its own nodes, and why these can be enough although more are needed, or the reverse. */
 function describeToday(cluster: Cluster, sizing: Sizing): string {
   const { needed, limit, shortages, countAsPlaced } = sizing;
-  const { count = Infinity, node, growth, failures } = needed;
+  const { count = Infinity, node, growth } = needed;
   const nodes = cluster.nodes.all;
   const have = describeOwnNodes(cluster, needed);
   const today = growth > 0 ? 'without growth ' : '';
-  const survives = `the design ${formatSurvives(cluster, failures)}`;
+  const survives = `the design ${formatSurvives(cluster, needed)}`;
   if (countAsPlaced !== undefined) {
     const otherwise = `${count === Infinity ? 'no number is enough' : `you need ${count}`} ${ifClusterPlaces}`;
     return isEnoughToday(sizing)
@@ -120,7 +157,7 @@ function describeToday(cluster: Cluster, sizing: Sizing): string {
 export function sizingVerdict(cluster: Cluster, sizing: Sizing): PageVerdictView {
   const { needed } = sizing;
   if (servicesOf(cluster).length === 0 && isEnoughToday(sizing))
-    return { state: 'pending', title: 'Nothing to size yet', detail: describeSurvival(cluster, needed.failures) };
+    return { state: 'pending', title: 'Nothing to size yet', detail: describeSurvival(cluster, needed) };
   const isShort = (needed.count ?? Infinity) > cluster.nodes.all.length;
   return {
     state: isEnoughToday(sizing) ? (isShort ? 'pending' : 'online') : 'failed',
@@ -138,9 +175,11 @@ function shortTitle(cluster: Cluster, sizing: Sizing): string {
   if (countAsPlaced !== undefined)
     return `Needs ${countAsPlaced} nodes as placed${count === undefined ? '' : `, else ${count}`}; has ${have}`;
   if (count === undefined) return 'No number of these nodes is enough';
+  if (needed.withoutWitness && !isEnoughToday(sizing))
+    return count > have ? `Needs ${count} nodes and a witness, has ${have}` : 'Needs a witness';
   if (count > have) return `Needs ${count} nodes, has ${have}`;
   return isEnoughToday(sizing)
-    ? `${formatCount(count, 'node')} ${count === 1 ? 'is' : 'are'} enough${count < have ? `, has ${have}` : ''}`
+    ? `${formatCount(count, 'node')}${needed.withoutWitness ? ' and a witness' : ''} ${count === 1 ? 'is' : 'are'} enough${count < have ? `, has ${have}` : ''}`
     : 'Not enough as it is now';
 }
 

@@ -1,5 +1,5 @@
 /** The report of a design. It answers what a manager, an auditor or a colleague asks: does it survive failures, how much memory is free, what is weak. */
-import type { Sizing } from '../../analysis/capacity/sizing';
+import type { ExplainedSizing } from '../../analysis/capacity/sizing';
 import { stoppedMachines } from '../../analysis/failures/services';
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import { formatBytes } from '../../diagram/labels';
@@ -173,7 +173,7 @@ export function clusterReport(
   cluster: Cluster,
   failures: ReportedFailures,
   diagnostics: readonly Diagnostic[],
-  sizing?: Sizing,
+  sizing?: ExplainedSizing,
   scenarios: readonly ReportedScenario[] = [],
   runbook?: ReportSection,
 ): ReportDocument {

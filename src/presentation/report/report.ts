@@ -1,5 +1,5 @@
 /** Creates the report of a design: runs its simulations, and writes it as HTML or Markdown. Its runbook is also written alone. */
-import { sizeCluster, sizingRequest, type Sizing } from '../../analysis/capacity/sizing';
+import { explainSizing, type ExplainedSizing } from '../../analysis/capacity/sizing';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import { simulationFindings } from '../../analysis/rules/rules';
@@ -29,7 +29,7 @@ export interface ReportSource {
   readonly cluster: Cluster;
   readonly failures: ReportedFailures;
   /** Undefined if the design has no nodes. */
-  readonly sizing: Sizing | undefined;
+  readonly sizing: ExplainedSizing | undefined;
   readonly scenarios: readonly ReportedScenario[];
   readonly runbook: ReportSection;
   readonly files: readonly FileDiagnostics[];
@@ -50,8 +50,7 @@ export function* simulateForReport(
   const simulator = new FailureSimulator(cluster);
   const failures = yield* reportedFailures(simulator);
   const runbook = yield* runbookSection(simulator, failures);
-  const sizing =
-    cluster.nodes.all.length > 0 ? yield* sizeCluster(cluster, sizingRequest(cluster, { growth })) : undefined;
+  const sizing = cluster.nodes.all.length > 0 ? yield* explainSizing(cluster, { growth }) : undefined;
   const scenarios = yield* reportedScenarios(cluster);
   const simulated = yield* simulationFindings(design, found);
   const isKnown = ({ code, message }: Finding): boolean =>

@@ -1,4 +1,5 @@
 /** Runs the analyses behind the three questions of the page *Plan Capacity*. */
+import { findRemarks, type Remarks } from '../../analysis/capacity/decisive';
 import {
   createExtender,
   memoryUseAfter,
@@ -18,7 +19,8 @@ import {
   type Capacity,
   type CapacityRequest,
 } from '../../analysis/capacity/more-machines';
-import { sizeCluster, sizingRequest, withRecommendedReserve, type Sizing } from '../../analysis/capacity/sizing';
+import { sizeCluster, sizingRequest, type Sizing } from '../../analysis/capacity/sizing';
+import { toleranceOf } from '../../analysis/capacity/tolerance';
 import { verifyAllStarted, type AllStartedResult } from '../../analysis/capacity/answers';
 import { addOwnerNode } from '../../analysis/remedies/capacity';
 import { setAttribute } from '../../checks/edits/text';
@@ -71,7 +73,7 @@ export class CapacityPlanner {
   readonly #starts = createCache<AllStartedResult | undefined>();
   readonly #sizings = createCache<Sizing>();
   readonly #hosts = createCache<HostsNeeded>();
-  readonly #recommended = createCache<HostsNeeded | undefined>();
+  readonly #remarks = createCache<Remarks>();
   readonly #smallest = createCache<number | undefined>();
 
   constructor(readonly design: Design) {}
@@ -85,13 +87,14 @@ export class CapacityPlanner {
     return this.#capacityOf(values, [], () => this.design.documents);
   }
 
-  #capacityOf(
+  *#capacityOf(
     values: CapacityValues,
     variant: readonly unknown[],
     documents: () => readonly Document[],
   ): PlanWork<Capacity> {
-    const request = this.request(values);
-    return this.#capacities([request, variant], () => findCapacity(documents(), request, this.#reader));
+    const asked = this.request(values);
+    const request = { ...asked, ...(yield* toleranceOf(this.design.cluster, asked)) };
+    return yield* this.#capacities([request, variant], () => findCapacity(documents(), request, this.#reader));
   }
 
   *more(values: CapacityValues): PlanWork<CapacityMore> {
@@ -100,9 +103,7 @@ export class CapacityPlanner {
     const request = this.request(values);
     const { failures } = request;
     const found = yield* this.capacity(values);
-    const started = found.survives
-      ? yield* this.#starts(failures, () => verifyAllStarted(design, failures))
-      : undefined;
+    const started = found.survives ? yield* this.#starts(failures, () => verifyAllStarted(design, found)) : undefined;
     const after = found.limit?.after ?? [];
     const extended = found.more === 0 ? cluster : createExtender(design, request, this.#reader)(ownersOf(found));
     return moreMachinesView(cluster, {
@@ -148,11 +149,8 @@ export class CapacityPlanner {
       const isChosen = request.node.memory === chosen.node.memory;
       sizes.push(isChosen ? sizing.needed : yield* this.#hosts(request, () => hostsNeeded(cluster, request)));
     }
-    const choices = { memory: newMemory && newMemory * bytesPerGb };
-    const recommended = yield* this.#recommended([chosen, choices], () =>
-      withRecommendedReserve(cluster, sizing.needed, choices),
-    );
-    return hostsNeededView(cluster, sizing, smallestMb, sizes, recommended);
+    const remarks = yield* this.#remarks(chosen, () => findRemarks(cluster, sizing.needed, {}));
+    return hostsNeededView(cluster, sizing, smallestMb, sizes, remarks);
   }
 }
 

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { answerMore, answerSizing } from '../../../src/analysis/capacity/answers';
 import type { NodeSize } from '../../../src/analysis/capacity/equal-nodes';
 import { extraMachines, type ExtraOwners } from '../../../src/analysis/capacity/extra-machines';
+import type { Tolerance } from '../../../src/analysis/capacity/tolerance';
 import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { findService } from '../../../src/analysis/failures/services';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
@@ -28,18 +29,20 @@ function staysDown(cluster: Cluster, actions: readonly TimedAction[]): readonly 
     .map(({ subject }) => subject.name);
 }
 
-function passesVerify(cluster: Cluster, failures: number): boolean {
-  const request = { failures, kinds: ['node'], ordered: false } as const;
-  return runToEnd(verifyTolerance(new FailureSimulator(cluster), request)).counterexamples.length === 0;
+function passesVerify(cluster: Cluster, { failures, kinds }: Tolerance): boolean {
+  return kinds.every((kind) => {
+    const request = { failures: kind === 'node' ? failures : 1, kinds: [kind], ordered: false };
+    return runToEnd(verifyTolerance(new FailureSimulator(cluster), request)).counterexamples.length === 0;
+  });
 }
 
-/** Expects that `verify` passes, and that plain runs survive the loss of each node, at once and hours later. */
-function expectSurvival(text: string, failures: number): void {
+/** Expects that `verify` passes, and that plain runs survive each single failure, at once and hours later. */
+function expectSurvival(text: string, tolerance: Tolerance): void {
   const cluster = clusterOf(text);
-  expect(passesVerify(cluster, failures), text).toBe(true);
+  expect(passesVerify(cluster, tolerance), text).toBe(true);
   const oracle = new Oracle(cluster);
   expect(
-    possibleFaults(cluster, ['node']).filter((fault) => !oracle.survives([fault])),
+    possibleFaults(cluster, tolerance.kinds).filter((fault) => !oracle.survives([fault])),
     text,
   ).toEqual([]);
 }
@@ -90,25 +93,26 @@ describe('capacity', () => {
         const more = runToEnd(answerMore(design, { failures, vmMemory }));
         const { now, request } = more;
         const { sizing, smallestMb } = answers;
-        const hosts = sizing.needed;
+        const hosts = sizing.needed.withoutWitness ?? sizing.needed;
         const extended = (owners: ExtraOwners): string =>
           `${text}\n${extraMachines(cluster, owners, request).join('')}`;
         const unplaced = (length: number): ExtraOwners => Array.from({ length }, () => undefined);
 
-        expect(now.survives).toBe(passesVerify(cluster, failures));
+        expect(now.survives).toBe(passesVerify(cluster, { failures, kinds: ['node'] }));
         if (now.limit)
           expect(staysDown(clusterOf(extended(now.tooMany)), now.limit.actions)).toContain(now.limit.service.name);
         if (now.survives) {
           expect([now.placement.length || now.withoutPlacement, now.tooMany.length]).toEqual([now.more, now.more + 1]);
-          expectSurvival(extended(now.placement), failures);
-          expectSurvival(extended(unplaced(now.withoutPlacement)), failures);
+          expectSurvival(extended(now.placement), now);
+          expectSurvival(extended(unplaced(now.withoutPlacement)), now);
         } else expect(now.more).toBe(0);
         seen[now.survives ? 'fits' : 'fails'] += 1;
 
-        for (const memoryMb of hosts.count === undefined ? [] : [hosts.node.memory / sizeUnits.MB, smallestMb ?? 0]) {
+        const smaller = hosts === sizing.needed && smallestMb !== undefined ? [smallestMb] : [];
+        for (const memoryMb of hosts.count === undefined ? [] : [hosts.node.memory / sizeUnits.MB, ...smaller]) {
           const built = withEqualNodes(text, hosts.count ?? 0, { ...hosts.node, memory: memoryMb * sizeUnits.MB });
           if (built === undefined) continue;
-          expectSurvival(built, failures);
+          expectSurvival(built, hosts);
           seen.built += 1;
         }
 

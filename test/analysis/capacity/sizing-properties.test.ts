@@ -75,7 +75,9 @@ describe('a cluster that is built to the answer of capacity', () => {
         for (const text of new Set([designText(plan, count, 0), designText(plan, count, growth)]))
           expect(problemsOf(text, plan.failures), text).toEqual([]);
         const fewer = designText(plan, count - 1, 0);
-        if (growth === 0 && shortage) expect(problemsOf(fewer, plan.failures), fewer).not.toEqual([]);
+        // Fewer nodes would change the default resiliency, which `check` accepts.
+        const isForDefault = shortage?.kind === 'volume' && plan.resiliency === '';
+        if (growth === 0 && shortage && !isForDefault) expect(problemsOf(fewer, plan.failures), fewer).not.toEqual([]);
       }),
       { numRuns: propertyRuns(40) },
     );

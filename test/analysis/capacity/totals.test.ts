@@ -15,7 +15,9 @@ const machine = (name: string, inner: string): string =>
 
 describe('the disk space of a design', () => {
   it.each<readonly [string, string, provisionedGb: number, inUseGb: number | undefined, uncounted: number]>([
-    ['counts a disk without files whole, but not the witness', '', 500, undefined, 0],
+    ['leaves out a disk that nothing uses, and the witness', '', 0, undefined, 0],
+    ['counts the disk of another role whole', 'group FS { physical_disk Data  file_server FS }', 500, undefined, 0],
+    ['counts a pass-through disk whole', machine('V', 'passthrough_disk Data'), 500, undefined, 0],
     [
       'counts the files of stopped virtual machines',
       machine('V', 'state = off  vhd "F:\\v.vhdx" { size = 40GB }'),

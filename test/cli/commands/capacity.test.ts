@@ -72,7 +72,7 @@ describe('hacluster capacity', () => {
       '50',
     ]);
     expect(stdout.slice(0, stdout.indexOf('\n## '))).toContain(
-      'With 50% growth, you need 4 nodes of 64 GB and 8 processors, and 6 TB of storage.',
+      'With 50% growth, you need 4 nodes of 64 GB and 4 cores, and 6 TB of storage.',
     );
   });
 
@@ -100,7 +100,7 @@ describe('hacluster capacity', () => {
       'that processors are short although the design survives',
       sized.replace('processor_ratio = 2', 'processor_ratio = 1').replaceAll('processors = 6', 'processors = 8'),
       [],
-      /^You need 5 nodes .*\nYou have 4 nodes, with too few processors\.\n\nWhy not 4\? Processors are the limit\. .* enough for 24 virtual ones at 1 for each, but 32 are needed\.[^]*^No more virtual machines of 4 GB and 8 processors fit\.\nProcessors/m,
+      /^You need 5 nodes .*\nYou have 4 nodes, with too few processors\.\n\nWhy not 4\? Processors are the limit\. .* enough for 24 virtual processors at 2 for each, but 32 are needed\.[^]*^With the nodes that you have: No more virtual machines of 4 GB and 8 processors fit\.\nProcessors/m,
     ],
     [
       'each step from the drives to the usable space',
@@ -137,19 +137,19 @@ describe('hacluster capacity', () => {
       'how many are needed as the cluster places the groups, and a better packing as a remark',
       smallDesign(3, ['24', '24', '40']),
       [],
-      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes, and the design does not survive the loss of H3\.\n\nWhy not 3\? Memory is the limit\. .* could hold all virtual machines, but the cluster does not place them that way\.$/m,
+      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes, and the design does not survive the loss of H3\.\n\n.*\nWhy not 3\? Memory is the limit\. .* could hold all virtual machines, but the cluster does not place them that way\.$/m,
     ],
     [
       'that the nodes are only enough with these owners',
       smallDesign(3, ['24@H1', '24@H1', '40@H2']),
       [],
-      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes: as the roles are placed now, the design survives any one node, but you need 4 if the cluster places the roles itself\.\n\nWhy not 3\? This is about the placement that the cluster chooses itself/,
+      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes: as the roles are placed now, the design survives any one node, but you need 4 if the cluster places the roles itself\.\n\n.*\nWhy not 3\? This is about the placement that the cluster chooses itself/,
     ],
     [
       'that one more node is only enough with these owners',
       smallDesign(2, ['24@H1', '24@H1', '40@H2']),
       [],
-      /^You need 4 nodes of 64 GB\.\nYou have 2 nodes, .*: 3 are enough as the roles are placed now, but you need 4 if the cluster places the roles itself\.\n\nWhat is missing today\? .*\nWhy not 3\? This is about the placement/,
+      /^You need 4 nodes of 64 GB\.\nYou have 2 nodes, .*: 3 are enough as the roles are placed now, but you need 4 if the cluster places the roles itself\.\n\n.*\nWhat is missing today\? .*\nWhy not 3\? This is about the placement/,
     ],
     [
       'that one more node is not enough with these owners either',
@@ -170,10 +170,10 @@ describe('hacluster capacity', () => {
       /^Nothing to size yet\.\nThe design has no roles[^]*^7 more virtual machines of 8 GB fit/m,
     ],
     [
-      'that a role needs quorum',
+      'that a role needs quorum, and that a witness saves a node',
       smallDesign(2, [], 'group FS { owner = H1  file_server Files { } }').replace(/quorum \{.*?\}/, ''),
       [],
-      /^You need 3 nodes of 64 GB\.\n.*\n\nWhy not 2\? Quorum is the limit\. .* role FS would stay down: the cluster has lost quorum\.\n\n/,
+      /^You need 2 nodes and a witness, with 64 GB in each node\.\nYou have 2 nodes without a witness, .*\n\nWithout a witness, you need 3 nodes\. .*\nWhat is missing today\? .* role FS would stay down: the cluster has lost quorum\.\n\n/,
     ],
     [
       'that what is off would fit',
@@ -197,7 +197,7 @@ describe('hacluster capacity', () => {
       'that new nodes with the recommended reserve need one more',
       smallDesign(3, ['60', '60', '60', '60']),
       ['--host-memory', '128GB'],
-      /^You need 3 nodes of 128 GB\.\n.*\n\nThis counts a memory_reserve of 2 GB, .* recommended 11 GB, .* you need 5 nodes\.$/m,
+      /^You need 3 nodes of 128 GB\.\n.*\n\nWith the recommended reserve of 11 GB, you need 5 nodes\. .* only 2 GB for itself/m,
     ],
     [
       'how many are needed with another reserve',
@@ -237,7 +237,7 @@ describe('hacluster capacity', () => {
       'how many nodes a volume needs',
       pooled,
       [],
-      /^You need 4 nodes .*\n.*\n\nWhy not 3\? Disk V cannot be a dual_parity: it requires at least 4 servers\.$/m,
+      /^You need 4 nodes .*\n.*\n\n.* With resiliency = three_way_mirror, 3 nodes would do instead of 4\.\nWhy not 3\? Disk V cannot be a dual_parity: it requires at least 4 servers\.$/m,
     ],
     [
       'that nodes with a device are missing, not memory',

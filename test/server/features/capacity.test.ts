@@ -32,7 +32,7 @@ describe('the answers of Plan Capacity', () => {
     [{}, 'You need 3 nodes of 32 GB', 'online', /^$/],
     [
       { newMemory: 64, newProcessors: 16 },
-      'You need 2 nodes of 64 GB and 16 processors',
+      'You need 2 nodes of 64 GB and 8 cores',
       'online',
       /^2 nodes of 39 GB would be enough/,
     ],

@@ -36,7 +36,7 @@ function hosts(count: number | null, memory: number | null, more: Partial<HostCh
 
 describe('the review of an import', () => {
   it.each<readonly [hosts: HostChoice | null, state: string, title: RegExp, nodes: Partial<HostChoice>]>([
-    [null, 'online', /^You need \d nodes of \d+ GB and \d+ processors/, {}],
+    [null, 'online', /^You need \d nodes of \d+ GB and \d+ cores/, {}],
     [hosts(null, 48), 'online', /^You need 4 nodes of 48 GB/, { count: 4, memory: 48, reserve: 4 }],
     [hosts(3, 64), 'online', /^You need 3 nodes of 64 GB/, { count: 3, memory: 64, reserve: 6 }],
     [hosts(3, 48), 'failed', /^You need 4 nodes of 48 GB/, { count: 3, memory: 48 }],

@@ -1,0 +1,215 @@
+/** Finds what decides the number of nodes, and which usual values would change it. Each number is verified like the answer itself. */
+import { blocks } from '../../language/schema/schema';
+import type { Cluster } from '../../model/cluster';
+import { collectionOf } from '../../model/collection';
+import type { Group, VirtualMachine } from '../../model/elements';
+import { bytesPerMb, machineMb, recommendedReserve } from '../../model/memory';
+import { isPool, type Resiliency } from '../../model/pools';
+import { ratioFor, usualPerCore } from '../../model/processors';
+import { initiallyRunningMachines } from '../failures/services';
+import type { Progress } from '../progress';
+import { fewerNodes, hostsNeeded, limitingDevices, limitingFactorOf, type HostsNeeded } from './hosts-needed';
+import { resourceShortages } from './resources';
+import { otherKinds } from './tolerance';
+import { demandTotalsOf } from './totals';
+import { withGroupValues, withMachineValues, withPoolVolumeValues, withWitness } from './variants';
+
+type MachineNeed = 'memory' | 'processors' | 'devices';
+
+/** Something that decides the number of nodes. `count`: the nodes that are needed without it. */
+export type Decisive = { readonly count: number } & (
+  | {
+      readonly kind: 'machines';
+      readonly names: readonly string[];
+      readonly needs: MachineNeed;
+      /** Memory of the largest of them, MB. */
+      readonly memoryMb: number;
+      /** The nodes that are needed if their roles have a high priority; undefined unless that saves a node. */
+      readonly countWithPriority: number | undefined;
+    }
+  | { readonly kind: 'rule'; readonly rule: 'affinity_rule' | 'anti_affinity_class'; readonly name: string }
+  /** `count` applies if all volumes in pools have the `other` resiliency. */
+  | { readonly kind: 'resiliency'; readonly other: Resiliency }
+  /** The volumes in pools are larger than their contents. */
+  | { readonly kind: 'volumes' }
+  /** The loss of a site, a rack or another element. `count` survives only the loss of nodes. */
+  | { readonly kind: 'locations' }
+  /** `count` applies with the `reserve` of a node that states none, in bytes. */
+  | { readonly kind: 'reserve'; readonly reserve: number }
+);
+
+type Finder = (cluster: Cluster, needed: HostsNeeded) => Generator<Progress, Decisive | undefined, undefined>;
+
+/** Virtual machines stand out if at most `count` have more than `share` of the memory of the largest. */
+const outstanding = { count: 3, share: 0.75 } as const;
+
+function outstandingMachines(cluster: Cluster): readonly VirtualMachine[] {
+  const running = initiallyRunningMachines(cluster);
+  const largestMb = running.reduce((max, machine) => Math.max(max, machineMb(machine)), 0);
+  const large = running.filter((machine) => machineMb(machine) > largestMb * outstanding.share);
+  return large.length <= Math.min(outstanding.count, running.length / 2) ? large : [];
+}
+
+/** If the sum of memory decides, every virtual machine adds to it. One is then only named if it takes half a node. */
+function suspectedMachines(
+  cluster: Cluster,
+  needed: HostsNeeded,
+): { readonly machines: readonly VirtualMachine[]; readonly needs: MachineNeed } {
+  const { shortage, usableMb } = needed;
+  const limit = shortage?.kind === 'failure' ? shortage.limit : undefined;
+  const machine = cluster.virtualMachines.get(limit?.service.name.toLowerCase());
+  if (machine && limit?.why === 'too_few_processors') return { machines: [machine], needs: 'processors' };
+  if (machine && limitingDevices(needed).length > 0) return { machines: [machine], needs: 'devices' };
+  const large = limitingFactorOf(needed) === 'memory' ? outstandingMachines(cluster) : [];
+  return { machines: limit ? large : large.filter((one) => 2 * machineMb(one) > usableMb), needs: 'memory' };
+}
+
+/** The virtual machines stay in the design with the least size, because others can depend on them. */
+function withoutDemandOf(cluster: Cluster, machines: readonly VirtualMachine[]): Cluster {
+  const least = { memory: bytesPerMb, memory_demand: undefined, processors: 1, assigned_devices: undefined };
+  return withMachineValues(cluster, (one) => (machines.includes(one) ? { ...one.values, ...least } : one.values));
+}
+
+function* countWithPriority(
+  cluster: Cluster,
+  needed: HostsNeeded,
+  machines: readonly VirtualMachine[],
+): Generator<Progress, number | undefined, undefined> {
+  const isRaised = ({ key, values }: Group): boolean =>
+    (values.priority === 'medium' || values.priority === 'low') && machines.some(({ group }) => group === key);
+  if (!cluster.profile.priorities || !cluster.groups.all.some(isRaised)) return undefined;
+  const raised = withGroupValues(cluster, (one) => (isRaised(one) ? { ...one.values, priority: 'high' } : one.values));
+  return yield* fewerNodes(raised, needed);
+}
+
+function* decisiveMachines(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
+  const { machines, needs } = suspectedMachines(cluster, needed);
+  const count = machines.length > 0 ? yield* fewerNodes(withoutDemandOf(cluster, machines), needed) : undefined;
+  if (count === undefined) return undefined;
+  return {
+    kind: 'machines',
+    names: machines.map(({ name }) => name),
+    needs,
+    memoryMb: Math.max(...machines.map(({ values }) => (values.memory ?? 0) / bytesPerMb)),
+    count,
+    countWithPriority: needs === 'memory' ? yield* countWithPriority(cluster, needed, machines) : undefined,
+  };
+}
+
+/** Tries each rule of the role that finds no node. */
+function* decisiveRule(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
+  const { shortage } = needed;
+  if (shortage?.kind !== 'failure' || (shortage.limit.why !== 'affinity' && shortage.limit.why !== 'memory'))
+    return undefined;
+  const key = shortage.limit.service.name.toLowerCase();
+  const group = cluster.groups.get(cluster.virtualMachines.get(key)?.group ?? key);
+  const rules = cluster.affinityRules.all;
+  for (const rule of rules.filter(({ values }) => values.groups?.some((one) => one.key === group?.key))) {
+    const affinityRules = collectionOf(rules.filter((one) => one !== rule));
+    const count = yield* fewerNodes({ ...cluster, affinityRules }, needed);
+    if (count !== undefined) return { kind: 'rule', rule: 'affinity_rule', name: rule.name, count };
+  }
+  if (!cluster.settings?.values.cluster_enforced_anti_affinity) return undefined;
+  for (const name of group?.values.anti_affinity_class_names ?? []) {
+    const without = withGroupValues(cluster, ({ values }) => ({
+      ...values,
+      anti_affinity_class_names: values.anti_affinity_class_names?.filter(
+        (one) => one.toLowerCase() !== name.toLowerCase(),
+      ),
+    }));
+    const count = yield* fewerNodes(without, needed);
+    if (count !== undefined) return { kind: 'rule', rule: 'anti_affinity_class', name, count };
+  }
+  return undefined;
+}
+
+/** A resiliency can need more servers than the load does, allow no further one, or survive too few failures. */
+function* decisiveResiliency(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
+  const isSuspected =
+    needed.count === undefined
+      ? cluster.disks.all.some(({ values }) => values.resiliency)
+      : needed.shortage?.kind === 'volume';
+  if (!isSuspected || !cluster.storages.all.some(isPool)) return undefined;
+  for (const other of ['three_way_mirror', 'two_way_mirror'] as const) {
+    const changed = withPoolVolumeValues(cluster, ({ values }) => ({ ...values, resiliency: other }));
+    const count = yield* fewerNodes(changed, needed);
+    if (count !== undefined) return { kind: 'resiliency', other, count };
+  }
+  return undefined;
+}
+
+function* decisiveVolumes(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
+  if (needed.shortage?.kind !== 'pool') return undefined;
+  const { byDisk } = demandTotalsOf(cluster);
+  const shrunk = withPoolVolumeValues(cluster, ({ key, values }) => ({ ...values, size: byDisk.get(key) }));
+  const count = yield* fewerNodes(shrunk, needed);
+  return count === undefined ? undefined : { kind: 'volumes', count };
+}
+
+function* decisiveLocations(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
+  if (needed.failures === 0 || otherKinds(needed).length === 0) return undefined;
+  const count = yield* fewerNodes(cluster, { ...needed, kinds: ['node'] });
+  return count === undefined ? undefined : { kind: 'locations', count };
+}
+
+function* decisiveReserve(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
+  const reserve = blocks.node.attributes.memory_reserve.default;
+  if (needed.node.reserve <= reserve || limitingFactorOf(needed) !== 'memory') return undefined;
+  const count = yield* fewerNodes(cluster, { ...needed, node: { ...needed.node, reserve } });
+  return count === undefined ? undefined : { kind: 'reserve', reserve, count };
+}
+
+const finders: readonly Finder[] = [
+  decisiveLocations,
+  decisiveRule,
+  decisiveMachines,
+  decisiveResiliency,
+  decisiveVolumes,
+  decisiveReserve,
+];
+
+/** Finds each single thing without which fewer nodes would do, or any number at all. */
+export function* findDecisive(
+  cluster: Cluster,
+  needed: HostsNeeded,
+): Generator<Progress, readonly Decisive[], undefined> {
+  const offered = needed.withoutWitness ? withWitness(cluster) : cluster;
+  const found: Decisive[] = [];
+  for (const find of finders) {
+    const one = yield* find(offered, needed);
+    if (one) found.push(one);
+  }
+  return found;
+}
+
+/** What explains a number of nodes. */
+export interface Remarks {
+  readonly decisive: readonly Decisive[];
+  /** The answer with the recommended `memory_reserve`, if that needs more nodes and the user has chosen no reserve. */
+  readonly recommendedReserve: HostsNeeded | undefined;
+  /** The answer with the usual virtual processors for each core, if that needs more nodes and nobody has chosen a ratio. */
+  readonly usualRatio: HostsNeeded | undefined;
+}
+
+/** Finds what decides a number of nodes, and what usual values would need in place of the defaults that it was counted with. */
+export function* findRemarks(
+  cluster: Cluster,
+  needed: HostsNeeded,
+  chosen: { readonly reserve?: number | undefined; readonly perCore?: number | undefined },
+): Generator<Progress, Remarks, undefined> {
+  const { node, count, built, totals } = needed;
+  const decisive = yield* findDecisive(cluster, needed);
+  if (count === undefined) return { decisive, recommendedReserve: undefined, usualRatio: undefined };
+  const ifMore = (other: HostsNeeded | undefined): HostsNeeded | undefined =>
+    other && (other.count ?? Infinity) > count ? other : undefined;
+
+  const reserve = recommendedReserve(node.memory);
+  const isReserveLow = chosen.reserve === undefined && node.reserve < reserve && totals.running > 0;
+  const withReserve = isReserveLow ? yield* hostsNeeded(cluster, { ...needed, node: { ...node, reserve } }) : undefined;
+
+  const usual = { ...needed, ratio: ratioFor(node, usualPerCore) };
+  const isRatioChosen = (chosen.perCore ?? cluster.settings?.values.processor_ratio) !== undefined;
+  const isRatioHigh = !isRatioChosen && resourceShortages(built, totals, usual).length > 0;
+  const withRatio = isRatioHigh ? yield* hostsNeeded(cluster, usual) : undefined;
+  return { decisive, recommendedReserve: ifMore(withReserve), usualRatio: ifMore(withRatio) };
+}

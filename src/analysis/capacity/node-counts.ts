@@ -1,0 +1,154 @@
+/** Which numbers of equal nodes can be built for a design, and what each of them lacks without a simulation. */
+import type { Cluster } from '../../model/cluster';
+import { locationKinds, type LocationKind } from '../../model/kinds';
+import { machineMb, nodeMb } from '../../model/memory';
+import { poolsWithReplicas } from '../../model/pool-space';
+import { defaultResiliency, isPool, whyResiliencyUnsupported, type Resiliency } from '../../model/pools';
+import { storagesOf } from '../../model/replicas';
+import { servicesOf } from '../failures/services';
+import type { Progress } from '../progress';
+import { equalNodes, type EqualNodes, type NodeSize } from './equal-nodes';
+import { createLimitFinder, type CapacityLimit, type LimitFinder } from './limit';
+import { resourceShortages, type ResourceShortage } from './resources';
+import { afterWorstLoss, locationsWithNodes, type Tolerance } from './tolerance';
+import { demandTotalsOf, withGrownMemory, type DemandTotals } from './totals';
+
+/** The size of the nodes to count, and the requirements that they must meet. */
+export interface Requirements extends Tolerance {
+  readonly node: NodeSize;
+  /** Per cent by which memory, processors and disk space of all virtual machines grow. */
+  readonly growth: number;
+  /** Virtual processors for each logical processor. */
+  readonly ratio: number;
+}
+
+/** Why a number of nodes is not enough. `left`: the nodes that remain after the worst loss. */
+export type NodeShortage = { readonly count: number } & (
+  | { readonly kind: 'memory'; readonly left: number; readonly haveMb: number; readonly needsMb: number }
+  | ResourceShortage
+  /** `reason` is the end of a sentence. */
+  | { readonly kind: 'volume'; readonly disk: string; readonly resiliency: Resiliency; readonly reason: string }
+  /** The design names more nodes as possible owners, for replicas, or for virtual machines outside the cluster. */
+  | { readonly kind: 'named' }
+  /** `couldBePacked`: the remaining nodes could hold all virtual machines if these were placed otherwise. */
+  | { readonly kind: 'failure'; readonly left: number; readonly limit: CapacityLimit; readonly couldBePacked: boolean }
+);
+
+/** Returns the memory of the virtual machines that have to run whichever nodes fail, MB. */
+function protectedMb(cluster: Cluster): number {
+  return servicesOf(cluster).reduce((sum, { machine, unprotected }) => {
+    return machine && !unprotected ? sum + machineMb(machine) : sum;
+  }, 0);
+}
+
+function hasReplicatedPools(cluster: Cluster): boolean {
+  return cluster.disks.all.some((disk) => storagesOf(cluster, disk).filter(isPool).length > 1);
+}
+
+/**
+ * A volume keeps at least the resiliency that it has today, also if that is the default. Only a pool of one server has
+ * none to keep, and it cannot take part in a replication.
+ */
+function volumeShortage(today: Cluster, built: Cluster): NodeShortage | undefined {
+  const count = built.nodes.all.length;
+  const before = poolsWithReplicas(today);
+  for (const [index, pool] of poolsWithReplicas(built).entries()) {
+    const own = before[index] ?? pool;
+    const kept = own.servers.length > 1 || hasReplicatedPools(today) ? defaultResiliency(own) : undefined;
+    for (const { disk } of pool.volumes) {
+      const resiliency = disk.values.resiliency ?? kept;
+      const reason = resiliency && whyResiliencyUnsupported(resiliency, pool);
+      if (resiliency && reason) return { kind: 'volume', count, disk: disk.name, resiliency, reason };
+    }
+  }
+  return undefined;
+}
+
+/**
+ * Checks whether the pools need as many servers in one site or rack as in the other ("System requirements for Azure Stack HCI",
+ * "Requirements for rack aware clusters").
+ */
+function poolsNeedHalves(cluster: Cluster, kind: LocationKind): boolean {
+  return kind === 'site' ? hasReplicatedPools(cluster) : poolsWithReplicas(cluster).some(({ racks }) => racks);
+}
+
+function maxNodes({ profile, storages, nodes }: Cluster): number {
+  const ofPools = storages.all.some(isPool) ? profile.maximumPoolServers : undefined;
+  return Math.max(nodes.all.length, ofPools ?? profile.maximumNodes);
+}
+
+/** The clusters of equal nodes for one design and its requirements, with their virtual machines after growth. */
+export class NodeCounts {
+  /** The demand after growth. */
+  readonly totals: DemandTotals;
+  /** The cluster with the most nodes that its release allows. */
+  readonly largest: Cluster;
+  /** Memory of the virtual machines that have to run after every loss, MB. */
+  readonly needsMb: number;
+  readonly #grown: EqualNodes;
+  readonly #today: EqualNodes | undefined;
+  readonly #findLimit: LimitFinder;
+
+  constructor(
+    readonly cluster: Cluster,
+    readonly requirements: Requirements,
+  ) {
+    const { failures, growth } = requirements;
+    this.#grown = equalNodes(withGrownMemory(cluster, growth), failures);
+    this.#today = growth === 0 ? undefined : equalNodes(cluster, failures);
+    this.#findLimit = createLimitFinder(requirements);
+    this.totals = demandTotalsOf(cluster, growth);
+    this.largest = this.build(maxNodes(cluster));
+    this.needsMb = protectedMb(this.largest);
+  }
+
+  build(count: number): Cluster {
+    return this.#grown.build(count, this.requirements.node);
+  }
+
+  /**
+   * Returns the numbers that are worth trying, in ascending order. Two sites or racks get as many nodes each if the pools need that, or if
+   * either may fail: the smaller half would have no quorum.
+   */
+  candidates(): readonly number[] {
+    const { cluster, requirements, largest } = this;
+    const { failures, kinds } = requirements;
+    const inTwo = locationKinds.filter((kind) => locationsWithNodes(cluster, kind).length === 2);
+    const forPools = inTwo.filter((kind) => poolsNeedHalves(cluster, kind));
+    const halved = inTwo.filter((kind) => kinds.includes(kind) || forPools.includes(kind));
+    const hasHalves = (count: number): boolean =>
+      (count === cluster.nodes.all.length ? forPools : halved).every((kind) => {
+        const [one, other] = locationsWithNodes(this.build(count), kind);
+        return one?.nodes.length === other?.nodes.length;
+      });
+    return Array.from({ length: largest.nodes.all.length - failures }, (_, at) => failures + 1 + at).filter(hasHalves);
+  }
+
+  /** Returns the number of nodes that remain after the worst loss. */
+  left(count: number): number {
+    return afterWorstLoss(this.build(count), this.requirements).nodes.length;
+  }
+
+  /** Returns which volume a number of nodes does not allow. */
+  volumeShortage(count: number): NodeShortage | undefined {
+    return volumeShortage(this.cluster, this.build(count));
+  }
+
+  /** Returns what a number of nodes lacks, as far as that can be calculated. */
+  calculatedShortage(count: number): NodeShortage | undefined {
+    const { needsMb, largest, totals, requirements } = this;
+    const left = this.left(count);
+    const haveMb = Math.min(left, count - requirements.failures) * Math.max(0, ...largest.nodes.all.map(nodeMb));
+    if (haveMb < needsMb) return { kind: 'memory', count, left, haveMb, needsMb };
+    if (count < this.#grown.minCount) return { kind: 'named', count };
+    const [lacking] = resourceShortages(this.build(count), totals, requirements);
+    return this.volumeShortage(count) ?? (lacking && { ...lacking, count });
+  }
+
+  /** Verifies a number of nodes. Returns undefined if it survives. */
+  *limitOf(count: number, node = this.requirements.node): Generator<Progress, CapacityLimit | undefined, undefined> {
+    const limit = yield* this.#findLimit(this.#grown.build(count, node));
+    // Smaller virtual machines are placed differently, so the cluster is verified before its growth too.
+    return limit ?? (this.#today && (yield* this.#findLimit(this.#today.build(count, node))));
+  }
+}

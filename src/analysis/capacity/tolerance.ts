@@ -1,0 +1,121 @@
+/** The failures that an answer about capacity has to survive, and the nodes that are left after the worst of them. */
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode } from '../../model/elements';
+import { locationKinds, type FaultKind, type LocationKind } from '../../model/kinds';
+import { locationOfNode } from '../../model/locations';
+import { groupBy } from '../../util/arrays';
+import { possibleFaults } from '../failures/faults';
+import { FailureSimulator } from '../failures/simulator';
+import type { Progress } from '../progress';
+import { verifyTolerance } from '../tolerance/verify';
+
+/** Any `failures` nodes at once, or any one element of the other `kinds`. */
+export interface Tolerance {
+  readonly failures: number;
+  readonly kinds: readonly FaultKind[];
+}
+
+/** What the user asks for. Without `kinds`, the sites and racks that the design survives today are kept. */
+export interface ToleranceRequest {
+  readonly failures: number;
+  readonly kinds?: readonly FaultKind[] | undefined;
+}
+
+/** Returns the chosen number of node failures, or else `tolerates` but at least one; none if the chosen kinds leave nodes out. */
+export function nodeFailuresOf(
+  { tolerates }: Cluster,
+  { failures, kinds }: Pick<ToleranceRequest, 'kinds'> & { readonly failures?: number | undefined },
+): number {
+  return failures ?? (kinds?.includes('node') === false ? 0 : Math.max(1, tolerates));
+}
+
+/** Returns the kinds of which one element may fail. */
+export function otherKinds({ kinds }: Tolerance): readonly FaultKind[] {
+  return kinds.filter((kind) => kind !== 'node');
+}
+
+/** The nodes in a site or rack. */
+export interface NodesInLocation {
+  readonly name: string;
+  readonly nodes: readonly ClusterNode[];
+}
+
+/** Returns the sites or racks that have nodes, in the order of the nodes. */
+export function locationsWithNodes(cluster: Cluster, kind: LocationKind): readonly NodesInLocation[] {
+  return [...groupBy(cluster.nodes.all, (node) => locationOfNode(cluster, node, kind))].flatMap(([location, nodes]) =>
+    location ? { name: location.name, nodes } : [],
+  );
+}
+
+/** Returns the kinds of locations that the nodes are spread over. */
+export function spreadKinds(cluster: Cluster): readonly LocationKind[] {
+  return locationKinds.filter((kind) => locationsWithNodes(cluster, kind).length > 1);
+}
+
+const survivedByCluster = new WeakMap<Cluster, readonly LocationKind[]>();
+
+function* survivedLocationKinds(cluster: Cluster): Generator<Progress, readonly LocationKind[], undefined> {
+  const known = survivedByCluster.get(cluster);
+  if (known) return known;
+  const survived: LocationKind[] = [];
+  let simulator: FailureSimulator | undefined;
+  for (const kind of spreadKinds(cluster)) {
+    simulator ??= new FailureSimulator(cluster);
+    const { counterexamples } = yield* verifyTolerance(simulator, { failures: 1, kinds: [kind], ordered: false }, true);
+    if (counterexamples.length === 0) survived.push(kind);
+  }
+  survivedByCluster.set(cluster, survived);
+  return survived;
+}
+
+/** Completes a request with what the design survives today. Kinds of which it has no element are left out. */
+export function* toleranceOf(
+  cluster: Cluster,
+  { failures, kinds }: ToleranceRequest,
+): Generator<Progress, Tolerance, undefined> {
+  const asked = kinds ?? (failures === 0 ? [] : yield* survivedLocationKinds(cluster));
+  const others = [...new Set(asked)].filter((kind) => kind !== 'node' && possibleFaults(cluster, [kind]).length > 0);
+  return { failures, kinds: failures > 0 ? ['node', ...others] : others };
+}
+
+/** Returns the nodes of each site and rack that may fail. */
+export function locationLosses(
+  cluster: Cluster,
+  { kinds }: Tolerance,
+): readonly (NodesInLocation & { readonly kind: LocationKind })[] {
+  return locationKinds
+    .filter((kind) => kinds.includes(kind))
+    .flatMap((kind) => locationsWithNodes(cluster, kind).map((location) => ({ ...location, kind })));
+}
+
+/** The nodes that are left after a loss. */
+export interface Remaining {
+  readonly nodes: readonly ClusterNode[];
+  /** The sum of their amounts. */
+  readonly amount: number;
+  /** What has failed: the tolerated number of nodes, or one site or rack. */
+  readonly loss: 'node' | LocationKind;
+}
+
+/** Returns the nodes that are up after the loss that leaves the least of some amount; by default the fewest nodes. */
+export function afterWorstLoss(
+  cluster: Cluster,
+  tolerance: Tolerance,
+  amountOf: (node: ClusterNode) => number = () => 1,
+): Remaining {
+  const up = cluster.nodes.all.filter(({ values }) => values.state === 'up');
+  const remaining = (loss: Remaining['loss'], nodes: readonly ClusterNode[]): Remaining => ({
+    nodes,
+    amount: nodes.reduce((sum, node) => sum + amountOf(node), 0),
+    loss,
+  });
+  const smallest = up.toSorted((one, other) => amountOf(other) - amountOf(one)).slice(tolerance.failures);
+  return locationLosses(cluster, tolerance)
+    .map(({ kind, nodes }) =>
+      remaining(
+        kind,
+        up.filter((node) => !nodes.includes(node)),
+      ),
+    )
+    .reduce((worst, one) => (one.amount < worst.amount ? one : worst), remaining('node', smallest));
+}

@@ -1,0 +1,52 @@
+/** Variants of a design that differ in one respect, without editing and reading its text. */
+import type { Cluster } from '../../model/cluster';
+import { collectionOf } from '../../model/collection';
+import { isVirtualMachine, type Disk, type Group, type Resource, type VirtualMachine } from '../../model/elements';
+import { isPool } from '../../model/pools';
+
+/** Returns a cluster with changed values in its virtual machines. */
+export function withMachineValues(
+  cluster: Cluster,
+  valuesOf: (machine: VirtualMachine) => VirtualMachine['values'],
+): Cluster {
+  const { groups, resources, virtualMachines } = cluster;
+  const changed = new Map(virtualMachines.all.map((machine) => [machine, { ...machine, values: valuesOf(machine) }]));
+  const replace = (one: Resource): Resource => (isVirtualMachine(one) ? (changed.get(one) ?? one) : one);
+  return {
+    ...cluster,
+    groups: collectionOf(groups.all.map((group) => ({ ...group, resources: group.resources.map(replace) }))),
+    resources: collectionOf(resources.all.map(replace)),
+    virtualMachines: collectionOf([...changed.values()]),
+  };
+}
+
+/** Returns a cluster with changed values in its groups. */
+export function withGroupValues(cluster: Cluster, valuesOf: (group: Group) => Group['values']): Cluster {
+  return { ...cluster, groups: collectionOf(cluster.groups.all.map((one) => ({ ...one, values: valuesOf(one) }))) };
+}
+
+/** Returns a cluster with changed values in the volumes of its pools. */
+export function withPoolVolumeValues(cluster: Cluster, valuesOf: (disk: Disk) => Disk['values']): Cluster {
+  const disks = cluster.disks.all.map((disk) => {
+    const storage = cluster.storages.get(disk.values.storage?.key);
+    return storage && isPool(storage) ? { ...disk, values: valuesOf(disk) } : disk;
+  });
+  return { ...cluster, disks: collectionOf(disks) };
+}
+
+/** A share on a computer that no design declares, and that therefore fails with nothing else. */
+const witnessShare = '\\\\new-witness\\quorum';
+
+/** Returns the cluster with a file share witness in a third place, which every release supports. */
+export function withWitness(cluster: Cluster): Cluster {
+  const { settings, quorum } = cluster;
+  if (!settings) return cluster;
+  const { block, declaration } = quorum ?? settings;
+  const witness = { text: witnessShare, key: witnessShare, quoted: true, place: { declaration, span: block.header } };
+  const values = { model: 'node_and_file_share_majority', witness, local_account: false, assumed: undefined } as const;
+  return {
+    ...cluster,
+    settings: { ...settings, values: { ...settings.values, witness_site: undefined } },
+    quorum: { kind: 'quorum', name: '', key: '', block, declaration, values },
+  };
+}
