@@ -1,0 +1,124 @@
+import { describe, expect, it } from 'vitest';
+import { nodesByLocation } from '../../../src/analysis/capacity/equal-nodes';
+import { capacityRequest, findCapacity } from '../../../src/analysis/capacity/more-machines';
+import { explainSizing, newNodesRequest, type SizingChoices } from '../../../src/analysis/capacity/sizing';
+import { sizeUnits } from '../../../src/language/schema/units';
+import { remarkLines } from '../../../src/presentation/capacity/remarks';
+import { resourceRows } from '../../../src/presentation/capacity/resources';
+import { describeNeed } from '../../../src/presentation/capacity/verdict';
+import { runToEnd } from '../../../src/util/slices';
+import { clusterOf, designOf } from '../../support/design';
+import { smallDesign } from '../small-design';
+
+const head = 'cluster C { version = "2025"  quorum { witness = "account" } }\nnetwork LAN\n';
+
+/** Nodes N1, N2, … of 64 GB with these attributes, and virtual machines of these sizes in GB. */
+function design(nodes: readonly string[], sizes: readonly number[], more = '', inMachine = ''): string {
+  return [
+    head + more,
+    ...nodes.map((own, at) => `node N${at + 1} { memory = 64GB  ${own} }`),
+    ...sizes.map((gb, at) => `group V${at + 1} { virtual_machine V${at + 1} { memory = ${gb}GB  ${inMachine} } }`),
+  ].join('\n');
+}
+
+const twoAndTwo = (kind: string, more = ''): readonly string[] =>
+  ['A', 'A', 'B', 'B'].map((name) => `${kind} = ${name}  ${more}`);
+const stretched = (sizes: readonly number[]): string => design(twoAndTwo('site'), sizes, 'site A\nsite B');
+const onVolume = 'vhd "C:\\ClusterStorage\\V\\vm.vhdx" { size = 1TB }';
+const volume = (more = ''): string =>
+  `disk V { storage = P  shared_volume = true  volume "C:\\ClusterStorage\\V"  ${more} }`;
+const drives = 'kind = storage_spaces_direct  drives = 4  drive_size = 2TB';
+const pooled = (nodes: readonly string[], inVolume = '', more = ''): string =>
+  design(nodes, [8], `${more}\nstorage P { ${drives} }\n${volume(inVolume)}`, onVolume);
+const replicated = design(
+  twoAndTwo('site'),
+  [8],
+  `site A\nsite B\nstorage P { ${drives}  site = A  nodes = [N1, N2] }
+storage Q { ${drives}  site = B  nodes = [N3, N4] }\n${volume('replica Q')}`,
+  onVolume,
+);
+const replicas = ['N1', 'N2', 'N3', 'N4'].map((name) => `replica ${name} { mode = synchronous  failover = automatic }`);
+const withoutWitness = (text: string): string => text.replace(/quorum \{.*?\}/, '');
+
+describe('what an answer keeps', () => {
+  it.each<readonly [string, string, SizingChoices, kinds: string, headline: string]>([
+    ['the sites', stretched([24, 24, 24, 24]), {}, 'node site', '4 nodes of 64 GB, 2 in each site'],
+    ['the sites, with growth', stretched([24, 24, 24, 24]), { growth: 30 }, 'node site', '8 nodes of 64 GB, 4 in each site'],
+    ['only what is asked for', stretched([24, 24, 24, 24]), { kinds: ['node'] }, 'node', '3 nodes of 64 GB, 2 in A and 1 in B'],
+    ['no site that is not survived today', stretched([28, 28, 28, 28, 28]), {}, 'node', '4 nodes of 64 GB, 2 in each site'],
+    ['a site that is asked for', stretched([28, 28, 28, 28, 28]), { kinds: ['node', 'site'] }, 'node site', '6 nodes of 64 GB, 3 in each site'],
+    ['no kind that the design lacks', design(['', ''], [8]), { kinds: ['node', 'rack'] }, 'node', '2 nodes of 64 GB'],
+    ['the processors after the loss of a site', design(twoAndTwo('site', 'cores = 2'), [2, 2, 2, 2], 'site A\nsite B', 'processors = 4'), { perCore: 3 }, 'node site', '6 nodes of 64 GB and 2 cores, 3 in each site'],
+    ['the racks, and four copies', pooled(twoAndTwo('rack'), '', 'rack A\nrack B'), {}, 'node rack', '4 nodes of 64 GB, 2 in each rack, and 1 TB of storage'],
+    ['a three-way mirror that is the default', pooled(['', '', '']), {}, 'node', '3 nodes of 64 GB, and 1 TB of storage'],
+    ['two servers in each replicated pool', replicated, { kinds: ['node'] }, 'node', '4 nodes of 64 GB, 2 in each site, and 1 TB of storage'],
+    ['every replica', design(['', '', '', ''], [], `group AG { availability_group AG { ${replicas.join('  ')} } }`), {}, 'node', '4 nodes of 64 GB'],
+    ['a witness in place of a node', withoutWitness(design(['', ''], [8])), {}, 'node', '2 nodes and a witness, with 64 GB in each node'],
+    ['no witness that saves nothing', withoutWitness(design(['', '', ''], [40, 40])), {}, 'node', '3 nodes of 64 GB'],
+    ['a witness for the loss of a site', withoutWitness(stretched([8])), { kinds: ['node', 'site'] }, 'node site', '2 nodes and a witness, with 64 GB in each node, 1 in each site'],
+    ['a size that can be ordered', design(['', ''], [8]).replaceAll('64GB', '65400MB'), {}, 'node', '2 nodes of 64 GB'],
+  ])('%s', (_, text, choices, kinds, headline) => {
+    const { needed } = runToEnd(explainSizing(clusterOf(text), choices));
+    expect([needed.kinds.join(' '), describeNeed(needed).replace(/^.*ou need /, '')]).toEqual([kinds, headline]);
+  }); // prettier-ignore
+
+  it('adds nodes to both sites alike, also if one has more racks', () => {
+    const racks = 'site A\nsite B\nrack A1 { site = A }\nrack A2 { site = A }\nrack B1 { site = B }';
+    const cluster = clusterOf(design(['rack = A1', 'rack = A2', 'rack = B1', 'rack = B1'], [28, 28, 28, 28], racks));
+    const { built } = runToEnd(explainSizing(cluster, { growth: 20 })).needed;
+    expect(nodesByLocation(built, 'site').map(({ count }) => count)).toEqual([4, 4]);
+  });
+
+  it.each([
+    [undefined, 0],
+    [['node'], 2],
+  ] as const)('counts more virtual machines for the kinds %s', (kinds, more) => {
+    const { cluster, documents } = designOf(stretched([24, 24, 24, 24]));
+    expect(runToEnd(findCapacity(documents, capacityRequest(cluster, { kinds }))).more).toBe(more);
+  });
+
+  it('does not count the pool of a replica as further space', () => {
+    const rows = resourceRows(runToEnd(explainSizing(clusterOf(replicated))).needed);
+    expect(rows.at(-1)).toMatchObject({ needed: '1 TB', available: '6 TB' });
+  });
+});
+
+describe('the remarks on an answer', () => {
+  const small = Array.from({ length: 16 }, () => 6);
+  const apart = 'affinity_rule Apart { kind = different_node  groups = [V1, V2, V3] }';
+  const enforced = (text: string): string => text.replace('quorum', 'cluster_enforced_anti_affinity = true  quorum');
+  const busy = design(['cores = 4', 'cores = 4'], [2, 2, 2, 2], '', 'processors = 8');
+
+  it.each<readonly [string, string, SizingChoices, readonly RegExp[]]>([
+    ['nothing if all are alike', smallDesign(3, ['24', '24', '24']), {}, []],
+    ['one virtual machine', design(['', '', ''], [44, ...small]), {}, [/^V1 \(44 GB\) decides .* Without it, 3 nodes would do instead of \d/]],
+    ['one that no node holds', design(['', ''], [70, 8]), {}, [/^V1 \(70 GB\) is why no number is enough\..* 2 nodes would do\.$/]],
+    ['an affinity rule', enforced(design(['', '', '', ''], [4, 4, 4], apart)), {}, [/^The affinity rule Apart decides .* 2 nodes would do instead of 4/]],
+    ['a class', enforced(design(['', '', '', ''], [4, 4, 4])).replaceAll('{ virtual', '{ anti_affinity_class_names = ["DC"]  virtual'), {}, [/^The anti-affinity class DC decides .* 2 nodes/]],
+    ['the sites', stretched([24, 24, 24, 24]), {}, [/^The loss of one site decides .* 3 nodes would do instead of 4/]],
+    ['the default resiliency', pooled(['', '', '']), {}, [/two_way_mirror, 2 nodes would do instead of 3, but/]],
+    ['a resiliency that allows no more nodes', pooled(['', ''], 'size = 4TB  resiliency = nested_two_way_mirror'), {}, [/is why no number is enough\. With resiliency = three_way_mirror, 3 nodes/, /^The size of the volumes/]],
+    ['empty space in volumes', pooled(['', '', ''], 'size = 10TB'), {}, [/^The size of the volumes .* 1 TB, 3 nodes would do instead of 5/]],
+    ['a large reserve', design(['', ''], [28, 28]), { reserve: 10 * sizeUnits.GB }, [/^The reserve of 10 GB .* 2 nodes would do instead of 3/]],
+    ['a small reserve', design(['', ''], [30, 30]), {}, [/^With the recommended reserve of 6 GB, you need 3 nodes/]],
+    ['no reserve that is chosen', design(['', ''], [30, 30]), { reserve: 2 * sizeUnits.GB }, []],
+    ['the usual ratio', busy, {}, [/^With the usual 4 .* you need 3 nodes\..* carries 8 after a failure; today it carries 4\.$/]],
+    ['no ratio that is stated', busy.replace('quorum', 'processor_ratio = 8  quorum'), {}, []],
+  ])('name %s', (_, text, choices, expected) => {
+    const cluster = clusterOf(text);
+    const { needed, remarks } = runToEnd(explainSizing(cluster, choices));
+    expect(remarkLines(cluster, needed, remarks)).toEqual(expected.map((one): unknown => expect.stringMatching(one)));
+  }); // prettier-ignore
+});
+
+describe('new nodes', () => {
+  it.each<readonly [string, SizingChoices, ratio: number]>([
+    ['', { cores: 16 }, 2],
+    ['', { cores: 16, processors: 16 }, 4],
+    ['', { cores: 16, perCore: 3 }, 1.5],
+    ['processor_ratio = 5', { cores: 16 }, 5],
+  ])('keep the recommended reserve, and in a design with "%s" and %o have the ratio %d', (setting, choices, ratio) => {
+    const cluster = clusterOf(design(['', ''], [8]).replace('quorum', `${setting}  quorum`));
+    expect(newNodesRequest(cluster, choices)).toMatchObject({ ratio, node: { reserve: 6 * sizeUnits.GB } });
+  });
+});
