@@ -1,7 +1,9 @@
 /** The single failures of a design that keep services down, each with the steps that recover it, if there are any. */
+import type { Cluster } from '../model/cluster';
 import type { FaultKind } from '../model/kinds';
 import { elementsFailedBy } from './failures/faults';
 import { needsAnyDisk } from './failures/reasons';
+import type { Service } from './failures/services';
 import type { FailureOutcome, FailureSimulator } from './failures/simulator';
 import type { Progress } from './progress';
 import { findRecovery, type Recovery } from './recovery/recovery';
@@ -29,6 +31,22 @@ export interface FailuresByRecovery<T> {
   readonly notSearched: readonly SingleFault[];
 }
 
+/** Returns the services that a failure keeps down. */
+export function downAfter({ lost, unprotected }: SingleFault): readonly Service[] {
+  return [...lost.map(({ service }) => service), ...unprotected];
+}
+
+/**
+ * Checks whether all that stays down needs a failed disk, or consists of virtual machines that do. No step can help
+ * then, so that no search is needed.
+ */
+function hasLostDisks(cluster: Cluster, { fault, lost, unprotected }: SingleFault): boolean {
+  if ((fault.kind !== 'disk' && fault.kind !== 'storage') || unprotected.length > 0) return false;
+  const { disks } = elementsFailedBy(cluster, [fault]);
+  const direct = lost.filter(({ why }) => why !== 'guest_quorum' && why !== 'too_few_hosts');
+  return direct.length > 0 && direct.every(({ service }) => needsAnyDisk(cluster, service, disks));
+}
+
 function rankOf({ fault }: SingleFault): number {
   return firstKinds.includes(fault.kind) ? firstKinds.indexOf(fault.kind) : firstKinds.length;
 }
@@ -39,22 +57,25 @@ export function* sortByRecovery<T>(
   failures: readonly SingleFault[],
   read: (recoverable: RecoverableFailure) => T,
 ): Generator<Progress, FailuresByRecovery<T>, undefined> {
+  const { cluster, atRest } = simulator;
   const fatal = failures
-    .filter(({ lost, unprotected }) => lost.length + unprotected.length > 0)
+    .filter((failure) => downAfter(failure).length > 0)
     .toSorted((one, other) => rankOf(one) - rankOf(other));
-  const { cluster } = simulator;
-  const searched = fatal.slice(0, maxSearchedFailures);
-  const downAnyway = new Set(simulator.atRest.down);
-  const [recoverable, needRepair, cutShort]: [T[], SingleFault[], SingleFault[]] = [[], [], []];
+  const withoutDisks = new Set(fatal.filter((failure) => hasLostDisks(cluster, failure)));
+  const open = fatal.filter((one) => !withoutDisks.has(one));
+  const searched = open.slice(0, maxSearchedFailures);
+  const downAnyway = new Set(atRest.down);
+  const [recoverable, withoutSteps, cutShort]: [T[], SingleFault[], SingleFault[]] = [[], [], []];
   for (const [done, failure] of searched.entries()) {
     yield { done, total: searched.length };
     const outcome = simulator.failAt([failure.fault], failure.action.time_ms);
     const recovery = findRecovery(cluster, outcome.run);
-    // Nothing recovers services whose only disks have failed, however long their run is.
-    const { disks } = elementsFailedBy(cluster, [failure.fault]);
-    const isKnown = !outcome.run.bounded || outcome.down.every((one) => needsAnyDisk(cluster, one, disks));
     if (recovery?.restores.some((one) => !downAnyway.has(one))) recoverable.push(read({ failure, outcome, recovery }));
-    else (isKnown ? needRepair : cutShort).push(failure);
+    else (outcome.run.bounded ? cutShort : withoutSteps).push(failure);
   }
-  return { recoverable, needRepair, notSearched: [...cutShort, ...fatal.slice(maxSearchedFailures)] };
+  return {
+    recoverable,
+    needRepair: fatal.filter((one) => withoutDisks.has(one) || withoutSteps.includes(one)),
+    notSearched: [...cutShort, ...open.slice(maxSearchedFailures)],
+  };
 }

@@ -27,6 +27,21 @@ describe('a report', () => {
   });
 });
 
+describe('a runbook', () => {
+  const window = useWindow();
+
+  it('is saved, and shown in a tab', async () => {
+    const { page, folder } = window();
+    await openFile(page, 'storage-replica.hacluster');
+    await runCommand(page, 'HA Cluster: Save Runbook…');
+    await page.locator('.quick-input-title', { hasText: 'Save Runbook' }).waitFor();
+    await page.keyboard.press('Enter');
+    await panel(page).getByRole('heading', { name: 'Site North fails' }).waitFor();
+    assert.match(readFileSync(path.join(folder, 'storage-replica-runbook.md'), 'utf8'), /^# Metro: runbook/);
+    await screenshot(page, 'runbook');
+  });
+});
+
 describe('the page of a rule', () => {
   const name = 'misspelled.hacluster';
   const window = useWindow({ designs: { [name]: 'cluster C { version = "2022" }\nnode N1 { memmory = 64GB }\n' } });

@@ -32,6 +32,15 @@ function withDisks(count: number): string {
   return [sound, 'storage SAN', ...roles].join('\n');
 }
 
+/** Each role has a network of its own. */
+function withNetworks(count: number): string {
+  const roles = Array.from({ length: count }, (_, index) => [
+    `network N${index} { subnet = "10.0.${index}.0/24" }`,
+    `group G${index} { owner = A  ip_address IP${index} { address = "10.0.${index}.5" } }`,
+  ]);
+  return [sound, ...roles.flat()].join('\n');
+}
+
 const rackInSite = databaseDesign().replaceAll('{ site = London }', '{ rack = R1 }') + '\nrack R1 { site = London }';
 
 describe('the runbook', () => {
@@ -53,7 +62,10 @@ describe('the runbook', () => {
     ],
     ['lists repairs', withDisks(1), /\| Storage SAN.* \| G0 stays down: .* \| Repair .*restore it from a backup/],
     ['names what is not protected', rackDesign(), /\| Node D \| Local is not protected/],
-    ['states its limit', withDisks(101), /failure of disk D99 and disk D100\. No steps were searched for these/],
+    ['lists any number of lost disks', withDisks(101), /\| Disk D100 \| G100 stays down/],
+    ['states its limit', withNetworks(101), /failure of network N100\. No steps were searched for these/],
+    ['names its assumptions', `${databaseDesign()}\nstorage SAN`, /## Assumptions\n[^]*SAN[^\n]* mirrored/],
+    ['says if there are no roles', sound.replace(/^group .*/m, ''), /incomplete[^]*has no role that runs/],
     ['says if nothing needs an administrator', sound, /\n\nNo single failure needs an administrator/],
     [
       'does not say so if a role never starts',

@@ -42,7 +42,7 @@ function preconditionOf(cluster: Cluster, step: ForcedQuorum): string {
   const missing = missingNodes(cluster, step).map(({ name }) => name);
   return sentences(
     missing.length > 0 &&
-      `Only if ${withVerb(missing)} really off, not just out of reach: otherwise two clusters can run. On a node that has power, stop and disable the cluster service.`,
+      `Only if ${withVerb(missing)} really off, or the cluster service there is stopped and disabled: otherwise two clusters can run. Being out of reach is not enough.`,
     'If a repair can bring quorum back in time, prefer that.',
   );
 }
@@ -82,14 +82,14 @@ export function rejoinInstructions(cluster: Cluster, step: ForcedQuorum): readon
   const names = formatList(missing);
   const common = {
     title: `Let ${names} join the running cluster`,
-    precondition: `Repair the network to ${node} first, and only then let ${names} start. The cluster service starts with Windows, and without contact it can form a second cluster with old data.`,
+    precondition: `Repair the network to ${node} first, and only then switch ${names} on, or enable the cluster service there. It starts with Windows, and without contact it can form a second cluster with old data.`,
   };
   if (!isAtLeast(version, '2012')) {
-    const note = `Enable the cluster service where you have disabled it. Start one node at a time, and see on ${node} that it has joined before you start the next.`;
+    const note = `Start one node at a time, and see on ${node} that it has joined before you start the next.`;
     return [instruction({ ...common, note, page: sources.forcedQuorum2008 })];
   }
   const start = [`Start-ClusterNode -Name ${nodeNames(missing)} -PreventQuorum`, listNodes];
-  const note = `Enable the cluster service where you have disabled it, and leave out a node that has joined by itself. Continue when ${withVerb(missing)} Up.`;
+  const note = `Leave out a node that has joined by itself. Continue when ${withVerb(missing)} Up.`;
   return [instruction({ ...common, ...inPowerShell(version, node, start, note), page: sources.forcedQuorum })];
 }
 

@@ -17,9 +17,11 @@ import type { Design } from '../../model/design';
 import { faultKinds } from '../../model/kinds';
 import type { ReportFormat } from '../../protocol/result';
 import type { LayoutEngine } from '../../diagram/layout/engine';
+import { distinct } from '../../util/arrays';
+import { describeAssumption, designAssumptions, redundantData } from '../assumptions';
 import { sourceAtStart } from '../diagram-source';
 import { clusterReport } from './content';
-import type { ReportSection } from './document';
+import { reportSection, type ReportSection } from './document';
 import { htmlReport, markdownReport, markdownSection } from './render';
 import { runbookSection } from './runbook';
 import { reportedScenarios, type ReportedScenario } from './scenarios';
@@ -87,7 +89,13 @@ export async function writeReport(
 /** Simulates the single failures of a design, and writes its runbook as Markdown. */
 export function* writeRunbook(cluster: Cluster, origin: string): Generator<Progress, string, undefined> {
   const simulator = new FailureSimulator(cluster);
-  const runbook = yield* runbookSection(simulator, yield* listSingleFaults(simulator, faultKinds));
+  const failures = yield* listSingleFaults(simulator, faultKinds);
+  const runbook = yield* runbookSection(simulator, failures);
+  const kinds = distinct(failures.results.map(({ fault }) => fault.kind));
+  const list = [...designAssumptions(cluster, kinds), ...redundantData(cluster, failures.redundant)].map(
+    describeAssumption,
+  );
+  const sections = [...(runbook.sections ?? []), ...(list.length > 0 ? [reportSection('Assumptions', { list })] : [])];
   const title = `${cluster.name}: runbook for Windows Server ${cluster.version}`;
-  return markdownSection({ ...runbook, title }, origin);
+  return markdownSection({ ...runbook, title, sections }, origin);
 }

@@ -4,7 +4,7 @@ import { describeReason } from '../../analysis/failures/losses';
 import type { Service } from '../../analysis/failures/services';
 import { longestInterruption, type FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
-import { maxSearchedFailures, sortByRecovery, type RecoverableFailure } from '../../analysis/runbook';
+import { downAfter, maxSearchedFailures, sortByRecovery, type RecoverableFailure } from '../../analysis/runbook';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
@@ -31,10 +31,6 @@ interface Procedure extends RecoveryInstructions {
 
 function withVerb(services: readonly Pick<Service, 'name'>[], singular: string, plural: string): string {
   return `${formatServiceNames(services, maxNames)} ${services.length === 1 ? singular : plural}`;
-}
-
-function downAfter({ lost, unprotected }: SingleFault): readonly Service[] {
-  return [...lost.map(({ service }) => service), ...unprotected];
 }
 
 /** Returns `A stays down: the cluster has lost quorum.`, once for each reason. */
@@ -157,7 +153,8 @@ function repairSections({ storages }: Cluster, failures: readonly SingleFault[])
   });
   const lead =
     'The simulation found no step that brings these services back. After the repair, bring roles online that do not start by themselves.';
-  const list = storages.all.some(isPool) ? [poolAfterRepair] : [];
+  const mayLosePool = failures.some(({ lost }) => lost.some(({ why }) => why === 'disk' || why === 'quorum'));
+  const list = mayLosePool && storages.all.some(isPool) ? [poolAfterRepair] : [];
   const table = { head: ['Failure', 'What happens', 'What to do'], numbers: [], rows };
   return rows.length > 0 ? [reportSection('Failures that need a repair', { lead, tables: [table], list })] : [];
 }
@@ -192,7 +189,7 @@ function describeNeeds(withSteps: number, withRepair: number, hasGaps: boolean):
   if (withRepair > 0) return `${failures(withRepair)} a repair. No steps were found that help before it.`;
   return hasGaps
     ? 'No steps were found, but this runbook is incomplete: see what it does not cover.'
-    : 'No single failure needs an administrator: the cluster recovers from each by itself.';
+    : 'No single failure needs an administrator: every role keeps running, or comes back by itself.';
 }
 
 const cautions = [
@@ -214,7 +211,8 @@ export function* runbookSection(
   const keyOf = ({ signs, steps, losses, wayBack }: Procedure): string =>
     JSON.stringify([signs, steps, losses, wayBack.steps]);
   const merged = [...groupBy(found.recoverable, keyOf).values()];
-  const gaps = gapsOf(failures, found.notSearched);
+  const gaps =
+    simulator.services.length > 0 ? gapsOf(failures, found.notSearched) : ['The design has no role that runs.'];
   const index = { head: ['Section', 'Stays down', 'Steps', 'Data'], numbers: [2], rows: merged.map(indexRow) };
   return reportSection(sectionTitles.runbook, {
     lead: describeNeeds(found.recoverable.length, found.needRepair.length, gaps.length > 0),
