@@ -69,7 +69,8 @@ interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
 const runs = new WeakMap<Run, RunFacts>();
 
 /** A run records such a node as down, like one without power. Only the text after its name tells them apart. */
-const withoutQuorum = /^ (stops its cluster service:|was isolated for too long|waits to |cannot form the cluster)/;
+const withoutQuorum =
+  /^ (stops its cluster service:|starts its cluster service again|was isolated for too long|waits to |cannot form the cluster)/;
 
 function factsOf(run: Run): RunFacts {
   const changing = new Set<string>();

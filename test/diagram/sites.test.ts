@@ -10,7 +10,7 @@ import { actionText } from '../../src/server/features/side-bar/actions';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
 import { sitesWith } from './designs';
-import { diagramAfter, diagramOf, shapeOf, stepsOf, type Options } from './draw';
+import { diagramAfter, diagramOf, draw, shapeOf, stepsOf, type Options } from './draw';
 import { exampleText } from './examples';
 
 const sql = exampleText('sql-two-sites');
@@ -104,6 +104,11 @@ describe('a node without quorum', () => {
       const { shapes } = await after(text, actions, view);
       expect(shapes.find(({ element }) => element === `node:${node}`)?.state).toBe(expected);
     }
+  });
+
+  it.each(['30s repair site London', '30s force quorum on node DR'])('is at no step down after %s', async (action) => {
+    for (const step of stepsOf(sql, [london, action]))
+      expect(shapeOf(await draw(step, { view: 'overview' }), 'node:DR').state).not.toBe('down');
   });
 
   it('is named in the Dependencies view and the side bar', async () => {

@@ -85,7 +85,7 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
           <Button onClick={() => send({ type: 'simulate', action })}>
             <span class="with-icon">
               <Icon name="inject" size={14} />
-              {`Fail ${shape.name}`}
+              {`Fail ${shape.kind === 'link' ? 'the Link' : shape.name}`}
             </span>
           </Button>
         )}

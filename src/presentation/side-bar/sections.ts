@@ -3,7 +3,14 @@
 import { ids, machineClustersOf, resourceId } from '../../diagram/ids';
 import { joinDetails, resourceKinds, resourceTypeName } from '../../diagram/labels';
 import { stateLook } from '../../diagram/paint/states';
-import { networkRoles, ownedDisksOf, serviceCard, storageCard, type OwnedDisk } from '../../diagram/views/elements';
+import {
+  networkCard,
+  networkRoles,
+  ownedDisksOf,
+  serviceCard,
+  storageCard,
+  type OwnedDisk,
+} from '../../diagram/views/elements';
 import { forcibleElements } from '../../diagram/views/forcing';
 import { viewInputOf, type DiagramSource } from '../../diagram/views/input';
 import { shownLinks } from '../../diagram/views/overview-sites';
@@ -220,11 +227,14 @@ function storageEntries(input: TreeInput): readonly TreeEntry[] {
 
 function networkEntries(input: TreeInput): readonly TreeEntry[] {
   const { networks, switches, servers } = input.cluster;
-  const entry = (kind: 'network' | 'switch' | 'server', name: string, description: string): TreeEntry => ({
+  const entry = (kind: 'switch' | 'server', name: string, description: string): TreeEntry => ({
     row: plainRow(input, { id: ids[kind](name), kind, name, state: input.observed(kind, name) }, description),
   });
   return [
-    ...networks.all.map(({ name, values }) => entry('network', name, networkRoles[values.role])),
+    ...networks.all.map((network) => {
+      const { id, kind, name, state } = networkCard(network, input);
+      return { row: plainRow(input, { id, kind, name, state }, networkRoles[network.values.role]) };
+    }),
     ...shownLinks(input).map(({ card: { id, kind, name, state } }) => ({
       row: plainRow(input, { id, kind, name, state }, 'link'),
     })),
