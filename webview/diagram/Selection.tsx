@@ -89,7 +89,9 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
             </span>
           </Button>
         )}
-        {run && <LinkButton onClick={() => send({ type: 'why', id })}>Explain State</LinkButton>}
+        {run && shape.kind !== 'link' && (
+          <LinkButton onClick={() => send({ type: 'why', id })}>Explain State</LinkButton>
+        )}
         {!onlyInCabling.includes(shape.kind) && (
           <LinkButton onClick={() => act({ type: 'view', view: otherView })}>
             {otherView === 'storage' ? 'Show in Storage' : 'Show Dependencies'}
