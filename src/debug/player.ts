@@ -15,7 +15,16 @@ import { createConsole, describeConsequences, firstConsequence, injectedEvent } 
 import { breakpointEvent, stoppedEvent, textChanged, type StopInfo } from './events';
 import { parseLaunch, DebugUserError } from './launch';
 import { playbackAt, recordingOf, type Playback, type SessionHost } from './playback';
-import { createRunMaker, currentDesign, launchedBy, repeatRun, runWith, type Launched, type RunCallback } from './runs';
+import {
+  createRunMaker,
+  currentDesign,
+  launchedBy,
+  repeatRun,
+  runWith,
+  runWithAll,
+  type Launched,
+  type RunCallback,
+} from './runs';
 import { isBackwards, stepsBeforeActions, stepTarget, type Movement } from './stepping';
 
 /** Plays a run for one debug session. Debugger buttons, console and panel all control the run through it. */
@@ -39,6 +48,8 @@ export interface Player {
   show(): void;
   /** Adds an action at the current time and goes to its first consequence. The answer describes the consequences. */
   inject(action: string, done: RunCallback<string>): void;
+  /** Adds actions with their times, which can be before the current one, and goes to the first. */
+  append(actions: readonly string[], done: RunCallback<void>): void;
   /** Where the session is paused, and why. */
   readonly stopInfo: StopInfo | undefined;
   /** Reports, only once, that the design has changed since the run started. */
@@ -183,6 +194,20 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
         pauseAt(playback, stopInfoAt(playback, undefined));
         const said = own ? describeConsequences(next, own) : 'The run ends before that.';
         return settings.trace === undefined ? said : `${said}\n${savedRunEnds}`;
+      });
+    },
+    append: (written, done) => {
+      const { recording, settings } = requireLoaded().playback;
+      const { design, run } = recording;
+      const { action, slices } = runWithAll(design.cluster, run, written);
+      make(slices, done, (next) => {
+        const before = (injectedEvent(next, action)?.id ?? 1) - 1;
+        if (settings.trace !== undefined && sharedSteps(run, next) < before) throw new DebugUserError(savedRunDiffers);
+        load({ recording: recordingOf(design, next), settings }, phaseStop(next, before, 1));
+        const { playback } = requireLoaded();
+        console.forgetAfter(before);
+        console.writeFrom(playback, before, []);
+        pauseAt(playback, stopInfoAt(playback, undefined));
       });
     },
     noteTextChange: () => {

@@ -76,17 +76,17 @@ function scenarioNamed({ scenarios }: Cluster, name: string): Scenario {
   );
 }
 
+function timedAction(written: string): TimedAction {
+  const { action, time_ms } = typedAction(written);
+  return { ...action, time_ms: time_ms ?? 0 };
+}
+
 function inputFor(cluster: Cluster, { scenario, faults }: LaunchSettings): RunInput {
   if (scenario !== undefined) return inputOfScenario(scenarioNamed(cluster, scenario));
   const [only, ...others] = cluster.scenarios.all;
   if (faults.length === 0 && only && others.length === 0) return inputOfScenario(only);
   if (faults.length === 0) throw new DebugUserError('Set “scenario” or “faults” in the launch configuration.');
-  const actions = faults
-    .map((fault): TimedAction => {
-      const { action, time_ms } = typedAction(fault);
-      return { ...action, time_ms: time_ms ?? 0 };
-    })
-    .sort((one, other) => one.time_ms - other.time_ms);
+  const actions = faults.map(timedAction).sort((one, other) => one.time_ms - other.time_ms);
   const name = actions.map(({ text }) => text).join(', ');
   return { scenario: name, seed: 1, actions, expectations: [], until_ms: undefined };
 }
@@ -153,6 +153,21 @@ export function runWith(cluster: Cluster, { input }: Run, written: string, now_m
   const isNamed = cluster.scenarios.get(input.scenario.toLowerCase()) !== undefined;
   const scenario = isNamed ? input.scenario : `${input.scenario}, ${action.text}`;
   return { action, slices: simulateInSlices(cluster, { ...input, scenario, actions: [...input.actions, action] }) };
+}
+
+/**
+ * Starts a new run with further actions, each with its time, and returns the first of them with it. The run goes on to
+ * its end, and has no expectations: those were written for the run without the actions.
+ */
+export function runWithAll(cluster: Cluster, { input }: Run, written: readonly string[]): Injected {
+  const added = written.map(timedAction);
+  const [action] = added;
+  if (!action) throw new DebugUserError('Enter actions with their times, such as “5m force quorum on node HostB”.');
+  refuseProblems(cluster, { ...input, actions: added, expectations: [] });
+  const actions = [...input.actions, ...added];
+  const scenario = actions.map(({ text }) => text).join(', ');
+  const slices = simulateInSlices(cluster, { ...input, scenario, actions, expectations: [], until_ms: undefined });
+  return { action, slices };
 }
 
 /** Receives a function that returns the run, or throws if the run failed or was canceled. Must not throw itself. */

@@ -38,7 +38,8 @@ export type ToPanel =
   | { readonly type: 'rasterize'; readonly svg: string };
 
 /** Commands of the extension that the page may run. */
-export type PanelCommand = 'newDesign' | 'addSwitches' | 'simulateFailover' | 'exportPicture' | 'showLog';
+export type PanelCommand =
+  'newDesign' | 'addSwitches' | 'simulateFailover' | 'exportPicture' | 'saveRunbook' | 'showLog';
 
 export type FromPanel =
   | RunFromPanel

@@ -13,7 +13,16 @@ export interface ElementTarget {
 
 /** Items that start a simulation or add an action to the running one. */
 export type ElementAction =
-  'fail' | 'repair' | 'drain' | 'resume' | 'shutDown' | 'restart' | 'isolate' | 'moveTo' | 'forceFailover';
+  | 'fail'
+  | 'repair'
+  | 'drain'
+  | 'resume'
+  | 'shutDown'
+  | 'restart'
+  | 'isolate'
+  | 'moveTo'
+  | 'forceQuorum'
+  | 'forceFailover';
 
 /** The command of an item is `hacluster.` followed by its name. */
 export type MenuItem =

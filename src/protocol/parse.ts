@@ -11,6 +11,7 @@ const panelCommands: readonly PanelCommand[] = [
   'addSwitches',
   'simulateFailover',
   'exportPicture',
+  'saveRunbook',
   'showLog',
 ];
 const sessionActions: readonly SessionAction[] = [
@@ -73,6 +74,8 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
     case 'ready':
     case 'retry':
     case 'result':
+    case 'recovery':
+    case 'recover':
     case 'remedies':
     case 'report':
     case 'addScenario':

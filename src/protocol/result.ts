@@ -18,11 +18,47 @@ export interface ResultView {
   readonly run: string;
   readonly session: string;
   readonly notes: readonly ResultNote[];
+  /** An administrator has stepped in. */
+  readonly isRecovered: boolean;
   readonly expectations: readonly ExpectationRow[];
   /** The nodes that were rejected for the role that stays down or waited longest; null if there is none. */
   readonly wait: { readonly title: string; readonly candidates: readonly CandidateRow[] } | null;
   /** Assumptions that influenced the run, each with its section of the manual. */
   readonly assumptions: readonly Assumption[];
+}
+
+/** One step for an administrator. Empty texts have nothing to say. */
+export interface InstructionRow {
+  readonly title: string;
+  readonly precondition: string;
+  readonly loss: string;
+  readonly mayLoseData: boolean;
+  /** Where the commands are typed. */
+  readonly where: string;
+  readonly language: 'powershell' | 'sql';
+  readonly commands: readonly string[];
+  readonly note: string;
+}
+
+/** The steps that bring back what stays down. */
+export interface RecoveryPlan {
+  /** They take the place of those of the last phase. */
+  readonly headline: string;
+  readonly sentence: string;
+  /** For example `simulated: Sales is back 13 s after step 2`. */
+  readonly outcome: string;
+  readonly steps: readonly InstructionRow[];
+  readonly wayBack: { readonly title: string; readonly steps: readonly InstructionRow[] };
+  /** The steps as actions with their times, such as `5m force quorum on node DR`. */
+  readonly actions: readonly string[];
+}
+
+/** What to do about the services that stay down. */
+export interface RecoveryView {
+  /** null if no step helps. */
+  readonly plan: RecoveryPlan | null;
+  /** What stays down in spite of any steps, and has to be repaired; empty if nothing. */
+  readonly repairs: string;
 }
 
 /** A change that would have prevented or shortened the outages of this run. */
@@ -81,6 +117,11 @@ export type DesignReportResult = { readonly text: string } | { readonly refused:
 
 /** Returns the verdict and the outages of a run. */
 export const resultRequest = new RequestType<ResultParams, ResultResult, void>('hacluster/result');
+
+/** Returns what to do about a run. `recovery` is null if nothing helps; the answer is null if the run is no longer shown. */
+export const recoveryRequest = new RequestType<RunParams, { readonly recovery: RecoveryView | null } | null, void>(
+  'hacluster/recovery',
+);
 
 /** Returns the changes that would have shortened the outages of a run. */
 export const remediesRequest = new RequestType<RemediesParams, RemediesResult, void>('hacluster/savings');

@@ -33,7 +33,7 @@ export interface FaultChoice {
     | 'switch'
     | 'adapter'
     | 'server'
-    | 'replica'
+    | 'administrator'
     | 'domain'
     | 'partition'
     | 'virtual_machine'

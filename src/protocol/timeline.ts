@@ -7,7 +7,7 @@
 import { RequestType } from 'vscode-jsonrpc';
 import type { Assumption } from '../simulation/rules';
 import type { RunParams, CandidateRow, ExpectationRow } from './common';
-import type { ResultView, RemedyRow } from './result';
+import type { RecoveryView, ResultView, RemedyRow } from './result';
 
 /** A state of a row, from a step until the next bar begins. A bar can have no duration. */
 export interface TimelineBar {
@@ -168,6 +168,7 @@ export type RunToPanel =
   | { readonly type: 'events'; readonly page: EventPage }
   | { readonly type: 'event'; readonly details: EventDetails }
   | { readonly type: 'result'; readonly result: ResultView }
+  | { readonly type: 'recovery'; readonly run: string; readonly recovery: RecoveryView | null }
   | { readonly type: 'remedies'; readonly run: string; readonly remedies: readonly RemedyRow[] };
 
 /** Actions on the debug session. `continue` goes to the next breakpoint, or to the end. */
@@ -183,9 +184,12 @@ export type RunFromPanel =
   /** Request the details of the position after this number of events. */
   | { readonly type: 'event'; readonly step: number }
   | { readonly type: 'session'; readonly action: SessionAction }
-  /** Request the result of the run, then the suggestions to prevent its outages. */
+  /** Request the result of the run, then the steps to recover and the suggestions to prevent its outages. */
   | { readonly type: 'result' }
+  | { readonly type: 'recovery' }
   | { readonly type: 'remedies' }
+  /** Add the steps of the recovery to the run, and go to the first. */
+  | { readonly type: 'recover' }
   /** Show the text changes of a suggestion. `title` is its title in the page. */
   | { readonly type: 'showRemedy'; readonly remedy: number; readonly title: string }
   /** Make a suggested change, and run the simulation again. */

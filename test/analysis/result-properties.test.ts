@@ -160,7 +160,7 @@ describe('the result of a run', () => {
         ({ cause, text, details }) =>
           isOfAction(cause) && (details?.['refused'] === true || text.includes('cannot be moved')),
       );
-      expect(headline.includes('data may be lost')).toBe(mayLoseData);
+      expect(/data may be lost/i.test(headline)).toBe(mayLoseData);
       if (mark === 'green') {
         expect([isRefused, actions.filter((line) => line.includes(' force '))]).toEqual([false, []]);
         for (const service of servicesOf(cluster))

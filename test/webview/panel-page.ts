@@ -6,7 +6,7 @@ import { diagramRequest, shapeDetailsRequest, type DiagramOptions } from '../../
 import type { FromPanel, ToPanel, ViewName } from '../../src/protocol/diagram-panel';
 import { singleFaultsRequest, findingsRequest } from '../../src/protocol/overview';
 import { parsePosted } from '../../src/protocol/parse';
-import { resultRequest, remediesRequest } from '../../src/protocol/result';
+import { resultRequest, recoveryRequest, remediesRequest } from '../../src/protocol/result';
 import { runRequest, runEventRequest, runEventsRequest } from '../../src/protocol/timeline';
 import { startClient, type TestClient } from '../server/client';
 import { launch, type Browser, type Page } from './harness/browser.mjs';
@@ -93,6 +93,9 @@ function answering(
     } else if (message.type === 'result') {
       const result = await client.request(resultRequest, { uri, run });
       if (result) yield { type: 'result', result };
+    } else if (message.type === 'recovery') {
+      const found = await client.request(recoveryRequest, { uri, run });
+      if (found) yield { type: 'recovery', run, ...found };
     } else if (message.type === 'remedies') {
       const remedies = await client.request(remediesRequest, { uri, run });
       if (remedies) yield { type: 'remedies', run, remedies };

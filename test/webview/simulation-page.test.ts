@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { salesDesign } from '../support/result';
 import { hasBrowser, type Page } from './harness/browser.mjs';
 import { allThemes, accessibilityProblems } from './accessibility';
 import { exampleText, lastOf, unreadable, usePanels } from './panel-page';
@@ -44,6 +45,19 @@ const smallExamples = readdirSync('examples')
 
 describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)', () => {
   const open = usePanels();
+
+  it('says how to recover from a lost site', async () => {
+    const page = await open(salesDesign, { faults: ['0s fail site London'] });
+    while (await next(page));
+    await expect
+      .poll(() => textsOf(page, '.headline h1'), { timeout: 20_000 })
+      .toEqual(['Sales stays down until an administrator acts']);
+    expect(await textsOf(page, '.instructions b')).toEqual(['Force quorum on DR', 'Force AG to fail over to DR']);
+    expect(await textsOf(page, '.instructions .loss')).toEqual([expect.stringContaining('Data may be lost')]);
+    await button(page, /When London is back/).click();
+    expect(await page.locator('.instructions').count()).toBe(2);
+    expect(await accessibilityProblems(page)).toEqual([]);
+  });
 
   describe.each([
     [540, 780],

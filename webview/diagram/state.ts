@@ -3,7 +3,7 @@
 import type { Diagram, ShapeDetailsResult, Step } from '../../src/protocol/diagram';
 import type { ToPanel, ViewName } from '../../src/protocol/diagram-panel';
 import type { FindingsView, SingleFaultsView } from '../../src/protocol/overview';
-import type { RemedyRow, ResultView } from '../../src/protocol/result';
+import type { RecoveryView, RemedyRow, ResultView } from '../../src/protocol/result';
 import type { EventDetails, EventPage, RunView } from '../../src/protocol/timeline';
 import type { SavedPageState } from './host';
 
@@ -15,6 +15,8 @@ export interface RunState {
   readonly details?: EventDetails;
   readonly result?: ResultView;
   readonly remedies?: readonly RemedyRow[];
+  /** null: neither a step nor a repair helps. */
+  readonly recovery?: RecoveryView | null;
 }
 
 export interface PanelSelection {
@@ -101,6 +103,8 @@ export function reducePanel(state: PanelState, action: PanelAction): PanelState 
       return withAnswer(state, action.result.run, { result: action.result });
     case 'remedies':
       return withAnswer(state, action.run, { remedies: action.remedies });
+    case 'recovery':
+      return withAnswer(state, action.run, { recovery: action.recovery });
     case 'keyboard':
     case 'rasterize':
       return state;

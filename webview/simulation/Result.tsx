@@ -9,16 +9,19 @@ import { Button, LinkButton } from '../shared/controls';
 import { StateGlyph } from '../shared/drawing';
 import { Icon } from '../shared/icons';
 import { Assumptions, CandidateList, Disclosure, Expectations } from './parts';
+import { SaveRunbook } from './Recovery';
 
 interface RemediesProps {
   /** undefined while they are simulated. */
   readonly remedies: readonly RemedyRow[] | undefined;
   readonly isDown: boolean;
+  /** The steps of a recovery, or the repairs, are shown or still searched. */
+  readonly hasAdvice: boolean;
   readonly send: SendFromPanel;
 }
 
-function Remedies({ remedies, isDown, send }: RemediesProps): VNode | null {
-  if (!isDown && remedies?.length === 0) return null;
+function Remedies({ remedies, isDown, hasAdvice, send }: RemediesProps): VNode | null {
+  if ((!isDown || hasAdvice) && remedies?.length === 0) return null;
   return (
     <section class="remedies" aria-busy={remedies === undefined}>
       <h2>
@@ -26,10 +29,7 @@ function Remedies({ remedies, isDown, send }: RemediesProps): VNode | null {
         <span>{remedies ? 'each was simulated again' : 'simulating changes…'}</span>
       </h2>
       {remedies?.length === 0 && (
-        <p class="quiet">
-          No change of owners, settings, witness or nodes was found that helps. Use Inject Failure… to try a repair or
-          an administrator’s step.
-        </p>
+        <p class="quiet">No change of owners, settings, witness or nodes was found that helps.</p>
       )}
       <ul class="rows">
         {remedies?.map(({ title, line, cost, outcome }, remedy) => (
@@ -61,13 +61,14 @@ interface ResultProps {
   readonly more: ComponentChildren;
 }
 
-export function Result({ run: { currentStep, view, result, remedies }, send, more }: ResultProps): VNode {
+export function Result({ run: { currentStep, view, result, remedies, recovery }, send, more }: ResultProps): VNode {
   const isDown = view?.phases.at(-1)?.state === 'failed';
   const hasOutages = isDown || view?.rows.some(({ outage }) => outage !== '' && outage !== 'none') === true;
   useEffect(() => {
     if (!result) send({ type: 'result' });
+    if (isDown && recovery === undefined) send({ type: 'recovery' });
     if (hasOutages && !remedies) send({ type: 'remedies' });
-  }, [currentStep.run, hasOutages]);
+  }, [currentStep.run, hasOutages, isDown]);
   const { notes = [], expectations = [], assumptions = [], wait } = result ?? {};
   const passed = expectations.filter(({ state }) => state === 'passed').length;
   return (
@@ -96,11 +97,12 @@ export function Result({ run: { currentStep, view, result, remedies }, send, mor
           <CandidateList candidates={wait.candidates} />
         </section>
       )}
-      {hasOutages && <Remedies remedies={remedies} isDown={isDown} send={send} />}
+      {hasOutages && <Remedies remedies={remedies} isDown={isDown} hasAdvice={recovery !== null} send={send} />}
       <div class="actions">
-        <Button primary onClick={() => send({ type: 'report' })}>
+        <Button primary={!recovery?.plan} onClick={() => send({ type: 'report' })}>
           Save Report…
         </Button>
+        {result?.isRecovered === true && !recovery?.plan && <SaveRunbook send={send} />}
         <Button title="Keep this simulation in the design, as a test" onClick={() => send({ type: 'addScenario' })}>
           Add Scenario
         </Button>

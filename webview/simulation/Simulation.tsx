@@ -11,6 +11,7 @@ import { StateGlyph } from '../shared/drawing';
 import { Icon } from '../shared/icons';
 import { AllEvents } from './Events';
 import { PhaseExplanation, PhaseList, Stepper } from './Phases';
+import { Recovery } from './Recovery';
 import { Result } from './Result';
 import { Timeline } from './Timeline';
 
@@ -47,6 +48,7 @@ export function Headline({ run, send }: { readonly run: RunState; readonly send:
   const { step, steps, time_ms, text, outdated } = run.currentStep;
   const phase = phaseOf(run);
   const reached = phase?.stop === step ? phase : undefined;
+  const words = (step === steps ? run.recovery?.plan : undefined) ?? reached;
   const position = `Event ${step} of ${steps}, at ${formatDuration(time_ms)}`;
   return (
     <>
@@ -71,8 +73,8 @@ export function Headline({ run, send }: { readonly run: RunState; readonly send:
         )}
         {run.view && (
           <div>
-            <h1>{reached?.headline ?? text}</h1>
-            <p>{reached?.sentence ?? position}</p>
+            <h1>{words?.headline ?? text}</h1>
+            <p>{words?.sentence ?? position}</p>
           </div>
         )}
       </div>
@@ -109,6 +111,7 @@ export function Simulation({ run, layout, send, children, below }: SimulationPro
     <PhaseExplanation key={position.phase.first} run={run} phase={position.phase} send={send} />
   );
   const footer = isResult ? <Result run={run} send={send} more={toggleAll} /> : <div class="actions">{toggleAll}</div>;
+  const recovery = isResult && run.recovery && <Recovery recovery={run.recovery} send={send} />;
   const timeline = position && (
     <Timeline {...position} isResult={isResult} onlyAffected={isCompact && !isWide && !isResult} />
   );
@@ -122,6 +125,7 @@ export function Simulation({ run, layout, send, children, below }: SimulationPro
               <Stepper {...position} width={diagramWidth} />
               {explanation}
               {events}
+              {recovery}
               {timeline}
               {footer}
             </>
@@ -134,6 +138,7 @@ export function Simulation({ run, layout, send, children, below }: SimulationPro
         <aside class="scroller" aria-label="Phases">
           <PhaseList {...position}>{explanation}</PhaseList>
           {events}
+          {recovery}
           {footer}
         </aside>
       )}

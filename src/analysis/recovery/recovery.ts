@@ -12,6 +12,7 @@ import { groupBy, unique } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { needsAnyDisk } from '../failures/reasons';
 import { findService, type Service } from '../failures/services';
+import { runResult } from '../result/result';
 import { interventionAction } from './steps';
 
 /** The time that an administrator is assumed to need before each step. */
@@ -37,6 +38,11 @@ export function servicesDownIn(cluster: Cluster, { outages }: Run): readonly Ser
   return outages
     .flatMap(({ subject, to_ms }) => (to_ms === null ? (findService(cluster, subject) ?? []) : []))
     .sort((one, other) => one.position - other.position);
+}
+
+/** Checks whether more would have happened after the end of a run. What is down then may still come back. */
+export function isCutShort(cluster: Cluster, run: Run): boolean {
+  return run.bounded || (run.input.until_ms !== undefined && runResult(cluster, run).isCutShort);
 }
 
 /** Returns the time of the first step: a whole number of intervals after the last action, once nodes and services are at rest. */
@@ -77,7 +83,7 @@ function bestOfEachSide(orders: readonly ForcedQuorum[]): readonly ForcedQuorum[
 }
 
 /** Returns the best target for each disk and availability group: one that loses nothing, else a synchronous one. */
-function bestTargets(orders: readonly ForcedFailover[]): readonly ForcedFailover[] {
+export function bestTargets(orders: readonly ForcedFailover[]): readonly ForcedFailover[] {
   const rank = ({ risk }: ForcedFailover): number =>
     [undefined, 'unconfirmed', 'asynchronous', 'outdated'].indexOf(risk);
   return [...groupBy(orders, ({ name }) => name).values()].map((all) =>
@@ -245,8 +251,7 @@ const known = new WeakMap<Run, Recovery | undefined>();
 /** Like {@link findRecovery}, in slices of some milliseconds. */
 export function* findRecoveryInSlices(cluster: Cluster, run: Run): Generator<undefined, Recovery | undefined> {
   if (known.has(run)) return known.get(run);
-  const isComplete = !run.bounded && run.input.until_ms === undefined;
-  const down = isComplete ? servicesDownIn(cluster, run) : [];
+  const down = isCutShort(cluster, run) ? [] : servicesDownIn(cluster, run);
   const recovery = down.length > 0 ? yield* new RecoverySearch(cluster, run, down).find() : undefined;
   known.set(run, recovery);
   return recovery;

@@ -5,7 +5,7 @@ import type { TimedAction } from '../../run/input';
 import type { Run } from '../../run/trace';
 import { StepwiseRun } from '../../simulation/simulate';
 import { timeAfter } from '../failures/simulator';
-import { findRecoveryInSlices, servicesDownIn } from './recovery';
+import { findRecoveryInSlices, isCutShort, servicesDownIn } from './recovery';
 
 /** The verb that undoes each verb of a failure. */
 const undoingVerbs: Readonly<Record<string, string>> = { fail: 'repair', disconnect: 'connect', isolate: 'rejoin' };
@@ -52,7 +52,7 @@ export interface Repairs {
 
 /** Returns the repairs after which less stays down, with the steps that they make possible; undefined if none helps. */
 export function* findRepairs(cluster: Cluster, run: Run): Generator<undefined, Repairs | undefined> {
-  const down = run.bounded || run.input.until_ms !== undefined ? 0 : servicesDownIn(cluster, run).length;
+  const down = isCutShort(cluster, run) ? 0 : servicesDownIn(cluster, run).length;
   const failures = down > 0 ? failuresInEffect(run) : [];
   function* helps(some: readonly TimedAction[]): Generator<undefined, boolean> {
     const repairs = some.flatMap((failure) => repairOf(failure, timeAfter(run)) ?? []);

@@ -33,9 +33,16 @@ export function interventionAction(order: Intervention, time_ms: number): TimedA
   }
 }
 
-/** Returns what an administrator could order at a time of a run, after everything else of that instant. Takes one run. */
-export function interventionsAt(cluster: Cluster, input: RunInput, time_ms: number): readonly Intervention[] {
+/**
+ * Returns what an administrator could order at a time of a run, after everything else of that instant. Takes one run, in
+ * slices. Without `input` nothing has failed.
+ */
+export function* interventionsAt(
+  cluster: Cluster,
+  input: RunInput | undefined,
+  time_ms: number,
+): Generator<undefined, readonly Intervention[]> {
   const run = new StepwiseRun(cluster, input);
-  run.runUntil(time_ms);
+  yield* run.runInSlices(time_ms);
   return run.interventions();
 }

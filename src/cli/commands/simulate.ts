@@ -1,16 +1,21 @@
 /** `hacluster simulate`: prints one run as text or as JSON. */
 
+import { findRecovery, type Recovery } from '../../analysis/recovery/recovery';
 import { runResult, type Affected } from '../../analysis/result/result';
 import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
 import { resultToJson, runToJson, type Locate } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration, formatRounded } from '../../model/duration';
+import { describeRecovery } from '../../presentation/recovery/recovery';
+import { instructionLines } from '../../presentation/recovery/text';
 import { describeResult } from '../../presentation/result/headline';
 import { describeOutageReason, formatOutageTotal } from '../../presentation/result/reasons';
+import { recoveryView } from '../../presentation/result/recovery';
 import type { RunInput } from '../../run/input';
 import type { Run, TraceEvent } from '../../run/trace';
 import { assumptionsIn } from '../../simulation/rules';
 import { simulate as run } from '../../simulation/simulate';
+import { runToEnd } from '../../util/slices';
 import { formatSome } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type SimulateCall } from '../call';
 import { readSource, readToRun } from '../io/read';
@@ -51,12 +56,28 @@ export function simulateCommand(call: SimulateCall, stdin: Uint8Array): CommandO
   return printedOutcome(text, isSuccess);
 }
 
+function recoveryJson(cluster: Cluster, run: Run, recovery: Recovery): object {
+  const instructions = describeRecovery(cluster, run, recovery).steps;
+  return {
+    steps: recovery.steps.map(({ action, mayLoseData }, index) => ({
+      action: action.text,
+      time_ms: action.time_ms,
+      commands: instructions[index]?.commands ?? [],
+      data_loss: mayLoseData,
+    })),
+    restores: recovery.restores.map(({ name }) => name),
+    stays_down: recovery.staysDown.map(({ name }) => name),
+  };
+}
+
 function runJson(cluster: Cluster, run: Run, locate: Locate): string {
   const result = runResult(cluster, run);
+  const recovery = findRecovery(cluster, run);
   return formatJson({
     ...runToJson(cluster, run, locate),
-    result: resultToJson(result, describeResult(cluster, run).headline),
+    result: resultToJson(result, describeResult(cluster, run, recovery).headline),
     data_loss: [...new Set(result.dataLoss.map(({ subject }) => subject.name))],
+    recovery: recovery ? recoveryJson(cluster, run, recovery) : null,
   });
 }
 
@@ -81,10 +102,20 @@ function section(title: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : ['', title, ...lines];
 }
 
-/** Formats a run as text: the events, each with its number and that of its cause, then the result, outages, expectations and assumptions. */
+function recoveryLines(cluster: Cluster, run: Run): readonly string[] {
+  const { plan, repairs = '' } = runToEnd(recoveryView(cluster, run)) ?? {};
+  const indented = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
+  const lines = [...instructionLines(plan?.steps ?? []), ...(repairs === '' ? [] : [repairs])];
+  return [
+    ...section(plan ? `To recover (${plan.outcome}):` : 'To recover:', indented(lines)),
+    ...(plan ? section(`${plan.wayBack.title}:`, indented(instructionLines(plan.wayBack.steps))) : []),
+  ];
+}
+
+/** Formats a run as text: the events, each with its number and that of its cause, then the result, outages, recovery, expectations and assumptions. */
 function runText(cluster: Cluster, run: Run): string {
   const { input, events, verdicts, waiting, end_ms, bounded } = run;
-  const { headline, sentence, notes } = describeResult(cluster, run);
+  const { headline, sentence, notes } = describeResult(cluster, run, findRecovery(cluster, run));
   const { affected, reasonOf } = runResult(cluster, run);
   const verdictLines = verdicts.map(
     ({ passed, text, detail }) => `  ${passed ? 'passed' : 'FAILED'}: ${text} (${detail})`,
@@ -101,6 +132,7 @@ function runText(cluster: Cluster, run: Run): string {
       'Outages:',
       affected.map((one) => outageLine(one, describeOutageReason(cluster, run, one, reasonOf(one)))),
     ),
+    ...recoveryLines(cluster, run),
     ...section(
       'Repeats indefinitely:',
       waiting.map((text) => `  ${text}`),

@@ -1,6 +1,7 @@
 /** Handles the debug requests that look at a run: evaluation, call stack, variables and breakpoints. */
 
 import type { DebugProtocol } from '@vscode/debugprotocol';
+import { isStringList } from '../../protocol/parse';
 import { eventOf, type TraceEvent } from '../../run/trace';
 import { fileKeyOf } from '../../util/file-key';
 import type { BoundBreakpoint, BreakpointRequest } from '../breakpoints/breakpoints';
@@ -103,6 +104,14 @@ export function replHandlers(context: RequestContext): Handlers {
         const action = textArgument(fields, 'action');
         if (action === undefined) throw new DebugUserError('Enter an action, such as “fail node HostB”.');
         inject(context, action, reply, (text) => ({ text }));
+      },
+      append: ({ actions }, reply) => {
+        player.append(isStringList(actions) ? actions : [], (answer) => {
+          reply(() => {
+            answer();
+            return {};
+          });
+        });
       },
     },
   };

@@ -2,18 +2,22 @@
 
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { ServiceKind } from '../../analysis/failures/services';
+import type { Recovery } from '../../analysis/recovery/recovery';
 import { formOf } from '../../analysis/result/reasons';
 import { runResult, type Affected, type Mark, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { ResultNote } from '../../protocol/result';
 import { historyOf } from '../../run/history';
+import { endState } from '../../run/state';
+import { locationOfSubject } from '../../run/subjects';
 import type { Run, Subject, TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
 import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
 import { isClusterStop } from '../timeline/phases';
 import { describeWhyUntested, formatServiceCount, serviceNouns } from '../verdict';
 import { describeOutageReason, reasonsOfDown } from './reasons';
+import { describeAssumedWaits, describeOnlyCopies, describeSteps } from './recovered';
 
 export interface ResultWords {
   readonly mark: Mark;
@@ -120,7 +124,7 @@ export function cautionsIn(run: Run, result: RunResult, first = 1, last = Infini
       : [
           {
             brief: isForced ? 'quorum had to be forced' : 'an administrator had to step in',
-            text: `An administrator stepped in with ${formatSome(steps.map(({ text }) => `“${text}”`))}.`,
+            text: describeSteps(run, steps),
           },
         ]),
   ];
@@ -182,14 +186,32 @@ function whyInterrupted(cluster: Cluster, run: Run, { affected, reasonOf }: RunR
   return `${who} ${describeOutageReason(cluster, run, longest, reason)}.`;
 }
 
-function describeRed(cluster: Cluster, run: Run, result: RunResult): Words & { readonly more: readonly string[] } {
+/** Ends the headline of a result for which there are steps. */
+function describeHelp(recovery: Recovery | undefined): string {
+  if (!recovery) return '';
+  const { restores, staysDown } = recovery;
+  return staysDown.length === 0
+    ? ' until an administrator acts'
+    : `; an administrator can bring back ${formatSubjects(restores)}`;
+}
+
+function describeRed(
+  cluster: Cluster,
+  run: Run,
+  result: RunResult,
+  recovery: Recovery | undefined,
+): Words & { readonly more: readonly string[] } {
   const { down, isClusterRunning } = result;
   const stop = isClusterRunning ? undefined : run.events.findLast(isClusterStop);
   const isOpen = down.some((one) => result.reasonOf(one).kind === 'open');
   const subjects = down.map(({ subject }) => subject);
   const headline = isOpen
     ? `${withVerb(subjects, 'is', 'are')} still down at ${formatRounded(run.end_ms)}`
-    : `${withVerb(subjects, 'stays', 'stay')} down`;
+    : `${withVerb(subjects, 'stays', 'stay')} down${describeHelp(recovery)}`;
+  if (stop && recovery) {
+    const words = describeStop(cluster, run, stop, '');
+    return { ...words, headline, sentence: `${words.headline}. ${words.sentence}`, more: [] };
+  }
   if (stop) return { ...describeStop(cluster, run, stop, down.length > 0 ? headline : ''), more: [] };
   if (down.length === 0) {
     const sentence = `${capitalised(downReasonTexts.quorum)}.`;
@@ -204,14 +226,23 @@ function describeRed(cluster: Cluster, run: Run, result: RunResult): Words & { r
   return { label: isOpen ? 'Down' : 'Stays down', headline, sentence, more };
 }
 
-/** Puts the result of a run into words. */
-export function describeResult(cluster: Cluster, run: Run): ResultWords {
+/** Returns `Sales is back on DR`, or `All roles are back`. */
+function describeWhereBack(cluster: Cluster, run: Run, affected: readonly Affected[]): string {
+  const [only, other] = affected;
+  if (!only || other) return 'All roles are back';
+  const node = locationOfSubject(cluster, endState(run), only.subject);
+  return `${only.subject.name} is back${typeof node === 'string' ? ` on ${node}` : ''}`;
+}
+
+/** Puts the result of a run into words. `recovery`: its steps, once they are known. */
+export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery): ResultWords {
   const result = runResult(cluster, run);
   const { mark, affected, untested } = result;
   const cautions = cautionsOfRun(run, result);
-  const notesOf = (some: readonly Caution[]) => some.map(({ text }): ResultNote => ({ mark: 'amber', text }));
+  const notesOf = (some: readonly Pick<Caution, 'text'>[]) =>
+    some.map(({ text }): ResultNote => ({ mark: 'amber', text }));
   if (mark === 'red') {
-    const { more, headline, ...words } = describeRed(cluster, run, result);
+    const { more, headline, ...words } = describeRed(cluster, run, result, recovery);
     const also = result.dataLoss.length > 0 ? ', and data may be lost' : '';
     const notes = [...more.map((text): ResultNote => ({ mark, text })), ...notesOf(cautions)];
     return { ...words, mark, headline: headline + also, notes };
@@ -227,5 +258,18 @@ export function describeResult(cluster: Cluster, run: Run): ResultWords {
   const words = { mark, sentence: first.text, notes: notesOf(others) };
   if (untested && first.text === describeWhyUntested(untested))
     return { ...words, label: 'Not tested', headline: 'The design does not say what this failure does' };
-  return { ...words, label, headline: `${back}, but ${first.brief}` };
+  const headline = `${back}, but ${first.brief}`;
+  const { recoverySteps, dataLoss, refused } = result;
+  const [longest] = affected;
+  if (recoverySteps.length === 0 || refused.length > 0 || !longest) return { ...words, label, headline };
+  const steps = describeSteps(run, recoverySteps);
+  const length = `${affected.length > 1 ? 'up to ' : ''}${formatRounded(longest.outage_ms)}`;
+  const copies = describeOnlyCopies(cluster, run, result).slice(0, maxNotes);
+  return {
+    mark,
+    label,
+    headline: dataLoss.length > 0 ? `${describeWhereBack(cluster, run, affected)}. Data may be lost` : headline,
+    sentence: `${steps} Down for ${length}${describeAssumedWaits(run, recoverySteps)}.`,
+    notes: notesOf([...cautions.filter(({ text }) => text !== steps), ...copies.map((text) => ({ text }))]),
+  };
 }

@@ -7,7 +7,7 @@ import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { bytesPerMb, formatMemory } from '../../model/memory';
 import type { ExpectationRow } from '../../protocol/common';
-import type { RemedyRow, ReportOptions, ResultView } from '../../protocol/result';
+import type { RecoveryView, RemedyRow, ReportOptions, ResultView } from '../../protocol/result';
 import { candidatesOf } from '../../run/placements';
 import { causesOf, type Run, type TraceEvent } from '../../run/trace';
 import { assumptionsIn } from '../../simulation/rules';
@@ -100,6 +100,7 @@ export function resultView(
   return {
     ...identity,
     notes: describeResult(cluster, run).notes,
+    isRecovered: runResult(cluster, run).recoverySteps.length > 0,
     expectations: expectationsAt(run, run.events.length, where),
     wait: rejectedNodes(cluster, run, runResult(cluster, run)),
     assumptions: assumptionsIn(run.events),
@@ -142,6 +143,16 @@ export function remedyRow(tested: TestedRemedy): RemedyRow {
 /** A section with one table; none if it has no rows. */
 function section(title: string, table: ReportTable, list: readonly string[] = []): readonly ReportSection[] {
   return table.rows.length > 0 ? [{ title, lead: '', tables: [table], list }] : [];
+}
+
+function recoverySection({ plan, repairs }: RecoveryView): ReportSection {
+  const rows = plan?.steps.map(({ title, precondition, loss }, index) => [
+    `${index + 1}. ${title}`,
+    precondition,
+    loss,
+  ]);
+  const tables = rows ? [{ head: ['Step', 'Before it', 'What can be lost'], numbers: [], rows }] : [];
+  return { title: 'To recover', lead: '', tables, list: repairs === '' ? [] : [repairs] };
 }
 
 function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]): readonly ReportSection[] {
@@ -194,8 +205,10 @@ export function resultReport(
   run: Run,
   remedies: readonly RemedyRow[],
   { format, origin }: ReportOptions,
+  recovery?: RecoveryView | null,
 ): string {
-  const { mark, headline, sentence, notes } = describeResult(cluster, run);
+  const { mark, notes, ...words } = describeResult(cluster, run);
+  const { headline, sentence } = recovery?.plan ?? words;
   const report: ReportDocument = {
     kind: 'simulation report',
     name: describeRun(cluster, run),
@@ -204,7 +217,7 @@ export function resultReport(
     verdict: headline,
     sentences: [sentence, ...notes.map(({ text }) => text)],
     figures: figuresOf(cluster, run, runResult(cluster, run)),
-    sections: sectionsOf(cluster, run, remedies),
+    sections: [...(recovery ? [recoverySection(recovery)] : []), ...sectionsOf(cluster, run, remedies)],
   };
   return format === 'markdown' ? markdownReport(report, origin) : htmlReport(report, [], origin);
 }

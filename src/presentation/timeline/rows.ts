@@ -3,7 +3,7 @@
  * rows that end alike are merged.
  */
 
-import { runResult } from '../../analysis/result/result';
+import { runResult, type RunResult } from '../../analysis/result/result';
 import { stateLook } from '../../diagram/paint/states';
 import type { Cluster } from '../../model/cluster';
 import { isVirtualMachine, type Group } from '../../model/elements';
@@ -128,11 +128,32 @@ function withOutage({ outage_ms, ...row }: Row): TimelineRow {
   return { ...row, bars, outage: formatOutageTotal(outage_ms) };
 }
 
+/** Shows the outage that an administrator ends at a step as one bar. */
+function untilAdministrator(bars: readonly TimelineBar[], step: number): readonly TimelineBar[] {
+  const begin = bars.findLastIndex((bar) => bar.step < step && bar.state === 'online') + 1;
+  const first = bars[begin];
+  if (!first || first.step >= step) return bars;
+  const later = bars.filter((bar) => bar.step >= step);
+  return [...bars.slice(0, begin), { ...first, state: 'down', text: 'waits for an administrator' }, ...later];
+}
+
+/** Returns the step of an administrator that has ended the last outage of each subject, by its key. */
+function stepsEndingOutages({ recoverySteps, affected, reasonOf }: RunResult): ReadonlyMap<string, number> {
+  const steps = new Map<string, number>();
+  for (const one of recoverySteps.length > 0 ? affected : []) {
+    const reason = reasonOf(one);
+    const action = reason.kind === 'interrupted' ? reason.awaitedAction : undefined;
+    if (action && recoverySteps.includes(action)) steps.set(subjectKey(one.subject), action.id);
+  }
+  return steps;
+}
+
 /** Computes the rows in slices. Takes time proportional to the size of the design and the number of changes. */
 export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, readonly TimelineRow[], undefined> {
   const history = historyOf(run);
   const totals = new Map(runResult(cluster, run).affected.map((one) => [subjectKey(one.subject), one.outage_ms]));
   const totalOf = (subject: Subject): number => totals.get(subjectKey(subject)) ?? 0;
+  const endingSteps = stepsEndingOutages(runResult(cluster, run));
   const rowOf = (kind: Row['kind'], subject: Subject, outage_ms: number | undefined): Row => {
     const bars = barsOf(history, stepsOf(cluster, history, subject), (at) => {
       const state = observedState(cluster, at, subject) ?? 'offline';
@@ -150,7 +171,9 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
       subject,
       Math.max(...[subject, ...machines].map(totalOf)),
     );
-    return guestCluster === undefined ? row : { ...row, outage_ms: timeNotOnline(run, row.bars) };
+    if (guestCluster !== undefined) return { ...row, outage_ms: timeNotOnline(run, row.bars) };
+    const step = endingSteps.get(subjectKey(machines[0] ?? subject));
+    return step === undefined ? row : { ...row, bars: untilAdministrator(row.bars, step) };
   };
 
   const roles: Row[] = [];

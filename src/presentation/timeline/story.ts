@@ -1,6 +1,6 @@
 /** Puts the phases of a run into words: a label for the stepper, a headline and one sentence. */
 
-import { runResult } from '../../analysis/result/result';
+import { runResult, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { PhaseView } from '../../protocol/timeline';
@@ -61,8 +61,18 @@ function describeAction(action: TraceEvent): string {
   return /^partition\b/i.test(text) ? 'The cluster is partitioned' : capitalised(text);
 }
 
+function describeRefused({ text }: TraceEvent): string {
+  return `“${text}” is refused`;
+}
+
 /** Returns `HostA and HostB fail`, or lists actions of different kinds. */
-function describeAll(actions: readonly TraceEvent[]): string {
+function describeAll(actions: readonly TraceEvent[], { refused }: RunResult): string {
+  const isRefused = (one: TraceEvent): boolean => refused.some(({ action }) => action === one);
+  if (actions.some(isRefused))
+    return formatSome(
+      actions.map((one) => (isRefused(one) ? describeRefused(one) : describeAction(one))),
+      2,
+    );
   const verb = ['fail', 'restart'].find((word) => actions.every((action) => verbOf(action) === verbs[word]));
   if (actions.length < 2 || verb === undefined) return formatSome(actions.map(describeAction), 2);
   const names = actions.map(({ subject }) => subjectName(subject));
@@ -70,15 +80,21 @@ function describeAll(actions: readonly TraceEvent[]): string {
 }
 
 /** Says what the actions of a run do: `HostA fails and SAN is repaired`. */
-export function describeActions({ events }: Run): string {
-  return describeAll(events.filter(({ kind }) => kind === 'action'));
+export function describeActions(cluster: Cluster, run: Run): string {
+  const result = runResult(cluster, run);
+  const actions = run.events.filter(({ kind }) => kind === 'action');
+  const [failure, ...others] = actions.filter((action) => !result.recoverySteps.includes(action));
+  const isRecovered = failure && failure === actions[0] && others.length === 0 && actions.length > 1;
+  return isRecovered && result.mark !== 'red' && result.affected.length > 0
+    ? `${describeAll([failure], result)}, and is recovered`
+    : describeAll(actions, result);
 }
 
 /** Returns the title of a run: the name of its scenario, or what its actions do. */
 export function describeRun(cluster: Cluster, run: Run): string {
   const { scenario, actions } = run.input;
   const isNamed = actions.length === 0 || cluster.scenarios.get(scenario.toLowerCase()) !== undefined;
-  return isNamed ? scenario : describeActions(run);
+  return isNamed ? scenario : describeActions(cluster, run);
 }
 
 interface Context {
@@ -134,12 +150,12 @@ function describeActionPhase(context: Context): PhaseWords {
     return {
       label: 'Refused',
       state: 'warning',
-      headline: `“${action.text}” is refused`,
+      headline: describeRefused(action),
       sentence: `${refused.refusal.text}.`,
     };
   const state = verbOf(action)?.[1] ?? 'pending';
   const effect = actions.length > 1 ? undefined : events.find(({ cause }) => cause === action.id);
-  const headline = describeAll(actions);
+  const headline = describeAll(actions, runResult(cluster, run));
   const label = actions.length > 1 ? countOf(actions.length, 'action') : headline;
   return {
     label: isSingle && state === 'failed' ? 'Fails' : label,

@@ -1,20 +1,23 @@
-/** Answers the requests about the result of a run: outages, remedies and report. */
+/** Answers the requests about the result of a run: outages, recovery, remedies and report. */
 
 import { findRemedies, type TestedRemedy } from '../../analysis/remedies/remedies';
 import { addScenario, scenarioStatements } from '../../analysis/result/scenario';
 import type { Edit, Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Design } from '../../model/design';
+import { recoveryView } from '../../presentation/result/recovery';
 import { remedyRow, resultView, resultReport } from '../../presentation/result/result';
 import { describeActions } from '../../presentation/timeline/story';
 import type { ExpectationRow, RunParams } from '../../protocol/common';
 import {
   addScenarioRequest,
   applyRemedyRequest,
+  recoveryRequest,
   remediesRequest,
   remedyEditRequest,
   resultReportRequest,
   resultRequest,
+  type RecoveryView,
   type RemediesParams,
   type RemediesResult,
   type RemedyEditParams,
@@ -34,10 +37,12 @@ import type { ServerContext } from '../requests';
 import type { Workspace } from '../workspace/workspace';
 import type { RunningSimulation, Simulations } from './simulation/sessions';
 import { withSimulated } from './simulation/simulated-text';
+import { createRunComputation } from './simulation/timeline';
 
 /** Answers the requests of the result page. The answer is null if the run is no longer shown. */
 export interface Results {
   result(params: ResultParams): ResultResult;
+  recovery(params: RunParams): Promise<{ readonly recovery: RecoveryView | null } | null>;
   remedies(params: RemediesParams): Promise<RemediesResult>;
   report(params: ResultReportParams): Promise<ResultReportResult>;
   change(params: RemedyEditParams): Promise<RemedyEditResult>;
@@ -67,6 +72,10 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
     if (!found) known.delete(run);
     return found;
   };
+  const recoveryOf = createRunComputation(
+    ({ run, design }) => recoveryView(design.cluster, run),
+    (run) => simulations.isShown(run),
+  );
   const viewOf = ({ run: id, session, presentation }: RunningSimulation): ResultView => {
     const { design, run } = presentation;
     const where = (place: Place): ExpectationRow['place'] => {
@@ -98,7 +107,11 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
       if (!running || !design) return null;
       const { run, design: simulated } = running.presentation;
       if (problemsOfInput(design.cluster, run.input).length > 0) return { refused: changedSince };
-      const { name, edits } = addScenario(design, describeActions(run), scenarioStatements(simulated.cluster, run));
+      const { name, edits } = addScenario(
+        design,
+        describeActions(simulated.cluster, run),
+        scenarioStatements(simulated.cluster, run),
+      );
       return planned(
         design.documents,
         edits,
@@ -112,9 +125,15 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
     report: async (params) => {
       const running = shown(params);
       if (!running) return null;
+      const recovery = await recoveryOf(running.presentation);
       const found = await remediesOf(running);
       const { design, run } = running.presentation;
-      return resultReport(design.cluster, run, found?.map(remedyRow) ?? [], params);
+      return resultReport(design.cluster, run, found?.map(remedyRow) ?? [], params, recovery);
+    },
+    recovery: async (params) => {
+      const running = shown(params);
+      const recovery = running && (await recoveryOf(running.presentation));
+      return recovery === undefined ? null : { recovery };
     },
     remedies: async (params) => {
       const running = shown(params);
@@ -133,6 +152,7 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
 export function serveResult({ requests, workspace }: ServerContext, simulations: Simulations): void {
   const results = createResults(workspace, simulations);
   requests.handle(resultRequest, 'The result of the run', (params) => results.result(params));
+  requests.handle(recoveryRequest, 'The steps to recover', (params) => results.recovery(params));
   requests.handle(remediesRequest, 'The remedies', (params) => results.remedies(params));
   requests.handle(remedyEditRequest, 'A change of the design', (params) => results.change(params));
   requests.handle(applyRemedyRequest, 'A change of the design', (params) => results.apply(params));

@@ -92,7 +92,8 @@ describe('the phases of a run', () => {
   it.each([
     ['0s fail node HostA', 'HostA fails'],
     ['0s fail node HostA, 1m fail witness', 'HostA and Witness fail'],
-    ['0s drain node HostA, 1h resume node HostA', 'HostA is drained and HostA resumes'],
+    ['0s pause node HostA, 1h resume node HostA', 'HostA is paused and HostA resumes'],
+    ['0s drain node HostA', '“drain node HostA” is refused'],
   ])('of “%s” have the title “%s”', (actions, title) => {
     expect(describeRun(twoNodes, runIn('twoNodes', actions))).toBe(title);
   });

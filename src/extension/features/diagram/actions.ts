@@ -6,6 +6,7 @@ import { outdatedText, type WireRange } from '../../../protocol/files';
 import {
   addScenarioRequest,
   applyRemedyRequest,
+  recoveryRequest,
   remedyEditRequest,
   resultReportRequest,
   type ResultEdits,
@@ -81,6 +82,8 @@ export interface ResultDocuments {
   applyRemedy(uri: vscode.Uri, run: string, remedy: number): Promise<void>;
   /** Writes the run into the design as a scenario. */
   addScenario(uri: vscode.Uri, run: string): Promise<void>;
+  /** Returns the steps of the recovery as actions with their times. */
+  recoveryActions(uri: vscode.Uri, run: string): Promise<readonly string[]>;
   /** Saves the result as a report. */
   report(uri: vscode.Uri, run: string): Promise<void>;
 }
@@ -114,6 +117,11 @@ export function createResultDocuments({
       const summary = await applyEdits(history, await server.request(addScenarioRequest, { uri: uri.toString(), run }));
       void vscode.window.showInformationMessage(summary);
     },
+    recoveryActions: async (uri, run) => {
+      const plan = (await server.request(recoveryRequest, { uri: uri.toString(), run }))?.recovery?.plan;
+      if (!plan) throw new UserError(endedMessage);
+      return plan.actions;
+    },
     report: async (uri, run) => {
       const target = await askForReportFile(uri, 'result');
       if (!target) return;
@@ -140,6 +148,8 @@ export interface RunControl extends Disposable {
   isSaved(session: string | undefined): boolean;
   /** Adds an action at the current time of a session. */
   inject(session: string | undefined, action: string): Promise<void>;
+  /** Adds actions with their times to a session, and goes to the first. */
+  append(session: string | undefined, actions: readonly string[]): Promise<void>;
 }
 
 /** Starts to track the running sessions. */
@@ -204,6 +214,9 @@ export function createRunControl(): RunControl {
     isSaved: (id) => sessionOf(id).configuration['trace'] !== undefined,
     inject: async (id, action) => {
       await requestFromSession(sessionOf(id), 'inject', { action });
+    },
+    append: async (id, actions) => {
+      await requestFromSession(sessionOf(id), 'append', { actions });
     },
     dispose: () => {
       for (const one of listening) one.dispose();

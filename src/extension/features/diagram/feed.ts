@@ -11,7 +11,7 @@ import {
 } from '../../../protocol/diagram';
 import type { ToPanel } from '../../../protocol/diagram-panel';
 import { singleFaultsRequest, findingsRequest } from '../../../protocol/overview';
-import { resultRequest, remediesRequest } from '../../../protocol/result';
+import { recoveryRequest, resultRequest, remediesRequest } from '../../../protocol/result';
 import {
   runRequest,
   runEventRequest,
@@ -155,7 +155,7 @@ export function createPanelFeed(
   };
 }
 
-type PageRequest = Extract<RunFromPanel, { readonly type: 'events' | 'event' | 'result' | 'remedies' }>;
+type PageRequest = Extract<RunFromPanel, { readonly type: 'events' | 'event' | 'result' | 'recovery' | 'remedies' }>;
 
 /** Sends a panel the data of a running simulation: the run once, and the answers to requests. */
 export interface RunFeed {
@@ -227,6 +227,9 @@ function createRunFeed({ log, server }: Services, uri: vscode.Uri, post: (messag
       } else if (request.type === 'result') {
         const result = await server.request(resultRequest, { uri: address, run });
         if (result) post({ type: 'result', result });
+      } else if (request.type === 'recovery') {
+        const found = await server.request(recoveryRequest, { uri: address, run });
+        if (found) post({ type: 'recovery', run, ...found });
       } else if (request.type === 'remedies') {
         const remedies = await server.request(remediesRequest, { uri: address, run });
         if (remedies) post({ type: 'remedies', run, remedies });

@@ -155,11 +155,14 @@ export function createDiagramPanel(
         if (isCurrent) await runs.repeat(run.session);
         return;
       }
+      case 'recover':
+        return runs.append(run.session, await results.recoveryActions(uri, run.run ?? ''));
       case 'report':
         return results.report(uri, run.run ?? '');
       case 'events':
       case 'event':
       case 'result':
+      case 'recovery':
       case 'remedies':
         return run.answer(message);
       default:
@@ -274,7 +277,7 @@ function createFocusKeeper(restoreFocus: () => void): FocusKeeper {
 type MessageType = FromPanel['type'];
 
 /** Requests that the page sends by itself, and repeats after it has received the other run. */
-const runRequests: ReadonlySet<MessageType> = new Set(['events', 'event', 'result', 'remedies']);
+const runRequests: ReadonlySet<MessageType> = new Set(['events', 'event', 'result', 'recovery', 'remedies']);
 
 /** Actions of the user on a run. */
 const runActions: ReadonlySet<MessageType> = new Set([
@@ -283,6 +286,7 @@ const runActions: ReadonlySet<MessageType> = new Set([
   'showRemedy',
   'applyRemedy',
   'addScenario',
+  'recover',
   'report',
 ]);
 

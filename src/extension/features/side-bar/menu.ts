@@ -211,6 +211,7 @@ const handlers: Readonly<Record<MenuItem, Handler>> = {
   shutDown: ['simulate the shutdown', (element) => element.perform('shutDown')],
   restart: ['simulate the restart', (element) => element.perform('restart')],
   isolate: ['isolate the node', (element) => element.perform('isolate')],
+  forceQuorum: ['force quorum', (element) => element.perform('forceQuorum')],
   forceFailover: ['force the failover', (element) => element.perform('forceFailover')],
   moveTo: ['move the role', (element, node) => element.moveTo(node)],
   fix: ['fix the error', (element) => element.fix()],

@@ -27,7 +27,7 @@ const headings: Readonly<Record<FaultChoice['group'], string>> = {
   switch: 'Switches',
   adapter: 'Adapters and cables',
   server: 'Servers outside the cluster',
-  replica: 'Forced failovers',
+  administrator: 'Steps of an administrator',
   domain: 'Sites and racks',
   partition: 'Partitions',
   virtual_machine: 'Virtual machines and applications',

@@ -64,9 +64,9 @@ export function actionText(
   const fill = (pattern: string | undefined): string | undefined => pattern?.replace('{}', () => writeName(name));
   const group = groupOfElement(cluster, element);
   if (action === 'moveTo') return group && `move group ${writeName(group.name)}${node ? ` to ${writeName(node)}` : ''}`;
-  if (kind === 'adapter' || kind === 'replica') {
+  if (kind === 'adapter') {
     const [owner = '', part = ''] = name.split('/').map(writeName);
-    return kind === 'adapter' ? `${action} adapter ${part} on node ${owner}` : `force failover of ${owner} to ${part}`;
+    return `${action} adapter ${part} on node ${owner}`;
   }
   if (kind === 'link') {
     const link = siteLinks(cluster).find(({ sites }) => ids.link(sites[0].name, sites[1].name) === element);

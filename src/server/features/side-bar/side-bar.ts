@@ -18,12 +18,19 @@ import { stackTraceOf } from '../../errors';
 import type { ServerContext } from '../../requests';
 import { simulationProblemOf, type Analysis } from '../../workspace/workspace';
 import type { SingleFaultsOf } from '../overview';
+import { forcedAction, interventionsIn } from '../simulation/interventions';
 import type { Simulations } from '../simulation/sessions';
 import { actionText } from './actions';
 import { nodesFor, planChange, syntaxRefusal } from './changes';
 import { DesignVerdicts } from './verdicts';
 
 const notOpen = { refused: 'The design is not open.' } as const;
+
+const notForced = {
+  forceQuorum: 'Quorum can only be forced on a node that has power, and while the cluster runs nowhere.',
+  forceFailover:
+    'A failover can only be forced while the cluster runs, and to a replica that is up. If the cluster has stopped, force quorum first.',
+} as const;
 
 export function serveSideBar(context: ServerContext, simulations: Simulations, singleFaultsOf: SingleFaultsOf): void {
   const { requests, workspace, log } = context;
@@ -92,6 +99,11 @@ export function serveSideBar(context: ServerContext, simulations: Simulations, s
     const { cluster, run } = sourceOf(params.uri, analysis);
     if (params.action === 'drain' && !cluster.profile.drains) {
       return { refused: 'Nodes can be drained from Windows Server 2012 on. Move each role instead.' };
+    }
+    if (params.action === 'forceQuorum' || params.action === 'forceFailover') {
+      const orders = await interventionsIn(cluster, simulations.presentationOf(params.uri)?.presentation);
+      const action = forcedAction(orders, params.element, params.action);
+      return action === undefined ? { refused: notForced[params.action] } : { action };
     }
     const action = actionText(cluster, params, run?.actions.map(({ phrase }) => phrase) ?? []);
     return action === undefined ? { refused: 'This action is not possible for this element.' } : { action };

@@ -118,7 +118,7 @@ const maintenance: readonly {
   { words: ['shutdown node {}', '{} is shut down'], states: ['up', 'paused'] },
   { words: ['restart node {}', '{} restarts'], states: ['up', 'paused'] },
   { words: ['stop node {}', 'The cluster service of {} is stopped'], states: ['up', 'paused'] },
-  { words: ['start node {}', 'The cluster service of {} is started'], states: ['quarantined', 'stopped', 'off'] },
+  { words: ['start node {}', 'The cluster service of {} is started'], states: ['stopped', 'off'] },
 ];
 
 export type ActionChoice = Pick<FaultChoice, 'action' | 'label'>;

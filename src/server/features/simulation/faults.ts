@@ -16,6 +16,7 @@ import { possibleOwners } from '../../../model/owners';
 import { availabilityGroupOf } from '../../../model/replicas';
 import type { FaultChoice } from '../../../protocol/simulation';
 import type { ClusterState } from '../../../run/state';
+import type { Intervention } from '../../../simulation/cluster/interventions';
 import { capitalised, countOf } from '../../../util/text';
 import {
   actionsOn,
@@ -31,13 +32,8 @@ import {
   type ActionChoice,
   type FaultScope,
 } from './actions';
-import {
-  adapterChoices,
-  forcedFailoverChoices,
-  serverChoices,
-  switchChoices,
-  type FaultContext,
-} from './infrastructure';
+import { adapterChoices, serverChoices, switchChoices, type FaultContext } from './infrastructure';
+import { interventionChoices } from './interventions';
 
 /** Maximum number of choices of one kind. Nobody reads thousands, and any other action can be typed. */
 const maxOfAKind = 200;
@@ -46,11 +42,15 @@ const maxOfAKind = 200;
 export interface SimulationStep {
   readonly state: ClusterState;
   readonly performed: readonly ActionPhrase[];
+  /** What an administrator could order then. */
+  readonly interventions: readonly Intervention[];
 }
 
 /** A design at the time of the action. */
 interface PickerContext extends FaultContext {
   readonly view: StateView;
+  /** Names of the roles that an order would start; undefined at the start of a run. */
+  readonly startable: ReadonlySet<string> | undefined;
   /** Names of the nodes that own the groups of the host cluster at that time. */
   readonly owners: ReadonlyMap<Group, string>;
 }
@@ -168,21 +168,10 @@ function ofWorkloads({ stateOf }: PickerContext, { machines }: FaultScope): read
 }
 
 function ofMaintenance(context: PickerContext, { nodes }: FaultScope): readonly FaultChoice[] {
-  const { cluster, performed } = context;
-  const isStopped = context.stateOf('cluster', cluster.name) === 'stopped';
-  const force = ({ name }: ClusterNode): readonly ActionChoice[] =>
-    isStopped && lastPerformed(performed, ['fail node', 'repair node'], [name]) !== 'fail node'
-      ? [
-          {
-            action: `force quorum on node ${writeName(name)}`,
-            label: `The cluster is started on ${name} without quorum`,
-          },
-        ]
-      : [];
-  return nodes.flatMap((node) => [
-    ...described(force(node), 'maintenance'),
-    ...described(maintenanceChoices(node.name, nodeState(context, node), cluster.profile.drains), 'maintenance'),
-  ]);
+  const { drains } = context.cluster.profile;
+  return nodes.flatMap((node) =>
+    described(maintenanceChoices(node.name, nodeState(context, node), drains), 'maintenance'),
+  );
 }
 
 /** Virtual machines that are hosts of NLB clusters can finish their connections and leave the cluster. */
@@ -211,10 +200,12 @@ function ofMoves({ cluster, owners }: PickerContext, { groups }: FaultScope): re
   });
 }
 
-function ofGroups({ view }: PickerContext, { groups }: FaultScope): readonly FaultChoice[] {
-  return groups
-    .slice(0, maxOfAKind)
-    .flatMap((group) => described(actionsOn('group', group.name, view.groupState(group)), 'resource'));
+function ofGroups({ view, startable }: PickerContext, { groups }: FaultScope): readonly FaultChoice[] {
+  return groups.slice(0, maxOfAKind).flatMap((group) => {
+    const isPossible = ({ action }: ActionChoice): boolean =>
+      !action.startsWith('online') || (startable?.has(group.name) ?? true);
+    return described(actionsOn('group', group.name, view.groupState(group)).filter(isPossible), 'resource');
+  });
 }
 
 function ofResources({ view, performed }: PickerContext, { resources }: FaultScope): readonly FaultChoice[] {
@@ -230,7 +221,6 @@ function ofResources({ view, performed }: PickerContext, { resources }: FaultSco
 /** The most likely first. */
 const kinds: readonly ((context: PickerContext, scope: FaultScope) => readonly FaultChoice[])[] = [
   ofNodes,
-  forcedFailoverChoices,
   switchChoices,
   ofWitness,
   ofDisks,
@@ -279,6 +269,7 @@ export function faultChoices(cluster: Cluster, step?: SimulationStep, group?: st
     cluster,
     view,
     owners: new Map(owned),
+    startable: step && new Set(step.interventions.flatMap((one) => (one.kind === 'online group' ? one.role : []))),
     performed: step?.performed ?? [],
     stateOf: (kind, name) => step?.state.get(kind, name, 'state'),
   };
@@ -289,5 +280,11 @@ export function faultChoices(cluster: Cluster, step?: SimulationStep, group?: st
   const near = needed.map((one): FaultChoice => ({ ...one, near: true }));
   const first = new Set(near.map(({ action }) => action));
   const others = choicesIn(context, wholeDesign(cluster)).filter(({ action }) => !first.has(action));
-  return [...near, ...others, ...scenarios(cluster)];
+  const orders = step?.interventions ?? [];
+  const forced = interventionChoices(orders).slice(0, maxOfAKind);
+  // While everything runs, a forced failover is the least likely choice.
+  const isNeeded = orders.some((one) =>
+    one.kind === 'force failover' ? one.isDown : interventionChoices([one]).length > 0,
+  );
+  return [...near, ...(isNeeded ? [...forced, ...others] : [...others, ...forced]), ...scenarios(cluster)];
 }

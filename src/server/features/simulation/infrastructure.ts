@@ -1,12 +1,11 @@
-/** The choices of the fault picker for switches, adapters, servers outside the cluster, and replicas. */
+/** The choices of the fault picker for switches, adapters and servers outside the cluster. */
 import { writeName } from '../../../language/tokens';
 import type { ActionPhrase } from '../../../language/tree';
 import { adaptersOf } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
-import { isAvailabilityGroup, type Server, type Switch } from '../../../model/elements';
-import { failoverTargetsOf } from '../../../model/replicas';
+import type { Server, Switch } from '../../../model/elements';
 import type { FaultChoice } from '../../../protocol/simulation';
-import { adapterSubject, replicaSubject } from '../../../run/subjects';
+import { adapterSubject } from '../../../run/subjects';
 import type { StateValue, SubjectKind } from '../../../run/trace';
 import { capitalised, countOf, formatList } from '../../../util/text';
 import { lastPerformed, type FaultScope } from './actions';
@@ -66,28 +65,6 @@ export function adapterChoices({ stateOf }: FaultContext, { nodes }: FaultScope)
         description: `${networks}, ${values.switch ? `to ${values.switch.name}` : 'direct cable'}`,
         group: 'adapter',
       };
-    }),
-  );
-}
-
-/** During a simulation, an administrator can force a failover to any replica that is not the primary. */
-export function forcedFailoverChoices(
-  { cluster, stateOf }: FaultContext,
-  { disks, resources }: FaultScope,
-): readonly FaultChoice[] {
-  const replicated = [...disks.filter(({ replica }) => replica), ...resources.filter(isAvailabilityGroup)];
-  return replicated.flatMap(({ name, key }) =>
-    failoverTargetsOf(cluster, key).flatMap((target): readonly FaultChoice[] => {
-      const state = stateOf('replica', replicaSubject(name, target.name).name);
-      if (state !== 'secondary' && state !== 'outdated') return [];
-      return [
-        {
-          action: `force failover of ${writeName(name)} to ${writeName(target.name)}`,
-          label: `Force ${name} to fail over to ${target.name}`,
-          description: state === 'outdated' ? 'outdated: data may be lost' : '',
-          group: 'replica',
-        },
-      ];
     }),
   );
 }

@@ -17,6 +17,7 @@ import { inTurn } from '../../jobs/scheduling';
 import type { ServerContext } from '../../requests';
 import type { FileReader } from '../../workspace/files';
 import { faultChoices } from './faults';
+import { interventionsIn } from './interventions';
 import { createMoveService } from './moves';
 import { createSimulations, isSameDesign, type Simulations } from './sessions';
 import { createTimelineService } from './timeline';
@@ -60,7 +61,8 @@ export function serveSimulation(context: ServerContext, files: FileReader): Simu
       const { design, run, event, state } = running;
       const now = event?.time_ms ?? 0;
       const performed = run.input.actions.filter(({ time_ms }) => time_ms <= now).map(({ phrase }) => phrase);
-      return faultChoices(design.cluster, { state, performed }, group);
+      const interventions = await interventionsIn(design.cluster, running);
+      return faultChoices(design.cluster, { state, performed, interventions }, group);
     }
     await workspace.ready(uri);
     const open = workspace.get(uri);

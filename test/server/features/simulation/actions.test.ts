@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { interventionsAt } from '../../../../src/analysis/recovery/steps';
+import { runToEnd } from '../../../../src/util/slices';
 import { MarkupContent } from 'vscode-languageserver';
 import { declarationIndexOf } from '../../../../src/debug/declarations';
 import { completionsOf, isAction } from '../../../../src/debug/repl';
@@ -102,7 +104,8 @@ function offered(before: readonly string[]): readonly string[] {
   if (before.length === 0) return faultChoices(design).map(({ action }) => action);
   const run = runOf(design, timed(before));
   const performed = run.input.actions.map(({ phrase }) => phrase);
-  return faultChoices(design, { state: endState(run), performed }).map(({ action }) => action);
+  const interventions = runToEnd(interventionsAt(design, run.input, run.end_ms));
+  return faultChoices(design, { state: endState(run), performed, interventions }).map(({ action }) => action);
 }
 
 function timed(actions: readonly string[]): readonly string[] {

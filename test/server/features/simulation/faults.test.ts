@@ -1,9 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { interventionsAt } from '../../../../src/analysis/recovery/steps';
+import { runToEnd } from '../../../../src/util/slices';
 import { endState } from '../../../../src/run/state';
 import { faultChoices } from '../../../../src/server/features/simulation/faults';
 import { exampleText } from '../../../diagram/examples';
 import { runOf } from '../../../simulation/support';
 import { clusterOf } from '../../../support/design';
+import { salesDesign } from '../../../support/result';
 
 const campus = `cluster C { version = "2025"  quorum { model = node_and_cloud_majority  witness = "account" } }
   network LAN { role = cluster_and_client }
@@ -24,7 +27,8 @@ function offered(design: string, lines: readonly string[]): readonly string[] {
   if (lines.length === 0) return faultChoices(cluster).map(({ action }) => action);
   const run = runOf(cluster, lines);
   const performed = run.input.actions.map(({ phrase }) => phrase);
-  return faultChoices(cluster, { state: endState(run), performed }).map(({ action }) => action);
+  const interventions = runToEnd(interventionsAt(cluster, run.input, run.end_ms));
+  return faultChoices(cluster, { state: endState(run), performed, interventions }).map(({ action }) => action);
 }
 
 describe('the list of faults', () => {
@@ -48,6 +52,15 @@ describe('the list of faults', () => {
     const actions = offered(campus, after === '' ? [] : [after]);
     expect(actions).toEqual(expect.arrayContaining([...has]));
     for (const action of lacks) expect(actions).not.toContain(action);
+  });
+
+  it.each<readonly [after: readonly string[], forced: readonly string[]]>([
+    [['0s fail site London'], ['force quorum on node DR']],
+    [['0s fail site London', '5m force quorum on node DR'], ['force failover of AG to DR']],
+    [['0s fail node DB2'], ['force failover of AG to DR']],
+    [['0s disconnect site London from site Leeds'], ['force failover of AG to DB2']],
+  ])('after %j only offers to force what would be carried out', (after, forced) => {
+    expect(offered(salesDesign, after).filter((action) => /^(force|online group)/.test(action))).toEqual(forced);
   });
 
   it('begins with the networks of a group', () => {
