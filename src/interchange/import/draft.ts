@@ -211,6 +211,7 @@ function defaultsOf(drafts: readonly Draft[], version: Version): Draft | undefin
 /** Removes the attributes that a `defaults` block has. */
 function without(draft: Draft, defaults: Draft): Draft {
   const known = defaults.blocks?.find(({ keyword }) => keyword === draft.keyword)?.values ?? {};
+  if (!draft.blocks && Object.keys(known).length === 0) return draft;
   const values = Object.entries(draft.values ?? {}).filter(([name]) => !Object.hasOwn(known, name));
   return {
     ...draft,

@@ -37,6 +37,7 @@ const old: ReadonlySet<string> = new Set(['node', 'site', 'rack']);
 
 /** Removes the `assumed` marks: a new cluster has no real names that the made-up ones could differ from. */
 function asPlanned(draft: Draft): Draft {
+  if (!draft.assumed && !draft.blocks) return draft;
   return { ...draft, assumed: [], blocks: (draft.blocks ?? []).map(asPlanned) };
 }
 

@@ -146,6 +146,7 @@ export function withoutDanglingReferences(
     const shortened = values.flatMap(([name, value]) =>
       value !== undefined && value !== draft.values?.[name] ? [name] : [],
     );
+    if (shortened.length === 0 && !draft.blocks) return draft;
     const assumed = [...(draft.assumed ?? []), ...shortened];
     return { ...draft, values: Object.fromEntries(values), assumed, blocks: (draft.blocks ?? []).map(clean) };
   };

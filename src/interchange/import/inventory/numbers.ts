@@ -12,6 +12,8 @@ interface Amount {
 
 function amountIn(cell: Cell): Amount | undefined {
   if (typeof cell !== 'string') return typeof cell === 'number' ? { digits: cell, unit: undefined } : undefined;
+  // Most cells are plain whole numbers, and a large table has millions.
+  if (/^\d+$/.test(cell)) return { digits: Number(cell), unit: undefined };
   const text = cell.normalize('NFKC').replace(/[\s'’]/g, '');
   const [, digits, word = ''] = /^\+?([.,]?\d[\d.,]*(?:E[+-]?\d+)?)([A-Z]*)$/i.exec(text) ?? [];
   const unit = unitNamed(word);

@@ -51,16 +51,22 @@ function usedSizesOf({ disks, storageInUse }: InventoryMachine): ReadonlyMap<Inv
 
 const shortestGroup = 'group "" {\n  virtual_machine "" {\n    memory = 1GB\n  }\n}\n\n';
 const shortestDisk = '    vhd "" { size = 1GB }\n';
+const shortestUse = '  used_size = 1GB';
 
 /** Returns how many characters a virtual machine takes in a design at least, without writing it. */
-export function leastTextLength({ name, disks }: InventoryMachine): number {
+export function leastTextLength(machine: InventoryMachine): number {
+  const { name, disks } = machine;
+  const usedSizes = usedSizesOf(machine);
   const pathLength = (disk: InventoryDisk): number =>
     hasRealPath(disk)
       ? (disk.path ?? '').length
       : `C:\\ClusterStorage\\${datastoreOf(disk) ?? defaultVolume}\\${name}\\disk1.vhdx`.length;
   return disks
     .filter(({ size, shared }) => size !== undefined && shared === undefined)
-    .reduce((sum, disk) => sum + shortestDisk.length + pathLength(disk), shortestGroup.length + 2 * name.length);
+    .reduce(
+      (sum, disk) => sum + shortestDisk.length + pathLength(disk) + (usedSizes.has(disk) ? shortestUse.length : 0),
+      shortestGroup.length + 2 * name.length,
+    );
 }
 
 /** Writes the disks of the virtual machines in an inventory, and then the storage that they need. */

@@ -202,7 +202,7 @@ export class TableReader<Kind extends TableKind> {
         (examples) => `The separator is the decimal sign in numbers such as ${examples}.`,
       );
     const example = this.#cellsOf(column).find(
-      (cell) => cellText(cell) !== '' && numberOf(cell, field, format) === undefined,
+      (cell) => numberOf(cell, field, format) === undefined && cellText(cell) !== '',
     );
     if (example === undefined) return;
     const advice = cellText(example).startsWith('#')
