@@ -7,7 +7,7 @@ import { insertAfter } from './new-blocks';
 import { attributeIn, insertion, insertStatements, lineBreakOf, lineStartAt, setAttribute, type BlockAt } from './text';
 
 /** Published by large operators, and converted to the time between two failures of one element. None was found for arrays. */
-const failureRates = [
+export const failureRates = [
   {
     keyword: 'node',
     mtbf: '660d',

@@ -1,4 +1,5 @@
-/** Gives a new cluster the witness, networks and switches that its input lacks. Each is marked as assumed. */
+/** Gives a new cluster the witness, networks, switches and failure rates that its input lacks. Each is marked as assumed. */
+import { failureRates } from '../../checks/edits/failure-rates';
 import { speedUnits } from '../../language/schema/units';
 import { isAtLeast, type Version } from '../../language/schema/version';
 import { formatList } from '../../util/text';
@@ -53,6 +54,22 @@ function networksOf(found: readonly Draft[], report: ImportReport): readonly Dra
   return networks.map((one) => ({ ...one, values: { ...one.values, speed } }));
 }
 
+/** Returns the defaults of the new hardware: the adapters of each node, and published failure rates. */
+function defaultsWith(adapters: readonly Draft[], report: ImportReport): Draft {
+  report.add(
+    'assumed',
+    'mtbf',
+    'New nodes and switches fail as often as large operators have published (mtbf). Put in your own figures.',
+  );
+  const blocks = failureRates.map(({ keyword, mtbf, source }): Draft => ({
+    keyword,
+    notes: [...(keyword === 'node' ? ['assumed: the adapters'] : []), `assumed: mtbf. ${source.join(' ')}`],
+    values: { mtbf: { written: mtbf } },
+    blocks: keyword === 'node' ? adapters : [],
+  }));
+  return { keyword: 'defaults', blocks };
+}
+
 /** Adds the infrastructure to a design with new nodes. The adapters are in `defaults`, so that further nodes have them, too. */
 export function withInfrastructure(
   cluster: Draft,
@@ -76,7 +93,7 @@ export function withInfrastructure(
   }));
   return [
     settings,
-    { keyword: 'defaults', blocks: [{ keyword: 'node', notes: ['assumed: the adapters'], blocks: adapters }] },
+    defaultsWith(adapters, report),
     ...nodes,
     ...servers,
     ...switches.map((label): Draft => ({ keyword: 'switch', label, notes: ['assumed: with a cable to each node'] })),

@@ -27,6 +27,7 @@ describe('an import onto new nodes', () => {
       networks.map((name) => [name, 10_000]),
     );
     expect(cluster.switches.all).toHaveLength(2);
+    expect([...cluster.nodes.all, ...cluster.switches.all].filter(({ values }) => !values.mtbf)).toEqual([]);
     expect(cluster.settings?.values.processor_ratio).toBe(2);
     expect(reportOf(result)).toContain('assumed: Each new node has a cable to each of two switches');
     expect(reportOf(result)).not.toMatch(/missing: .*(?:quorum|witness|networks)/i);
