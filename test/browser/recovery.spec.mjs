@@ -21,6 +21,7 @@ describe('the recovery from a lost site', () => {
     await frame.getByRole('button', { name: 'Step Through Recovery' }).click();
     await frame.locator('.headline', { hasText: 'Quorum is forced' }).waitFor();
     await screenshot(page, 'recovery first step');
+    await goToPhase(frame, 'Moves');
     await goToPhase(frame, 'Available');
     await frame.locator('.headline', { hasText: '5 min assumed before each step' }).waitFor();
     await frame.getByRole('button', { name: 'Save Runbook…' }).waitFor();

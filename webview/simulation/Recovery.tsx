@@ -53,6 +53,14 @@ export function Recovery({ recovery: { plan, repairs }, send }: RecoveryProps): 
         {'To recover '}
         <span>{plan?.outcome}</span>
       </h2>
+      {plan && (
+        <div class="actions">
+          <Button primary title="Add these steps to the simulation" onClick={() => send({ type: 'recover' })}>
+            Step Through Recovery
+          </Button>
+          <SaveRunbook send={send} />
+        </div>
+      )}
       {plan && <Instructions steps={plan.steps.slice(0, maxSteps)} />}
       {later.length > 0 && (
         <Disclosure title="Further steps" note={countOf(later.length, 'step')} isOpen={false}>
@@ -64,14 +72,6 @@ export function Recovery({ recovery: { plan, repairs }, send }: RecoveryProps): 
         <Disclosure title={plan.wayBack.title} note={countOf(plan.wayBack.steps.length, 'step')} isOpen={false}>
           <Instructions steps={plan.wayBack.steps} />
         </Disclosure>
-      )}
-      {plan && (
-        <div class="actions">
-          <Button primary title="Add these steps to the simulation" onClick={() => send({ type: 'recover' })}>
-            Step Through Recovery
-          </Button>
-          <SaveRunbook send={send} />
-        </div>
       )}
     </section>
   );
