@@ -109,7 +109,9 @@ describe('the verdict on a design with sites', () => {
 
   it('says in the table which failures need an administrator', () => {
     const rows = answersOf(sql).table.rows.filter(({ recovery }) => recovery !== '');
-    expect(rows).toMatchObject([{ name: 'London', recovery: '2 steps recover it, data may be lost' }]);
+    expect(rows).toMatchObject([
+      { name: 'London', recovery: 'Sales stays down: 2 steps recover it, data may be lost' },
+    ]);
   });
 
   it.each<[readonly FaultKind[], string | undefined]>([

@@ -8,6 +8,7 @@ import { toleranceTable } from '../../src/presentation/tolerance/table';
 import type { ToleranceResults } from '../../src/presentation/tolerance/verdict';
 import type { FromTolerancePage, ToTolerancePage, ToleranceTable } from '../../src/protocol/tolerance';
 import { headOf, machineGroup, nodeName } from '../simulation/support';
+import { stretched } from '../simulation/infrastructure-designs';
 import { clusterOf } from '../support/design';
 import { hasBrowser, type Page } from './harness/browser.mjs';
 import { allThemes, accessibilityProblems } from './accessibility';
@@ -28,8 +29,8 @@ function clusterWith(nodes: number, sizes: readonly number[]): Cluster {
 }
 
 /** Returns the results of the server after all failures are simulated. */
-function resultsOf(cluster: Cluster): ToleranceResults {
-  const request = { failures: 1, kinds };
+function resultsOf(cluster: Cluster, failing = kinds): ToleranceResults {
+  const request = { failures: 1, kinds: failing };
   const plan = planEffects(cluster, request);
   const found = [...failureEffects(new FailureSimulator(cluster), request)].flatMap((one) => one.found ?? []);
   return {
@@ -90,6 +91,15 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     await page.getByText(details.title).waitFor();
     return { row, column };
   };
+
+  it('lists the failures that need an administrator', async () => {
+    const page = await open(toleranceTable(1, resultsOf(clusterOf(stretched), ['node', 'site', 'link'])).table);
+    await page
+      .getByText('North needs an administrator. Archive stays down: 1 step recovers it, data may be lost.')
+      .waitFor();
+    await page.screenshot({ path: `${screenshots}tolerance-sites.png` });
+    expect(await overflowOf(page)).toBe(0);
+  });
 
   it.each(allThemes)('is accessible in the %s theme', async (theme) => {
     const page = await open(table, theme);

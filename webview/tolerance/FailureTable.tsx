@@ -125,7 +125,7 @@ function Failures({ state: { selected, words }, table, send, dispatch }: Failure
         .map(({ id, name, recovery }) => (
           <p key={id} class="recovery">
             <b>{name}</b>
-            {` needs an administrator: ${recovery}.`}
+            {` needs an administrator. ${recovery}.`}
           </p>
         ))}
       {table.notes.map((note) => (

@@ -1,6 +1,6 @@
 /** What an administrator can do about a failure that keeps services down, in the few numbers that verdicts show. */
-import { needsAnyDisk } from '../failures/reasons';
 import { elementsFailedBy } from '../failures/faults';
+import { needsAnyDisk } from '../failures/reasons';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import { findRecoveryInSlices } from '../recovery/recovery';
 
@@ -26,9 +26,12 @@ export function* summarizeRecovery<Progress>(
   if (down.length === 0) return undefined;
   const { disks } = elementsFailedBy(cluster, outcome.faults);
   const hasPausedNode = cluster.nodes.all.some(({ values }) => values.state === 'paused');
+  const hasReplicatedDisk = cluster.disks.all.some(({ replica }) => replica !== undefined);
   const lacksHardware = down.every((service) => {
     if (needsAnyDisk(cluster, service, disks)) return true;
     const why = outcome.whyDown(service);
+    // The members are services themselves. Only a disk with a replica can bring back a guest cluster without them.
+    if (why === 'guest_quorum' || why === 'too_few_hosts') return !hasReplicatedDisk;
     return why === 'not_clustered' || (why === 'memory' && !hasPausedNode);
   });
   if (lacksHardware) return undefined;

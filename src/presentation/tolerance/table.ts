@@ -79,6 +79,16 @@ function rankOf(faults: readonly Fault[], { effects }: FailureEffects, isUnteste
   ].indexOf(true);
 }
 
+/** Returns `Sales stays down: 2 steps recover it`. A search hides effects, so they are taken from the results. */
+function describeRecoveryOf({ plan, found }: ToleranceResults, { faults, recovery }: FailureEffects): string {
+  if (!recovery) return '';
+  const downIn = (failure: FailureEffects | undefined): readonly number[] =>
+    failure?.effects.filter(({ outcome }) => outcome !== 'interrupted').map(({ service }) => service) ?? [];
+  const downAnyway = new Set(downIn(found.find((one) => one.faults.length === 0)));
+  const down = downIn(found.find((one) => one.faults === faults)).filter((service) => !downAnyway.has(service));
+  return `${describeEffect(servicesAt(plan, down), 'down', 0)}: ${describeRecoverySteps(recovery)}`;
+}
+
 function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): readonly ToleranceRow[] {
   const { cluster, plan } = results;
   const columnOf = new Map(columns.flatMap((column, position) => column.map((service) => [service, position])));
@@ -116,7 +126,7 @@ function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): re
       name: alike.length > 1 ? count : names || 'No failure',
       detail: alike.length > 1 ? `such as ${names}` : (kind ?? ''),
       down: isUntested ? null : first.effects.filter(({ outcome }) => outcome !== 'interrupted').length,
-      recovery: first.recovery && first.effects.some(({ why }) => why) ? describeRecoverySteps(first.recovery) : '',
+      recovery: describeRecoveryOf(results, first),
       cells: [...byColumn].map(([column, effects]) => cellOf(plan, column, effects)),
     };
   });
