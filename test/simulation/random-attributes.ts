@@ -138,5 +138,9 @@ export function randomActions(nodes: readonly string[], network = 'Clients'): fc
 
 /** Takes back what these actions do, in an order in which each is possible. */
 export function repairsOf(nodes: readonly string[]): readonly string[] {
-  return ['5h repair network Clients', ...nodes.map((name) => `5h connect node ${name} to network Clients`)];
+  return [
+    '5h repair network Clients',
+    '5h connect site East to site West',
+    ...nodes.map((name) => `5h connect node ${name} to network Clients`),
+  ];
 }

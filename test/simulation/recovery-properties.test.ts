@@ -58,7 +58,6 @@ const story = fc
 const repairs = [
   ...repairsOf(hosts),
   '5h heal partition',
-  '5h connect site East to site West',
   ...hosts.flatMap((name) => [`5h rejoin node ${name}`, `5h connect node ${name} to storage SAN`]),
   ...members.map((name) => `5h repair disk "${name} disk"`),
   ...hosts.map((name) => `6h repair node ${name}`),
