@@ -19,18 +19,16 @@ import type {
   TestCall,
   VerifyCall,
 } from './call';
+import { withCapacityOptions } from './capacity-options';
 import { formatOfFile, graphFormatOption, viewOption, widthOption } from './graph-options';
 import {
   parseDuration,
-  parseHostAndMemory,
   hostCount,
   parseFaultKinds,
-  parseMemory,
   parseList,
   parseNames,
   parseSize,
   parsePercentage,
-  parseProcessors,
   wholeNumber,
 } from './option-values';
 
@@ -184,51 +182,14 @@ function addAvailability(program: Command, onCall: OnCall): void {
 }
 
 function addCapacity(program: Command, onCall: OnCall): void {
-  program
+  const command = program
     .command('capacity')
     .description('find out which nodes and how much storage are needed, and how many more virtual machines fit')
     .argument(...fileArgument)
-    .addOption(formatOption(['text', 'json']))
-    .option(
-      '--failures <count>',
-      'nodes that can fail at once (default: tolerates in the design, at least 1)',
-      wholeNumber,
-    )
-    .option(
-      '--kinds <kinds>',
-      'kinds of failures to survive, for example node,site (default: nodes, and the sites and racks that are survived now)',
-      parseFaultKinds,
-    )
-    .option('--vm-memory <size>', 'memory of each further virtual machine (default: the most common size)', parseMemory)
-    .option(
-      '--vm-processors <count>',
-      'their virtual processors (default: as in machines of that size)',
-      parseProcessors,
-    )
-    .option(
-      '--host-memory <size>',
-      'memory of each node when counting the nodes needed (default: the largest)',
-      parseMemory,
-    )
-    .option(
-      '--host-processors <count>',
-      'logical processors of each of these nodes (default: the most)',
-      parseProcessors,
-    )
-    .option('--host-reserve <size>', 'memory that each of them keeps for itself (default: as in the design)', parseSize)
-    .option(
-      '--growth <percent>',
-      'count the nodes and storage needed after this growth, for example 20',
-      parsePercentage,
-    )
-    .option(
-      '--replace <node=size>',
-      'also answer for a node with other memory, for example HV-03=512GB',
-      parseHostAndMemory,
-    )
-    .action((file: string, options: Omit<CapacityCall, 'command' | 'file'>) => {
-      onCall({ command: 'capacity', file, ...options });
-    });
+    .addOption(formatOption(['text', 'json', 'design']));
+  withCapacityOptions(command).action((file: string, options: Omit<CapacityCall, 'command' | 'file'>) => {
+    onCall({ command: 'capacity', file, ...options });
+  });
 }
 
 /**

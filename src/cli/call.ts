@@ -98,7 +98,11 @@ export interface GraphCall {
 export interface CapacityCall {
   readonly command: 'capacity';
   readonly file: string;
-  readonly format: 'text' | 'json';
+  readonly format: 'text' | 'json' | 'design';
+  /** Whether `design` changes the files instead of printing the text. */
+  readonly write: boolean | undefined;
+  /** Whether to compare nodes of usual sizes. */
+  readonly alternatives: boolean;
   /** Hosts that may fail at once; undefined: as many as the design tolerates, at least one. */
   readonly failures: number | undefined;
   /** Undefined: nodes, and the sites and racks that the design survives today. */
@@ -109,6 +113,10 @@ export interface CapacityCall {
   /** Bytes; undefined: that of the largest host. */
   readonly hostMemory: number | undefined;
   readonly hostProcessors: number | undefined;
+  /** With these, the nodes are planned as new hardware. */
+  readonly hostCores: number | undefined;
+  /** Virtual processors for each core. */
+  readonly perCore: number | undefined;
   /** Bytes; undefined: as in the design. */
   readonly hostReserve: number | undefined;
   /** Per cent. */

@@ -74,6 +74,20 @@ export function parseProcessors(text: string): number {
   return count;
 }
 
+export function parseCores(text: string): number {
+  const count = wholeNumber(text);
+  if (count < 1 || count > 1024) throw new InvalidArgumentError('Expected 1 to 1024 cores.');
+  return count;
+}
+
+/** Reads the virtual processors for each core, such as `4` or `2.5`. */
+export function parsePerCore(text: string): number {
+  const count = Number(/^\d{1,2}(?:\.\d{1,2})?$/.exec(text)?.[0]);
+  if (!(count >= 1 && count <= 64))
+    throw new InvalidArgumentError('Expected 1 to 64 virtual processors, for example 4.');
+  return count;
+}
+
 /** Reads a growth such as `20` or `20%`. */
 export function parsePercentage(text: string): number {
   const percent = Number(/^(\d{1,4}(?:\.\d{1,2})?) ?%?$/.exec(text)?.[1]);

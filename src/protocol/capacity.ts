@@ -3,20 +3,49 @@
 import type { Assumption } from './assumptions';
 import type { PlanAnswer, PlanReason, Explained } from './pages';
 
+/** The kinds of elements whose loss new nodes can be sized for. */
+export type SizedKind = 'node' | 'site' | 'rack';
+
+/** The values of the form that Import and Capacity share. The server fills in the missing ones. */
+export interface SizingValues {
+  /** Nodes that can fail at once. */
+  readonly failures?: number | undefined;
+  readonly kinds?: readonly SizedKind[] | undefined;
+  /** In percent. */
+  readonly growth?: number | undefined;
+  /** Virtual processors for each core. */
+  readonly perCore?: number | undefined;
+}
+
+/** What that form offers, and the values that apply. */
+export interface SizingForm {
+  readonly tolerances: readonly {
+    /** `any one node or site` */
+    readonly label: string;
+    readonly failures: number;
+    readonly kinds: readonly SizedKind[];
+  }[];
+  readonly failures: number;
+  readonly kinds: readonly SizedKind[];
+  /** For new nodes, unless the user types another number. */
+  readonly perCore: number;
+  /** Null if the nodes declare no processors. */
+  readonly perCoreToday: number | null;
+}
+
 /** The values that the user has chosen. The server fills in the missing ones. */
-export interface CapacityValues {
+export interface CapacityValues extends SizingValues {
   /** Memory of each additional virtual machine. */
   readonly vmMemory?: number;
-  /** Nodes that can fail at once. */
-  readonly failures?: number;
   /** The node that is replaced, and the memory of the new one. */
   readonly host?: string;
   readonly hostMemory?: number;
-  /** Memory and logical processors of each node when all are new. 0 processors: as in the design. */
-  readonly newMemory?: number;
-  readonly newProcessors?: number;
-  /** In percent. */
-  readonly growth?: number;
+  /** The selected size of new nodes. Without memory, the nodes are like those of the design; without cores, they get enough. */
+  readonly newMemory?: number | undefined;
+  readonly newCores?: number | undefined;
+  /** The size that the user has typed. It stays in the table while another is selected. */
+  readonly otherMemory?: number | undefined;
+  readonly otherCores?: number | undefined;
 }
 
 /** Memory of a node after a failure, as shares of the whole. */
@@ -81,34 +110,60 @@ export interface PoolSteps {
   readonly steps: readonly { readonly name: string; readonly size: string; readonly why: string }[];
 }
 
+/** The size of a node. `cores` is null if the design declares none. */
+export interface NodeSizeView {
+  readonly memory: number;
+  readonly cores: number | null;
+}
+
 /** Which nodes and storage are needed. */
 export interface CapacityHosts extends PlanAnswer {
   readonly part: 'hosts';
-  readonly failures: number;
-  readonly newMemory: number;
-  /** 0 if the nodes declare none. */
-  readonly newProcessors: number;
+  readonly form: SizingForm;
+  readonly size: NodeSizeView;
+  /** Whether some number of these nodes is enough. */
+  readonly isEnough: boolean;
   /** `With 6 nodes, after the loss of one` */
   readonly title: string;
+  /** Beside the title: the ratio of the design, if new nodes have another. */
+  readonly ratio: string | null;
   readonly resources: readonly ResourceRow[];
   readonly pools: readonly PoolSteps[];
   /** What the design lacks with its own nodes. */
   readonly today: PlanReason | null;
-  /** That smaller nodes would do, or that the recommended reserve needs more. */
+  /** What decides the number of nodes, and what a realistic reserve or ratio would change. */
+  readonly remarks: readonly { readonly title: string; readonly text: string }[];
+  /** That smaller nodes would do. */
   readonly note: string | null;
   readonly assumptions: readonly Assumption[];
-  /** The number of nodes for some sizes of memory. */
-  readonly rows: readonly {
-    readonly memory: number;
-    /** Null: no number is enough. */
-    readonly hosts: number | null;
-    /** Memory that is left for virtual machines after the loss. */
-    readonly free: Explained | null;
-  }[];
+}
+
+/** The nodes that are needed of one size. */
+export interface AlternativeRow {
+  /** A usual size, one that the user has typed, or that of the design. */
+  readonly origin: 'usual' | 'typed' | 'design';
+  readonly size: NodeSizeView;
+  readonly nodes: string;
+  /** `and a witness`, `your size` */
+  readonly remark: string;
+  readonly memory: string;
+  readonly cores: string;
+  readonly licensed: string;
+  readonly total: string;
+  readonly limit: string;
+}
+
+/** The alternatives that have been found so far. */
+export interface CapacityAlternatives {
+  readonly part: 'alternatives';
+  /** Beside the title: their order, or how far the search is. */
+  readonly remark: string;
+  readonly rows: readonly AlternativeRow[];
+  readonly assumptions: readonly Assumption[];
 }
 
 /** An answer on the capacity page. */
-export type CapacityResult = CapacityMore | CapacityReplaced | CapacityHosts;
+export type CapacityResult = CapacityMore | CapacityReplaced | CapacityHosts | CapacityAlternatives;
 
 /** The buttons of the capacity page. */
-export type CapacityAction = 'addMachines' | 'stepThroughMore' | 'changeHost';
+export type CapacityAction = 'useNodes' | 'showNodes' | 'addMachines' | 'stepThroughMore' | 'changeHost';

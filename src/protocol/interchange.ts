@@ -1,6 +1,7 @@
 /** The requests and page messages of *Import*, *Compare* and *Export Design*. */
 import { RequestType } from 'vscode-jsonrpc';
 import type { Assumption } from './assumptions';
+import type { SizingForm, SizingValues } from './capacity';
 import type { WireRange } from './files';
 import type { PageVerdictView } from './pages';
 import type { FailingKind } from './tolerance';
@@ -19,7 +20,9 @@ export interface HostChoice {
   readonly memory: number | null;
   /** Memory that each host keeps for itself. */
   readonly reserve: number | null;
-  readonly processors: number | null;
+  readonly cores: number | null;
+  /** What the nodes are counted for. */
+  readonly sizing: SizingValues;
   /** Name of the first host; the others count on from its number. */
   readonly first: string | null;
 }
@@ -52,6 +55,8 @@ export interface ImportReview {
   readonly hostsInFiles: number;
   /** The new nodes that the design has, chosen or proposed. Null: it has the hosts of the files. */
   readonly hosts: HostChoice | null;
+  /** The form for new nodes; null as `hosts`. */
+  readonly form: SizingForm | null;
   /** The name and release of the design, and all releases. */
   readonly name: string;
   readonly version: string;

@@ -29,6 +29,8 @@ export interface PlanProgressParams {
   readonly part: PlanPart;
   readonly done: number;
   readonly total: number;
+  /** What is known so far. */
+  readonly answer?: PlanResult;
 }
 
 /** The answers that are no longer needed. */
@@ -47,7 +49,14 @@ export interface PlanActionParams {
   readonly values: PlanValues;
 }
 export type PlanActionResult =
-  | { readonly kind: 'edit'; readonly files: readonly PlannedFile[] }
+  /** `summary`: what the user is told afterwards. */
+  | { readonly kind: 'edit'; readonly files: readonly PlannedFile[]; readonly summary?: string }
+  /** The new texts of files, to be shown beside the current ones. */
+  | {
+      readonly kind: 'compare';
+      readonly title: string;
+      readonly files: readonly { readonly uri: string; readonly text: string }[];
+    }
   /** `text`: another design than the one in the editor. */
   | {
       readonly kind: 'simulate';

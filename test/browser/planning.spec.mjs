@@ -22,6 +22,7 @@ describe('planning capacity', () => {
     await openFile(page, name);
     await runCommand(page, 'HA Cluster: Plan Capacity');
     frame = panel(page);
+    await frame.getByText('How many more VMs fit').click();
     await frame.getByRole('heading', { name: '6 more VMs', exact: true }).first().waitFor();
     await frame.getByText('Why not 7?').first().waitFor();
     await screenshot(page, 'capacity');
@@ -35,6 +36,19 @@ describe('planning capacity', () => {
     await frame.getByRole('heading', { name: 'No more VMs', exact: true }).first().waitFor();
     await frame.getByText('LAB-CLUSTER, 3 nodes, 7 VMs').waitFor();
     await screenshot(page, 'capacity after a change');
+  });
+
+  it('shows the change for another size of nodes, and makes it', async () => {
+    const { page } = window();
+    await frame.getByRole('button', { name: 'Other Size…' }).click();
+    await frame.getByRole('spinbutton', { name: 'Memory of each node GB' }).fill('384');
+    await frame.getByRole('heading', { name: /^You need 2 nodes of 384 GB/ }).waitFor();
+    await frame.getByRole('button', { name: 'Show Change' }).click();
+    await page.locator('.monaco-diff-editor').first().waitFor();
+    await screenshot(page, 'capacity with its change');
+    await frame.getByRole('button', { name: 'Use These Nodes' }).click();
+    await frame.getByText('LAB-CLUSTER, 2 nodes, 7 VMs').waitFor();
+    await screenshot(page, 'capacity with other nodes');
   });
 });
 

@@ -62,6 +62,7 @@ describe('a restart', () => {
     await focusEditor(page, small);
     await openFile(page, lab);
     await runCommand(page, 'HA Cluster: Plan Capacity');
+    await panel(page).getByText('How many more VMs fit').click();
     await panel(page).getByRole('spinbutton', { name: 'Memory of each GB' }).fill('16');
     await panel(page).getByRole('heading', { name: '3 more VMs', exact: true }).first().waitFor();
 
@@ -97,6 +98,7 @@ describe('a restart', () => {
 
   it('keeps the values of a capacity plan', async () => {
     const frame = await show('Planning: three-node-lab');
+    await frame.getByText('How many more VMs fit').click({ timeout: restartMs });
     await frame.getByRole('heading', { name: '3 more VMs', exact: true }).first().waitFor({ timeout: restartMs });
   });
 

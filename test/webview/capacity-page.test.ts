@@ -14,9 +14,9 @@ const planner = new CapacityPlanner(design);
 
 /** Returns the answers of the server for some values. */
 function answersTo(values: PlanValues): readonly PlanResult[] {
-  return [runToEnd(planner.more(values)), runToEnd(planner.replaced(values)), runToEnd(planner.hosts(values))].filter(
-    (one) => one !== undefined,
-  );
+  const { nodes } = planner;
+  const works = [nodes.hosts(values), nodes.alternatives(values), planner.more(values), planner.replaced(values)];
+  return works.flatMap((work) => runToEnd<unknown, PlanResult | undefined>(work) ?? []);
 }
 
 describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/workbench)', () => {
@@ -29,7 +29,8 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
   const open = async (theme?: string, width?: number): Promise<Page> => {
     const page = await blank(theme, width);
     await answer(page, {});
-    await page.getByText('What is needed?').waitFor();
+    await page.getByText('If a node is replaced').waitFor();
+    await page.locator('details').evaluateAll((all) => all.forEach((one) => one.setAttribute('open', '')));
     return page;
   };
 
@@ -52,14 +53,15 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
 
   it('sends each value that is changed', async () => {
     const page = await open();
-    await page.locator('[aria-label="How many more VMs fit?"] input[type=number]').focus();
+    await page.locator('[aria-label="How many more VMs fit"] input[type=number]').focus();
     await page.keyboard.press('Control+A');
     await page.keyboard.type('16');
     await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values: { vmMemory: 16 } });
-    await page.getByRole('button', { name: '0', exact: true }).click();
+    await page.locator('.sizing select').focus();
+    await page.keyboard.press('ArrowUp');
     await page.locator('input[placeholder="0"]').focus();
     await page.keyboard.type('20');
-    const values = { vmMemory: 16, failures: 0, growth: 20 };
+    const values = { vmMemory: 16, failures: 0, kinds: [], growth: 20 };
     await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values });
     await answer(page, values);
     await page
@@ -68,9 +70,34 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
       .waitFor();
   });
 
+  it('takes the alternative that is selected, once the verdict is about it', async () => {
+    const page = await open();
+    const { rows } = runToEnd(planner.nodes.alternatives({}));
+    const index = rows.findIndex(({ origin }) => origin === 'usual');
+    await page.locator('.alternatives tbody tr').nth(index).click();
+    const values = { newMemory: rows[index]?.size.memory, newCores: rows[index]?.size.cores ?? undefined };
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values });
+    expect(await page.getByText('Show Change').count()).toBe(0);
+    await answer(page, values);
+    await page.getByText('Show Change').waitFor();
+    await page.getByText('Use These Nodes').click();
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'act', action: 'useNodes' });
+  });
+
+  it('selects a size that is typed', async () => {
+    const page = await open();
+    await page.getByText('Other Size…').click();
+    await page.locator('.other-size input').first().focus();
+    await page.keyboard.type('96');
+    const values = { otherMemory: 96, newMemory: 96 };
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values });
+    await answer(page, values);
+    await page.locator('.alternatives .chosen:has-text("your size")').waitFor();
+  });
+
   it('explains the number that is selected', async () => {
     const page = await open();
-    const reason = page.locator('[aria-label="What if a node is replaced?"] .why');
+    const reason = page.locator('[aria-label="If a node is replaced"] .why');
     const reasons = new Set<string | null>();
     for (const name of [/^As it is/, /^One more node/]) {
       await page.getByRole('button', { name }).click();

@@ -8,7 +8,9 @@ import { Assumptions } from '../shared/Assumptions';
 import { Button, LinkButton } from '../shared/controls';
 import { usePlan, type PlanHost } from '../shared/plan-state';
 import { NumberField, SelectField, ExplainedRow, PlanPage, WhyNot } from '../shared/planning';
-import { NeededNodes } from './Needed';
+import { SizingFields } from '../shared/SizingFields';
+import { Alternatives } from './Alternatives';
+import { Calculation, Resources } from './Needed';
 import { Question, sizes, type PartProps } from './Question';
 import './capacity.css';
 
@@ -49,7 +51,8 @@ function More({ part, values, change, act }: PartProps & { readonly part: Capaci
   const alike = like.find((one) => one.memory === memory);
   return (
     <Question
-      title="How many more VMs fit?"
+      title="How many more VMs fit"
+      count={formatNumber(more)}
       fields={
         <>
           {like.length > 0 && (
@@ -104,7 +107,7 @@ function Replaced({ part, values, change, act }: PartProps & { readonly part: Ca
   const host = values.host ?? part.host;
   return (
     <Question
-      title="What if a node is replaced?"
+      title="If a node is replaced"
       fields={
         <>
           <SelectField
@@ -164,15 +167,22 @@ function Replaced({ part, values, change, act }: PartProps & { readonly part: Ca
 export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
   const [shown, change] = usePlan(host);
   const { answers, values = {} } = shown;
-  const { more, replaced, hosts } = answers;
+  const { more, replaced, hosts, alternatives } = answers;
   const parts: PartProps = { values, change, act: (action) => host.send({ type: 'act', action }) };
   return (
     <PlanPage host={host} shown={shown} verdict={hosts?.verdict} waiting="Simulating the loss of each node…">
-      {hosts && <NeededNodes part={hosts} {...parts} />}
-      {more && <More part={more} {...parts} />}
-      {replaced && <Replaced part={replaced} {...parts} />}
-      {hosts && <Assumptions assumptions={hosts.assumptions} />}
-      <p class="quiet">{more?.about}</p>
+      {hosts && (
+        <div class="capacity">
+          <SizingFields form={hosts.form} values={values} change={change} />
+          <Alternatives hosts={hosts} part={alternatives} {...parts} />
+          <Resources {...hosts} />
+          <Assumptions assumptions={[...hosts.assumptions, ...(alternatives?.assumptions ?? [])]} />
+          <Calculation {...hosts} />
+          {more && <More part={more} {...parts} />}
+          {replaced && <Replaced part={replaced} {...parts} />}
+          <p class="quiet">{more?.about}</p>
+        </div>
+      )}
     </PlanPage>
   );
 }

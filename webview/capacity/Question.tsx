@@ -1,6 +1,7 @@
-/** The card of a question on the capacity page, and what all cards share. */
+/** A folded question on the capacity page, and what all parts of the page share. */
 import type { ComponentChildren, VNode } from 'preact';
 import type { PlanAction, PlanValues } from '../../src/protocol/planning';
+import { Fold } from '../shared/parts';
 
 /** In GB: sizes of virtual machines and servers on the sliders, and the largest size that can be typed. */
 export const sizes = {
@@ -9,7 +10,7 @@ export const sizes = {
   max: 24 * 1024,
 } as const;
 
-/** The values of the page, and how a card changes them or presses a button. */
+/** The values of the page, and how a part changes them or presses a button. */
 export interface PartProps {
   readonly values: PlanValues;
   readonly change: (values: PlanValues) => void;
@@ -18,21 +19,22 @@ export interface PartProps {
 
 interface QuestionProps {
   readonly title: string;
+  /** The answer in a word, beside the title. */
+  readonly count?: string;
   readonly fields: ComponentChildren;
   readonly chart: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
 /** A question with the values it depends on, its answer and a chart. */
-export function Question({ title, fields, chart, children }: QuestionProps): VNode {
+export function Question({ fields, chart, children, ...fold }: QuestionProps): VNode {
   return (
-    <section class="question" aria-label={title}>
-      <div class="fields">
-        <h2>{title}</h2>
-        <div>{fields}</div>
-      </div>
-      <div class="reply">{children}</div>
-      <div class="picture">{chart}</div>
-    </section>
+    <Fold {...fold}>
+      <section class="question" aria-label={fold.title}>
+        <div class="fields">{fields}</div>
+        <div class="reply">{children}</div>
+        {chart}
+      </section>
+    </Fold>
   );
 }

@@ -4,6 +4,7 @@ import { useRef, useState } from 'preact/hooks';
 import type { HostChoice, ImportChoices, ImportReview } from '../../src/protocol/interchange';
 import { formatCount } from '../../src/util/text';
 import { InputField } from '../shared/Field';
+import { SizingFields } from '../shared/SizingFields';
 
 /** How long to wait after a keystroke before the fields are sent, ms. */
 const pause = 400;
@@ -39,7 +40,7 @@ export function RadioCard({ name, isChosen, title, detail, onChoose }: ChoicePro
 }
 
 /** Largest values of the fields; memory in GB. */
-const max = { count: 64, memory: 24 * 1024, reserve: 1024, processors: 2048 } as const;
+const max = { count: 64, memory: 24 * 1024, reserve: 1024, cores: 1024 } as const;
 
 /** Returns the number in a field; null if it is empty or out of range. */
 function numberIn(text: string, limit: number): number | null {
@@ -54,21 +55,23 @@ interface NodesProps {
 }
 
 /** Whether the hosts of the input stay, or which new nodes replace them. An empty field shows the proposed value. */
-export function NodeFields({ review: { hostsInFiles, hosts }, chosen, choose }: NodesProps): VNode {
+export function NodeFields({ review: { hostsInFiles, hosts, form }, chosen, choose }: NodesProps): VNode {
   const later = useDebounce();
   const [isNew, setNew] = useState(chosen !== null || hostsInFiles === 0);
   const [fields, setFields] = useState({
     count: String(chosen?.count ?? ''),
     memory: String(chosen?.memory ?? ''),
     reserve: String(chosen?.reserve ?? ''),
-    processors: String(chosen?.processors ?? ''),
+    cores: String(chosen?.cores ?? ''),
     first: chosen?.first ?? '',
   });
-  const choiceIn = (texts: typeof fields): HostChoice => ({
+  const [sizing, setSizing] = useState(chosen?.sizing ?? {});
+  const choiceIn = (texts: typeof fields, values = sizing): HostChoice => ({
+    sizing: values,
     count: numberIn(texts.count, max.count),
     memory: numberIn(texts.memory, max.memory),
     reserve: numberIn(texts.reserve, max.reserve),
-    processors: numberIn(texts.processors, max.processors),
+    cores: numberIn(texts.cores, max.cores),
     first: texts.first || null,
   });
   const field = (name: keyof typeof fields, label: string, unit?: string): VNode => (
@@ -110,11 +113,22 @@ export function NodeFields({ review: { hostsInFiles, hosts }, chosen, choose }: 
           />
         </div>
       )}
+      {isNew && form && (
+        <SizingFields
+          form={form}
+          values={sizing}
+          change={(changed) => {
+            const next = { ...sizing, ...changed };
+            setSizing(next);
+            later(() => choose(choiceIn(fields, next)));
+          }}
+        />
+      )}
       {isNew && (
         <div class="numbers">
           {field('count', 'Nodes')}
           {field('memory', 'Memory of each', 'GB')}
-          {field('processors', 'Processors')}
+          {field('cores', 'Cores of each')}
           {field('reserve', 'Memory reserve', 'GB')}
           {field('first', 'Name of the first')}
         </div>

@@ -7,7 +7,7 @@ import { logicalProcessorsOf, processorRatio, ratioFor, usualPerCore } from '../
 import { initiallyRunningMachines } from '../failures/services';
 import type { Progress } from '../progress';
 import { findRemarks, type Remarks } from './decisive';
-import { nodeSizeOf, withOneMoreNode, type NodeSize } from './equal-nodes';
+import { nodeSizeOf, withOneMoreNode } from './equal-nodes';
 import { hostsNeeded, type HostsNeeded, type SizingRequest } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { resourceShortages, type ResourceShortage } from './resources';
@@ -110,12 +110,6 @@ export function* explainSizing(
   return { ...sizing, remarks: yield* findRemarks(cluster, sizing.needed, choices) };
 }
 
-/** Logical processors that servers are sold with. */
-const serverProcessors = [16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512, 768, 1024, 2048] as const;
-
-/** More nodes are proposed rather than more logical processors than this in each. Our own choice: two sockets of 64 cores. */
-const maxProposedProcessors = 256;
-
 /**
  * Returns how many nodes of a size are proposed at most before the next larger size is. Our own choice: few small
  * nodes, otherwise 16, the limit of a pool.
@@ -129,7 +123,8 @@ function maxProposed(gb: number): number {
  * Returns a usual amount of server memory that holds the largest virtual machine twice and does not need too many
  * nodes.
  */
-function usualMemory(cluster: Cluster, failures: number): number {
+export function usualMemory(cluster: Cluster, choices: SizingChoices): number {
+  const failures = nodeFailuresOf(cluster, choices);
   const sizesMb = initiallyRunningMachines(cluster).map(machineMb);
   const totalMb = sizesMb.reduce((sum, mb) => sum + mb, 0);
   const largestMb = sizesMb.reduce((max, mb) => Math.max(max, mb), 0);
@@ -138,35 +133,6 @@ function usualMemory(cluster: Cluster, failures: number): number {
     return usableMb >= 2 * largestMb && Math.ceil(totalMb / usableMb) + failures <= maxProposed(gb);
   });
   return (suitable ?? Math.max(...serverMemoryGb)) * sizeUnits.GB;
-}
-
-/** New nodes for a design. */
-export interface ProposedNodes extends NodeSize {
-  readonly count: number;
-  readonly processors: number;
-}
-
-/**
- * Proposes new nodes, with usual sizes for what is not chosen; undefined if no number is enough. The design needs at least one node of any
- * size, whose networks and storage the new ones get.
- */
-export function* proposeNodes(
-  cluster: Cluster,
-  choices: SizingChoices = {},
-): Generator<Progress, ProposedNodes | undefined, undefined> {
-  const { memory = usualMemory(cluster, nodeFailuresOf(cluster, choices)), reserve = recommendedReserve(memory) } =
-    choices;
-  const chosen = logicalProcessorsOf(choices);
-  const most = chosen ?? Math.max(maxProposedProcessors, demandTotalsOf(cluster).maxProcessors);
-  const found = yield* hostsNeeded(
-    cluster,
-    newNodesRequest(cluster, { ...choices, memory, reserve, processors: most }),
-  );
-  const needed = found.withoutWitness ?? found;
-  if (needed.count === undefined) return undefined;
-  const least = requiredProcessors(needed);
-  const processors = chosen ?? serverProcessors.find((one) => one >= least) ?? least;
-  return { count: needed.count, memory, reserve, processors };
 }
 
 /** Returns the logical processors that each node of an answer needs. */

@@ -1,7 +1,9 @@
 /** `hacluster capacity`: says which nodes and how much storage are needed, and how many more virtual machines fit. */
+import { asNewNodes, findAlternatives, perCoreOf, purchaseOf } from '../../analysis/capacity/alternatives';
 import { answerMore, answerSizing, type MoreAnswers, type SizingAnswers } from '../../analysis/capacity/answers';
 import type { Decisive } from '../../analysis/capacity/decisive';
 import {
+  hostsNeeded,
   isLimitedByQuorum,
   limitingFactorOf,
   smallestHostMb,
@@ -10,13 +12,22 @@ import {
 import type { CapacityLimit } from '../../analysis/capacity/limit';
 import { countsByNode, type Capacity } from '../../analysis/capacity/more-machines';
 import { poolSpaces, processorSupply } from '../../analysis/capacity/resources';
+import { sizingRequest, type SizingChoices } from '../../analysis/capacity/sizing';
+import { useNodes } from '../../analysis/capacity/use-nodes';
 import { exemptServices } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
-import { createDesignReader } from '../../model/design';
+import { createDesignReader, type Design } from '../../model/design';
 import { bytesPerMb } from '../../model/memory';
 import { coresOf } from '../../model/processors';
+import {
+  describeNodesNotUsed,
+  describeUsedNodes,
+  listAlternatives,
+  type Alternative,
+} from '../../presentation/capacity/alternatives';
 import { capacityText, type CapacityTopic } from '../../presentation/capacity/text';
 import { formatAction } from '../../presentation/verdict';
+import { formatList } from '../../util/text';
 import {
   printedOutcome,
   formatJson,
@@ -25,7 +36,7 @@ import {
   type CommandOutcome,
   type OnProgress,
 } from '../call';
-import { readSource, readToRun } from '../io/read';
+import { encodeSources, gatherSources, readSource, readToRun, refuseStandardInput, type SourceFile } from '../io/read';
 import { hostNamed, notRunOutcome, runWithProgress } from './common';
 
 function limitReport({ why, after, actions, service, needsMb, largestFreeMb }: CapacityLimit): object {
@@ -89,11 +100,29 @@ function resourcesReport(hosts: HostsNeeded): object {
 }
 
 /** The keys that describe the nodes are about `hosts_needed`, so about the design without an added witness. */
+function alternativeReport({ needed, origin }: Alternative): object {
+  const { count, node, withoutWitness } = needed;
+  const [purchase, cores] = [purchaseOf(needed), coresOf(node)];
+  return {
+    hosts: count ?? null,
+    adds_witness: withoutWitness !== undefined,
+    host_memory: toMb(node.memory),
+    host_reserve: toMb(node.reserve),
+    host_cores: cores ?? null,
+    per_core: perCoreOf(needed),
+    cores_to_license: purchase && cores !== undefined ? purchase.licensedCores : null,
+    total_memory: purchase ? toMb(purchase.memory) : null,
+    limited_by: limitingFactorOf(needed) ?? null,
+    typed: origin === 'typed',
+  };
+}
+
 function report(
   cluster: Cluster,
   { started, sizing: { needed }, remarks }: SizingAnswers,
   { request, now, replaced }: MoreAnswers,
   smallestMb: number | undefined,
+  alternatives: readonly Alternative[],
 ): object {
   const hosts = needed.withoutWitness ?? needed;
   return {
@@ -119,6 +148,7 @@ function report(
     host_cores: coresOf(hosts.node) ?? null,
     smallest_host_memory: smallestMb ?? null,
     ...resourcesReport(hosts),
+    alternatives: alternatives.map(alternativeReport),
     replaced: replaced
       ? { host: replaced.host, memory: replaced.memory / bytesPerMb, ...capacityReport(replaced.capacity) }
       : null,
@@ -135,27 +165,92 @@ function firstTopic({ replace, vmMemory, vmProcessors }: CapacityCall): Capacity
  * then skipped.
  */
 function isOnlySizing(call: CapacityCall): boolean {
-  return firstTopic(call) === 'hosts' && (call.hostProcessors ?? call.hostReserve ?? call.growth) !== undefined;
+  return (
+    firstTopic(call) === 'hosts' &&
+    (call.hostProcessors ?? call.hostCores ?? call.hostReserve ?? call.growth) !== undefined
+  );
 }
 
-/** The exit status is 0 whatever the answer is. */
+function sizingChoices(cluster: Cluster, call: CapacityCall): SizingChoices {
+  const { failures, kinds, growth, perCore, hostMemory, hostReserve, hostProcessors, hostCores } = call;
+  const size = { memory: hostMemory, reserve: hostReserve, processors: hostProcessors, cores: hostCores };
+  const choices = { failures, kinds, growth, perCore, ...size };
+  return hostCores === undefined ? choices : asNewNodes(cluster, choices);
+}
+
+/** A size in the options is always among the alternatives, with the number of the headline. */
+function compareSizes(
+  cluster: Cluster,
+  call: CapacityCall,
+  { sizing, remarks }: SizingAnswers,
+  onProgress: OnProgress,
+): readonly Alternative[] {
+  if (!call.alternatives) return [];
+  const { failures, kinds, growth, perCore, hostReserve: reserve } = call;
+  const work = findAlternatives(cluster, { failures, kinds, growth, perCore, reserve });
+  const usual = runWithProgress(work, 'sizes of nodes simulated', onProgress);
+  const isTyped = (call.hostMemory ?? call.hostProcessors ?? call.hostCores) !== undefined;
+  return listAlternatives(
+    usual,
+    isTyped ? [{ origin: 'typed', needed: sizing.needed, decisive: remarks.decisive }] : [],
+  );
+}
+
+/** Prints or writes the design with the nodes that it needs. What has changed goes to standard error. */
+function designOutcome(call: CapacityCall, source: SourceFile, design: Design, onProgress: OnProgress): CommandOutcome {
+  const { cluster, documents } = design;
+  const request = sizingRequest(cluster, sizingChoices(cluster, call));
+  const needed = runWithProgress(hostsNeeded(cluster, request), 'failures simulated', onProgress);
+  const used = runWithProgress(useNodes(design, needed), 'failures simulated with the new nodes', onProgress);
+  const refuse = (why: string): CommandOutcome => ({ ...printedOutcome('', false), stderr: `${why}\n` });
+  if (!('design' in used)) return refuse(describeNodesNotUsed(used));
+  const stderr = `${describeUsedNodes(needed, used)}\n`;
+  const changed = used.design.documents.filter((one) => !documents.includes(one));
+  if (call.write) {
+    const files = gatherSources(source).sources.flatMap((one) => {
+      const text = changed.find(({ file }) => file === one.name)?.text();
+      return text === undefined ? [] : { source: one, text };
+    });
+    return { ...printedOutcome('', true), stderr, writes: encodeSources(files) };
+  }
+  const [main] = used.design.documents;
+  const included = changed.filter((one) => one !== main).map(({ file }) => file);
+  if (included.length > 0)
+    return refuse(
+      `The new nodes also change ${formatList(included)}, and only one file can be printed. Add --write to change all files.`,
+    );
+  return { ...printedOutcome(main?.text() ?? '', true), stderr, isFileText: true };
+}
+
+/** The exit status is 0 whatever the answer is, unless a design is asked for and cannot be written. */
 export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
+  if (call.write && call.format !== 'design') throw new UsageError('--write needs --format design.');
+  if (call.write) refuseStandardInput([call.file], 'capacity --write');
   const reader = createDesignReader();
-  const { design, errors } = readToRun(readSource(call.file, stdin), reader);
-  if (errors.length > 0) return notRunOutcome(call.format, design.documents[0]?.file ?? call.file, errors);
+  const source = readSource(call.file, stdin);
+  const { design, errors } = readToRun(source, reader);
+  if (errors.length > 0) {
+    const outcome = notRunOutcome(
+      call.format === 'json' ? 'json' : 'text',
+      design.documents[0]?.file ?? call.file,
+      errors,
+    );
+    // Standard output may be on its way into a design file.
+    return call.format === 'design' ? { ...outcome, stdout: '', stderr: outcome.stdout } : outcome;
+  }
   const { cluster } = design;
   if (cluster.nodes.all.length === 0)
     throw new UsageError(
       `${call.file} has no nodes, so nothing can run there. Add a node block, or import it again with --hosts and --host-memory.`,
     );
+  if (call.format === 'design') return designOutcome(call, source, design, onProgress);
+  const choices = sizingChoices(cluster, call);
   const questions = {
     ...call,
-    memory: call.hostMemory,
-    reserve: call.hostReserve,
-    processors: call.hostProcessors,
     replace: call.replace && { node: hostNamed(cluster, call.replace.host), memory: call.replace.memory },
   };
-  const answers = runWithProgress(answerSizing(design, questions), 'failures simulated', onProgress);
+  const answers = runWithProgress(answerSizing(design, choices), 'failures simulated', onProgress);
+  const alternatives = compareSizes(cluster, call, answers, onProgress);
   const more = (): MoreAnswers =>
     runWithProgress(answerMore(design, questions, reader), 'failures simulated with more virtual machines', onProgress);
   if (call.format === 'json') {
@@ -163,10 +258,10 @@ export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgres
     const smallestMb =
       (needed.withoutWitness ? undefined : answers.smallestMb) ??
       runWithProgress(smallestHostMb(cluster, needed.withoutWitness ?? needed), 'failures simulated', onProgress);
-    return printedOutcome(formatJson(report(cluster, answers, more(), smallestMb)), true);
+    return printedOutcome(formatJson(report(cluster, answers, more(), smallestMb, alternatives)), true);
   }
   return printedOutcome(
-    capacityText(cluster, answers, isOnlySizing(call) ? undefined : more(), firstTopic(call)),
+    capacityText(cluster, answers, isOnlySizing(call) ? undefined : more(), firstTopic(call), alternatives),
     true,
   );
 }

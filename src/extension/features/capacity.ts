@@ -1,25 +1,30 @@
 /** *Plan Capacity*: which nodes and storage are needed, and how many more virtual machines fit. */
 import type { CapacityValues } from '../../protocol/capacity';
 import { numbersWithin, type PlanPageOptions } from '../shared/plan-page';
+import { parseSizingValues } from '../shared/sizing-values';
 
 /** GB; more than any server has. */
 const maxMemory = 1_048_576;
 
 const limits = {
   vmMemory: [1 / 64, maxMemory],
-  failures: [0, 4],
   hostMemory: [1, maxMemory],
   newMemory: [1, maxMemory],
-  newProcessors: [0, 2048],
-  growth: [0, 1000],
+  newCores: [1, 1024],
+  otherMemory: [1, maxMemory],
+  otherCores: [1, 1024],
 } as const;
 
 /** The answers, buttons and values of the capacity page. */
 export const capacityPlan: PlanPageOptions = {
-  parts: ['hosts', 'more', 'replaced'],
-  actions: ['addMachines', 'stepThroughMore', 'changeHost'],
+  parts: ['hosts', 'alternatives', 'more', 'replaced'],
+  actions: ['useNodes', 'showNodes', 'addMachines', 'stepThroughMore', 'changeHost'],
   parseValues: (values): CapacityValues => {
     const { host } = values;
-    return { ...numbersWithin(values, limits), ...(typeof host === 'string' && { host }) };
+    return {
+      ...parseSizingValues(values),
+      ...numbersWithin(values, limits),
+      ...(typeof host === 'string' && { host }),
+    };
   },
 };

@@ -12,6 +12,7 @@ import {
   type PlanAction,
   type PlanActionResult,
   type PlanPart,
+  type PlanResult,
   type PlanValues,
   type ToPlanPage,
 } from '../../protocol/planning';
@@ -19,10 +20,10 @@ import { languageId } from '../../protocol/server';
 import { commands } from './commands';
 import { isTextVisible, revealLine, sameUri } from './designs';
 import { UserError, guard, errorMessageOf } from './errors';
-import type { EditHistory } from './history';
 import type { PageParser } from './page-panel';
 import type { PlanningPage } from './planning-tab';
 import { saveBeside } from './save';
+import type { Services } from './services';
 
 /** How long to wait after an edit of the design, ms. */
 const editDelay_ms = 400;
@@ -58,17 +59,20 @@ export function planParser({ actions, parseValues }: PlanPageOptions): PageParse
   };
 }
 
-/** Edits the design, saves a file or starts a simulation, as the server has answered. */
-async function performAction(history: EditHistory, uri: vscode.Uri, result: PlanActionResult): Promise<void> {
+/** Edits the design, shows a change, saves a file or starts a simulation, as the server has answered. */
+async function performAction({ history, changes }: Services, uri: vscode.Uri, result: PlanActionResult): Promise<void> {
   if ('refused' in result) throw new UserError(result.refused);
   switch (result.kind) {
     case 'edit': {
       if (!(await history.apply(result.files))) throw new UserError(outdatedText);
+      if (result.summary !== undefined) void vscode.window.showInformationMessage(result.summary);
       const [file] = result.files;
       const edit = file?.edits[0];
       if (!file || !edit || !isTextVisible()) return;
       return revealLine(vscode.Uri.parse(file.uri), edit.range.start.line + edit.newText.search(/[^\n]/));
     }
+    case 'compare':
+      return changes.show(uri, result.title, result.files);
     case 'save':
       await saveBeside(uri, result, result.text);
       return;
@@ -84,7 +88,8 @@ async function performAction(history: EditHistory, uri: vscode.Uri, result: Plan
 /** Returns a page that calculates a plan. After an edit it only calculates again while the tab shows it. */
 export function planPage(options: PlanPageOptions): PlanningPage<ToPlanPage> {
   const { parts, parseValues } = options;
-  return ({ log, server, history }, { uri, channel, saved, isShown }) => {
+  return (services, { uri, channel, saved, isShown }) => {
+    const { log, server } = services;
     const address = uri.toString();
     let values = parseValues(isRecord(saved['values']) ? saved['values'] : {});
     /** The newest answer for each part. It stays on the page until the next one arrives. */
@@ -92,28 +97,38 @@ export function planPage(options: PlanPageOptions): PlanningPage<ToPlanPage> {
     /** How the last calculation has ended; undefined while it runs. */
     let end: ToPlanPage | undefined;
     let newest = 0;
+    /** The part whose answer is awaited. */
+    let awaited: PlanPart | undefined;
     let isCurrent = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
 
     const finish = (message: ToPlanPage): void => {
       end = message;
+      awaited = undefined;
       channel.post(message);
+    };
+    const show = (answer: PlanResult): void => {
+      answers.set(answer.part, { type: 'answer', answer });
+      channel.post({ type: 'answer', answer });
     };
     const update = async (): Promise<void> => {
       clearTimeout(timer);
       const own = (newest += 1);
       end = undefined;
+      awaited = undefined;
       isCurrent = true;
       channel.post({ type: 'working', values });
       try {
         await vscode.workspace.openTextDocument(uri);
+        await server.notify(stopPlanNotification, { uri: address, parts });
         for (const part of parts) {
+          if (own !== newest) return;
+          awaited = part;
           const answer = await server.request(planRequest, { uri: address, part, values });
           if (own !== newest) return;
           if (answer === null) continue;
           if ('refused' in answer) return finish({ type: 'refused', message: answer.refused });
-          answers.set(part, { type: 'answer', answer });
-          channel.post({ type: 'answer', answer });
+          show(answer);
         }
         finish({ type: 'done' });
       } catch (error) {
@@ -151,7 +166,7 @@ export function planPage(options: PlanPageOptions): PlanningPage<ToPlanPage> {
         task: 'use the plan',
         run: async ({ action, host }) => {
           const params = { uri: address, action, values: host === undefined ? values : { ...values, order: [host] } };
-          await performAction(history, uri, await server.request(planActionRequest, params));
+          await performAction(services, uri, await server.request(planActionRequest, params));
         },
       },
     });
@@ -167,8 +182,10 @@ export function planPage(options: PlanPageOptions): PlanningPage<ToPlanPage> {
       }),
     );
     channel.add(
-      server.on(planProgressNotification, ({ uri: design, part, done, total }) => {
-        if (sameUri(design, uri) && parts.includes(part)) channel.post({ type: 'progress', done, total });
+      server.on(planProgressNotification, ({ uri: design, part, done, total, answer }) => {
+        if (!sameUri(design, uri) || part !== awaited) return;
+        channel.post({ type: 'progress', done, total });
+        if (answer) show(answer);
       }),
     );
     return { update, isCurrent: () => isCurrent };

@@ -1,21 +1,22 @@
 /** Converts the results of the capacity analysis to the views of the page *Plan Capacity*. */
-import type { Remarks } from '../../analysis/capacity/decisive';
+import { perCoreOf } from '../../analysis/capacity/alternatives';
 import type { MemoryUse } from '../../analysis/capacity/extra-machines';
-import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
-import type { Sizing } from '../../analysis/capacity/sizing';
-import { afterWorstLoss } from '../../analysis/capacity/tolerance';
+import type { ExplainedSizing } from '../../analysis/capacity/sizing';
 import type { AllStartedResult } from '../../analysis/capacity/answers';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, formatMemory, mbPerGb, nodeMb } from '../../model/memory';
+import { processorRatio } from '../../model/processors';
 import type { CapacityHosts, CapacityMore, CapacityReplaced, HostBar } from '../../protocol/capacity';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { PlanReason } from '../../protocol/pages';
 import { capitalised, formatCount, formatNumber } from '../../util/text';
 import { assumed } from '../assumptions';
 import { describeUncountedMemory } from '../verdict';
-import { remarkLines } from './remarks';
+import { nodeSizeView } from './alternatives';
+import { sizingForm } from './form';
+import { remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import {
   describeAllStarted,
@@ -181,40 +182,31 @@ export function replacedNodeView(cluster: Cluster, answer: ReplacedAnswer): Capa
   };
 }
 
-function hostsRow(needed: HostsNeeded): CapacityHosts['rows'][number] {
-  const { count, built, node, usableMb, totals } = needed;
-  const memory = node.memory / bytesPerGb;
-  if (count === undefined) return { memory, hosts: null, free: null };
-  const left = afterWorstLoss(built, needed).nodes.length;
-  const why = `${formatCount(left, 'remaining node')} ${left === 1 ? 'has' : 'have'} ${formatMemory(left * usableMb)} for VMs, and all running VMs need ${formatMemory(totals.memoryMb)}. Each node keeps ${formatMemory(node.memory / bytesPerMb - usableMb)} for itself.`;
-  return { memory, hosts: count, free: { text: formatMemory(Math.max(0, left * usableMb - totals.memoryMb)), why } };
-}
-
-/**
- * Returns the view of the nodes and storage that the design needs: with the chosen memory, and with each of `sizes`.
- */
+/** Returns the view of the nodes and storage that the design needs. */
 export function hostsNeededView(
   cluster: Cluster,
-  sizing: Sizing,
+  sizing: ExplainedSizing,
   smallestMb: number | undefined,
-  sizes: readonly HostsNeeded[],
-  remarks: Remarks,
 ): CapacityHosts {
-  const { needed } = sizing;
-  const smaller = !remarks.recommendedReserve && describeSmaller(needed, smallestMb);
+  const { needed, remarks } = sizing;
+  const form = sizingForm(cluster, needed);
+  const size = nodeSizeView(needed);
+  const isOwnRatio =
+    size.cores !== null && needed.ratio === processorRatio(cluster) && perCoreOf(needed) !== form.perCore;
   return {
     part: 'hosts',
     verdict: sizingVerdict(cluster, sizing),
     why: whyNotFewer(sizing) ?? null,
     today: whyNotToday(sizing) ?? null,
-    failures: needed.failures,
-    newMemory: needed.node.memory / bytesPerGb,
-    newProcessors: needed.node.processors ?? 0,
+    form,
+    size,
+    isEnough: needed.count !== undefined,
     title: resourcesTitle(needed),
+    ratio: isOwnRatio ? `the design allows ${perCoreOf(needed)} virtual processors per core` : null,
     resources: resourceRows(needed),
     pools: poolSteps(needed),
-    note: paragraph(...remarkLines(cluster, needed, remarks), smaller) || null,
+    remarks: remarksOf(cluster, needed, remarks),
+    note: describeSmaller(needed, smallestMb) ?? null,
     assumptions: [...nodeAssumptions(cluster, needed), ...describeUncountedMemory(cluster).map(assumed)],
-    rows: sizes.map(hostsRow),
   };
 }

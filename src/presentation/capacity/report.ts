@@ -11,10 +11,16 @@ import { formatSome } from '../../util/text';
 import { describeAssumption } from '../assumptions';
 import { sectionTitles, type ReportFigure, type ReportSection } from '../report/document';
 import { describeUncountedMemory, formatServiceCount, formatServiceNames } from '../verdict';
+import type { Alternative } from './alternatives';
 import { remarkLines, remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import { paragraph, describeLimiting, reasonLines } from './sentences';
 import { describeNeedAlone, nodeAssumptions, sizingVerdict } from './verdict';
+
+/** The nodes that a design needs, and new ones that would do. */
+export interface ReportedSizing extends ExplainedSizing {
+  readonly alternatives: readonly Alternative[];
+}
 
 /** The memory today, or after the failure of a node. */
 interface MemoryCase {

@@ -9,6 +9,7 @@ import { bytesPerMb, formatMemory } from '../../model/memory';
 import { formatCount, formatNumber } from '../../util/text';
 import { assumed, assumptionLines } from '../assumptions';
 import { describeDynamicMemory } from '../verdict';
+import { alternativesText, describeAlternatives, type Alternative } from './alternatives';
 import { remarkLines } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import {
@@ -65,14 +66,24 @@ function tables(needed: HostsNeeded): readonly string[] {
   ];
 }
 
-function hostsText(cluster: Cluster, { sizing, started, smallestMb, remarks }: SizingAnswers): readonly string[] {
+function hostsText(
+  cluster: Cluster,
+  { sizing, started, smallestMb, remarks }: SizingAnswers,
+  alternatives: readonly Alternative[],
+): readonly string[] {
   const { needed } = sizing;
   const { title, detail } = sizingVerdict(cluster, sizing);
   const verdict = `${title}.\n${detail}`;
   if (servicesOf(cluster).length === 0) return [verdict, whyNotToday(sizing)?.text ?? ''];
   const reasons = [...remarkLines(cluster, needed, remarks), ...reasonLines(sizing)];
   const notes = [describeSmaller(needed, smallestMb), started && describeAllStarted(started, 'virtual machine')];
-  return [verdict, reasons.join('\n'), ...tables(needed), notes.filter(Boolean).join('\n')];
+  return [
+    verdict,
+    reasons.join('\n'),
+    ...tables(needed),
+    alternativesText(alternatives),
+    notes.filter(Boolean).join('\n'),
+  ];
 }
 
 function moreTexts(
@@ -95,18 +106,22 @@ export function capacityText(
   answers: SizingAnswers,
   more: MoreAnswers | undefined,
   first: CapacityTopic,
+  alternatives: readonly Alternative[],
 ): string {
   const { needed } = answers.sizing;
   const isOwnCluster = needed.count === cluster.nodes.all.length && needed.node.memory === nodeSizeOf(cluster).memory;
   const others = more ? moreTexts(cluster, more, first) : {};
   const paragraphs = [...new Set([first, 'hosts', 'more', 'replaced'] as const)].flatMap((topic) => {
     const text = others[topic];
-    if (topic === 'hosts') return hostsText(cluster, answers);
+    if (topic === 'hosts') return hostsText(cluster, answers, alternatives);
     if (text === undefined) return [];
     // After the table of other nodes, the answer would seem to be about those.
     const isAfterOthers = topic === 'more' && first === 'hosts' && !isOwnCluster;
     return withoutGrowth(needed, isAfterOthers ? `With the nodes that you have: ${text}` : text);
   });
-  const assumptions = [...nodeAssumptions(cluster, needed), ...describeDynamicMemory(cluster).map(assumed)];
+  const assumptions = [
+    ...nodeAssumptions(cluster, needed),
+    ...[...describeDynamicMemory(cluster), ...describeAlternatives(alternatives)].map(assumed),
+  ];
   return [paragraphs.filter(Boolean).join('\n\n'), ...assumptionLines(assumptions), ''].join('\n');
 }

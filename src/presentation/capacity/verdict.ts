@@ -1,7 +1,7 @@
 /** The sentence that answers "what do I need?", and the verdict around it. Command line, page, report, side bar and import all use these. */
 import { nodesByLocation, nodeSizeOf, type NodeSize } from '../../analysis/capacity/equal-nodes';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
-import { sizeCluster, type Sizing } from '../../analysis/capacity/sizing';
+import { sizeCluster, sizingRequest, type Sizing, type SizingChoices } from '../../analysis/capacity/sizing';
 import { otherKinds, spreadKinds } from '../../analysis/capacity/tolerance';
 import { possibleFaults } from '../../analysis/failures/faults';
 import { servicesOf } from '../../analysis/failures/services';
@@ -193,7 +193,10 @@ export function* capacitySummary(cluster: Cluster): Generator<Progress, PageVerd
 }
 
 /** Returns the verdict of `capacity`, or says what is missing for it. */
-export function* reviewVerdict(cluster: Cluster): Generator<Progress, PageVerdictView, undefined> {
+export function* reviewVerdict(
+  cluster: Cluster,
+  choices: SizingChoices = {},
+): Generator<Progress, PageVerdictView, undefined> {
   const incomplete = withoutMemory(cluster);
   if (cluster.nodes.all.length === 0)
     return { state: 'pending', title: 'Choose the nodes', detail: 'Enter the number of nodes and their memory.' };
@@ -203,5 +206,5 @@ export function* reviewVerdict(cluster: Cluster): Generator<Progress, PageVerdic
       title: `The memory of ${incomplete.length > 2 ? countOf(incomplete.length, 'element') : formatList(incomplete)} is missing`,
       detail: `Add it to the design to see what fits: ${formatSome(incomplete)}.`,
     };
-  return sizingVerdict(cluster, yield* sizeCluster(cluster));
+  return sizingVerdict(cluster, yield* sizeCluster(cluster, sizingRequest(cluster, choices)));
 }

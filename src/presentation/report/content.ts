@@ -1,5 +1,4 @@
 /** The report of a design. It answers what a manager, an auditor or a colleague asks: does it survive failures, how much memory is free, what is weak. */
-import type { ExplainedSizing } from '../../analysis/capacity/sizing';
 import { stoppedMachines } from '../../analysis/failures/services';
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import { formatBytes } from '../../diagram/labels';
@@ -13,7 +12,15 @@ import { logicalProcessorsOf } from '../../model/processors';
 import { availabilityGroupOf } from '../../model/replicas';
 import { countOf, formatList, formatNumber } from '../../util/text';
 import { describeAssumption } from '../assumptions';
-import { capacitySection, memoryFigure, reserveFigure, sizingSections, sizingSentences } from '../capacity/report';
+import { alternativesSections } from '../capacity/alternatives';
+import {
+  capacitySection,
+  memoryFigure,
+  reserveFigure,
+  sizingSections,
+  sizingSentences,
+  type ReportedSizing,
+} from '../capacity/report';
 import { describeFailures, longestFailoverSections, singlePointsSection, testsSection } from '../tolerance/report';
 import { assumptionsOfFailures, verdictOnFailures } from '../tolerance/single-faults';
 import { formatNumberRange, formatServiceNames } from '../verdict';
@@ -173,7 +180,7 @@ export function clusterReport(
   cluster: Cluster,
   failures: ReportedFailures,
   diagnostics: readonly Diagnostic[],
-  sizing?: ExplainedSizing,
+  sizing?: ReportedSizing,
   scenarios: readonly ReportedScenario[] = [],
   runbook?: ReportSection,
 ): ReportDocument {
@@ -203,6 +210,7 @@ export function clusterReport(
     ],
     sections: [
       ...sizingSections(cluster, sizing),
+      ...alternativesSections(sizing?.alternatives ?? []),
       placementSection(cluster, failures),
       capacitySection(cluster, failures),
       testsSection(failures),

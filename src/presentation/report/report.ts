@@ -1,5 +1,6 @@
 /** Creates the report of a design: runs its simulations, and writes it as HTML or Markdown. Its runbook is also written alone. */
-import { explainSizing, type ExplainedSizing } from '../../analysis/capacity/sizing';
+import { findAlternatives } from '../../analysis/capacity/alternatives';
+import { explainSizing } from '../../analysis/capacity/sizing';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import { simulationFindings } from '../../analysis/rules/rules';
@@ -17,6 +18,8 @@ import type { Design } from '../../model/design';
 import { faultKinds } from '../../model/kinds';
 import type { ReportFormat } from '../../protocol/result';
 import type { LayoutEngine } from '../../diagram/layout/engine';
+import { listAlternatives } from '../capacity/alternatives';
+import type { ReportedSizing } from '../capacity/report';
 import { distinct } from '../../util/arrays';
 import { describeAssumption, designAssumptions, redundantData } from '../assumptions';
 import { sourceAtStart } from '../diagram-source';
@@ -31,11 +34,16 @@ export interface ReportSource {
   readonly cluster: Cluster;
   readonly failures: ReportedFailures;
   /** Undefined if the design has no nodes. */
-  readonly sizing: ExplainedSizing | undefined;
+  readonly sizing: ReportedSizing | undefined;
   readonly scenarios: readonly ReportedScenario[];
   readonly runbook: ReportSection;
   readonly files: readonly FileDiagnostics[];
   readonly origin: string;
+}
+
+function* sizeForReport(cluster: Cluster, growth: number): Generator<Progress, ReportedSizing, undefined> {
+  const sizing = yield* explainSizing(cluster, { growth });
+  return { ...sizing, alternatives: listAlternatives(yield* findAlternatives(cluster, { growth }), []) };
 }
 
 /**
@@ -52,7 +60,7 @@ export function* simulateForReport(
   const simulator = new FailureSimulator(cluster);
   const failures = yield* reportedFailures(simulator);
   const runbook = yield* runbookSection(simulator, failures);
-  const sizing = cluster.nodes.all.length > 0 ? yield* explainSizing(cluster, { growth }) : undefined;
+  const sizing = cluster.nodes.all.length > 0 ? yield* sizeForReport(cluster, growth) : undefined;
   const scenarios = yield* reportedScenarios(cluster);
   const simulated = yield* simulationFindings(design, found);
   const isKnown = ({ code, message }: Finding): boolean =>

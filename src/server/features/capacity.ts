@@ -1,5 +1,4 @@
-/** Runs the analyses behind the three questions of the page *Plan Capacity*. */
-import { findRemarks, type Remarks } from '../../analysis/capacity/decisive';
+/** Runs the analyses behind the page *Plan Capacity*. */
 import {
   createExtender,
   memoryUseAfter,
@@ -7,19 +6,12 @@ import {
   type ExtraOwners,
 } from '../../analysis/capacity/extra-machines';
 import {
-  hostsNeeded,
-  smallestHostMb,
-  type HostsNeeded,
-  type SizingRequest,
-} from '../../analysis/capacity/hosts-needed';
-import {
   findCapacity,
   capacityRequest,
   withNodeMemory,
   type Capacity,
   type CapacityRequest,
 } from '../../analysis/capacity/more-machines';
-import { sizeCluster, sizingRequest, type Sizing } from '../../analysis/capacity/sizing';
 import { toleranceOf } from '../../analysis/capacity/tolerance';
 import { verifyAllStarted, type AllStartedResult } from '../../analysis/capacity/answers';
 import { addOwnerNode } from '../../analysis/remedies/capacity';
@@ -30,26 +22,15 @@ import { writeSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader, type Design } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
-import { bytesPerMb, mbPerGb, nodeMb, serverMemoryGb } from '../../model/memory';
-import { hostsNeededView, moreMachinesView, replacedNodeView } from '../../presentation/capacity/plan';
+import { bytesPerMb, mbPerGb, nodeMb } from '../../model/memory';
+import { moreMachinesView, replacedNodeView } from '../../presentation/capacity/plan';
 import { formatAction } from '../../presentation/verdict';
-import type {
-  CapacityHosts,
-  CapacityMore,
-  CapacityReplaced,
-  CapacityAction,
-  CapacityValues,
-} from '../../protocol/capacity';
-import { placedEdits } from '../lsp/edits';
+import type { CapacityMore, CapacityReplaced, CapacityAction, CapacityValues } from '../../protocol/capacity';
+import { editsTo, placedEdits } from '../lsp/edits';
+import { NodesPlanner } from './alternatives';
 import { appendDeclarations, createCache, planOutdated, type PlanActions, type PlanWork } from './planner';
 
 const bytesPerGb = mbPerGb * bytesPerMb;
-
-/** Returns the chosen memory among sizes of servers: one smaller, two larger. */
-function sizesAround(chosen: number): readonly number[] {
-  const smaller = serverMemoryGb.filter((size) => size < chosen).slice(-1);
-  return [...smaller, chosen, ...serverMemoryGb.filter((size) => size > chosen).slice(0, 3 - smaller.length)];
-}
 
 /** Returns the owners of the extra virtual machines that fit. */
 function ownersOf({ more, placement }: Capacity): ExtraOwners {
@@ -71,15 +52,19 @@ export class CapacityPlanner {
   readonly #reader = createDesignReader();
   readonly #capacities = createCache<Capacity>();
   readonly #starts = createCache<AllStartedResult | undefined>();
-  readonly #sizings = createCache<Sizing>();
-  readonly #hosts = createCache<HostsNeeded>();
-  readonly #remarks = createCache<Remarks>();
-  readonly #smallest = createCache<number | undefined>();
+  readonly nodes: NodesPlanner;
 
-  constructor(readonly design: Design) {}
+  constructor(readonly design: Design) {
+    this.nodes = new NodesPlanner(design);
+  }
 
-  request({ failures, vmMemory }: CapacityValues): CapacityRequest {
-    return capacityRequest(this.design.cluster, { failures, vmMemory: vmMemory && vmMemory * bytesPerGb });
+  request({ failures, kinds, perCore, vmMemory }: CapacityValues): CapacityRequest {
+    return capacityRequest(this.design.cluster, {
+      failures,
+      kinds,
+      perCore,
+      vmMemory: vmMemory && vmMemory * bytesPerGb,
+    });
   }
 
   /** The capacity of the design as it is. */
@@ -101,9 +86,10 @@ export class CapacityPlanner {
     const { design } = this;
     const { cluster } = design;
     const request = this.request(values);
-    const { failures } = request;
     const found = yield* this.capacity(values);
-    const started = found.survives ? yield* this.#starts(failures, () => verifyAllStarted(design, found)) : undefined;
+    const started = found.survives
+      ? yield* this.#starts([found.failures, found.kinds], () => verifyAllStarted(design, found))
+      : undefined;
     const after = found.limit?.after ?? [];
     const extended = found.more === 0 ? cluster : createExtender(design, request, this.#reader)(ownersOf(found));
     return moreMachinesView(cluster, {
@@ -135,27 +121,24 @@ export class CapacityPlanner {
       added: { memory: size, found: added },
     });
   }
-
-  *hosts({ failures, growth, newMemory, newProcessors = 0 }: CapacityValues): PlanWork<CapacityHosts> {
-    const { cluster } = this.design;
-    const processors = newProcessors >= 1 ? Math.floor(newProcessors) : undefined;
-    const requestFor = (gb: number | undefined): SizingRequest =>
-      sizingRequest(cluster, { failures, growth, processors, memory: gb && gb * bytesPerGb });
-    const chosen = requestFor(newMemory);
-    const sizing = yield* this.#sizings(chosen, () => sizeCluster(cluster, chosen));
-    const smallestMb = yield* this.#smallest(chosen, () => smallestHostMb(cluster, sizing.needed));
-    const sizes: HostsNeeded[] = [];
-    for (const request of sizesAround(chosen.node.memory / bytesPerGb).map(requestFor)) {
-      const isChosen = request.node.memory === chosen.node.memory;
-      sizes.push(isChosen ? sizing.needed : yield* this.#hosts(request, () => hostsNeeded(cluster, request)));
-    }
-    const remarks = yield* this.#remarks(chosen, () => findRemarks(cluster, sizing.needed, {}));
-    return hostsNeededView(cluster, sizing, smallestMb, sizes, remarks);
-  }
 }
 
 /** The buttons of the page. */
 export const capacityActions: PlanActions<CapacityAction, CapacityPlanner> = {
+  *useNodes({ nodes }, { values, edit }) {
+    const change = yield* nodes.change(values);
+    if ('refused' in change) return change;
+    return edit(
+      change.files.flatMap(({ document, text }) => editsTo(document, text)),
+      change.summary,
+    );
+  },
+  *showNodes({ nodes }, { values }) {
+    const change = yield* nodes.change(values);
+    if ('refused' in change) return change;
+    const files = change.files.map(({ document, text }) => ({ uri: document.file, text }));
+    return { kind: 'compare', title: 'Use These Nodes', files };
+  },
   *addMachines(planner, { values, document, edit }) {
     const found = yield* planner.capacity(values);
     const lines = extraMachines(planner.design.cluster, ownersOf(found), planner.request(values));

@@ -2,11 +2,11 @@
 import type { Progress } from '../../analysis/progress';
 import type { Document } from '../../language/document';
 import { outdatedText } from '../../protocol/files';
-import type { PlanActionResult, PlanValues } from '../../protocol/planning';
+import type { PlanActionResult, PlanResult, PlanValues } from '../../protocol/planning';
 import type { PlacedEdit } from '../lsp/edits';
 
-/** An analysis that reports its progress. */
-export type PlanWork<T> = Generator<Progress, T, undefined>;
+/** An analysis that reports its progress, and perhaps the answer as far as it is known. */
+export type PlanWork<T> = Generator<Progress & { readonly answer?: PlanResult }, T, undefined>;
 
 /** Returns a function that does some work once for each key, so that a page does not wait twice. Keys are compared as JSON. */
 export function createCache<T>(): (key: unknown, work: () => PlanWork<T>) => PlanWork<T> {
@@ -25,7 +25,7 @@ export interface PlanActionContext {
   /** The first file of the design. */
   readonly document: Document;
   /** Converts edits to the form in which the extension applies them. */
-  readonly edit: (edits: readonly PlacedEdit[]) => PlanActionResult;
+  readonly edit: (edits: readonly PlacedEdit[], summary?: string) => PlanActionResult;
 }
 
 /** For each button, the function that calculates what the extension has to do. */

@@ -39,7 +39,8 @@ interface Planners {
 }
 
 function answerTo({ capacity, maintenance }: Planners, { part, values }: PlanParams): PlanWork<PlanResult | undefined> {
-  return part === 'maintenance' ? maintenance.view(values) : capacity[part](values);
+  if (part === 'maintenance') return maintenance.view(values);
+  return part === 'hosts' || part === 'alternatives' ? capacity.nodes[part](values) : capacity[part](values);
 }
 
 function isCapacityAction(action: PlanAction): action is CapacityAction {
@@ -81,14 +82,15 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
     return hasNodes ? analysis : { refused: 'The design has no nodes, so nothing can run there. Add a node block.' };
   };
 
-  /** Reports the progress of some work, unless it ends soon. */
+  /** Reports what some work has found so far, and its progress unless it ends soon. */
   const reporting = function* <T>({ uri, part }: PlanParams, work: PlanWork<T>): Generator<undefined, T, undefined> {
     let last_ms = performance.now();
     for (let next = work.next(); ; next = work.next()) {
       if (next.done) return next.value;
-      if (performance.now() - last_ms > progressPause_ms) {
+      const { done, total, answer } = next.value;
+      if (answer !== undefined || performance.now() - last_ms > progressPause_ms) {
         last_ms = performance.now();
-        report({ uri, part, done: next.value.done, total: next.value.total });
+        report({ uri, part, done, total, ...(answer && { answer }) });
       }
       yield;
     }
@@ -118,9 +120,10 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
       const context: PlanActionContext = {
         values,
         document,
-        edit: (edits) => ({
+        edit: (edits, summary) => ({
           kind: 'edit',
           files: plannedFiles(edits, (file) => workspace.get(file)?.version ?? null),
+          ...(summary !== undefined && { summary }),
         }),
       };
       const result = await inSlices(

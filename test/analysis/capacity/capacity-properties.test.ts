@@ -116,7 +116,7 @@ describe('capacity', () => {
           seen.built += 1;
         }
 
-        const said = capacityText(cluster, answers, more, 'hosts');
+        const said = capacityText(cluster, answers, more, 'hosts', []);
         expect(/design survives|nothing to lose/.test(said), said).toBe(now.survives);
       }),
       { numRuns: propertyRuns(30) },

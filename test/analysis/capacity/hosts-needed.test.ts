@@ -7,8 +7,7 @@ import {
   type HostsNeeded,
   type LimitingFactor,
 } from '../../../src/analysis/capacity/hosts-needed';
-import { proposeNodes, sizingRequest, type SizingChoices } from '../../../src/analysis/capacity/sizing';
-import { sizeUnits } from '../../../src/language/schema/units';
+import { sizingRequest, type SizingChoices } from '../../../src/analysis/capacity/sizing';
 import type { Cluster } from '../../../src/model/cluster';
 import { mbPerGb } from '../../../src/model/memory';
 import { runToEnd } from '../../../src/util/slices';
@@ -122,27 +121,5 @@ describe('hostsNeeded', () => {
     const cluster = clusterOf(smallDesign(3, ['16', '16', '32']));
     const needed = neededFor(cluster, {});
     expect([needed.count, runToEnd(smallestHostMb(cluster, needed))]).toEqual([3, 51 * mbPerGb]);
-  });
-});
-
-describe('proposeNodes', () => {
-  const machines = (count: number, gb: string): string =>
-    smallDesign(
-      1,
-      Array.from({ length: count }, () => gb),
-    );
-
-  it.each<readonly [string, string, SizingChoices, readonly number[] | undefined]>([
-    ['the smallest servers for a few virtual machines', machines(4, '8'), {}, [2, 64, 6, 16]],
-    ['larger servers rather than many', machines(60, '8'), {}, [4, 192, 16, 16]],
-    ['servers that hold the largest virtual machine twice', machines(1, '100'), {}, [2, 256, 21, 16]],
-    ['enough processors for the ratio', busy.replace('quorum', 'processor_ratio = 1  quorum'), {}, [2, 64, 6, 64]],
-    ['the chosen size', busy, { memory: 32 * sizeUnits.GB, processors: 16 }, [3, 32, 4, 16]],
-    ['nothing if that is too small', busy, { memory: 8 * sizeUnits.GB }, undefined],
-  ])('proposes %s', (_, text, choices, expected) => {
-    const found = runToEnd(proposeNodes(clusterOf(text), choices));
-    expect(found && [found.count, found.memory / sizeUnits.GB, found.reserve / sizeUnits.GB, found.processors]).toEqual(
-      expected,
-    );
   });
 });

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import type { CapacityAlternatives } from '../../../src/protocol/capacity';
 import type { PlanValues } from '../../../src/protocol/planning';
 import { CapacityPlanner } from '../../../src/server/features/capacity';
 import { runToEnd } from '../../../src/util/slices';
+import { designOf } from '../../support/design';
 import { designWith } from './planning-design';
 
 describe('the answers of Plan Capacity', () => {
@@ -30,17 +32,52 @@ describe('the answers of Plan Capacity', () => {
 
   it.each<readonly [PlanValues, title: string, state: string, notes: RegExp]>([
     [{}, 'You need 3 nodes of 32 GB', 'online', /^$/],
-    [
-      { newMemory: 64, newProcessors: 16 },
-      'You need 2 nodes of 64 GB and 8 cores',
-      'online',
-      /^2 nodes of 39 GB would be enough/,
-    ],
+    [{ newMemory: 64, newCores: 8 }, 'You need 2 nodes of 64 GB and 8 cores', 'online', /^2 nodes of 43 GB would be/],
+    [{ newMemory: 64 }, 'You need 2 nodes of 64 GB and 16 cores', 'online', /^2 nodes of 43 GB would be/],
     [{ growth: 50 }, 'With 50% growth, you need 4 nodes of 32 GB', 'pending', /^$/],
-    [{ newMemory: 8 }, 'No number of nodes of 8 GB is enough', 'pending', /^$/],
+    [{ newMemory: 8, newCores: 8 }, 'No number of nodes of 8 GB and 8 cores is enough', 'pending', /^$/],
   ])('counts the nodes that are needed for %o', (values, title, state, notes) => {
-    const found = runToEnd(new CapacityPlanner(designWith([12, 12, 12])).hosts(values));
+    const found = runToEnd(new CapacityPlanner(designWith([12, 12, 12])).nodes.hosts(values));
     expect(found.verdict).toMatchObject({ title, state });
     expect(found.note ?? '').toMatch(notes);
+  });
+
+  const cellsOf = ({ rows }: CapacityAlternatives): readonly string[] =>
+    rows.map(({ nodes, remark, memory, cores }) => `${nodes} × ${memory}, ${cores} ${remark}`.trim());
+
+  it.each<readonly [PlanValues, readonly string[]]>([
+    [{}, ['2 × 128 GB, 16', '3 × 64 GB, 16', '4 × 32 GB, – today’s size']],
+    [{ newMemory: 64, newCores: 16 }, ['2 × 128 GB, 16', '3 × 64 GB, 16', '4 × 32 GB, – today’s size']],
+    [{ otherMemory: 96 }, ['2 × 96 GB, 16 your size', '4 × 32 GB, – today’s size']],
+    [
+      { otherMemory: 8, newMemory: 512, newCores: 24 },
+      [
+        '2 × 128 GB, 16',
+        '2 × 512 GB, 24 your size',
+        '3 × 64 GB, 16',
+        '4 × 32 GB, – today’s size',
+        'none × 8 GB, 128 your size',
+      ],
+    ],
+  ])('lists the alternatives for %o', (values, rows) => {
+    expect(cellsOf(runToEnd(new CapacityPlanner(designWith([24, 24, 24])).nodes.alternatives(values)))).toEqual(rows);
+  });
+
+  it('shows the alternatives as they are found', () => {
+    const counts: number[] = [];
+    runToEnd(new CapacityPlanner(designWith([24, 24, 24])).nodes.alternatives({}), ({ answer }) => {
+      if (answer?.part === 'alternatives') counts.push(answer.rows.length);
+    });
+    expect(counts).toEqual([1, 2, 3]);
+  });
+
+  it('writes the selected nodes once, and then says that the design has them', () => {
+    const values = { newMemory: 128, newCores: 16 };
+    const change = runToEnd(new CapacityPlanner(designWith([24, 24, 24])).nodes.change(values));
+    expect(change).toMatchObject({ summary: 'The design now has 2 nodes of 128 GB and 16 cores. Deleted HV-03.' });
+    const changed = designOf('files' in change ? (change.files[0]?.text ?? '') : '');
+    expect(runToEnd(new CapacityPlanner(changed).nodes.change(values))).toEqual({
+      refused: 'The design has these nodes already.',
+    });
   });
 });

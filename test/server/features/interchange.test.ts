@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { SizingValues } from '../../../src/protocol/capacity';
 import {
   noChoices,
   type ChosenFile,
@@ -8,6 +9,7 @@ import {
   type ImportChoices,
   type ImportReviewResult,
 } from '../../../src/protocol/interchange';
+import { CapacityPlanner } from '../../../src/server/features/capacity';
 import { compareDesign } from '../../../src/server/features/interchange/compare';
 import { decodeImportedText, reviewImport } from '../../../src/server/features/interchange/import';
 import { runToEnd } from '../../../src/util/slices';
@@ -31,7 +33,7 @@ function review(files: readonly ChosenFile[], choices: Partial<ImportChoices> = 
 }
 
 function hosts(count: number | null, memory: number | null, more: Partial<HostChoice> = {}): HostChoice {
-  return { count, memory, reserve: null, processors: null, first: null, ...more };
+  return { count, memory, reserve: null, cores: null, sizing: {}, first: null, ...more };
 }
 
 describe('the review of an import', () => {
@@ -45,6 +47,21 @@ describe('the review of an import', () => {
     const result = review([six], { hosts: chosen });
     expect(result).toMatchObject({ verdict: { state, title: expect.stringMatching(title) as string }, hosts: nodes });
   });
+
+  it.each<SizingValues>([{}, { growth: 60 }, { failures: 2 }, { perCore: 1, growth: 900 }])(
+    'counts as many nodes for %o as the capacity page does in the design',
+    (sizing) => {
+      const result = review([six], { hosts: hosts(null, 256, { sizing }) });
+      if ('refused' in result) throw new Error(result.refused);
+      const { nodes } = new CapacityPlanner(designOf(result.text));
+      for (const size of [{}, { newMemory: 256 }]) {
+        const { verdict, form } = runToEnd(nodes.hosts({ ...sizing, ...size }));
+        expect(verdict.title).toBe(result.verdict.title);
+        expect(verdict.title).toContain(`ou need ${result.hosts?.count ?? 0} nodes`);
+        expect(form).toEqual(result.form);
+      }
+    },
+  );
 
   it('keeps the hosts of the files until the user plans new ones', () => {
     const files = [fileOf('cluster.json', JSON.stringify(collected()))];
@@ -68,12 +85,12 @@ describe('the review of an import', () => {
   });
 
   it('plans the cluster that the user has chosen', () => {
-    const chosen = hosts(3, 64, { reserve: 8, processors: 32, first: 'HV-09' });
+    const chosen = hosts(3, 64, { reserve: 8, cores: 16, first: 'HV-09' });
     const result = review([six], { hosts: chosen, name: 'NEW', version: '2022' });
     expect(result).toMatchObject({ name: 'NEW', version: '2022', hostsInFiles: 0 });
     const { text = '', remarks = [] } = 'refused' in result ? {} : result;
     expect(text).toMatch(/cluster "NEW" \{\n {2}# disks: not in the input\n[^}]*version += "2022"/);
-    expect(text).toContain('node "HV-11" { memory = 64GB  memory_reserve = 8GB  processors = 32 }');
+    expect(text).toContain('node "HV-11" { memory = 64GB  memory_reserve = 8GB  processors = 32  cores = 16 }');
     expect(remarks.map((one) => one.text).join(' ')).not.toMatch(/memory_reserve|release of Windows/);
   });
 

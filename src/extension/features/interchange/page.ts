@@ -17,6 +17,7 @@ import { errorMessageOf, UserError } from '../../shared/errors';
 import { fileNameOfUri } from '../../shared/files';
 import { PagePanel, type PageParser } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
+import { parseSizingValues } from '../../shared/sizing-values';
 
 /** A panel that VS Code has restored, or the column for a new one. */
 export type PagePlace = vscode.WebviewPanel | vscode.ViewColumn;
@@ -71,12 +72,15 @@ function countOrNull(value: unknown, max: number): number | null {
 
 function parseHosts(value: unknown): HostChoice | null {
   if (!isRecord(value)) return null;
-  const { count, memory, reserve, processors, first } = value;
+  const { count, memory, reserve, cores, processors, sizing, first } = value;
+  // The saved state of a page can have logical processors instead of cores.
+  const logical = countOrNull(processors, 2048);
   return {
     count: countOrNull(count, 64),
     memory: memory === 0 ? null : numberOrNull(memory),
     reserve: numberOrNull(reserve),
-    processors: countOrNull(processors, 2048),
+    cores: countOrNull(cores, 1024) ?? (logical && Math.ceil(logical / 2)),
+    sizing: parseSizingValues(isRecord(sizing) ? sizing : {}),
     first: textOrNull(first),
   };
 }

@@ -1,5 +1,8 @@
 /** The review of an import: what the files contain, what is missing, and which nodes are needed. */
-import { proposeNodes } from '../../../analysis/capacity/sizing';
+import { newNodesNeeded } from '../../../analysis/capacity/alternatives';
+import type { HostsNeeded } from '../../../analysis/capacity/hosts-needed';
+import { sizingRequest, usualMemory } from '../../../analysis/capacity/sizing';
+import { toleranceOf } from '../../../analysis/capacity/tolerance';
 import {
   describeTotals,
   importBlocks,
@@ -17,7 +20,10 @@ import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import { readDesign } from '../../../model/design';
 import { recommendedReserve } from '../../../model/memory';
+import { ratioFor } from '../../../model/processors';
+import { sizingForm } from '../../../presentation/capacity/form';
 import { reviewVerdict } from '../../../presentation/capacity/verdict';
+import type { SizingValues } from '../../../protocol/capacity';
 import type {
   ChosenFile,
   HostChoice,
@@ -63,36 +69,39 @@ const placeholder = { count: 2, memory: 512 * gigabyte, processors: undefined } 
 
 /** Completes the choice of the user with the nodes that the virtual machines need. `importWith` imports them on the given hosts. */
 function completeHosts(choice: HostChoice, importWith: (hosts: NewHosts) => ImportedBlocks): NewHosts {
-  const chosen = {
-    memory: inBytes(choice.memory),
-    reserve: inBytes(choice.reserve),
-    processors: choice.processors ?? undefined,
+  const { failures, perCore } = choice.sizing;
+  const planning = { tolerates: failures, processorRatio: perCore && Math.ceil(ratioFor({}, perCore)) };
+  const size = { memory: inBytes(choice.memory), reserve: inBytes(choice.reserve), cores: choice.cores ?? undefined };
+  const propose = (): HostsNeeded => {
+    const cluster = clusterIn(writeImport(importWith({ ...placeholder, ...planning })));
+    const choices = { ...choice.sizing, ...size };
+    return runToEnd(newNodesNeeded(cluster, choices, size.memory ?? usualMemory(cluster, choices)));
   };
-  const isComplete = choice.count !== null && choice.memory !== null && choice.processors !== null;
-  const proposed = isComplete
-    ? undefined
-    : runToEnd(proposeNodes(clusterIn(writeImport(importWith(placeholder))), chosen));
-  const memory = chosen.memory ?? proposed?.memory ?? placeholder.memory;
+  const proposed = choice.count === null || choice.memory === null || choice.cores === null ? propose() : undefined;
+  const memory = size.memory ?? proposed?.node.memory ?? placeholder.memory;
   return {
+    ...planning,
     count: choice.count ?? proposed?.count ?? placeholder.count,
     memory,
-    reserve: chosen.reserve ?? recommendedReserve(memory),
-    processors: chosen.processors ?? proposed?.processors,
+    reserve: size.reserve ?? recommendedReserve(memory),
+    processors: undefined,
+    cores: size.cores ?? (proposed?.count === undefined ? undefined : proposed.node.cores),
     first: choice.first ?? undefined,
   };
 }
 
-function choiceOf({ count, memory = 0, reserve = 0, processors, first }: NewHosts): HostChoice {
+function choiceOf({ count, memory = 0, reserve = 0, cores, first }: NewHosts, sizing: SizingValues): HostChoice {
   return {
     count,
     memory: memory / gigabyte,
     reserve: reserve / gigabyte,
-    processors: processors ?? null,
+    cores: cores ?? null,
+    sizing,
     first: first ?? null,
   };
 }
 
-const nothingChosen: HostChoice = { count: null, memory: null, reserve: null, processors: null, first: null };
+const nothingChosen: HostChoice = { count: null, memory: null, reserve: null, cores: null, sizing: {}, first: null };
 
 /** Converts the files and says what was found, what is missing, and which nodes are needed. Files without hosts get new nodes. */
 export function reviewImport({ files, choices }: ImportReviewParams): ImportReviewResult {
@@ -117,15 +126,17 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
     const { imported, clusters, chosen } = keepsHosts ? asFound : importWith(hosts);
     const text = writeImport(imported);
     const cluster = clusterIn(text);
+    const { sizing } = choices.hosts ?? nothingChosen;
     return {
       cluster: chosen ?? cluster.name,
       clusters,
       hostsInFiles: imported.hosts,
-      hosts: hosts ? choiceOf(hosts) : null,
+      hosts: hosts ? choiceOf(hosts, sizing) : null,
+      form: hosts ? sizingForm(cluster, runToEnd(toleranceOf(cluster, sizingRequest(cluster, sizing)))) : null,
       name: cluster.name,
       version: cluster.version,
       versions,
-      verdict: runToEnd(reviewVerdict(cluster)),
+      verdict: runToEnd(reviewVerdict(cluster, sizing)),
       totals: describeTotals(imported.totals),
       remarks: remarksOf(imported.report, text),
       text,

@@ -1,0 +1,222 @@
+/** Rewrites a design for other nodes: their size and number, the owners of roles, and the witness. */
+
+import type { Edit } from '../../language/declaration';
+import { writeSize } from '../../language/schema/units';
+import { endOfLine } from '../../language/span';
+import { writeString } from '../../language/tokens';
+import type { Cluster } from '../../model/cluster';
+import { createDesignReader, type Design } from '../../model/design';
+import type { ClusterNode, Scenario } from '../../model/elements';
+import { coresOf, processorRatio } from '../../model/processors';
+import { quorumSetup } from '../../model/quorum';
+import { distinct, groupBy } from '../../util/arrays';
+import { formatList, formatSome } from '../../util/text';
+import { editedDocument } from '../fix';
+import { nameIndexOf, referencesOf, resolveReference } from '../queries/names';
+import { deleteElements } from './delete-element';
+import { defaultsBeside, inLineBreaksOf, withValues, type WrittenValues } from './new-blocks';
+import { copyNode, countAddableNodes } from './new-hardware';
+import { setQuorum } from './quorum';
+import type { Refusal } from './templates';
+import { attributeIn, commentsIn, isBlank, removal, removeKeepingComments, type BlockAt } from './text';
+import { UnusedValues } from './unused-values';
+
+/** The nodes that a design is to have. */
+export interface NodeReplacement {
+  /** A variant of its cluster with equal nodes. A further node has the block of the one that it copies. */
+  readonly target: Cluster;
+  readonly tolerates: number;
+  readonly processorRatio: number;
+  /** Whether only the roles of removed nodes get other owners. Otherwise the cluster places all roles. */
+  readonly keepsOwners: boolean;
+}
+
+/** The design with its new nodes. */
+export interface ReplacedNodes {
+  readonly design: Design;
+  /** What has changed besides the size of the nodes, as sentences. */
+  readonly notes: readonly string[];
+}
+
+/** One part of the change. Each is planned on the text that the one before it has left. */
+type Step = (
+  design: Design,
+  replacement: NodeReplacement,
+  original: Cluster,
+) => { readonly edits: readonly Edit[]; readonly note?: string } | Refusal;
+
+/** Returns the block that decides an attribute of an element: its own, or else the one in `defaults`, if there is one. */
+function decidingBlock(design: Design, element: BlockAt, attribute: string): BlockAt {
+  if (attributeIn(element.block, attribute)) return element;
+  return defaultsBeside(design, element.declaration, element.block.keyword.text) ?? element;
+}
+
+/** Removes an attribute from elements, and from their `defaults`. */
+function withoutAttribute(design: Design, elements: readonly BlockAt[], attribute: string): readonly Edit[] {
+  const inFiles = [...groupBy(elements, ({ declaration }) => declaration.file).values()];
+  const defaults = inFiles.flatMap(([one]) => defaultsBeside(design, one.declaration, one.block.keyword.text) ?? []);
+  return [...elements, ...defaults].flatMap(({ block, declaration }) => {
+    const written = attributeIn(block, attribute);
+    if (!written) return [];
+    // The next statement on the line moves up, so that the spacing after `{` stays.
+    const gap = /^[ \t]+(?=\w)/.exec(declaration.text.slice(written.span.end, block.span.end))?.[0].length;
+    const { start, end } = written.span;
+    return gap ? removal(declaration, { start, end: end + gap }) : removeKeepingComments(declaration, written.span);
+  });
+}
+
+const sizeWriters = { memory: writeSize, memory_reserve: writeSize, processors: String, cores: String } as const;
+
+const resizeNodes: Step = (design, { target }) => {
+  const [first] = target.nodes.all;
+  const size = first && { ...first.values, cores: coresOf(first.values) };
+  const changes = new Map<BlockAt, WrittenValues>();
+  for (const attribute of ['memory', 'memory_reserve', 'processors', 'cores'] as const) {
+    const value = size?.[attribute];
+    if (value === undefined) continue;
+    for (const node of design.cluster.nodes.all.filter(({ values }) => values[attribute] !== value)) {
+      const at = decidingBlock(design, node, attribute);
+      changes.set(at, { ...changes.get(at), [attribute]: sizeWriters[attribute](value) });
+    }
+  }
+  return { edits: [...changes].flatMap(([at, values]) => withValues(at, values)) };
+};
+
+const startNodes: Step = (design) => {
+  const away = design.cluster.nodes.all.filter(({ values }) => values.state !== 'up');
+  const note = `${formatSome(away.map(({ name }) => name))} now ${away.length === 1 ? 'counts' : 'count'} as up.`;
+  return { edits: withoutAttribute(design, away, 'state'), note };
+};
+
+const removeOwners: Step = (design) => ({
+  edits: withoutAttribute(design, design.cluster.groups.all, 'owner'),
+  note: 'The roles have no owner any more, so the cluster places them.',
+});
+
+/** Returns the attributes in which a further node differs from the one that it copies. */
+function differences({ values }: ClusterNode, model: ClusterNode): WrittenValues {
+  const { devices = [], node_weight: weight } = values;
+  return {
+    ...(weight !== model.values.node_weight && { node_weight: String(weight) }),
+    ...(devices.length !== (model.values.devices?.length ?? 0) && {
+      devices: `[${devices.map(writeString).join(', ')}]`,
+    }),
+  };
+}
+
+const addNodes: Step = (design, { target }, original) => {
+  const { cluster } = design;
+  const unused = new UnusedValues(cluster);
+  const names: string[] = [];
+  const edits: Edit[] = [];
+  for (const node of target.nodes.all.filter(({ key }) => !original.nodes.get(key))) {
+    const model = cluster.nodes.get(node.block.label?.text.toLowerCase());
+    if (!model) return { refused: 'The design has no node that the further ones could copy. Add a node block.' };
+    const addable = countAddableNodes(cluster, model);
+    if (typeof addable !== 'number') return addable;
+    const name = unused.name(model.name);
+    names.push(name);
+    edits.push(...copyNode(design, model, name, differences(node, model)));
+  }
+  return { edits, note: `Added ${formatSome(names)}.` };
+};
+
+function removedNodes(original: Cluster, { cluster }: Design, target: Cluster): readonly ClusterNode[] {
+  return cluster.nodes.all.filter(({ key }) => original.nodes.get(key) && !target.nodes.get(key));
+}
+
+function asComment({ block, declaration }: Scenario, nodes: readonly string[]): Edit {
+  const { text } = declaration;
+  const { start, end } = block.span;
+  const lines = [`This scenario needs ${formatList(nodes)}.`, ...text.slice(start, end).split(/\r\n?|\n/)];
+  const isLast = isBlank(text, { start: end, end: endOfLine(text, end) });
+  const newText = lines.map((line) => `# ${line}`.trimEnd()).join('\n') + (isLast ? '' : '\n');
+  return { place: { declaration, span: block.span }, newText };
+}
+
+/** A scenario about a node that is gone would test something else on another node, so it is kept as a comment. */
+const disableScenarios: Step = (design, { target }, original) => {
+  const removed = new Set(removedNodes(original, design, target).map(({ key }) => key));
+  if (removed.size === 0) return { edits: [] };
+  const names = nameIndexOf(design);
+  const mentions = referencesOf(design)
+    .filter((use) => removed.has(use.ref.key) && resolveReference(names, use)?.kind === 'node')
+    .map(({ ref }) => ref);
+  const disabled = design.cluster.scenarios.all.flatMap((scenario) => {
+    const { start, end } = scenario.block.span;
+    const own = mentions.filter(
+      ({ place: { declaration, span } }) =>
+        declaration === scenario.declaration && span.start >= start && span.end <= end,
+    );
+    const nodes = distinct(own.map(({ key, name }) => original.nodes.spelling(key) ?? name));
+    return own.length > 0 ? { name: `“${scenario.name}”`, edit: asComment(scenario, nodes) } : [];
+  });
+  const some = formatSome(disabled.map(({ name }) => name));
+  return {
+    edits: disabled.map(({ edit }) => edit),
+    note:
+      disabled.length === 1
+        ? `The scenario ${some} names a node that is removed, and is now a comment.`
+        : `The scenarios ${some} name nodes that are removed, and are now comments.`,
+  };
+};
+
+function keepingComments(edit: Edit): Edit {
+  const comments = commentsIn(edit.place.declaration, edit.place.span);
+  if (edit.newText !== '' || comments.length === 0) return edit;
+  return { ...edit, newText: comments.map(({ text }) => `${text}\n`).join('') };
+}
+
+const removeNodes: Step = (design, { target }, original) => {
+  const removed = removedNodes(original, design, target);
+  if (removed.length === 0) return { edits: [] };
+  const deleted = deleteElements(design, removed);
+  return 'refused' in deleted ? deleted : { edits: deleted.edits.map(keepingComments), note: deleted.summary };
+};
+
+const addWitness: Step = ({ cluster }, { target }) => {
+  const { model, witness } = quorumSetup(target);
+  if (!cluster.settings || witness === undefined || quorumSetup(cluster).witness !== undefined) return { edits: [] };
+  const written = writeString(witness);
+  return {
+    edits: [
+      ...withValues(cluster.settings, { witness_site: undefined }),
+      ...setQuorum({ quorum: cluster.quorum, element: cluster.settings }, model, written),
+    ],
+    note: `Added the witness ${written}: replace it with your own, which must not fail together with a node.`,
+  };
+};
+
+const changeSettings: Step = ({ cluster }, { tolerates, processorRatio: ratio }) => {
+  const values = {
+    ...(tolerates !== cluster.tolerates && { tolerates: String(tolerates) }),
+    ...(ratio !== processorRatio(cluster) && { processor_ratio: String(ratio) }),
+  };
+  return { edits: cluster.settings ? withValues(cluster.settings, values) : [] };
+};
+
+/** Gives a design the nodes and the witness of another cluster. Comments and the layout of the text stay. */
+export function replaceNodes(original: Design, replacement: NodeReplacement): ReplacedNodes | Refusal {
+  const steps = [
+    resizeNodes,
+    startNodes,
+    ...(replacement.keepsOwners ? [] : [removeOwners]),
+    addNodes,
+    disableScenarios,
+    removeNodes,
+    changeSettings,
+    addWitness,
+  ];
+  const reader = createDesignReader();
+  const notes: string[] = [];
+  let design = original;
+  for (const step of steps) {
+    const planned = step(design, replacement, original.cluster);
+    if ('refused' in planned) return planned;
+    if (planned.edits.length === 0) continue;
+    const edits = inLineBreaksOf(design, planned.edits);
+    design = reader.read(design.documents.map((document) => editedDocument(document, edits)));
+    if (planned.note !== undefined) notes.push(planned.note);
+  }
+  return { design, notes };
+}

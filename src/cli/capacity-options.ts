@@ -1,0 +1,67 @@
+/** The options of `hacluster capacity`. */
+
+import type { Command } from 'commander';
+import {
+  parseCores,
+  parseFaultKinds,
+  parseHostAndMemory,
+  parseMemory,
+  parsePerCore,
+  parsePercentage,
+  parseProcessors,
+  parseSize,
+  wholeNumber,
+} from './option-values';
+
+export function withCapacityOptions(command: Command): Command {
+  return command
+    .option('--write', 'with --format design: change the files instead of printing the design')
+    .option('--no-alternatives', 'do not compare nodes of usual sizes, which saves time')
+    .option(
+      '--failures <count>',
+      'nodes that can fail at once (default: tolerates in the design, at least 1)',
+      wholeNumber,
+    )
+    .option(
+      '--kinds <kinds>',
+      'kinds of failures to survive, for example node,site (default: nodes, and the sites and racks that are survived now)',
+      parseFaultKinds,
+    )
+    .option('--vm-memory <size>', 'memory of each further virtual machine (default: the most common size)', parseMemory)
+    .option(
+      '--vm-processors <count>',
+      'their virtual processors (default: as in machines of that size)',
+      parseProcessors,
+    )
+    .option(
+      '--host-memory <size>',
+      'memory of each node when counting the nodes needed (default: the largest)',
+      parseMemory,
+    )
+    .option(
+      '--host-processors <count>',
+      'logical processors of each of these nodes (default: the most)',
+      parseProcessors,
+    )
+    .option(
+      '--host-cores <count>',
+      'cores of each of these nodes; they are then planned as new nodes, like the alternatives',
+      parseCores,
+    )
+    .option(
+      '--per-core <count>',
+      'virtual processors for each core (default: processor_ratio in the design; 4 for new nodes)',
+      parsePerCore,
+    )
+    .option('--host-reserve <size>', 'memory that each of them keeps for itself (default: as in the design)', parseSize)
+    .option(
+      '--growth <percent>',
+      'count the nodes and storage needed after this growth, for example 20',
+      parsePercentage,
+    )
+    .option(
+      '--replace <node=size>',
+      'also answer for a node with other memory, for example HV-03=512GB',
+      parseHostAndMemory,
+    );
+}

@@ -1,0 +1,178 @@
+/** The table of alternatives for the page, the command line and the report, and the words for taking one. */
+import { bestAlternatives, byFewestCores, perCoreOf, purchaseOf } from '../../analysis/capacity/alternatives';
+import type { Decisive } from '../../analysis/capacity/decisive';
+import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import type { NodesNotUsed, UsedNodes } from '../../analysis/capacity/use-nodes';
+import type { Progress } from '../../analysis/progress';
+import { sizeUnits } from '../../language/schema/units';
+import { bytesPerMb, formatMemory, recommendedReserve } from '../../model/memory';
+import { coresOf } from '../../model/processors';
+import type { AlternativeRow, CapacityAlternatives, NodeSizeView } from '../../protocol/capacity';
+import { formatCount, formatNumber, formatSome } from '../../util/text';
+import { assumed } from '../assumptions';
+import type { ReportSection, ReportTable } from '../report/document';
+import { limitLabel } from './remarks';
+import { describeLimit, formatNodeSize, formatTolerated, paragraph } from './sentences';
+
+/** A row of the table. `origin`: a usual size, one that the user has typed, or that of the design. */
+export interface Alternative {
+  readonly needed: HostsNeeded;
+  readonly origin: AlternativeRow['origin'];
+  /** What decides its number, if that was searched. */
+  readonly decisive?: readonly Decisive[];
+}
+
+/** Checks whether two answers would have one buy the same. */
+export function isSameAnswer(one: HostsNeeded, other: HostsNeeded): boolean {
+  const keyOf = ({ count, node, withoutWitness }: HostsNeeded): string =>
+    [count, node.memory, coresOf(node), withoutWitness !== undefined].join();
+  return keyOf(one) === keyOf(other);
+}
+
+/**
+ * Returns the best of the usual sizes together with `own`, which are always shown. The fewest cores come first. An own
+ * size only beats usual ones if it is typed, and planned as they are.
+ */
+export function listAlternatives(usual: readonly HostsNeeded[], own: readonly Alternative[]): readonly Alternative[] {
+  const typed = own.filter(({ origin }) => origin === 'typed').map(({ needed }) => needed);
+  const best = bestAlternatives(
+    usual,
+    typed.filter((one) => isPlannedAsNew(one, usual)),
+  );
+  const all = [...own, ...best.map((needed): Alternative => ({ needed, origin: 'usual' }))];
+  return all
+    .filter((one) => one === all.find(({ needed }) => isSameAnswer(needed, one.needed)))
+    .sort((one, other) => byFewestCores(one.needed, other.needed));
+}
+
+function isPlannedAsNew(needed: HostsNeeded, usual: readonly HostsNeeded[]): boolean {
+  const { memory, reserve } = needed.node;
+  const isAlike = coresOf(needed.node) !== undefined && usual.every((one) => perCoreOf(one) === perCoreOf(needed));
+  return isAlike && reserve >= recommendedReserve(memory);
+}
+
+/** Returns `768 GB` or `5.25 TB`. */
+function formatSize(bytes: number): string {
+  return bytes < sizeUnits.TB ? formatMemory(bytes / bytesPerMb) : `${Number((bytes / sizeUnits.TB).toFixed(2))} TB`;
+}
+
+const originLabels = { usual: '', typed: 'your size', design: 'today’s size' } as const;
+
+/** Returns the size of the nodes of an answer, in GB. */
+export function nodeSizeView({ node }: HostsNeeded): NodeSizeView {
+  return { memory: node.memory / sizeUnits.GB, cores: coresOf(node) ?? null };
+}
+
+function alternativeRow({ needed, origin, decisive }: Alternative): AlternativeRow {
+  const { count, node, withoutWitness } = needed;
+  const [purchase, cores] = [purchaseOf(needed), coresOf(node)];
+  return {
+    origin,
+    size: nodeSizeView(needed),
+    nodes: count === undefined ? 'none' : formatNumber(count),
+    remark: [
+      ...(withoutWitness ? ['and a witness'] : []),
+      ...(originLabels[origin] ? [originLabels[origin]] : []),
+    ].join(', '),
+    memory: formatSize(node.memory),
+    cores: cores === undefined ? '–' : formatNumber(cores),
+    licensed: purchase && cores !== undefined ? formatNumber(purchase.licensedCores) : '–',
+    total: purchase ? formatSize(purchase.memory) : '–',
+    limit: limitLabel(needed, decisive),
+  };
+}
+
+/** Says what the rows assume. */
+export function describeAlternatives(alternatives: readonly Alternative[]): readonly string[] {
+  const usual = alternatives.filter(({ origin }) => origin === 'usual').map(({ needed }) => needed);
+  const [first] = usual;
+  if (!first) return [];
+  const different = alternatives.filter(({ needed, origin }) => origin !== 'usual' && !isPlannedAsNew(needed, usual));
+  const reserves = usual.map(({ node }) => node.reserve / bytesPerMb);
+  const [least, most] = [formatMemory(Math.min(...reserves)), formatMemory(Math.max(...reserves))];
+  return [
+    paragraph(
+      `The alternatives are new nodes: each keeps ${least === most ? least : `${least} to ${most}`} for itself, and runs up to ${perCoreOf(first)} virtual processors on a core.`,
+      ...different.map(({ needed, origin }) => {
+        const ratio = coresOf(needed.node) === undefined ? '' : `, and runs up to ${perCoreOf(needed)}`;
+        return `A node of ${origin === 'typed' ? 'your' : 'today’s'} size keeps ${formatMemory(needed.node.reserve / bytesPerMb)}${ratio}.`;
+      }),
+    ),
+    'Cores to license are those for Windows Server: every core, and at least 16 in a node.',
+  ];
+}
+
+/** Returns the view of the page. `progress`: how many sizes have been tried, until all have. */
+export function alternativesView(alternatives: readonly Alternative[], progress?: Progress): CapacityAlternatives {
+  const order = alternatives.every(({ needed }) => needed.count !== undefined && needed.failures > 0)
+    ? 'all survive; the fewest cores come first'
+    : 'the fewest cores come first';
+  return {
+    part: 'alternatives',
+    remark: progress ? `${progress.done} of ${formatCount(progress.total, 'size')} simulated…` : order,
+    rows: alternatives.map(alternativeRow),
+    assumptions: describeAlternatives(alternatives).map(assumed),
+  };
+}
+
+function alternativesTable(alternatives: readonly Alternative[]): ReportTable {
+  const rows = alternatives
+    .map(alternativeRow)
+    .map(({ nodes, remark, memory, cores, licensed, total, limit }) => [
+      remark === '' ? nodes : `${nodes} ${remark.startsWith('and') ? remark : `(${remark})`}`,
+      ...[memory, cores, licensed, total, limit],
+    ]);
+  const head = ['Nodes', 'Memory of each', 'Cores of each', 'Cores to license', 'Memory in all', 'Limit'];
+  return { head, numbers: [1, 2, 3, 4], rows };
+}
+
+function describeSurvived([first]: readonly Alternative[]): string {
+  return first && first.needed.failures > 0 ? ` that survive ${formatTolerated(first.needed)}` : '';
+}
+
+/** Returns the section of the report; nothing without alternatives. */
+export function alternativesSections(alternatives: readonly Alternative[]): readonly ReportSection[] {
+  const growth = alternatives[0]?.needed.growth;
+  if (growth === undefined) return [];
+  const lead = `New nodes of usual sizes${describeSurvived(alternatives)}. Each row was simulated${growth > 0 ? ` with ${growth}% growth` : ''}, and the fewest cores come first.`;
+  return [
+    {
+      title: 'Alternatives',
+      lead,
+      tables: [alternativesTable(alternatives)],
+      list: describeAlternatives(alternatives),
+    },
+  ];
+}
+
+/** Formats the table in aligned columns; empty without alternatives. */
+export function alternativesText(alternatives: readonly Alternative[]): string {
+  if (alternatives.length === 0) return '';
+  const table = alternativesTable(alternatives);
+  const rows = [table.head, ...table.rows];
+  const widths = table.head.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
+  const aligned = (cell: string, column: number): string =>
+    table.numbers.includes(column) ? cell.padStart(widths[column] ?? 0) : cell.padEnd(widths[column] ?? 0);
+  const lines = rows.map((row) => `  ${row.map(aligned).join('  ')}`.trimEnd());
+  return [`Alternatives${describeSurvived(alternatives)}, the fewest cores first:`, ...lines].join('\n');
+}
+
+/** Says what has changed in the design. */
+export function describeUsedNodes({ node }: HostsNeeded, { design, notes, brokenScenarios }: UsedNodes): string {
+  const broken = formatSome(brokenScenarios.map((name) => `“${name}”`));
+  return paragraph(
+    `The design now has ${formatCount(design.cluster.nodes.all.length, 'node')} of ${formatNodeSize(node)}.`,
+    ...notes,
+    brokenScenarios.length === 1 && `The scenario ${broken} no longer passes.`,
+    brokenScenarios.length > 1 && `The scenarios ${broken} no longer pass.`,
+  );
+}
+
+/** Says why the design stays as it is. */
+export function describeNodesNotUsed(result: NodesNotUsed): string {
+  const lead = 'The nodes cannot be written into the design';
+  if ('refused' in result) return `${lead}. ${result.refused}`;
+  return 'error' in result
+    ? `${lead}, because it would then have an error: ${result.error.message} Change that first, or edit the nodes by hand.`
+    : `${lead}, because it would not survive with them. ${describeLimit(result.limit)} Edit the nodes by hand.`;
+}

@@ -1,0 +1,31 @@
+/** What the form that Import and Capacity share offers for a design. */
+import { perCoreOf } from '../../analysis/capacity/alternatives';
+import { virtualPerCore } from '../../analysis/capacity/resources';
+import { newNodesRequest } from '../../analysis/capacity/sizing';
+import { spreadKinds, type Tolerance } from '../../analysis/capacity/tolerance';
+import type { Cluster } from '../../model/cluster';
+import type { SizedKind, SizingForm } from '../../protocol/capacity';
+import { formatTolerated } from './sentences';
+
+const sizedKinds: readonly SizedKind[] = ['node', 'site', 'rack'];
+
+/** `chosen`: what the answer survives. A site or rack is only offered if nodes are in several. */
+export function sizingForm(cluster: Cluster, chosen: Tolerance): SizingForm {
+  const kinds = sizedKinds.filter((kind) => chosen.kinds.includes(kind));
+  const locations = (['site', 'rack'] as const).filter((kind) => spreadKinds(cluster).includes(kind));
+  const combinations = [[], ...locations.map((kind) => [kind]), locations];
+  const offered = [
+    { failures: 0, kinds: [] },
+    ...[1, 2].flatMap((failures) => combinations.map((others) => ({ failures, kinds: ['node' as const, ...others] }))),
+    { failures: chosen.failures, kinds },
+  ];
+  const labeled = offered.map((one) => ({ ...one, label: one.failures === 0 ? 'no failure' : formatTolerated(one) }));
+  const today = virtualPerCore(cluster);
+  return {
+    tolerances: [...new Map(labeled.map((one) => [one.label, one])).values()],
+    failures: chosen.failures,
+    kinds,
+    perCore: perCoreOf(newNodesRequest(cluster, { cores: 1 })),
+    perCoreToday: today === undefined ? null : Math.round(today * 10) / 10,
+  };
+}

@@ -1,0 +1,111 @@
+/** Runs the analyses behind the upper part of the page *Plan Capacity*: the nodes that are needed, their alternatives, and the edit that takes them. */
+import { asNewNodes, findAlternatives, newNodesNeeded } from '../../analysis/capacity/alternatives';
+import { smallestHostMb, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { explainSizing, type ExplainedSizing, type SizingChoices } from '../../analysis/capacity/sizing';
+import { useNodes, type NodesNotUsed, type UsedNodes } from '../../analysis/capacity/use-nodes';
+import type { Document } from '../../language/document';
+import { sizeUnits } from '../../language/schema/units';
+import type { Design } from '../../model/design';
+import {
+  alternativesView,
+  describeNodesNotUsed,
+  describeUsedNodes,
+  isSameAnswer,
+  listAlternatives,
+  type Alternative,
+} from '../../presentation/capacity/alternatives';
+import { hostsNeededView } from '../../presentation/capacity/plan';
+import type { CapacityAlternatives, CapacityHosts, CapacityValues, SizingValues } from '../../protocol/capacity';
+import { createCache, type PlanWork } from './planner';
+
+function formValues({ failures, kinds, growth, perCore }: SizingValues): SizingChoices {
+  return { failures, kinds, growth, perCore };
+}
+
+/** The files that get the nodes of an answer. */
+export interface NodesChange {
+  readonly summary: string;
+  readonly files: readonly { readonly document: Document; readonly text: string }[];
+}
+
+/** The answers about nodes for one version of a design. Each analysis runs once for the same values. */
+export class NodesPlanner {
+  readonly #sizings = createCache<ExplainedSizing>();
+  readonly #smallest = createCache<number | undefined>();
+  readonly #usual = createCache<readonly HostsNeeded[]>();
+  readonly #used = createCache<UsedNodes | NodesNotUsed>();
+
+  constructor(private readonly design: Design) {}
+
+  /** `gb`: the memory of new nodes; undefined for nodes like those of the design. */
+  #sizing(values: SizingValues, gb?: number, chosenCores?: number): PlanWork<ExplainedSizing> {
+    const { cluster } = this.design;
+    const form = formValues(values);
+    return this.#sizings([form, gb, gb && chosenCores], function* () {
+      if (gb === undefined) return yield* explainSizing(cluster, form);
+      const memory = Math.round(gb * 1024) * sizeUnits.MB;
+      const cores = chosenCores ?? (yield* newNodesNeeded(cluster, form, memory)).node.cores;
+      return yield* explainSizing(cluster, asNewNodes(cluster, { ...form, memory, cores: cores && Math.floor(cores) }));
+    });
+  }
+
+  #selected(values: CapacityValues): PlanWork<ExplainedSizing> {
+    return this.#sizing(values, values.newMemory, values.newCores);
+  }
+
+  *hosts(values: CapacityValues): PlanWork<CapacityHosts> {
+    const { cluster } = this.design;
+    const sizing = yield* this.#selected(values);
+    const key = [formValues(values), sizing.needed.node, sizing.needed.ratio];
+    const smallestMb = sizing.remarks.recommendedReserve
+      ? undefined
+      : yield* this.#smallest(key, () => smallestHostMb(cluster, sizing.needed));
+    return hostsNeededView(cluster, sizing, smallestMb);
+  }
+
+  *alternatives(values: CapacityValues): PlanWork<CapacityAlternatives> {
+    const { cluster } = this.design;
+    const { otherMemory, otherCores } = values;
+    const rowOf = (origin: Alternative['origin'], { needed, remarks }: ExplainedSizing): Alternative => ({
+      origin,
+      needed,
+      decisive: remarks.decisive,
+    });
+    const own = [
+      ...(otherMemory === undefined ? [] : [rowOf('typed', yield* this.#sizing(values, otherMemory, otherCores))]),
+      rowOf('design', yield* this.#sizing(values)),
+    ];
+    const selected = rowOf('typed', yield* this.#selected(values));
+    // A selected row stays, also if other values have made another size better.
+    const rowsWith = (usual: readonly HostsNeeded[]): readonly Alternative[] => {
+      const rows = listAlternatives(usual, own);
+      const same = rows.find(({ needed }) => isSameAnswer(needed, selected.needed));
+      if (!same) return listAlternatives(usual, [...own, selected]);
+      return rows.map((row) => (row === same ? { ...selected, origin: row.origin } : row));
+    };
+    const form = formValues(values);
+    const usual = yield* this.#usual(form, function* () {
+      const work = findAlternatives(cluster, form);
+      for (let next = work.next(); ; next = work.next()) {
+        if (next.done) return next.value;
+        const { found, ...progress } = next.value;
+        yield found ? { ...progress, answer: alternativesView(rowsWith(found), progress) } : progress;
+      }
+    });
+    return alternativesView(rowsWith(usual));
+  }
+
+  /** Writes the selected nodes into the text of the design. */
+  *change(values: CapacityValues): PlanWork<NodesChange | { readonly refused: string }> {
+    const { design } = this;
+    const { needed } = yield* this.#selected(values);
+    const used = yield* this.#used([formValues(values), needed.node, needed.ratio], () => useNodes(design, needed));
+    if (!('design' in used)) return { refused: describeNodesNotUsed(used) };
+    const files = design.documents.flatMap((document, index) => {
+      const changed = used.design.documents[index];
+      return changed && changed !== document ? { document, text: changed.text() } : [];
+    });
+    if (files.length === 0) return { refused: 'The design has these nodes already.' };
+    return { summary: describeUsedNodes(needed, used), files };
+  }
+}

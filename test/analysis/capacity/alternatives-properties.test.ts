@@ -1,0 +1,79 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import {
+  bestAlternatives,
+  findAlternatives,
+  newNodesNeeded,
+  purchaseOf,
+} from '../../../src/analysis/capacity/alternatives';
+import type { HostsNeeded } from '../../../src/analysis/capacity/hosts-needed';
+import { useNodes } from '../../../src/analysis/capacity/use-nodes';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { blockingFindings, checkDesign } from '../../../src/checks/check';
+import { sizeUnits } from '../../../src/language/schema/units';
+import type { Design } from '../../../src/model/design';
+import { runToEnd } from '../../../src/util/slices';
+import { designOf } from '../../support/design';
+import { propertyRuns } from '../../support/property-runs';
+import { anyDesign } from '../any-design';
+
+function errorCodes(design: Design): readonly string[] {
+  return checkDesign(design).flatMap(({ code, severity }) => (severity === 'error' ? code : []));
+}
+
+/** Simulates each loss that was to be kept, without the shortcuts of `verify`, and returns those that keep a service down. */
+function lossesNotSurvived({ cluster }: Design, { failures, kinds }: HostsNeeded): readonly string[] {
+  const faultsOf = (kind: 'node' | 'site' | 'rack') =>
+    kinds.includes(kind) ? cluster[`${kind}s`].all.map(({ key, name }) => ({ kind, key, name })) : [];
+  const nodes = faultsOf('node');
+  const pairs = failures < 2 ? [] : nodes.flatMap((one, at) => nodes.slice(0, at).map((other) => [other, one]));
+  const losses = [...[...nodes, ...faultsOf('site'), ...faultsOf('rack')].map((one) => [one]), ...pairs];
+  const simulator = new FailureSimulator(cluster);
+  return losses.filter((one) => simulator.fail(one).down.length > 0).map((one) => one.map(({ name }) => name).join());
+}
+
+describe('the alternatives of a random design', () => {
+  it('are not beaten by each other, and survive what was kept when they are written and read again', () => {
+    const seen = { written: 0, refused: 0, added: 0, removed: 0, locations: 0 };
+    fc.assert(
+      fc.property(anyDesign, fc.constantFrom(0, 0, 30), fc.constantFrom(32, 40), (plain, growth, typedGb) => {
+        const text = plain.replaceAll(/^(node|group) /gm, '# about this $1\n$1 ');
+        const design = designOf(text);
+        fc.pre(blockingFindings(design).length === 0);
+        const { cluster } = design;
+        const usual = bestAlternatives(runToEnd(findAlternatives(cluster, { growth })));
+        const purchases = usual.flatMap((one) => purchaseOf(one) ?? []);
+        for (const one of purchases) {
+          const asGood = purchases.filter(
+            ({ nodes, licensedCores, memory }) =>
+              nodes <= one.nodes && licensedCores <= one.licensedCores && memory <= one.memory,
+          );
+          expect(asGood, text).toEqual([one]);
+        }
+        const typed = usual.length > 0 ? [runToEnd(newNodesNeeded(cluster, { growth }, typedGb * sizeUnits.GB))] : [];
+        for (const needed of [...usual, ...typed].filter(({ count }) => count !== undefined)) {
+          const result = runToEnd(useNodes(design, needed));
+          if (!('design' in result)) {
+            seen.refused += 1;
+            continue;
+          }
+          const written = result.design.documents[0]?.text() ?? '';
+          const again = designOf(written);
+          const sizes = again.cluster.nodes.all.map(({ values: { memory, cores } }) => ({ memory, cores }));
+          const { memory, cores } = needed.node;
+          expect(sizes, written).toEqual(Array.from({ length: needed.count ?? 0 }, () => ({ memory, cores })));
+          expect(errorCodes(design), written).toEqual(expect.arrayContaining([...errorCodes(again)]));
+          expect(lossesNotSurvived(again, needed), written).toEqual([]);
+          expect(written.match(/# about/g)?.length, written).toBe(text.match(/# about/g)?.length);
+          seen.written += 1;
+          seen.added += Number(sizes.length > cluster.nodes.all.length);
+          seen.removed += Number(sizes.length < cluster.nodes.all.length);
+          seen.locations += Number(needed.kinds.length > 1);
+        }
+      }),
+      { numRuns: propertyRuns(20) },
+    );
+    expect(Math.min(seen.added, seen.removed, seen.locations)).toBeGreaterThan(0);
+    expect(seen.refused).toBeLessThan(seen.written / 5);
+  });
+});

@@ -1,0 +1,123 @@
+/** The table of alternatives on the capacity page, the buttons that take the selected one, and the fields for another size. */
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { AlternativeRow, CapacityAlternatives, CapacityHosts } from '../../src/protocol/capacity';
+import { Button, LinkButton } from '../shared/controls';
+import { OptionalNumber } from '../shared/SizingFields';
+import { sizes, type PartProps } from './Question';
+
+interface AlternativesProps extends PartProps {
+  readonly hosts: CapacityHosts;
+  /** Undefined until the first has been found. */
+  readonly part: CapacityAlternatives | undefined;
+}
+
+const numberColumns = [
+  ['memory', 'Memory', 'of each'],
+  ['cores', 'Cores', 'of each'],
+  ['licensed', 'Cores to', 'license'],
+  ['total', 'Memory', 'in all'],
+] as const;
+
+/** The size of the design stands for itself in the table, unless the same size is there as new nodes too. */
+function selectedRow({ part, values, hosts }: AlternativesProps): AlternativeRow | undefined {
+  const { newMemory, newCores = hosts.size.cores } = values;
+  const rows = part?.rows ?? [];
+  if (newMemory === undefined) return rows.find(({ origin }) => origin === 'design');
+  const same = rows.filter(({ size }) => size.memory === newMemory && size.cores === newCores);
+  return same.find(({ origin }) => origin !== 'design') ?? same[0];
+}
+
+function OtherSize({ values, change }: PartProps): VNode {
+  const { otherMemory, otherCores } = values;
+  const choose = (memory: number | undefined, cores: number | undefined): void =>
+    change({ otherMemory: memory, otherCores: cores, newMemory: memory, newCores: memory && cores });
+  return (
+    <div class="sizing other-size">
+      <OptionalNumber
+        label="Memory of each node"
+        unit="GB"
+        usual=""
+        range={[1, sizes.max]}
+        value={otherMemory}
+        onChange={(memory) => choose(memory, otherCores)}
+      />
+      <OptionalNumber
+        label="Cores of each"
+        unit=""
+        usual="enough"
+        range={[1, 1024]}
+        value={otherCores}
+        onChange={(cores) => choose(otherMemory, cores && Math.floor(cores))}
+      />
+    </div>
+  );
+}
+
+export function Alternatives(props: AlternativesProps): VNode {
+  const { hosts, part, values, change, act } = props;
+  const [isTyping, setTyping] = useState(values.otherMemory !== undefined);
+  const selected = selectedRow(props);
+  const select = ({ origin, size }: AlternativeRow): void =>
+    change(
+      origin === 'design'
+        ? { newMemory: undefined, newCores: undefined }
+        : { newMemory: size.memory, newCores: size.cores ?? undefined },
+    );
+  // The buttons take the nodes of the verdict, so they wait until it is about the selected row.
+  const isReady =
+    hosts.isEnough &&
+    (!selected || (selected.size.memory === hosts.size.memory && selected.size.cores === hosts.size.cores));
+  return (
+    <section class="alternatives" aria-label="Alternatives">
+      <h3>
+        Alternatives <span>{part?.remark ?? 'simulating the usual sizes…'}</span>
+      </h3>
+      {part && (
+        <table class="choices">
+          <thead>
+            <tr>
+              <th scope="col">Nodes</th>
+              {numberColumns.map(([key, first, second]) => (
+                <th key={key} scope="col" class="end">
+                  {first} <br />
+                  {second}
+                </th>
+              ))}
+              <th scope="col">Limit</th>
+            </tr>
+          </thead>
+          <tbody>
+            {part.rows.map((row) => (
+              <tr
+                key={`${row.origin} ${row.size.memory} ${row.cores}`}
+                class={row === selected ? 'chosen' : undefined}
+                onClick={() => select(row)}
+              >
+                <th scope="row">
+                  <button type="button" aria-pressed={row === selected}>
+                    {row.nodes} <span class="quiet">{row.remark}</span>
+                  </button>
+                </th>
+                {numberColumns.map(([key]) => (
+                  <td key={key} class="end">
+                    {row[key]}
+                  </td>
+                ))}
+                <td>{row.limit}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      <div class="actions">
+        <Button primary disabled={!isReady} onClick={() => isReady && act('useNodes')}>
+          Use These Nodes
+        </Button>
+        {isReady && <LinkButton onClick={() => act('showNodes')}>Show Change</LinkButton>}
+        {!isTyping && <LinkButton onClick={() => setTyping(true)}>Other Size…</LinkButton>}
+      </div>
+      {isTyping && <OtherSize {...props} />}
+    </section>
+  );
+}
