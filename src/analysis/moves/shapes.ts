@@ -1,4 +1,7 @@
-/** Groups and nodes without their names, so that equivalent moves are simulated only once. */
+/**
+ * Groups and nodes without their names, so that equivalent moves are simulated only once. A shape has every attribute,
+ * not a list of those that matter: a new attribute then costs further runs, but never merges groups that differ.
+ */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Disk, Group } from '../../model/elements';
 import { filePathsOf, providerKey, storageKeysOf } from '../../model/needs/storage';
@@ -24,7 +27,7 @@ type Shape = string;
 /** Replaces a name: by its position among the group's own elements, or by itself. */
 type Naming = (key: string) => string;
 
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null;
 }
 
@@ -63,22 +66,22 @@ function homeOfFiles(cluster: Cluster, group: Group): string | undefined {
 /** Properties that hold a position in the text, not a setting. */
 const positional: ReadonlySet<string> = new Set(['place', 'parenthesized']);
 
-/** A value as plain text, with its names replaced. */
-function plain(cluster: Cluster, value: unknown, nameOf: Naming): unknown {
-  if (value instanceof Map) return plain(cluster, [...value.entries()], nameOf);
-  if (Array.isArray(value)) return value.map((one: unknown) => plain(cluster, one, nameOf));
-  if (!isObject(value)) return value;
+/** Returns attributes as plain data: a reference becomes what `nameOf` returns, and a path the storage that it leads to. */
+function withoutNames(cluster: Cluster, value: unknown, nameOf: Naming): unknown {
+  if (value instanceof Map) return withoutNames(cluster, [...value.entries()], nameOf);
+  if (Array.isArray(value)) return value.map((one: unknown) => withoutNames(cluster, one, nameOf));
+  if (!isRecord(value)) return value;
   if (typeof value['key'] === 'string') return nameOf(value['key']);
   if (typeof value['text'] === 'string') return describePath(cluster, value['text'], nameOf);
   const entries = Object.entries(value).filter(([key]) => !positional.has(key));
-  return Object.fromEntries(entries.map(([key, one]) => [key, plain(cluster, one, nameOf)]));
+  return Object.fromEntries(entries.map(([key, one]) => [key, withoutNames(cluster, one, nameOf)]));
 }
 
 /** Describes a disk, including the disks that it is mounted on. */
 function describeDisk(cluster: Cluster, { values, volumes, replica }: Disk, nameOf: Naming): unknown {
   const hosts = volumes.map((volume) => nameOf(hostVolumeOf(cluster, volume)?.disk ?? ''));
   return [
-    plain(cluster, [{ ...values, lun: undefined }, volumes.map((volume) => volume.values)], (key) => key),
+    withoutNames(cluster, [{ ...values, lun: undefined }, volumes.map((volume) => volume.values)], (key) => key),
     hosts,
     replica?.key,
   ];
@@ -132,7 +135,7 @@ export function groupShapes(cluster: Cluster): ReadonlyMap<string, Shape> {
     const isController = group.resources.some(({ key }) => controllers.has(key));
     const isUnique = rulesOf(group.key).length > 0 || isController || parts.get(group.key)?.hasReplicas;
     return JSON.stringify([
-      plain(cluster, [values, resources], nameOf),
+      withoutNames(cluster, [values, resources], nameOf),
       described,
       nodesNamedBy(group),
       isUnique ? group.key : '',
@@ -141,11 +144,10 @@ export function groupShapes(cluster: Cluster): ReadonlyMap<string, Shape> {
   return new Map(cluster.groups.all.map((group) => [group.key, describe(group)]));
 }
 
-/** A value of a node without the places of the names in it. */
-function plainValue(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(plainValue);
-  if (typeof value === 'object' && value !== null && 'key' in value) return value.key;
-  return value;
+/** Returns an attribute of a node with each reference replaced by its key. */
+function withKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withKeys);
+  return isRecord(value) && 'key' in value ? value['key'] : value;
 }
 
 /**
@@ -153,10 +155,10 @@ function plainValue(value: unknown): unknown {
  * and its groups.
  */
 export function nodeShape(cluster: Cluster, { key, values, adapters }: ClusterNode): string {
-  const attributes = Object.entries(values).map(([name, value]) => [name, plainValue(value)]);
+  const attributes = Object.entries(values).map(([name, value]) => [name, withKeys(value)]);
   const storages = cluster.storages.all.filter((storage) => storage.values.nodes?.some((node) => node.key === key));
   // A direct cable leads to one particular node.
-  const cables = adapters.map(({ values: { switch: to, networks } }) => [to?.key ?? key, plainValue(networks)]);
+  const cables = adapters.map(({ values: { switch: to, networks } }) => [to?.key ?? key, withKeys(networks)]);
   const hasReplica = structureOf(cluster).infrastructure.availabilityGroups.some(({ availabilityGroup }) =>
     availabilityGroup?.replicas.some((replica) => replica.key === key),
   );

@@ -12,49 +12,6 @@ function Select-Disk($Resource, $All) {
     $All | Where-Object { $ids -contains $(if ($_.Guid) { $_.Guid } else { $_.Signature }) }
 }
 
-# Stops unless each disk of the design is in the cluster or has been chosen with -Disk.
-function Confirm-Disk($Sizes) {
-    $missing = @($Sizes.Keys | Where-Object { $isPlan -or -not (Find Resource $_) })
-    if ($missing -and -not (Get-Command Get-Disk -ErrorAction SilentlyContinue)) {
-        Stop-Run "add disks to the cluster, give them these names, and run the script again: $($missing -join ', ')"
-        return
-    }
-    $open = @($missing | Where-Object { -not $Disk[$_] })
-    if ($isPlan -and $open) { Stop-Run "choose disks for $($open -join ', ') with -Disk. The cluster has to exist to list them" }
-    if ($isPlan -or $missing.Count -eq 0) { return }
-    $all = @(Get-Disk)
-    # Disks of the cluster whose names the design does not have, by number. One of its own disks can be among them.
-    $others = @{}
-    foreach ($resource in @(Get-ClusterResource | Where-Object { [string] $_.ResourceType -eq 'Physical Disk' }) + @(Get-ClusterSharedVolume)) {
-        if ($Sizes.Keys -contains $resource.Name) { continue }
-        foreach ($one in Select-Disk $resource $all) { $others["$($one.Number)"] = $resource.Name }
-    }
-    foreach ($name in $missing | Where-Object { $Disk[$_] }) {
-        $id = $Disk[$name]
-        $chosen = @($all | Where-Object { $_.UniqueId -eq $id })[0]
-        if (-not $chosen) { Stop-Run "this node has no disk with the UniqueId $id, which -Disk has for $name"; continue }
-        if (@($Disk.Values | Where-Object { $_ -eq $id }).Count -gt 1) { Stop-Run "-Disk has $id for several names" }
-        if ($Sizes[$name] -and [Math]::Abs($chosen.Size / $Sizes[$name] - 1) -gt 0.1) {
-            $both = '{0:N0} GB, but {1:N0} GB' -f ($chosen.Size / 1GB), ($Sizes[$name] / 1GB)
-            Stop-Run "the disk $id for $name has $both in the design. Choose another one, or correct the design"
-        }
-        $other = $others["$($chosen.Number)"]
-        if ($other) { Stop-Run "the disk $id for $name is in the cluster already, as $other. Rename it, or correct the design" }
-    }
-    if ($open.Count -eq 0) { return }
-    $free = @($all | ${availableDisks} | ForEach-Object { $_.Number })
-    $show = { '  {0,8:N0} GB  disk {1}  UniqueId {2}  {3}' -f ($_.Size / 1GB), $_.Number, $_.UniqueId, ($others["$($_.Number)"] -replace '\p{Cc}', ' ') }
-    if ($others.Count -gt 0) {
-        Write-Host 'Disks of the cluster with names that the design does not have. Rename them if they are in it:'
-        $all | Where-Object { $others["$($_.Number)"] } | Sort-Object Size | ForEach-Object { Write-Host (& $show) }
-    }
-    Write-Host 'Disks that can be added to the cluster:'
-    $all | Where-Object { $free -contains $_.Number } | Sort-Object Size | ForEach-Object { Write-Host (& $show) }
-    Write-Host 'Disks of the design without a choice:'
-    foreach ($name in $open) { Write-Host ('  {0,8:N0} GB  {1}' -f ($Sizes[$name] / 1GB), ($name -replace '\p{Cc}', ' ')) }
-    Stop-Run 'choose a disk for each name, and run the script again: -Disk @{ ''NAME'' = ''UniqueId'' }'
-}
-
 # New-Volume adds a volume to the cluster as 'Cluster Virtual Disk (NAME)', in the language of the server.
 function Find-Volume([string] $Name) {
     $found = @(Get-ClusterResource | Where-Object { [string] $_.ResourceType -eq 'Physical Disk' }) + @(Get-ClusterSharedVolume) |
@@ -81,6 +38,7 @@ function Set-VolumeName([string] $Name, [string] $Volume = $Name) {
     Step "Name volume $Volume $Name" { Find Resource $Name } { (Find-Volume $Volume).Name = $Name }
 }
 
+# Adds the disk that -Disk has for a name to the cluster, under that name.
 function Add-Disk([string] $Name) {
     $id = $Disk[$Name]
     Step "Add disk $Name$(if ($id) { ", UniqueId $id" })" { Find Resource $Name } {

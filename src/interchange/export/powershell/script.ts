@@ -7,6 +7,7 @@ import { quorumModelOf } from '../../../model/quorum';
 import { isAssumed, isStated } from '../../../model/stated';
 import { formatList } from '../../../util/text';
 import { locatorOf } from '../../diagnostics';
+import { diskChoiceFunctions } from './disk-choice-functions';
 import { diskFunctions } from './disk-functions';
 import {
   availableDisksCommand,
@@ -310,7 +311,7 @@ export function buildScript(design: Design): BuildScript {
   const missing = cluster.version === '2008' ? [noCmdlets] : script.missing;
   const library = [
     buildFunctions,
-    diskFunctions(availableDisksCommand(disks, cluster)),
+    ...[diskChoiceFunctions, diskFunctions].map((write) => write(availableDisksCommand(disks, cluster))),
     machineFunctions,
     readBackFunctions,
   ].join('\n\n');
