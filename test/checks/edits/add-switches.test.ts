@@ -9,6 +9,9 @@ import { designOf } from '../../support/design';
 const head = 'cluster C { version = "2022" }\nnetwork LAN\n';
 const nodes = 'node A\nnode B\n';
 
+/** The example whose sites have no network in common. */
+const separateNetworks = 'sql-two-sites';
+
 const codesOf = (design: Design) => checkDesign(design).map(({ code }) => code);
 
 describe('adding switches', () => {
@@ -18,7 +21,10 @@ describe('adding switches', () => {
     ['defaults for other blocks', `${head}defaults {\n  group { priority = high }\n}\n${nodes}`],
     ['no network', `cluster C { version = "2022" }\n${nodes}`],
     ['a node as its first block', nodes + head],
-    ...examples.map((name) => [name, exampleText(name)]).filter(([, text = '']) => !/^switch /m.test(text)),
+    ...examples
+      .filter((name) => name !== separateNetworks)
+      .map((name) => [name, exampleText(name)])
+      .filter(([, text = '']) => !/^switch /m.test(text)),
   ])('gives every node of a design with %s two adapters, and causes no finding', (_, text) => {
     const design = designOf(text);
     const edit = addSwitches(design);
@@ -33,6 +39,7 @@ describe('adding switches', () => {
   it.each([
     [`${head}switch S\n${nodes}`, 'already has switches'],
     [head, 'Add a node first'],
+    [exampleText(separateNetworks), 'a network that all nodes are connected to'],
     [
       `${head}network Other\nnode A { networks = [LAN] }\nnode B { networks = [Other] }`,
       'a network that all nodes are connected to',
