@@ -13,12 +13,10 @@ function Confirm-Disk($Sizes) {
     $open = @($missing | Where-Object { -not $Disk[$_] })
     if ($isPlan -and $open) { Stop-Run "choose disks for $($open -join ', ') with -Disk. The cluster has to exist to list them" }
     if ($isPlan -or $missing.Count -eq 0) { return }
-
     $all = @(Get-Disk)
     $others = Get-OtherDiskName $Sizes $all
     foreach ($name in $missing | Where-Object { $Disk[$_] }) { Confirm-ChosenDisk $name $Sizes[$name] $all $others }
     if ($open.Count -eq 0) { return }
-
     Show-Disk $all $others
     Write-Host 'Disks of the design without a choice:'
     foreach ($name in $open) { Write-Host ('  {0,8:N0} GB  {1}' -f ($Sizes[$name] / 1GB), ($name -replace '\p{Cc}', ' ')) }
