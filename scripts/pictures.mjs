@@ -1,0 +1,145 @@
+// Takes the pictures of the README and the manual in a real workbench. Arguments select pictures by name.
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { pick, runCommand } from '../test/browser/driver/commands.mjs';
+import { drawn, goToPhase, showDiagram } from '../test/browser/driver/diagram.mjs';
+import { openFile } from '../test/browser/driver/editor.mjs';
+import { answerNewDesign } from '../test/browser/driver/new-design.mjs';
+import { panel, panelFrames, propertiesView } from '../test/browser/driver/panel.mjs';
+import { treeRow } from '../test/browser/driver/side-bar.mjs';
+import { closeWorkbench, openWindow } from '../test/browser/driver/workbench.mjs';
+import { buildProject, installWorkbench } from './lib/prepare.mjs';
+import { inProject } from './lib/project.mjs';
+import { runMain } from './lib/run.mjs';
+
+/** @typedef {import('playwright-core').Page} Page */
+
+const fontFamily = 'Design Mono';
+
+/** Hides everything except the side bar, the text and the panel. */
+const settings = {
+  'breadcrumbs.enabled': false,
+  'editor.codeLens': false,
+  'editor.fontFamily': `'${fontFamily}', monospace`,
+  'editor.fontSize': 12,
+  'editor.inlayHints.enabled': 'off',
+  'workbench.layoutControl.enabled': false,
+  'workbench.statusBar.visible': false,
+};
+
+const inventory = 'RVTools_tabvInfo.csv';
+const machines = Array.from({ length: 60 }, (_, index) => {
+  const size = 2 ** (index % 4);
+  return `APP${index + 10},poweredOn,${2 * size},${8192 * size},${102400 * size},PROD`;
+});
+const designs = { [inventory]: ['VM,Powerstate,CPUs,Memory,Provisioned MiB,Cluster', ...machines, ''].join('\n') };
+
+/** The browser of the tests has no monospace font, so it gets that of the system. @param {import('playwright-core').Page} page */
+async function addMonospaceFont(page) {
+  const font = execFileSync('fc-match', ['--format=%{file}', 'monospace'], { encoding: 'utf8' });
+  await page.evaluate(
+    async ([family, base64]) => {
+      const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+      globalThis.document.fonts.add(await new globalThis.FontFace(family, bytes).load());
+    },
+    [fontFamily, readFileSync(font, 'base64')],
+  );
+}
+
+/** @param {Page} page @param {string} button */
+async function fromSideBar(page, button) {
+  await page.locator('.activitybar [aria-label^="HA Cluster"]').first().click();
+  await page.locator('.sidebar').getByRole('button', { name: button }).click();
+}
+
+/** @param {Page} page @param {string} example @param {Parameters<typeof showDiagram>[1]} view */
+async function diagram(page, example, view) {
+  await openFile(page, `${example}.hacluster`);
+  return showDiagram(page, view);
+}
+
+/** Simulates a row of _If it fails_, up to a phase. @param {Page} page @param {string} row @param {string} phase */
+async function fail(page, row, phase) {
+  const frame = await drawn(page, 'overview');
+  await frame.locator('.single-faults button', { hasText: row }).first().click();
+  await goToPhase(frame, phase);
+  return frame;
+}
+
+/** @param {Page} page @param {string} example @param {string} command */
+async function plan(page, example, command) {
+  await openFile(page, `${example}.hacluster`);
+  await runCommand(page, `HA Cluster: ${command}`);
+  await panel(page).locator('.answer h2:visible').first().waitFor();
+}
+
+/** Pictures of the whole window, by their files. @type {Record<string, (page: Page) => Promise<unknown>>} */
+const windows = {
+  'media/readme/failover': async (page) => {
+    await fromSideBar(page, 'Open Example…');
+    await pick(page, 'three-node-lab');
+    await (await fail(page, 'LAB-02', 'Fails over')).locator('.candidates').waitFor();
+  },
+  'docs/images/new-design': async (page) => {
+    await fromSideBar(page, 'New Design…');
+    await answerNewDesign(page);
+    await drawn(page, 'overview');
+    await treeRow(page, 'VM-01').click();
+    await propertiesView(page).getByRole('textbox', { name: 'Memory', exact: true }).waitFor();
+  },
+};
+
+/** Pictures of the panel alone. @type {typeof windows} */
+const panels = {
+  'docs/images/dependencies': (page) => diagram(page, 'sql-and-file-server', 'dependencies'),
+  'docs/images/storage': (page) => diagram(page, 'three-node-lab', 'storage'),
+  'docs/images/network': (page) => diagram(page, 'two-switches', 'network'),
+  'docs/images/result': async (page) => {
+    await diagram(page, 'three-node-lab', 'overview');
+    await (await fail(page, 'LAB-03', 'Available')).locator('.remedies[aria-busy="false"]').waitFor();
+  },
+  'docs/images/tolerance': (page) => plan(page, 'three-node-lab', 'Verify Failure Tolerance'),
+  'docs/images/capacity': (page) => plan(page, 'sixteen-hosts', 'Plan Capacity'),
+  'docs/images/maintenance': (page) => plan(page, 'three-node-lab', 'Plan Maintenance'),
+  'docs/images/import': async (page) => {
+    await openFile(page, 'three-node-lab.hacluster');
+    await runCommand(page, 'HA Cluster: Import Cluster…');
+    await pick(page, inventory);
+    await panel(page)
+      .getByRole('heading', { name: /^You need/ })
+      .waitFor();
+  },
+};
+
+/** Pages fill in as their simulations end, so a picture is taken once it has stopped changing. @param {Page} page */
+async function settled(page, clip) {
+  for (let last = Buffer.alloc(0); ;) {
+    await page.waitForTimeout(3000);
+    const picture = await page.screenshot(clip ? { clip } : {});
+    if (picture.equals(last)) return picture;
+    last = picture;
+  }
+}
+
+await runMain(async () => {
+  installWorkbench();
+  buildProject();
+  const wanted = process.argv.slice(2);
+  try {
+    for (const [name, show] of Object.entries({ ...windows, ...panels })) {
+      if (wanted.length > 0 && !wanted.includes(path.basename(name))) continue;
+      const { page } = await openWindow({ settings, designs, isResized: true });
+      await page.setViewportSize({ width: 1440, height: 860 });
+      await addMonospaceFont(page);
+      await show(page);
+      await page.mouse.move(720, 2);
+      const clip = name in panels ? await panelFrames(page).first().boundingBox() : null;
+      writeFileSync(inProject(`${name}.png`), await settled(page, clip));
+      console.log(`Written: ${name}.png`);
+      await page.close();
+    }
+  } finally {
+    await closeWorkbench();
+  }
+});
