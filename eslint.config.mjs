@@ -39,6 +39,15 @@ export default tseslint.config(
   },
   { files: pureFiles, rules: pureRules },
   {
+    files: ['src/server/jobs/**'],
+    rules: {
+      'no-restricted-syntax': [
+        'error',
+        { selector: '[source.value=/features/]', message: 'Features import jobs; a job may not import a feature.' },
+      ],
+    },
+  },
+  {
     // What runs in a terminal speaks through it.
     files: ['**/*.mjs'],
     languageOptions: { globals: globals.node },

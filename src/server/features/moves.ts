@@ -13,8 +13,8 @@ import {
   type MoveProgress,
   type MovesTriedParams,
 } from '../../protocol/moves';
-import { createTableJobs } from '../jobs/table-jobs';
 import type { ServerContext } from '../requests';
+import { createTableJobs } from './table-jobs';
 
 interface MoveResults {
   readonly groups: readonly Group[];

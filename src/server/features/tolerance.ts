@@ -22,8 +22,8 @@ import {
   type ToleranceChoice,
   type ToleranceTable,
 } from '../../protocol/tolerance';
-import { createTableJobs } from '../jobs/table-jobs';
 import type { ServerContext } from '../requests';
+import { createTableJobs } from './table-jobs';
 
 interface TableState {
   results: ToleranceResults;

@@ -18,18 +18,18 @@ interface OfDesign {
 const jobs = {
   findings: async ({ design }: OfDesign) => (await import('./finding-transfer')).findingsForTransfer(design),
   scenario: async (params: OfDesign & { readonly name: string; readonly coverage: boolean }) =>
-    (await import('../features/scenarios/test')).testScenario(params),
+    (await import('./scenario-test')).testScenario(params),
   moves: async ({ design }: OfDesign) => (await import('../../presentation/moves')).moveRowsInSlices(design.cluster),
   tolerance: async ({ design, ...request }: OfDesign & EffectsRequest) =>
     (await import('../../analysis/tolerance/downtimes')).toleranceSteps(design.cluster, request),
   singleFaults: async ({ design }: OfDesign) =>
     (await import('../../presentation/overview')).simulateSingleFaults(design),
   import: async (params: ImportReviewParams) => {
-    const { reviewImport } = await import('../features/interchange/import');
+    const { reviewImport } = await import('./import');
     return inOneStep(() => reviewImport(params));
   },
   compare: async ({ design, ...params }: OfDesign & CompareParams) =>
-    (await import('../features/interchange/compare')).compareDesign(design.cluster, design.documents, params),
+    (await import('./compare')).compareDesign(design.cluster, design.documents, params),
 };
 
 function* inOneStep<R>(work: () => R): Generator<undefined, R, undefined> {

@@ -10,8 +10,8 @@ import {
   type ImportReviewResult,
 } from '../../../src/protocol/interchange';
 import { CapacityPlanner } from '../../../src/server/features/capacity';
-import { compareDesign } from '../../../src/server/features/interchange/compare';
-import { decodeImportedText, reviewImport } from '../../../src/server/features/interchange/import';
+import { compareDesign } from '../../../src/server/jobs/compare';
+import { decodeImportedText, reviewImport } from '../../../src/server/jobs/import';
 import { runToEnd } from '../../../src/util/slices';
 import { collected, group, machineResources } from '../../interchange/import/collected';
 import { designOf } from '../../support/design';

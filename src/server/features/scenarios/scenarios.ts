@@ -14,13 +14,13 @@ import {
   type RunScenarioResult,
 } from '../../../protocol/scenarios';
 import { stackTraceOf } from '../../errors';
+import { declaredElements } from '../../jobs/scenario-test';
 import type { ScenarioResultText } from '../../lsp/code-lens';
 import { rangeIn } from '../../lsp/edits';
 import type { ServerContext } from '../../requests';
 import type { FileReader } from '../../workspace/files';
 import type { Analysis, OpenDesign } from '../../workspace/workspace';
 import { createScenarioList } from './list';
-import { declaredElements } from './test';
 
 const onlyAPart =
   'This file is only a part of a design. Open the file that declares the cluster and includes this file.';

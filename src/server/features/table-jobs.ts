@@ -8,7 +8,7 @@ import type { Refusal, StopParams, WorkState } from '../../protocol/jobs';
 import { stackTraceOf } from '../errors';
 import type { ServerContext } from '../requests';
 import type { Analysis, OpenDesign, WorkspaceChange } from '../workspace/workspace';
-import type { JobName, JobParams, ProgressListener } from './jobs';
+import type { JobName, JobParams, ProgressListener } from '../jobs/jobs';
 
 /** A table for one version of a design, and its results so far. */
 export interface TableJob<T> {

@@ -1,30 +1,30 @@
 /** The background job that runs one scenario and checks its expectations. */
 
-import { runResult } from '../../../analysis/result/result';
+import { runResult } from '../../analysis/result/result';
 import {
   causesOfVerdict,
   declaredKeys,
   coverableElements,
   coveredElements,
   runScenarioInSlices,
-} from '../../../analysis/scenarios';
-import { actionPlaces } from '../../../debug/playback';
-import type { Place } from '../../../language/declaration';
-import type { Cluster } from '../../../model/cluster';
-import type { Design } from '../../../model/design';
-import { formatRounded, formatTime } from '../../../model/duration';
-import { labelOfKind } from '../../../model/kinds';
-import { describeResult } from '../../../presentation/result/headline';
+} from '../../analysis/scenarios';
+import { actionPlaces } from '../../debug/playback';
+import type { Place } from '../../language/declaration';
+import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
+import { formatRounded, formatTime } from '../../model/duration';
+import { labelOfKind } from '../../model/kinds';
+import { describeResult } from '../../presentation/result/headline';
 import type {
   DeclaredElementName,
   TestedScenario,
   ScenarioRefusal,
   ScenarioVerdict,
   VerdictCause,
-} from '../../../protocol/scenarios';
-import type { ExpectationVerdict } from '../../../run/outcome';
-import type { TraceEvent, Run } from '../../../run/trace';
-import { rangeIn } from '../../lsp/edits';
+} from '../../protocol/scenarios';
+import type { ExpectationVerdict } from '../../run/outcome';
+import type { TraceEvent, Run } from '../../run/trace';
+import { rangeIn } from '../lsp/edits';
 
 /** A request to run one scenario of a design. */
 export interface ScenarioTestRequest {

@@ -1,8 +1,8 @@
 /** The review of an import: what the files contain, what is missing, and which nodes are needed. */
-import { newNodesNeeded } from '../../../analysis/capacity/alternatives';
-import type { HostsNeeded } from '../../../analysis/capacity/hosts-needed';
-import { sizingRequest, usualMemory } from '../../../analysis/capacity/sizing';
-import { toleranceOf } from '../../../analysis/capacity/tolerance';
+import { newNodesNeeded } from '../../analysis/capacity/alternatives';
+import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { sizingRequest, usualMemory } from '../../analysis/capacity/sizing';
+import { toleranceOf } from '../../analysis/capacity/tolerance';
 import {
   describeTotals,
   importBlocks,
@@ -13,25 +13,25 @@ import {
   type InputFile,
   type NewHosts,
   type Remark,
-} from '../../../interchange/import';
-import { createDocument } from '../../../language/document';
-import { isVersion, versions } from '../../../language/schema/version';
-import { writeString } from '../../../language/tokens';
-import type { Cluster } from '../../../model/cluster';
-import { readDesign } from '../../../model/design';
-import { recommendedReserve } from '../../../model/memory';
-import { ratioFor } from '../../../model/processors';
-import { sizingForm } from '../../../presentation/capacity/form';
-import { reviewVerdict } from '../../../presentation/capacity/verdict';
-import type { SizingValues } from '../../../protocol/capacity';
+} from '../../interchange/import';
+import { createDocument } from '../../language/document';
+import { isVersion, versions } from '../../language/schema/version';
+import { writeString } from '../../language/tokens';
+import type { Cluster } from '../../model/cluster';
+import { readDesign } from '../../model/design';
+import { recommendedReserve } from '../../model/memory';
+import { ratioFor } from '../../model/processors';
+import { sizingForm } from '../../presentation/capacity/form';
+import { reviewVerdict } from '../../presentation/capacity/verdict';
+import type { SizingValues } from '../../protocol/capacity';
 import type {
   ChosenFile,
   HostChoice,
   ImportReview,
   ImportReviewParams,
   ImportReviewResult,
-} from '../../../protocol/interchange';
-import { runToEnd } from '../../../util/slices';
+} from '../../protocol/interchange';
+import { runToEnd } from '../../util/slices';
 
 const gigabyte = 1024 ** 3;
 

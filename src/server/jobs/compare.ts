@@ -1,6 +1,6 @@
 /** Compares a design with a real cluster or another design, and builds the content of the page *Compare*. */
 
-import type { Progress } from '../../../analysis/progress';
+import type { Progress } from '../../analysis/progress';
 import {
   consequencesOf,
   nodeFailures,
@@ -9,10 +9,10 @@ import {
   type Consequence,
   type NodeFailure,
   type ServiceOutage,
-} from '../../../analysis/tolerance/compare';
-import { compareSafety } from '../../../analysis/tolerance/safer';
-import { checkDesign } from '../../../checks/check';
-import { blocksSimulation } from '../../../checks/codes';
+} from '../../analysis/tolerance/compare';
+import { compareSafety } from '../../analysis/tolerance/safer';
+import { checkDesign } from '../../checks/check';
+import { blocksSimulation } from '../../checks/codes';
 import {
   compareSettings,
   designSide,
@@ -22,16 +22,16 @@ import {
   type ComparedSide,
   type SettingDifference,
   type ShownValue,
-} from '../../../interchange/compare';
-import { importBlocks, ImportError } from '../../../interchange/import';
-import { createDocument, type Document } from '../../../language/document';
-import { writeName } from '../../../language/tokens';
-import type { Cluster } from '../../../model/cluster';
-import { readDesign } from '../../../model/design';
-import { formatRounded } from '../../../model/duration';
-import { includesOf } from '../../../model/includes';
-import { describeConsequence, kindText, mayDiffer, type SideNames } from '../../../presentation/compare';
-import { asSentence, designNames, designsVerdict, designsView } from '../../../presentation/compare-designs';
+} from '../../interchange/compare';
+import { importBlocks, ImportError } from '../../interchange/import';
+import { createDocument, type Document } from '../../language/document';
+import { writeName } from '../../language/tokens';
+import type { Cluster } from '../../model/cluster';
+import { readDesign } from '../../model/design';
+import { formatRounded } from '../../model/duration';
+import { includesOf } from '../../model/includes';
+import { describeConsequence, kindText, mayDiffer, type SideNames } from '../../presentation/compare';
+import { asSentence, designNames, designsVerdict, designsView } from '../../presentation/compare-designs';
 import type {
   CompareParams,
   CompareResult,
@@ -42,11 +42,11 @@ import type {
   SettingRow,
   SettingVerdict,
   PageVerdictView,
-} from '../../../protocol/interchange';
-import { capitalised, countOf } from '../../../util/text';
-import { placedEdits, rangeIn } from '../../lsp/edits';
-import { fileNameOf } from '../../workspace/includes';
+} from '../../protocol/interchange';
+import { capitalised, countOf } from '../../util/text';
 import { decodeImportedText, importChosen, inputFiles, refusalOf, type ChosenImport } from './import';
+import { placedEdits, rangeIn } from '../lsp/edits';
+import { fileNameOf } from '../workspace/includes';
 
 type Compared = Pick<CompareParams, 'files' | 'other'>;
 
