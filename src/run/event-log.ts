@@ -1,9 +1,11 @@
 /** The events of a run and their changes, kept as numbers. */
 
 import { countWhile, NumberTable, ObjectList, InternTable, rowsInBlock } from './columns';
+import type { CurrentState } from './current-state';
 import type { PlacementRecord } from './placements';
 import { RecordedEvent } from './recorded-event';
-import { propertyIndex, propertyNames, type ClusterState, type CurrentState, type SubjectNumbers } from './state';
+import { propertyIndex, propertyNames, type ClusterState } from './state';
+import type { SubjectNumbers } from './subject-table';
 import type { Change, DetailValue, EventKind, StateValue, Subject, TraceEvent } from './trace';
 
 /** The text of events of one sort, created from the event when it is read, which most never are. */

@@ -3,7 +3,8 @@ import type { Cluster } from '../model/cluster';
 import { isOtherRole, type VirtualMachine } from '../model/elements';
 import { shouldRun } from '../model/owners';
 import type { EventLog } from './event-log';
-import { propertyIndex, createTable, type ClusterState } from './state';
+import { propertyIndex, type ClusterState } from './state';
+import { createTable } from './subject-table';
 import { roleState } from './subjects';
 import { subjectOf, type Outage, type StateValue, type Subject, type SubjectKind } from './trace';
 

@@ -1,14 +1,10 @@
 /** Records events. Every change of the visible state belongs to one. */
 
+import type { CurrentState } from './current-state';
 import { EventLog, type Wording } from './event-log';
 import type { PlacementRecord } from './placements';
-import {
-  propertyIndex,
-  type ClusterState,
-  type MutableClusterState,
-  type CurrentState,
-  type SubjectNumbers,
-} from './state';
+import { propertyIndex, type ClusterState, type MutableClusterState } from './state';
+import type { SubjectNumbers } from './subject-table';
 import type { DetailValue, EventKind, StateProperty, StateValue, Subject } from './trace';
 
 export type { Wording } from './event-log';

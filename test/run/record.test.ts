@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { NumberTable, ObjectList } from '../../src/run/columns';
+import { CurrentState } from '../../src/run/current-state';
 import { createRecorder } from '../../src/run/recorder';
-import { CurrentState, SubjectNumbers, emptyState } from '../../src/run/state';
+import { emptyState } from '../../src/run/state';
+import { SubjectNumbers } from '../../src/run/subject-table';
 
 /** A table of one column with these numbers, one in each row. */
 function tableOf(numbers: readonly number[]): NumberTable {

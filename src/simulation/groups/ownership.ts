@@ -1,6 +1,7 @@
 /** A group changes its owner: a move begins, waits until the group is offline, and is completed. */
+import { noWord } from '../../run/current-state';
 import type { Wording } from '../../run/event-log';
-import { propertyIndex, noWord } from '../../run/state';
+import { propertyIndex } from '../../run/state';
 import { groupsStillLeaving } from '../placement/preemption';
 import { updateReservation } from '../placement/reservations';
 import { hasActiveResources, isActive, latestEventOf } from '../questions/groups';

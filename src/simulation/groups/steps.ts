@@ -4,8 +4,9 @@
  */
 import { formatDuration } from '../../model/duration';
 import { isInOrder } from '../../run/columns';
+import { noWord } from '../../run/current-state';
 import type { Wording } from '../../run/event-log';
-import { propertyIndex, noWord } from '../../run/state';
+import { propertyIndex } from '../../run/state';
 import { formatList, formatState } from '../../util/text';
 import {
   canStartNow,

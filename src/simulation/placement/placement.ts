@@ -5,6 +5,7 @@
  */
 import type { PlacementPolicy } from '../../model/profile';
 import { siteOf } from '../../model/sites';
+import { noWord } from '../../run/current-state';
 import type { Wording } from '../../run/event-log';
 import {
   rejectionInDecision,
@@ -14,7 +15,7 @@ import {
   type PlacementTrigger,
 } from '../../run/placements';
 import type { PropertyUpdate } from '../../run/recorder';
-import { propertyIndex, noWord } from '../../run/state';
+import { propertyIndex } from '../../run/state';
 import type { Rejection } from '../../run/trace';
 import { isAntiAffinityEnforced, neededMb } from '../questions/groups';
 import { avoidedNodes } from '../questions/networks';

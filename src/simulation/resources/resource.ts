@@ -1,8 +1,9 @@
 /** A resource comes online, goes offline or fails. What follows a failure is decided in groups/restart-policy.ts. */
 import { formatDuration } from '../../model/duration';
 import { effectiveOfflineAction } from '../../model/ties';
+import { noValue, noWord } from '../../run/current-state';
 import type { Wording } from '../../run/event-log';
-import { propertyIndex, noValue, noWord } from '../../run/state';
+import { propertyIndex } from '../../run/state';
 import type { DetailValue, ResourceState, WorkloadState } from '../../run/trace';
 import {
   machineOf,

@@ -6,13 +6,8 @@ import type { ClusterNode } from '../../model/elements';
 import { siteLinks } from '../../model/links';
 import { quorumSetup, type Votes } from '../../model/quorum';
 import type { EventDraft, PropertyUpdate } from '../../run/recorder';
-import {
-  propertyIndex,
-  noProperties,
-  type MutableClusterState,
-  type Properties,
-  type ValueSource,
-} from '../../run/state';
+import { propertyIndex, noProperties, type MutableClusterState, type Properties } from '../../run/state';
+import type { ValueSource } from '../../run/subject-table';
 import { adapterSubject } from '../../run/subjects';
 import {
   subjectOf,

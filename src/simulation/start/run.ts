@@ -4,8 +4,9 @@
  */
 import type { Cluster } from '../../model/cluster';
 import type { VirtualMachine } from '../../model/elements';
+import { CurrentState } from '../../run/current-state';
 import { recordGuest, type EventDraft, type OnEvent, type PropertyUpdate } from '../../run/recorder';
-import { propertyIndex, CurrentState, type ClusterState } from '../../run/state';
+import { propertyIndex, type ClusterState } from '../../run/state';
 import { subjectOf, type Subject } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
 import { reviewMachineNetworks } from '../cluster/client-networks';
@@ -211,7 +212,7 @@ function createRun(prepared: Prepared, cluster: Cluster): StartedRun {
       if (isStarted) markWatchers(engine, found);
     };
   };
-  // The state that users see now: `initial` with the changes of this run, which `takeBack` undoes at its end.
+  // The state that users see now: `initial` with the changes of this run, which `undoChanges` undoes at its end.
   const present = reusableStates.pop() ?? new CurrentState(initial, structureOf(cluster).subjectNumbers);
   const shared = createShared(present, consequences, watchers.size > 0 ? onEventOf : undefined);
   const serves: InitialContents['serves'] = ({ subjectNumber }) =>
@@ -224,7 +225,7 @@ function createRun(prepared: Prepared, cluster: Cluster): StartedRun {
     shared.clock.now_ms = time_ms;
   };
   const end = (): void => {
-    present.takeBack(shared.recorder.log);
+    present.undoChanges(shared.recorder.log);
     reusableStates.push(present);
   };
   return { engine, initial, setTime, end };

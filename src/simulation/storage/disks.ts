@@ -2,8 +2,9 @@
 import { isAtLeast } from '../../language/schema/version';
 import type { Disk } from '../../model/elements';
 import { guestDisks } from '../../model/guest-clusters';
+import { noWord } from '../../run/current-state';
 import type { Wording } from '../../run/event-log';
-import { propertyIndex, noWord } from '../../run/state';
+import { propertyIndex } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import { haveLostContact, isFailedMember, isUp, nodesAfter } from '../questions/nodes';
 import { reachesSource } from '../questions/replicas';

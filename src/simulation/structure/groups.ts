@@ -20,7 +20,7 @@ import { nodesLackingProcessors, possibleOwners, shouldRun } from '../../model/o
 import { availabilityGroupOf } from '../../model/replicas';
 import { hasTies } from '../../model/ties';
 import { networksBySwitch, createMissingSwitchFinder } from '../../model/virtual-switches';
-import type { SubjectNumbers } from '../../run/state';
+import type { SubjectNumbers } from '../../run/subject-table';
 import { subjectOf, type Subject } from '../../run/trace';
 import { trimmedToLength } from '../../util/arrays';
 import { priorities, timings } from '../rules';

@@ -11,7 +11,7 @@ import { defaultResiliency, poolsOf, type Pool } from '../../model/pools';
 import { usableReplicaOf } from '../../model/replicas';
 import { isShare } from '../../model/shares';
 import { hasDevices } from '../../model/ties';
-import { SubjectNumbers } from '../../run/state';
+import { SubjectNumbers } from '../../run/subject-table';
 import { subjectOf, type Subject } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
 import { linkUndeclaredNeeds, needsFinder, parentDisksFinder } from './dependencies';
