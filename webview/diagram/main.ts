@@ -8,6 +8,11 @@ import '../styles/page.css';
 import '../styles/bars.css';
 import './panel.css';
 import '../simulation/simulation.css';
+import '../simulation/phases.css';
+import '../simulation/events.css';
+import '../simulation/timeline.css';
+import '../simulation/result.css';
+import '../simulation/recovery.css';
 import { registerControls } from '../shared/controls';
 
 registerControls();
