@@ -1,5 +1,5 @@
 /** The findings for adapters and switches without an alternative, shared by the rules for heartbeats and for storage. */
-import type { Edit, Fix } from '../language/declaration';
+import { blockHeaderOf, type Edit, type Fix } from '../language/declaration';
 import { writeName } from '../language/tokens';
 import { adaptersOf } from '../model/cabling';
 import type { Cluster } from '../model/cluster';
@@ -7,7 +7,6 @@ import type { Adapter, ClusterNode } from '../model/elements';
 import type { MiscabledPaths } from '../model/single-paths';
 import { shortListOf } from '../util/text';
 import { insertStatements, setAttribute } from './edits/text';
-import { blockHeaderOf } from './queries/syntax';
 import type { Found } from './rule';
 
 /** Maximum number of nodes to name in a message. */

@@ -1,7 +1,7 @@
 /** Finds the declaration of an element from an event, a name or a position in the text. */
 
 import type { DebugProtocol } from '@vscode/debugprotocol';
-import type { Declaration, Place } from '../language/declaration';
+import type { Declaration } from '../language/declaration';
 import { spanTouches } from '../language/span';
 import type { Block } from '../language/tree';
 import type { Cluster } from '../model/cluster';
@@ -125,11 +125,6 @@ export function declarationIndexOf(cluster: Cluster): DeclarationIndex {
   const declarations = known.get(cluster) ?? indexDeclarations(cluster);
   known.set(cluster, declarations);
   return declarations;
-}
-
-/** Returns the position of an element's header. */
-export function headerOf({ declaration, block }: DeclaredElement): Place {
-  return { declaration, span: block.header };
 }
 
 /** Keywords that can precede a name in an expression, and the kind they stand for. Some kinds have several keywords. */

@@ -1,6 +1,6 @@
 /** The data of a debug session: a finished run, the current step in it, and what the session needs from the server. */
 
-import type { Declaration, Finding, Place } from '../language/declaration';
+import { blockHeaderOf, type Declaration, type Finding, type Place } from '../language/declaration';
 import type { Document } from '../language/document';
 import type { Range } from '../language/span';
 import type { Cluster } from '../model/cluster';
@@ -8,7 +8,7 @@ import type { LaunchSettings } from '../protocol/simulation';
 import { historyOf, type History } from '../run/history';
 import type { ClusterState } from '../run/state';
 import { causesOf, type Run, type Subject, type TraceEvent } from '../run/trace';
-import { declarationIndexOf, headerOf, type DeclarationIndex } from './declarations';
+import { declarationIndexOf, type DeclarationIndex } from './declarations';
 import type { ObservedStep } from './expression/evaluate';
 
 /** A run and the current position in it. Independent of the debug protocol. */
@@ -68,7 +68,7 @@ export function recordingOf(design: SimulatedDesign, run: Run): Recording {
     const written = places.get(event);
     if (written) return written;
     const found = declarations.find(event.subject);
-    return found && headerOf(found);
+    return found && blockHeaderOf(found);
   };
   let last = { step: 0, state: history.at(0) };
   return {

@@ -48,6 +48,17 @@ export interface Place {
   readonly span: Span;
 }
 
+/** Returns the place of a block's header. Missing attributes are reported there. */
+export function blockHeaderOf({
+  block,
+  declaration,
+}: {
+  readonly block: Block;
+  readonly declaration: Declaration;
+}): Place {
+  return { declaration, span: block.header };
+}
+
 export type Severity = 'error' | 'warning' | 'info' | 'hint';
 
 /** Replaces the text at `place`, or inserts there if the span is empty. */

@@ -19,7 +19,7 @@ import { lacksProcessors } from './processors';
 import type { PlacementPolicy } from './profile';
 import { storagesOf } from './replicas';
 import { nodesWithDevices } from './ties';
-import type { Dependency, Ref } from './values';
+import { dependencyKeys, type Dependency, type Ref } from './values';
 
 /** A possible owner of a resource: a name in a list, or a node. */
 type Owner = Pick<Ref, 'key'>;
@@ -61,14 +61,8 @@ export function ownerListsBy<T extends Owner>(
     lists.set(resource.key, distinct([...(lists.get(resource.key) ?? unrestricted), ...own, ...needed]));
   }
   // The lists of a resource include those of its dependencies, so only resources without dependents count.
-  const named = new Set(resources.flatMap(({ values }) => keysIn(values.depends_on)));
+  const named = new Set(resources.flatMap(({ values }) => dependencyKeys(values.depends_on)));
   return distinct(resources.filter(({ key }) => !named.has(key)).flatMap(({ key }) => lists.get(key) ?? unrestricted));
-}
-
-/** Keys of the resources in a dependency expression. */
-function keysIn(expression: Dependency | undefined): readonly string[] {
-  if (!expression) return [];
-  return expression.kind === 'resource' ? [expression.ref.key] : expression.operands.flatMap(keysIn);
 }
 
 /** Returns the resources so that each one follows its dependencies. It uses a stack of its own because chains can be thousands long. */
@@ -84,7 +78,7 @@ function providersFirst(resources: readonly Resource[]): ReadonlySet<Resource> {
     }
     entered.add(next);
     stack.push(next);
-    for (const key of keysIn(next.values.depends_on)) {
+    for (const key of dependencyKeys(next.values.depends_on)) {
       const provider = byKey.get(key);
       if (provider && !entered.has(provider)) stack.push(provider);
     }

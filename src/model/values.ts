@@ -22,6 +22,12 @@ export type Dependency =
       readonly place: Place;
     };
 
+/** Returns the keys of the resources in a dependency expression. */
+export function dependencyKeys(expression: Dependency | undefined): readonly string[] {
+  if (!expression) return [];
+  return expression.kind === 'resource' ? [expression.ref.key] : expression.operands.flatMap(dependencyKeys);
+}
+
 /** A witness as written: a name, which can be that of a disk, or a file share or cloud account in quotes. */
 export interface WitnessValue {
   readonly text: string;

@@ -2,6 +2,7 @@
 
 import type { DiagramOptions, ViewName } from '../diagram/diagram';
 import type { FromPanel, PanelCommand, SavedPanelState, PostedMessage } from './diagram-panel';
+import type { ElementTarget } from './element-menu';
 import type { SessionAction } from './timeline';
 import type { WireRange } from './files';
 
@@ -156,4 +157,9 @@ export function parsePosted(value: unknown): PostedMessage | undefined {
 export function parseSavedPanelState(value: unknown): SavedPanelState | undefined {
   if (!isRecord(value) || typeof value['uri'] !== 'string') return undefined;
   return { uri: value['uri'], view: oneOf(views, value['view']) ?? 'overview' };
+}
+
+/** Checks whether the argument of a command names an element of a design. */
+export function isElementTarget(given: unknown): given is ElementTarget {
+  return isRecord(given) && typeof given['uri'] === 'string' && typeof given['element'] === 'string';
 }

@@ -155,3 +155,23 @@ export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K,
   }
   return groups;
 }
+
+/** Adds up numbers. */
+export function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, one) => total + one, 0);
+}
+
+/** Adds up a number of each item. Items without one count as 0. */
+export function sumBy<T>(items: readonly T[], valueOf: (item: T) => number | undefined): number {
+  return items.reduce((total, item) => total + (valueOf(item) ?? 0), 0);
+}
+
+/** Returns a list of the value, which is empty if the value is undefined. */
+export function present<T>(value: T | undefined): readonly T[] {
+  return value === undefined ? [] : [value];
+}
+
+/** Checks whether two lists have identical items in the same order. */
+export function isSameList<T>(one: readonly T[], other: readonly T[]): boolean {
+  return one.length === other.length && one.every((value, index) => value === other[index]);
+}

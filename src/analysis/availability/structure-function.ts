@@ -49,36 +49,36 @@ function fromState(proof: SurvivalProof, of: Subject, own: readonly GroupTraits[
     cluster.profile.preemption && group.priority < Math.min(priority, preemptionBounds.neverFrom);
   const isRuled = ({ group }: GroupTraits): boolean =>
     cluster.affinityRules.all.some(({ values }) => values.groups?.some(({ key }) => key === group.key));
-  const isAffected = (damage: FaultImpact, group: GroupTraits): boolean =>
-    displaces(damage, group) || preempts(damage, group) || isRuled(group);
+  const isAffected = (impact: FaultImpact, group: GroupTraits): boolean =>
+    displaces(impact, group) || preempts(impact, group) || isRuled(group);
   const lists = [...new Set([...proof.traits.groups.values()].map(({ nodes }) => nodes))];
   const [first] = cluster.nodes.all;
   const networks = first ? Object.values(attachments(cluster, first)) : [];
   return {
     survives: (faults) => {
-      const damages = proof.damagesOf(faults);
-      const hasQuorum = proof.keepsQuorum(damages);
+      const impacts = proof.impactsOf(faults);
+      const hasQuorum = proof.keepsQuorum(impacts);
       if (hasQuorum !== true) return hasQuorum;
-      if (damages.some(needsRun)) return undefined;
+      if (impacts.some(needsRun)) return undefined;
       const isSafe = (group: GroupTraits): boolean =>
-        !damages.some((damage) => isAffected(damage, group)) || proof.alwaysPlaces(group, damages);
-      return own.every(isSafe) || proof.placesAll(damages) || undefined;
+        !impacts.some((impact) => isAffected(impact, group)) || proof.alwaysPlaces(group, impacts);
+      return own.every(isSafe) || proof.placesAll(impacts) || undefined;
     },
     classOf: (fault) => {
       // Some nodes of a site or rack may be in the set already, and no two devices have the same connections.
-      const damage = proof.damageOf(fault);
-      const isLocation = fault.kind !== 'node' && damage.nodes.length > 0;
-      if (isLocation || damage.isLink || damage.devices.length > 0) return `${fault.kind} ${fault.key}`;
-      const { nodes, networks: lost, hasWitness, isPredictable, movingMb, largestMb } = damage;
+      const impact = proof.impactOf(fault);
+      const isLocation = fault.kind !== 'node' && impact.nodes.length > 0;
+      if (isLocation || impact.isLink || impact.devices.length > 0) return `${fault.kind} ${fault.key}`;
+      const { nodes, networks: lost, hasWitness, isPredictable, movingMb, largestMb } = impact;
       return JSON.stringify([
         nodes.map(({ node, isUp, votes, capacityMb, freeMb }) => [
           [isUp, votes, capacityMb, freeMb, node.values.site?.key, node.values.rack?.key],
           lists.map((list) => list.includes(node)),
         ]),
         lost.map((network) => networks.map((keys: readonly string[]) => keys.includes(network))),
-        [hasWitness, isPredictable, movingMb, damage.disks.size > 0, needsRun(damage)],
+        [hasWitness, isPredictable, movingMb, impact.disks.size > 0, needsRun(impact)],
         lists.map((list) => largestMb.get(list)),
-        own.map((group) => isAffected(damage, group)),
+        own.map((group) => isAffected(impact, group)),
       ]);
     },
   };

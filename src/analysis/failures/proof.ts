@@ -10,6 +10,7 @@ import { quorumSetup } from '../../model/quorum';
 import { endState, type ClusterState } from '../../run/state';
 import type { Subject } from '../../run/trace';
 import type { DeviceElement } from '../../simulation/state/infrastructure';
+import { sumBy } from '../../util/arrays';
 import { ownerIn, unclusteredMb } from '../placement/snapshot';
 import { elementsFailedBy, type Fault } from './faults';
 import { designTraits, type DesignTraits, type GroupTraits } from './group-traits';
@@ -48,10 +49,6 @@ export interface FaultImpact {
   readonly degrades: ReadonlySet<string>;
 }
 
-function sum<T>(items: readonly T[], valueOf: (item: T) => number): number {
-  return items.reduce((total, item) => total + valueOf(item), 0);
-}
-
 const traitsBySimulator = new WeakMap<FailureSimulator, DesignTraits | undefined>();
 
 function traitsOf(simulator: FailureSimulator): DesignTraits | undefined {
@@ -63,7 +60,7 @@ function traitsOf(simulator: FailureSimulator): DesignTraits | undefined {
 /** Proves that further faults are survived, starting from a state in which the cluster has settled. */
 export class SurvivalProof {
   readonly nodes: readonly ProofNode[];
-  readonly #damages = new Map<Fault, FaultImpact>();
+  readonly #impacts = new Map<Fault, FaultImpact>();
   readonly #earlier: readonly FaultImpact[];
   /** Guest clusters whose votes are not where they were at the start, so that the loss of a member can end differently. */
   readonly #withMovedVotes: ReadonlySet<string>;
@@ -93,11 +90,11 @@ export class SurvivalProof {
       const votes =
         state.get('node', node.name, 'present') === true ? Number(state.get('node', node.name, 'votes')) : 0;
       const isUp = state.get('node', node.name, 'state') === 'up';
-      return { node, isUp, votes, groups, capacityMb, freeMb: capacityMb - sum(groups, ({ needsMb }) => needsMb) };
+      return { node, isUp, votes, groups, capacityMb, freeMb: capacityMb - sumBy(groups, ({ needsMb }) => needsMb) };
     });
-    this.#demandMb = sum([...traits.groups.values()], ({ needsMb }) => needsMb);
+    this.#demandMb = sumBy([...traits.groups.values()], ({ needsMb }) => needsMb);
     // The groups of nodes that failed earlier have moved already, so these faults only leave their disks, networks and witness missing.
-    this.#earlier = earlier.map((fault) => this.damageOf(fault));
+    this.#earlier = earlier.map((fault) => this.impactOf(fault));
   }
 
   /** Returns a proof for each start of a simulator; undefined if the design allows none. */
@@ -132,13 +129,13 @@ export class SurvivalProof {
   }
 
   /** Returns the effect of a fault in this state. */
-  damageOf(fault: Fault): FaultImpact {
-    const damage = this.#damages.get(fault) ?? this.#computeDamage(fault);
-    this.#damages.set(fault, damage);
-    return damage;
+  impactOf(fault: Fault): FaultImpact {
+    const impact = this.#impacts.get(fault) ?? this.#computeImpact(fault);
+    this.#impacts.set(fault, impact);
+    return impact;
   }
 
-  #computeDamage(fault: Fault): FaultImpact {
+  #computeImpact(fault: Fault): FaultImpact {
     const { usersOf, guestsOf, withUnclustered } = this.traits;
     const failed = elementsFailedBy(this.simulator.cluster, [fault]);
     const { networks, devices } = failsWith(this.simulator.cluster, fault);
@@ -156,7 +153,7 @@ export class SurvivalProof {
       hasWitness: failed.hasWitness,
       isLink: fault.kind === 'link',
       isPredictable: moving.every((one) => one.isPortable) && !nodes.some(({ node }) => withUnclustered.has(node.key)),
-      movingMb: sum(moving, ({ needsMb }) => needsMb),
+      movingMb: sumBy(moving, ({ needsMb }) => needsMb),
       priority: moving.reduce((highest, { priority }) => Math.max(highest, priority), 0),
       largestMb,
       interrupts: new Set(displaced.flatMap(({ nested }) => nested)),
@@ -168,24 +165,24 @@ export class SurvivalProof {
   }
 
   /** Returns the effects of the faults, and of those that happened before this state. */
-  damagesOf(faults: readonly Fault[]): readonly FaultImpact[] {
-    return [...this.#earlier, ...faults.map((fault) => this.damageOf(fault))];
+  impactsOf(faults: readonly Fault[]): readonly FaultImpact[] {
+    return [...this.#earlier, ...faults.map((fault) => this.impactOf(fault))];
   }
 
-  #remaining(damages: readonly FaultImpact[]): readonly ProofNode[] {
-    return this.nodes.filter((node) => !damages.some(({ nodes }) => nodes.includes(node)));
+  #remaining(impacts: readonly FaultImpact[]): readonly ProofNode[] {
+    return this.nodes.filter((node) => !impacts.some(({ nodes }) => nodes.includes(node)));
   }
 
   /** Checks whether the remaining nodes have quorum; undefined if links, networks or devices are lost that they may need. */
-  keepsQuorum(damages: readonly FaultImpact[]): boolean | undefined {
+  keepsQuorum(impacts: readonly FaultImpact[]): boolean | undefined {
     const { state, traits, simulator } = this;
     const { cluster } = simulator;
-    const left = this.#remaining(damages);
+    const left = this.#remaining(impacts);
     if (left[0] === undefined) return false;
-    if (damages.some(({ isLink }) => isLink)) return undefined;
-    const devices = damages.flatMap((damage) => damage.devices);
+    if (impacts.some(({ isLink }) => isLink)) return undefined;
+    const devices = impacts.flatMap((impact) => impact.devices);
     if (devices.length > 0 && !traits.areSpare(devices)) return undefined;
-    const lost = damages.flatMap(({ networks }) => networks);
+    const lost = impacts.flatMap(({ networks }) => networks);
     if (lost.length > 0 && !traits.hasUniformNetworks) return undefined;
     const areLost = (keys: readonly string[]): boolean => keys.length > 0 && keys.every((key) => lost.includes(key));
     const networks = attachments(cluster, left[0].node);
@@ -193,28 +190,28 @@ export class SurvivalProof {
     const { witness, disk } = quorumSetup(cluster);
     const lacksWitness =
       state.get('witness', witness ?? '', 'state') === 'failed' ||
-      damages.some(({ hasWitness }) => hasWitness) ||
+      impacts.some(({ hasWitness }) => hasWitness) ||
       (disk === undefined && areLost(networks.witness));
     const ofWitness = witness === undefined || lacksWitness ? 0 : Number(state.get('witness', witness, 'votes'));
-    return sum(left, ({ votes }) => votes) + ofWitness >= Number(state.get('cluster', cluster.name, 'needed'));
+    return sumBy(left, ({ votes }) => votes) + ofWitness >= Number(state.get('cluster', cluster.name, 'needed'));
   }
 
   /** Checks whether every group that moves finds a node without preemption: the others have too little memory to fill all its nodes. */
-  placesAll(damages: readonly FaultImpact[]): boolean {
-    if (!damages.every(({ isPredictable }) => isPredictable)) return false;
-    const left = this.#remaining(damages);
+  placesAll(impacts: readonly FaultImpact[]): boolean {
+    if (!impacts.every(({ isPredictable }) => isPredictable)) return false;
+    const left = this.#remaining(impacts);
     // A group that moves without its disk goes from node to node, and takes up memory on two at a time.
-    const copies = damages.some(({ disks }) => disks.size > 0) ? 2 : 1;
-    const movingMb = copies * sum(damages, (damage) => damage.movingMb);
-    return damages.every(({ largestMb }) =>
+    const copies = impacts.some(({ disks }) => disks.size > 0) ? 2 : 1;
+    const movingMb = copies * sumBy(impacts, (impact) => impact.movingMb);
+    return impacts.every(({ largestMb }) =>
       [...largestMb].every(([nodes, mb]) => this.#fillMb(left, nodes, mb, 'freeMb') > movingMb - mb),
     );
   }
 
   /** Checks whether a group finds a node in the end, even if it is preempted: all other groups together cannot fill its nodes. */
-  alwaysPlaces({ isPortable, nodes, needsMb }: GroupTraits, damages: readonly FaultImpact[]): boolean {
+  alwaysPlaces({ isPortable, nodes, needsMb }: GroupTraits, impacts: readonly FaultImpact[]): boolean {
     return (
-      isPortable && this.#fillMb(this.#remaining(damages), nodes, needsMb, 'capacityMb') > this.#demandMb - needsMb
+      isPortable && this.#fillMb(this.#remaining(impacts), nodes, needsMb, 'capacityMb') > this.#demandMb - needsMb
     );
   }
 
@@ -226,7 +223,7 @@ export class SurvivalProof {
     of: 'freeMb' | 'capacityMb',
   ): number {
     const isAny = able.length === this.nodes.length;
-    return sum(left, (one) =>
+    return sumBy(left, (one) =>
       one.isUp && (isAny || able.includes(one.node)) ? Math.max(0, one[of] - needsMb + 1) : 0,
     );
   }
@@ -236,10 +233,10 @@ export class SurvivalProof {
    * stops alone. If all are node failures, true means that they stop none.
    */
   addsNoLoss(faults: readonly Fault[]): boolean {
-    const damages = this.damagesOf(faults);
+    const impacts = this.impactsOf(faults);
     // Roles and guest clusters use networks in ways that votes and memory do not show.
     const usesNetworks = (): boolean => this.simulator.services.at(-1)?.kind !== 'virtual_machine';
-    if (damages.some(({ networks }) => networks.length > 0) && usesNetworks()) return false;
+    if (impacts.some(({ networks }) => networks.length > 0) && usesNetworks()) return false;
     // A guest cluster that runs with fewer members comes back when these do, unless it loses them at the same time as the others.
     const hitsDegraded = (one: FaultImpact, other: FaultImpact): boolean =>
       [...one.degrades].some((name) =>
@@ -249,7 +246,7 @@ export class SurvivalProof {
             other.degrades.has(name) ||
             (other.interrupts.has(name) && !this.#earlier.includes(one)),
       );
-    if (damages.some((one) => damages.some((other) => hitsDegraded(one, other)))) return false;
-    return this.keepsQuorum(damages) === true && this.placesAll(damages);
+    if (impacts.some((one) => impacts.some((other) => hitsDegraded(one, other)))) return false;
+    return this.keepsQuorum(impacts) === true && this.placesAll(impacts);
   }
 }

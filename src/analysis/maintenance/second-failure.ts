@@ -99,10 +99,10 @@ function countByKind(services: readonly Service[]): Pick<SecondFailureRisk, 'mac
 /** The load balancer can move groups until a failover begins, so the groups of the node have to find memory in any placement. */
 function isProved(proof: SurvivalProof, fault: Fault): boolean {
   if (!proof.addsNoLoss([fault])) return false;
-  const { nodes, largestMb } = proof.damageOf(fault);
+  const { nodes, largestMb } = proof.impactOf(fault);
   const largest = nodes.flatMap(({ groups }) => groups).filter((one) => one.needsMb === largestMb.get(one.nodes));
-  const damages = proof.damagesOf([fault]);
-  return largest.every((group) => proof.alwaysPlaces(group, damages));
+  const impacts = proof.impactsOf([fault]);
+  return largest.every((group) => proof.alwaysPlaces(group, impacts));
 }
 
 /** Finds the risks of the steps of one plan. Call `risksOf` for the steps in their order. */

@@ -1,7 +1,7 @@
 /** Simulates the node failures that a cluster claims to tolerate, and sorts those that it does not survive by the rule that reports them. */
 import { attributeIn } from '../../checks/edits/text';
-import { blockHeaderOf, writtenValueOf } from '../../checks/queries/syntax';
-import type { Place } from '../../language/declaration';
+import { writtenValueOf } from '../../checks/queries/syntax';
+import { blockHeaderOf, type Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
 import { countOf, formatList } from '../../util/text';

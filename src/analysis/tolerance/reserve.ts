@@ -4,6 +4,7 @@ import type { VirtualMachine } from '../../model/elements';
 import { bytesPerMb, nodeMb } from '../../model/memory';
 import { machinesOf } from '../../model/owners';
 import type { ClusterState } from '../../run/state';
+import { sum } from '../../util/arrays';
 import { countOfSets, faultCombinations } from '../failures/combinations';
 import { ownerIn } from '../placement/snapshot';
 
@@ -30,10 +31,6 @@ interface Host {
 /** Without the 64 MB that a run adds for each machine: the published example leaves them out. */
 function sizeOf({ values }: VirtualMachine): number {
   return (values.memory ?? 0) / bytesPerMb;
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, one) => total + one, 0);
 }
 
 function largestOf(hosts: readonly Host[]): number {

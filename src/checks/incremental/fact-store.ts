@@ -1,7 +1,7 @@
 /** Stores the facts of a design, and updates them for changed declarations. */
 
 import type { BoundDeclaration } from '../../model/bind/declaration';
-import { indexInList } from '../../util/arrays';
+import { indexInList, isSameList } from '../../util/arrays';
 import { noFacts } from '../facts/fact';
 import { factNames, factsIn, factTables, type FactTableRow } from '../facts/facts';
 import type { Facts, Checked } from '../facts/types';
@@ -291,7 +291,7 @@ function takeHasChanged(row: FactRow): boolean {
   const [before] = changes.removed;
   const [after] = changes.added;
   const isOne = changes.removed.length === 1 && changes.added.length === 1 && before && after;
-  const isSame = isOne && before.place === after.place && isEqual(before.values, after.values);
+  const isSame = isOne && before.place === after.place && isSameList(before.values, after.values);
   return changes.removed.length + changes.added.length > 0 && !isSame;
 }
 
@@ -308,10 +308,6 @@ function firstIndexFrom(owners: readonly BoundDeclaration[], position: number, p
     else high = middle;
   }
   return low;
-}
-
-function isEqual(one: readonly unknown[], other: readonly unknown[]): boolean {
-  return one.length === other.length && one.every((value, index) => value === other[index]);
 }
 
 /** Positions of declarations in a design. */

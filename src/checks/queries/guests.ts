@@ -1,13 +1,13 @@
 /** Queries about guest clusters, NLB clusters and guest operating systems. */
 
-import type { Place } from '../../language/declaration';
+import { blockHeaderOf, type Place } from '../../language/declaration';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, GuestCluster, NlbCluster, VirtualMachine } from '../../model/elements';
 import { startingNode } from '../../model/owners';
 import type { Ref } from '../../model/values';
 import { elementsIn } from './elements';
-import { blockHeaderOf, hasSyntaxErrors, isUnreadable, writtenValueOf } from './syntax';
+import { hasSyntaxErrors, isUnreadable, writtenValueOf } from './syntax';
 
 /** A guest cluster or NLB cluster. */
 export type GuestOrNlbCluster = GuestCluster | NlbCluster;

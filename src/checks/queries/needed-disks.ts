@@ -1,6 +1,6 @@
 /** Finds disks that a resource needs but does not depend on, and the fix for that. */
 
-import type { Edit, Fix, Related } from '../../language/declaration';
+import { blockHeaderOf, type Edit, type Fix, type Related } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import {
   isVirtualMachine,
@@ -18,7 +18,7 @@ import type { Found } from '../rule';
 import { dependencyRequires, waitsFor } from './dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn } from './disks';
 import { filesOfResource } from './files';
-import { blockHeaderOf, hasSyntaxErrors, isUnreadable, blockLabelOf } from './syntax';
+import { hasSyntaxErrors, isUnreadable, blockLabelOf } from './syntax';
 
 type Stored = VirtualMachine | VirtualMachineConfiguration;
 

@@ -1,6 +1,6 @@
 /** The quorum of the host cluster and of each guest cluster, as the rules check it. */
 
-import type { Place } from '../../language/declaration';
+import { blockHeaderOf, type Place } from '../../language/declaration';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, ClusterSettings, GuestCluster, Quorum } from '../../model/elements';
@@ -12,7 +12,7 @@ import { attributeIn } from '../edits/text';
 import { elementsIn } from './elements';
 import { memberRefs, initialHostOf } from './guests';
 import { guestRelease } from './releases';
-import { blockHeaderOf, isUnreadable, writtenValueOf } from './syntax';
+import { isUnreadable, writtenValueOf } from './syntax';
 
 /** The quorum of a cluster, with the numbers that determine its votes. */
 export interface QuorumScope {

@@ -1,6 +1,6 @@
 /** Finds the place in the text at which a finding about an element is shown. */
 
-import type { Declaration, Place } from '../../language/declaration';
+import { blockHeaderOf, type Declaration, type Place } from '../../language/declaration';
 import { blockSchema, topKeywords } from '../../language/schema/schema';
 import type { Span } from '../../language/span';
 import type { Attribute, Block } from '../../language/tree';
@@ -11,11 +11,6 @@ import { attributeIn } from '../edits/text';
 export interface Written {
   readonly block: Block;
   readonly declaration: Declaration;
-}
-
-/** Returns the header of a block. Missing attributes are reported there. */
-export function blockHeaderOf({ block, declaration }: Written): Place {
-  return { declaration, span: block.header };
 }
 
 /** Returns the label of a block, or its keyword if it has no label. */

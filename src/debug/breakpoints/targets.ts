@@ -1,13 +1,13 @@
 /** What a breakpoint can watch: the element or statement in a line, a property, or a kind of problem. */
 
-import type { Place } from '../../language/declaration';
+import { blockHeaderOf, type Place } from '../../language/declaration';
 import { spanTouches } from '../../language/span';
 import type { Cluster } from '../../model/cluster';
 import { allGroups } from '../../model/guest-clusters';
 import { labelOfKind } from '../../model/kinds';
 import { countWhile } from '../../run/columns';
 import type { StateProperty, Subject, TraceEvent } from '../../run/trace';
-import { headerOf, subjectKindOf } from '../declarations';
+import { subjectKindOf } from '../declarations';
 import { isStateProperty } from '../expression/evaluate';
 import type { Recording, SimulatedDesign } from '../playback';
 
@@ -161,7 +161,7 @@ export function watchedAt({ design, declarations }: Recording, source: string, l
   const spot = design.declarationAt(source, line);
   const found = spot && declarations.at(spot.declaration, spot.offset);
   if (!found) return undefined;
-  return { watched: { kind: 'thing', subject: found.subject, property: undefined }, place: headerOf(found) };
+  return { watched: { kind: 'thing', subject: found.subject, property: undefined }, place: blockHeaderOf(found) };
 }
 
 /** Returns the lines from `first` to `last` that can have a breakpoint. Lines count from 0. */

@@ -24,6 +24,7 @@ import { networkOfAddress } from '../../model/networks';
 import { majorityOf } from '../../model/quorum';
 import type { Dependency } from '../../model/values';
 import { networksBySwitch, ofClients } from '../../model/virtual-switches';
+import { present } from '../../util/arrays';
 import { frameOrCardId, isOneCard } from '../anchors';
 import { locationsOfMachine, type PathRoot } from '../files';
 import { ids, machineId, machineClusterId, machineClustersOf, type MachineCluster } from '../ids';
@@ -73,10 +74,6 @@ export function unitId(element: UnitElement): string {
     default:
       return ids[element.kind](element.name);
   }
-}
-
-function present<T>(element: T | undefined): readonly T[] {
-  return element === undefined ? [] : [element];
 }
 
 /** Says which storage the nodes use for a disk: after a failover, that of its replica. */

@@ -9,7 +9,7 @@ import {
 } from '../../protocol/high-availability';
 import type { DesignServer } from '../shared/client';
 import { commands, registerCommand } from '../shared/commands';
-import { editorOf, openDocument, revealRange } from '../shared/designs';
+import { editorOf, openDocument, revealRange, toEditorRange } from '../shared/designs';
 import { UserError } from '../shared/errors';
 import type { Feature, Services } from '../shared/services';
 
@@ -56,9 +56,7 @@ async function makeHighlyAvailable(
     const answer = await askForConfirmation(plan, isChanged);
     if (answer?.kind === 'report') return openReport(plan);
     if (answer?.kind === 'go') {
-      const { start, end } = answer.check.range;
-      const range = new vscode.Range(start.line, start.character, end.line, end.character);
-      return revealRange(vscode.Uri.parse(answer.check.uri), range);
+      return revealRange(vscode.Uri.parse(answer.check.uri), toEditorRange(answer.check.range));
     }
     if (!answer) return;
     if (await history.apply(plan.files)) {

@@ -1,7 +1,7 @@
 /** Finds the design that a command refers to and its editors, and applies edits to its files. */
 
 import * as vscode from 'vscode';
-import type { PlannedFile } from '../../protocol/files';
+import type { PlannedFile, WireRange } from '../../protocol/files';
 import { languageId } from '../../protocol/server';
 import { sameDesignRequest } from '../../protocol/simulation';
 import { unique } from '../../util/arrays';
@@ -78,6 +78,11 @@ export async function revealRange(uri: vscode.Uri, range: vscode.Range, preserve
   const editor = await vscode.window.showTextDocument(uri, { viewColumn: column, preview: false, preserveFocus });
   editor.selection = new vscode.Selection(range.start, range.start);
   editor.revealRange(range, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
+}
+
+/** Converts a range of the protocol to one of VS Code. */
+export function toEditorRange({ start, end }: WireRange): vscode.Range {
+  return new vscode.Range(start.line, start.character, end.line, end.character);
 }
 
 /** Shows the start of a line. */
@@ -200,9 +205,7 @@ export async function applyFiles(files: readonly PlannedFile[]): Promise<boolean
   for (const { document, file } of opened) {
     edit.set(
       document.uri,
-      file.edits.map(({ range: { start, end }, newText }) =>
-        vscode.TextEdit.replace(new vscode.Range(start.line, start.character, end.line, end.character), newText),
-      ),
+      file.edits.map(({ range, newText }) => vscode.TextEdit.replace(toEditorRange(range), newText)),
     );
   }
   return vscode.workspace.applyEdit(edit);

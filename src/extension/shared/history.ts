@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import type { PlannedFile } from '../../protocol/files';
-import { applyFiles, openDocument } from './designs';
+import { applyFiles, openDocument, toEditorRange } from './designs';
 
 /** Edits that restore the text before a change. Offsets count in the text after it. */
 interface Reversal {
@@ -13,8 +13,8 @@ interface Reversal {
 function reversalOf(document: vscode.TextDocument, { edits }: PlannedFile): Reversal {
   const lineBreak = document.eol === vscode.EndOfLine.CRLF ? '\r\n' : '\n';
   const ranges = edits
-    .map(({ range: { start, end }, newText }) => ({
-      range: new vscode.Range(start.line, start.character, end.line, end.character),
+    .map(({ range, newText }) => ({
+      range: toEditorRange(range),
       // VS Code gives inserted text the line breaks of the document.
       length: newText.replaceAll(/\r?\n/g, lineBreak).length,
     }))

@@ -1,5 +1,6 @@
 /** The totals of an import, which the user can check against the source. */
 import { bytesPerMb } from '../../model/memory';
+import { sumBy } from '../../util/arrays';
 import { formatCount, formatNumber } from '../../util/text';
 import type { Draft } from './draft';
 import type { InventoryMachine } from './inventory/elements';
@@ -23,10 +24,6 @@ function numberIn({ values }: Draft, attribute: string): number | undefined {
   return typeof value === 'number' ? value : undefined;
 }
 
-function sum<T>(items: readonly T[], valueOf: (item: T) => number | undefined): number {
-  return items.reduce((total, item) => total + (valueOf(item) ?? 0), 0);
-}
-
 /** Adds up the virtual machines of a design. `listed`: their rows if they are from an inventory, which has figures that no disk in the design has. */
 export function totalsOfImport(drafts: readonly Draft[], listed: readonly InventoryMachine[]): ImportTotals {
   const machines = drafts
@@ -38,13 +35,14 @@ export function totalsOfImport(drafts: readonly Draft[], listed: readonly Invent
     .flatMap(({ blocks = [] }) => blocks)
     .map((disk) => (disk.keyword === 'vhd' ? disk : (clustered.get(disk.label) ?? disk)));
   const disks = [...new Map(attached.map((disk) => [disk.label?.toLowerCase(), disk])).values()];
-  const storage = sum(disks, (disk) => numberIn(disk, 'size')) + sum(listed, ({ unlistedStorage }) => unlistedStorage);
+  const storage =
+    sumBy(disks, (disk) => numberIn(disk, 'size')) + sumBy(listed, ({ unlistedStorage }) => unlistedStorage);
   const hasUse = disks.some((disk) => numberIn(disk, 'used_size') !== undefined);
   const inUse =
-    sum(listed, ({ storageInUse }) => storageInUse) ||
-    (hasUse ? sum(disks, (disk) => numberIn(disk, 'used_size') ?? numberIn(disk, 'size')) : 0);
-  const memoryOf = (some: readonly Draft[]): number => sum(some, (one) => numberIn(one, 'memory')) / bytesPerMb;
-  const processorsOf = (some: readonly Draft[]): number => sum(some, (one) => numberIn(one, 'processors') ?? 1);
+    sumBy(listed, ({ storageInUse }) => storageInUse) ||
+    (hasUse ? sumBy(disks, (disk) => numberIn(disk, 'used_size') ?? numberIn(disk, 'size')) : 0);
+  const memoryOf = (some: readonly Draft[]): number => sumBy(some, (one) => numberIn(one, 'memory')) / bytesPerMb;
+  const processorsOf = (some: readonly Draft[]): number => sumBy(some, (one) => numberIn(one, 'processors') ?? 1);
   return {
     vms: machines.length,
     running: running.length,

@@ -1,6 +1,6 @@
 /** Creates the implied resources of one group from its plan. */
 
-import type { Place } from '../../language/declaration';
+import { blockHeaderOf, type Place } from '../../language/declaration';
 import type { Span } from '../../language/span';
 import type { Block } from '../../language/tree';
 import {
@@ -37,11 +37,6 @@ export function completeGroup(group: Group, plan: GroupPlan): Group {
   return { kind, name, key, values, block, declaration, resources, guestCluster };
 }
 
-/** Returns the place of an implied resource, which is that of its virtual machine. */
-function headerOf({ block, declaration }: VirtualMachine): Place {
-  return { declaration, span: block.header };
-}
-
 /**
  * Returns the span of an implied resource: the block of the virtual machine and the character before it. Being larger,
  * it is never the innermost element at a position, so the virtual machine is found instead.
@@ -63,7 +58,7 @@ function refTo(name: string, place: Place): Ref {
 
 /** Returns an expression that requires all names; undefined if there are none. */
 function dependencyOn(names: readonly string[], machine: VirtualMachine): Dependency | undefined {
-  const place = headerOf(machine);
+  const place = blockHeaderOf(machine);
   const terms = names.map((name): Dependency => ({ kind: 'resource', ref: refTo(name, place) }));
   const around = { declaration: machine.declaration, span: spanAround(machine) };
   return terms.length > 1 ? { kind: 'and', operands: terms, parenthesized: false, place: around } : terms[0];
@@ -79,13 +74,13 @@ function diskResource({ name, disk, machine }: ImpliedDisk): Resource {
     block: impliedBlock(machine, 'physical_disk'),
     declaration,
     group,
-    disk: refTo(disk.name, headerOf(machine)),
+    disk: refTo(disk.name, blockHeaderOf(machine)),
     isImplied: true,
   };
 }
 
 function withConfiguration({ machine, configuration, providers }: PlannedMachine): readonly Resource[] {
-  const place = headerOf(machine);
+  const place = blockHeaderOf(machine);
   const own = 'written' in configuration ? configuration.written.name : configuration.name;
   const depends = dependencyOn([own, ...providers], machine);
   const { kind, name, key, block, declaration, group, vhds, passthroughDisks, workloads, shortForm } = machine;

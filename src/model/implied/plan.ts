@@ -11,7 +11,7 @@ import {
   type VirtualMachineConfiguration,
 } from '../elements';
 import { resolveInGroup } from '../paths';
-import type { Dependency } from '../values';
+import { dependencyKeys } from '../values';
 import { disksNeeded, type ShortMachine, type WrittenDesign } from './needs';
 
 /** Information about the whole design that is needed to plan implied resources. */
@@ -97,7 +97,9 @@ function freeConfigurations(
   const taken = new Map<VirtualMachine, VirtualMachineConfiguration>();
   const written = group.resources.filter(isConfiguration);
   if (written.length === 0) return taken;
-  const named = new Set(group.resources.filter(isVirtualMachine).flatMap(({ values }) => keysIn(values.depends_on)));
+  const named = new Set(
+    group.resources.filter(isVirtualMachine).flatMap(({ values }) => dependencyKeys(values.depends_on)),
+  );
   const free = new Set(written.filter(({ key }) => !named.has(key) && !claims.isConfiguration(key)));
   const isNamedAfter: readonly ((configuration: string, machine: string) => boolean)[] = [
     (configuration, machine) => configuration === `${machine} configuration`,
@@ -113,11 +115,6 @@ function freeConfigurations(
     }
   }
   return taken;
-}
-
-function keysIn(expression: Dependency | undefined): readonly string[] {
-  if (!expression) return [];
-  return expression.kind === 'resource' ? [expression.ref.key] : expression.operands.flatMap(keysIn);
 }
 
 function impliedConfiguration(

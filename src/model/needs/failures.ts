@@ -1,4 +1,5 @@
 /** What fails together with an element. The engine, the verdicts and the list of failures in the editor all ask here. */
+import { present } from '../../util/arrays';
 import type { Cluster } from '../cluster';
 import type { Adapter, ClusterNode, Disk, Network, Rack, Server, Site, Storage, Switch } from '../elements';
 import type { FaultKind } from '../kinds';
@@ -29,10 +30,6 @@ export interface FailedTogether {
 }
 
 const nothing: FailedTogether = { nodes: [], devices: [], networks: [], storages: [], disks: [], hasWitness: false };
-
-function present<T>(element: T | undefined): readonly T[] {
-  return element === undefined ? [] : [element];
-}
 
 type Located = ClusterNode | Switch | Server | Storage | Rack | Site | NonNullable<Cluster['settings']>;
 

@@ -7,6 +7,7 @@ import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, formatMemory, machineMb, machineOverheadMb, nodeMb } from '../../model/memory';
+import { sum } from '../../util/arrays';
 import { formatSome } from '../../util/text';
 import { describeAssumption } from '../assumptions';
 import { sectionTitles, type ReportFigure, type ReportSection } from '../report/document';
@@ -30,10 +31,6 @@ interface MemoryCase {
 
 /** With more nodes, only the worst loss has a column. */
 const maxNodeColumns = 8;
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, one) => total + one, 0);
-}
 
 function freeMb({ free }: MemoryCase): number {
   return sum(free.map(({ mb }) => mb));

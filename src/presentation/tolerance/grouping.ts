@@ -1,6 +1,7 @@
 /** Merges services and faults that are alike, so that the table of failure tolerance stays short in a large design. */
 import type { Effect, FailureEffects } from '../../analysis/tolerance/effects';
 import type { ToleranceTone } from '../../protocol/tolerance';
+import { groupBy } from '../../util/arrays';
 
 /** Maximum number of services with a column each, and of merged columns: more cannot be compared at a glance. */
 const maxServices = 48;
@@ -18,17 +19,6 @@ export interface TableGrouping {
 /** Returns the look of an effect in the table. */
 export function effectTone({ outcome }: Effect): ToleranceTone {
   return outcome === 'interrupted' ? 'restarts' : outcome;
-}
-
-/** Puts items with the same key together, in the order of the first ones. */
-function groupBy<T>(items: Iterable<T>, keyOf: (item: T) => string | number): readonly (readonly T[])[] {
-  const groups = new Map<string | number, T[]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group) group.push(item);
-    else groups.set(keyOf(item), [item]);
-  }
-  return [...groups.values()];
 }
 
 /** Returns the effects on each service, with the failures named by `nameOf`. */
@@ -80,7 +70,7 @@ function alikeServices(
   for (;;) {
     const names = effectNames(found, kindOf, columns);
     const fates = effectsByService(found, (failure) => names.get(failure) ?? '');
-    const finer = columns.flatMap((column) => groupBy(column, (service) => fates.get(service) ?? ''));
+    const finer = columns.flatMap((column) => [...groupBy(column, (service) => fates.get(service) ?? '').values()]);
     if (finer.length === columns.length || finer.length > maxColumns) return columns;
     columns = finer;
   }
@@ -99,12 +89,12 @@ export function groupTable(
     if (services.length <= maxServices) return services.map((service) => [service]);
     const positions = new Map(found.map((failure, position) => [failure, String(position)]));
     const fates = effectsByService(found, (failure) => positions.get(failure) ?? '');
-    const columns = groupBy(services, (service) => fates.get(service) ?? '');
+    const columns = [...groupBy(services, (service) => fates.get(service) ?? '').values()];
     return columns.length <= maxColumns ? columns : alikeServices(found, kindOf, services);
   };
   const columns = columnsOf();
   const names = effectNames(found, kindOf, columns);
-  const alike = groupBy(found, (failure) => names.get(failure) ?? '');
+  const alike = [...groupBy(found, (failure) => names.get(failure) ?? '').values()];
   const merged = new Map(
     alike.filter(({ length }) => length >= fewestAlike).flatMap((group) => group.map((one) => [one, group] as const)),
   );

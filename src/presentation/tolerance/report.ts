@@ -2,6 +2,7 @@
 import { describeReason } from '../../analysis/failures/losses';
 import { exemptServices, type Service } from '../../analysis/failures/services';
 import { longestInterruption } from '../../analysis/failures/simulator';
+import { downAfter } from '../../analysis/runbook';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
 import { singlePointsAmong, type SingleFault } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
@@ -25,11 +26,6 @@ const maxNodeRows = 8;
 
 /** Maximum number of services to name in a cell. */
 const maxNames = 12;
-
-/** Returns all services that a fault keeps down until its repair, protected or not. */
-function downAfter({ lost, unprotected }: SingleFault): readonly Service[] {
-  return [...lost.map(({ service }) => service), ...unprotected];
-}
 
 /** Returns the resiliency period if it is a part of the longest interruption, else 0. */
 function waitIn(loss: NodeLoss | undefined): number {

@@ -2,8 +2,7 @@
 import { singlePointCode } from '../../analysis/rules/design/single-point-of-failure';
 import { siteFixes } from '../../analysis/rules/design/site-missing';
 import { addFailureRates } from '../../checks/edits/failure-rates';
-import { blockHeaderOf } from '../../checks/queries/syntax';
-import type { Finding, Fix, Place } from '../../language/declaration';
+import { blockHeaderOf, type Finding, type Fix, type Place } from '../../language/declaration';
 import { collectionOfKind } from '../../model/kinds';
 import { siteLinks } from '../../model/links';
 import { assumptionEditsRequest } from '../../protocol/assumptions';

@@ -2,9 +2,8 @@
 import { analysisFinding } from '../../../checks/codes';
 import { indentationOf, insertion, lineBreakOf, lineStartAt } from '../../../checks/edits/text';
 import { formatSomeNames } from '../../../checks/phrases';
-import { blockHeaderOf } from '../../../checks/queries/syntax';
 import { shownSimulationFindings } from '../../../checks/suppressions';
-import type { Finding, Place } from '../../../language/declaration';
+import { blockHeaderOf, type Finding, type Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
 import { describeLink, linkOfSites, type SiteLink } from '../../../model/links';

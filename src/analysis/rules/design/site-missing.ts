@@ -4,8 +4,8 @@
  */
 import { analysisFinding } from '../../../checks/codes';
 import { setAttribute, type BlockAt } from '../../../checks/edits/text';
-import { blockHeaderOf, hasSyntaxErrors, writtenValueOf } from '../../../checks/queries/syntax';
-import type { Finding, Fix } from '../../../language/declaration';
+import { hasSyntaxErrors, writtenValueOf } from '../../../checks/queries/syntax';
+import { blockHeaderOf, type Finding, type Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import { capitalised } from '../../../util/text';

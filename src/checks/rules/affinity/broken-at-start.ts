@@ -1,5 +1,6 @@
 /** The rule `affinity/broken-at-start`, explained in docs/rules/affinity/broken-at-start.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import type { ClusterNode, Group } from '../../../model/elements';
 import { shouldRun } from '../../../model/owners';
 import { faultDomainOf } from '../../../model/sites';
@@ -10,7 +11,6 @@ import type { Checked } from '../../facts/types';
 import { affinityPhrases, type AffinityKind } from '../../queries/affinity';
 import { groupsIn } from '../../queries/elements';
 import { groupMbAtStart, nodesWithFreeMemory, startOn } from '../../queries/load';
-import { blockHeaderOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds groups whose owners break an affinity rule or an anti-affinity class from the start. */

@@ -1,11 +1,12 @@
 /** The rule `affinity/rule-without-effect`, explained in docs/rules/affinity/rule-without-effect.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import type { AffinityRule } from '../../../model/elements';
 import { countOf, formatList } from '../../../util/text';
 import type { Checked } from '../../facts/types';
 import { affinityPhrases, type AffinityKind } from '../../queries/affinity';
 import { elementsIn } from '../../queries/elements';
-import { blockHeaderOf, writtenValueOf } from '../../queries/syntax';
+import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** For each kind of rule, the kinds with the opposite effect. */

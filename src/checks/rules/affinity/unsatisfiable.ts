@@ -1,6 +1,6 @@
 /** The rule `affinity/unsatisfiable`, explained in docs/rules/affinity/unsatisfiable.md. */
 
-import type { Place } from '../../../language/declaration';
+import { blockHeaderOf, type Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { possibleOwners, shouldRun } from '../../../model/owners';
@@ -10,7 +10,6 @@ import { antiAffinityClassesOf } from '../../edits/anti-affinity';
 import { attributeIn } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { groupsIn } from '../../queries/elements';
-import { blockHeaderOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds enforced anti-affinity classes with more groups than nodes. */

@@ -1,4 +1,5 @@
 /** Finds nodes on which nothing starts. Such a reserve is easy to plan, but the other nodes carry a higher load every day. */
+import { blockHeaderOf } from '../../../language/declaration';
 import type { ClusterNode } from '../../../model/elements';
 import { nodeMb } from '../../../model/memory';
 import { availabilityGroupOf } from '../../../model/replicas';
@@ -7,7 +8,6 @@ import { anyKey } from '../../facts/fact';
 import { hostsAnything, isUpAtStart, loadMb } from '../../queries/load';
 import { formatSomeNames } from '../../phrases';
 import type { DesignRule } from '../../rule';
-import { blockHeaderOf } from '../../queries/syntax';
 
 export const idleReserve: DesignRule = {
   code: 'capacity/idle-reserve',

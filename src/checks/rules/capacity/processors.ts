@@ -3,6 +3,7 @@ import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode } from '../../../model/elements';
 import { logicalProcessorsOf, processorRatio } from '../../../model/processors';
+import { sum } from '../../../util/arrays';
 import { countOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
@@ -41,8 +42,8 @@ function afterFailures(declaration: BoundDeclaration, design: Checked): readonly
   if (sizes.length < nodes.length || sizes.length <= cluster.tolerates) return [];
   if (nodes.some((node) => exceedsRatio(design, node))) return [];
   const lost = sizes.toSorted((one, other) => other - one).slice(0, cluster.tolerates);
-  const logical = sumOf(sizes) - sumOf(lost);
-  const virtual = sumOf(nodes.map((node) => virtualOn(design, node))) + sumOf(design.facts.unownedProcessors(anyKey));
+  const logical = sum(sizes) - sum(lost);
+  const virtual = sum(nodes.map((node) => virtualOn(design, node))) + sum(design.facts.unownedProcessors(anyKey));
   if (virtual <= logical * processorRatio(cluster)) return [];
   return [
     {
@@ -68,8 +69,4 @@ function virtualOn({ facts }: Checked, { key }: ClusterNode): number {
 
 function logicalOf({ values }: ClusterNode): number | undefined {
   return logicalProcessorsOf(values);
-}
-
-function sumOf(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0);
 }

@@ -1,6 +1,6 @@
 /** The rule `capacity/uneven-load`, explained in docs/rules/capacity/uneven-load.md. */
 
-import type { Fix } from '../../../language/declaration';
+import { blockHeaderOf, type Fix } from '../../../language/declaration';
 import type { ClusterNode, Group } from '../../../model/elements';
 import { nodeMb } from '../../../model/memory';
 import { nodesThatCanTake } from '../../../model/owners';
@@ -9,7 +9,6 @@ import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
 import { ruleThresholds } from '../../phrases';
 import { groupMbAtStart, hostsAnything, isUpAtStart, loadMb, startOn } from '../../queries/load';
-import { blockHeaderOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
 
 /** Finds nodes with a much higher load than another node that could take some of it. */

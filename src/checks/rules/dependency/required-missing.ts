@@ -1,6 +1,6 @@
 /** The rule `dependency/required-missing`, explained in docs/rules/dependency/required-missing.md. */
 
-import type { Fix } from '../../../language/declaration';
+import { blockHeaderOf, type Fix } from '../../../language/declaration';
 import type { Resource } from '../../../model/elements';
 import { requiredProvidersOf, providerNames, provides, type Provider } from '../../../model/required-providers';
 import { ofEach } from '../../../util/arrays';
@@ -9,7 +9,7 @@ import { requireAll } from '../../edits/dependency';
 import type { Checked } from '../../facts/types';
 import { isAlwaysOneOf, dependencyTermsOf, waitsFor } from '../../queries/dependencies';
 import { allGroupsIn } from '../../queries/elements';
-import { blockHeaderOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
+import { hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds resources that do not depend on a provider which their type requires. */

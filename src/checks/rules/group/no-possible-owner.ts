@@ -1,5 +1,6 @@
 /** The rule `group/no-possible-owner`, explained in docs/rules/group/no-possible-owner.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { ownerListsOf, type OwnerList } from '../../../model/owners';
@@ -13,7 +14,7 @@ import {
   relatedLists,
   formatListResources,
 } from '../../queries/owners';
-import { blockHeaderOf, writtenValueOf } from '../../queries/syntax';
+import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds groups that no node can own: their resources have no common possible owner, or none is connected to the network of an IP address. */

@@ -1,5 +1,6 @@
 /** The rule `group/single-possible-owner`, explained in docs/rules/group/single-possible-owner.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
@@ -8,7 +9,7 @@ import { formatList } from '../../../util/text';
 import { allGroupsIn } from '../../queries/elements';
 import { ownerCandidatesOf, connectedOwners, possibleCandidates, relatedLists } from '../../queries/owners';
 import type { DeclarationRule, Found } from '../../rule';
-import { blockHeaderOf, writtenValueOf } from '../../queries/syntax';
+import { writtenValueOf } from '../../queries/syntax';
 
 /** Finds groups that only one node can own, by their possible owners or the networks of their IP addresses. A cluster with a single node is reported by another rule. */
 export const singlePossibleOwner: DeclarationRule = {

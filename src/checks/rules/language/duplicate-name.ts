@@ -1,12 +1,12 @@
 /** The rule `language/duplicate-name`, explained in docs/rules/language/duplicate-name.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Design } from '../../../model/design';
 import { elementKinds, namespaces, type Namespace } from '../../../model/kinds';
 import { ofEach, concatenated } from '../../../util/arrays';
 import { elementsIn } from '../../queries/elements';
 import { firstNamed, namedIn, declaredNameOf, type DeclaredName, type LabeledElement } from '../../queries/names';
-import { blockHeaderOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Nodes share the names of their adapters. */

@@ -1,6 +1,6 @@
 /** The rule `language/unused`, explained in docs/rules/language/unused.md. */
 
-import type { Place } from '../../../language/declaration';
+import { blockHeaderOf, type Place } from '../../../language/declaration';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Disk } from '../../../model/elements';
 import { adaptersOf } from '../../../model/cabling';
@@ -10,7 +10,6 @@ import { attributeIn } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { isWitness } from '../../queries/disks';
 import { disksIn, elementsIn, groupsIn } from '../../queries/elements';
-import { blockHeaderOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds elements that nothing in the design uses. They are unnecessary, or something should use them. */

@@ -1,6 +1,6 @@
 /** The rule `network/direct-link`, explained in docs/rules/network/direct-link.md. */
 
-import type { Fix } from '../../../language/declaration';
+import { blockHeaderOf, type Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import { adaptersOf, farEnd, haveCommonNetwork, othersOnNetworksOf } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
@@ -9,7 +9,7 @@ import { hasKnownNetworks } from '../../../model/single-paths';
 import { formatList, shortListOf } from '../../../util/text';
 import { setAttribute } from '../../edits/text';
 import { mayMissSome } from '../../queries/unparsed';
-import { blockHeaderOf, isUnreadable } from '../../queries/syntax';
+import { isUnreadable } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
 
 /** Finds adapters without a switch whose cable does not have exactly two ends. Each network is reported once. */

@@ -1,9 +1,9 @@
 /** The rule `network/no-clients`, explained in docs/rules/network/no-clients.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import { nodesWithoutClients } from '../../../model/cabling';
 import { isCablingValid } from '../../../model/single-paths';
 import { usesClientNetworks } from '../../../model/virtual-switches';
-import { blockHeaderOf } from '../../queries/syntax';
 import { mayMissSome } from '../../queries/unparsed';
 import type { DesignRule } from '../../rule';
 

@@ -1,5 +1,6 @@
 /** The rule `network/single-path`, explained in docs/rules/network/single-path.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import { adaptersOf, farEnd, hasAdapters } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
 import type { Adapter, ClusterNode, Network } from '../../../model/elements';
@@ -9,7 +10,6 @@ import { areInDifferentSites } from '../../../model/sites';
 import { networkLinksOf } from '../../queries/nodes';
 import type { DesignRule, Found } from '../../rule';
 import { mayMissSome } from '../../queries/unparsed';
-import { blockHeaderOf } from '../../queries/syntax';
 import { byAdapterBlock, formatNodes, wrongCableFindings } from '../../single-path-findings';
 
 /** Finds networks, adapters and switches whose failure separates nodes, because nothing else carries their heartbeats. */

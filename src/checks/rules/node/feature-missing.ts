@@ -1,9 +1,9 @@
 /** The rule `node/feature-missing`, explained in docs/rules/node/feature-missing.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import { elementsIn } from '../../queries/elements';
 import { addInstalled, lacksInstalled } from '../../queries/nodes';
 import type { DeclarationRule } from '../../rule';
-import { blockHeaderOf } from '../../queries/syntax';
 
 const feature = 'failover_clustering';
 

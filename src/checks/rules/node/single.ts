@@ -1,9 +1,9 @@
 /** The rule `node/single`, explained in docs/rules/node/single.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
 import { mayMissSome } from '../../queries/unparsed';
-import { blockHeaderOf } from '../../queries/syntax';
 
 /** Finds clusters with a single node. They protect against no failure. */
 export const singleNode: DeclarationRule = {

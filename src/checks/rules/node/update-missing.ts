@@ -1,9 +1,9 @@
 /** The rule `node/update-missing`, explained in docs/rules/node/update-missing.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import type { Version } from '../../../language/schema/version';
 import { elementsIn } from '../../queries/elements';
 import { addInstalled, lacksInstalled } from '../../queries/nodes';
-import { blockHeaderOf } from '../../queries/syntax';
 import type { DeclarationRule } from '../../rule';
 
 /** Finds Windows Server 2008 nodes with the beta version of Hyper-V. Only nodes with a list of updates are checked. */

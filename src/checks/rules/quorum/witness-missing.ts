@@ -1,9 +1,10 @@
 /** The rule `quorum/witness-missing`, explained in docs/rules/quorum/witness-missing.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import { witnessKinds } from '../../../model/quorum';
 import { quorumsIn } from '../../queries/quorum';
 import type { DeclarationRule } from '../../rule';
-import { blockHeaderOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
+import { hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 import { mayMissWitness } from '../../queries/unparsed';
 import { useFreeDisk, useShare } from './witness-fixes';
 

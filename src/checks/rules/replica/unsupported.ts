@@ -1,6 +1,6 @@
 /** The rule `replica/unsupported`, explained in docs/rules/replica/unsupported.md. */
 
-import type { Fix } from '../../../language/declaration';
+import { blockHeaderOf, type Fix } from '../../../language/declaration';
 import { isAtLeast } from '../../../language/schema/version';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
@@ -13,7 +13,7 @@ import {
 } from '../../../model/elements';
 import { attributeIn, removeStatement, setAttribute } from '../../edits/text';
 import { allGroupsIn, disksIn } from '../../queries/elements';
-import { hasSyntaxErrors, blockHeaderOf, blockLabelOf, writtenValueOf } from '../../queries/syntax';
+import { hasSyntaxErrors, blockLabelOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds replicas, and settings of availability groups, that Windows or SQL Server does not support. */

@@ -1,8 +1,9 @@
 /** The rule `scenario/no-expectation`, explained in docs/rules/scenario/no-expectation.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
-import { blockHeaderOf, hasSyntaxErrors } from '../../queries/syntax';
+import { hasSyntaxErrors } from '../../queries/syntax';
 
 /** Finds scenarios without expectations. They always pass. */
 export const noExpectation: DeclarationRule = {

@@ -1,12 +1,13 @@
 /** The rule `storage/differencing-missing-parent`, explained in docs/rules/storage/differencing-missing-parent.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import { ofEach } from '../../../util/arrays';
 import type { Vhd, VirtualMachine } from '../../../model/elements';
 import { namesFile } from '../../queries/files';
 import { attributeIn } from '../../edits/text';
 import { machinesIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import { blockHeaderOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
+import { hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 
 /**
  * Finds differencing disks whose chain has no valid end: a parent is missing, or its path is empty or a folder. Disks

@@ -1,11 +1,12 @@
 /** The rule `storage/drive-letters-exhausted`, explained in docs/rules/storage/drive-letters-exhausted.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import type { ClusterNode, Volume } from '../../../model/elements';
 import { countOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
 import { freeLetterCount, nodesOfDisk } from '../../queries/disks';
-import { blockHeaderOf, blockLabelOf } from '../../queries/syntax';
+import { blockLabelOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
 
 /** Finds nodes with fewer free drive letters than volumes. Only the node with the largest shortage is reported. */

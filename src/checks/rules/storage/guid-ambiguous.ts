@@ -6,8 +6,7 @@ import type { Disk, Volume } from '../../../model/elements';
 import { nameOfVolume } from '../../queries/disks';
 import { disksIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import type { Place } from '../../../language/declaration';
-import { blockHeaderOf } from '../../queries/syntax';
+import { blockHeaderOf, type Place } from '../../../language/declaration';
 
 /**
  * Finds volumes for which some nodes have additional GUIDs. A path that was created on such a node can contain a GUID

@@ -1,5 +1,6 @@
 /** The rule `storage/mount-point-dependency`, explained in docs/rules/storage/mount-point-dependency.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import { isDiskResource, type Disk, type DiskResource, type Group, type Resource } from '../../../model/elements';
 import { distinct, ofEach } from '../../../util/arrays';
@@ -7,7 +8,7 @@ import { requireAll } from '../../edits/dependency';
 import { waitsFor } from '../../queries/dependencies';
 import { diskHomeOf, mountHostOf } from '../../queries/disks';
 import { ofResources } from '../../queries/elements';
-import { blockHeaderOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
+import { hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /**

@@ -1,6 +1,6 @@
 /** The rule `storage/moves-together`, explained in docs/rules/storage/moves-together.md. */
 
-import type { Fix } from '../../../language/declaration';
+import { blockHeaderOf, type Fix } from '../../../language/declaration';
 import { isVirtualMachine, type Group, type VirtualMachine } from '../../../model/elements';
 import { ofEach } from '../../../util/arrays';
 import { splitGroup } from '../../edits/groups';
@@ -8,7 +8,7 @@ import type { Checked } from '../../facts/types';
 import { formatSomeNames } from '../../phrases';
 import { ownResources } from '../../queries/configurations';
 import { groupsIn } from '../../queries/elements';
-import { blockHeaderOf, hasSyntaxErrors, blockLabelOf } from '../../queries/syntax';
+import { hasSyntaxErrors, blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds groups with several virtual machines. They only move and fail over together, which users may not expect. */

@@ -1,11 +1,11 @@
 /** The rule `storage/single-path`, explained in docs/rules/storage/single-path.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Storage } from '../../../model/elements';
 import { pathNetworksOf } from '../../../model/networks';
 import { commonSwitch, isCablingValid, storagePathsOf, wrongCable } from '../../../model/single-paths';
 import { elementsIn } from '../../queries/elements';
-import { blockHeaderOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 import { byAdapterBlock, formatNodes, wrongCableFindings } from '../../single-path-findings';
 

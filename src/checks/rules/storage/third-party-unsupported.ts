@@ -1,10 +1,11 @@
 /** The rule `storage/third-party-unsupported`, explained in docs/rules/storage/third-party-unsupported.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import type { Version } from '../../../language/schema/version';
 import { isDiskResource, type DiskResource } from '../../../model/elements';
 import { groupsIn } from '../../queries/elements';
 import { releaseName } from '../../queries/releases';
-import { blockHeaderOf, isUnreadable, writtenValueOf } from '../../queries/syntax';
+import { isUnreadable, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds third-party disk resources that are not declared to support the release of the cluster. */

@@ -1,6 +1,6 @@
 /** The rule `version/limit`, explained in docs/rules/version/limit.md. */
 
-import type { Place } from '../../../language/declaration';
+import { blockHeaderOf, type Place } from '../../../language/declaration';
 import { formatSize } from '../../../language/schema/units';
 import type { Version } from '../../../language/schema/version';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
@@ -14,7 +14,7 @@ import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
 import { elementsIn, machinesIn } from '../../queries/elements';
 import { guestRelease, releaseName } from '../../queries/releases';
-import { blockHeaderOf, writtenValueOf } from '../../queries/syntax';
+import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds elements that exceed a limit of the release. */

@@ -1,6 +1,6 @@
 /** The rule `version/not-available`, explained in docs/rules/version/not-available.md. */
 
-import type { Fix, Place } from '../../../language/declaration';
+import { blockHeaderOf, type Fix, type Place } from '../../../language/declaration';
 import { isAtLeast, type Version } from '../../../language/schema/version';
 import type { Span } from '../../../language/span';
 import type { AtStatement, Attribute, Block } from '../../../language/tree';
@@ -23,7 +23,6 @@ import {
   type UnsupportedAttribute,
   type UnsupportedKeywords,
 } from '../../queries/releases';
-import { blockHeaderOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** First release that supports virtual machines with files on a file share. */

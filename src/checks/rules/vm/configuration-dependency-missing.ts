@@ -1,13 +1,13 @@
 /** The rule `vm/configuration-dependency-missing`, explained in docs/rules/vm/configuration-dependency-missing.md. */
 
-import type { Fix } from '../../../language/declaration';
+import { blockHeaderOf, type Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import { isConfiguration, isVirtualMachine, type Group, type VirtualMachine } from '../../../model/elements';
 import { requireAll } from '../../edits/dependency';
 import { describeFailedStart } from '../../phrases';
 import { dependencyRequires, waitsFor } from '../../queries/dependencies';
 import { ofResources } from '../../queries/elements';
-import { blockHeaderOf, hasSyntaxErrors, isUnreadable, blockLabelOf } from '../../queries/syntax';
+import { hasSyntaxErrors, isUnreadable, blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /**

@@ -1,6 +1,6 @@
 /** The rule `vm/configuration-missing`, explained in docs/rules/vm/configuration-missing.md. */
 
-import type { Fix } from '../../../language/declaration';
+import { blockHeaderOf, type Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import {
   isConfiguration,
@@ -20,7 +20,7 @@ import { waitsFor } from '../../queries/dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn } from '../../queries/disks';
 import { ofResources } from '../../queries/elements';
 import { filesOfResource, managedPath } from '../../queries/files';
-import { blockHeaderOf, hasSyntaxErrors, isUnreadable, writtenValueOf } from '../../queries/syntax';
+import { hasSyntaxErrors, isUnreadable, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds clustered virtual machines without a configuration resource. Other nodes cannot start them. */

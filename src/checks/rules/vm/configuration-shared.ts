@@ -1,5 +1,6 @@
 /** The rule `vm/configuration-shared`, explained in docs/rules/vm/configuration-shared.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import {
   isConfiguration,
@@ -16,7 +17,7 @@ import { describeFailedStart } from '../../phrases';
 import { orphanConfigurations } from '../../queries/configurations';
 import { groupsOnDisk } from '../../queries/disks';
 import { groupsIn } from '../../queries/elements';
-import { blockHeaderOf, hasSyntaxErrors, isUnreadable, blockLabelOf, writtenValueOf } from '../../queries/syntax';
+import { hasSyntaxErrors, isUnreadable, blockLabelOf, writtenValueOf } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
 import type { DeclarationRule, Found } from '../../rule';
 

@@ -6,9 +6,9 @@ import type { Cluster } from '../../../model/cluster';
 import type { VirtualMachine } from '../../../model/elements';
 import type { MachineLimits } from '../../../model/profile';
 import { machinesIn } from '../../queries/elements';
-import type { Place } from '../../../language/declaration';
+import { blockHeaderOf, type Place } from '../../../language/declaration';
 import type { DeclarationRule, Found } from '../../rule';
-import { blockHeaderOf, blockLabelOf, writtenValueOf } from '../../queries/syntax';
+import { blockLabelOf, writtenValueOf } from '../../queries/syntax';
 
 const generations = [1, 2] as const;
 

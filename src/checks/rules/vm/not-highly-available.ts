@@ -1,6 +1,6 @@
 /** The rule `vm/not-highly-available`, explained in docs/rules/vm/not-highly-available.md. */
 
-import type { Fix } from '../../../language/declaration';
+import { blockHeaderOf, type Fix } from '../../../language/declaration';
 import type { VirtualMachine } from '../../../model/elements';
 import type { Checked } from '../../facts/types';
 import { disksOfContents } from '../../high-availability/parts';
@@ -8,7 +8,7 @@ import { planHighAvailability, type HighAvailabilityChange } from '../../high-av
 import { ruleThresholds, formatSomeNames } from '../../phrases';
 import { diskHomeOf } from '../../queries/disks';
 import { standaloneMachinesIn } from '../../queries/elements';
-import { blockHeaderOf, hasSyntaxErrors, blockLabelOf } from '../../queries/syntax';
+import { hasSyntaxErrors, blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual machines outside groups. No cluster monitors them. */

@@ -1,5 +1,6 @@
 /** The rule `vm/processor-generations`, explained in docs/rules/vm/processor-generations.md. */
 
+import { blockHeaderOf } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine, type ClusterNode, type Group, type VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
@@ -7,7 +8,7 @@ import { processorDifference } from '../../../model/processors';
 import { setAttribute } from '../../edits/text';
 import { anyKey } from '../../facts/fact';
 import { ofResources } from '../../queries/elements';
-import { blockHeaderOf, writtenValueOf } from '../../queries/syntax';
+import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual machines that cannot move live to a possible owner with processors of another generation. */

@@ -1,10 +1,10 @@
 /** The rule `vm/workload-unmonitored`, explained in docs/rules/vm/workload-unmonitored.md. */
 
-import type { Fix } from '../../../language/declaration';
+import { blockHeaderOf, type Fix } from '../../../language/declaration';
 import { isVirtualMachine, type VirtualMachine, type Workload } from '../../../model/elements';
 import { attributeIn, attributeText, insertStatements } from '../../edits/text';
 import { groupsIn } from '../../queries/elements';
-import { blockHeaderOf, hasSyntaxErrors, writtenValueOf } from '../../queries/syntax';
+import { hasSyntaxErrors, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds workloads that nothing monitors. Guest clusters and NLB clusters monitor their own. */

@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import type { FromPanel } from '../../../protocol/diagram-panel';
-import { outdatedText, type WireRange } from '../../../protocol/files';
+import { outdatedText } from '../../../protocol/files';
 import {
   addScenarioRequest,
   applyRemedyRequest,
@@ -17,7 +17,7 @@ import type { SessionAction } from '../../../protocol/timeline';
 import type { Disposable } from '../../shared/async';
 import { commands } from '../../shared/commands';
 import { requestFromSession } from '../../shared/debugging';
-import { revealLine, revealRange } from '../../shared/designs';
+import { revealLine, revealRange, toEditorRange } from '../../shared/designs';
 import { UserError } from '../../shared/errors';
 import type { EditHistory } from '../../shared/history';
 import { askForReportFile, reportOptions, saveReportFile } from '../../shared/save';
@@ -25,10 +25,6 @@ import type { Services } from '../../shared/services';
 import { locateElement } from './text-selection';
 
 type Action = Extract<FromPanel, { readonly type: 'reveal' | 'why' | 'place' | 'fix' | 'rule' | 'manual' | 'command' }>;
-
-function rangeOf({ start, end }: WireRange): vscode.Range {
-  return new vscode.Range(start.line, start.character, end.line, end.character);
-}
 
 async function applyFix(history: EditHistory, file: vscode.Uri, range: vscode.Range, title: string): Promise<void> {
   await vscode.workspace.openTextDocument(file);
@@ -62,7 +58,7 @@ export async function performPanelAction(
     case 'place':
       return revealLine(vscode.Uri.parse(message.uri), message.line);
     case 'fix':
-      return applyFix(history, vscode.Uri.parse(message.uri), rangeOf(message.range), message.title);
+      return applyFix(history, vscode.Uri.parse(message.uri), toEditorRange(message.range), message.title);
     case 'rule':
       await vscode.commands.executeCommand(commands.openManual, `rules/${message.code}.md`);
       return;

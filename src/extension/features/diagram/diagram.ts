@@ -3,8 +3,7 @@
 import * as vscode from 'vscode';
 import { designChangedNotification, diagramTextRequest } from '../../../protocol/diagram';
 import { panelType, type SavedPanelState, type ViewName } from '../../../protocol/diagram-panel';
-import type { ElementTarget } from '../../../protocol/element-menu';
-import { isRecord, parseSavedPanelState } from '../../../protocol/parse';
+import { isElementTarget, parseSavedPanelState } from '../../../protocol/parse';
 import { stepNotification, textChangedEvent } from '../../../protocol/simulation';
 import { createDisposables } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
@@ -26,11 +25,6 @@ const viewCommands: readonly (readonly [CommandId, string, ViewName])[] = [
   [commands.showStorage, 'show the storage ownership', 'storage'],
   [commands.showNetwork, 'show the network', 'network'],
 ];
-
-/** A command that shows a view also takes an element, which it selects. */
-function isElementTarget(given: unknown): given is ElementTarget {
-  return isRecord(given) && typeof given['uri'] === 'string' && typeof given['element'] === 'string';
-}
 
 /** A simulation starts on the Overview, unless it is a branch of another or the panel shows the cables. */
 function keepsView(feed: PanelFeed | undefined): boolean {
@@ -99,6 +93,7 @@ export const registerDiagram: Feature = (services) => {
   const listeners = [
     ...viewCommands.map(([id, what, view]) =>
       registerCommand(log, id, what, (given) => {
+        // The command also takes an element, which it selects.
         const uri = designs.pick(isElementTarget(given) ? given.uri : given);
         if (isElementTarget(given)) selection.select(uri, given.element, 'command');
         show(uri, view);

@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import { locateRequest, shapeAtRequest } from '../../../protocol/diagram';
 import type { ViewName } from '../../../protocol/diagram-panel';
 import { guard } from '../../shared/errors';
-import { editorOf, isDesign, revealRange, sameUri } from '../../shared/designs';
+import { editorOf, isDesign, revealRange, sameUri, toEditorRange } from '../../shared/designs';
 import { latestOnly } from '../../shared/async';
 import type { Services } from '../../shared/services';
 
@@ -16,9 +16,7 @@ export async function locateElement(
 ): Promise<vscode.Location | undefined> {
   const found = await server.request(locateRequest, { uri: uri.toString(), id });
   if (!found) return undefined;
-  const { start, end } = found.range;
-  const range = new vscode.Range(start.line, start.character, end.line, end.character);
-  return new vscode.Location(vscode.Uri.parse(found.uri), range);
+  return new vscode.Location(vscode.Uri.parse(found.uri), toEditorRange(found.range));
 }
 
 /** `view` returns the view of the panel, which decides whether the cursor selects a resource or its whole role. */

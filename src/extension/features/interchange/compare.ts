@@ -10,7 +10,7 @@ import {
 } from '../../../protocol/interchange';
 import { isPosition, isStringList } from '../../../protocol/parse';
 import { commands } from '../../shared/commands';
-import { isDesign, isTextVisible, revealLine, sameUri } from '../../shared/designs';
+import { isDesign, isTextVisible, revealLine, sameUri, toEditorRange } from '../../shared/designs';
 import { UserError } from '../../shared/errors';
 import { parsePlace, placeHandler, columnOfPages, type PageParser } from '../../shared/page-panel';
 import { saveBeside } from '../../shared/save';
@@ -20,10 +20,9 @@ import { InterchangePanel, chooseFiles, fileNamesOf, readChosenFiles, type PageP
 const title = 'Compare with a Cluster or Design';
 
 /** Changes a design as one step that can be undone. */
-async function apply({ history }: Services, { uri, range: { start, end }, newText }: ComparisonEdit): Promise<void> {
+async function apply({ history }: Services, { uri, range, newText }: ComparisonEdit): Promise<void> {
   const edit = new vscode.WorkspaceEdit();
-  const range = new vscode.Range(start.line, start.character, end.line, end.character);
-  edit.replace(vscode.Uri.parse(uri), range, newText);
+  edit.replace(vscode.Uri.parse(uri), toEditorRange(range), newText);
   if (!(await history.applyFix(edit))) throw new UserError('The design cannot be changed.');
 }
 

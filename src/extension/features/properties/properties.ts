@@ -16,6 +16,7 @@ import {
   type ToPropertiesPage,
 } from '../../../protocol/properties';
 import { stepNotification } from '../../../protocol/simulation';
+import { isSameList } from '../../../util/arrays';
 import { latestOnly } from '../../shared/async';
 import { isDesign, openDocument, sameUri } from '../../shared/designs';
 import { errorMessageOf, guard } from '../../shared/errors';
@@ -37,10 +38,6 @@ const outdated = { refused: outdatedText } as const;
 interface ShownForm {
   readonly id: number;
   target: FormTarget;
-}
-
-function isSameList(one: readonly string[], other: readonly string[]): boolean {
-  return one.length === other.length && one.every((item, at) => item === other[at]);
 }
 
 class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.WebviewViewProvider {

@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import { locateRequest } from '../../../protocol/diagram';
 import type { ElementAction, ElementTarget, MenuItem } from '../../../protocol/element-menu';
 import { outdatedText } from '../../../protocol/files';
-import { isRecord } from '../../../protocol/parse';
+import { isElementTarget } from '../../../protocol/parse';
 import {
   designChangeRequest,
   elementActionRequest,
@@ -235,14 +235,10 @@ const handlers: Readonly<Record<MenuItem, Handler>> = {
   delete: ['delete the element', (element) => element.changeAll('delete')],
 };
 
-function isTarget(given: unknown): given is ElementTarget {
-  return isRecord(given) && typeof given['uri'] === 'string' && typeof given['element'] === 'string';
-}
-
 /** A row or a shape passes its element, and a row also all selected rows. From the palette, an addition works on the design in front. */
 function targetOf({ designs }: Services, item: MenuItem, given: unknown, selected: unknown): MenuTarget {
-  if (isTarget(given)) {
-    const rows = Array.isArray(selected) ? selected.filter(isTarget) : [];
+  if (isElementTarget(given)) {
+    const rows = Array.isArray(selected) ? selected.filter(isElementTarget) : [];
     const others = rows.map(({ element }) => element).filter((element) => element !== '' && element !== given.element);
     return { uri: given.uri, element: given.element, others, isInTree: 'row' in given };
   }

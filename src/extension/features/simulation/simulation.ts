@@ -7,6 +7,7 @@ import * as vscode from 'vscode';
 import { isRecord, isStringList } from '../../../protocol/parse';
 import { languageId } from '../../../protocol/server';
 import { clusterThread, type WhyAnswer } from '../../../protocol/simulation';
+import { capitalised } from '../../../util/text';
 import { createDisposables } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
 import { commands, registerCommand, type CommandId } from '../../shared/commands';
@@ -34,10 +35,6 @@ function groupOf(given: unknown): string | undefined {
 /** Checks whether a code lens or a key requests a run without pauses. */
 function isRunOnly(how: unknown): boolean {
   return typeof how === 'object' && how !== null && 'noDebug' in how && how.noDebug === true;
-}
-
-function capitalised(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 type Command = (uri: vscode.Uri, ...given: readonly unknown[]) => Promise<void>;

@@ -2,8 +2,8 @@
 
 import * as vscode from 'vscode';
 import type { ListedExpectation, ListedFile, ListedScenario } from '../../../protocol/scenarios';
-import type { WireRange } from '../../../protocol/files';
 import { fileKeyOf } from '../../../util/file-key';
+import { toEditorRange } from '../../shared/designs';
 
 /** A scenario in the Test Explorer. */
 export interface ScenarioItem {
@@ -29,11 +29,6 @@ const digits = 6;
 
 function sortText(position: number): string {
   return String(position).padStart(digits, '0');
-}
-
-/** Converts a range of the protocol to one of VS Code. */
-export function toEditorRange({ start, end }: WireRange): vscode.Range {
-  return new vscode.Range(start.line, start.character, end.line, end.character);
 }
 
 /** Creates an empty tree. */

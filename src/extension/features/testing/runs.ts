@@ -13,9 +13,10 @@ import {
 import { languageId } from '../../../protocol/server';
 import type { DesignServer } from '../../shared/client';
 import { startSimulation } from '../../shared/debugging';
+import { toEditorRange } from '../../shared/designs';
 import { guard, errorMessageOf } from '../../shared/errors';
 import type { Services } from '../../shared/services';
-import { toEditorRange, type ScenarioItem, type ScenarioItems } from './items';
+import type { ScenarioItem, ScenarioItems } from './items';
 
 /** How scenarios are run: normally, with coverage, or in the debugger. */
 export type TestMode = 'run' | 'coverage' | 'debug';

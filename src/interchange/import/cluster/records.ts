@@ -50,7 +50,10 @@ function completed(record: Fields, extra: Readonly<Record<string, InputValue | u
 }
 
 /** Records by a key; those without one are left out. */
-function groupBy(records: readonly Fields[], keyOf: (record: Fields) => string | undefined): Map<string, Fields[]> {
+function recordsByKey(
+  records: readonly Fields[],
+  keyOf: (record: Fields) => string | undefined,
+): Map<string, Fields[]> {
   const groups = new Map<string, Fields[]>();
   for (const record of records) {
     const key = keyOf(record);
@@ -153,7 +156,7 @@ function namedNodes(all: ClusterRecords['all']): readonly Fields[] {
 }
 
 function joinNodes(nodes: readonly Fields[], hosts: readonly Fields[]): readonly Fields[] {
-  const byName = groupBy(hosts, (host) => {
+  const byName = recordsByKey(hosts, (host) => {
     const name = textProperty(host, 'ComputerName', 'Name');
     return name && nodeKey(name);
   });
@@ -187,7 +190,7 @@ function ownersOf(type: string, owners: readonly Fields[]): readonly Fields[] {
 }
 
 function joinOwners(records: readonly Fields[], owners: readonly Fields[], property: string): readonly Fields[] {
-  const byName = groupBy(owners, subjectOf);
+  const byName = recordsByKey(owners, subjectOf);
   return records.map((record) => {
     const own = byName.get(textProperty(record, 'Name')?.toLowerCase() ?? '')?.[0];
     if (!own) return record;
@@ -197,8 +200,8 @@ function joinOwners(records: readonly Fields[], owners: readonly Fields[], prope
 }
 
 function joinResources(resources: readonly Fields[], all: ClusterRecords['all']): readonly Fields[] {
-  const parameters = groupBy(all('Parameters'), subjectOf);
-  const dependencies = groupBy(all('Dependencies'), subjectOf);
+  const parameters = recordsByKey(all('Parameters'), subjectOf);
+  const dependencies = recordsByKey(all('Dependencies'), subjectOf);
   return joinOwners(resources, ownersOf('ClusterResource', all('Owners')), 'PossibleOwners').map((resource) => {
     const name = textProperty(resource, 'Name')?.toLowerCase() ?? '';
     const own = resource.get('parameters');
@@ -232,9 +235,9 @@ export function isFullyListed(records: ClusterRecords, table: TableName, command
 }
 
 function joinMachines(machines: readonly Fields[], all: ClusterRecords['all']): readonly Fields[] {
-  const vhds = groupBy(all('Vhds'), (vhd) => textProperty(vhd, 'Path')?.toLowerCase());
-  const drives = groupBy(all('HardDrives'), machineKey);
-  const adapters = groupBy(all('Adapters'), machineKey);
+  const vhds = recordsByKey(all('Vhds'), (vhd) => textProperty(vhd, 'Path')?.toLowerCase());
+  const drives = recordsByKey(all('HardDrives'), machineKey);
+  const adapters = recordsByKey(all('Adapters'), machineKey);
   const areAdaptersUnknown = hasCommandFailed(all('Warnings'), 'Network adapters of ');
   const ofMachine = (records: Map<string, Fields[]>, machine: Fields): readonly Fields[] | undefined =>
     records.get(guidProperty(machine, 'Id', 'VMId') ?? '') ??
