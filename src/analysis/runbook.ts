@@ -23,7 +23,7 @@ export interface RecoverableFailure {
 }
 
 /** The failures that keep a service down which would run without them. */
-export interface FailuresByRecovery<T> {
+interface FailuresByRecovery<T> {
   readonly recoverable: readonly T[];
   /** No step helps. */
   readonly needRepair: readonly SingleFault[];

@@ -12,7 +12,7 @@ export interface AppliedFix {
 }
 
 /** The result of `fixAll`. */
-export interface FixResult {
+interface FixResult {
   /** All documents in the same order. Unchanged ones remain the same objects. */
   readonly documents: readonly Document[];
   /** The fixes, in the order in which they were applied. */

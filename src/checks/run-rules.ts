@@ -95,7 +95,7 @@ export function isPartialDesign({ cluster }: Design): boolean {
 export type FindingsOfRules = ReadonlyMap<Rule, readonly Finding[]>;
 
 /** Combines what a rule found with the code and severity of the rule. */
-export function completeFinding(rule: Rule, found: Found): Finding {
+function completeFinding(rule: Rule, found: Found): Finding {
   return {
     ...found,
     code: rule.code,

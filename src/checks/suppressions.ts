@@ -34,7 +34,7 @@ export function suppressionsAt(
  * Returns the range that a comment covers: the next line and the blocks that begin there. Lines with only comments are
  * skipped.
  */
-export function coveredNext(
+function coveredNext(
   { declaration, next }: Pick<DeclarationSuppressions, 'declaration' | 'next'>,
   { comment }: Suppression,
 ): Place | undefined {
@@ -81,7 +81,7 @@ function withBlocks(blocks: readonly Block[], line: Span): Span {
  * Reports comments that hide nothing, and single codes in them without effect. Not for files that are only a part of a
  * design, because their findings depend on the other files. Codes of findings that come later are ignored.
  */
-export function unusedSuppressions(
+function unusedSuppressions(
   { cluster }: Design,
   suppressing: readonly DeclarationSuppressions[],
   used: ReadonlySet<NamedCode>,
@@ -174,7 +174,7 @@ export function severitySettingsIn(rules: RuleSettings | undefined): ReadonlyMap
 }
 
 /** Reports codes in the lists that have no effect, or not the intended one. */
-export function ineffectiveMentions(rules: RuleSettings | undefined): readonly Found[] {
+function ineffectiveMentions(rules: RuleSettings | undefined): readonly Found[] {
   if (!rules) return [];
   const first = new Map<string, Mention>();
   const mentions = mentionsIn(rules);
@@ -337,7 +337,7 @@ function isAfter({ documents }: Design, one: Declaration, other: Declaration): b
 }
 
 /** A code in a comment. */
-export interface NamedCode {
+interface NamedCode {
   readonly text: string;
   readonly span: Span;
 }

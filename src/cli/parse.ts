@@ -6,7 +6,7 @@ import { wholeNumber } from './option-values';
 import { version } from './version';
 
 /** Result of reading arguments: a call to run, a finished answer (help, version or an error), or a request to start the language server. */
-export type ParsedArguments = { readonly call: Call } | { readonly outcome: CommandOutcome } | { readonly serve: true };
+type ParsedArguments = { readonly call: Call } | { readonly outcome: CommandOutcome } | { readonly serve: true };
 
 function addServer(program: Command, serve: () => void): void {
   program

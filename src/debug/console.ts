@@ -13,7 +13,7 @@ import { outputEvent, type ConsoleLine } from './events';
 import type { Playback } from './playback';
 
 /** Writes the events of a run to the debug console. Stepping back and forth does not write an event twice. */
-export interface RunConsole {
+interface RunConsole {
   write(line: ConsoleLine): void;
   /**
    * Writes the events after a step up to the current one, with the messages of logpoints, and the results at the end of
@@ -103,7 +103,7 @@ function outageLines(outages: readonly Outage[]): readonly ConsoleLine[] {
 }
 
 /** Returns the summary at the end of a run: outages, expectations, and whether the run was stopped early. */
-export function closingLines(run: Run): readonly ConsoleLine[] {
+function closingLines(run: Run): readonly ConsoleLine[] {
   const passed = run.verdicts.filter((verdict) => verdict.passed).length;
   return [
     { text: `End of the run at ${formatTime(run.end_ms)}.`, category: 'stdout' },
@@ -133,7 +133,7 @@ const maxConsequenceLines = 8;
  * Returns all direct and indirect consequences of an event, in order. Takes time proportional to the number of later
  * events.
  */
-export function eventConsequences({ events }: Run, id: number): readonly TraceEvent[] {
+function eventConsequences({ events }: Run, id: number): readonly TraceEvent[] {
   const reached = new Set([id]);
   const found: TraceEvent[] = [];
   for (let index = id; index < events.length; index += 1) {

@@ -11,7 +11,7 @@ import type { Subject, SubjectKind } from '../run/trace';
 import { decodeUriText } from '../util/file-key';
 
 /** An element of the design that events can be about, and its declaration. */
-export interface DeclaredElement {
+interface DeclaredElement {
   readonly subject: Subject;
   readonly declaration: Declaration;
   readonly block: Block;

@@ -59,7 +59,7 @@ export interface Player {
 }
 
 /** How a player communicates with its session. */
-export interface PlayerListener {
+interface PlayerListener {
   readonly send: (event: Event | DebugProtocol.Event) => void;
   /** Whether the debug client shows progress. */
   readonly showsProgress: () => boolean;
@@ -257,7 +257,7 @@ function atEnd({ step, steps, recording }: Playback): string | undefined {
 }
 
 /** Describes why a session has stopped: at a breakpoint, at the end of the run, or after a step. */
-export function stopInfoAt(playback: Playback, hit: BreakpointHit | undefined): StopInfo {
+function stopInfoAt(playback: Playback, hit: BreakpointHit | undefined): StopInfo {
   const { event, step } = playback;
   const first = hit?.bounds[0];
   const text = event?.text;

@@ -157,7 +157,7 @@ export function completionsOf(
 }
 
 /** The value of an expression as text, and the rows the user can expand. */
-export interface Evaluation {
+interface Evaluation {
   readonly result: string;
   readonly lines: VariableList | undefined;
 }
@@ -208,7 +208,7 @@ export function hoveredElement(playback: Playback, written: string): Evaluation 
 }
 
 /** The line that the question is about, from 0. */
-export interface SourceLine {
+interface SourceLine {
   readonly source: string;
   readonly line: number;
 }

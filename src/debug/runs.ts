@@ -20,7 +20,7 @@ import { DesignError, DebugUserError } from './launch';
 import { recordingOf, type Recording, type SessionHost, type SimulatedDesign } from './playback';
 
 /** A run that is being computed: yields its progress and returns the run. */
-export type RunSlices = Generator<RunProgress, Run>;
+type RunSlices = Generator<RunProgress, Run>;
 
 function timeOf(time: NumberValue, written: string): number {
   const ms = durationOf(time);
@@ -129,7 +129,7 @@ export function repeatRun({ cluster, blockingErrors }: SimulatedDesign, { input 
 }
 
 /** An action that was added to a run, and the new run with it. */
-export interface Injected {
+interface Injected {
   readonly action: TimedAction;
   readonly slices: RunSlices;
 }
@@ -171,10 +171,10 @@ export function runWithAll(cluster: Cluster, { input }: Run, written: readonly s
 }
 
 /** Receives a function that returns the run, or throws if the run failed or was canceled. Must not throw itself. */
-export type RunConsumer = (run: () => Run) => void;
+type RunConsumer = (run: () => Run) => void;
 
 /** Computes a run in slices, so that it can be canceled. */
-export interface RunWork {
+interface RunWork {
   /**
    * Starts to compute a run and cancels the previous one. `onProgress` receives the progress after each round except the
    * last.
@@ -206,7 +206,7 @@ function takeTurn(slices: RunSlices): Turn {
 }
 
 /** Creates the work queue. `defer` runs a function after other pending requests. */
-export function createRunWork(defer: (work: () => void) => void): RunWork {
+function createRunWork(defer: (work: () => void) => void): RunWork {
   let current: RunConsumer | undefined;
   const cancel = (reason: Error): void => {
     const callback = current;
@@ -294,7 +294,7 @@ export function launchedBy(
 export type RunCallback<T> = (answer: () => T) => void;
 
 /** Computes the runs of a session, one at a time. */
-export interface RunMaker {
+interface RunMaker {
   /** Computes a run, converts it with `use` and passes the result to `done`. */
   readonly make: <T>(slices: RunSlices, done: RunCallback<T>, use: (run: Run) => T) => void;
   /** Cancels the current computation. */

@@ -27,7 +27,7 @@ const maxTimers = 100;
  * Returns the events that are already planned at a step: later events with a cause that has happened. Timers that are
  * canceled before they expire are left out.
  */
-export function pendingEvents(events: readonly TraceEvent[], step: number): readonly TraceEvent[] {
+function pendingEvents(events: readonly TraceEvent[], step: number): readonly TraceEvent[] {
   const now = events[step - 1]?.time_ms ?? 0;
   const pending: TraceEvent[] = [];
   for (let index = step; index < events.length && pending.length < maxTimers; index += 1) {
@@ -38,7 +38,7 @@ export function pendingEvents(events: readonly TraceEvent[], step: number): read
 }
 
 /** Returns the active timers at a step. */
-export function timerVariables(events: readonly TraceEvent[], step: number): VariableList {
+function timerVariables(events: readonly TraceEvent[], step: number): VariableList {
   const now = events[step - 1]?.time_ms ?? 0;
   return shortVariableList(() =>
     pendingEvents(events, step).map(({ time_ms, text }) => ({
@@ -176,7 +176,7 @@ function detailVariable(name: string, value: DetailValue): readonly Variable[] {
 }
 
 /** Returns the changes and other details of an event. */
-export function eventVariables(observed: ObservedStep, event: TraceEvent): ReturnType<typeof shortVariableList> {
+function eventVariables(observed: ObservedStep, event: TraceEvent): ReturnType<typeof shortVariableList> {
   return shortVariableList(() => [
     ...event.changes.map((change) => changeVariable(observed, change)),
     ...Object.entries(placementDetailsOf(event) ?? {}).flatMap(([name, value]) => detailVariable(name, value)),
@@ -184,7 +184,7 @@ export function eventVariables(observed: ObservedStep, event: TraceEvent): Retur
 }
 
 /** Returns the expression for an element. The kind is included if the name alone means another element. */
-export function expressionFor({ declarations }: ObservedStep, { kind, name, cluster }: Subject): string | undefined {
+function expressionFor({ declarations }: ObservedStep, { kind, name, cluster }: Subject): string | undefined {
   if (cluster !== undefined) return undefined;
   if (kind === 'cluster') return 'cluster';
   const isFirst = declarations.named(name)?.subject.kind === kind;
@@ -198,7 +198,7 @@ function pointOf(observed: ObservedStep, subject: Subject, property: string): Da
 }
 
 /** Returns the properties of an element that have a value, except its name. */
-export function propertyVariables(observed: ObservedStep, subject: Subject): readonly Variable[] {
+function propertyVariables(observed: ObservedStep, subject: Subject): readonly Variable[] {
   const own = expressionFor(observed, subject);
   return expressionProperties(subject.kind).flatMap((name) => {
     const value = name === 'name' ? undefined : expressionPropertyOf(observed, subject, name);
@@ -269,14 +269,14 @@ export interface Variable {
 }
 
 /** A top-level section of the Variables view. `isLazy`: computed only when the user expands it. */
-export interface VariableScope {
+interface VariableScope {
   readonly name: string;
   readonly lines: VariableList;
   readonly isLazy?: true;
 }
 
 /** Creates a list with one row for each item. Rows are created when they are shown. */
-export function variableList<T>(items: readonly T[], make: (element: T) => Variable): VariableList {
+function variableList<T>(items: readonly T[], make: (element: T) => Variable): VariableList {
   return {
     count: items.length,
     list: (start, count) => items.slice(start, count === undefined ? undefined : start + count).map(make),
@@ -287,7 +287,7 @@ export function variableList<T>(items: readonly T[], make: (element: T) => Varia
 export const noVariables: VariableList = { count: 0, list: () => [] };
 
 /** Creates a short list. `make` is called once, when the list is first read. */
-export function shortVariableList(make: () => readonly Variable[]): VariableList {
+function shortVariableList(make: () => readonly Variable[]): VariableList {
   let made: readonly Variable[] | undefined;
   const all = (): readonly Variable[] => (made ??= make());
   return {

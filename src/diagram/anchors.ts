@@ -40,7 +40,7 @@ interface Declared {
 }
 
 /** A declared element. `id` is that of the shape which shows it: its own, or that of its role. */
-export interface Anchor {
+interface Anchor {
   readonly id: string;
   readonly element: Declared;
 }

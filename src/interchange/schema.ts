@@ -8,13 +8,13 @@ import { durationUnits, sizeUnits, speedUnits } from '../language/schema/units';
 import { defaultVersion, versions, type Version } from '../language/schema/version';
 
 /** A value that holds from a release on, until the next entry. */
-export interface DefaultFrom {
+interface DefaultFrom {
   readonly from: Version;
   readonly value: string | number | boolean;
 }
 
 /** An attribute in JSON (docs/formats.md). Fields that do not apply are null. */
-export interface AttributeDescription {
+interface AttributeDescription {
   readonly name: string;
   readonly type: AttributeSchema['type'];
   /** The unit of its numbers. */
@@ -38,7 +38,7 @@ export interface AttributeDescription {
 }
 
 /** A block in JSON. */
-export interface BlockDescription {
+interface BlockDescription {
   readonly keyword: string;
   readonly label: BlockSchema['label'];
   /** Whether it is allowed at top level. */
@@ -55,7 +55,7 @@ export interface BlockDescription {
 }
 
 /** The output of `hacluster schema --format json`. Fields are added, never renamed. */
-export interface SchemaDescription {
+interface SchemaDescription {
   readonly version: 1;
   readonly releases: readonly Version[];
   readonly default_release: Version;

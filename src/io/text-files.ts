@@ -21,7 +21,7 @@ export interface DecodedText {
 }
 
 /** The decoded text, or the reason why the file was refused. */
-export type DecodeResult = DecodedText | { readonly refused: string };
+type DecodeResult = DecodedText | { readonly refused: string };
 
 /** Reason for refusing files that are too large for a design. */
 export const tooLarge = describeTooLarge(fileLimits);

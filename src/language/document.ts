@@ -226,7 +226,7 @@ function coveredAfter(
 }
 
 /** The start of each declaration in UTF-16 code units and in lines, and the end of the text. */
-export interface DeclarationStarts {
+interface DeclarationStarts {
   readonly offsets: Int32Array;
   readonly lines: Int32Array;
   readonly length: number;
@@ -242,7 +242,7 @@ function startsOf(declarations: readonly Declaration[]): DeclarationStarts {
 }
 
 /** A list of declarations in which `added` ones, beginning at `start`, have replaced `dropped` others. */
-export interface ReplacedDeclarations {
+interface ReplacedDeclarations {
   readonly declarations: readonly Declaration[];
   readonly start: number;
   readonly dropped: number;
@@ -277,7 +277,7 @@ function shiftedStarts(
 }
 
 /** The positions at which the declarations of a text begin. */
-export interface DeclarationSplit {
+interface DeclarationSplit {
   /** Offsets. The first is always 0, even if the text begins with comments. */
   readonly starts: readonly number[];
   /** Whether a block comment is open at the end. Text that is added later could close it and change the result. */

@@ -7,7 +7,7 @@ import { endOfLine } from './span';
 import { endOf, isNumber, matchAt, punctuation, type Token, type TokenKind } from './tokens';
 
 /** The tokens of a text, followed by an `end` token, its comments, and its errors. */
-export interface LexResult {
+interface LexResult {
   readonly tokens: readonly Token[];
   readonly comments: readonly Comment[];
   readonly problems: readonly Problem[];

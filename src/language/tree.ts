@@ -14,14 +14,14 @@ export interface Word {
 }
 
 /** A text in quotes: a string or a reference, depending on the attribute. */
-export interface StringValue {
+interface StringValue {
   readonly kind: 'string';
   readonly span: Span;
   readonly text: string;
 }
 
 /** A name without quotes: a keyword, a reference, `true` or `false`. */
-export interface NameValue {
+interface NameValue {
   readonly kind: 'name';
   readonly span: Span;
   readonly text: string;
@@ -44,7 +44,7 @@ export interface ListValue {
 }
 
 /** Operands of one operator: `a and b` or `a or b`. `and` binds tighter than `or`. */
-export interface OperatorValue {
+interface OperatorValue {
   readonly kind: 'and' | 'or';
   readonly span: Span;
   readonly operands: readonly Value[];

@@ -21,7 +21,7 @@ export function adaptersOf({ nodes }: Cluster): readonly Adapter[] {
 }
 
 /** The other end of an adapter's cable. */
-export type FarEnd =
+type FarEnd =
   | { readonly kind: 'switch'; readonly switch: Switch }
   | { readonly kind: 'adapter'; readonly adapter: Adapter }
   | { readonly kind: 'storage'; readonly storage: Storage };

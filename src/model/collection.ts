@@ -59,7 +59,7 @@ export function collectionOf<T extends Named>(
 }
 
 /** Consecutive elements that are replaced by others. */
-export interface RangeReplacement<T> {
+interface RangeReplacement<T> {
   readonly old: readonly T[];
   readonly fresh: readonly T[];
   /** Returns the first element after the insertion point; undefined at the end. Only called if `old` is empty. */

@@ -7,7 +7,7 @@ import { sources, type Source } from '../language/sources';
 const { GB, TB } = sizeUnits;
 
 /** A format of virtual hard disk files. Sizes in bytes. */
-export interface DiskFormat {
+interface DiskFormat {
   /** File extension in lower case, with its dot. */
   readonly extension: string;
   readonly name: string;

@@ -9,7 +9,7 @@ import { defaultResiliency, isPool, poolsOf, racksOfVolume, type Pool, type Resi
 import { usableReplicaOf } from './replicas';
 
 /** The hardware on which the efficiency of a volume depends. */
-export interface PoolHardware {
+interface PoolHardware {
   readonly servers: number;
   /** Capacity drives in each server. */
   readonly drives: number;

@@ -6,7 +6,7 @@ import { carries, carriesHeartbeats, isConnected, pathNetworksOf } from './netwo
 import { siteOf } from './sites';
 
 /** The adapters of a node that serve one purpose and have no alternative. */
-export interface AdapterPaths {
+interface AdapterPaths {
   readonly node: ClusterNode;
   /** The storage that they lead to; undefined for heartbeats. */
   readonly storage: Storage | undefined;

@@ -15,7 +15,7 @@ import { formatList } from '../util/text';
 import { linksTo, type LineOf } from './links';
 
 /** A cell of the table: a group and a node. */
-export interface MoveCell {
+interface MoveCell {
   readonly group: Group;
   readonly node: ClusterNode;
   /** Whether the group is known to start on this node. False while its row has not been calculated. */
@@ -185,7 +185,7 @@ export function emptyMoveTable(cluster: Cluster, id: number): MoveTable {
 }
 
 /** The result of the move in a cell. */
-export type MoveResult = 'starts' | 'here' | 'barred' | MoveFailure;
+type MoveResult = 'starts' | 'here' | 'barred' | MoveFailure;
 
 function fails(word: string, reason: string): MoveVerdict {
   return { tone: 'fails', word, sentence: `It does not start there: ${reason}.` };

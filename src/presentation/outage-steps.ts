@@ -2,7 +2,7 @@
 import { causesOf, type Outage, type Run } from '../run/trace';
 
 /** An event that leads to the end of an outage. */
-export interface OutageStep {
+interface OutageStep {
   /** Time since the outage began. */
   readonly after_ms: number;
   readonly text: string;

@@ -7,7 +7,7 @@ import type { WireRange } from './files';
 export type { Diagram, DiagramOptions, ViewName } from '../diagram/diagram';
 
 /** A finding on an element. `fix` is the title of the preferred fix. */
-export interface FindingDetails {
+interface FindingDetails {
   readonly severity: FindingCount['severity'];
   readonly code: string;
   readonly message: string;
@@ -16,7 +16,7 @@ export interface FindingDetails {
 }
 
 /** The details that the panel shows for the selected element. */
-export interface ShapeDetails {
+interface ShapeDetails {
   /** State, owner and similar, in display order. */
   readonly facts: readonly { readonly label: string; readonly value: string }[];
   /** Short remarks. */
@@ -89,14 +89,14 @@ export interface ShapeFinding extends FindingDetails {
   readonly uri: string;
   readonly range: WireRange;
 }
-export interface ShapeDetailsAnswer extends ShapeDetails {
+interface ShapeDetailsAnswer extends ShapeDetails {
   readonly findings: readonly ShapeFinding[];
 }
 /** null: the design does not contain this element. */
 export type ShapeDetailsResult = ShapeDetailsAnswer | null;
 
 /** `hacluster/designChanged` (server to extension): the diagrams of these files may have changed. */
-export interface DesignChangedParams {
+interface DesignChangedParams {
   readonly uris: readonly string[];
 }
 

@@ -48,7 +48,7 @@ export type MenuItem =
   | 'goToText';
 
 /** A row of the side bar or a shape of a diagram. */
-export interface MenuSubject {
+interface MenuSubject {
   readonly element: string;
   /** The kind of the shape. It tells a virtual machine from other resources. */
   readonly kind: string;

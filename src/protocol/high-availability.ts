@@ -13,7 +13,7 @@ export interface LooseMachine {
   /** The node it runs on; null if the design does not specify it. */
   readonly host: string | null;
 }
-export type LooseMachinesResult = readonly LooseMachine[];
+type LooseMachinesResult = readonly LooseMachine[];
 
 /**
  * The changes that would make a virtual machine highly available. Nothing is changed

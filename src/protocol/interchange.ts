@@ -91,7 +91,7 @@ export interface CompareParams {
 }
 
 /** A line of a design, from 0. */
-export interface DesignLine {
+interface DesignLine {
   readonly uri: string;
   readonly line: number;
 }
@@ -189,16 +189,16 @@ export type CompareResult =
   | RefusedInput;
 
 /** A design for other programs or people. */
-export interface ExportDesignParams {
+interface ExportDesignParams {
   readonly uri: string;
   readonly to: 'powershell' | 'json';
 }
-export interface ExportedDesign {
+interface ExportedDesign {
   readonly text: string;
   /** The steps that are left to the administrator, in sentences. */
   readonly missing: readonly string[];
 }
-export type ExportDesignResult = ExportedDesign | RefusedInput;
+type ExportDesignResult = ExportedDesign | RefusedInput;
 
 /** Messages to the pages *Import* and *Compare*. */
 export type ToInterchangePage =

@@ -8,7 +8,7 @@ import type { OutdatedParams, StopParams, Refusal } from './jobs';
 import type { PlaceMessage } from './pages';
 
 /** Result of a move: the group starts on the node, is already there, is not allowed there, or fails to start. */
-export type MoveTone = 'starts' | 'here' | 'barred' | 'fails';
+type MoveTone = 'starts' | 'here' | 'barred' | 'fails';
 
 /** A possible result of a move. */
 export interface MoveVerdict {
@@ -40,7 +40,7 @@ export interface MoveTable {
 /**
  * Starts to simulate the moves in the current design. Cancels earlier work on the same design.
  */
-export interface VerifyMovesParams {
+interface VerifyMovesParams {
   readonly uri: string;
 }
 export type VerifyMovesResult =
@@ -74,7 +74,7 @@ export interface MovesTriedParams {
 }
 
 /** Simulates the move of one cell again to explain its result. */
-export interface MoveDetailsParams {
+interface MoveDetailsParams {
   readonly id: number;
   readonly row: number;
   readonly column: number;
@@ -89,7 +89,7 @@ export interface MoveDetails {
   readonly links: readonly { readonly label: string; readonly uri: string; readonly line: number }[];
 }
 /** null: the table no longer exists. */
-export type MoveDetailsResult = MoveDetails | null;
+type MoveDetailsResult = MoveDetails | null;
 
 /** Messages to the page of the table. */
 export type ToMovesPage =

@@ -6,7 +6,7 @@ import type { ShapeFinding } from './diagram';
 import type { FailingKind } from './tolerance';
 
 /** `hacluster/findings` and `hacluster/singleFaults`. The answer is null if the design is not open, or has changed. */
-export interface DesignParams {
+interface DesignParams {
   readonly uri: string;
 }
 
@@ -47,7 +47,7 @@ export interface SingleFaultsView {
 }
 
 /** `version` is that of the document. */
-export type SingleFaultsResult = { readonly version: number; readonly faults: SingleFaultsView } | null;
+type SingleFaultsResult = { readonly version: number; readonly faults: SingleFaultsView } | null;
 
 /** Lists the findings that are shown below a diagram. */
 export const findingsRequest = new RequestType<DesignParams, FindingsView | null, void>('hacluster/findings');

@@ -124,7 +124,7 @@ export type FormChange =
   | { readonly type: 'fix'; readonly message: string; readonly title: string }
   | { readonly type: 'submit' };
 
-export interface PlannedFormChange {
+interface PlannedFormChange {
   readonly files: readonly PlannedFile[];
   /** What the form shows afterwards. A new name or a new element changes it. */
   readonly target: FormTarget;

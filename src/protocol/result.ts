@@ -41,7 +41,7 @@ export interface InstructionRow {
 }
 
 /** The steps that bring back what stays down. */
-export interface RecoveryPlan {
+interface RecoveryPlan {
   /** They take the place of those of the last phase. */
   readonly headline: string;
   readonly sentence: string;

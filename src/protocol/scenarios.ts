@@ -28,7 +28,7 @@ export interface ListedFile {
  * Returns the scenarios of these files, or of all files in the workspace if `uris` is undefined.
  * Unsaved changes are included.
  */
-export interface ScenariosParams {
+interface ScenariosParams {
   readonly uris?: readonly string[];
 }
 export type ScenariosResult = readonly ListedFile[];
@@ -36,12 +36,12 @@ export type ScenariosResult = readonly ListedFile[];
 /**
  * `hacluster/scenariosChanged` (server to extension): the scenarios of these files or their results may have changed.
  */
-export interface ScenariosChangedParams {
+interface ScenariosChangedParams {
   readonly uris: readonly string[];
 }
 
 /** Runs a scenario of an open file. The request can be canceled. */
-export interface RunScenarioParams {
+interface RunScenarioParams {
   readonly uri: string;
   readonly name: string;
   /** Also return which declarations the scenario exercises. */
@@ -98,7 +98,7 @@ export type RunScenarioResult =
   | { readonly kind: 'unknown' };
 
 /** The declarations of a design that a run can exercise. */
-export interface DeclaredParams {
+interface DeclaredParams {
   readonly uri: string;
 }
 export interface DeclaredElementName {
@@ -108,7 +108,7 @@ export interface DeclaredElementName {
   readonly range: WireRange;
 }
 /** null: the file is not open. */
-export type DeclaredResult = { readonly design: number; readonly elements: readonly DeclaredElementName[] } | null;
+type DeclaredResult = { readonly design: number; readonly elements: readonly DeclaredElementName[] } | null;
 
 /** Lists the scenarios of designs. */
 export const scenariosRequest = new RequestType<ScenariosParams, ScenariosResult, void>('hacluster/scenarios');

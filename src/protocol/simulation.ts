@@ -7,7 +7,7 @@ import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { Step } from './diagram';
 
 /** Asks for the possible faults, the most likely first, as actions of the design language. */
-export interface FaultsParams {
+interface FaultsParams {
   readonly uri: string;
   /**
    * Id of a simulation in which the action happens. For elements that have failed at its current step, repairs are
@@ -43,7 +43,7 @@ export interface FaultChoice {
     | 'resource'
     | 'scenario';
 }
-export type FaultsResult = readonly FaultChoice[];
+type FaultsResult = readonly FaultChoice[];
 
 /** The groups of a design and their owners; during a simulation, at the current step. */
 export interface MovesParams {
@@ -124,11 +124,11 @@ export interface LaunchSettings {
 }
 
 /** Returns those of the `others` that belong to the same design as `uri`. */
-export interface SameDesignParams {
+interface SameDesignParams {
   readonly uri: string;
   readonly others: readonly string[];
 }
-export type SameDesignResult = readonly string[];
+type SameDesignResult = readonly string[];
 
 /** `hacluster/debug/message` (both directions): a message of the Debug Adapter Protocol for one session. */
 export interface DebugMessageParams {

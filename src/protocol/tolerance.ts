@@ -123,13 +123,13 @@ export type VerifyToleranceResult =
   | { readonly kind: 'unknown' };
 
 /** `hacluster/findTolerance` (extension to server): only services and failures with these words in their names. */
-export interface FindToleranceParams {
+interface FindToleranceParams {
   readonly id: number;
   readonly words: string;
 }
 
 /** One cell, simulated again to explain it. */
-export interface ToleranceDetailsParams {
+interface ToleranceDetailsParams {
   readonly id: number;
   readonly row: string;
   readonly column: string;
@@ -151,7 +151,7 @@ export interface ToleranceDetails {
   readonly sets: readonly string[];
 }
 /** null: the table no longer exists, or its rows have changed. */
-export type ToleranceDetailsResult = ToleranceDetails | null;
+type ToleranceDetailsResult = ToleranceDetails | null;
 
 /** A cell of the table by the ids of its row and column. */
 export interface ToleranceCellAt {

@@ -13,7 +13,7 @@ export function stackTraceOf(error: unknown): string {
 }
 
 /** Describes what a handler works on, for the log. */
-export type ErrorSubject<P> = (params: P) => string;
+type ErrorSubject<P> = (params: P) => string;
 
 /** Wraps request handlers. Their errors are written to the log, so that further requests still work. */
 export interface ErrorBoundary<P> {

@@ -76,7 +76,7 @@ function optionsOf(given: unknown): ServerOptions {
 }
 
 /** What differs between Node.js and the browser. */
-export interface ServerPlatform {
+interface ServerPlatform {
   readonly layout: LayoutEngine;
   readonly createRunner: () => JobRunner;
   /** Creates the file reader from the one that reads through the editor, which is the default. */

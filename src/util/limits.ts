@@ -3,7 +3,7 @@
 const megabyte = 1024 ** 2;
 
 /** The maximum size of a file. `why` is shown to the user. */
-export interface SizeLimit {
+interface SizeLimit {
   readonly bytes: number;
   readonly shown: string;
   readonly why: string;

@@ -11,7 +11,7 @@ export interface PageProps {
 export type SendFromPage = (message: FromInterchangePage) => void;
 
 /** The last content of a page, and the events since it arrived. */
-export interface PageContent<T> {
+interface PageContent<T> {
   readonly content: T | undefined;
   readonly isWorking: boolean;
   readonly isOutdated: boolean;

@@ -227,13 +227,13 @@ export interface CellAt {
 }
 
 /** The modifier keys that are pressed. */
-export interface ModifierKeys {
+interface ModifierKeys {
   readonly ctrl: boolean;
   readonly shift: boolean;
 }
 
 /** The cells that the keyboard can select. */
-export interface GridCells {
+interface GridCells {
   /** Rows that are shown, in their order. */
   readonly rows: readonly number[];
   readonly columns: number;

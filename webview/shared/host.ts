@@ -19,7 +19,7 @@ export interface PageHost<To, From> {
 }
 
 /** The host of a whole webview, which also has the state that VS Code stores for it. */
-export interface WebviewHost<To, From> extends PageHost<To, From> {
+interface WebviewHost<To, From> extends PageHost<To, From> {
   /** The state from before the page was loaded. It may have been written by another version. */
   readonly kept: unknown;
   readonly keep: (state: object) => void;

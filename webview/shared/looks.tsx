@@ -7,7 +7,7 @@ import { panelInk } from '../../src/diagram/paint/theme';
 type Pattern = StateLook['glyph'] | 'starting';
 
 /** Appearance of a bar in a state. States never differ only by color. */
-export interface BarLook {
+interface BarLook {
   readonly pattern: Pattern;
   readonly fill: string;
   readonly stroke: string;

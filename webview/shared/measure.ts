@@ -4,7 +4,7 @@ import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 
 /** The visible part of a scrolling element, in px. */
-export interface Viewport {
+interface Viewport {
   readonly width: number;
   readonly height: number;
   readonly left: number;

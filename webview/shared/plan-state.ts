@@ -7,7 +7,7 @@ import { usePageState, type PageHost } from './host';
 export type PlanHost = PageHost<ToPlanPage, FromPlanPage>;
 
 /** The newest answer to each part of a page. */
-export type PlanAnswers = { readonly [P in PlanPart]?: Extract<PlanResult, { readonly part: P }> };
+type PlanAnswers = { readonly [P in PlanPart]?: Extract<PlanResult, { readonly part: P }> };
 
 /** The answers of a page, and the state of their calculation. */
 export interface PlanState {

@@ -23,7 +23,7 @@ const distances: readonly number[] = [
  */
 const least = { tick: 64, gap: 10, side: 5 } as const;
 
-export interface Tick {
+interface Tick {
   readonly x: number;
   readonly word: string;
   /** Whether it is at the start of a section. Its text is then beside it, not centered above it. */

@@ -16,7 +16,7 @@ import { Result } from './Result';
 import { Timeline } from './Timeline';
 
 /** How a simulation uses the size of the panel. */
-export interface SimulationLayout {
+interface SimulationLayout {
   /** The phases are a list at the right. */
   readonly isWide: boolean;
   /** The panel is so low that details are left out. */

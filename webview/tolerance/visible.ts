@@ -3,7 +3,7 @@ import type { ToleranceCell, ToleranceColumn, ToleranceRow, ToleranceTone } from
 import { formatCount, formatNumber, shortListOf } from '../../src/util/text';
 
 /** A column on the page. The last one stands for all columns of the table that do not fit. */
-export interface VisibleColumn {
+interface VisibleColumn {
   readonly name: string;
   /** Positions in the columns of the table. */
   readonly first: number;

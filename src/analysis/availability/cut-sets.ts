@@ -14,7 +14,7 @@ import type { Progress } from '../progress';
 import { structureFunctionOf, type StructureFunction } from './structure-function';
 
 /** The element and the faults to look at. */
-export interface CutSetsRequest {
+interface CutSetsRequest {
   readonly of: Subject;
   /** Maximum number of faults in a set. */
   readonly order: number;

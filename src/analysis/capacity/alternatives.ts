@@ -27,7 +27,7 @@ const minSizes = 3;
 const maxAlternatives = 5;
 
 /** What an alternative takes. Less is better in each. Memory in bytes. */
-export interface Purchase {
+interface Purchase {
   readonly nodes: number;
   readonly licensedCores: number;
   readonly memory: number;
@@ -118,7 +118,7 @@ export function* newNodesNeeded(
 }
 
 /** `done` and `total` count the sizes of memory. `found` is there at the start, and whenever it has grown. */
-export interface AlternativesProgress extends Progress {
+interface AlternativesProgress extends Progress {
   readonly found?: readonly HostsNeeded[];
 }
 

@@ -15,7 +15,7 @@ import { explainSizing, type Sizing, type SizingChoices } from './sizing';
 import type { Tolerance } from './tolerance';
 
 /** The user's choices; the defaults of the others come from the design. Memory in bytes. */
-export interface CapacityQuestions extends SizingChoices {
+interface CapacityQuestions extends SizingChoices {
   readonly vmMemory?: number | undefined;
   readonly vmProcessors?: number | undefined;
   /** A node to try with a different amount of memory. */

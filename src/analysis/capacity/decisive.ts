@@ -169,10 +169,7 @@ const finders: readonly Finder[] = [
 ];
 
 /** Finds each single thing without which fewer nodes would do, or any number at all. */
-export function* findDecisive(
-  cluster: Cluster,
-  needed: HostsNeeded,
-): Generator<Progress, readonly Decisive[], undefined> {
+function* findDecisive(cluster: Cluster, needed: HostsNeeded): Generator<Progress, readonly Decisive[], undefined> {
   const offered = needed.withoutWitness ? withWitness(cluster) : cluster;
   const found: Decisive[] = [];
   for (const find of finders) {

@@ -17,14 +17,14 @@ interface ExtraMachines {
   readonly losses: readonly (readonly Fault[])[];
 }
 
-export interface Distribution {
+interface Distribution {
   /** The node of each extra virtual machine. The list has one more entry than can fit. */
   readonly nodes: readonly ClusterNode[];
   /** How many of them find memory after each loss, according to the forecast. */
   readonly forecast: number;
 }
 
-export interface DistributionCandidates {
+interface DistributionCandidates {
   /** Upper limit: the free memory after the worst loss holds no more virtual machines than this. */
   readonly bound: number;
   /** The forecast if each goes to the node with the most free memory, as the cluster would place it. */

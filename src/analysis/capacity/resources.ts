@@ -7,7 +7,7 @@ import { afterWorstLoss, type Remaining, type Tolerance } from './tolerance';
 import { virtualProcessors, type DemandTotals } from './totals';
 
 /** The failures after which processors are counted, and the virtual processors for each logical one. */
-export interface ProcessorRequirements extends Tolerance {
+interface ProcessorRequirements extends Tolerance {
   readonly ratio: number;
 }
 

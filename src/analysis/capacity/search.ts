@@ -1,7 +1,7 @@
 /** Finds the point at which a design stops surviving, with few verifications. */
 
 /** Verifies the design for a value. Returns why it fails; undefined if it survives. */
-export type ValueVerifier<S, F> = (value: number) => Generator<S, F | undefined, undefined>;
+type ValueVerifier<S, F> = (value: number) => Generator<S, F | undefined, undefined>;
 
 /** A value with which the design survives, and why it fails with the next value that was tried. */
 export interface SearchBoundary<F> {

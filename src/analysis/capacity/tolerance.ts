@@ -35,7 +35,7 @@ export function otherKinds({ kinds }: Tolerance): readonly FaultKind[] {
 }
 
 /** The nodes in a site or rack. */
-export interface NodesInLocation {
+interface NodesInLocation {
   readonly name: string;
   readonly nodes: readonly ClusterNode[];
 }

@@ -8,7 +8,7 @@ import { initiallyRunningMachines } from '../failures/services';
 import { withMachineValues } from './variants';
 
 /** Disk space in bytes. */
-export interface StorageTotals {
+interface StorageTotals {
   /** The sizes of all virtual hard disks, and of the disks in use that have none with a size. */
   readonly provisioned: number;
   /** The same with `used_size` where it is declared; undefined if it is declared nowhere. */

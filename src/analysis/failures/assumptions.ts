@@ -24,7 +24,7 @@ import { distinct, ofEach, unique } from '../../util/arrays';
 import { elementsFailedBy, isAssumedMirrored } from './faults';
 
 /** Elements that name no site in a cluster with several, so that no failure of a site takes them down. */
-export interface MissingSites {
+interface MissingSites {
   /** They count as mirrored between the sites. */
   readonly storages: readonly Storage[];
   /** A file share witness without `witness_site` counts as in a third place. */

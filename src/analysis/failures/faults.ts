@@ -132,7 +132,7 @@ export function isAssumedMirrored(cluster: Cluster, storage: Storage): boolean {
 }
 
 /** Returns the storage that a fault takes, or of which it takes a disk. */
-export function storageOfFault({ disks, storages }: Cluster, { kind, key }: Fault): Storage | undefined {
+function storageOfFault({ disks, storages }: Cluster, { kind, key }: Fault): Storage | undefined {
   return storages.get(kind === 'disk' ? disks.get(key)?.values.storage?.key : kind === 'storage' ? key : undefined);
 }
 

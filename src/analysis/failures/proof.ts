@@ -18,7 +18,7 @@ import { needsAnyDisk } from './reasons';
 import type { FailureOutcome, FailureSimulator } from './simulator';
 
 /** A node in the state that a proof starts from. */
-export interface ProofNode {
+interface ProofNode {
   readonly node: ClusterNode;
   readonly isUp: boolean;
   readonly votes: number;

@@ -98,7 +98,7 @@ interface ResourceFailure {
 }
 
 /** The last placement of a group in a run, and the last failure in it. */
-export interface GroupHistory {
+interface GroupHistory {
   readonly placement: TraceEvent | undefined;
   readonly failure: ResourceFailure | undefined;
 }

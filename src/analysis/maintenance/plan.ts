@@ -24,7 +24,7 @@ import {
 import { SecondFailures, type StepRisks } from './second-failure';
 import { bringHostBack, takeHostDown, type DrainedHost, type HostUpdate } from './update-host';
 
-export interface MaintenanceRequest {
+interface MaintenanceRequest {
   /** Names of the hosts in their order; undefined: the suggested order. */
   readonly order: readonly string[] | undefined;
   /** Installing updates and restarting one host, ms. */

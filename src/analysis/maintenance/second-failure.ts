@@ -13,7 +13,7 @@ import { withOwners } from '../placement/with-owners';
 import type { HostUpdate } from './update-host';
 
 /** The services that stay down for one reason. */
-export interface LossByReason {
+interface LossByReason {
   /** The kind of each. */
   readonly kinds: readonly ServiceKind[];
   readonly why: DownReason;

@@ -22,7 +22,7 @@ export interface MaintenanceMove {
 }
 
 /** A group and the node that it moves to. */
-export interface GroupMove {
+interface GroupMove {
   readonly group: string;
   readonly to: string;
 }

@@ -36,7 +36,7 @@ interface Move {
 }
 
 /** A move that has been tried. */
-export interface TriedMove extends MoveTest {
+interface TriedMove extends MoveTest {
   /** Whether it was simulated; otherwise it has the outcome of an equivalent move. */
   readonly isRun: boolean;
 }

@@ -107,7 +107,7 @@ export function enforcedClasses(cluster: Cluster): (group: Group) => readonly st
 }
 
 /** A group that needs a node. */
-export interface UnplacedGroup extends PackingItem {
+interface UnplacedGroup extends PackingItem {
   readonly group: Group;
 }
 

@@ -18,7 +18,7 @@ import { interventionAction } from './steps';
 /** The time that an administrator is assumed to need before each step. */
 export const stepInterval_ms = 300_000;
 
-export type RecoveryStep = Intervention & { readonly action: TimedAction; readonly mayLoseData: boolean };
+type RecoveryStep = Intervention & { readonly action: TimedAction; readonly mayLoseData: boolean };
 
 export interface Recovery {
   /** At least one. */

@@ -26,7 +26,7 @@ const maxLargerSizes = 4;
 const minShareKept = 0.5;
 
 /** A node that lacked memory for a group, and how much, MB. */
-export interface MemoryShortage {
+interface MemoryShortage {
   readonly node: string;
   readonly lacksMb: number;
   readonly freeMb: number;

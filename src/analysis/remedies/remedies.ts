@@ -26,7 +26,7 @@ import {
 } from './settings';
 
 /** The files of a design, and its findings. */
-export interface CheckedDesign {
+interface CheckedDesign {
   readonly documents: readonly Document[];
   readonly cluster: Cluster;
   readonly findings: readonly Finding[];

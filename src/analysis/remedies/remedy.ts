@@ -13,7 +13,7 @@ import type { PlacementSnapshot } from '../placement/snapshot';
 import type { Affected, RunResult } from '../result/result';
 
 /** The cost of a change, by category. */
-export type RemedyCost = 'none' | 'setting' | 'fix' | 'hardware' | 'smaller_guest';
+type RemedyCost = 'none' | 'setting' | 'fix' | 'hardware' | 'smaller_guest';
 
 /** One change of the design that might have prevented the outages of a run. */
 export interface Remedy {

@@ -35,7 +35,7 @@ export interface Affected {
 }
 
 /** An action that the cluster did not carry out, and the event that says why. */
-export interface RefusedAction {
+interface RefusedAction {
   readonly action: TraceEvent;
   readonly refusal: TraceEvent;
 }

@@ -29,7 +29,7 @@ export interface MemoryShortfall {
 }
 
 /** After these faults there is memory for every group, but enforced anti-affinity keeps some offline. */
-export interface AntiAffinityConflict {
+interface AntiAffinityConflict {
   readonly counterexample: Counterexample;
   readonly keptApart: readonly Group[];
 }

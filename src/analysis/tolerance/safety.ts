@@ -17,7 +17,7 @@ import { listSingleFaults, singlePointsAmong, type SingleFault, type SingleFault
  * `none`: the design has no such element, and needs none. `undeclared`: it has some, but does not describe them.
  * `cabled`: its switches and adapters are tested in place of its networks.
  */
-export type KindResult = 'survived' | 'not_survived' | 'not_tested' | 'none' | 'undeclared' | 'cabled';
+type KindResult = 'survived' | 'not_survived' | 'not_tested' | 'none' | 'undeclared' | 'cabled';
 
 /** Elements that fail together, and all services that then stay down, protected or not. */
 export interface SimulatedFailure {

@@ -50,7 +50,7 @@ export interface Verification extends VerifyRequest {
 }
 
 /** The result of one set of faults. A `skipped` one needs a run, and the limit of runs is reached. */
-export interface CheckedSet {
+interface CheckedSet {
   readonly faults: readonly Fault[];
   readonly result: Counterexample | 'survived' | 'contains a counterexample' | 'skipped';
 }

@@ -67,7 +67,7 @@ function foldersOf(cluster: Cluster, machine: VirtualMachine, newName: string): 
   return isShared ? [] : folders;
 }
 
-export interface FolderRenaming {
+interface FolderRenaming {
   /** The first of the folders, as it is now. */
   readonly folder: string;
   readonly edits: readonly Edit[];

@@ -22,7 +22,7 @@ import { attributeIn, commentsIn, isBlank, removal, removeKeepingComments, type 
 import { UnusedValues } from './unused-values';
 
 /** The nodes that a design is to have. */
-export interface NodeReplacement {
+interface NodeReplacement {
   /** A variant of its cluster with equal nodes. A further node has the block of the one that it copies. */
   readonly target: Cluster;
   readonly tolerates: number;

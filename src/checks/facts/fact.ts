@@ -8,7 +8,7 @@ import type { SchemaWord } from '../../model/bind/written-words';
 import type { Checked } from './types';
 
 /** Returns the facts that one declaration states about others, by key. */
-export type FactSource<T> = (bound: BoundDeclaration, design: Checked) => readonly (readonly [string, T])[];
+type FactSource<T> = (bound: BoundDeclaration, design: Checked) => readonly (readonly [string, T])[];
 
 /** One kind of fact. */
 export interface Fact<T> {

@@ -11,7 +11,7 @@ import { diskHomeOf, groupsOnDisk, mountHostOf } from '../queries/disks';
 import { vhdChainOf, managedPath } from '../queries/files';
 
 /** The configuration resource of a virtual machine: its path, and the disk resource it depends on. */
-export interface ConfigurationPlan {
+interface ConfigurationPlan {
   readonly name: string;
   /** Undefined if the configuration is in the group already. */
   readonly path: string | undefined;

@@ -26,13 +26,13 @@ import {
 } from './parts';
 
 /** The planned change, as far as it could be determined. */
-export interface PlanDraft extends GroupContents {
+interface PlanDraft extends GroupContents {
   readonly target: TargetGroup | undefined;
   readonly parts: readonly MachineParts[];
 }
 
 /** Records a problem or a hint about a virtual machine. */
-export type AddCheck = (severity: PlanCheck['severity'], message: string, place?: PlanCheck['place']) => void;
+type AddCheck = (severity: PlanCheck['severity'], message: string, place?: PlanCheck['place']) => void;
 
 /** Checks whether the virtual machines can be made highly available, and whether every node can host them. */
 export function validatePlan(design: Checked, machine: VirtualMachine, draft: PlanDraft): readonly PlanCheck[] {

@@ -22,7 +22,7 @@ export interface ReadRecorder {
 }
 
 /** Records which reader has read which cells, and finds the readers of a cell. */
-export interface ReadTracker<R extends CellReader> extends ReadRecorder {
+interface ReadTracker<R extends CellReader> extends ReadRecorder {
   /** Runs a reader. The cells that it reads replace those of its last run. */
   track<T>(reader: R, work: () => T): T;
   /** Forgets the reads of a reader. */

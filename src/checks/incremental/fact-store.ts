@@ -16,7 +16,7 @@ export type CollectedFacts = readonly (readonly [string, unknown])[];
  * The facts of one kind. Facts with the same key are in the order of their declarations. The caller must remember the
  * facts of each declaration, to pass them to `replace`.
  */
-export interface FactStore {
+interface FactStore {
   get(key: string): readonly unknown[];
   /** Appends the facts of a declaration for the first time, after all others in the store. Readers are not notified. */
   append(bound: BoundDeclaration, facts: CollectedFacts): void;
@@ -115,7 +115,7 @@ function allTrue(length: number): readonly true[] {
 export type DeclarationFacts = readonly CollectedFacts[];
 
 /** The facts of all declarations, kept between versions of a design. */
-export interface FactIndex {
+interface FactIndex {
   /** Looks up facts, and records each read. */
   readonly facts: Facts;
   /**
@@ -195,7 +195,7 @@ function recordingLookup(store: FactStore | undefined, recordRead: (key: string)
 }
 
 /** The facts under one key, in the order of their declarations. A store contains tens of thousands of rows, so they are plain data. */
-export interface FactRow {
+interface FactRow {
   readonly key: string;
   readonly owners: BoundDeclaration[];
   facts: unknown[];
@@ -221,7 +221,7 @@ interface FactRange {
 }
 
 /** Returns the position of a declaration in the design. It has to be known for all declarations with entries in a row. */
-export type PositionOf = (bound: BoundDeclaration) => number;
+type PositionOf = (bound: BoundDeclaration) => number;
 
 /** Creates a row with its first fact. `isNew`: whether readers are notified. */
 function createFactRow(key: string, bound: BoundDeclaration, value: unknown, isNew: boolean): FactRow {
@@ -229,7 +229,7 @@ function createFactRow(key: string, bound: BoundDeclaration, value: unknown, isN
 }
 
 /** Returns the facts in order. */
-export function factValuesOf(row: FactRow): readonly unknown[] {
+function factValuesOf(row: FactRow): readonly unknown[] {
   row.isRead = true;
   return row.facts;
 }
@@ -311,7 +311,7 @@ function firstIndexFrom(owners: readonly BoundDeclaration[], position: number, p
 }
 
 /** Positions of declarations in a design. */
-export interface DeclarationPositions {
+interface DeclarationPositions {
   of(bound: BoundDeclaration): number;
   /** Updates the positions after a change. `all`: the declarations of the design. */
   update(all: readonly BoundDeclaration[]): void;

@@ -256,7 +256,7 @@ export function spellingTableOf(table: string): string {
 const maxIndividualReads = 12;
 
 /** Wraps the nodes of one version of a design, to record what is read from them. */
-export type NodeTracker = (nodes: Collection<ClusterNode>) => Collection<ClusterNode>;
+type NodeTracker = (nodes: Collection<ClusterNode>) => Collection<ClusterNode>;
 
 /**
  * Records which nodes are read, over several versions of a design. Thousands of groups use the names of nodes, but few

@@ -115,7 +115,7 @@ export function namesFile(path: string): boolean {
 }
 
 /** A path of a virtual machine's file, and the element that cannot start without it. */
-export interface MachineFileUse {
+interface MachineFileUse {
   readonly path: PathValue;
   readonly user: string;
 }

@@ -25,7 +25,7 @@ type Stored = VirtualMachine | VirtualMachineConfiguration;
 /**
  * A disk that contains files of a resource, or is its pass-through disk, although the resource does not depend on it.
  */
-export interface NeededDisk {
+interface NeededDisk {
   readonly disk: Disk;
   /** Describes what the resource needs the disk for. */
   readonly use: Related;

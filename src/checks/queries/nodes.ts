@@ -10,7 +10,7 @@ import { hasKnownNetworks } from '../../model/single-paths';
 import { addToList, attributeIn, attributeText, insertStatements } from '../edits/text';
 
 /** A node as declared. */
-export type NodeDeclaration = DeclaredElements['node'];
+type NodeDeclaration = DeclaredElements['node'];
 
 /** Lists of installed components. If such a list is missing, everything is assumed to be installed. */
 type Installed = 'features' | 'updates';

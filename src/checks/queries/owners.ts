@@ -37,7 +37,7 @@ export function possibleCandidates(cluster: Cluster, group: Group): readonly Own
 }
 
 /** Possible owners of a group, those of them connected to the networks of its IP addresses, and the addresses that exclude others. */
-export interface ConnectedOwners {
+interface ConnectedOwners {
   readonly possible: readonly OwnerCandidate[];
   readonly nodes: readonly OwnerCandidate[];
   readonly addresses: readonly Resource[];

@@ -167,7 +167,7 @@ function includedFile(name: string, from: string): string {
 }
 
 /** A design file and its new text. */
-export interface ChangedSource {
+interface ChangedSource {
   readonly source: SourceFile;
   readonly text: string;
 }
@@ -292,7 +292,7 @@ export interface LoadedDesign {
 }
 
 /** The files of a design: the one named and those it includes, as read. */
-export interface GatheredSources extends DesignFiles {
+interface GatheredSources extends DesignFiles {
   /** In the order of the documents. */
   readonly sources: readonly SourceFile[];
 }

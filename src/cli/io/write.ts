@@ -263,7 +263,7 @@ function isRefusal(error: unknown): boolean {
 }
 
 /** The design that an import replaces. */
-export interface ReplacedFile {
+interface ReplacedFile {
   /** A copy of it, if it would be lost. */
   readonly copies: readonly NewContent[];
   readonly note: string;

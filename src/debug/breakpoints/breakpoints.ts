@@ -220,19 +220,19 @@ export function bind(recording: Recording, request: BreakpointRequest, id: numbe
 }
 
 /** Returns the nearest step at which a breakpoint stops, in one direction. */
-export function nearestStep({ steps }: BoundBreakpoint, from: number, direction: 1 | -1): number | undefined {
+function nearestStep({ steps }: BoundBreakpoint, from: number, direction: 1 | -1): number | undefined {
   if (direction > 0) return steps[countUpTo(steps, from)];
   return steps[countUpTo(steps, from - 1) - 1];
 }
 
 /** Filters the steps at which a breakpoint stops, or contains the error in its condition. */
-export type StepFilter = ((steps: readonly number[]) => readonly number[]) | { readonly problem: string };
+type StepFilter = ((steps: readonly number[]) => readonly number[]) | { readonly problem: string };
 
 /**
  * Parses a condition, which is evaluated on the state after each step. Properties without a name belong to `subject`.
  * Unknown names are reported immediately; otherwise the breakpoint would silently never stop.
  */
-export function conditionFilter(recording: Recording, text: string, subject: Subject | undefined): StepFilter {
+function conditionFilter(recording: Recording, text: string, subject: Subject | undefined): StepFilter {
   const parsed = parseExpression(text);
   if ('problem' in parsed) return parsed;
   const at = (step: number): ReturnType<typeof evaluate> =>
@@ -262,7 +262,7 @@ const counts: Readonly<Record<string, (hit: number, request: number) => boolean>
  * Parses a hit count (`3`, `>= 3`, `% 2`). Hits are counted from the start of the run, so stepping back does not change
  * them.
  */
-export function hitCountFilter(text: string): StepFilter {
+function hitCountFilter(text: string): StepFilter {
   const match = hitForm.exec(text);
   const holds = match && counts[match[1] ?? '=='];
   if (!holds) return { problem: `“${text}” is not a valid hit count. Enter a number such as 3, >= 3 or % 2.` };
@@ -271,12 +271,12 @@ export function hitCountFilter(text: string): StepFilter {
 }
 
 /** Returns the message of a logpoint at a step. */
-export type LogMessage = (step: number) => string;
+type LogMessage = (step: number) => string;
 
 const braces = /\{([^{}]*)\}/g;
 
 /** Replaces the expressions in braces by their values. Invalid expressions remain as written. */
-export function logMessageOf(recording: Recording, text: string, subject: Subject | undefined): LogMessage {
+function logMessageOf(recording: Recording, text: string, subject: Subject | undefined): LogMessage {
   return (step) =>
     text.replaceAll(braces, (written, inner: string) => {
       const parsed = parseExpression(inner);

@@ -57,7 +57,7 @@ export function describeDataBreakpoint({ subject: { name }, property }: DataTarg
 }
 
 /** A problem at a step. */
-export interface RunProblem {
+interface RunProblem {
   readonly step: number;
   readonly text: string;
   /** The subject of the problem, used in conditions. */
@@ -128,7 +128,7 @@ export function exceptionFilterOf(id: string): Filter | undefined {
 }
 
 /** What a breakpoint in a line watches, and the place to which it moves. */
-export interface WatchedPlace {
+interface WatchedPlace {
   readonly watched: WatchTarget;
   readonly place: Place;
 }
@@ -190,7 +190,7 @@ function samePlace(one: Place | undefined, other: Place): boolean {
 }
 
 /** Returns the number of events up to a simulated time, in ms. */
-export function stepAtTime(events: readonly TraceEvent[], time_ms: number): number {
+function stepAtTime(events: readonly TraceEvent[], time_ms: number): number {
   return countWhile(events.length, (place) => (events[place]?.time_ms ?? 0) <= time_ms);
 }
 

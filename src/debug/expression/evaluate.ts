@@ -136,7 +136,7 @@ export function evaluate(observed: ObservedStep, expression: Expression): Evalua
 }
 
 /** The properties in the state of a run, by kind of element, in display order. */
-export const stateProperties: Readonly<Record<SubjectKind, readonly StateProperty[]>> = {
+const stateProperties: Readonly<Record<SubjectKind, readonly StateProperty[]>> = {
   node: ['state', 'status', 'votes', 'reason'],
   group: ['state', 'owner', 'status', 'reason'],
   resource: ['state', 'on', 'status', 'reason'],
@@ -248,12 +248,12 @@ export type ExpressionValue =
   | { readonly kind: 'boolean'; readonly value: boolean }
   | { readonly kind: 'none' };
 
-export function textValue(text: string): ExpressionValue {
+function textValue(text: string): ExpressionValue {
   return { kind: 'text', text };
 }
 
 /** Creates the value for an amount of memory, in bytes. */
-export function memoryValue(bytes: number): ExpressionValue {
+function memoryValue(bytes: number): ExpressionValue {
   return { kind: 'number', value: bytes, unit: 'memory' };
 }
 
@@ -297,7 +297,7 @@ export function valueText(value: ExpressionValue): string {
 const known = new WeakMap<ClusterState, ReadonlyMap<string, number>>();
 
 /** Returns the free memory of a node in MB. */
-export function freeMbOf(cluster: Cluster, state: ClusterState, node: ClusterNode): number {
+function freeMbOf(cluster: Cluster, state: ClusterState, node: ClusterNode): number {
   const free = known.get(state) ?? freeMemory(cluster, state);
   known.set(state, free);
   return free.get(node.key) ?? 0;

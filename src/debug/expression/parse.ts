@@ -158,7 +158,7 @@ export function parseExpression(text: string): ParsedExpression {
 }
 
 /** A token of an expression. `text` has no quotation marks. */
-export interface ExpressionToken {
+interface ExpressionToken {
   readonly kind: 'name' | 'string' | 'number' | 'sign' | 'end';
   readonly text: string;
   readonly start: number;
@@ -176,9 +176,7 @@ const pieces =
  * Splits an expression into tokens, followed by one of kind `end`. If a character is invalid, returns that character
  * and its offset.
  */
-export function tokenizeExpression(
-  text: string,
-): readonly ExpressionToken[] | { readonly bad: string; readonly at: number } {
+function tokenizeExpression(text: string): readonly ExpressionToken[] | { readonly bad: string; readonly at: number } {
   const tokens: ExpressionToken[] = [];
   let at = 0;
   while (at < text.length) {
@@ -215,7 +213,7 @@ export type Expression =
   | { readonly kind: 'not'; readonly of: Expression };
 
 /** A parsed expression, or an error message. */
-export type ParsedExpression = { readonly expression: Expression } | { readonly problem: string };
+type ParsedExpression = { readonly expression: Expression } | { readonly problem: string };
 
 /** States in a run that cannot be used in expectations. */
 const otherStates = [

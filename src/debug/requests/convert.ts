@@ -100,7 +100,7 @@ export function page<T>(all: readonly T[], fields: RequestFields, startName: str
 }
 
 /** The numbers that a client uses for the first line and the first column: 0 or 1. */
-export interface ClientNumbering {
+interface ClientNumbering {
   readonly line: number;
   readonly column: number;
   /** The first column in the `start` of a completion. */

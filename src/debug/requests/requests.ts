@@ -60,7 +60,7 @@ const capabilities: DebugProtocol.Capabilities = {
 };
 
 /** Handles the requests that start, restart and end a session. */
-export function lifecycleHandlers(context: RequestContext): Handlers {
+function lifecycleHandlers(context: RequestContext): Handlers {
   const { player, end } = context;
   return {
     atOnce: {
@@ -140,7 +140,7 @@ function stepIn(fields: RequestFields): number {
 }
 
 /** Handles the requests that move a session to another step. */
-export function steppingHandlers({ player }: RequestContext): Handlers {
+function steppingHandlers({ player }: RequestContext): Handlers {
   const moving =
     (movement: Movement): (() => DebugAnswer) =>
     () => {

@@ -12,7 +12,7 @@ export interface MergedEntry<T> {
 }
 
 /** Decides which elements share a card. */
-export interface MergeRule<T> {
+interface MergeRule<T> {
   /** Distinguishes the ids of merged cards from those elsewhere in the diagram. */
   readonly scope: string;
   /** Up to this many elements are not merged. */

@@ -3,7 +3,7 @@
 import type { Tree } from '../paint/tree';
 
 /** Width and height in px. */
-export interface ImageSize {
+interface ImageSize {
   readonly width: number;
   readonly height: number;
 }

@@ -156,7 +156,7 @@ export function toMermaid(scene: Scene): string {
 }
 
 /** An element of a scene in the output of `hacluster graph --format json`. */
-export interface SceneJsonNode {
+interface SceneJsonNode {
   readonly id: string;
   readonly kind: string;
   readonly label: string;
@@ -166,7 +166,7 @@ export interface SceneJsonNode {
   readonly range: Range | null;
 }
 
-export interface SceneJsonEdge {
+interface SceneJsonEdge {
   readonly id: string;
   readonly from: string;
   readonly to: string;
@@ -177,7 +177,7 @@ export interface SceneJsonEdge {
   readonly any_of?: string;
 }
 
-export interface SceneJson {
+interface SceneJson {
   readonly version: 1;
   readonly view: string;
   readonly nodes: readonly SceneJsonNode[];

@@ -13,7 +13,7 @@ export interface Arrow {
   readonly line: Line;
 }
 
-export interface RouteSpan {
+interface RouteSpan {
   readonly left: number;
   readonly right: number;
 }
@@ -42,7 +42,7 @@ export interface Route {
   readonly x: number;
 }
 
-export interface Routing {
+interface Routing {
   readonly routes: readonly Route[];
   /** The number of tracks in each channel. The last channel is below all rows. */
   readonly tracks: readonly number[];

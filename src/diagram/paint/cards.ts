@@ -125,7 +125,7 @@ function paintBadge({ severity, count }: FindingCount, x: number): Tree {
 }
 
 /** The selection, the search and the findings, which are drawn over a card. */
-export interface CardMarks {
+interface CardMarks {
   readonly findings: FindingCount | undefined;
   readonly isSelected: boolean;
   readonly isMatch: boolean;

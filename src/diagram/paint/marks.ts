@@ -3,7 +3,7 @@
 import { panelInk as ink, type ColorRole } from './theme';
 import { element, type Tree } from './tree';
 
-export interface LabelStyle {
+interface LabelStyle {
   readonly color?: ColorRole;
   readonly anchor?: 'middle' | 'end';
   readonly bold?: boolean;

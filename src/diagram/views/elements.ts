@@ -167,7 +167,7 @@ export function countDisks(disks: readonly OwnedDisk[]): string {
   return formatCount(disks.length, diskNoun(disks));
 }
 
-export interface ShownVotes {
+interface ShownVotes {
   readonly present: number;
   readonly total: number;
   readonly needed: number;

@@ -54,7 +54,7 @@ function providersMissing(code: string, resource: Resource, group: Group, cluste
 }
 
 /** A dependency between two resources, by their ids. */
-export interface MissingDependency {
+interface MissingDependency {
   readonly from: string;
   readonly to: string;
 }

@@ -57,7 +57,7 @@ export interface Terminal {
   readonly hosts: readonly NodeWithRoles[];
 }
 
-export interface NodeArea {
+interface NodeArea {
   readonly block: LayoutBlock;
   readonly terminals: readonly Terminal[];
   /** Whether the links between the sites are drawn in the block. */

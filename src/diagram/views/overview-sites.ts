@@ -65,7 +65,7 @@ export function linkCards(links: readonly ShownLink[], input: ViewInput): readon
 }
 
 /** The frame of a site. Each column of nodes after the first adds `columnWidth` to `minWidth`. */
-export interface SiteFrame {
+interface SiteFrame {
   readonly minWidth: number;
   /** The most columns that it can fill. */
   readonly columns: number;

@@ -208,7 +208,7 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
   return { id, isConnected: isWitness, blockOf };
 }
 
-export interface StorageArea {
+interface StorageArea {
   readonly block: LayoutBlock;
   /** The ids of the boxes in the first row that the nodes are connected to. */
   readonly connected: readonly string[];

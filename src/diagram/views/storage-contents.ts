@@ -37,7 +37,7 @@ export function locationsOf(cluster: Cluster, { group, machines }: RoleInfo): re
 }
 
 /** A line of the list that unfolds under a disk. `depth` counts the parents of a differencing disk. */
-export interface DiskContent extends Card {
+interface DiskContent extends Card {
   readonly depth: number;
   readonly isFile: boolean;
   /** Declared size in bytes. */

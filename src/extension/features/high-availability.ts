@@ -82,7 +82,7 @@ export const registerHighAvailability: Feature = ({ designs, history, log, serve
   );
 
 /** The user's decision about the plan; undefined: cancel. */
-export type ConfirmationAnswer =
+type ConfirmationAnswer =
   | { readonly kind: 'do' }
   | { readonly kind: 'report' }
   | { readonly kind: 'go'; readonly check: HighAvailabilityCheck };

@@ -210,7 +210,7 @@ ${contentOf(uri, result)}
 }
 
 /** A saved trace and its design. */
-export interface LocatedTrace {
+interface LocatedTrace {
   readonly uri: vscode.Uri;
   readonly program: vscode.Uri;
   readonly trace: OpenedTrace;

@@ -6,7 +6,7 @@ export interface Disposable {
 }
 
 /** Disposes of several objects together, in reverse order. Objects that are added later are disposed of immediately. */
-export interface Disposables extends Disposable {
+interface Disposables extends Disposable {
   add<T extends Disposable>(item: T): T;
   dispose(): void;
 }

@@ -11,7 +11,7 @@ import type { DesignServer } from './client';
 import { UserError } from './errors';
 
 /** A panel that shows a design. */
-export interface DesignPanel {
+interface DesignPanel {
   readonly uri: vscode.Uri;
   readonly active: boolean;
 }

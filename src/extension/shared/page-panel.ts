@@ -46,7 +46,7 @@ export function fillPanel(
 }
 
 /** How a page reacts to each type of message. `task` completes the sentence "Could not …". */
-export type PageHandlers<From extends PageMessage> = {
+type PageHandlers<From extends PageMessage> = {
   readonly [Type in From['type']]: {
     readonly task: string;
     readonly run: (message: From & { readonly type: Type }) => unknown;
@@ -208,7 +208,7 @@ export const placeHandler: PageHandlers<PlaceMessage>['place'] = {
 };
 
 /** Receives the events of a webview panel. */
-export interface PanelPageOwner {
+interface PanelPageOwner {
   /** The page has sent a message, which has not been validated. */
   readonly receive: (value: unknown) => void;
   /** The panel was activated, deactivated, shown or hidden. */
@@ -217,7 +217,7 @@ export interface PanelPageOwner {
 }
 
 /** The page in a webview panel. VS Code unloads it while the panel is hidden. */
-export interface PanelPage<To> {
+interface PanelPage<To> {
   /** Whether the page can receive messages. */
   readonly loaded: boolean;
   /** Call this when the page has reported that it is ready. */

@@ -22,7 +22,7 @@ import type { Feature, Services } from './services';
 type SavedState = Readonly<Record<string, unknown>>;
 
 /** The context that a planning page gets from its tab. */
-export interface PlanningContext<To extends PageMessage> {
+interface PlanningContext<To extends PageMessage> {
   readonly uri: vscode.Uri;
   readonly channel: Pick<PageChannel<To>, 'post' | 'keep' | 'replay' | 'handle' | 'add' | 'isClosed'>;
   /** The state that the page has kept earlier. It has not been validated. */
@@ -32,7 +32,7 @@ export interface PlanningContext<To extends PageMessage> {
 }
 
 /** The calculation behind a planning page. */
-export interface PlanningCalculation {
+interface PlanningCalculation {
   /** Calculates the results for the current design. Errors are shown on the page. */
   update(): Promise<void>;
   /** Checks whether the results belong to the current design. If not, switching to the page updates them. */
@@ -62,7 +62,7 @@ function isView(value: unknown): value is PlanningView {
 }
 
 /** The state of a tab that survives a restart of VS Code. */
-export interface PlanningState {
+interface PlanningState {
   readonly uri: string;
   readonly view: PlanningView;
   /** The saved state of each page, by its name. */

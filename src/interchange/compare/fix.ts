@@ -60,7 +60,7 @@ import type { ShownValue } from './setting';
 import { tieAgainst } from './ties';
 
 /** One difference between a real cluster and its design. */
-export interface Deviation {
+interface Deviation {
   readonly design: Cluster;
   /** Whether the design states an attribute of one of its elements. */
   readonly states: (element: ComparedElement, attribute: string) => boolean;

@@ -60,7 +60,7 @@ function byIdentifier(elements: readonly ComparedElement[]): ReadonlyMap<string,
 }
 
 /** A virtual machine that one cluster has in a group, and the other one outside. */
-export interface RegroupedMachine {
+interface RegroupedMachine {
   readonly group: string;
   readonly isInA: boolean;
   readonly machines: readonly [a: ComparedElement, b: ComparedElement];

@@ -19,7 +19,7 @@ import { dependencyText, attributesToJson, type JsonData, type JsonFields } from
 type Table<T = JsonFields> = Readonly<Record<string, T>>;
 
 /** A design as data for other programs (docs/formats.md). Fields are added, never renamed. */
-export interface DesignData {
+interface DesignData {
   readonly version: 1;
   readonly cluster: JsonFields;
   readonly sites: readonly string[];

@@ -124,8 +124,7 @@ function record<T>(reader: Reader<T>): Reader<Readonly<Record<string, T>>> {
 }
 
 /** A trace, or the problem with its file and, if known, the position of the problem. */
-export type ParsedTrace =
-  { readonly trace: SavedTrace } | { readonly problem: string; readonly at: Position | undefined };
+type ParsedTrace = { readonly trace: SavedTrace } | { readonly problem: string; readonly at: Position | undefined };
 
 const eventKind = word<EventKind>({
   node: true,

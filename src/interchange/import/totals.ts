@@ -56,7 +56,7 @@ export function totalsOfImport(drafts: readonly Draft[], listed: readonly Invent
 }
 
 /** One total in words: `300`, `virtual machines`, `285 running`. */
-export interface TotalRow {
+interface TotalRow {
   readonly amount: string;
   readonly what: string;
   readonly detail: string;

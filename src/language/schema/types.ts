@@ -32,7 +32,7 @@ interface Marked {
 }
 
 /** The type of an attribute's value. Sizes are stored in bytes, durations in ms and speeds in Mbit/s. */
-export type ValueType =
+type ValueType =
   /** `isLabel`: a name or number needs no quotation marks. */
   | { readonly type: 'string'; readonly isLabel?: true }
   /** Also names of elements that have no block, such as virtual switches, so it has a mark. */
@@ -117,7 +117,7 @@ export type FieldSchema = AttributeSchema & {
 };
 
 /** The kind of label after the keyword of a block. */
-export type LabelSchema =
+type LabelSchema =
   /** No label. */
   | 'none'
   /** A new name in the namespace of the block's kind. */

@@ -9,7 +9,7 @@ import type { Dependency, PathValue, Ref, WitnessValue } from '../values';
 import { readNumber } from './read-number';
 import { singleNamespaces, type Reporter, type ReferenceUse } from './report';
 
-export interface ReadContext {
+interface ReadContext {
   readonly name: string;
   readonly reporter: Reporter;
   readonly uses: ReferenceUse[];

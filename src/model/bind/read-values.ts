@@ -196,7 +196,7 @@ function reportAbsent(block: Block, name: string, attribute: AttributeSchema, re
 }
 
 /** Data about the attributes of a kind of block, shared by all its blocks. */
-export interface BlockTemplate {
+interface BlockTemplate {
   /**
    * An object with all attributes in the order of the schema, set to their default in the release or to undefined. The values of each block
    * start as a copy of it. JavaScript engines read objects several times faster if all have the same properties in the same order.

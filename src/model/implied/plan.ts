@@ -36,7 +36,7 @@ export interface ImpliedDisk<M = ShortMachine> {
  * The configuration resource of a virtual machine: a declared one, or an implied one with the path of its file and the
  * disk that contains it.
  */
-export type PlannedConfiguration =
+type PlannedConfiguration =
   | { readonly written: VirtualMachineConfiguration }
   | { readonly name: string; readonly path: string | undefined; readonly provider: string | undefined };
 

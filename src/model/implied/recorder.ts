@@ -39,7 +39,7 @@ export function changedFactKeys(old: readonly DeclaredFact[], fresh: readonly De
 }
 
 /** Runs a function on a design and records the keys of the facts it uses. */
-export interface FactRecorder {
+interface FactRecorder {
   track<T>(work: (written: WrittenDesign, claims: ResourceClaims) => T): {
     readonly result: T;
     readonly readKeys: readonly string[];

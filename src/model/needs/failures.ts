@@ -18,7 +18,7 @@ export interface FailingElement {
 }
 
 /** The elements that fail at one instant. */
-export interface FailedTogether {
+interface FailedTogether {
   readonly nodes: readonly ClusterNode[];
   readonly devices: readonly (Switch | Server | Adapter)[];
   readonly networks: readonly Network[];

@@ -35,7 +35,7 @@ export type NeededElement =
   | Elements.NlbCluster;
 
 /** An element, or several needs of which `enough` have to be met. */
-export type Need = NeededElement | { readonly kind: 'some'; readonly of: readonly Need[]; readonly enough: number };
+type Need = NeededElement | { readonly kind: 'some'; readonly of: readonly Need[]; readonly enough: number };
 
 const none: readonly never[] = [];
 

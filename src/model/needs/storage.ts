@@ -113,7 +113,7 @@ function possibleShareVolumes(cluster: Cluster): readonly StorageProvider[] {
 }
 
 /** Checks whether a role is a scale-out file server that does not say where its shares are. */
-export function lacksShares(cluster: Cluster, { resources }: Group): boolean {
+function lacksShares(cluster: Cluster, { resources }: Group): boolean {
   return (
     resources.some((one) => one.kind === 'file_server' && one.values.scale_out) &&
     resources.every((one) => namedProviders(cluster, one).length === 0)
@@ -129,7 +129,7 @@ const withoutData: ReadonlySet<Resource['kind']> = new Set([
 ]);
 
 /** Returns the storage that a resource is taken to need although it names none (rule `unnamed-storage`). */
-export function unnamedProvidersOf(cluster: Cluster, resource: Resource): readonly StorageProvider[] {
+function unnamedProvidersOf(cluster: Cluster, resource: Resource): readonly StorageProvider[] {
   if (isVirtualMachine(resource) || isConfiguration(resource) || withoutData.has(resource.kind)) return none;
   const group = findGroup(cluster, resource.group);
   const guest = guestOf(cluster, group);

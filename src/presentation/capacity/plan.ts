@@ -95,7 +95,7 @@ function barOf({ node, usedMb, extraMb, freeMb }: MemoryUse, today: readonly Mem
 }
 
 /** The data for the answer to "how many more virtual machines fit?". */
-export interface MoreAnswer {
+interface MoreAnswer {
   readonly request: CapacityRequest;
   readonly found: Capacity;
   readonly started: AllStartedResult | undefined;
@@ -133,7 +133,7 @@ export function moreMachinesView(cluster: Cluster, answer: MoreAnswer): Capacity
 }
 
 /** The capacity as the design is, with other memory in one node, and with one more node. Memory in bytes. */
-export interface ReplacedAnswer {
+interface ReplacedAnswer {
   readonly request: CapacityRequest;
   readonly now: Capacity;
   readonly replaced: { readonly node: ClusterNode; readonly memory: number; readonly found: Capacity };

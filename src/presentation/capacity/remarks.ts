@@ -49,7 +49,7 @@ function describeMachines(needed: HostsNeeded, one: Extract<Decisive, { kind: 'm
 }
 
 /** Says what decides the number of nodes, and how many would do without it. */
-export function describeDecisive(needed: HostsNeeded, one: Decisive): Remark {
+function describeDecisive(needed: HostsNeeded, one: Decisive): Remark {
   const instead = formatInstead(needed, one.count);
   const remark = (subject: string, text: string): Remark => ({ title: `${subject} ${decides(needed)}`, text });
   switch (one.kind) {

@@ -181,7 +181,7 @@ function describeProcessorShortage(supply: ProcessorSupply, needed: string, fail
 }
 
 /** Says how many processors or how much pool space a cluster has, and how much it needs. */
-export function describeResourceShortage(shortage: ResourceShortage, failures: number): string {
+function describeResourceShortage(shortage: ResourceShortage, failures: number): string {
   if (shortage.kind === 'processors')
     return describeProcessorShortage(shortage.supply, `${formatNumber(shortage.needed)} are`, failures);
   const { pool, raw, reserve, footprint } = shortage.space;

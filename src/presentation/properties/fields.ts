@@ -60,7 +60,7 @@ function withSpaceBeforeUnit(text: string): string {
 }
 
 /** Returns a value as it stands in its field. Typing this text gives the same value again. */
-export function fieldTextOf(value: Value, schema: AttributeSchema): string {
+function fieldTextOf(value: Value, schema: AttributeSchema): string {
   switch (value.kind) {
     case 'number': {
       const ms = schema.type === 'duration' ? durationOf(value) : undefined;

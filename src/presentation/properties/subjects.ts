@@ -25,7 +25,7 @@ export function subjectOf({ cluster }: Design, block: FormBlock): Subject {
 }
 
 /** A block that a form lists as a row. */
-export interface InnerBlock {
+interface InnerBlock {
   readonly step: BlockStep;
   readonly block: FormBlock;
 }

@@ -38,7 +38,7 @@ export interface ReportFigure {
 }
 
 /** The first lines of a report. */
-export interface ReportSummary {
+interface ReportSummary {
   readonly mark: 'green' | 'amber' | 'red';
   readonly verdict: string;
   /** The first follows the verdict; the others are a list below it. */

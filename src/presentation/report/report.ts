@@ -30,7 +30,7 @@ import { runbookSection } from './runbook';
 import { reportedScenarios, type ReportedScenario } from './scenarios';
 
 /** The data of a report. `origin`: name of the program and date. */
-export interface ReportSource {
+interface ReportSource {
   readonly cluster: Cluster;
   readonly failures: ReportedFailures;
   /** Undefined if the design has no nodes. */

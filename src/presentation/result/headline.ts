@@ -19,7 +19,7 @@ import { describeWhyUntested, formatServiceCount, serviceNouns } from '../verdic
 import { describeOutageReason, reasonsOfDown } from './reasons';
 import { describeAssumedWaits, describeOnlyCopies, describeSteps } from './recovered';
 
-export interface ResultWords {
+interface ResultWords {
   readonly mark: Mark;
   /** One or two words, for the last phase. */
   readonly label: string;

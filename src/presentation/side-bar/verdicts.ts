@@ -23,7 +23,7 @@ const titles = {
   capacity: 'Capacity',
 } as const;
 
-export type VerdictName = keyof typeof titles;
+type VerdictName = keyof typeof titles;
 
 const marks = {
   good: { tone: 'good', icon: 'pass' },

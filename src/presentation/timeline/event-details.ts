@@ -35,7 +35,7 @@ const shownElsewhere: ReadonlySet<string> = new Set(['rule', 'candidates']);
 type Line = EventLink['place'];
 
 /** Finds the declaration of an event's subject, or the line of a place. */
-export interface EventLocator {
+interface EventLocator {
   readonly event: (event: TraceEvent) => Line;
   readonly place: (place: Place) => Line;
 }

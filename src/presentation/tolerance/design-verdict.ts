@@ -20,7 +20,7 @@ import {
 } from '../verdict';
 
 /** Failures after which services stay down. */
-export interface FatalFailures {
+interface FatalFailures {
   /** None if the services are down even without a failure. */
   readonly faults: readonly Fault[];
   readonly lost: readonly Loss[];

@@ -24,7 +24,7 @@ import {
 const maxShown = { facts: 50, names: 3, causes: 8 } as const;
 
 /** A single point of failure, and its effects on the roles that it keeps down. */
-export interface SinglePoint {
+interface SinglePoint {
   readonly fault: Fault;
   readonly failure: FailureEffects;
   readonly lost: readonly Effect[];

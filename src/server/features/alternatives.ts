@@ -23,7 +23,7 @@ function formValues({ failures, kinds, growth, perCore }: SizingValues): SizingC
 }
 
 /** The files that get the nodes of an answer. */
-export interface NodesChange {
+interface NodesChange {
   readonly summary: string;
   readonly files: readonly { readonly document: Document; readonly text: string }[];
 }

@@ -23,7 +23,7 @@ import type { ServerContext } from '../requests';
 import type { Analysis, OpenDesign, Workspace } from '../workspace/workspace';
 
 /** Answers the requests for making a virtual machine highly available. */
-export interface HighAvailability {
+interface HighAvailability {
   /** Returns the virtual machines outside any group. The one at `position` comes first. */
   machines(params: LooseMachinesParams): Promise<readonly LooseMachine[]>;
   plan(params: HighAvailabilityPlanParams): Promise<HighAvailabilityPlanResult>;

@@ -140,7 +140,7 @@ async function lineStates(
 }
 
 /** The state of an element, shown at the end of its line. */
-export interface StateWords {
+interface StateWords {
   readonly text: string;
   readonly tone: StateTone;
 }

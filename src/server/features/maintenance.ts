@@ -20,7 +20,7 @@ import { appendDeclarations, createCache, planOutdated, type PlanActions, type P
 const defaults = { updateMinutes: 20, start: '22:00' } as const;
 
 /** A plan, and the design that it was made for: with the chosen speed of live migrations. */
-export interface PlannedDesign {
+interface PlannedDesign {
   readonly design: Design;
   readonly plan: Maintenance;
 }

@@ -11,7 +11,7 @@ import type { Analysis, OpenDesign, WorkspaceChange } from '../workspace/workspa
 import type { JobName, JobParams, ProgressListener } from '../jobs/jobs';
 
 /** A table for one version of a design, and its results so far. */
-export interface TableJob<T> {
+interface TableJob<T> {
   readonly id: number;
   readonly uri: string;
   readonly analysis: Analysis;
@@ -25,7 +25,7 @@ interface TrackedJob<T> extends TableJob<T> {
 }
 
 /** The tables of one feature, by id. */
-export interface TableJobs<T> {
+interface TableJobs<T> {
   /** Creates an empty table for the current text of a design. It replaces the previous table of that design. */
   create(
     uri: string,

@@ -20,7 +20,7 @@ type Transferred<T> = T extends Place
       : T;
 
 /** A finding as plain data. */
-export type TransferredFinding = Transferred<Finding>;
+type TransferredFinding = Transferred<Finding>;
 
 function transferPlace({ bound }: Design, { declaration, span }: Place): TransferredPlace {
   return { position: bound.findIndex((one) => one.declaration === declaration), ...span };

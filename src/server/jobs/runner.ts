@@ -3,7 +3,7 @@
 import { loadJob, type JobName, type JobParams, type JobResult, type ProgressListener } from './jobs';
 import { inSlices } from './scheduling';
 
-export interface JobOptions<N extends JobName> {
+interface JobOptions<N extends JobName> {
   /** Cancels the job, whether it waits or runs. */
   readonly signal?: AbortSignal;
   readonly onProgress?: ProgressListener<N>;

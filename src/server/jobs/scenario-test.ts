@@ -27,14 +27,14 @@ import type { TraceEvent, Run } from '../../run/trace';
 import { rangeIn } from '../lsp/edits';
 
 /** A request to run one scenario of a design. */
-export interface ScenarioTestRequest {
+interface ScenarioTestRequest {
   readonly design: Design;
   readonly name: string;
   readonly coverage: boolean;
 }
 
 /** The result; undefined if the design does not have this scenario. */
-export type ScenarioTestResult = TestedScenario | ScenarioRefusal | undefined;
+type ScenarioTestResult = TestedScenario | ScenarioRefusal | undefined;
 
 /** Maximum number of causes for a failed expectation. Most chains of causes are shorter. */
 const maxCauses = 30;

@@ -34,7 +34,7 @@ import { editsTo, placedEdits, workspaceEditOf, type PlacedEdit, type VersionOf 
 const fixAllKind = `${CodeActionKind.SourceFixAll}.hacluster`;
 
 /** Identifies an action until its edit is requested. */
-export interface FixAllData {
+interface FixAllData {
   readonly uri: string;
   /** Version of the file for which the action was offered. */
   readonly version: number;
@@ -123,7 +123,7 @@ function withFixAllEdit(
 }
 
 /** Provides quick fixes and refactorings. */
-export interface CodeActions {
+interface CodeActions {
   actions(params: CodeActionParams): Promise<CodeAction[]>;
   /** Adds the edit to an action that was offered without one. */
   resolve(action: CodeAction): Promise<CodeAction>;
@@ -203,7 +203,7 @@ export function createCodeActions(
 }
 
 /** The features of edits that the client supports. */
-export interface EditSupport {
+interface EditSupport {
   /** Edits can contain the version of the document. */
   readonly versions: boolean;
   readonly snippets: boolean;

@@ -119,7 +119,7 @@ function diagnosticsOfAll(analyses: readonly Analysis[], document: Document, sup
 }
 
 /** A file of a design that is not open in the editor, with the analyses of all designs that contain it. */
-export interface ClosedFile {
+interface ClosedFile {
   readonly document: Document;
   readonly analyses: readonly Analysis[];
 }
@@ -199,7 +199,7 @@ export function answerDiagnostics(
 }
 
 /** The files whose diagnostics are pushed: all, or only the closed ones, which the client does not pull. */
-export type PushedFiles = 'all files' | 'closed parts';
+type PushedFiles = 'all files' | 'closed parts';
 
 /** A file whose diagnostics are pushed, and the analyses that they come from. */
 interface FileToPush {

@@ -86,7 +86,7 @@ function elementWithName(names: NameIndex, declared: DeclaredName): DeclaredName
 }
 
 /** A name at a position, and what it refers to. */
-export interface NameAt {
+interface NameAt {
   readonly span: Span;
   /** The declaration that the name refers to. At a declaration, it is the name itself. */
   readonly declared: DeclaredName;
@@ -212,7 +212,7 @@ export function* syntaxValuesOf(value: Value | undefined): Generator<Value> {
 }
 
 /** A Windows path in the text. */
-export interface PathAt {
+interface PathAt {
   readonly text: string;
   readonly span: Span;
 }

@@ -31,10 +31,10 @@ export function fileNameOf(uri: string): string {
 }
 
 /** The content of a file, the reason why it is missing, or a note that it is being read for the first time. */
-export type DesignPart = { readonly document: Document } | { readonly missing: string } | { readonly reading: true };
+type DesignPart = { readonly document: Document } | { readonly missing: string } | { readonly reading: true };
 
 /** Files that belong to designs but are not open in an editor. */
-export interface DesignParts {
+interface DesignParts {
   /** Returns a file. The first call starts to read it. */
   get(uri: string): DesignPart;
   /** Returns a file only if it was requested before. */
@@ -120,7 +120,7 @@ export function createParts(files: FileReader): DesignParts {
 }
 
 /** Finds designs in the workspace that are not open but can include an open file. */
-export interface DesignSearch {
+interface DesignSearch {
   /** Searches the workspace on the first call; undefined if this was done already. */
   begin(): Promise<unknown> | undefined;
   /** Makes the next call of `begin` search again, because the folders have changed. */

@@ -108,7 +108,7 @@ export type UserSeverities = ReadonlyMap<string, SeveritySetting>;
 export const settingName = 'hacluster.rules';
 
 /** The result of reading the setting, with messages for the log about invalid entries. */
-export interface ReadSetting {
+interface ReadSetting {
   readonly rules: UserSeverities;
   readonly problems: readonly string[];
 }
@@ -136,7 +136,7 @@ function problemOf(code: string, setting: unknown): string | undefined {
 }
 
 /** Reads the setting, which must be an object with codes and severities. Invalid entries are ignored. */
-export function readSetting(value: unknown): ReadSetting {
+function readSetting(value: unknown): ReadSetting {
   if (value === undefined || value === null) return { rules: new Map(), problems: [] };
   if (!isRecord(value) || Array.isArray(value)) {
     return { rules: new Map(), problems: ['it must be an object of rule codes and severities.'] };

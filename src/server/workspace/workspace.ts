@@ -241,7 +241,7 @@ export function createWorkspace(files: FileReader): Workspace {
  * Returns the first files of the designs that contain a document: the document itself if it has a `cluster` block, and
  * every design that includes it, in the order of `designs`. If there is none, returns the document.
  */
-export function firstFilesOf(
+function firstFilesOf(
   document: Document,
   designs: readonly Document[],
   filesOf: (first: Document) => readonly Document[],

@@ -65,7 +65,7 @@ function rejectionFor(
 }
 
 /** The possible owners of a group that take groups now, by what prevents them from taking this one. */
-export interface CandidateNodes {
+interface CandidateNodes {
   /** Nothing does. */
   readonly able: readonly NodeRun[];
   readonly lackingMemory: readonly NodeRun[];

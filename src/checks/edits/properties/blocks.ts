@@ -98,7 +98,7 @@ export function writtenAttribute(at: BlockAt | undefined, { name, key }: FormAtt
 }
 
 /** Where an attribute gets its value. */
-export interface StatedAttribute {
+interface StatedAttribute {
   readonly at: BlockAt;
   readonly item: Attribute;
   readonly isInherited: boolean;

@@ -16,7 +16,7 @@ export type TypedValue =
   { readonly written: string; readonly items?: readonly string[] } | { readonly refused: string };
 
 /** What reading depends on besides the type. */
-export interface TypingContext {
+interface TypingContext {
   readonly cluster: Cluster;
   readonly keyword: string;
   /** The elements that the value can name. */

@@ -9,7 +9,7 @@ import { shouldRun } from '../../../model/owners';
  * An action that changes a state, and the action that reverses it. Actions are identified by their id in the table of
  * actions.
  */
-export interface ReversibleAction {
+interface ReversibleAction {
   readonly action: ActionId;
   readonly reverse: ActionId;
   /** Descriptions of the changed and the normal state, for example `HostA has failed` and `HostA is in service`. */

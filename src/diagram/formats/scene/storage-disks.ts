@@ -10,7 +10,7 @@ import { joinDetails, formatBytes, formatUsage } from '../../labels';
 import { unownedContainers, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 
 /** Total declared size of the files on each volume in bytes, by the id of the volume. */
-export type VolumeUse = ReadonlyMap<string, number>;
+type VolumeUse = ReadonlyMap<string, number>;
 
 function isWitness(disk: Disk, { quorum }: Cluster): boolean {
   return quorum?.values.witness?.key === disk.key;

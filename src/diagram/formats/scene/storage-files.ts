@@ -17,7 +17,7 @@ interface Placed {
 }
 
 /** The files of all virtual machines, by file and by volume. */
-export interface FileMap {
+interface FileMap {
   /** Files of all volumes in the order of the file, but parents before their differencing disks. */
   readonly nodes: readonly SceneNode[];
   /** Volumes that are on no declared disk: local to a node, or not declared. */

@@ -158,7 +158,7 @@ export function createPanelFeed(
 type PageRequest = Extract<RunFromPanel, { readonly type: 'events' | 'event' | 'result' | 'recovery' | 'remedies' }>;
 
 /** Sends a panel the data of a running simulation: the run once, and the answers to requests. */
-export interface RunFeed {
+interface RunFeed {
   /** Id of the debug session; undefined if there is none, or if it is not known yet. */
   readonly session: string | undefined;
   /** Id of the displayed run. */

@@ -31,7 +31,7 @@ export interface DiagramPanel extends Disposable {
 }
 
 /** The feature that owns a panel: the objects that they share, and the handlers for the panel's events. */
-export interface PanelOwner {
+interface PanelOwner {
   readonly runs: RunControl;
   readonly results: ResultDocuments;
   /** The panel was activated, deactivated, shown or hidden. */

@@ -260,7 +260,7 @@ export const hoveredNames: vscode.EvaluatableExpressionProvider = {
 };
 
 /** Keeps the focus in the debug console if the user enters an action there. */
-export interface ConsoleKeyboard {
+interface ConsoleKeyboard {
   /** Call this for each message from VS Code to the session. */
   onClientMessage(message: unknown): void;
   /** Call this for each message from the session to VS Code. */

@@ -25,7 +25,7 @@ const kinds: ReadonlySet<string> = new Set([
 ]);
 
 /** An expression for the debugger, and its position in the line. */
-export interface HoveredExpression {
+interface HoveredExpression {
   readonly expression: string;
   readonly start: number;
   readonly end: number;

@@ -147,7 +147,7 @@ export const registerSimulation: Feature = (services) => {
 };
 
 /** Remembers the last simulation of each design, even after the window was closed. */
-export interface LastRun {
+interface LastRun {
   note(session: vscode.DebugSession): void;
   /**
    * Runs the last simulation of a design again, with its current text; without `uri`, the last one of all designs.

@@ -230,7 +230,7 @@ function reportResult(
 }
 
 /** Counts how many scenarios of a test run have exercised each declaration. */
-export interface CoverageOfRun {
+interface CoverageOfRun {
   note(uri: vscode.Uri, result: RunScenarioResult): void;
   /** Adds the coverage to the test run. */
   finish(run: vscode.TestRun): Promise<void>;

@@ -128,7 +128,7 @@ export const registerTesting: Feature = (services) => {
 const quiet_ms = 400;
 
 /** Runs scenarios again whenever their design changes. */
-export interface ContinuousRuns extends Disposable {
+interface ContinuousRuns extends Disposable {
   /** Runs the requested scenarios after each change, until the request is canceled. */
   follow(request: vscode.TestRunRequest, mode: TestMode, token: vscode.CancellationToken): void;
   /** Call this when designs have changed. `uris` are their files. */

@@ -5,7 +5,7 @@ import { isSharePath, quorumModelOf, witnessKinds } from '../../../model/quorum'
 import { isAssumed } from '../../../model/stated';
 import { literal } from './text';
 
-export interface QuorumChange {
+interface QuorumChange {
   readonly test: string;
   readonly command: string;
 }

@@ -39,7 +39,7 @@ import { settingsTable } from './settings';
 import { commentText, indented, literal, scriptText, wrappedLiterals } from './text';
 
 /** A build script and what it leaves to the administrator. */
-export interface BuildScript {
+interface BuildScript {
   readonly text: string;
   readonly missing: readonly string[];
 }

@@ -10,7 +10,7 @@ import { withoutSums } from './sums';
 import type { InventoryRow } from './table';
 
 /** The rows of the other sheets. `copies` are those of further lists of the same virtual machines. */
-export interface DetailRows {
+interface DetailRows {
   readonly copies: readonly InventoryRow<'machines'>[];
   readonly processors: readonly InventoryRow<'processors'>[];
   readonly memory: readonly InventoryRow<'memory'>[];

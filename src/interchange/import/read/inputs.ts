@@ -37,7 +37,7 @@ export interface InputFile {
 }
 
 /** The recognized content of the input files. */
-export interface Inputs {
+interface Inputs {
   readonly files: readonly FileTables[];
   readonly sheets: readonly InventorySheet[];
 }

@@ -148,7 +148,7 @@ export function readWorkbook(
 }
 
 /** Files of an archive by their paths. */
-export type ArchiveEntries = ReadonlyMap<string, Uint8Array>;
+type ArchiveEntries = ReadonlyMap<string, Uint8Array>;
 
 /** Whether the bytes are a ZIP archive, which an Excel workbook is too. */
 export function isArchive(bytes: Uint8Array): boolean {

@@ -24,7 +24,7 @@ import { placedEdits, type PlacedEdit } from '../../lsp/edits';
 import { renameBlock, type Renaming } from '../../lsp/rename';
 import type { Analysis } from '../../workspace/workspace';
 
-export type FormEdits = { readonly edits: readonly PlacedEdit[]; readonly target: FormTarget } | FormRefusal;
+type FormEdits = { readonly edits: readonly PlacedEdit[]; readonly target: FormTarget } | FormRefusal;
 
 const outdated = { refused: outdatedText } as const;
 

@@ -9,7 +9,7 @@ import type { FileReader } from '../../workspace/files';
 import type { Workspace } from '../../workspace/workspace';
 
 /** The scenarios of all files in the workspace, open or not. */
-export interface ScenarioList {
+interface ScenarioList {
   /**
    * Returns the scenarios of these files, or of all files if `uris` is undefined. Files without scenarios are only
    * included if they are in `uris`.

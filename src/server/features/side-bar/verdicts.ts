@@ -29,7 +29,7 @@ function* outcomeOf(cluster: Cluster, scenario: Scenario): Generator<unknown, Sc
   };
 }
 
-export interface VerdictSources {
+interface VerdictSources {
   /** The verdicts that the simulation of single faults gives; undefined if it was canceled. */
   readonly failures: () => Promise<readonly VerdictRow[] | undefined>;
   readonly onChange: () => void;

@@ -39,7 +39,7 @@ import { interventionChoices } from './interventions';
 const maxOfAKind = 200;
 
 /** The current step of a simulation: the state, and the actions up to then. */
-export interface SimulationStep {
+interface SimulationStep {
   readonly state: ClusterState;
   readonly performed: readonly ActionPhrase[];
   /** What an administrator could order then. */

@@ -10,7 +10,7 @@ import type { Workspace } from '../../workspace/workspace';
 import type { Simulations } from './sessions';
 
 /** Answers requests about the owners of groups and the nodes they can move to. */
-export interface MoveService {
+interface MoveService {
   groups(params: MovesParams): Promise<MovesResult>;
   targets(params: MoveTargetsParams): Promise<MoveTargetsResult>;
 }

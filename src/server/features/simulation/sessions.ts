@@ -23,7 +23,7 @@ export interface RunningSimulation {
 }
 
 /** Receives the messages of the sessions. */
-export interface SimulationClient {
+interface SimulationClient {
   readonly message: (params: DebugMessageParams) => void;
   readonly currentStep: (params: StepParams) => void;
 }

@@ -22,7 +22,7 @@ import type { RunningSimulation, Simulations } from './sessions';
 const maxEvents = 500;
 
 /** Answers the requests of panels about the run they show. */
-export interface TimelineService {
+interface TimelineService {
   run(params: RunParams): Promise<RunResult>;
   events(params: RunEventsParams): Promise<RunEventsResult>;
   event(params: RunEventParams): Promise<RunEventResult>;
@@ -80,7 +80,7 @@ export function createTimelineService(simulations: Simulations): TimelineService
 export type RunOfDesign = Pick<PausedStep, 'run' | 'design'>;
 
 /** A computation about a run that is done once, in slices, and shared by all callers. undefined if it was canceled. */
-export type RunComputation<T> = (shown: RunOfDesign) => Promise<T | undefined>;
+type RunComputation<T> = (shown: RunOfDesign) => Promise<T | undefined>;
 
 /** Creates such a computation. It starts with the first call, and starts again after it was canceled or has failed. */
 export function createRunComputation<T>(

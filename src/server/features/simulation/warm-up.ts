@@ -14,7 +14,7 @@ import type { Analysis, Workspace, WorkspaceChange } from '../../workspace/works
 const quiet_ms: Readonly<Partial<Record<WorkspaceChange['cause'], number>>> = { open: 50, edit: 8000, disk: 8000 };
 
 /** Prepares simulations before the user starts one, because all runs of a design have the same initial state. */
-export interface WarmUp {
+interface WarmUp {
   /** Prepares a design immediately, because the user is about to select a fault. */
   begin(analysis: Analysis): void;
   dispose(): void;

@@ -28,7 +28,7 @@ export interface TypedWord {
 }
 
 /** The kind of text that can be written at the cursor. */
-export type ExpectedText =
+type ExpectedText =
   | { readonly kind: 'item'; readonly operators: boolean }
   | { readonly kind: 'label'; readonly keyword: string }
   | { readonly kind: 'key'; readonly attribute: string }

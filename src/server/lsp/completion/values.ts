@@ -20,7 +20,7 @@ import type { OpenBlock, TypedWord } from './context';
 import { rankByRelease, nameProposals, wordProposal, type Proposal } from './item';
 
 /** The context in which a value is completed. */
-export interface ValueContext {
+interface ValueContext {
   readonly design: Design;
   readonly frames: readonly OpenBlock[];
   readonly typed: TypedWord;
