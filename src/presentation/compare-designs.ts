@@ -13,6 +13,7 @@ import {
 import { mainKinds, type KindVerdict, type Safety } from '../analysis/tolerance/safety';
 import { formatRounded } from '../model/duration';
 import { bytesPerMb, formatMemory } from '../model/memory';
+import { coresOf } from '../model/processors';
 import type { Assumption } from '../protocol/assumptions';
 import type {
   ComparedCell,
@@ -21,7 +22,7 @@ import type {
   DifferentFailureView,
   PageVerdictView,
 } from '../protocol/interchange';
-import { distinct, groupBy } from '../util/arrays';
+import { distinct, groupBy, sumBy } from '../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, withArticle } from '../util/text';
 import { assumed, designAssumptions, untestedFailures } from './assumptions';
 import { formatAnyNodes } from './capacity/sentences';
@@ -267,6 +268,11 @@ function nodesCell({ cluster }: Safety): ComparedCell {
   return plainCell(`${sizes.length} × ${formatMemory(Math.min(...sizes))} to ${formatMemory(Math.max(...sizes))}`);
 }
 
+function coresCell({ cluster }: Safety): ComparedCell {
+  const cores = cluster.nodes.all.map(({ values }) => coresOf(values));
+  return plainCell(cores.includes(undefined) ? 'not stated' : formatNumber(sumBy(cores, (count) => count)));
+}
+
 function memoryCell({ freeMb, single }: Safety): ComparedCell {
   if (freeMb === undefined) return plainCell('–');
   if (freeMb < 0) return plainCell(`${formatMemory(-freeMb)} short`);
@@ -309,12 +315,14 @@ function rowsOf(comparison: SafetyComparison): readonly ComparedRow[] {
     ...row('Single points of failure', singlePointsCell),
     ...row('Replicas', replicasCell, replicasCell(a).text !== replicasCell(b).text),
     ...row('Nodes', nodesCell),
+    ...row('Cores of all nodes', coresCell, coresCell(a).text !== coresCell(b).text),
     ...row('Memory after a node fails', memoryCell, (a.freeMb ?? b.freeMb) !== undefined),
   ];
 }
 
 function failureView({ side, own, other }: DifferentFailure, names: SideNames): DifferentFailureView {
   const there = names[otherSide[side]];
+  const example = own.faults.length > 1 ? ' (the search stopped at this set of nodes)' : '';
   const describeOther = (): string => {
     if (!other) return `; ${there} has no such ${own.faults[0]?.kind ?? ''}`;
     if (other.result === 'not_tested') return `; not tested in ${there}`;
@@ -325,7 +333,7 @@ function failureView({ side, own, other }: DifferentFailure, names: SideNames): 
     kind: own.faults[0]?.kind ?? 'node',
     name: formatList(own.faults.map(({ name }) => name)),
     state: own.result === 'not_survived' ? 'failed' : 'pending',
-    text: `${describeDown(own.down)} in ${names[side]}${describeOther()}`,
+    text: `${describeDown(own.down)} in ${names[side]}${describeOther()}${example}`,
     side,
     actions: own.actions.map(formatAction),
   };

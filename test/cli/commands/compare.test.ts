@@ -49,6 +49,16 @@ Settings: 25 the same, 1 different.
     expect((await run(['compare', design, put(folder, 'copy.hacluster', text)])).stdout).toMatch(headline);
   });
 
+  it.each([
+    [['cores = 12', 'cores = 16'], /Cores of all nodes +24 +32\n/],
+    [['cores = 12', ''], /Cores of all nodes +24 +not stated\n/],
+  ])('has the cores if they differ: %j', async (attributes, row) => {
+    const files = attributes.map((attribute, index) =>
+      put(folder, `cores${index}.hacluster`, soundDesign.replaceAll('memory = 8GB', `memory = 8GB  ${attribute}`)),
+    );
+    expect((await run(['compare', ...files])).stdout).toMatch(row);
+  });
+
   it('prints JSON', async () => {
     const { stdout } = await run(['compare', design, changed, '--format', 'json']);
     expect(JSON.parse(stdout)).toEqual({
