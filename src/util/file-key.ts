@@ -29,3 +29,8 @@ export function fileKeyOf(address: string): string {
 export function isSameFile(one: string, other: string): boolean {
   return fileKeyOf(one) === fileKeyOf(other);
 }
+
+/** Returns the file name in a URI. */
+export function fileNameOf(uri: string): string {
+  return decodeUriText(uri.slice(uri.lastIndexOf('/') + 1));
+}

@@ -46,7 +46,7 @@ import type {
 import { capitalised, countOf } from '../../util/text';
 import { decodeImportedText, importChosen, inputFiles, refusalOf, type ChosenImport } from './import';
 import { placedEdits, rangeIn } from '../lsp/edits';
-import { fileNameOf } from '../workspace/includes';
+import { fileNameOf } from '../../util/file-key';
 
 type Compared = Pick<CompareParams, 'files' | 'other'>;
 

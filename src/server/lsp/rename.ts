@@ -26,7 +26,7 @@ import { configurationName } from '../../model/implied/plan';
 import { labelOfKind } from '../../model/kinds';
 import { unique } from '../../util/arrays';
 import { capitalised, withArticle } from '../../util/text';
-import { fileNameOf } from '../workspace/includes';
+import { fileNameOf } from '../../util/file-key';
 import { placedEdits, type PlacedEdit } from './edits';
 import {
   locationOfPlace,

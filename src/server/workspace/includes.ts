@@ -1,7 +1,7 @@
 /** Finds and caches the files of designs that span several files. */
 
 import { createDocument, type Document } from '../../language/document';
-import { decodeUriText, fileKeyOf } from '../../util/file-key';
+import { fileKeyOf } from '../../util/file-key';
 import type { FileReader, LoadedText } from './files';
 
 function encoded(path: string): string {
@@ -23,11 +23,6 @@ export function includedUriOf(uri: string, file: string): string | undefined {
 
 function resolved(address: string, base: string | undefined): string | undefined {
   return URL.canParse(address, base) ? new URL(address, base).href : undefined;
-}
-
-/** Returns the file name in a URI. */
-export function fileNameOf(uri: string): string {
-  return decodeUriText(uri.slice(uri.lastIndexOf('/') + 1));
 }
 
 /** The content of a file, the reason why it is missing, or a note that it is being read for the first time. */

@@ -32,7 +32,7 @@ import {
 import { stackTraceOf, type Log } from '../../errors';
 import { newestFor } from '../../jobs/scheduling';
 import type { ServerContext } from '../../requests';
-import { fileNameOf } from '../../workspace/includes';
+import { fileNameOf } from '../../../util/file-key';
 import type { Analysis, OpenDesign, Workspace } from '../../workspace/workspace';
 import { stepOf, type Simulations } from '../simulation/sessions';
 import { hasTextChanged } from '../simulation/simulated-text';

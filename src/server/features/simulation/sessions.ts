@@ -8,9 +8,8 @@ import type { Step } from '../../../protocol/diagram';
 import { isRecord } from '../../../protocol/parse';
 import type { DebugEndParams, DebugMessageParams, StepParams } from '../../../protocol/simulation';
 import type { Run } from '../../../run/trace';
-import { isSameFile } from '../../../util/file-key';
+import { fileNameOf, isSameFile } from '../../../util/file-key';
 import { stackTraceOf, type Log } from '../../errors';
-import { fileNameOf } from '../../workspace/includes';
 import type { OpenDesign, Workspace, WorkspaceChange } from '../../workspace/workspace';
 import { hasTextChanged, withSimulated } from './simulated-text';
 
