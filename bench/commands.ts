@@ -21,12 +21,14 @@ export const measuredCommands: Readonly<Record<string, readonly string[]>> = {
   cutsets: ['cutsets', '--of', 'VM1'],
   availability: ['availability'],
   capacity: ['capacity'],
+  'capacity --no-alternatives': ['capacity', '--no-alternatives'],
   maintenance: ['maintenance'],
   'export --to html': ['export', '--to', 'html'],
 };
 
-/** The aim: a multiple of `check`. */
+/** The aims: a multiple of `check`, and the peak memory. */
 export const maxTimesCheck = 4;
+export const maxMemoryMb = 1024;
 
 const runs = 3;
 
@@ -73,7 +75,7 @@ export function measureCommands(_nodes: number, machines: number, { bundles }: P
           `${name}, memory`,
           'MB',
           usage.map(({ mb }) => mb),
-          1024,
+          maxMemoryMb,
         ),
       );
     }

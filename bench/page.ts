@@ -1,6 +1,6 @@
-import { commandFigureName, commandSizes, maxTimesCheck, measuredCommands } from './commands';
+import { commandFigureName, commandSizes, maxMemoryMb, maxTimesCheck, measuredCommands } from './commands';
 import type { Figure } from './measure';
-import { lossFigureName, pacemakerSizes } from './rivals/pacemaker';
+import { lossFigureName, pacemakerAim, pacemakerSizes } from './rivals/pacemaker';
 
 /** The machine of a measurement, and the size of its design. */
 export interface Setting {
@@ -30,9 +30,19 @@ const headlines: readonly (readonly [name: string, what: string])[] = [
 const format = (value: number): string =>
   value >= 100 ? Math.round(value).toLocaleString('en-GB') : value.toFixed(value >= 10 ? 1 : 2);
 
+/** Sets a figure in bold if it misses its aim. */
+const marked = (text: string, isMissed: boolean): string => (isMissed ? `**${text}**` : text);
+
+/** Returns the sentence that names the rows with a figure in bold. */
+function describeMissed(rows: readonly string[]): string {
+  const missed = rows.filter((row) => row.includes('**')).map((row) => row.split('|')[1]?.trim());
+  return missed.length > 0 ? `Aims are missed, in bold, for ${missed.join('; ')}.` : 'No figure misses its aim.';
+}
+
 function rowOf(what: string, { unit, median, p95, bar }: Figure, date: string): string {
+  const isMissed = bar !== undefined && (unit === '1/s' ? median < bar : median > bar);
   const aim = bar === undefined ? '' : `${unit === '1/s' ? 'at least' : 'at most'} ${format(bar)} ${unit}`;
-  return `| ${what} | ${format(median)} ${unit} | ${format(p95)} ${unit} | ${aim} | ${date} |`;
+  return `| ${what} | ${marked(`${format(median)} ${unit}`, isMissed)} | ${format(p95)} ${unit} | ${aim} | ${date} |`;
 }
 
 /** Returns the row of a command: for each design its time as a multiple of `check`, and its peak memory. */
@@ -42,7 +52,8 @@ function commandRow(label: string, figures: readonly Figure[], date: string): st
     const name = commandFigureName(label, size);
     const [ms, mb, check] = [name, `${name}, memory`, commandFigureName('check', size)].map(medianOf);
     if (ms === undefined || mb === undefined || check === undefined) return [];
-    return `${label === 'check' ? `${(ms / 1000).toFixed(1)} s` : `${(ms / check).toFixed(1)} ×`}, ${Math.round(mb)} MB`;
+    const time = label === 'check' ? `${(ms / 1000).toFixed(1)} s` : `${(ms / check).toFixed(1)} ×`;
+    return `${marked(time, ms > maxTimesCheck * check)}, ${marked(`${Math.round(mb)} MB`, mb > maxMemoryMb)}`;
   });
   return cells.length === commandSizes.length ? `| \`${label}\` | ${cells.join(' | ')} | ${date} |` : undefined;
 }
@@ -53,14 +64,18 @@ function pacemakerRow(size: readonly number[], label: string, figures: readonly 
     (program) => figures.find(({ name }) => name === lossFigureName(program, size))?.median,
   );
   if (theirs === undefined || ours === undefined) return undefined;
-  return `| ${label} | ${format(theirs)} ms | ${format(ours)} ms | ${(theirs / ours).toFixed(1)} | ${date} |`;
+  const times = marked(
+    (theirs / ours).toFixed(1),
+    size[0] === pacemakerAim.nodes && theirs < pacemakerAim.times * ours,
+  );
+  return `| ${label} | ${format(theirs)} ms | ${format(ours)} ms | ${times} | ${date} |`;
 }
 
 /** Returns docs/speed.md with the new figures. Rows that were not measured stay as they are on the `former` page. */
 export function pageOf(setting: Setting, figures: readonly Figure[], former: string): string {
   const { nodes, machines, machine, date } = setting;
   const formerRow = (first: string): string | [] =>
-    former.split('\n').find((line) => line.startsWith(`| ${first} `)) ?? [];
+    former.split('\n').find((line) => line.split('|')[1]?.trim() === first) ?? [];
   const sizeLabel = ([count, vms]: readonly [number, number]): string => `${count} nodes, ${format(vms)} VMs`;
   const rows = headlines.flatMap(([name, what]) => {
     const figure = figures.find((one) => one.name === name) ?? figures.find((one) => one.name.startsWith(name));
@@ -77,16 +92,16 @@ export function pageOf(setting: Setting, figures: readonly Figure[], former: str
     '# Speed',
     `Measured on ${machine.processors} shared processors (${machine.model}) with Node.js ${machine.node}. \`npm run bench -- --page docs/speed.md\` measures again and updates this page. \`--only\` selects parts (see \`scripts/bench.mjs\`), \`--nodes\` and \`--vms\` the size of the design.`,
     '## In the editor',
-    `The design has ${nodes} nodes and ${format(machines)} virtual machines. An aim applies to the median of repeated runs. _Processor time_ leaves out other work on the computer.`,
+    `The design has ${nodes} nodes and ${format(machines)} virtual machines. An aim applies to the median of repeated runs. _Processor time_ leaves out other work on the computer. ${describeMissed(rows)}`,
     ['| what | median | 95th percentile | aim | measured |', '| --- | --- | --- | --- | --- |', ...rows].join('\n'),
     '## Commands',
-    `Each cell is a whole command with its default options: the median of its processor time in three runs, and of its peak memory. The time of \`check\` is in seconds, the others are multiples of it. The aim is at most ${maxTimesCheck} times \`check\` and 1 GB.`,
+    `Each cell is a whole command with its default options: the median of its processor time in three runs, and of its peak memory. The time of \`check\` is in seconds, the others are multiples of it. The aim is at most ${maxTimesCheck} times \`check\` and 1 GB. ${describeMissed(commandRows)}`,
     [`| command | ${sizes.join(' | ')} | measured |`, `|${' --- |'.repeat(sizes.length + 2)}`, ...commandRows].join(
       '\n',
     ),
     'The designs (`mixedDesign` in `bench/generate.ts`) have virtual machines of 1 to 32 GB on Cluster Shared Volumes, which take 70 % of the memory that is left after a node has failed. A cluster with little free memory or with many constraints takes longer, because fewer combinations of faults can be [proved harmless](../ARCHITECTURE.md#verdicts) without a run.',
     '## Beside Pacemaker',
-    '`crm_simulate --run` of Pacemaker, the cluster manager of Linux, and `hacluster simulate` each read a cluster with the same nodes and virtual machines, and work out the loss of one node. Each figure is the median processor time of the whole process in three runs. `crm_simulate` decides once where everything goes; `hacluster` also checks the design and follows the failover in time. The aim is to be 10 times faster with 64 nodes.',
+    `\`crm_simulate --run\` of Pacemaker, the cluster manager of Linux, and \`hacluster simulate\` each read a cluster with the same nodes and virtual machines, and work out the loss of one node. Each figure is the median processor time of the whole process in three runs. \`crm_simulate\` decides once where everything goes; \`hacluster\` also checks the design and follows the failover in time. The aim is to be ${pacemakerAim.times} times faster with ${pacemakerAim.nodes} nodes. ${describeMissed(pacemakerRows)}`,
     [
       '| cluster | `crm_simulate` | `hacluster simulate` | times faster | measured |',
       '| --- | --- | --- | --- | --- |',

@@ -15,6 +15,9 @@ export const pacemakerSizes = [
   [64, 1000],
 ] as const;
 
+/** The aim: so many times faster on a cluster of so many nodes. */
+export const pacemakerAim = { times: 10, nodes: 64 };
+
 const runs = 3;
 
 /** Returns the name of the figure of one program on one cluster. */
