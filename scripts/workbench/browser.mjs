@@ -108,5 +108,8 @@ export async function newPage(browser, options = {}) {
   const all = { viewport: { width: 1400, height: 900 }, reducedMotion: 'reduce', ...options };
   const page = await (undrawn.has(browser) ? newUndrawnPage(browser, all) : browser.newPage(all));
   await page.addInitScript(standStill);
+  // VS Code starts parts of itself, such as code lenses, when the browser is idle, which a busy or undrawn page never is.
+  // Without the function it uses timers.
+  await page.addInitScript(() => (globalThis.requestIdleCallback = undefined));
   return page;
 }

@@ -64,8 +64,6 @@ export async function newUndrawnPage(browser, options) {
     ...size,
   });
   const page = await opened;
-  // Idle times only follow frames that are drawn. Without the function, VS Code uses timers.
-  await page.addInitScript(() => (globalThis.requestIdleCallback = undefined));
   const session = await context.newCDPSession(page);
   wanted.set(page, []);
   if (!drawing.has(browser)) {

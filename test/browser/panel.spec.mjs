@@ -8,6 +8,7 @@ import { faultOf, saveAs } from './driver/export.mjs';
 import { drawn, places, shape, showDiagram } from './driver/diagram.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { setTheme, themes } from './driver/theme.mjs';
+import { repeatUntil } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
 const name = 'two-nodes-2008.hacluster';
@@ -44,8 +45,7 @@ describe('the diagram panel', () => {
     const node = shape(frame, 'node:HostB');
     const openers = [() => node.click({ button: 'right', position: { x: 60, y: 14 } }), () => node.press('Shift+F10')];
     for (const open of openers) {
-      await open();
-      await page.getByRole('menuitem', { name: 'Drain' }).waitFor();
+      await repeatUntil(open, page.getByRole('menuitem', { name: 'Drain' }));
       assert.equal(await page.getByRole('menuitem', { name: 'Paste' }).count(), 0);
       await node.and(frame.locator('[aria-current="true"]')).waitFor();
       const hasText = String(designFile(folder, name).lineOf('node "HostB"'));

@@ -10,7 +10,7 @@ import { focusEditor, goTo, openFile, squiggles } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { fromContextMenu, treeRow } from './driver/side-bar.mjs';
-import { until } from './driver/until.mjs';
+import { repeatUntil, until } from './driver/until.mjs';
 import { openWindow, useWindow } from './driver/workbench.mjs';
 
 const name = 'two-nodes-2008.hacluster';
@@ -42,13 +42,16 @@ describe('Restricted Mode', () => {
     await runCommand(page, 'Notifications: Clear All Notifications');
     await message.waitFor({ state: 'detached' });
   };
-  /** @param {RegExp} title */
-  const clickLens = async (title) => {
-    const { page, folder } = window();
-    await focusEditor(page, name);
-    await goTo(page, designFile(folder, name).lineOf(`scenario "${scenario}"`));
-    await page.locator('.codelens-decoration a', { hasText: title }).first().click();
-  };
+  /** @param {RegExp} title @param {import('playwright-core').Locator} effect */
+  const clickLens = (title, effect) =>
+    repeatUntil(async (wait) => {
+      const { page, folder } = window();
+      await focusEditor(page, name);
+      // The editor asks for the titles of lenses when they scroll into view.
+      await goTo(page, 1);
+      await goTo(page, designFile(folder, name).lineOf(`scenario "${scenario}"`));
+      await page.locator('.codelens-decoration a:visible', { hasText: title }).first().click(wait);
+    }, effect);
   const debugTest = async () => {
     const { page } = window();
     const row = page.locator('.test-explorer .monaco-list-row', { hasText: name });
@@ -94,8 +97,8 @@ describe('Restricted Mode', () => {
   });
 
   it('runs a scenario from its code lens without a question', async () => {
-    await clickLens(/^Run$/);
-    await window().page.locator('.editor-instance .testing-run-glyph.codicon-testing-passed-icon').first().waitFor();
+    const passed = window().page.locator('.editor-instance .testing-run-glyph.codicon-testing-passed-icon');
+    await clickLens(/^Run$/, passed.first());
   });
 
   /** @type {Record<string, (window: import('./driver/workbench.mjs').Window) => Promise<void>>} */
@@ -104,7 +107,7 @@ describe('Restricted Mode', () => {
       await runCommand(page, 'HA Cluster: Run Scenario');
       await pick(page, scenario);
     },
-    'a code lens': () => clickLens(/^Step through$/),
+    'a code lens': () => clickLens(/^Step through$/, explanation()),
     F5: ({ page }) => page.keyboard.press('F5'),
     'Ctrl+F5': ({ page }) => page.keyboard.press('Control+F5'),
     'the Test Explorer': debugTest,
@@ -158,6 +161,8 @@ describe('Restricted Mode', () => {
 
     const designs = { [saved]: readFileSync(path.join(folder, saved), 'utf8') };
     const { page: other } = await openWindow({ isRestricted: true, designs });
+    // The banner moves the rows of the Explorer when it appears.
+    await other.locator('.part.banner', { hasText: 'Restricted Mode' }).waitFor();
     await other.locator('.explorer-folders-view .monaco-list-row', { hasText: saved }).click();
     await select(explanation(other), 'Continue');
     await select(question(other), /^Trust/);

@@ -21,3 +21,23 @@ export async function until(what, ask, isRight = Boolean, patienceMs = usualPati
     await new Promise((resolve) => setTimeout(resolve, intervalMs));
   }
 }
+
+/** How long a step may take to show its effect before it is repeated, in ms, and how often it is tried. */
+const repeating = { timeout: 10_000, tries: 6 };
+
+/**
+ * Repeats a step until its effect is visible. The workbench drops a click if it redraws or moves the target at that moment.
+ * @param {(wait: { timeout: number }) => Promise<unknown>} step
+ * @param {import('playwright-core').Locator} effect
+ */
+export async function repeatUntil(step, effect) {
+  const { timeout } = repeating;
+  for (let tries = repeating.tries; !(await effect.isVisible()); tries -= 1) {
+    try {
+      await step({ timeout });
+      await effect.waitFor({ timeout });
+    } catch (error) {
+      if (tries <= 1) throw error;
+    }
+  }
+}
