@@ -1,11 +1,10 @@
 /** The single failures of a design that keep services down, each with the steps that recover it, if there are any. */
 import type { Cluster } from '../model/cluster';
 import type { FaultKind } from '../model/kinds';
-import { elementsFailedBy } from './failures/faults';
-import { needsAnyDisk } from './failures/reasons';
 import type { Service } from './failures/services';
 import type { FailureOutcome, FailureSimulator } from './failures/simulator';
 import type { Progress } from './progress';
+import { lackHardware } from './recovery/hardware';
 import { findRecovery, type Recovery } from './recovery/recovery';
 import type { SingleFault } from './tolerance/single-faults';
 
@@ -36,15 +35,9 @@ export function downAfter({ lost, unprotected }: SingleFault): readonly Service[
   return [...lost.map(({ service }) => service), ...unprotected];
 }
 
-/**
- * Checks whether all that stays down needs a failed disk, or consists of virtual machines that do. No step can help
- * then, so that no search is needed.
- */
-function hasLostDisks(cluster: Cluster, { fault, lost, unprotected }: SingleFault): boolean {
-  if ((fault.kind !== 'disk' && fault.kind !== 'storage') || unprotected.length > 0) return false;
-  const { disks } = elementsFailedBy(cluster, [fault]);
-  const direct = lost.filter(({ why }) => why !== 'guest_quorum' && why !== 'too_few_hosts');
-  return direct.length > 0 && direct.every(({ service }) => needsAnyDisk(cluster, service, disks));
+function lacksHardware(cluster: Cluster, failure: SingleFault): boolean {
+  const reasons = new Map(failure.lost.map(({ service, why }) => [service, why]));
+  return lackHardware(cluster, [failure.fault], downAfter(failure), (service) => reasons.get(service));
 }
 
 function rankOf({ fault }: SingleFault): number {
@@ -61,8 +54,8 @@ export function* sortByRecovery<T>(
   const fatal = failures
     .filter((failure) => downAfter(failure).length > 0)
     .toSorted((one, other) => rankOf(one) - rankOf(other));
-  const withoutDisks = new Set(fatal.filter((failure) => hasLostDisks(cluster, failure)));
-  const open = fatal.filter((one) => !withoutDisks.has(one));
+  const withoutHardware = new Set(fatal.filter((failure) => lacksHardware(cluster, failure)));
+  const open = fatal.filter((one) => !withoutHardware.has(one));
   const searched = open.slice(0, maxSearchedFailures);
   const downAnyway = new Set(atRest.down);
   const [recoverable, withoutSteps, cutShort]: [T[], SingleFault[], SingleFault[]] = [[], [], []];
@@ -75,7 +68,7 @@ export function* sortByRecovery<T>(
   }
   return {
     recoverable,
-    needRepair: fatal.filter((one) => withoutDisks.has(one) || withoutSteps.includes(one)),
+    needRepair: fatal.filter((one) => withoutHardware.has(one) || withoutSteps.includes(one)),
     notSearched: [...cutShort, ...open.slice(maxSearchedFailures)],
   };
 }

@@ -4,12 +4,13 @@ import { stateAfterStart } from '../analysis/placement/after-start';
 import type { ViewName } from '../diagram/diagram';
 import { buildScene } from '../diagram/formats/scene/build-scene';
 import type { Scene } from '../diagram/formats/scene/scene';
-import type { DiagramRun, DiagramSource, NodeStop } from '../diagram/views/input';
+import type { DiagramRun, DiagramSource } from '../diagram/views/input';
 import type { Finding } from '../language/declaration';
 import type { Cluster, Collection } from '../model/cluster';
 import { historyOf } from '../run/history';
+import { lastStops, shownNodeState } from '../run/node-stops';
 import { endState, type ClusterState } from '../run/state';
-import { eventOf, subjectKey, type Run, type Subject } from '../run/trace';
+import { eventOf, subjectKey, type Run, type Subject, type TraceEvent } from '../run/trace';
 
 /** Whether every group names an owner that is up, so that the design alone says what runs where. */
 function namesOwners({ groups, nodes }: Cluster): boolean {
@@ -55,12 +56,18 @@ export function sourceAtStart(cluster: Cluster, findings: readonly Finding[] = [
 /** The graph for JSON, Mermaid and DOT. Outside a run it shows what is declared, except where the Overview needs owners. */
 export function sceneOf({ cluster, findings, state, run }: DiagramSource, view: ViewName): Scene {
   const isSimulated = run !== undefined || (view === 'overview' && !namesOwners(cluster));
-  return buildScene(cluster, view, isSimulated ? state : undefined, findings);
+  const scene = buildScene(cluster, view, isSimulated ? state : undefined, findings);
+  const nodes = scene.nodes.map((one) => {
+    const node = one.kind === 'node' ? cluster.nodes.get(one.label.toLowerCase()) : undefined;
+    return node && one.state === 'down' ? { ...one, shownState: shownNodeState(node, one.state, run?.stops) } : one;
+  });
+  return { ...scene, nodes };
 }
 
-/** The data that all steps of a run share. `stops` are the events in which a node goes down, or changes while it is down. */
+/** The data that all steps of a run share. */
 interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
-  readonly stops: readonly (NodeStop & { readonly node: string; readonly step: number })[];
+  /** The starts of the cluster, and the forced failovers. */
+  readonly startsAndFailovers: readonly TraceEvent[];
   readonly beforeActions: ClusterState;
   /** The start of each outage that never ends, by `subjectKey`. */
   readonly lasting: ReadonlyMap<string, number>;
@@ -68,28 +75,19 @@ interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
 
 const runs = new WeakMap<Run, RunFacts>();
 
-/** A run records such a node as down, like one without power. Only the text after its name tells them apart. */
-const withoutQuorum =
-  /^ (stops its cluster service:|starts its cluster service again|was isolated for too long|waits to |cannot form the cluster)/;
-
 function factsOf(run: Run): RunFacts {
   const changing = new Set<string>();
-  const stops: RunFacts['stops'][number][] = [];
-  for (const event of run.events) {
-    const { id, kind, time_ms, subject, to, changes } = event;
+  for (const { changes } of run.events)
     for (const change of changes) if (change.property !== 'votes') changing.add(change.subject.name.toLowerCase());
-    if (kind !== 'node' || subject.kind !== 'node' || subject.cluster !== undefined) continue;
-    const { name: node } = subject;
-    const lacksQuorum = withoutQuorum.test(event.text.slice(node.length));
-    const isOrdered = event.details?.['refused'] !== true && eventOf(run.events, event.cause ?? 0)?.kind === 'action';
-    if (to === 'down' || (to === undefined && (lacksQuorum || isOrdered)))
-      stops.push({ node, step: id, time_ms, lacksQuorum });
-  }
   const open = run.outages.filter(({ to_ms }) => to_ms === null);
   const lasting = new Map(open.map(({ subject, from_ms }) => [subjectKey(subject), from_ms]));
   const action = run.events.find(({ kind }) => kind === 'action');
   const beforeActions = action && action.time_ms > 0 ? historyOf(run).at(action.id - 1) : run.initial;
-  return { initial: run.initial, beforeActions, final: endState(run), changing, stops, lasting };
+  const startsAndFailovers = run.events.filter(
+    ({ subject, to, details }) =>
+      (subject.kind === 'cluster' && subject.cluster === undefined && to === 'running') || details?.['may_lose_data'] !== undefined,
+  );
+  return { initial: run.initial, beforeActions, final: endState(run), changing, startsAndFailovers, lasting };
 }
 
 /** A run after `step` events, which lead to `state`; by default its end. */
@@ -106,7 +104,13 @@ export function sourceInRun(
   const actions = run.input.actions
     .filter(({ time_ms }) => time_ms <= now)
     .sort((one, other) => one.time_ms - other.time_ms);
-  const stops = new Map(facts.stops.filter((stop) => stop.step <= step).map((stop) => [stop.node, stop]));
+  const stops = lastStops(run, step);
+  const awaitsForcedFailover = (role: string): boolean => {
+    const last = facts.startsAndFailovers.findLast(
+      ({ id, subject }) => id <= step && (subject.kind === 'cluster' || (subject.kind === 'group' && subject.name === role)),
+    );
+    return last?.subject.kind === 'cluster' && Number(last.details?.['present']) < Number(last.details?.['needed']);
+  };
   const staysDown = (subject: Subject): boolean =>
     (facts.lasting.get(subjectKey(subject)) ?? Infinity) <= Math.max(0, now);
   const hasEnded = step === run.events.length;
@@ -116,6 +120,6 @@ export function sourceInRun(
     cluster,
     findings,
     state: at?.state ?? facts.final,
-    run: { ...facts, initial, actions, stops, hasEnded, staysDown },
+    run: { ...facts, initial, actions, stops, hasEnded, staysDown, awaitsForcedFailover },
   };
 }

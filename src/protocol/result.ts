@@ -38,6 +38,8 @@ export interface InstructionRow {
   readonly language: 'powershell' | 'sql';
   readonly commands: readonly string[];
   readonly note: string;
+  /** Microsoft's description of the step. */
+  readonly page?: { readonly title: string; readonly url: string };
 }
 
 /** The steps that bring back what stays down. */
@@ -48,7 +50,6 @@ interface RecoveryPlan {
   /** For example `simulated: Sales is back 13 s after step 2`. */
   readonly outcome: string;
   readonly steps: readonly InstructionRow[];
-  readonly wayBack: { readonly title: string; readonly steps: readonly InstructionRow[] };
   /** The steps as actions with their times, such as `5m force quorum on node DR`. */
   readonly actions: readonly string[];
 }
@@ -59,6 +60,10 @@ export interface RecoveryView {
   readonly plan: RecoveryPlan | null;
   /** What stays down in spite of any steps, and has to be repaired; empty if nothing. */
   readonly repairs: string;
+  /** The run has one failure and otherwise only forced steps, so that the runbook covers it. */
+  readonly isInRunbook: boolean;
+  /** What follows the repair, after the forced steps of the run and of the plan. It can have no steps. */
+  readonly wayBack: { readonly title: string; readonly steps: readonly InstructionRow[] };
 }
 
 /** A change that would have prevented or shortened the outages of this run. */
@@ -118,7 +123,7 @@ export type DesignReportResult = { readonly text: string } | { readonly refused:
 /** Returns the verdict and the outages of a run. */
 export const resultRequest = new RequestType<ResultParams, ResultResult, void>('hacluster/result');
 
-/** Returns what to do about a run. `recovery` is null if nothing helps; the answer is null if the run is no longer shown. */
+/** Returns what to do about a run. `recovery` is null if there is nothing to say; the answer is null if the run is no longer shown. */
 export const recoveryRequest = new RequestType<RunParams, { readonly recovery: RecoveryView | null } | null, void>(
   'hacluster/recovery',
 );

@@ -142,7 +142,7 @@ export const assumptionRules = {
   },
   'no-partner': {
     section: 'Networks',
-    text: 'If the sites of a cluster have separate subnets for clients and one node is left in each, the loss of one connection makes the IP addresses of both nodes fail: the cluster cannot tell which node clients still reach. The roles stay failed until someone brings them online, or until their next retry. Two nodes in each site prevent this.',
+    text: 'If the sites of a cluster have separate subnets for clients and one node is left in each, the loss of one connection makes the IP addresses of both nodes fail: the cluster cannot tell which node clients still reach. The roles stay failed until someone brings them online, or until their next retry. Two nodes in each site prevent this. The same is assumed for a node that is alone in its site when all other nodes have lost their network for clients.',
     source: sources.clientNetworkLoss,
   },
   'partition-cuts-off': {

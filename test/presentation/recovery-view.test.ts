@@ -9,17 +9,45 @@ const london = 'at 0s fail site London';
 const recovered = `${london}; at 5m force quorum on node DR; at 10m force failover of AG to DR`;
 const manual = edited(replicatedDesign, ['{ mode = synchronous }', '{ mode = asynchronous }']);
 
+const guests = `cluster C { version = "2022" }
+node A { memory = 64GB }
+storage S
+${[1, 2].map((n) => String.raw`disk D${n} { storage = S  shared_volume = true  volume "C:\ClusterStorage\Volume${n}" }`).join('\n')}
+${[1, 1, 2].map((n, at) => String.raw`group V${at} { virtual_machine V${at} { memory = 4GB  vhd "C:\ClusterStorage\Volume${n}\v${at}.vhdx" } }`).join('\n')}
+guest_cluster G { members = [V0, V1, V2]  group Files { resource Service { type = "Generic Service" } } }`;
+
+describe('the way back', () => {
+  const viewOf = (statements: string) => runToEnd(recoveryView(...runOf(sales, statements)));
+
+  it.each([`${london}; at 5m force quorum on node DR`, recovered])('stays the same after “%s”', (statements) => {
+    expect(viewOf(statements)?.wayBack).toEqual(viewOf(london)?.wayBack);
+  });
+
+  it('ends with the repair', () => {
+    expect(viewOf(`${recovered}; at 20m repair site London`)).toBeNull();
+  });
+
+  it.each([
+    [recovered, true],
+    ['at 0s fail witness; at 1m fail node DB1', false],
+  ])('of “%s” is in the runbook: %s', (statements, expected) => {
+    expect(viewOf(statements)?.isInRunbook).toBe(expected);
+  });
+});
+
 describe('what to do about a run', () => {
   it.each<readonly [design: string, statements: string, ...words: string[]]>([
     [sales, 'at 0s fail node DB1'],
     [sales, london, 'Sales stays down until an administrator acts', 'simulated: Sales is back 10 s after step 2', ''],
-    [sales, `${london}; at 0s fail node DR`, 'No step of an administrator helps. Repair site London or node DR.'],
+    [sales, `${london}; at 0s fail node DR`, 'No step of an administrator helps. Repair site London or node DR. After the repair of node DR, an administrator still has to act.'],
+    [guests, 'at 0s fail disk D1', 'Forcing quorum in G, on a member that still runs, may help. That is not simulated. Repair disk D1.'],
+    [manual, 'at 0s fail witness; at 0s fail site North', 'ERP and Sales stay down until an administrator acts', 'x', ''],
     [
       manual,
       'at 0s fail disk CSV1; at 0s fail node N1',
       'ERP and Sales stay down; an administrator can bring back Sales',
       'simulated: Sales is back 10 s after the step',
-      'ERP still stays down. Repair disk CSV1.',
+      'ERP still stays down: disk CSV1 is unavailable. Repair disk CSV1.',
     ],
   ])('case %#', (design, statements, ...words) => {
     const view = runToEnd(recoveryView(...runOf(design, statements)));
@@ -39,6 +67,11 @@ describe('the time line of a lost site', () => {
     [`${london}; at 5m force failover of AG to DR`, 'London fails and “force failover of AG to DR” is refused'],
   ])('of “%s” is called “%s”', (statements, title) => {
     expect(viewOf(statements).title).toBe(title);
+  });
+
+  it('tells a node without quorum from one without power', () => {
+    const nodes = viewOf(london).rows.filter(({ kind }) => kind === 'node');
+    expect(nodes.map(({ bars }) => bars.at(-1)?.text)).toEqual(['down', 'down', 'up, but no quorum']);
   });
 
   it('shows who the role waited for, and nothing in the lost site as working', () => {

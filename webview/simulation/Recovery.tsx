@@ -16,7 +16,7 @@ function Instructions({
 }): VNode {
   return (
     <ol class="instructions" start={first}>
-      {steps.map(({ title, precondition, loss, mayLoseData, where, commands, note }, index) => (
+      {steps.map(({ title, precondition, loss, mayLoseData, where, commands, note, page }, index) => (
         <li key={index}>
           <span class="number" aria-hidden="true">
             {first + index}
@@ -31,6 +31,11 @@ function Instructions({
             </figure>
           )}
           {note !== '' && <p class="quiet">{note}</p>}
+          {page && commands.length === 0 && (
+            <p>
+              <a href={page.url}>{page.title}</a>
+            </p>
+          )}
         </li>
       ))}
     </ol>
@@ -45,20 +50,23 @@ interface RecoveryProps {
   readonly send: SendFromPanel;
 }
 
-export function Recovery({ recovery: { plan, repairs }, send }: RecoveryProps): VNode {
+export function Recovery({ recovery: { plan, repairs, isInRunbook, wayBack }, send }: RecoveryProps): VNode {
   const later = plan?.steps.slice(maxSteps) ?? [];
   return (
     <section class="recovery">
-      <h2>
+      {(plan !== null || repairs !== '') && (<h2>
         {'To recover '}
         <span>{plan?.outcome}</span>
-      </h2>
+      </h2>)}
       {plan && (
         <div class="actions">
           <Button primary title="Add these steps to the simulation" onClick={() => send({ type: 'recover' })}>
             Step Through Recovery
           </Button>
-          <SaveRunbook send={send} />
+          {isInRunbook ? <SaveRunbook send={send} /> : (
+            <Button title="Save a report with these steps. The runbook only covers single failures" onClick={() => send({ type: 'report' })}>
+              Save These Steps…
+            </Button>)}
         </div>
       )}
       {plan && <Instructions steps={plan.steps.slice(0, maxSteps)} />}
@@ -68,9 +76,9 @@ export function Recovery({ recovery: { plan, repairs }, send }: RecoveryProps): 
         </Disclosure>
       )}
       {repairs !== '' && <p class="repairs">{repairs}</p>}
-      {plan && plan.wayBack.steps.length > 0 && (
-        <Disclosure title={plan.wayBack.title} note={countOf(plan.wayBack.steps.length, 'step')} isOpen={false}>
-          <Instructions steps={plan.wayBack.steps} />
+      {wayBack.steps.length > 0 && (
+        <Disclosure title={wayBack.title} note={countOf(wayBack.steps.length, 'step')} isOpen={false}>
+          <Instructions steps={wayBack.steps} />
         </Disclosure>
       )}
     </section>
@@ -80,7 +88,7 @@ export function Recovery({ recovery: { plan, repairs }, send }: RecoveryProps): 
 export function SaveRunbook({ send }: Pick<RecoveryProps, 'send'>): VNode {
   return (
     <Button
-      title="Save the steps for every failure of the design that needs an administrator"
+      title="Save the steps for every single failure of the design that needs an administrator"
       onClick={() => send({ type: 'command', command: 'saveRunbook' })}
     >
       Save Runbook…

@@ -66,9 +66,13 @@ export function Result({ run: { currentStep, view, result, remedies, recovery },
   const hasOutages = isDown || view?.rows.some(({ outage }) => outage !== '' && outage !== 'none') === true;
   useEffect(() => {
     if (!result) send({ type: 'result' });
-    if (isDown && recovery === undefined) send({ type: 'recovery' });
     if (hasOutages && !remedies) send({ type: 'remedies' });
   }, [currentStep.run, hasOutages, isDown]);
+  const mayHaveSteps = isDown || result?.isRecovered === true;
+  useEffect(() => {
+    if (mayHaveSteps && recovery === undefined) send({ type: 'recovery' });
+  }, [currentStep.run, mayHaveSteps]);
+  const hasAdvice = recovery !== null && (recovery?.plan !== null || recovery.repairs !== '');
   const { notes = [], expectations = [], assumptions = [], wait } = result ?? {};
   const passed = expectations.filter(({ state }) => state === 'passed').length;
   return (
@@ -97,12 +101,12 @@ export function Result({ run: { currentStep, view, result, remedies, recovery },
           <CandidateList candidates={wait.candidates} />
         </section>
       )}
-      {hasOutages && <Remedies remedies={remedies} isDown={isDown} hasAdvice={recovery !== null} send={send} />}
+      {hasOutages && <Remedies remedies={remedies} isDown={isDown} hasAdvice={hasAdvice} send={send} />}
       <div class="actions">
         <Button primary={!recovery?.plan} onClick={() => send({ type: 'report' })}>
           Save Report…
         </Button>
-        {result?.isRecovered === true && !recovery?.plan && <SaveRunbook send={send} />}
+        {result?.isRecovered === true && !recovery?.plan && recovery?.isInRunbook !== false && <SaveRunbook send={send} />}
         <Button title="Keep this simulation in the design, as a test" onClick={() => send({ type: 'addScenario' })}>
           Add Scenario
         </Button>

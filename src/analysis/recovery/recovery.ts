@@ -27,8 +27,8 @@ export interface Recovery {
   readonly restores: readonly Service[];
   readonly staysDown: readonly Service[];
   readonly mayLoseData: boolean;
-  /** The time from the last step until all of `restores` are back. */
-  readonly back_ms: number;
+  /** The time of the run at which each of `restores` is back. */
+  readonly back_ms: ReadonlyMap<Service, number>;
   /** The run with the steps. */
   readonly run: Run;
 }
@@ -70,6 +70,12 @@ const sequence: readonly Intervention['kind'][] = [
 
 function keyOf(order: Intervention): string {
   return interventionAction(order, 0).text;
+}
+
+/** Returns a key for all orders that do the same with another target: on any node, or to any replica. */
+function keyOfAnyTarget(order: Intervention): string {
+  if (order.kind === 'force failover') return `${order.kind}\n${order.name}`;
+  return order.kind === 'force quorum' ? order.kind : keyOf(order);
 }
 
 /** Returns the best node of each side that can communicate: a primary, else one with the latest configuration. */
@@ -184,7 +190,8 @@ class RecoverySearch {
       if (sides.length > 0) otherSides = sides.slice(1).map(({ node }) => node);
       const action = interventionAction(order, time_ms);
       steps.push({ ...order, action, mayLoseData: order.kind === 'force failover' && order.risk !== undefined });
-      taken.add(action.text);
+      // A second forced failover would undo the first, and could lose more.
+      taken.add(order.kind === 'force failover' ? keyOfAnyTarget(order) : action.text);
       run.perform([action]);
       yield;
     }
@@ -196,7 +203,7 @@ class RecoverySearch {
   /** Returns the orders of the first kind that has any for the services that stay down. */
   #openOrders(possible: readonly Intervention[], taken: ReadonlySet<string>): readonly Intervention[] {
     for (const kind of sequence) {
-      const open = possible.filter((one) => one.kind === kind && !taken.has(keyOf(one)));
+      const open = possible.filter((one) => one.kind === kind && !taken.has(keyOf(one)) && !taken.has(keyOfAnyTarget(one)));
       const failovers = open.filter((one) => one.kind === 'force failover').filter(({ isDown }) => isDown);
       const orders = kind === 'force failover' ? bestTargets(failovers) : open;
       if (kind === 'force quorum' && orders.length > 0) return orders;
@@ -210,40 +217,51 @@ class RecoverySearch {
     const staysDown = servicesDownIn(this.cluster, run);
     const left = new Set(staysDown);
     const restored = new Set([...this.#down].filter((service) => !left.has(service)));
-    const last_ms = steps.at(-1)?.action.time_ms ?? 0;
-    const back_ms = run.outages.reduce((latest, { subject, to_ms }) => {
+    const back_ms = new Map<Service, number>();
+    for (const { subject, to_ms } of run.outages) {
       const service = findService(this.cluster, subject);
-      return service && restored.has(service) ? Math.max(latest, (to_ms ?? 0) - last_ms) : latest;
-    }, 0);
+      if (service && restored.has(service)) back_ms.set(service, Math.max(back_ms.get(service) ?? 0, to_ms ?? 0));
+    }
     const mayLoseData = steps.some((step) => step.mayLoseData);
     return { steps, restores: [...restored], staysDown, mayLoseData, back_ms, run };
   }
 
-  /** Leaves out the steps for services that they have not restored, then tries to do without each step that may be needless. */
+  /**
+   * Leaves out the steps for services that they have not restored, so that a failover gets its next target. Then tries to
+   * do without each step that may be needless.
+   */
   *#shorten(attempt: Attempt): Generator<undefined, Attempt> {
-    let best = attempt;
+    let [best, current] = [attempt, attempt];
     const tried = new Set<string>();
     for (let count = 0; count < maxOmissions; count += 1) {
-      const { steps, choices } = best;
-      const restores = new Set(best.restores);
-      const open = steps.filter(({ action }) => !tried.has(action.text));
-      const futile = open.filter((step) => this.#servicesFor(step, restores)?.length === 0);
-      const omitted = futile.length > 0 ? futile : open.filter((step) => mayBeNeedless(step, steps)).slice(-1);
+      const { steps, choices } = current;
+      const restores = new Set(current.restores);
+      const untried = (keys: readonly string[]): readonly string[] => keys.filter((key) => !tried.has(key));
+      const futile = untried(steps.filter((step) => this.#servicesFor(step, restores)?.length === 0).map(keyOf));
+      const needless = untried(steps.filter((step) => mayBeNeedless(step, steps)).map(keyOfAnyTarget));
+      const omitted = futile.length > 0 ? futile : needless.slice(-1);
       if (omitted.length === 0) break;
-      const texts = omitted.map(({ action }) => action.text);
-      for (const text of texts) tried.add(text);
-      const shorter = yield* this.#attempt({ ...choices, excluded: new Set([...choices.excluded, ...texts]) });
-      if (shorter && isBetter(shorter, best)) best = shorter;
+      for (const key of omitted) tried.add(key);
+      const next = yield* this.#attempt({ ...choices, excluded: new Set([...choices.excluded, ...omitted]) });
+      if (!next) continue;
+      if (isBetter(next, best)) best = next;
+      // The next target can be futile too, and the one after it help.
+      current = futile.length > 0 && next.staysDown.length <= best.staysDown.length ? next : best;
     }
     return best;
   }
 }
 
-/** Checks whether the other steps may do without one: a step for a node, or a start that would have come by itself. */
+/**
+ * Checks whether the other steps may do without one: a step for a node, a start that would have come by itself, or a
+ * forced step beside one that can make it needless.
+ */
 function mayBeNeedless({ kind }: RecoveryStep, steps: readonly RecoveryStep[]): boolean {
-  if (kind === 'start node' || kind === 'resume node') return steps.length > 1;
+  const isForNode = (one: Intervention['kind']): boolean => one === 'start node' || one === 'resume node';
   const isStart = (one: Intervention['kind']): boolean => one === 'online group' || one === 'start virtual_machine';
-  return isStart(kind) && steps.some((step) => !isStart(step.kind));
+  if (isForNode(kind)) return steps.length > 1;
+  if (isStart(kind)) return steps.some((step) => !isStart(step.kind));
+  return steps.some((step) => isForNode(step.kind) || (kind === 'force failover' && isStart(step.kind)));
 }
 
 const known = new WeakMap<Run, Recovery | undefined>();

@@ -1,5 +1,4 @@
 /** What has to be repaired when no step of an administrator brings a service back. */
-import type { ActionId } from '../../language/schema/actions';
 import type { Cluster } from '../../model/cluster';
 import type { TimedAction } from '../../run/input';
 import type { Run } from '../../run/trace';
@@ -10,14 +9,12 @@ import { findRecoveryInSlices, isCutShort, servicesDownIn } from './recovery';
 /** The verb that undoes each verb of a failure. */
 const undoingVerbs: Readonly<Record<string, string>> = { fail: 'repair', disconnect: 'connect', isolate: 'rejoin' };
 
-const undoingForms: Readonly<Record<string, ActionId>> = { partition: 'heal partition', 'shutdown node': 'start node' };
-
 /** Returns the action that undoes a failure; undefined if the action is none, or if it does not last. */
 function repairOf({ phrase, text }: TimedAction, time_ms: number): TimedAction | undefined {
   if (phrase.form === 'fail resource' && !phrase.options.includes('permanently')) return undefined;
   const [verb = '', ...rest] = phrase.form.split(' ');
   const undoing = undoingVerbs[verb];
-  const form = undoingForms[phrase.form] ?? (undoing && [undoing, ...rest].join(' '));
+  const form = phrase.form === 'partition' ? 'heal partition' : undoing && [undoing, ...rest].join(' ');
   if (form === undefined) return undefined;
   const slots = phrase.form === 'partition' ? [] : phrase.arguments;
   const repair = { ...phrase, form, verb: form.split(' ')[0] ?? form, options: [], arguments: slots };
@@ -25,7 +22,7 @@ function repairOf({ phrase, text }: TimedAction, time_ms: number): TimedAction |
 }
 
 /** Returns a key that is equal for actions that do the same. */
-function keyOf({ phrase }: TimedAction): string {
+export function keyOfAction({ phrase }: TimedAction): string {
   const names = phrase.arguments.flatMap(({ words }) => words.map(({ text }) => text.toLowerCase()));
   return [phrase.form, ...names.sort()].join('\n');
 }
@@ -35,8 +32,8 @@ export function failuresInEffect({ input }: Run): readonly TimedAction[] {
   const open = new Map<string, TimedAction>();
   for (const action of input.actions.toSorted((one, other) => one.time_ms - other.time_ms)) {
     const repair = repairOf(action, 0);
-    if (repair) open.set(keyOf(repair), action);
-    else open.delete(keyOf(action));
+    if (repair) open.set(keyOfAction(repair), action);
+    else open.delete(keyOfAction(action));
   }
   return [...open.values()];
 }
@@ -48,22 +45,30 @@ const maxTried = 6;
 export interface Repairs {
   readonly failures: readonly TimedAction[];
   readonly any: boolean;
+  /** Those of `failures` whose repair only helps with steps after it. */
+  readonly needSteps: readonly TimedAction[];
 }
 
 /** Returns the repairs after which less stays down, with the steps that they make possible; undefined if none helps. */
 export function* findRepairs(cluster: Cluster, run: Run): Generator<undefined, Repairs | undefined> {
   const down = isCutShort(cluster, run) ? 0 : servicesDownIn(cluster, run).length;
   const failures = down > 0 ? failuresInEffect(run) : [];
-  function* helps(some: readonly TimedAction[]): Generator<undefined, boolean> {
+  function* helps(some: readonly TimedAction[]): Generator<undefined, 'alone' | 'with steps' | undefined> {
     const repairs = some.flatMap((failure) => repairOf(failure, timeAfter(run)) ?? []);
     const stepwise = new StepwiseRun(cluster, { ...run.input, actions: [...run.input.actions, ...repairs] });
     yield* stepwise.runInSlices();
     const repaired = stepwise.finish();
-    if (servicesDownIn(cluster, repaired).length < down) return true;
-    return ((yield* findRecoveryInSlices(cluster, repaired))?.staysDown.length ?? down) < down;
+    if (servicesDownIn(cluster, repaired).length < down) return 'alone';
+    const recovery = yield* findRecoveryInSlices(cluster, repaired);
+    return recovery && recovery.staysDown.length < down ? 'with steps' : undefined;
   }
-  const helpful: TimedAction[] = [];
-  for (const failure of failures.length <= maxTried ? failures : []) if (yield* helps([failure])) helpful.push(failure);
-  if (helpful.length > 0) return { failures: helpful, any: true };
-  return failures.length > 1 && (yield* helps(failures)) ? { failures, any: false } : undefined;
+  const [helpful, needSteps]: [TimedAction[], TimedAction[]] = [[], []];
+  for (const failure of failures.length <= maxTried ? failures : []) {
+    const help = yield* helps([failure]);
+    if (help) helpful.push(failure);
+    if (help === 'with steps') needSteps.push(failure);
+  }
+  if (helpful.length > 0) return { failures: helpful, any: true, needSteps };
+  const help = failures.length > 1 ? yield* helps(failures) : undefined;
+  return help && { failures, any: false, needSteps: help === 'alone' ? [] : failures };
 }

@@ -1,7 +1,6 @@
 /** What an administrator can do about a failure that keeps services down, in the few numbers that verdicts show. */
-import { elementsFailedBy } from '../failures/faults';
-import { needsAnyDisk } from '../failures/reasons';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
+import { lackHardware } from '../recovery/hardware';
 import { findRecoveryInSlices } from '../recovery/recovery';
 
 export interface RecoverySummary {
@@ -12,10 +11,7 @@ export interface RecoverySummary {
   readonly mayLoseData: boolean;
 }
 
-/**
- * Searches for the steps of an administrator; undefined if none helps. A large design has many failures that only leave
- * services without memory, without their disk or without their node. No step provides these, so they are not searched.
- */
+/** Searches for the steps of an administrator; undefined if none helps. */
 export function* summarizeRecovery<Progress>(
   { cluster, atRest }: FailureSimulator,
   outcome: FailureOutcome,
@@ -24,17 +20,7 @@ export function* summarizeRecovery<Progress>(
   const downAnyway = new Set(atRest.down);
   const down = [...outcome.down, ...outcome.unprotected].filter((service) => !downAnyway.has(service));
   if (down.length === 0) return undefined;
-  const { disks } = elementsFailedBy(cluster, outcome.faults);
-  const hasPausedNode = cluster.nodes.all.some(({ values }) => values.state === 'paused');
-  const hasReplicatedDisk = cluster.disks.all.some(({ replica }) => replica !== undefined);
-  const lacksHardware = down.every((service) => {
-    if (needsAnyDisk(cluster, service, disks)) return true;
-    const why = outcome.whyDown(service);
-    // The members are services themselves. Only a disk with a replica can bring back a guest cluster without them.
-    if (why === 'guest_quorum' || why === 'too_few_hosts') return !hasReplicatedDisk;
-    return why === 'not_clustered' || (why === 'memory' && !hasPausedNode);
-  });
-  if (lacksHardware) return undefined;
+  if (lackHardware(cluster, outcome.faults, down, (service) => outcome.whyDown(service))) return undefined;
   const search = findRecoveryInSlices(cluster, outcome.run);
   let step = search.next();
   for (; !step.done; step = search.next()) yield progress;

@@ -103,12 +103,12 @@ function section(title: string, lines: readonly string[]): readonly string[] {
 }
 
 function recoveryLines(cluster: Cluster, run: Run): readonly string[] {
-  const { plan, repairs = '' } = runToEnd(recoveryView(cluster, run)) ?? {};
+  const { plan, repairs = '', wayBack } = runToEnd(recoveryView(cluster, run)) ?? {};
   const indented = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
   const lines = [...instructionLines(plan?.steps ?? []), ...(repairs === '' ? [] : [repairs])];
   return [
     ...section(plan ? `To recover (${plan.outcome}):` : 'To recover:', indented(lines)),
-    ...(plan ? section(`${plan.wayBack.title}:`, indented(instructionLines(plan.wayBack.steps))) : []),
+    ...(wayBack ? section(`${wayBack.title}:`, indented(instructionLines(wayBack.steps))) : []),
   ];
 }
 

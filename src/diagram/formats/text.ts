@@ -17,13 +17,15 @@ function dotString(text: string): string {
     .replace(/&(?=#?\w+;)/g, '&amp;')}"`;
 }
 
-function hasFailed({ state }: SceneNode): boolean {
-  return stateLook(state)?.glyph === 'failed';
+function hasFailed({ state, shownState = state }: SceneNode): boolean {
+  return stateLook(shownState)?.glyph === 'failed';
 }
 
-/** The detail of an element. It begins with the state if that has failed, and the detail does not say so. */
+/** The detail of an element. It begins with the state if that has failed or lacks quorum, and the detail does not say so. */
 function detailOf(node: SceneNode): string {
-  const word = hasFailed(node) ? stateLook(node.state)?.word : undefined;
+  const { state, shownState = state } = node;
+  const word = hasFailed(node) || shownState !== state ? stateLook(shownState)?.word : undefined;
+  if (word !== undefined && node.detail === state) return word;
   return word === undefined || node.detail.includes(word) ? node.detail : joinDetails(word, node.detail);
 }
 

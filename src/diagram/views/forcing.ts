@@ -32,9 +32,7 @@ function groupTargets(group: Group, input: ViewInput): readonly string[] {
   if (!availabilityGroup) return [];
   const { name, replicas } = availabilityGroup;
   // After forced quorum, the group waits for a forced failover even on its primary.
-  const isWaiting =
-    stateView.groupState(group) !== 'online' &&
-    input.source.run?.actions.some(({ phrase }) => phrase.form === 'force quorum') === true;
+  const isWaiting = group.guestCluster === undefined && input.source.run?.awaitsForcedFailover(group.name) === true;
   const targets = replicas
     .flatMap(({ key }) => cluster.nodes.get(key) ?? [])
     .filter((node) => stateView.nodeState(node) === 'up' && (isWaiting || node.name !== stateView.ownerOf(group)))

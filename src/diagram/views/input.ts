@@ -8,6 +8,7 @@ import { findGroup } from '../../model/guest-clusters';
 import { siteOf } from '../../model/sites';
 import type { RunInput } from '../../run/input';
 import { observedState } from '../../run/observed';
+import { shownNodeState, type NodeStop } from '../../run/node-stops';
 import type { ClusterState } from '../../run/state';
 import type { Subject, SubjectKind } from '../../run/trace';
 import { anchorsOf, findingCounts, frameOrCardId, isOneCard } from '../anchors';
@@ -16,13 +17,6 @@ import { parseId, resourceId, roleId } from '../ids';
 import type { LayoutBlock } from '../layout/blocks';
 import { stateViewOf, type StateView } from '../state-view';
 import { missingDependencies } from './missing-dependencies';
-
-/** The time at which a node went down. */
-export interface NodeStop {
-  readonly time_ms: number;
-  /** Whether the host runs, and only waits to form or join the cluster. */
-  readonly lacksQuorum: boolean;
-}
 
 /** The run that a diagram shows a step of. */
 export interface DiagramRun {
@@ -39,6 +33,8 @@ export interface DiagramRun {
   readonly hasEnded: boolean;
   /** Whether a virtual machine or another role is in an outage that never ends. */
   staysDown(subject: Subject): boolean;
+  /** Whether quorum was forced, and the availability group of a role has not been forced to fail over since. */
+  awaitsForcedFailover(role: string): boolean;
 }
 
 /** The design and the state that a diagram shows. */
@@ -159,13 +155,6 @@ function disconnections(actions: DiagramRun['actions']): ReadonlySet<string> {
   return cut;
 }
 
-function shownNodeState(node: ClusterNode, { run }: DiagramSource, stateView: StateView): string {
-  const recorded = stateView.nodeState(node);
-  if (recorded !== 'down') return recorded;
-  // A node that the design declares as up, and that has never stopped, could not form the cluster.
-  return (run?.stops.get(node.name)?.lacksQuorum ?? node.values.state !== 'down') ? 'no_quorum' : recorded;
-}
-
 function unreachableStoragesOf(
   { cluster, run }: DiagramSource,
   { connectivity, nodeState, isDisconnected }: Pick<ViewInput, 'connectivity' | 'nodeState' | 'isDisconnected'>,
@@ -213,7 +202,7 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
   const stateView = stateViewOf(cluster, state);
   const paths: Pick<ViewInput, 'connectivity' | 'nodeState' | 'isDisconnected'> = {
     connectivity: new Connectivity(cluster, (part) => stateView.isDeviceDown(part)),
-    nodeState: (node) => shownNodeState(node, source, stateView),
+    nodeState: (node) => shownNodeState(node, stateView.nodeState(node), run?.stops),
     isDisconnected: (node, kind, key) => cut.size > 0 && cut.has(`${kind}\n${node}\n${key}`),
   };
   const unreachableStorages = unreachableStoragesOf(source, paths);

@@ -5,11 +5,6 @@ import type { ForcedFailover } from '../../simulation/cluster/interventions';
 import { formatList } from '../../util/text';
 import { inSqlServer, instruction, sentences, sqlIdentifier, sqlString, type Instruction } from './instruction';
 
-/** A forced failover, and the storage or node that had the primary before it. */
-export interface Failover extends ForcedFailover {
-  readonly from: string;
-}
-
 function alter(name: string): string {
   return `ALTER AVAILABILITY GROUP ${sqlIdentifier(name)}`;
 }
@@ -18,10 +13,10 @@ function replicaOn({ replicas }: AvailabilityGroup, node: string) {
   return replicas.find(({ key }) => key === node.toLowerCase());
 }
 
-function lossOf(group: AvailabilityGroup, { from, to, risk }: Failover): string {
+function lossOf(group: AvailabilityGroup, { from, to, risk }: ForcedFailover): string {
   if (risk === undefined && from === to) return `No data is lost: ${to} has the last primary replica.`;
   if (risk === undefined)
-    return `No data is lost if is_failover_ready is 1 for each database on ${to}. Look it up first, in sys.dm_hadr_database_replica_cluster_states.`;
+    return `No data is lost if is_failover_ready is 1 for each database on ${to}. Look it up first, in sys.dm_hadr_database_replica_cluster_states. Otherwise data may be lost: choose the replica with the highest end_of_log_lsn.`;
   const why = {
     asynchronous: `the replica on ${replicaOn(group, to)?.isSynchronous ? from : to} is asynchronous`,
     outdated: `the replica on ${to} has fallen behind`,
@@ -30,12 +25,12 @@ function lossOf(group: AvailabilityGroup, { from, to, risk }: Failover): string 
   return `Data may be lost: ${why}. Transactions that have not reached ${to} will be missing.`;
 }
 
-export function forceGroupInstruction(group: AvailabilityGroup, step: Failover): Instruction {
+export function forceGroupInstruction(group: AvailabilityGroup, step: ForcedFailover): Instruction {
   const { name, from, to, risk } = step;
   const note = sentences(
     from === to && 'After forced quorum, even the last primary needs this command.',
     group.replicas.length > 1 &&
-      `The other replicas are then suspended, and the transaction logs on ${to} grow until you resume them.`,
+      `The other replicas are then suspended, and the transaction logs on ${to} grow until you resume them. Resume those that run at once, as the way back describes.`,
   );
   return instruction({
     title: `Force ${name} to fail over to ${to}`,
@@ -53,7 +48,7 @@ export function forceGroupInstruction(group: AvailabilityGroup, step: Failover):
 /** Returns the instruction that resumes the replicas which a forced failover has suspended; none if there are no others. */
 export function resumeInstructions(
   group: AvailabilityGroup,
-  { name, from, to, risk }: Failover,
+  { name, from, to, risk }: ForcedFailover,
 ): readonly Instruction[] {
   const others = group.replicas.filter((one) => one !== replicaOn(group, to)).map((one) => one.name);
   if (others.length === 0) return [];
@@ -63,7 +58,7 @@ export function resumeInstructions(
   return [
     instruction({
       title: `Resume the databases of ${name} on ${formatList(others)}`,
-      precondition: mayLoseData
+      precondition: from !== to
         ? `To save what only ${from} has received, first create a database snapshot of each suspended database.`
         : '',
       loss: `This discards every transaction that ${to} has never received.`,

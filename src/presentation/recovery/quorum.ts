@@ -69,7 +69,10 @@ export function forceQuorumInstruction(cluster: Cluster, step: ForcedQuorum): In
     ...weightCommands(taken, 0),
     listNodes,
   ];
-  const note = `Ignore a message that a service is already stopped or running. Continue when ${withVerb([node, ...joining])} Up.`;
+  const note = sentences(
+    `Ignore a message that a service is already stopped or running. Continue when ${withVerb([node, ...joining])} Up.`,
+    given.length + taken.length > 0 && 'NodeWeight leaves the votes with the nodes that run; the simulation does not show that.',
+  );
   return instruction({ ...common, ...inPowerShell(version, node, commands, note), page: sources.forcedQuorum });
 }
 

@@ -1,43 +1,39 @@
 /** A recovery in words and commands: its steps, and the way back. The panel, `simulate`, the runbook and the report show these. */
+import type { Service } from '../../analysis/failures/services';
 import type { Recovery } from '../../analysis/recovery/recovery';
 import { failuresInEffect } from '../../analysis/recovery/repairs';
 import { commentText, literal } from '../../interchange/export/powershell/text';
 import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
 import { isAvailabilityGroup, type AvailabilityGroup } from '../../model/elements';
 import { findGroup, guestOf } from '../../model/guest-clusters';
-import { failoverTargetsOf, hasAvailabilityGroup } from '../../model/replicas';
+import { hasAvailabilityGroup } from '../../model/replicas';
 import type { TimedAction } from '../../run/input';
 import { endState, type ClusterState } from '../../run/state';
 import { replicaSubject } from '../../run/subjects';
 import type { Run } from '../../run/trace';
-import type { ForcedFailover, Intervention } from '../../simulation/cluster/interventions';
+import type { ForcedFailover, Intervention, StartedNode } from '../../simulation/cluster/interventions';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatSome } from '../../util/text';
-import {
-  forceGroupInstruction,
-  groupFailbackInstructions,
-  resumeInstructions,
-  type Failover,
-} from './availability-groups';
-import { diskFailbackInstructions, forceDiskInstruction } from './disks';
+import { forceGroupInstruction, groupFailbackInstructions, resumeInstructions } from './availability-groups';
+import { diskFailbackInstructions, forceDiskInstruction, saveWritesInstructions } from './disks';
 import { inPowerShell, instruction, onElement, type Instruction } from './instruction';
 import { forceQuorumInstruction, rejoinInstructions, voteInstructions } from './quorum';
+
+/** What restores the design after the repair. These steps are not simulated; there can be none. */
+interface WayBack {
+  readonly title: string;
+  readonly steps: readonly Instruction[];
+}
 
 export interface RecoveryInstructions {
   /** One for each step of the recovery, in their order. */
   readonly steps: readonly Instruction[];
-  /** What restores the design after the repair. These steps are not simulated; there can be none. */
-  readonly wayBack: { readonly title: string; readonly steps: readonly Instruction[] };
+  readonly wayBack: WayBack;
 }
 
 function isPrimary(state: ClusterState, replicated: string, holder: string): boolean {
   return state.get('replica', replicaSubject(replicated, holder).name, 'state') === 'primary';
-}
-
-function failoverOf(cluster: Cluster, step: ForcedFailover, failed: ClusterState): Failover {
-  const holders = failoverTargetsOf(cluster, step.name.toLowerCase());
-  const primary = holders.find(({ name }) => isPrimary(failed, step.name, name));
-  return { ...step, from: !primary || primary.key === step.to.toLowerCase() ? step.to : primary.name };
 }
 
 /** Returns the availability group of a failover; undefined for a disk. */
@@ -47,13 +43,17 @@ function groupOf({ resources }: Cluster, { of, name }: ForcedFailover): Availabi
 }
 
 /** `member`: a node of the running cluster; undefined if there is none. */
-function startNodeInstruction(cluster: Cluster, node: string, isQuarantined: boolean, member = node): Instruction {
+function startNodeInstruction(cluster: Cluster, { node, state }: StartedNode, member = node): Instruction {
+  const precondition = `Only if the work for which ${node} was ${state} is finished.`;
+  if (state === 'shut down')
+    return instruction({ title: `Switch ${node} on`, precondition, note: 'Its cluster service starts with Windows.' });
+  const isQuarantined = state === 'quarantined';
   const start = `Start-ClusterNode -Name ${literal(node)}${isQuarantined ? ' -ClearQuarantine' : ''}`;
   return instruction({
     title: isQuarantined ? `End the quarantine of ${node}` : `Start the cluster service on ${node}`,
     precondition: isQuarantined
       ? `Remove the cause first: ${node} has left the cluster several times within an hour.`
-      : `Only if the work for which ${node} was stopped is finished. If it is off, switch it on first.`,
+      : `${precondition} If it is off, switch it on first.`,
     ...inPowerShell(cluster.version, member, [start]),
   });
 }
@@ -83,11 +83,11 @@ function stepInstruction(cluster: Cluster, step: Intervention, failed: ClusterSt
     case 'force quorum':
       return forceQuorumInstruction(cluster, step);
     case 'force failover': {
-      const [group, failover] = [groupOf(cluster, step), failoverOf(cluster, step, failed)];
-      return group ? forceGroupInstruction(group, failover) : forceDiskInstruction(failover);
+      const group = groupOf(cluster, step);
+      return group ? forceGroupInstruction(group, step) : forceDiskInstruction(step);
     }
     case 'start node':
-      return startNodeInstruction(cluster, step.node, step.isQuarantined, member);
+      return startNodeInstruction(cluster, step, member);
     case 'resume node':
       return instruction({
         title: `Resume ${step.node}`,
@@ -125,17 +125,19 @@ function failbackInstructions(cluster: Cluster, first: ClusterState, now: Cluste
   return [...ofGroups, ...ofDisks, ...(moved.length > 0 ? [ofRoles] : [])];
 }
 
-function wayBackSteps(cluster: Cluster, run: Run, { steps, run: recovered }: Recovery): readonly Instruction[] {
+function wayBackSteps(cluster: Cluster, recovered: Run, steps: readonly Intervention[]): readonly Instruction[] {
   const quorum = steps.findLast((step) => step.kind === 'force quorum');
-  const failovers = steps.filter((step) => step.kind === 'force failover');
+  const lastOfEach = new Map(steps.filter((step) => step.kind === 'force failover').map((step) => [step.name, step]));
+  const failovers = [...lastOfEach.values()];
   if (!quorum && failovers.length === 0) return [];
   return [
+    ...saveWritesInstructions(failovers),
     ...(quorum ? rejoinInstructions(cluster, quorum) : []),
     ...failovers.flatMap((step) => {
       const group = groupOf(cluster, step);
-      return group ? resumeInstructions(group, failoverOf(cluster, step, endState(run))) : [];
+      return group ? resumeInstructions(group, step) : [];
     }),
-    ...failbackInstructions(cluster, run.initial, endState(recovered)),
+    ...failbackInstructions(cluster, recovered.initial, endState(recovered)),
     ...(quorum ? voteInstructions(cluster, quorum) : []),
   ];
 }
@@ -144,7 +146,7 @@ function wayBackSteps(cluster: Cluster, run: Run, { steps, run: recovered }: Rec
 function formatLost({ phrase: { form, verb, arguments: slots } }: TimedAction): string {
   if (form === 'fail witness') return 'the witness';
   if (form === 'disconnect site') return 'the link';
-  if (verb !== 'fail' && verb !== 'shutdown') return 'the connection';
+  if (verb !== 'fail') return 'the connection';
   return slots.flatMap(({ words }) => words.map(({ text }) => text)).join(' on ');
 }
 
@@ -154,11 +156,38 @@ function wayBackTitle(run: Run): string {
   return commentText(`When ${formatSome(names)} ${names.length === 1 ? 'is' : 'are'} back`);
 }
 
+/** Maximum number of steps that are named. What is back before the first of them is listed with it. */
+const maxReturns = 3;
+
+/** Returns `A is back 3 min after step 1; B is back with step 2`. `withVerb` names some services. */
+export function describeReturn(
+  { restores, steps, back_ms }: Recovery,
+  withVerb: (services: readonly Service[], singular: string, plural: string) => string,
+): string {
+  const timeOf = (service: Service): number => back_ms.get(service) ?? 0;
+  const stepOf = (service: Service): number => steps.findLastIndex(({ action }) => action.time_ms <= timeOf(service));
+  const indexes = distinct(restores.map(stepOf)).toSorted((one, other) => one - other);
+  const firstNamed = indexes.at(-maxReturns) ?? 0;
+  const byStep = groupBy(restores.toSorted((one, other) => stepOf(one) - stepOf(other)), (one) => Math.max(firstNamed, stepOf(one)));
+  const parts = [...byStep].map(([index, some]) => {
+    const start_ms = steps[index]?.action.time_ms ?? 0;
+    const wait_ms = some.reduce((max, one) => Math.max(max, timeOf(one) - start_ms), 0);
+    const when = wait_ms === 0 ? 'with' : `${formatRounded(wait_ms)} after`;
+    return `${withVerb(some, 'is', 'are')} back ${when} ${steps.length > 1 ? `step ${index + 1}` : 'the step'}`;
+  });
+  return parts.join('; ');
+}
+
+/** Returns the way back from the forced steps of a run that has them all. */
+export function describeWayBack(cluster: Cluster, recovered: Run, steps: readonly Intervention[]): WayBack {
+  return { title: wayBackTitle(recovered), steps: wayBackSteps(cluster, recovered, steps) };
+}
+
 /** Puts a recovery into words. `run`: the run in which services stay down, without the steps. */
 export function describeRecovery(cluster: Cluster, run: Run, recovery: Recovery): RecoveryInstructions {
   const [failed, recovered] = [endState(run), endState(recovery.run)];
   return {
     steps: recovery.steps.map((step) => stepInstruction(cluster, step, failed, recovered)),
-    wayBack: { title: wayBackTitle(run), steps: wayBackSteps(cluster, run, recovery) },
+    wayBack: describeWayBack(cluster, recovery.run, recovery.steps),
   };
 }

@@ -11,10 +11,13 @@ import { formatRounded } from '../../model/duration';
 import type { FaultKind } from '../../model/kinds';
 import { isPool } from '../../model/pools';
 import { endState } from '../../run/state';
+import type { RuleId } from '../../simulation/rules';
 import { groupBy } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatSome } from '../../util/text';
 import { describeAssumption, skippedKinds, untestedFailures } from '../assumptions';
-import { describeRecovery, type RecoveryInstructions } from '../recovery/recovery';
+import { sentences } from '../recovery/instruction';
+import { describeGuestQuorum, describeLeftDown } from '../recovery/left-down';
+import { describeRecovery, describeReturn, type RecoveryInstructions } from '../recovery/recovery';
 import { afterSettling, formatFault, formatServiceNames } from '../verdict';
 import { reportSection, sectionTitles, type ReportSection } from './document';
 
@@ -55,14 +58,21 @@ function signsOf(cluster: Cluster, { failure, outcome }: RecoverableFailure): re
   const members = left.filter(({ name }) => ['up', 'paused'].includes(String(state.get('node', name, 'state'))));
   const excluded = left.filter((node) => !members.includes(node));
   const services = interrupted.map(({ service }) => service);
+  const lacksWitness = outcome.run.events.some(
+    ({ time_ms, details }) => time_ms >= action.time_ms && details?.['rule'] === ('witness-needs-domain' satisfies RuleId),
+  );
   return [
     fault.sites && `${formatList(fault.sites)} both have power, but cannot reach each other.`,
+    fault.kind === 'storage' && `The nodes have lost the disks on ${fault.name}.`,
     off.length > 0 ? `${withVerb(off, 'does', 'do')} not answer.` : 'No node has lost power.',
     off.length > 0 &&
       cluster.sites.all.length > 1 &&
       'From another site, a failed link can look the same although everything still runs. Check on site, or over another connection.',
     !outcome.isClusterRunning &&
       `${withVerb(left, 'runs', 'run')}, but the cluster does not. Look for event 1177, quorum was lost, in the System log.`,
+    !outcome.isClusterRunning &&
+      lacksWitness &&
+      'Without a domain controller, the nodes cannot take over the witness, so its vote is missing. Forced quorum does not need that vote.',
     outcome.isClusterRunning &&
       `The cluster still has quorum on ${formatServiceNames(members, maxNames)}. Do not force quorum.`,
     outcome.isClusterRunning && excluded.length > 0 && `${withVerb(excluded, 'has', 'have')} left the cluster.`,
@@ -73,28 +83,28 @@ function signsOf(cluster: Cluster, { failure, outcome }: RecoverableFailure): re
   ].filter((sign) => typeof sign === 'string');
 }
 
-function lossesOf({ failure, recovery }: RecoverableFailure): readonly string[] {
-  const { steps, restores, staysDown, back_ms } = recovery;
+function lossesOf(cluster: Cluster, { failure, recovery }: RecoverableFailure): readonly string[] {
+  const { steps, staysDown } = recovery;
   const atRisk = steps.flatMap((step) => (step.kind === 'force failover' && step.mayLoseData ? [step.name] : []));
-  const when = back_ms > 0 ? `${formatRounded(back_ms)} after` : 'with';
   return [
     atRisk.length > 0
       ? `The latest changes to ${formatSome(atRisk, maxNames)} may be lost. Tell the owners of the data.`
       : 'The steps lose no stored data, if their conditions are met.',
-    `In the simulation, ${withVerb(restores, 'is', 'are')} back ${when} step ${steps.length}.`,
+    `In the simulation, ${describeReturn(recovery, withVerb)}.`,
     ...(staysDown.length > 0
-      ? [`${withVerb(staysDown, 'stays', 'stay')} down even then. ${describeRepair([failure.fault])}`]
+      ? [`${describeLeftDown(cluster, recovery.run)} ${describeRepair([failure.fault])}`]
       : []),
   ];
 }
 
 function procedureOf(cluster: Cluster, recoverable: RecoverableFailure): Procedure {
   const { failure, outcome, recovery } = recoverable;
+  const left = recovery.staysDown.length > 0 ? `; ${formatServiceNames(recovery.staysDown)} even after the steps` : '';
   return {
     fault: failure.fault,
-    down: formatServiceNames(downAfter(failure)),
+    down: formatServiceNames(downAfter(failure)) + left,
     signs: signsOf(cluster, recoverable),
-    losses: lossesOf(recoverable),
+    losses: lossesOf(cluster, recoverable),
     ...describeRecovery(cluster, outcome.run, recovery),
   };
 }
@@ -145,16 +155,17 @@ function indexRow(alike: Alike): readonly string[] {
 const poolAfterRepair =
   'A pool of Storage Spaces Direct that has lost its quorum may not return by itself. Start all its nodes, bring the pool online, make it writable if it is read-only, and bring its virtual disks online.';
 
-function repairSections({ storages }: Cluster, failures: readonly SingleFault[]): readonly ReportSection[] {
+function repairSections(cluster: Cluster, failures: readonly SingleFault[]): readonly ReportSection[] {
   const alike = groupBy(failures, (one) => describeDown(one).join(' '));
   const rows = [...alike].map(([down, all]) => {
     const faults = all.map(({ fault }) => fault);
-    return [capitalised(formatFaults(faults)), down, describeRepair(faults)];
+    const guests = describeGuestQuorum(cluster, all[0].lost, downAfter(all[0]));
+    return [capitalised(formatFaults(faults)), down, sentences(describeRepair(faults), guests)];
   });
   const lead =
     'The simulation found no step that brings these services back. After the repair, bring roles online that do not start by themselves.';
   const mayLosePool = failures.some(({ lost }) => lost.some(({ why }) => why === 'disk' || why === 'quorum'));
-  const list = mayLosePool && storages.all.some(isPool) ? [poolAfterRepair] : [];
+  const list = mayLosePool && cluster.storages.all.some(isPool) ? [poolAfterRepair] : [];
   const table = { head: ['Failure', 'What happens', 'What to do'], numbers: [], rows };
   return rows.length > 0 ? [reportSection('Failures that need a repair', { lead, tables: [table], list })] : [];
 }
@@ -186,7 +197,7 @@ function describeNeeds(withSteps: number, withRepair: number, hasGaps: boolean):
     `${formatCount(count, 'single failure')} ${count === 1 ? 'needs' : 'need'}`;
   if (withSteps > 0)
     return `${failures(withSteps)} steps by an administrator${withRepair > 0 ? `, and ${withRepair} more ${withRepair === 1 ? 'needs' : 'need'} a repair` : ''}.`;
-  if (withRepair > 0) return `${failures(withRepair)} a repair. No steps were found that help before it.`;
+  if (withRepair > 0) return `${failures(withRepair)} a repair. No step was found that helps without the repair.`;
   return hasGaps
     ? 'No steps were found, but this runbook is incomplete: see what it does not cover.'
     : 'No single failure needs an administrator: every role keeps running, or comes back by itself.';
@@ -194,7 +205,7 @@ function describeNeeds(withSteps: number, withRepair: number, hasGaps: boolean):
 
 const cautions = [
   'Read a section to its end before you begin. Run one command at a time, and stop if one fails: this is not a script.',
-  'The commands come from Microsoft’s documentation and were not run. The steps were simulated on the design; the way back was not. Rehearse both.',
+  'The commands come from Microsoft’s documentation and were not run. The steps were simulated on the design; their changes of votes and the way back were not. Rehearse all of it.',
   'The names and the placement are those of the design. Compare them with the cluster first.',
 ];
 

@@ -63,7 +63,9 @@ function missingVotes(cluster: Cluster, run: Run, stop: TraceEvent): readonly st
   const state = historyOf(run).at(stop.id - 1);
   const isGone = (name: string): boolean =>
     state.get('node', name, 'state') === 'down' || state.get('node', name, 'present') === false;
-  const nodes = cluster.nodes.all.filter(({ name, values }) => values.node_weight !== 0 && isGone(name));
+  // Dynamic quorum has taken the votes of nodes that left earlier.
+  const hasVote = (name: string): boolean => state.get('node', name, 'votes') !== 0;
+  const nodes = cluster.nodes.all.filter(({ name, values }) => values.node_weight !== 0 && hasVote(name) && isGone(name));
   const witness = cluster.quorum?.values.witness?.text;
   const isWitnessGone = witness !== undefined && state.get('witness', witness, 'state') === 'failed';
   return [...(isWitnessGone ? ['the witness'] : []), ...nodes.map(({ name }) => name)];
@@ -264,7 +266,7 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
   if (recoverySteps.length === 0 || refused.length > 0 || !longest) return { ...words, label, headline };
   const steps = describeSteps(run, recoverySteps);
   const length = `${affected.length > 1 ? 'up to ' : ''}${formatRounded(longest.outage_ms)}`;
-  const copies = describeOnlyCopies(cluster, run, result).slice(0, maxNotes);
+  const copies = describeOnlyCopies(cluster, run).slice(0, maxNotes);
   return {
     mark,
     label,

@@ -1,15 +1,17 @@
 /** What to do about a run in which services stay down: the steps of an administrator, and what has to be repaired. */
 
+import { forcedSteps } from '../../analysis/recovery/forced';
 import { findRecoveryInSlices, type Recovery } from '../../analysis/recovery/recovery';
-import { findRepairs, type Repairs } from '../../analysis/recovery/repairs';
+import { failuresInEffect, findRepairs, type Repairs } from '../../analysis/recovery/repairs';
 import { writeDuration } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
-import { formatRounded } from '../../model/duration';
 import type { RecoveryView } from '../../protocol/result';
 import type { TimedAction } from '../../run/input';
 import type { Run } from '../../run/trace';
 import { formatList, formatSome } from '../../util/text';
-import { describeRecovery } from '../recovery/recovery';
+import { sentences } from '../recovery/instruction';
+import { describeGuestQuorumIn, describeLeftDown } from '../recovery/left-down';
+import { describeRecovery, describeReturn, describeWayBack } from '../recovery/recovery';
 import { describeResult, withVerb } from './headline';
 
 /** Returns what a failure has broken: `node DB1`, `the link between London and Leeds`. */
@@ -24,30 +26,35 @@ function formatBroken({ phrase: { form, arguments: slots } }: TimedAction): stri
   return `${kind === 'workload' ? 'application' : kind} ${one}`;
 }
 
-function describeRepairs(recovery: Recovery | undefined, repairs: Repairs | undefined): string {
-  const left = recovery?.staysDown ?? [];
-  const what = repairs && `Repair ${formatList(repairs.failures.map(formatBroken), repairs.any ? 'or' : 'and')}.`;
-  if (!recovery) return what ? `No step of an administrator helps. ${what}` : '';
-  return left.length > 0 ? `${withVerb(left, 'still stays', 'still stay')} down. ${what ?? ''}`.trim() : '';
+/** Returns `Repair site London or node DR. After the repair of node DR, an administrator still has to act.` */
+function describeRepairs({ failures, any, needSteps }: Repairs): string {
+  const list = (some: readonly TimedAction[]): string => formatList(some.map(formatBroken), any ? 'or' : 'and');
+  const after = needSteps.length === failures.length ? 'After that' : `After the repair of ${list(needSteps)}`;
+  return sentences(`Repair ${list(failures)}.`, needSteps.length > 0 && `${after}, an administrator still has to act.`);
 }
 
-function describeReturn({ restores, steps, back_ms }: Recovery): string {
-  const when = back_ms === 0 ? 'with' : `${formatRounded(back_ms)} after`;
-  return `simulated: ${withVerb(restores, 'is', 'are')} back ${when} ${steps.length > 1 ? `step ${steps.length}` : 'the step'}`;
+function describeWhatIsLeft(cluster: Cluster, run: Run, recovery?: Recovery, repairs?: Repairs): string {
+  const what = repairs && describeRepairs(repairs);
+  if (recovery) return sentences(describeLeftDown(cluster, recovery.run), what);
+  return sentences(describeGuestQuorumIn(cluster, run) || (what && 'No step of an administrator helps.'), what);
 }
 
 /** Finds and describes the way out of a run, in slices. Returns null if there is nothing to say. */
 export function* recoveryView(cluster: Cluster, run: Run): Generator<undefined, RecoveryView | null, undefined> {
   const recovery = yield* findRecoveryInSlices(cluster, run);
-  const repairs = describeRepairs(recovery, yield* findRepairs(cluster, recovery?.run ?? run));
-  if (!recovery) return repairs === '' ? null : { plan: null, repairs };
+  const recovered = recovery?.run ?? run;
+  const repairs = describeWhatIsLeft(cluster, run, recovery, yield* findRepairs(cluster, recovered));
+  const wayBack = describeWayBack(cluster, recovered, [...(yield* forcedSteps(cluster, run)), ...(recovery?.steps ?? [])]);
+  const causes = run.input.actions.filter(({ phrase }) => phrase.verb !== 'force');
+  const isInRunbook = causes.length === 1 && failuresInEffect(run).length === 1;
+  if (!recovery) return repairs === '' && wayBack.steps.length === 0 ? null : { plan: null, repairs, isInRunbook, wayBack };
   const { headline, sentence } = describeResult(cluster, run, recovery);
   const plan = {
     headline,
     sentence,
-    outcome: describeReturn(recovery),
-    ...describeRecovery(cluster, run, recovery),
+    outcome: `simulated: ${describeReturn(recovery, withVerb)}`,
+    steps: describeRecovery(cluster, run, recovery).steps,
     actions: recovery.steps.map(({ action }) => `${writeDuration(action.time_ms)} ${action.text}`),
   };
-  return { plan, repairs };
+  return { plan, repairs, isInRunbook, wayBack };
 }

@@ -12,7 +12,7 @@ import { candidatesOf } from '../../run/placements';
 import { causesOf, type Run, type TraceEvent } from '../../run/trace';
 import { assumptionsIn } from '../../simulation/rules';
 import { countOf, formatNumber } from '../../util/text';
-import type { ReportDocument, ReportFigure, ReportSection, ReportTable } from '../report/document';
+import { reportSection, type ReportDocument, type ReportFigure, type ReportSection, type ReportTable } from '../report/document';
 import { htmlReport, markdownReport } from '../report/render';
 import { candidateRows, expectationsAt } from '../timeline/event-details';
 import { describeRun } from '../timeline/story';
@@ -145,14 +145,12 @@ function section(title: string, table: ReportTable, list: readonly string[] = []
   return table.rows.length > 0 ? [{ title, lead: '', tables: [table], list }] : [];
 }
 
-function recoverySection({ plan, repairs }: RecoveryView): ReportSection {
-  const rows = plan?.steps.map(({ title, precondition, loss }, index) => [
-    `${index + 1}. ${title}`,
-    precondition,
-    loss,
-  ]);
-  const tables = rows ? [{ head: ['Step', 'Before it', 'What can be lost'], numbers: [], rows }] : [];
-  return { title: 'To recover', lead: '', tables, list: repairs === '' ? [] : [repairs] };
+function recoverySections({ plan, repairs, wayBack }: RecoveryView): readonly ReportSection[] {
+  const list = repairs === '' ? [] : [repairs];
+  return [
+    ...(plan || list.length > 0 ? [reportSection('To recover', { steps: plan?.steps ?? [], list })] : []),
+    ...(wayBack.steps.length > 0 ? [reportSection(wayBack.title, { steps: wayBack.steps })] : []),
+  ];
 }
 
 function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]): readonly ReportSection[] {
@@ -217,7 +215,7 @@ export function resultReport(
     verdict: headline,
     sentences: [sentence, ...notes.map(({ text }) => text)],
     figures: figuresOf(cluster, run, runResult(cluster, run)),
-    sections: [...(recovery ? [recoverySection(recovery)] : []), ...sectionsOf(cluster, run, remedies)],
+    sections: [...(recovery ? recoverySections(recovery) : []), ...sectionsOf(cluster, run, remedies)],
   };
   return format === 'markdown' ? markdownReport(report, origin) : htmlReport(report, [], origin);
 }

@@ -279,11 +279,12 @@ function scenarioSection({ cluster, source }: TreeInput, outcomes: ReadonlyMap<s
     const menu = elementMenu({ element, kind: 'scenario' }, source.run !== undefined);
     return { row: { key: element, element, menu, label: name, ...scenarioVerdict(outcomes.get(key)) } };
   });
-  const count = (tone: RowTone, word: string): string | undefined => {
-    const found = entries.filter(({ row }) => row.tone === tone).length;
-    return found > 0 ? `${formatNumber(found)} ${word}` : undefined;
-  };
-  const description = joinDetails(count('bad', 'failed'), count('good', 'passed')) || formatNumber(entries.length);
+  const ran = cluster.scenarios.all.flatMap(({ key }) => outcomes.get(key) ?? []);
+  const count = (word: string, some: readonly ScenarioOutcome[]): string | undefined =>
+    some.length > 0 ? `${formatNumber(some.length)} ${word}` : undefined;
+  const failed = ran.filter((one) => one.failed.length > 0);
+  const passed = ran.filter((one) => one.failed.length === 0 && one.expectations > 0);
+  const description = joinDetails(count('failed', failed), count('passed', passed)) || formatNumber(entries.length);
   const menu = additions(source, 'addToScenarios');
   return section({ label: 'Scenarios', icon: 'beaker', description, menu }, entries.length, () => entries);
 }

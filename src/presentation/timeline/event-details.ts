@@ -7,6 +7,7 @@ import { isDiskResource, type Group } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
 import { labelOfKind } from '../../model/kinds';
 import { formatMemory } from '../../model/memory';
+import { availabilityGroupOf } from '../../model/replicas';
 import type { CandidateRow, ExpectationRow } from '../../protocol/common';
 import type { EventDetails, EventLink } from '../../protocol/timeline';
 import type { TimedExpectation } from '../../run/input';
@@ -128,6 +129,12 @@ function whyNot({ rejected_by, free_mb, needed_mb }: Candidate): string {
   return short > 0 ? `rejected: memory, ${formatMemory(short)} short` : rejections[rejected_by];
 }
 
+/** The cluster records a replica that is asynchronous, manual or outdated as no possible owner. */
+function isHeldByReplica(cluster: Cluster, { subject }: TraceEvent, { node, rejected_by }: Candidate): boolean {
+  const group = rejected_by === 'not_possible_owner' ? findGroup(cluster, subject.name.toLowerCase()) : undefined;
+  return group !== undefined && availabilityGroupOf(group)?.replicas.some(({ key }) => key === node.toLowerCase()) === true;
+}
+
 function rowOf(cluster: Cluster, event: TraceEvent, candidate: Candidate): CandidateRow {
   const { node, chosen, free_mb, needed_mb } = candidate;
   const rank = preference(cluster, event, node);
@@ -135,7 +142,7 @@ function rowOf(cluster: Cluster, event: TraceEvent, candidate: Candidate): Candi
   return {
     node,
     chosen,
-    rule: chosen ? taken : whyNot(candidate),
+    rule: chosen ? taken : isHeldByReplica(cluster, event, candidate) ? 'rejected: its replica cannot take over' : whyNot(candidate),
     free: free_mb === undefined ? null : formatMemory(free_mb),
     needs: needed_mb === undefined || needed_mb === 0 ? null : formatMemory(needed_mb),
   };

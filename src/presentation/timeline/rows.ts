@@ -6,10 +6,11 @@
 import { runResult, type RunResult } from '../../analysis/result/result';
 import { stateLook } from '../../diagram/paint/states';
 import type { Cluster } from '../../model/cluster';
-import { isVirtualMachine, type Group } from '../../model/elements';
+import { isVirtualMachine, type ClusterNode, type Group } from '../../model/elements';
 import { allGroups, findGroup } from '../../model/guest-clusters';
 import type { TimelineBar, TimelineRow } from '../../protocol/timeline';
 import { historyOf, type History } from '../../run/history';
+import { lastStops, nodeStops, shownNodeState } from '../../run/node-stops';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
@@ -31,10 +32,10 @@ interface Row extends Omit<TimelineRow, 'outage'> {
 }
 
 /** Reads the state at the start and after each of the steps, and keeps the readings that differ. */
-function barsOf(history: History, steps: readonly number[], read: (state: ClusterState) => Reading): TimelineBar[] {
+function barsOf(history: History, steps: readonly number[], read: (state: ClusterState, step: number) => Reading): TimelineBar[] {
   const bars: TimelineBar[] = [];
   for (const step of [...new Set([0, ...steps])].sort((one, other) => one - other)) {
-    const now = read(history.at(step));
+    const now = read(history.at(step), step);
     const before = bars.at(-1);
     if (now.state !== before?.state || now.text !== before.text) bars.push({ step, ...now });
   }
@@ -82,6 +83,20 @@ function timeNotOnline({ events }: Run, bars: readonly TimelineBar[]): number {
       since < 0 || at < since || bar.state === 'online' ? sum : sum + timeOf(bars[at + 1]) - timeOf(bar),
     0,
   );
+}
+
+function readingOf(state: string): Reading {
+  return { state, text: stateLook(state)?.word ?? formatState(state) };
+}
+
+function nodeRow(run: Run, history: History, node: ClusterNode): Row {
+  const { name } = node;
+  const stops = nodeStops(run).flatMap((stop) => (stop.node === name ? [stop.step] : []));
+  const bars = barsOf(history, [...history.changesOf(subjectOf('node', name)), ...stops], (state, step) => {
+    const recorded = String(state.get('node', name, 'state') ?? 'offline');
+    return readingOf(recorded === 'down' ? shownNodeState(node, recorded, lastStops(run, step)) : recorded);
+  });
+  return { kind: 'node', name, bars, outage_ms: undefined };
 }
 
 function quorumRow(cluster: Cluster, history: History): Row {
@@ -155,10 +170,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   const totalOf = (subject: Subject): number => totals.get(subjectKey(subject)) ?? 0;
   const endingSteps = stepsEndingOutages(runResult(cluster, run));
   const rowOf = (kind: Row['kind'], subject: Subject, outage_ms: number | undefined): Row => {
-    const bars = barsOf(history, stepsOf(cluster, history, subject), (at) => {
-      const state = observedState(cluster, at, subject) ?? 'offline';
-      return { state, text: stateLook(state)?.word ?? formatState(state) };
-    });
+    const bars = barsOf(history, stepsOf(cluster, history, subject), (at) => readingOf(observedState(cluster, at, subject) ?? 'offline'));
     return { kind, name: subject.name, bars, outage_ms };
   };
   const serviceRow = (kind: Row['kind'] & Subject['kind'], name: string): Row =>
@@ -184,7 +196,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   const isAffected = ({ bars, outage_ms = 0 }: Row): boolean => bars.length > 1 || outage_ms > 0;
   const isInGuests = ({ kind, name }: Row): boolean =>
     kind === 'group' && findGroup(cluster, name.toLowerCase())?.guestCluster !== undefined;
-  const nodes = cluster.nodes.all.map(({ name }) => rowOf('node', subjectOf('node', name), undefined));
+  const nodes = cluster.nodes.all.map((node) => nodeRow(run, history, node));
   const quorum = quorumRow(cluster, history);
   const clusters = [...cluster.guestClusters.all, ...cluster.nlbClusters.all];
   const workloads = cluster.workloads.all.filter(({ name }) => totalOf(subjectOf('workload', name)) > 0);

@@ -308,6 +308,7 @@ const describers: Readonly<Record<PhaseKind, (context: Context) => PhaseWords>> 
 function formatTimeOfPhase({ run, phase, events }: Context, { label }: PhaseWords): string {
   const [start_ms, stop_ms] = [timeOf(run, phase.first - 1), timeOf(run, phase.stop)];
   if (label === 'Detected') return formatRounded(timeOf(run, phase.first));
+  if (label === 'Stops') return formatRounded(events.findLast(isClusterStop)?.time_ms ?? stop_ms);
   const first_ms = events.find(isOwnerChange)?.time_ms ?? stop_ms;
   if (phase.kind === 'moves' && stop_ms - first_ms >= 60_000) return `from ${formatRounded(first_ms)}`;
   if (label !== 'Available') return formatRounded(stop_ms);

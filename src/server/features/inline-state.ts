@@ -14,6 +14,7 @@ import {
   type StateTone,
 } from '../../protocol/simulation';
 import { countUpTo, type History } from '../../run/history';
+import { lastStops, shownNodeState } from '../../run/node-stops';
 import { observedState, stateAtStep } from '../../run/observed';
 import { freeMemory } from '../../run/subjects';
 import { causesOf, type Run, type StateProperty, type Subject, type TraceEvent } from '../../run/trace';
@@ -179,6 +180,8 @@ function stateWords({
     const observed = observedState(cluster, state, subject);
     if (observed === undefined) return undefined;
     const now = stateAtStep(observed, run, step);
+    const host = kind === 'node' && now === 'down' ? cluster.nodes.get(name.toLowerCase()) : undefined;
+    if (host && shownNodeState(host, now, lastStops(run, step)) === 'no_quorum') return { text: 'up, but no quorum', tone: 'out' };
     const place = kind === 'resource' ? word('on') : word('owner');
     const votes = kind === 'cluster' || kind === 'guest_cluster' ? word('present') : undefined;
     if (kind === 'node') free ??= freeMemory(cluster, state);

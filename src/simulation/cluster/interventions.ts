@@ -27,20 +27,28 @@ export interface ForcedFailover {
   readonly name: string;
   /** The role of an availability group. */
   readonly role: string | undefined;
+  /** The storage or node that has the primary copy. After forced quorum, it can be the target. */
+  readonly from: string;
   /** A storage or node. */
   readonly to: string;
   /** Undefined if no data is lost. */
   readonly risk: DataRisk | undefined;
-  /** The disk has no source, or the availability group is not online. */
+  /** The disk has no source, or the availability group does not serve, and would not if it were brought online. */
   readonly isDown: boolean;
+}
+
+/** Starts a cluster service that was stopped, ends a quarantine, or switches on a node that was shut down. */
+export interface StartedNode {
+  readonly kind: 'start node';
+  readonly node: string;
+  readonly state: 'stopped' | 'quarantined' | 'shut down';
 }
 
 /** Names are as declared. */
 export type Intervention =
   | ForcedQuorum
   | ForcedFailover
-  /** Starts a cluster service that was stopped, or ends a quarantine. */
-  | { readonly kind: 'start node'; readonly node: string; readonly isQuarantined: boolean }
+  | StartedNode
   | { readonly kind: 'resume node'; readonly node: string }
   | { readonly kind: 'online group'; readonly role: string }
   /** For a virtual machine outside the cluster. */
@@ -50,13 +58,18 @@ function isReady(node: NodeRun): boolean {
   return node.powered && !isBooting(node) && !node.shuttingDown;
 }
 
-function onNode(node: NodeRun): readonly Intervention[] {
+function isInFailedLocation({ faults }: Engine, { node }: NodeRun): boolean {
+  return [...faults.locations.values()].some((keys) => keys.includes(node.key));
+}
+
+function onNode(engine: Engine, node: NodeRun): readonly Intervention[] {
   const { name } = node.subject;
+  if (node.isShutDown) return isInFailedLocation(engine, node) ? [] : [{ kind: 'start node', node: name, state: 'shut down' }];
   if (!isReady(node)) return [];
   if (isUp(node)) return node.paused ? [{ kind: 'resume node', node: name }] : [];
-  const isQuarantined = node.excludedAs === 'quarantined';
+  if (node.excludedAs === 'quarantined') return [{ kind: 'start node', node: name, state: 'quarantined' }];
   const isStopped = node.service === 'stopped' && node.excludedAs === undefined;
-  return isQuarantined || isStopped ? [{ kind: 'start node', node: name, isQuarantined }] : [];
+  return isStopped ? [{ kind: 'start node', node: name, state: 'stopped' }] : [];
 }
 
 /** Quorum is never forced beside a cluster that runs, whether the node can reach that or not. */
@@ -85,6 +98,7 @@ function diskFailovers(engine: Engine): readonly ForcedFailover[] {
       of: 'disk',
       name: subject.name,
       role: undefined,
+      from: source.name,
       to: destination.name,
       risk: riskOfFailover(source, destination),
       isDown: engine.faults.withoutSource.has(disk.key),
@@ -95,6 +109,10 @@ function groupFailovers(engine: Engine): readonly ForcedFailover[] {
   return [...engine.infrastructure.availabilityGroups.values()].flatMap((set) => {
     const group = engine.groups.of(set.group);
     const isCutOff = engine.recorder.state.get('group', group.subject.name, 'reachable') === false;
+    const { owner } = group;
+    const onlyAwaitsOrder =
+      owner !== undefined && isUp(owner) && !set.needsForcedFailover && awaitsOrder(engine, group);
+    const primary = set.replicas.find(({ state }) => state === 'primary');
     return set.replicas.flatMap((replica): readonly ForcedFailover[] => {
       const node = engine.nodes.get(replica.key);
       if (!node || !isUp(node) || !mayForceGroupFailover(engine, group, node)) return [];
@@ -104,9 +122,10 @@ function groupFailovers(engine: Engine): readonly ForcedFailover[] {
           of: 'availability_group',
           name: set.subject.name,
           role: group.subject.name,
+          from: (primary ?? replica).name,
           to: replica.name,
           risk: riskOfGroupFailover(engine, group, replica),
-          isDown: group.state !== 'online' || isCutOff,
+          isDown: (group.state !== 'online' || isCutOff) && !onlyAwaitsOrder,
         },
       ];
     });
@@ -140,7 +159,7 @@ function stoppedMachines(engine: Engine): readonly Intervention[] {
 export function possibleInterventions(engine: Engine): readonly Intervention[] {
   const clusters = [engine, ...engine.guests.all().map((guest) => guest.engine)];
   return [
-    ...engine.nodeList.flatMap(onNode),
+    ...engine.nodeList.flatMap((node) => onNode(engine, node)),
     ...forcedQuorums(engine),
     ...diskFailovers(engine),
     ...clusters.flatMap(groupFailovers),

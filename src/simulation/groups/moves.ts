@@ -8,9 +8,9 @@ import type { Rejection } from '../../run/trace';
 import { newRivalOn } from '../placement/affinity';
 import { placeGroup, recordPlacement, rejectionOf, whyNoOtherNode, type Placement } from '../placement/placement';
 import { drawbackOf, inContact } from '../questions/networks';
-import { hasLostAllContact, isUp } from '../questions/nodes';
+import { hasLostAllContact, isUp, waitsToJoin } from '../questions/nodes';
 import { addressObstacle, liveObstacle, suitsProcessors } from '../questions/obstacles';
-import { whyNotPrimary, type FailoverMode } from '../questions/replicas';
+import { whyNoPartner, whyNotPrimary, type FailoverMode } from '../questions/replicas';
 import { record, type Engine } from '../state/engine';
 import { cancel } from '../state/planning';
 import { noNodes, type GroupRun, type NodeRun } from '../state/records';
@@ -96,9 +96,10 @@ function unpluggedText({ cluster }: Engine, { resources }: GroupRun, { node }: N
 }
 
 /** Returns why the placement has not selected the named node, or any. */
-function whyNot(engine: Engine, group: GroupRun, placement: Placement, target: NodeRun | undefined): string {
-  if (!target) return whyNoOtherNode(placement);
+function whyNot(engine: Engine, group: GroupRun, placement: Placement, { target, failoverMode }: MoveOrder): string {
+  if (!target) return whyNoPartner(engine, group, failoverMode) ?? whyNoOtherNode(placement);
   const reason = rejectionOf(group, placement, target) ?? 'ranked_lower';
+  if (reason === 'down' && waitsToJoin(target)) return `${target.subject.name} runs, but has not joined the cluster`;
   const missing = reason === 'no_network' ? unpluggedText(engine, group, target) : undefined;
   const why = missing === undefined ? reasons[reason] : `it ${missing}`;
   return `${target.subject.name} cannot run the role because ${why}`;
@@ -177,7 +178,7 @@ function planMove(engine: Engine, group: GroupRun, order: MoveOrder): Plan | Ref
     return { why: `live migration is not possible because ${whyNotLive(engine, group)}` };
   const placement = placeForMove(engine, group, order, live);
   const { target } = placement;
-  if (!target) return { why: whyNot(engine, group, placement, order.target), placement };
+  if (!target) return { why: whyNot(engine, group, placement, order), placement };
   const obstacle = live ? obstacleToLiveMigration(engine, group, target, order.mayQueue ?? false) : undefined;
   return obstacle ?? { target, live, placement };
 }

@@ -76,10 +76,10 @@ export function whyNotPrimary(
 }
 
 /** Returns why no running node can take over an availability group by itself; undefined if replicas are not the reason. */
-export function whyNoPartner(engine: Engine, group: GroupRun): string | undefined {
+export function whyNoPartner(engine: Engine, group: GroupRun, mode?: FailoverMode): string | undefined {
   if (needsForcedFailover(engine, group)) return afterForcedQuorum;
   const others = engine.nodeList.filter((node) => node !== group.owner && isUp(node) && replicaOn(engine, group, node));
-  const reasons = others.map((node) => whyNotPrimary(engine, group, node));
+  const reasons = others.map((node) => whyNotPrimary(engine, group, node, mode));
   return reasons.length === 0 || reasons.includes(undefined) ? undefined : [...new Set(reasons)].join(', and ');
 }
 

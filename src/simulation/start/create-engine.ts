@@ -327,6 +327,7 @@ function initialFaults({
     cabling: new Map(),
     withoutNetworks: new Set(),
     withoutClients: new Set(),
+    locations: new Map(),
     siteLinks: new Map(),
     partitions: [],
     witness: false,

@@ -16,6 +16,8 @@ export interface Faults {
   /** Paths of nodes to storages, by `pathKey`. */
   readonly paths: Set<string>;
   readonly networks: Set<string>;
+  /** Sites and racks that have failed, with the keys of their nodes. */
+  readonly locations: Map<string, readonly string[]>;
   /** Connections of nodes to networks, by `linkKey`. */
   readonly links: Set<string>;
   /** What such connections have lost because switches or adapters are down, by `linkKey`. */

@@ -28,6 +28,13 @@ it('restores what it says, with steps that are not refused', { timeout: 600_000 
     const namesOf = (some: readonly { readonly name: string }[]) => some.map(({ name }) => name);
 
     expect(refused.filter(({ action }) => action.time_ms >= start_ms).map(({ refusal }) => refusal.text)).toEqual([]);
+    const failovers = steps.filter((step) => step.kind === 'force failover');
+    expect(namesOf(failovers)).toEqual([...new Set(namesOf(failovers))]);
+    for (const failover of failovers) {
+      const without = lines.filter((_, index) => steps[index] !== failover);
+      const down = servicesDownIn(...runOf(design, [...actions, ...without].join(';')));
+      expect(down.length, `without ${failover.action.text}`).toBeGreaterThan(staysDown.length);
+    }
     expect(restores.length).toBeGreaterThan(0);
     expect(namesOf(restores.filter((one) => observedState(same, endState(recovered), one) !== 'online'))).toEqual([]);
     expect(namesOf(servicesDownIn(same, recovered))).toEqual(namesOf(staysDown));
@@ -36,5 +43,5 @@ it('restores what it says, with steps that are not refused', { timeout: 600_000 
     );
   });
   fc.assert(property, { numRuns: propertyRuns(200) });
-  expect([...kinds]).toEqual(expect.arrayContaining(['force quorum', 'online group']));
+  expect([...kinds]).toEqual(expect.arrayContaining(['force quorum', 'force failover', 'online group']));
 });

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { findRecovery } from '../../../src/analysis/recovery/recovery';
 import { findRepairs } from '../../../src/analysis/recovery/repairs';
@@ -20,7 +21,11 @@ const metro = edited(replicatedDesign, ['replica SouthSAN }', 'replica SouthSAN 
 const pair = (group = ''): string =>
   `${headOf({ nodes: 2, version: '2012R2' })}\n${machineGroup({ name: 'VM1', group: `owner = HV-01  ${group}` })}`;
 
+const twoSubnets = `${readFileSync('examples/sql-two-sites.hacluster', 'utf8')}
+node DR2 { site = Leeds  networks = [Leeds-LAN, Leeds-Cluster]  node_weight = 0 }`;
+
 const london = 'at 0s fail site London';
+const shutDown = 'at 0s shutdown node DB2; at 10m shutdown node DB1';
 
 /** Returns the steps, with `!` after those that may lose data, then what they restore and what stays down. */
 function recoveryOf(design: string, statements: string): string {
@@ -68,6 +73,27 @@ describe('the steps of a recovery', () => {
       'at 0s partition [DB1, DB2] from [DR]',
       'force failover of AG to DB1! | Sales |',
     ],
+    ['an availability group that is only offline', sales, 'at 0s offline group Sales', 'online group Sales | Sales |'],
+    ['offline beside a failed replica', sales, 'at 0s fail node DB2; at 10m offline group Sales', 'online group Sales | Sales |'],
+    [
+      'one failover, to the replica that clients reach',
+      twoSubnets,
+      'at 0s fail network London-LAN',
+      'force failover of Sales to DR! | Sales |',
+    ],
+    ['a node that was shut down', sales, shutDown, 'start node DB1 | Sales |'],
+    [
+      'a node that was shut down, and boots for long',
+      edited(sales, ['DB1 { memory', 'DB1 { boot_time = 12m  memory']),
+      shutDown,
+      'start node DB1 | Sales |',
+    ],
+    [
+      'a node that was shut down in a site that has failed',
+      sales,
+      'at 0s shutdown node DB2; at 10m fail site London',
+      'force quorum on node DR, force failover of AG to DR! | Sales |',
+    ],
     ['a replicated disk', metro, 'at 0s fail site North', 'force failover of CSV1 to SouthSAN! | ERP |'],
     ['a disk that has failed itself', metro, 'at 0s fail disk CSV1', 'none'],
     ['a lost witness', pair(), 'at 0s fail witness; at 0s fail node HV-01', 'force quorum on node HV-02 | VM1 |'],
@@ -88,7 +114,7 @@ describe('the steps of a recovery', () => {
     const recovery = findRecovery(...runOf(sales, 'at 1m fail site London'));
     const last_ms = 11 * 60_000;
     expect(recovery?.steps.map(({ action }) => action.time_ms)).toEqual([6 * 60_000, last_ms]);
-    expect(recovery?.run.outages.map(({ to_ms }) => to_ms)).toEqual([last_ms + (recovery?.back_ms ?? NaN)]);
+    expect(recovery?.run.outages.map(({ to_ms }) => to_ms)).toEqual([...(recovery?.back_ms.values() ?? [])]);
   });
 });
 

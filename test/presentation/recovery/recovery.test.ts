@@ -57,7 +57,7 @@ describe('the instructions of a recovery', () => {
   it.each<readonly [string, string, string, RegExp]>([
     ['the nodes that must be off', databaseDesign(), london, /Only if DB1 and DB2 are really off/],
     ['why data may be lost', databaseDesign(), london, /Data may be lost: the replica on DR is asynchronous/],
-    ['a synchronous replica', databaseDesign({ mode: 'synchronous' }), london, /No data is lost if is_failover_ready/],
+    ['a synchronous replica', databaseDesign({ mode: 'synchronous' }), london, /if is_failover_ready is 1 .* Otherwise data may be lost/],
     [
       'the last primary',
       databaseDesign().replace('node_weight = 0', ''),
@@ -98,6 +98,8 @@ describe('the instructions of a recovery', () => {
       '0s fail site North',
       /Move-ClusterGroup -Name 'ERP' -Node 'N1'/,
     ],
+    ['the last writes on the old source', replicaDesign(), '0s fail site North', /^1. Save what only NorthSAN has/],
+    ['a snapshot of a synchronous replica', databaseDesign({ mode: 'synchronous' }), london, /database snapshot/],
     ['other roles', rackDesign(), '0s fail rack R1', /Return Files to where it ran/],
     ['a quote in SQL', databaseDesign({ dr: "D'R" }), london, /REPLICA ON N'D''R' WITH/],
     [

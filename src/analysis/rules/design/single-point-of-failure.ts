@@ -45,11 +45,12 @@ function waitsForFailover(lost: Reasons): boolean {
 }
 
 /** Returns `Site East is a single point of failure: if it fails, A and B stay down until it is repaired`. */
-function describePoint({ fault, lost }: SingleFault, link?: SiteLink): string {
+function describePoint({ fault, lost, recovery }: SingleFault, link?: SiteLink): string {
   const names = formatSomeNames(lost.map(({ service }) => service));
+  const step = waitsForFailover(lost) ? 'forces a failover' : 'acts';
   // An import names its storage "Storage".
   const subject = fault.key === fault.kind ? fault.name : `${capitalised(fault.kind)} ${fault.name}`;
-  return `${link ? capitalised(describeLink(link)) : subject} is a single point of failure: if it fails, ${names} ${lost.length === 1 ? 'stays' : 'stay'} down until it is repaired${waitsForFailover(lost) ? ' or an administrator forces a failover' : ''}`;
+  return `${link ? capitalised(describeLink(link)) : subject} is a single point of failure: if it fails, ${names} ${lost.length === 1 ? 'stays' : 'stay'} down until it is repaired${recovery ? ` or an administrator ${step}${recovery.stillDown > 0 ? ', which only helps some' : ''}` : ''}`;
 }
 
 function linkOfFault(cluster: Cluster, { sites }: Fault): SiteLink | undefined {
@@ -108,8 +109,9 @@ export function singlePointAdvice({ profile }: Cluster, { kind, name }: Fault, l
   }
 }
 
-function adviceOn(cluster: Cluster, { fault, lost }: SingleFault): string {
-  return singlePointAdvice(cluster, fault, lost) ?? '';
+function adviceOn(cluster: Cluster, { fault, lost, recovery }: SingleFault): string {
+  const advice = singlePointAdvice(cluster, fault, lost) ?? '';
+  return lost[0]?.why === 'quorum' && recovery?.mayLoseData ? `${advice} ${automaticReplicas}` : advice;
 }
 
 function storageFinding(cluster: Cluster, point: SingleFault): readonly Finding[] {
@@ -157,7 +159,7 @@ export function* singlePointsOfFailure(
   const kinds = kindsWithSinglePointFindings.filter(
     (kind) => hasLocations || !['location', 'link'].includes(findingsByKind[kind]),
   );
-  const { results } = yield* listSingleFaults(simulator, kinds);
+  const { results } = yield* listSingleFaults(simulator, kinds, { withRecovery: true });
   const devices = results.filter(({ fault }) => findingsByKind[fault.kind] === 'device');
   const storages = results.filter(({ fault }) => findingsByKind[fault.kind] === 'storage');
   const isWitnessAdvised = advisesWitness(design);

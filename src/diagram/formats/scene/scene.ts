@@ -22,6 +22,8 @@ export interface SceneNode {
   readonly detail: string;
   readonly parent: string | undefined;
   readonly state: string | undefined;
+  /** What Mermaid and DOT say instead of `state`, which JSON keeps. */
+  readonly shownState?: string;
 }
 
 export interface SceneEdge {

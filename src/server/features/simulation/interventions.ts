@@ -23,7 +23,7 @@ const risks: Readonly<Record<NonNullable<ForcedFailover['risk']>, string>> = {
 
 function wordsOf(order: Intervention): readonly [label: string, description: string] | undefined {
   if (order.kind === 'force quorum') return [`Force Quorum on ${order.node}`, 'starts the cluster without a majority'];
-  if (order.kind === 'start node' && order.isQuarantined) return [`End the Quarantine of ${order.node}`, ''];
+  if (order.kind === 'start node' && order.state === 'quarantined') return [`End the Quarantine of ${order.node}`, ''];
   if (order.kind !== 'force failover') return undefined;
   const loss = order.risk ? `${risks[order.risk]}: data may be lost` : 'no data is lost';
   return [`Force Failover of ${order.name} to ${order.to}`, loss];

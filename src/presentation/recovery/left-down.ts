@@ -1,0 +1,50 @@
+/** What can be said about the services that no step brings back. */
+import type { Loss } from '../../analysis/failures/losses';
+import type { Service } from '../../analysis/failures/services';
+import { runResult, type Affected } from '../../analysis/result/result';
+import type { Cluster } from '../../model/cluster';
+import type { Run } from '../../run/trace';
+import { formatSome } from '../../util/text';
+import { reasonsOfDown } from '../result/reasons';
+import { sentences } from './instruction';
+
+/** Maximum number of reasons that are named. */
+const maxReasons = 3;
+
+/** Names the guest clusters that have lost quorum although a member runs; empty if there are none. */
+export function describeGuestQuorum(cluster: Cluster, losses: readonly Loss[], down: readonly Service[]): string {
+  const downKeys = new Set(down.filter(({ kind }) => kind === 'virtual_machine').map(({ name }) => name.toLowerCase()));
+  const runs = ({ key }: { readonly key: string }): boolean =>
+    !downKeys.has(key) && cluster.virtualMachines.get(key)?.values.state === 'running';
+  const names = losses
+    .filter(({ why }) => why === 'guest_quorum')
+    .map(({ service }) => service.name)
+    .filter((name) => cluster.guestClusters.get(name.toLowerCase())?.values.members?.some(runs));
+  if (names.length === 0) return '';
+  return `Forcing quorum in ${formatSome(names)}, on a member that still runs, may help. That is not simulated.`;
+}
+
+function lossesIn(cluster: Cluster, run: Run): readonly Loss[] {
+  const { down, reasonOf } = runResult(cluster, run);
+  return down.map(reasonOf).flatMap((reason) => (reason.kind === 'down' ? (reason.loss ?? []) : []));
+}
+
+/** Like {@link describeGuestQuorum}, for the end of a run. */
+export function describeGuestQuorumIn(cluster: Cluster, run: Run): string {
+  const down = runResult(cluster, run).down.flatMap(({ service }) => service ?? []);
+  return describeGuestQuorum(cluster, lossesIn(cluster, run), down);
+}
+
+/** Says what stays down in a run that has the steps of a recovery, and why; empty if nothing does. */
+export function describeLeftDown(cluster: Cluster, recovered: Run): string {
+  const reasons = reasonsOfDown(cluster, recovered, runResult(cluster, recovered));
+  const others = reasons.slice(maxReasons).flatMap(([, down]) => down);
+  const stillDown = (down: readonly Affected[]): string =>
+    `${formatSome(down.map(({ subject }) => subject.name))} still ${down.length === 1 ? 'stays' : 'stay'} down`;
+  return sentences(
+    ...reasons.slice(0, maxReasons).map(([why, down]) => `${stillDown(down)}: ${why}.`),
+    others.length > 0 && `${stillDown(others)} for other reasons.`,
+    lossesIn(cluster, recovered).some(({ why }) => why === 'memory') && 'Stopping less important roles can make room.',
+    describeGuestQuorumIn(cluster, recovered),
+  );
+}

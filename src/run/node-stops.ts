@@ -1,0 +1,45 @@
+/** Tells a node that runs without quorum from one without power. A run records both as down, as the cluster does. */
+import type { ClusterNode } from '../model/elements';
+import { eventOf, type Run } from './trace';
+
+/** An event in which a node goes down, or changes while it is down. */
+export interface NodeStop {
+  readonly node: string;
+  readonly step: number;
+  readonly time_ms: number;
+  /** Whether the host runs, and only waits to form or join the cluster. */
+  readonly lacksQuorum: boolean;
+}
+
+/** Only the text after the name of the node tells the two apart. */
+const withoutQuorum =
+  /^ (stops its cluster service:|starts its cluster service again|was isolated for too long|waits to |cannot form the cluster)/;
+
+const known = new WeakMap<Run, readonly NodeStop[]>();
+
+export function nodeStops(run: Run): readonly NodeStop[] {
+  const stops =
+    known.get(run) ??
+    run.events.flatMap((event) => {
+      const { id, kind, time_ms, subject, to } = event;
+      if (kind !== 'node' || subject.kind !== 'node' || subject.cluster !== undefined) return [];
+      const lacksQuorum = withoutQuorum.test(event.text.slice(subject.name.length));
+      const isOrdered = event.details?.['refused'] !== true && eventOf(run.events, event.cause ?? 0)?.kind === 'action';
+      const isStop = to === 'down' || (to === undefined && (lacksQuorum || isOrdered));
+      return isStop ? [{ node: subject.name, step: id, time_ms, lacksQuorum }] : [];
+    });
+  known.set(run, stops);
+  return stops;
+}
+
+/** Returns the last stop of each node up to a step, by its name. */
+export function lastStops(run: Run, step: number): ReadonlyMap<string, NodeStop> {
+  return new Map(nodeStops(run).flatMap((stop) => (stop.step <= step ? [[stop.node, stop]] : [])));
+}
+
+/** Returns the state that is shown for a node: `no_quorum` instead of `down` if its host runs. */
+export function shownNodeState(node: ClusterNode, recorded: string, stops?: ReadonlyMap<string, NodeStop>): string {
+  if (recorded !== 'down') return recorded;
+  // A node that the design declares as up, and that has never stopped, could not form the cluster.
+  return (stops?.get(node.name)?.lacksQuorum ?? node.values.state !== 'down') ? 'no_quorum' : recorded;
+}
