@@ -58,7 +58,7 @@ describe('the runbook', () => {
     [
       'says what stays down after the steps',
       rackDesign().replace('host = D', 'host = A'),
-      /Local stays down even then\. Repair rack R1/,
+      /; Local even after the steps \|[^]*Local still stays down: .*not clustered.* Repair rack R1/,
     ],
     ['lists repairs', withDisks(1), /\| Storage SAN.* \| G0 stays down: .* \| Repair .*restore it from a backup/],
     ['names what is not protected', rackDesign(), /\| Node D \| Local is not protected/],

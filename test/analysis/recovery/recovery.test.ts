@@ -21,7 +21,7 @@ const metro = edited(replicatedDesign, ['replica SouthSAN }', 'replica SouthSAN 
 const pair = (group = ''): string =>
   `${headOf({ nodes: 2, version: '2012R2' })}\n${machineGroup({ name: 'VM1', group: `owner = HV-01  ${group}` })}`;
 
-const twoSubnets = `${readFileSync('examples/sql-two-sites.hacluster', 'utf8')}
+const twoSubnets = `${readFileSync('examples/sql-two-sites.hacluster', 'utf8').replace(/^scenario[^]*/m, '')}
 node DR2 { site = Leeds  networks = [Leeds-LAN, Leeds-Cluster]  node_weight = 0 }`;
 
 const london = 'at 0s fail site London';
@@ -85,7 +85,7 @@ describe('the steps of a recovery', () => {
     [
       'a node that was shut down, and boots for long',
       edited(sales, ['DB1 { memory', 'DB1 { boot_time = 12m  memory']),
-      shutDown,
+      'at 0s fail node DB2; at 10m shutdown node DB1',
       'start node DB1 | Sales |',
     ],
     [

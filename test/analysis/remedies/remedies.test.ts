@@ -30,6 +30,17 @@ const full = (machine: string): string =>
   ].join('\n');
 
 describe('remedies for the outages of a run', () => {
+  it('add no node with which the loss of another site stops the cluster', () => {
+    const { found } = remediesOf(`cluster C { version = "2019"  quorum { witness = "account" } }
+site North
+site South
+defaults { node { memory = 64GB } }
+${['North', 'North', 'South', 'South'].map((site, at) => `node N${at} { site = ${site} }`).join('\n')}
+group Files { owner = N0  resource Service { type = "Generic Service" } }
+scenario S { at 0s fail witness  at 0s fail site North }`);
+    expect(found.map(({ remedy }) => remedy.title).filter((title) => title.startsWith('Add node'))).toEqual([]);
+  });
+
   it.each<readonly [string, string, readonly string[]]>([
     [
       'nothing was lost: nothing is looked for',
