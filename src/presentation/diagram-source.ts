@@ -85,7 +85,8 @@ function factsOf(run: Run): RunFacts {
   const beforeActions = action && action.time_ms > 0 ? historyOf(run).at(action.id - 1) : run.initial;
   const startsAndFailovers = run.events.filter(
     ({ subject, to, details }) =>
-      (subject.kind === 'cluster' && subject.cluster === undefined && to === 'running') || details?.['may_lose_data'] !== undefined,
+      (subject.kind === 'cluster' && subject.cluster === undefined && to === 'running') ||
+      details?.['may_lose_data'] !== undefined,
   );
   return { initial: run.initial, beforeActions, final: endState(run), changing, startsAndFailovers, lasting };
 }
@@ -107,7 +108,8 @@ export function sourceInRun(
   const stops = lastStops(run, step);
   const awaitsForcedFailover = (role: string): boolean => {
     const last = facts.startsAndFailovers.findLast(
-      ({ id, subject }) => id <= step && (subject.kind === 'cluster' || (subject.kind === 'group' && subject.name === role)),
+      ({ id, subject }) =>
+        id <= step && (subject.kind === 'cluster' || (subject.kind === 'group' && subject.name === role)),
     );
     return last?.subject.kind === 'cluster' && Number(last.details?.['present']) < Number(last.details?.['needed']);
   };

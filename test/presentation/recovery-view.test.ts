@@ -39,9 +39,25 @@ describe('what to do about a run', () => {
   it.each<readonly [design: string, statements: string, ...words: string[]]>([
     [sales, 'at 0s fail node DB1'],
     [sales, london, 'Sales stays down until an administrator acts', 'simulated: Sales is back 10 s after step 2', ''],
-    [sales, `${london}; at 0s fail node DR`, 'No step of an administrator helps. Repair site London or node DR. After the repair of node DR, an administrator still has to act.'],
-    [guests, 'at 0s fail disk D1', 'Forcing quorum in G, on a member that still runs, may help. That is not simulated. Repair disk D1.'],
-    [manual, 'at 0s fail witness; at 0s fail site North', 'ERP and Sales stay down until an administrator acts', expect.stringMatching(/^simulated: Sales is back .* step 2; ERP is back .* step 3$|^simulated: ERP is back .* step 2; Sales is back .* step 3$/) as string, ''],
+    [
+      sales,
+      `${london}; at 0s fail node DR`,
+      'No step of an administrator helps. Repair site London or node DR. After the repair of node DR, an administrator still has to act.',
+    ],
+    [
+      guests,
+      'at 0s fail disk D1',
+      'Forcing quorum in G, on a member that still runs, may help. That is not simulated. Repair disk D1.',
+    ],
+    [
+      manual,
+      'at 0s fail witness; at 0s fail site North',
+      'ERP and Sales stay down until an administrator acts',
+      expect.stringMatching(
+        /^simulated: Sales is back .* step 2; ERP is back .* step 3$|^simulated: ERP is back .* step 2; Sales is back .* step 3$/,
+      ) as string,
+      '',
+    ],
     [
       manual,
       'at 0s fail disk CSV1; at 0s fail node N1',

@@ -54,19 +54,27 @@ export function Recovery({ recovery: { plan, repairs, isInRunbook, wayBack }, se
   const later = plan?.steps.slice(maxSteps) ?? [];
   return (
     <section class="recovery">
-      {(plan !== null || repairs !== '') && (<h2>
-        {'To recover '}
-        <span>{plan?.outcome}</span>
-      </h2>)}
+      {(plan !== null || repairs !== '') && (
+        <h2>
+          {'To recover '}
+          <span>{plan?.outcome}</span>
+        </h2>
+      )}
       {plan && (
         <div class="actions">
           <Button primary title="Add these steps to the simulation" onClick={() => send({ type: 'recover' })}>
             Step Through Recovery
           </Button>
-          {isInRunbook ? <SaveRunbook send={send} /> : (
-            <Button title="Save a report with these steps. The runbook only covers single failures" onClick={() => send({ type: 'report' })}>
+          {isInRunbook ? (
+            <SaveRunbook send={send} />
+          ) : (
+            <Button
+              title="Save a report with these steps. The runbook only covers single failures"
+              onClick={() => send({ type: 'report' })}
+            >
               Save These Steps…
-            </Button>)}
+            </Button>
+          )}
         </div>
       )}
       {plan && <Instructions steps={plan.steps.slice(0, maxSteps)} />}

@@ -203,7 +203,9 @@ class RecoverySearch {
   /** Returns the orders of the first kind that has any for the services that stay down. */
   #openOrders(possible: readonly Intervention[], taken: ReadonlySet<string>): readonly Intervention[] {
     for (const kind of sequence) {
-      const open = possible.filter((one) => one.kind === kind && !taken.has(keyOf(one)) && !taken.has(keyOfAnyTarget(one)));
+      const open = possible.filter(
+        (one) => one.kind === kind && !taken.has(keyOf(one)) && !taken.has(keyOfAnyTarget(one)),
+      );
       const failovers = open.filter((one) => one.kind === 'force failover').filter(({ isDown }) => isDown);
       const orders = kind === 'force failover' ? bestTargets(failovers) : open;
       if (kind === 'force quorum' && orders.length > 0) return orders;

@@ -58,9 +58,10 @@ export function resumeInstructions(
   return [
     instruction({
       title: `Resume the databases of ${name} on ${formatList(others)}`,
-      precondition: from !== to
-        ? `To save what only ${from} has received, first create a database snapshot of each suspended database.`
-        : '',
+      precondition:
+        from !== to
+          ? `To save what only ${from} has received, first create a database snapshot of each suspended database.`
+          : '',
       loss: `This discards every transaction that ${to} has never received.`,
       mayLoseData,
       ...inSqlServer(formatList(others), ['ALTER DATABASE [name of the database] SET HADR RESUME;'], note),

@@ -71,7 +71,8 @@ export function forceQuorumInstruction(cluster: Cluster, step: ForcedQuorum): In
   ];
   const note = sentences(
     `Ignore a message that a service is already stopped or running. Continue when ${withVerb([node, ...joining])} Up.`,
-    given.length + taken.length > 0 && 'NodeWeight leaves the votes with the nodes that run; the simulation does not show that.',
+    given.length + taken.length > 0 &&
+      'NodeWeight leaves the votes with the nodes that run; the simulation does not show that.',
   );
   return instruction({ ...common, ...inPowerShell(version, node, commands, note), page: sources.forcedQuorum });
 }

@@ -168,7 +168,10 @@ export function describeReturn(
   const stepOf = (service: Service): number => steps.findLastIndex(({ action }) => action.time_ms <= timeOf(service));
   const indexes = distinct(restores.map(stepOf)).toSorted((one, other) => one - other);
   const firstNamed = indexes.at(-maxReturns) ?? 0;
-  const byStep = groupBy(restores.toSorted((one, other) => stepOf(one) - stepOf(other)), (one) => Math.max(firstNamed, stepOf(one)));
+  const byStep = groupBy(
+    restores.toSorted((one, other) => stepOf(one) - stepOf(other)),
+    (one) => Math.max(firstNamed, stepOf(one)),
+  );
   const parts = [...byStep].map(([index, some]) => {
     const start_ms = steps[index]?.action.time_ms ?? 0;
     const wait_ms = some.reduce((max, one) => Math.max(max, timeOf(one) - start_ms), 0);

@@ -59,7 +59,8 @@ function signsOf(cluster: Cluster, { failure, outcome }: RecoverableFailure): re
   const excluded = left.filter((node) => !members.includes(node));
   const services = interrupted.map(({ service }) => service);
   const lacksWitness = outcome.run.events.some(
-    ({ time_ms, details }) => time_ms >= action.time_ms && details?.['rule'] === ('witness-needs-domain' satisfies RuleId),
+    ({ time_ms, details }) =>
+      time_ms >= action.time_ms && details?.['rule'] === ('witness-needs-domain' satisfies RuleId),
   );
   return [
     fault.sites && `${formatList(fault.sites)} both have power, but cannot reach each other.`,
@@ -91,9 +92,7 @@ function lossesOf(cluster: Cluster, { failure, recovery }: RecoverableFailure): 
       ? `The latest changes to ${formatSome(atRisk, maxNames)} may be lost. Tell the owners of the data.`
       : 'The steps lose no stored data, if their conditions are met.',
     `In the simulation, ${describeReturn(recovery, withVerb)}.`,
-    ...(staysDown.length > 0
-      ? [`${describeLeftDown(cluster, recovery.run)} ${describeRepair([failure.fault])}`]
-      : []),
+    ...(staysDown.length > 0 ? [`${describeLeftDown(cluster, recovery.run)} ${describeRepair([failure.fault])}`] : []),
   ];
 }
 

@@ -65,7 +65,9 @@ function missingVotes(cluster: Cluster, run: Run, stop: TraceEvent): readonly st
     state.get('node', name, 'state') === 'down' || state.get('node', name, 'present') === false;
   // Dynamic quorum has taken the votes of nodes that left earlier.
   const hasVote = (name: string): boolean => state.get('node', name, 'votes') !== 0;
-  const nodes = cluster.nodes.all.filter(({ name, values }) => values.node_weight !== 0 && hasVote(name) && isGone(name));
+  const nodes = cluster.nodes.all.filter(
+    ({ name, values }) => values.node_weight !== 0 && hasVote(name) && isGone(name),
+  );
   const witness = cluster.quorum?.values.witness?.text;
   const isWitnessGone = witness !== undefined && state.get('witness', witness, 'state') === 'failed';
   return [...(isWitnessGone ? ['the witness'] : []), ...nodes.map(({ name }) => name)];

@@ -48,14 +48,19 @@ export function describeAssumedWaits({ input }: Run, steps: readonly TraceEvent[
 
 /** Returns a sentence for each node or storage that has been left with the only current copy of a disk or availability group. */
 export function describeOnlyCopies(cluster: Cluster, run: Run): readonly string[] {
-  const replicated = [...cluster.disks.all.filter(({ replica }) => replica), ...cluster.resources.all.filter(isAvailabilityGroup)];
+  const replicated = [
+    ...cluster.disks.all.filter(({ replica }) => replica),
+    ...cluster.resources.all.filter(isAvailabilityGroup),
+  ];
   const alone = replicated.flatMap(({ name, key }) => {
     const holdersIn = (state: string, at: ClusterState) =>
       failoverTargetsOf(cluster, key).filter(
         (holder) => observedState(cluster, at, replicaSubject(name, holder.name)) === state,
       );
     const [before = 0, after = 0] = [run.initial, endState(run)].map((at) => holdersIn('secondary', at).length);
-    return before === 0 || after > 0 ? [] : holdersIn('primary', endState(run)).map((one) => ({ name, holder: one.name }));
+    return before === 0 || after > 0
+      ? []
+      : holdersIn('primary', endState(run)).map((one) => ({ name, holder: one.name }));
   });
   return [...groupBy(alone, ({ holder }) => holder)].map(
     ([holder, some]) =>

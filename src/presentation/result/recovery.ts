@@ -44,10 +44,14 @@ export function* recoveryView(cluster: Cluster, run: Run): Generator<undefined, 
   const recovery = yield* findRecoveryInSlices(cluster, run);
   const recovered = recovery?.run ?? run;
   const repairs = describeWhatIsLeft(cluster, run, recovery, yield* findRepairs(cluster, recovered));
-  const wayBack = describeWayBack(cluster, recovered, [...(yield* forcedSteps(cluster, run)), ...(recovery?.steps ?? [])]);
+  const wayBack = describeWayBack(cluster, recovered, [
+    ...(yield* forcedSteps(cluster, run)),
+    ...(recovery?.steps ?? []),
+  ]);
   const causes = run.input.actions.filter(({ phrase }) => phrase.verb !== 'force');
   const isInRunbook = causes.length === 1 && failuresInEffect(run).length === 1;
-  if (!recovery) return repairs === '' && wayBack.steps.length === 0 ? null : { plan: null, repairs, isInRunbook, wayBack };
+  if (!recovery)
+    return repairs === '' && wayBack.steps.length === 0 ? null : { plan: null, repairs, isInRunbook, wayBack };
   const { headline, sentence } = describeResult(cluster, run, recovery);
   const plan = {
     headline,

@@ -12,7 +12,13 @@ import { candidatesOf } from '../../run/placements';
 import { causesOf, type Run, type TraceEvent } from '../../run/trace';
 import { assumptionsIn } from '../../simulation/rules';
 import { countOf, formatNumber } from '../../util/text';
-import { reportSection, type ReportDocument, type ReportFigure, type ReportSection, type ReportTable } from '../report/document';
+import {
+  reportSection,
+  type ReportDocument,
+  type ReportFigure,
+  type ReportSection,
+  type ReportTable,
+} from '../report/document';
 import { htmlReport, markdownReport } from '../report/render';
 import { candidateRows, expectationsAt } from '../timeline/event-details';
 import { describeRun } from '../timeline/story';

@@ -132,7 +132,9 @@ function whyNot({ rejected_by, free_mb, needed_mb }: Candidate): string {
 /** The cluster records a replica that is asynchronous, manual or outdated as no possible owner. */
 function isHeldByReplica(cluster: Cluster, { subject }: TraceEvent, { node, rejected_by }: Candidate): boolean {
   const group = rejected_by === 'not_possible_owner' ? findGroup(cluster, subject.name.toLowerCase()) : undefined;
-  return group !== undefined && availabilityGroupOf(group)?.replicas.some(({ key }) => key === node.toLowerCase()) === true;
+  return (
+    group !== undefined && availabilityGroupOf(group)?.replicas.some(({ key }) => key === node.toLowerCase()) === true
+  );
 }
 
 function rowOf(cluster: Cluster, event: TraceEvent, candidate: Candidate): CandidateRow {
@@ -142,7 +144,11 @@ function rowOf(cluster: Cluster, event: TraceEvent, candidate: Candidate): Candi
   return {
     node,
     chosen,
-    rule: chosen ? taken : isHeldByReplica(cluster, event, candidate) ? 'rejected: its replica cannot take over' : whyNot(candidate),
+    rule: chosen
+      ? taken
+      : isHeldByReplica(cluster, event, candidate)
+        ? 'rejected: its replica cannot take over'
+        : whyNot(candidate),
     free: free_mb === undefined ? null : formatMemory(free_mb),
     needs: needed_mb === undefined || needed_mb === 0 ? null : formatMemory(needed_mb),
   };

@@ -55,7 +55,13 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
   if (stop) return { ...describeStop(cluster, run, stop, stillDown), state: 'failed' };
   const [caution] = cautionsIn(run, runResult(cluster, run), first, last);
   const isPartly = subjectsIn(cluster, outages).length > down.length;
-  if (down.length > 0) return { label: isPartly ? 'Partly back' : 'Down', state: 'failed', headline: stillDown, sentence: caution?.text ?? '' };
+  if (down.length > 0)
+    return {
+      label: isPartly ? 'Partly back' : 'Down',
+      state: 'failed',
+      headline: stillDown,
+      sentence: caution?.text ?? '',
+    };
   const names = subjectsIn(cluster, outages).map(({ name }) => name);
   const bySubject = [...groupBy(outages, ({ subject }) => subjectKey(subject)).values()];
   const longest_ms = bySubject.reduce((max, own) => Math.max(max, totalDuration(own)), 0);

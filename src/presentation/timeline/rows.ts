@@ -32,7 +32,11 @@ interface Row extends Omit<TimelineRow, 'outage'> {
 }
 
 /** Reads the state at the start and after each of the steps, and keeps the readings that differ. */
-function barsOf(history: History, steps: readonly number[], read: (state: ClusterState, step: number) => Reading): TimelineBar[] {
+function barsOf(
+  history: History,
+  steps: readonly number[],
+  read: (state: ClusterState, step: number) => Reading,
+): TimelineBar[] {
   const bars: TimelineBar[] = [];
   for (const step of [...new Set([0, ...steps])].sort((one, other) => one - other)) {
     const now = read(history.at(step), step);
@@ -170,7 +174,9 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   const totalOf = (subject: Subject): number => totals.get(subjectKey(subject)) ?? 0;
   const endingSteps = stepsEndingOutages(runResult(cluster, run));
   const rowOf = (kind: Row['kind'], subject: Subject, outage_ms: number | undefined): Row => {
-    const bars = barsOf(history, stepsOf(cluster, history, subject), (at) => readingOf(observedState(cluster, at, subject) ?? 'offline'));
+    const bars = barsOf(history, stepsOf(cluster, history, subject), (at) =>
+      readingOf(observedState(cluster, at, subject) ?? 'offline'),
+    );
     return { kind, name: subject.name, bars, outage_ms };
   };
   const serviceRow = (kind: Row['kind'] & Subject['kind'], name: string): Row =>

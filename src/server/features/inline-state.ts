@@ -181,7 +181,8 @@ function stateWords({
     if (observed === undefined) return undefined;
     const now = stateAtStep(observed, run, step);
     const host = kind === 'node' && now === 'down' ? cluster.nodes.get(name.toLowerCase()) : undefined;
-    if (host && shownNodeState(host, now, lastStops(run, step)) === 'no_quorum') return { text: 'up, but no quorum', tone: 'out' };
+    if (host && shownNodeState(host, now, lastStops(run, step)) === 'no_quorum')
+      return { text: 'up, but no quorum', tone: 'out' };
     const place = kind === 'resource' ? word('on') : word('owner');
     const votes = kind === 'cluster' || kind === 'guest_cluster' ? word('present') : undefined;
     if (kind === 'node') free ??= freeMemory(cluster, state);

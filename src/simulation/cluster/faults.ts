@@ -257,7 +257,11 @@ function refuseDomain(engine: Engine, kind: LocationKind, name: string, failed: 
 export function setDomainFault(engine: Engine, kind: LocationKind, key: string, failed: boolean, cause: number): void {
   const { cluster, nodeList, faults } = engine;
   const { nodes, devices, storages, hasWitness } = failsWith(cluster, { kind, key });
-  if (failed) faults.locations.set(`${kind} ${key}`, nodes.map((node) => node.key));
+  if (failed)
+    faults.locations.set(
+      `${kind} ${key}`,
+      nodes.map((node) => node.key),
+    );
   else faults.locations.delete(`${kind} ${key}`);
   const concerned = nodeList.filter((one) => nodes.includes(one.node) && one.powered === failed && !one.isShutDown);
   const affected = storages.map((storage) => storage.key).filter((one) => faults.storages.has(one) !== failed);

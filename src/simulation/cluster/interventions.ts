@@ -64,7 +64,8 @@ function isInFailedLocation({ faults }: Engine, { node }: NodeRun): boolean {
 
 function onNode(engine: Engine, node: NodeRun): readonly Intervention[] {
   const { name } = node.subject;
-  if (node.isShutDown) return isInFailedLocation(engine, node) ? [] : [{ kind: 'start node', node: name, state: 'shut down' }];
+  if (node.isShutDown)
+    return isInFailedLocation(engine, node) ? [] : [{ kind: 'start node', node: name, state: 'shut down' }];
   if (!isReady(node)) return [];
   if (isUp(node)) return node.paused ? [{ kind: 'resume node', node: name }] : [];
   if (node.excludedAs === 'quarantined') return [{ kind: 'start node', node: name, state: 'quarantined' }];

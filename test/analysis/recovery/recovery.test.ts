@@ -74,7 +74,12 @@ describe('the steps of a recovery', () => {
       'force failover of AG to DB1! | Sales |',
     ],
     ['an availability group that is only offline', sales, 'at 0s offline group Sales', 'online group Sales | Sales |'],
-    ['offline beside a failed replica', sales, 'at 0s fail node DB2; at 10m offline group Sales', 'online group Sales | Sales |'],
+    [
+      'offline beside a failed replica',
+      sales,
+      'at 0s fail node DB2; at 10m offline group Sales',
+      'online group Sales | Sales |',
+    ],
     [
       'one failover, to the replica that clients reach',
       twoSubnets,

@@ -24,7 +24,9 @@ it('says for each step what to do, on a node that runs, and whether data may be 
     const down = cluster.nodes.all.filter(({ name }) => state.get('node', name, 'state') === 'down');
     const onClusterNodes = steps.filter(({ commands }) => !commands.some((command) => command.includes('Start-VM')));
 
-    expect(steps.map(({ loss }) => loss.startsWith('Data may be lost'))).toEqual(recovery.steps.map(({ mayLoseData }) => mayLoseData));
+    expect(steps.map(({ loss }) => loss.startsWith('Data may be lost'))).toEqual(
+      recovery.steps.map(({ mayLoseData }) => mayLoseData),
+    );
     expect(steps.filter(({ mayLoseData, loss }) => mayLoseData !== loss.startsWith('Data may be lost'))).toEqual([]);
     expect(all.filter(({ commands, where, note }) => (commands.length > 0 ? where : note) === '')).toEqual([]);
     expect(onClusterNodes.filter(({ where }) => down.some(({ name }) => where.includes(` on ${name},`)))).toEqual([]);

@@ -57,7 +57,12 @@ describe('the instructions of a recovery', () => {
   it.each<readonly [string, string, string, RegExp]>([
     ['the nodes that must be off', databaseDesign(), london, /Only if DB1 and DB2 are really off/],
     ['why data may be lost', databaseDesign(), london, /Data may be lost: the replica on DR is asynchronous/],
-    ['a synchronous replica', databaseDesign({ mode: 'synchronous' }), london, /if is_failover_ready is 1 .* Otherwise data may be lost/],
+    [
+      'a synchronous replica',
+      databaseDesign({ mode: 'synchronous' }),
+      london,
+      /if is_failover_ready is 1 .* Otherwise data may be lost/,
+    ],
     [
       'the last primary',
       databaseDesign().replace('node_weight = 0', ''),
