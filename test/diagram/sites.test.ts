@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { inputOfActions } from '../../src/cli/commands/common';
 import type { Diagram } from '../../src/diagram/diagram';
+import { toMermaid } from '../../src/diagram/formats/text';
 import { stateLook } from '../../src/diagram/paint/states';
 import { toSvgText } from '../../src/diagram/paint/tree';
+import { sceneOf, sourceInRun } from '../../src/presentation/diagram-source';
 import { sideBarSections } from '../../src/presentation/side-bar/sections';
 import { rowsAt } from '../../src/presentation/side-bar/tree';
 import { elementMenu } from '../../src/protocol/element-menu';
@@ -147,6 +149,8 @@ describe('the menu', () => {
     [sql, [london, '1m fail node DR']],
     [sql, forced],
     [sql, recovered],
+    [sql, [...recovered, '20m offline group Sales']],
+    [sql, ['0s force quorum on node DR', '1m offline group Sales']],
     [sql, ['0s fail node DB2', '1m fail node DB1']],
     [sql, ['0s drain node DB2']],
     [volumes, [north]],
@@ -188,4 +192,12 @@ describe('the Storage view of a design with sites', () => {
     expect(held.find(({ kind }) => kind === 'storage')?.state).toBe('unreachable');
     expect(held.filter(({ state }) => stateLook(state)?.glyph === 'online')).toEqual([]);
   });
+});
+
+it.each(['overview', 'network'] as const)('Mermaid tells a node without quorum from one without power: %s', (view) => {
+  const cluster = clusterOf(sql);
+  const run = simulate(cluster, inputOfActions([london], '--at'));
+  const text = toMermaid(sceneOf(sourceInRun(cluster, [], run), view));
+  expect(text).toMatch(/"DB1 \(down/);
+  expect(text).toMatch(/"DR \(up, but no quorum/);
 });

@@ -36,6 +36,13 @@ describe('the way back', () => {
 });
 
 describe('what to do about a run', () => {
+  it('names the step after which each service is back', () => {
+    const design = edited(manual, ['replica SouthSAN }', 'replica SouthSAN { mode = asynchronous } }']);
+    expect(runToEnd(recoveryView(...runOf(design, 'at 0s fail site North')))?.plan?.outcome).toMatch(
+      /^simulated: ERP is back .* after step 1; Sales is back 10 s after step 2$/,
+    );
+  });
+
   it.each<readonly [design: string, statements: string, ...words: string[]]>([
     [sales, 'at 0s fail node DB1'],
     [sales, london, 'Sales stays down until an administrator acts', 'simulated: Sales is back 10 s after step 2', ''],
@@ -48,15 +55,6 @@ describe('what to do about a run', () => {
       guests,
       'at 0s fail disk D1',
       'Forcing quorum in G, on a member that still runs, may help. That is not simulated. Repair disk D1.',
-    ],
-    [
-      manual,
-      'at 0s fail witness; at 0s fail site North',
-      'ERP and Sales stay down until an administrator acts',
-      expect.stringMatching(
-        /^simulated: Sales is back .* step 2; ERP is back .* step 3$|^simulated: ERP is back .* step 2; Sales is back .* step 3$/,
-      ) as string,
-      '',
     ],
     [
       manual,

@@ -118,7 +118,7 @@ describe('the rows of the time line', () => {
     ['lab', '0s fail node LAB-02', ['LAB-02: down', 'WEB-02: online …', 'BUILD-01: online …', '2 others: online none']],
     ['lab', '0s fail witness', ['4 roles: online none']],
     ['twoNodes', '0s fail workload "Order entry"', ['Order entry: failed stays down', '2 roles: online none']],
-    ['twoNodes', '0s fail node HostA, 2m fail witness', ['HostA: down', 'HostB: down', 'Quorum: 1 of 3 votes', 'VM1: down stays down', 'VM2: down stays down']],
+    ['twoNodes', '0s fail node HostA, 2m fail witness', ['HostA: down', 'HostB: up, but no quorum', 'Quorum: 1 of 3 votes', 'VM1: down stays down', 'VM2: down stays down']],
   ];
   it.each(table)('of %s with “%s” end as expected', (design, actions, expected) => {
     const rows = runToEnd(timelineRows(clusters[design], runIn(design, actions)));
