@@ -1,12 +1,13 @@
 /** What a verdict assumes and which failures it leaves out: a short sentence for each, with its fix. */
 import { assumptionsOf, evenlyDividedLinks } from '../analysis/failures/assumptions';
-import { isRedundant, type Fault } from '../analysis/failures/faults';
+import { isCabledNetwork, isRedundant, type Fault } from '../analysis/failures/faults';
 import type { UntestedFaults } from '../analysis/failures/untested';
+import type { Finding } from '../language/declaration';
 import type { Cluster } from '../model/cluster';
-import { elementKinds, type FaultKind, type Namespace } from '../model/kinds';
+import { elementKinds, locationKinds, type FaultKind, type Namespace } from '../model/kinds';
 import type { Assumption } from '../protocol/assumptions';
 import type { AssumptionFix } from '../protocol/pages';
-import { groupBy } from '../util/arrays';
+import { distinct, groupBy } from '../util/arrays';
 import { formatCount, formatList, formatSome } from '../util/text';
 import { formatFault } from './verdict';
 
@@ -40,6 +41,16 @@ function about(
   const names = formatSome(elements.map(({ name }) => name));
   const text = describe(names, (one, many) => (elements.length === 1 ? one : many));
   return [{ text, advice, untested: 0, fix: fixOf(first) }];
+}
+
+/** Says that virtual machines do not name their files. */
+export function withoutFiles(machines: readonly Named[]): readonly Assumption[] {
+  return about(
+    machines,
+    (names, choose) =>
+      `${names} ${choose('names', 'name')} no files, so no failure of a storage or disk affects ${choose('it', 'them')}.`,
+    'Add a vhd to each virtual machine.',
+  );
 }
 
 /** Lists what a verdict about some kinds of failures assumes in place of what the design leaves out. */
@@ -77,6 +88,7 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
         `Others need ${names}, which ${choose('starts', 'start')} where the simulation places ${choose('it', 'them')}.`,
       'Set owner.',
     ),
+    ...withoutFiles(found.withoutFiles),
     ...about(
       found.withoutSwitches,
       (names, choose) =>
@@ -98,7 +110,7 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
     ),
     ...about(
       kinds.includes('link') ? evenlyDividedLinks(cluster) : [],
-      (names) => `If the link ${names} fails, either site can keep quorum. Here, the order of the nodes decides.`,
+      (names) => `If the link ${names} fails, either site can keep quorum. The worse outcome counts.`,
       '',
       () => null,
     ),
@@ -180,6 +192,28 @@ export function redundantData(cluster: Cluster, faults: readonly Fault[]): reado
     ? []
     : [assumed(`The data of ${names} is in several places, so no single failure takes all of it.`)];
 }
+
+/** Says that a design has errors. The simulation runs it as it is written, even if it cannot be built. */
+export function describeErrors(findings: readonly Finding[]): readonly string[] {
+  const codes = findings.filter(({ severity }) => severity === 'error').map(({ code }) => code);
+  if (codes.length === 0) return [];
+  return [
+    `The design has ${formatCount(codes.length, 'error')} (${formatSome(distinct(codes))}), so the cluster may not work as simulated. Run hacluster check.`,
+  ];
+}
+
+/** Says why some of these failures, each of which keeps a service down alone, are no finding of the checks. */
+export function wholeNetworks(cluster: Cluster, faults: readonly Fault[]): readonly Assumption[] {
+  return about(
+    faults.filter((fault) => fault.kind === 'network' && !isCabledNetwork(cluster, fault)),
+    (names, choose) =>
+      `${choose('Network', 'The networks')} ${names} ${choose('has', 'have')} no adapters, so ${choose('it fails', 'each fails')} as a whole. The checks do not call that a single point of failure, because the cabling may be redundant.`,
+    'Declare adapters and switches to test the cabling.',
+  );
+}
+
+/** A design with sites or racks is built to survive their loss, so a verdict says if it leaves them out. */
+export const kindsOfPlaces: readonly FaultKind[] = [...locationKinds, 'link'];
 
 /** Says that the failures of some kinds were not simulated. */
 export function skippedKinds(kinds: readonly FaultKind[], why: string): readonly Assumption[] {

@@ -13,7 +13,14 @@ import { elementKinds, type FaultKind } from '../model/kinds';
 import type { Assumption } from '../protocol/assumptions';
 import { groupBy } from '../util/arrays';
 import { capitalised, formatCount, formatList } from '../util/text';
-import { assumed, assumptionLines, designAssumptions, redundantData, untestedFailures } from './assumptions';
+import {
+  assumed,
+  assumptionLines,
+  designAssumptions,
+  redundantData,
+  untestedFailures,
+  wholeNetworks,
+} from './assumptions';
 import { designVerdict } from './tolerance/design-verdict';
 import { describeChecked } from './tolerance/verdict';
 import { formatFault } from './verdict';
@@ -137,6 +144,7 @@ export function cutSetsText(
     ...assumptionLines([
       ...designAssumptions(cluster, kinds),
       ...redundantData(cluster, alone),
+      ...wholeNetworks(cluster, alone),
       ...untestedFailures(untested),
     ]),
     '',

@@ -1,4 +1,5 @@
 /** The comparison of two designs in words: the headline, the verdicts side by side, and the failures that end differently. */
+import { machinesWithoutFiles } from '../analysis/failures/assumptions';
 import type { Service } from '../analysis/failures/services';
 import {
   everDown,
@@ -24,7 +25,7 @@ import type {
 } from '../protocol/interchange';
 import { distinct, groupBy, sumBy } from '../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, withArticle } from '../util/text';
-import { assumed, designAssumptions, untestedFailures } from './assumptions';
+import { assumed, designAssumptions, untestedFailures, wholeNetworks } from './assumptions';
 import { formatAnyNodes } from './capacity/sentences';
 import type { SideNames } from './compare';
 import { pluralOfKind } from './tolerance/verdict';
@@ -242,8 +243,9 @@ function atRestCell({ downAtRest }: Safety): ComparedCell {
 }
 
 /** Returns `6: SAN, 5 nodes`. */
-function singlePointsCell({ singlePoints, verdicts }: Safety): ComparedCell {
+function singlePointsCell({ cluster, singlePoints, verdicts }: Safety): ComparedCell {
   const isComplete =
+    machinesWithoutFiles(cluster).length === 0 &&
     verdicts.every(({ result }) => result !== 'not_tested') &&
     !verdicts.some(({ kind, result }) => kind === 'storage' && result === 'undeclared');
   if (singlePoints.length === 0)
@@ -351,6 +353,10 @@ function assumptionsOf(comparison: SafetyComparison, names: SideNames): readonly
     ...designAssumptions(
       cluster,
       verdicts.map(({ kind }) => kind),
+    ),
+    ...wholeNetworks(
+      cluster,
+      single.results.flatMap(({ fault, lost }) => (lost.length > 0 ? fault : [])),
     ),
     ...untestedFailures(single.results.flatMap(({ untested }) => untested ?? [])),
     ...single.skipped.map((kind) => assumed(`The ${pluralOfKind(kind)} are not tested: there are too many.`)),

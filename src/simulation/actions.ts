@@ -268,7 +268,7 @@ function onLink(failed: boolean): Handler {
 function onSiteLink(failed: boolean): Handler {
   return ({ engine, phrase, cause }) => {
     const link = linkOfAction(engine.cluster, phrase);
-    if (link) setSiteLinkFault(engine, link, failed, cause);
+    if (link) setSiteLinkFault(engine, link, keyOf(phrase, 'SITE'), failed, cause);
   };
 }
 

@@ -62,7 +62,7 @@ export const assumptionRules = {
   },
   'witness-race': {
     section: 'Quorum',
-    text: 'If both sides of a partition reach the witness, the side that owned it keeps it if that side has at least half of the node votes; otherwise the other side gets it.',
+    text: 'If both sides of a partition reach the witness, the side that owned it keeps it if that side has at least half of the node votes; otherwise the other side gets it. If a link between sites with equal votes fails, the site that the action names first gets it.',
     source: sources.clusterProperties,
   },
   'witness-arbitration': {

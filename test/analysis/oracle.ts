@@ -14,6 +14,13 @@ function actionOf({ kind, name, adapter, sites }: Fault, minute: number): string
   return `${minute}m fail ${kind} ${kind === 'witness' ? '' : name}`;
 }
 
+/** Either site of a link can keep quorum. */
+function waysOf([first, ...rest]: readonly Fault[]): readonly (readonly Fault[])[] {
+  if (!first) return [[]];
+  const own = first.sites ? [first, { ...first, sites: [first.sites[1], first.sites[0]] as const }] : [first];
+  return own.flatMap((one) => waysOf(rest).map((others) => [one, ...others]));
+}
+
 function downIn({ outages }: Run): readonly Subject[] {
   return outages
     .filter(({ subject, to_ms }) => to_ms === null && subject.kind !== 'workload')
@@ -36,8 +43,10 @@ export class Oracle {
     return run;
   }
 
-  #atOnce(faults: readonly Fault[], start: number): Run {
-    return this.#run(faults.map((fault) => actionOf(fault, start)));
+  #atOnce(faults: readonly Fault[]): readonly Run[] {
+    return this.starts.flatMap((start) =>
+      waysOf(faults).map((way) => this.#run(way.map((one) => actionOf(one, start)))),
+    );
   }
 
   #inOrder(faults: readonly Fault[], start: number): Run {
@@ -49,7 +58,7 @@ export class Oracle {
 
   /** Returns the names of what stays down after simultaneous faults, from either start. */
   down(faults: readonly Fault[]): ReadonlySet<string> {
-    return new Set(this.starts.flatMap((start) => downIn(this.#atOnce(faults, start)).map(({ name }) => name)));
+    return new Set(this.#atOnce(faults).flatMap((run) => downIn(run).map(({ name }) => name)));
   }
 
   /** Returns the names of what stays down after faults that follow each other. */
@@ -58,11 +67,11 @@ export class Oracle {
   }
 
   survives(faults: readonly Fault[]): boolean {
-    return this.starts.every((start) => this.#isSurvived(this.#atOnce(faults, start)));
+    return this.#atOnce(faults).every((run) => this.#isSurvived(run));
   }
 
   survivesInOrder(faults: readonly Fault[]): boolean {
-    return this.starts.every((start) => this.#isSurvived(this.#inOrder(faults, start)));
+    return this.starts.every((start) => waysOf(faults).every((way) => this.#isSurvived(this.#inOrder(way, start))));
   }
 
   #groupOf({ kind, name }: Subject): Group | undefined {

@@ -3,18 +3,21 @@ import { findCutSets } from '../../src/analysis/availability/cut-sets';
 import { possibleFaults } from '../../src/analysis/failures/faults';
 import { SurvivalProof } from '../../src/analysis/failures/proof';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { planMaintenance } from '../../src/analysis/maintenance/plan';
+import { simulationFindings } from '../../src/analysis/rules/rules';
 import { failureEffects, planEffects } from '../../src/analysis/tolerance/effects';
-import { designFailures } from '../../src/analysis/tolerance/single-faults';
+import { designFailures, listSingleFaults } from '../../src/analysis/tolerance/single-faults';
 import { verifyTolerance } from '../../src/analysis/tolerance/verify';
 import { faultKinds, type FaultKind } from '../../src/model/kinds';
 import { designAssumptions } from '../../src/presentation/assumptions';
+import { maintenanceText } from '../../src/presentation/maintenance/text';
 import { failureVerdicts } from '../../src/presentation/side-bar/verdicts';
 import { singleFaultRows, verdictOnFailures } from '../../src/presentation/tolerance/single-faults';
 import { toleranceTable } from '../../src/presentation/tolerance/table';
 import { verificationText } from '../../src/presentation/tolerance/text';
 import { runToEnd } from '../../src/util/slices';
 import { machineOn, stretched } from '../simulation/infrastructure-designs';
-import { clusterOf } from '../support/design';
+import { clusterOf, designOf } from '../support/design';
 
 const sql = `cluster SQL { version = "2025"  quorum { witness = "account" } }
 site London
@@ -78,7 +81,7 @@ describe('the verdict on a design with sites', () => {
   it.each([
     ['an availability group', sql, 'Survives any one node. The loss of London needs an administrator'],
     ['an asynchronous replica', replicated, 'Survives any one node. The loss of NorthSAN, North or the link between North and South needs an administrator'],
-    ['a storage that nothing replaces', withSingleArray, 'Survives any one node, but not the loss of Old or site South. The loss of NorthSAN, North or the link between North and South needs an administrator'],
+    ['a storage that nothing replaces', withSingleArray, 'Survives any one node, but not the loss of Old, site South or the link between North and South. The loss of NorthSAN or North needs an administrator'],
   ])('is the same on the page and in the side bar: %s', (_, design, headline) => {
     const { verdict, table, sideBar } = answersOf(design);
     expect(verdict).toMatchObject({ mark: 'amber', headline });
@@ -96,7 +99,7 @@ describe('the verdict on a design with sites', () => {
   // prettier-ignore
   it.each([
     [sql, 'London', 'Sales stays down: 2 steps recover it, data may be lost', true],
-    [sql, 'Leeds', 'No outage', false],
+    [sql, 'Leeds', 'No outage; the replica on DR falls behind', false],
     [sql, 'Link of the sites', 'No outage; the replica on DR falls behind', false],
     [wide('witness_site = West'), 'Link of the sites', 'No outage', false],
     [wide(''), 'Link of the sites', 'APP stays down (if East keeps quorum)', false],
@@ -127,9 +130,94 @@ describe('the verdict on a design with sites', () => {
   it.each([
     ['', true],
     ['witness_site = West', false],
-  ])('names a link whose loss the order of the nodes decides (%s)', (settings, isNamed) => {
+  ])('names a link after whose loss either site can keep quorum (%s)', (settings, isNamed) => {
     const texts = designAssumptions(clusterOf(wide(settings)), ['link']).map(({ text }) => text);
     expect(texts.some((text) => text.includes('either site can keep quorum'))).toBe(isNamed);
+  });
+});
+
+describe('a link after whose loss either site can keep quorum', () => {
+  const [east, west] = [
+    'node E1 { site = East }\nnode E2 { site = East }\n',
+    'node W1 { site = West }\nnode W2 { site = West }\n',
+  ];
+  const designs = ['East', 'West'].flatMap((home) =>
+    [east + west, west + east].flatMap((nodes) =>
+      ['', 'site North\nnode N1 { site = North }\n'].map((third) => ({
+        other: home === 'East' ? 'West' : 'East',
+        design: wide('')
+          .replace(east + west, nodes + third)
+          .replace('SAN { site = West }', `SAN { site = ${home}  nodes = [${home[0]}1, ${home[0]}2] }`)
+          .replace(/owner = W1/, `owner = ${home[0]}1`),
+        home,
+        nodes: (nodes + third).match(/\w\d/g)?.join(),
+      })),
+    ),
+  );
+
+  it.each(designs)('has the worse outcome: storage in $home, nodes $nodes', ({ design, home, other }) => {
+    const simulator = new FailureSimulator(clusterOf(design));
+    const text = `disconnect site ${other} from site ${home}`;
+    for (const ordered of [false, true]) {
+      const { counterexamples } = runToEnd(verifyTolerance(simulator, { failures: 1, kinds: ['link'], ordered }));
+      expect(counterexamples[0]?.actions).toMatchObject([{ text }]);
+    }
+    const { results } = runToEnd(listSingleFaults(simulator, ['link']));
+    expect(results[0]).toMatchObject({ action: { text }, continuingSite: other, lost: [{ service: { name: 'APP' } }] });
+  });
+
+  it('is a cut set of the services in both sites', () => {
+    const simulator = new FailureSimulator(
+      clusterOf(String.raw`${wide('')}
+storage Near { site = East }
+disk CSV2 { storage = Near  shared_volume = true  volume "C:\ClusterStorage\Volume2" }
+${machineOn('WEB', 'E1', '8GB', '', 2)}`),
+    );
+    for (const name of ['APP', 'WEB']) {
+      const request = { of: { kind: 'virtual_machine', name }, order: 1, kinds: ['link'] } as const;
+      expect(runToEnd(findCutSets(simulator, request)).sets).toHaveLength(1);
+    }
+  });
+});
+
+describe('a node that is in no site or rack', () => {
+  const racks = 'cluster C { }\nrack A\nrack B\nnode A1 { rack = A }\nnode A2\nnode B1 { rack = B }';
+  it.each<[FaultKind, string, string]>([
+    ['site', 'E2 has no site, so no failure of a site affects it.', wide('').replace('E2 { site = East }', 'E2')],
+    ['rack', 'A2 has no rack, so no failure of a rack affects it.', racks],
+  ])('is an assumption of a verdict about each %s', (kind, text, design) => {
+    expect(designAssumptions(clusterOf(design), [kind]).map((one) => one.text)).toContain(text);
+  });
+});
+
+describe('what a verdict leaves out', () => {
+  it('is not green for virtual machines that name no files', () => {
+    const design = wide('witness_site = West').replace(
+      /^group .*/ms,
+      'group APP { virtual_machine APP { memory = 8GB } }',
+    );
+    expect(designAssumptions(clusterOf(design), ['storage']).map(({ text }) => text)).toEqual([
+      'APP names no files, so no failure of a storage or disk affects it.',
+    ]);
+    const withoutSites = design.replace(/^site .*|(witness_)?site = \w+/gm, '');
+    expect(answersOf(withoutSites).sideBar[1]).toMatchObject({ description: 'not all tested' });
+  });
+
+  it('is named in a maintenance plan', () => {
+    const cluster = clusterOf(wide(''));
+    const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 60_000 }));
+    expect(maintenanceText(cluster, plan)).toContain('Failures of sites and links are left out: while a node is off');
+  });
+
+  it.each(
+    [
+      [sql, 'because the cluster has lost quorum. No node outside it has a vote'],
+      [wide('witness_site = West'), 'APP stays down until it is repaired. It also fails with site West.'],
+      [wide('').replace('E2 { site = East }', 'E2'), 'Node E2 has no site'],
+    ].map(([design = '', text = '']) => [text, design]),
+  )('is a finding: %s', (text, design) => {
+    const findings = runToEnd(simulationFindings(designOf(design), []));
+    expect(findings.map(({ message }) => message).join('\n')).toContain(text);
   });
 });
 

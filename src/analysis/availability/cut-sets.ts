@@ -63,7 +63,7 @@ export function* findCutSets(
     isSubjectInService(cluster, endState(run), of);
   if (!isAvailable(atRest)) return { of, order, sets: [[]], checked, untested: [] };
   const simulate = (set: readonly Fault[]): boolean =>
-    starts.every((time_ms) => isAvailable(simulator.failAt(set, time_ms)));
+    starts.every((time_ms) => simulator.outcomesAt(set, time_ms).every(isAvailable));
   const sets = yield* smallestSets(faults, sizes, structureFunctionOf(simulator, of), simulate, checked);
   const untested = untestedAmong(cluster, faults).filter(
     (one) =>

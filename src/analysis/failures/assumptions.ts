@@ -1,7 +1,7 @@
 /** What a verdict has to assume because the design leaves it out: where elements are and how they are connected, and who owns the witness. */
 import { switchesCarrying, switchesOfStorage } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import type { Server, Storage, Switch, VirtualMachine } from '../../model/elements';
+import type { ClusterNode, Server, Storage, Switch, VirtualMachine } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import { collectionOfKind, locationKinds, type FaultKind } from '../../model/kinds';
 import {
@@ -11,7 +11,7 @@ import {
   needsOfDomain,
   type NeededElement,
 } from '../../model/needs/needs';
-import { filePathsOf, providersOfWitness } from '../../model/needs/storage';
+import { filePathsOf, providersOfWitness, storageKeysOf } from '../../model/needs/storage';
 import { pathNetworksOf } from '../../model/networks';
 import { resolvePath } from '../../model/paths';
 import { isPool } from '../../model/pools';
@@ -22,6 +22,7 @@ import { siteOf } from '../../model/sites';
 import { structureOf } from '../../simulation/structure/structure';
 import { distinct, ofEach, unique } from '../../util/arrays';
 import { elementsFailedBy, isAssumedMirrored } from './faults';
+import { servicesOf } from './services';
 
 /** Elements that name no site in a cluster with several, so that no failure of a site takes them down. */
 interface MissingSites {
@@ -29,8 +30,8 @@ interface MissingSites {
   readonly storages: readonly Storage[];
   /** A file share witness without `witness_site` counts as in a third place. */
   readonly witness: string | undefined;
-  /** Switches and servers, which count as in a third place, too. */
-  readonly devices: readonly (Switch | Server)[];
+  /** Nodes, switches and servers, which count as in a third place, too. */
+  readonly devices: readonly (ClusterNode | Switch | Server)[];
 }
 
 function witnessShareOf(cluster: Cluster): string | undefined {
@@ -46,7 +47,8 @@ export function missingSites(cluster: Cluster): MissingSites {
   const isPlaced =
     cluster.settings?.values.witness_site !== undefined ||
     providers.some((one) => one.kind !== 'server' || siteOf(cluster, one) !== undefined);
-  const devices = hasSites ? [...cluster.switches.all, ...cluster.servers.all] : [];
+  const nodes = cluster.sites.all.length > 1 ? cluster.nodes.all : [];
+  const devices = [...nodes, ...(hasSites ? [...cluster.switches.all, ...cluster.servers.all] : [])];
   return {
     storages: cluster.storages.all.filter((storage) => isAssumedMirrored(cluster, storage)),
     witness: hasSites && !isPlaced ? witnessShareOf(cluster) : undefined,
@@ -54,15 +56,24 @@ export function missingSites(cluster: Cluster): MissingSites {
   };
 }
 
+/** Returns the clustered virtual machines that name no files although the design has storage, so that no failure of it affects them. */
+export function machinesWithoutFiles(cluster: Cluster): readonly VirtualMachine[] {
+  if (cluster.storages.all.length + cluster.disks.all.length === 0) return [];
+  return servicesOf(cluster).flatMap(({ machine, group }) =>
+    machine && group && filePathsOf(cluster, machine).length + storageKeysOf(cluster, group).size === 0 ? machine : [],
+  );
+}
+
 /** What a verdict about some kinds of faults assumes. */
 export interface Assumptions {
   readonly sites: MissingSites;
   /** Elements that count as outside every rack. */
-  readonly withoutRack: readonly (Storage | Switch | Server)[];
+  readonly withoutRack: readonly (ClusterNode | Storage | Switch | Server)[];
   /** Computers with shares in use that are not declared, and so count as outside every site and rack. */
   readonly undeclaredComputers: readonly string[];
   /** Virtual machines that others need, and whose node the order of the file decides. */
   readonly withoutOwner: readonly VirtualMachine[];
+  readonly withoutFiles: readonly VirtualMachine[];
   /** Storages that count as connected to every switch that carries their networks. */
   readonly withoutSwitches: readonly Storage[];
   /** The cluster and the guest clusters in which it matters who owns the witness, because the faults can take the domain. */
@@ -143,7 +154,7 @@ function nodeWithoutVote(cluster: Cluster, kinds: readonly FaultKind[]): string 
 
 /**
  * Returns the links after whose loss either site can keep quorum, because they have equal votes and the witness is in
- * neither. No attribute of a design settles that: in a run, the order of the nodes does.
+ * neither. No attribute of a design settles that, so a verdict takes the worse outcome.
  */
 export function evenlyDividedLinks(cluster: Cluster): readonly SiteLink[] {
   const voting = cluster.nodes.all.filter(({ values }) => values.state !== 'down' && values.node_weight !== 0);
@@ -159,7 +170,12 @@ export function evenlyDividedLinks(cluster: Cluster): readonly SiteLink[] {
 export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): Assumptions {
   const { nodes, storages, switches, servers, guestClusters, quorum } = cluster;
   const hasRacks = kinds.includes('rack') && nodes.all.some(({ values }) => values.rack);
-  const standing = [...storages.all.filter((storage) => !isPool(storage)), ...switches.all, ...servers.all];
+  const standing = [
+    ...nodes.all,
+    ...storages.all.filter((storage) => !isPool(storage)),
+    ...switches.all,
+    ...servers.all,
+  ];
   const needingDomain = [{ kind: 'cluster', name: cluster.name, quorum } as const, ...guestClusters.all].filter(
     (one) => one.quorum !== undefined && witnessNeedsDomain(cluster, one.quorum),
   );
@@ -173,6 +189,7 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): As
     withoutRack: hasRacks ? standing.filter(({ values }) => !values.rack) : [],
     undeclaredComputers: undeclaredComputers(cluster, kinds),
     withoutOwner: kinds.some((kind) => kind === 'node' || canSplit[kind]) ? neededWithoutOwner(cluster) : [],
+    withoutFiles: kinds.includes('storage') || kinds.includes('disk') ? machinesWithoutFiles(cluster) : [],
     withoutSwitches: kinds.includes('switch') ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],
     nodeWithoutVote: nodeWithoutVote(cluster, kinds),
     takingDomain: takingDomain(cluster, kinds),

@@ -119,6 +119,11 @@ export function faultAction(fault: Fault, time_ms: number): TimedAction {
   return actionOf('fail', fault, time_ms);
 }
 
+/** Returns the ways in which a fault can happen. Either site of a link can be named first, and so keep quorum in a tie. */
+export function waysOf(fault: Fault): readonly [Fault, ...Fault[]] {
+  return fault.sites ? [fault, { ...fault, sites: [fault.sites[1], fault.sites[0]] }] : [fault];
+}
+
 /** Returns the action that repairs a fault. */
 export function repairAction(fault: Fault, time_ms: number): TimedAction {
   return actionOf('repair', fault, time_ms);

@@ -9,7 +9,7 @@ import { endState, type ClusterState } from '../../run/state';
 import type { Outage, Run } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
-import { elementsFailedBy, faultAction, possibleFaults, type FailedElements, type Fault } from './faults';
+import { elementsFailedBy, faultAction, possibleFaults, waysOf, type FailedElements, type Fault } from './faults';
 import { missingStorageOf, type Loss } from './losses';
 import { createExplainer, disksLostInRun, needsAnyDisk, type DownReason } from './reasons';
 import { exemptServices, findService, servicesOf, type Service } from './services';
@@ -52,6 +52,17 @@ export function worstOutcome<T extends Pick<FailureOutcome, 'down' | 'interrupte
   const excess = (one: T, other: T): number =>
     one.down.length - other.down.length || longestInterruption(one) - longestInterruption(other);
   return others.reduce((worst, one) => (excess(one, worst) > 0 ? one : worst), first);
+}
+
+/** Returns the worst outcome of the ways in which the same faults can happen. What no forced failover brings back counts first. */
+export function worstWay(outcomes: readonly [FailureOutcome, ...FailureOutcome[]]): FailureOutcome {
+  if (outcomes.length === 1) return outcomes[0];
+  const withoutReplica = ({ down, whyDown }: FailureOutcome): number =>
+    down.filter((service) => whyDown(service) !== 'no_replica').length;
+  return outcomes.reduce((worst, one) => {
+    const excess = withoutReplica(one) - withoutReplica(worst);
+    return excess === 0 ? worstOutcome(worst, one) : excess > 0 ? one : worst;
+  });
 }
 
 const minute_ms = 60_000;
@@ -127,10 +138,22 @@ export class FailureSimulator {
     return simulate(this.cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined, events });
   }
 
-  /** Fails elements at the same time, one of {@link starts}. */
+  /** Fails elements at the same time, one of {@link starts}, and returns the worst outcome. */
   failAt(faults: readonly Fault[], time_ms: number): FailureOutcome {
+    return worstWay(this.outcomesAt(faults, time_ms));
+  }
+
+  /** Returns the outcome of each way in which elements can fail at the same time. Only links have more than one. */
+  outcomesAt(faults: readonly Fault[], time_ms: number): readonly [FailureOutcome, ...FailureOutcome[]] {
+    const [first = [], ...others] = faults.reduce<readonly (readonly TimedAction[])[]>(
+      (all, fault) => all.flatMap((before) => waysOf(fault).map((way) => [...before, faultAction(way, time_ms)])),
+      [[]],
+    );
+    return [this.#outcomeOf(first, faults), ...others.map((actions) => this.#outcomeOf(actions, faults))];
+  }
+
+  #outcomeOf(actions: readonly TimedAction[], faults: readonly Fault[]): FailureOutcome {
     const { cluster, services } = this;
-    const actions = faults.map((fault) => faultAction(fault, time_ms));
     const { disks } = elementsFailedBy(cluster, faults);
     // Without their disks, the groups of a large cluster try node after node for a long time. Once all are down, that
     // changes nothing.

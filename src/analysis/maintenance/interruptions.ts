@@ -184,10 +184,12 @@ export function createReasonFinder(
   return ({ kind, name, group, machine }, outage) => {
     const { from_ms, to_ms } = outage;
     const end_ms = to_ms ?? Infinity;
-    if (from_ms === 0 && !isAvailable(run.initial.get(kind, name, 'state'))) return 'not_running';
-    if (!group && !machine) return isMemberDown(cluster, run, outage) ? 'member' : 'other';
     const step = stepAt(steps, from_ms);
     const isStuck = step !== undefined && [...step.stuck, ...step.stuckRoles].includes(name);
+    // A virtual machine that starts late can be shut down with its host before it has booted.
+    const isProlonged = group !== undefined && isStuck && end_ms > step.drained_ms;
+    if (from_ms === 0 && !isProlonged && !isAvailable(run.initial.get(kind, name, 'state'))) return 'not_running';
+    if (!group && !machine) return isMemberDown(cluster, run, outage) ? 'member' : 'other';
     if (!group && isStuck) return 'stuck';
     // An outage that ends earlier has another cause.
     const outlasted = breakdowns.filter((one) => from_ms <= one.to_ms && end_ms >= one.to_ms);

@@ -240,13 +240,16 @@ export function takeHostDown(
   const moveOf = (group: Group): GroupMove => ({ group: group.name, to: ownerOf(state, group) });
   const moves = movesOf(cluster, state, run.events.slice(firstEvent), host, machines);
   const moved = new Set(moves.map(({ machine }) => machine));
+  // A virtual machine can start on the host during its drain, if it found no memory elsewhere at the start of the run.
+  const left = machineNames(cluster.groups.all.filter((group) => ownerOf(state, group) === host.name));
+  const startedMeanwhile = left.filter((name) => isOnline(state, name) && !machines.includes(name));
   const movedRoles = roles.filter((role) => isRoleOnline(role) && ownerOf(state, role) !== host.name);
   const drained = {
     moves,
     roleMoves: movedRoles.map(moveOf),
     failovers: failovers.map(moveOf),
     movedFirst: movedFirst.map(moveOf),
-    stuck: [...machines.filter((name) => !moved.has(name)), ...unclustered],
+    stuck: [...machines.filter((name) => !moved.has(name)), ...startedMeanwhile, ...unclustered],
     stuckRoles: roles.filter((role) => !movedRoles.includes(role)).map(({ name }) => name),
   };
 

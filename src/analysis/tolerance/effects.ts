@@ -7,7 +7,7 @@ import type { Loss } from '../failures/losses';
 import { SurvivalProof } from '../failures/proof';
 import type { DownReason } from '../failures/reasons';
 import { servicesOf, type Service } from '../failures/services';
-import { worstOutcome, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
+import { worstOutcome, worstWay, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
 import { summarizeRecovery, type RecoverySummary } from './recoverable';
 import { findNotTolerated } from './single-faults';
 
@@ -32,6 +32,8 @@ export interface FailureEffects {
   /** Positions in {@link EffectsPlan.faults}; none for the design without a fault. */
   readonly faults: readonly number[];
   readonly effects: readonly Effect[];
+  /** With a link, `effects` covers either site keeping quorum. These services stay down in the worse of the two cases. */
+  readonly downTogether?: readonly number[];
   /** What an administrator can do. Only searched for a single fault. */
   readonly recovery?: RecoverySummary | undefined;
 }
@@ -133,19 +135,18 @@ export function* failureEffects(
     if (set.length > 1 && (positions.some(isFatal) || proofs?.every((proof) => proof.addsNoLoss(set))))
       return undefined;
     const [first_ms, ...later] = simulator.starts;
-    const outcomes = [
-      simulator.failAt(set, first_ms),
-      ...later.map((time_ms) => simulator.failAt(set, time_ms)),
-    ] as const;
-    const effects = effectsOf(outcomes);
+    const [first, others] = [simulator.outcomesAt(set, first_ms), later.map((ms) => simulator.outcomesAt(set, ms))];
+    const effects = effectsOf([...first, ...others.flat()]);
     const down = servicesDown({ effects });
     const isNew = (service: number): boolean =>
       !someSubset(positions, (part) => downBy.get(part.join(' '))?.has(service) === true);
     if (set.length > 1 && !down.some(isNew)) return undefined;
     downBy.set(positions.join(' '), new Set(down));
-    if (set.length > 1) return { faults: positions, effects };
-    const recovery = yield* summarizeRecovery(simulator, worstOutcome(...outcomes), { done, found: undefined });
-    return { faults: positions, effects, ...(recovery && { recovery }) };
+    const worst = worstOutcome(worstWay(first), ...others.map(worstWay));
+    const downTogether = first.length > 1 && { downTogether: worst.down.map(({ position }) => position) };
+    if (set.length > 1) return { faults: positions, effects, ...downTogether };
+    const recovery = yield* summarizeRecovery(simulator, worst, { done, found: undefined });
+    return { faults: positions, effects, ...downTogether, ...(recovery && { recovery }) };
   }
   const combined = [...faults.entries()].filter(([, { kind }]) => !alone.includes(kind)).map(([position]) => position);
   for (let size = 1; size <= request.failures; size += 1)

@@ -27,7 +27,7 @@ export interface SingleFault {
   readonly interrupted: readonly Interruption[];
   /** Services that are down even without a fault, and still are after this one. */
   readonly stillDown: readonly Service[];
-  /** After the loss of a link that keeps nothing down: for each replica that falls behind, the node or storage that has it. */
+  /** After a fault without an outage, or a link that keeps nothing down: for each replica that falls behind, the node or storage that has it. */
   readonly outdatedOn: readonly string[];
   /** After the loss of a link that either site could survive: the name of the one that keeps quorum in the run. */
   readonly continuingSite: string | undefined;
@@ -99,7 +99,8 @@ export function* listSingleFaults(
     const untested = lost.length === 0 ? untestedAmong(cluster, [fault])[0] : undefined;
     const stillDown = [...outcome.down, ...outcome.unprotected].filter((service) => downAnyway.has(service));
     const { interrupted } = outcome;
-    const outdatedOn = fault.kind === 'link' && lost.length === 0 ? holdersOfOutdated(simulator, outcome) : [];
+    const looksHarmless = lost.length === 0 && (fault.kind === 'link' || interrupted.length + unprotected.length === 0);
+    const outdatedOn = looksHarmless ? holdersOfOutdated(simulator, outcome) : [];
     const continuingSite = fault.kind === 'link' ? siteThatContinues(simulator, outcome, fault) : undefined;
     const recovery = withRecovery ? yield* summarizeRecovery(simulator, outcome, progress) : undefined;
     if (action)

@@ -6,7 +6,7 @@ import { failsWith } from '../../model/needs/failures';
 import type { TimedAction } from '../../run/input';
 import { countOfSets, faultCombinations, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../../model/kinds';
-import { faultAction, faultsKey, possibleFaults, type Fault } from '../failures/faults';
+import { faultAction, faultsKey, possibleFaults, waysOf, type Fault } from '../failures/faults';
 import type { Loss } from '../failures/losses';
 import { SurvivalProof } from '../failures/proof';
 import { exemptServices, type Service } from '../failures/services';
@@ -65,15 +65,18 @@ export function counterexampleOf(outcome: FailureOutcome): Counterexample | 'sur
 /** Returns the same faults after the cluster has settled, if more services stay down then than from the placement as written. */
 export function worseAfterSettling(
   simulator: FailureSimulator,
-  { faults, lost, isAfterSettling }: Counterexample,
+  { faults, actions: asWritten, lost, isAfterSettling }: Counterexample,
   ordered: boolean,
 ): Counterexample | undefined {
   const [, settled_ms] = simulator.starts;
   if (settled_ms === undefined || isAfterSettling) return undefined;
   const inSequence = (): FailureOutcome => {
     let actions: readonly TimedAction[] = [];
-    for (const fault of faults)
-      actions = [...actions, faultAction(fault, actions.length === 0 ? settled_ms : timeAfter(simulator.run(actions)))];
+    for (const action of asWritten)
+      actions = [
+        ...actions,
+        { ...action, time_ms: actions.length === 0 ? settled_ms : timeAfter(simulator.run(actions)) },
+      ];
     return simulator.evaluate(simulator.run(actions), faults);
   };
   const result = counterexampleOf(ordered ? inSequence() : simulator.failAt(faults, settled_ms));
@@ -124,7 +127,7 @@ function* checkSequences(
   failures: number,
 ): Generator<CheckedSet, void, undefined> {
   const failing = new Set<string>();
-  /** Survived sequences, each with its actions from every start. */
+  /** Survived sequences, each with its actions from every start, and in every way in which its faults can happen. */
   let survivors: { readonly faults: readonly Fault[]; readonly actions: readonly (readonly TimedAction[])[] }[] = [
     { faults: [], actions: simulator.starts.map(() => []) },
   ];
@@ -139,14 +142,17 @@ function* checkSequences(
       });
       for (const fault of faults.filter((one) => !before.faults.includes(one))) {
         const sequence = [...before.faults, fault];
-        const actions = starts.map((start) => [...start.actions, faultAction(fault, start.time_ms)]);
+        const branches = starts.flatMap(({ actions, time_ms, proof }) =>
+          waysOf(fault).map((way) => ({ actions: [...actions, faultAction(way, time_ms)], proof })),
+        );
         let result: CheckedSet['result'] = 'survived';
         if (someSubset(sequence, (part) => failing.has(faultsKey(part)))) result = 'contains a counterexample';
-        for (const [index, { proof }] of starts.entries())
+        for (const { actions, proof } of branches)
           if (result === 'survived' && !proof?.addsNoLoss([fault]))
-            result = counterexampleOf(simulator.evaluate(simulator.run(actions[index] ?? []), sequence));
+            result = counterexampleOf(simulator.evaluate(simulator.run(actions), sequence));
         if (typeof result === 'object') failing.add(faultsKey(sequence));
-        if (result === 'survived' && size < failures) survivors.push({ faults: sequence, actions });
+        if (result === 'survived' && size < failures)
+          survivors.push({ faults: sequence, actions: branches.map(({ actions }) => actions) });
         yield { faults: sequence, result };
       }
     }

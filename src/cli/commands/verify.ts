@@ -5,7 +5,10 @@ import { tryMoves, type MoveTest } from '../../analysis/moves/moves';
 import { checkReserve } from '../../analysis/tolerance/reserve';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { verifyTolerance as verifyDesign, type Verification } from '../../analysis/tolerance/verify';
-import { designAssumptions } from '../../presentation/assumptions';
+import { checkDesign } from '../../checks/check';
+import { scenarioAt } from '../../checks/queries/syntax';
+import type { Finding } from '../../language/declaration';
+import { describeErrors, designAssumptions } from '../../presentation/assumptions';
 import { verificationText } from '../../presentation/tolerance/text';
 import { formatAction } from '../../presentation/verdict';
 import { printedOutcome, formatJson, type CommandOutcome, type OnProgress, type VerifyCall } from '../call';
@@ -16,6 +19,7 @@ function verificationJson(
   simulator: FailureSimulator,
   verification: Verification,
   moves: readonly MoveTest[] | undefined,
+  findings: readonly Finding[],
 ): unknown {
   const { cluster, atRest, services } = simulator;
   const { failures, kinds, checked, survived, tolerates, counterexamples, unprotected, untested } = verification;
@@ -37,7 +41,7 @@ function verificationJson(
     services: services.length,
     unprotected: unprotected.map((service) => ({ ...namedJson(service), why: service.unprotected })),
     not_tested: untested.map(untestedJson),
-    assumptions: designAssumptions(cluster, kinds).map(({ text }) => text),
+    assumptions: [...describeErrors(findings), ...designAssumptions(cluster, kinds).map(({ text }) => text)],
     reserve: checkReserve(cluster, atRest.run.initial, failures),
     ...(moves && {
       moves: moves.map(({ group, to, why }) => ({
@@ -62,9 +66,10 @@ export function verifyCommand(call: VerifyCall, stdin: Uint8Array, onProgress: O
   const lacksNodes = cluster.nodes.all.length === 0 && cluster.virtualMachines.all.length > 0;
   const isSuccess =
     !lacksNodes && found.counterexamples.length === 0 && (moves ?? []).every(({ why }) => why === undefined);
+  const findings = checkDesign(design).filter(({ place }) => scenarioAt(place) === undefined);
   const text =
     call.format === 'json'
-      ? formatJson(verificationJson(simulator, found, moves))
-      : verificationText(simulator, found, moves, call.file);
+      ? formatJson(verificationJson(simulator, found, moves, findings))
+      : verificationText(simulator, found, moves, call.file, findings);
   return printedOutcome(text, isSuccess);
 }

@@ -114,7 +114,7 @@ const forms = [
   {
     id: 'disconnect site',
     pattern: 'disconnect site SITE from site SITE',
-    doc: 'The link between two sites fails: heartbeats, replication and storage traffic between them stop. Both still reach their clients, and a witness in a third place.',
+    doc: 'The link between two sites fails: heartbeats, replication and storage traffic between them stop. Both still reach their clients, and a witness in a third place. If either site could keep quorum, the one that is named first does.',
   },
   { id: 'connect site', pattern: 'connect site SITE to site SITE', doc: 'The link between two sites works again.' },
   {

@@ -1,4 +1,5 @@
 /** The sentences about a maintenance plan that the command line, the page and the script share. */
+import { possibleFaults } from '../../analysis/failures/faults';
 import { describeReason } from '../../analysis/failures/losses';
 import type { DownReason } from '../../analysis/failures/reasons';
 import type { Service, ServiceKind } from '../../analysis/failures/services';
@@ -19,7 +20,7 @@ import type { Assumption } from '../../protocol/assumptions';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import { timings } from '../../simulation/rules';
-import { assumed } from '../assumptions';
+import { assumed, kindsOfPlaces, skippedKinds } from '../assumptions';
 import type { MachineWord } from '../capacity/sentences';
 import { serviceNouns } from '../verdict';
 
@@ -99,7 +100,6 @@ const explanations: Readonly<Record<InterruptionReason, string>> = {
   storage: 'The pool or Cluster Shared Volume with the data is offline while the node is off.',
   stuck: 'What a drain cannot move stops when its node shuts down, and starts again when a node can take it.',
   preempted: 'The memory is needed for roles of higher priority.',
-  not_running: 'The outage is there before the plan begins.',
   other:
     'A resource fails, or something that it needs does, such as a file server or the path to its storage. Simulate the plan to see why.',
   replica: 'The Cluster Shared Volume with the data is unavailable until its replica has taken over.',
@@ -107,6 +107,8 @@ const explanations: Readonly<Record<InterruptionReason, string>> = {
   saved: 'A role with other resources than virtual machines and disks cannot move live: it goes offline to move.',
   moved: 'Roles without virtual machines cannot move live: they go offline, and come online on the other node.',
   member: 'A guest cluster or NLB cluster is unavailable while too many of its virtual machines are interrupted.',
+  // Last, so that it never explains an outage that the plan causes.
+  not_running: 'The outage is there before the plan begins.',
 };
 
 function describePriority(priority: string): string {
@@ -251,7 +253,19 @@ export function maintenanceAssumptions(cluster: Cluster, { steps }: Maintenance)
     advice: 'Set speed in a network block to change this.',
   };
   const isSaved = modes.has('saved') || steps.some(({ stuck }) => stuck.length > 0);
-  return [...(modes.has('live') ? [live] : []), ...(isSaved ? [assumed(savedRate)] : [])];
+  return [
+    ...(modes.has('live') ? [live] : []),
+    ...(isSaved ? [assumed(savedRate)] : []),
+    ...(steps.length > 0 ? placesLeftOut(cluster) : []),
+  ];
+}
+
+/** A plan only tries nodes as a second failure. */
+function placesLeftOut(cluster: Cluster): readonly Assumption[] {
+  const kinds = kindsOfPlaces.filter((kind) => possibleFaults(cluster, [kind]).length > 0);
+  return skippedKinds(kinds, 'while a node is off, they can keep roles down that otherwise survive them').map(
+    (one) => ({ ...one, advice: 'Simulate such a failure after the drain and shutdown of a node.' }),
+  );
 }
 
 /** Returns how much memory these moves transfer. */

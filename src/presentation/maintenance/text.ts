@@ -47,11 +47,12 @@ function loadText(cluster: Cluster, moves: readonly MaintenanceMove[]): string {
 type Line = string | false | undefined;
 
 /** Returns what a drain moves: `2 virtual machines (8 GB live) and 1 other role`. */
-function drainText(cluster: Cluster, { moves, roleMoves }: MaintenanceStep): string {
+function drainText(cluster: Cluster, { moves, roleMoves, stuck }: MaintenanceStep): string {
   const machines =
     moves.length > 0 ? [`${formatCount(moves.length, 'virtual machine')}${loadText(cluster, moves)}`] : [];
   const roles = roleMoves.length > 0 ? [formatCount(roleMoves.length, moves.length > 0 ? 'other role' : 'role')] : [];
-  return formatList([...machines, ...roles]) || 'nothing moves';
+  const waits = stuck.length > 0 ? '; the node waits until its virtual machines have stopped' : '';
+  return formatList([...machines, ...roles]) || `nothing moves${waits}`;
 }
 
 function stepLines(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): readonly Line[] {

@@ -1,5 +1,6 @@
 /** The verdicts at the top of the side bar, each in a few words. They use the results behind the pages that they open. */
 
+import { machinesWithoutFiles } from '../../analysis/failures/assumptions';
 import type { Fault } from '../../analysis/failures/faults';
 import { servicesOf } from '../../analysis/failures/services';
 import {
@@ -13,6 +14,7 @@ import type { Cluster } from '../../model/cluster';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { SideBarRow, VerdictRow } from '../../protocol/side-bar';
 import { formatCount, formatList, formatSome } from '../../util/text';
+import { describeAssumption, withoutFiles } from '../assumptions';
 import type { DesignVerdict } from '../tolerance/design-verdict';
 import { describeParts, pluralOfKind } from '../tolerance/verdict';
 import { describeWhyUntested, faultName, formatServiceCount } from '../verdict';
@@ -108,6 +110,7 @@ function singlePointsVerdict(
       ? [`Not simulated, because there are too many: ${formatList(skipped.map(pluralOfKind))}.`]
       : []),
     ...new Set(untested.map(describeWhyUntested)),
+    ...withoutFiles(machinesWithoutFiles(cluster)).map(describeAssumption),
     ...(lostAtRest.length > 0 ? ['Roles that cannot run are left out.'] : []),
   ];
   const detail = gaps.length > 0 ? gaps.join(' ') : undefined;

@@ -137,7 +137,11 @@ export function toleranceDetails(
   const faults = faultsIn(plan, failure);
   const simulator = new FailureSimulator(cluster);
   const start_ms = effect?.start_ms ?? 0;
-  const outcome = simulator.failAt(faults, start_ms);
+  const outageIn = ({ down, interrupted }: FailureOutcome): number =>
+    down.includes(service) ? Infinity : (interrupted.find((one) => one.service === service)?.outage_ms ?? 0);
+  const outcome = simulator
+    .outcomesAt(faults, start_ms)
+    .reduce((worst, one) => (outageIn(one) > outageIn(worst) ? one : worst));
   const { run } = outcome;
   const names = formatList(faults.map((one) => (one.kind === 'link' ? faultLabel(cluster, one) : one.name)));
   const what = faults.length === 0 ? 'Without a failure' : `${names} ${faults.length === 1 ? 'fails' : 'fail'}`;

@@ -6,13 +6,15 @@ import type { MoveFailure, MoveTest } from '../../analysis/moves/moves';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { worseAfterSettling, type Counterexample, type Verification } from '../../analysis/tolerance/verify';
 import { possibleFaults } from '../../analysis/failures/faults';
-import { locationKinds, type FaultKind } from '../../model/kinds';
+import type { Finding } from '../../language/declaration';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import {
   assumed,
   assumptionLines,
+  describeErrors,
   designAssumptions,
+  kindsOfPlaces,
   redundantData,
   skippedKinds,
   untestedFailures,
@@ -142,15 +144,13 @@ function verdictLines({ cluster, services }: FailureSimulator, verification: Ver
   return [`${cluster.name} ${predicate}.`, ...(cluster.nodes.all.length === 0 ? [verdict.sentence] : [])];
 }
 
-/** A design with sites or racks is built to survive their loss, so a verdict says if it leaves them out. */
-const kindsOfPlaces: readonly FaultKind[] = [...locationKinds, 'link'];
-
-/** Formats a verification. `file` is the name of the design, for the commands that show the counterexamples. */
+/** Formats a verification. `file` is the name of the design, for the commands that show the counterexamples; `findings` are those of its checks. */
 export function verificationText(
   simulator: FailureSimulator,
   verification: Verification,
   moves: readonly MoveTest[] | undefined,
   file: string,
+  findings: readonly Finding[] = [],
 ): string {
   const { cluster } = simulator;
   const { counterexamples, checked, survived, failures, kinds, ordered, untested } = verification;
@@ -166,6 +166,7 @@ export function verificationText(
   return [
     ...(failedMoves > 0 && counterexamples.length === 0 ? [ofMoves] : []),
     ...verdictLines(simulator, verification),
+    ...describeErrors(findings),
     ...(shown.length > 0
       ? ['', 'What stays down:', ...shown, ...describeRest(counterexamples, 'counterexample'), '']
       : []),

@@ -78,7 +78,9 @@ export function untestedIn({ cluster, plan, found, failures }: ToleranceResults)
 function testedIn(results: ToleranceResults): TestedFailures {
   const { cluster, plan, found, failures } = results;
   const fatal = found.map((failure) => {
-    const down = failure.effects.filter(({ outcome }) => outcome === 'down');
+    const down = failure.effects.filter(
+      ({ outcome, service }) => outcome === 'down' && (failure.downTogether?.includes(service) ?? true),
+    );
     const lost = down.flatMap(({ service: position, why, missing }) => {
       const service = plan.services[position];
       return service && why ? [{ service, why, missing }] : [];

@@ -10,7 +10,12 @@ import { writeSpeed } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { readDesign, type Design } from '../../model/design';
 import { maintenanceView } from '../../presentation/maintenance/plan';
-import { megabitsPerGigabit, describeObstacles, isSavedForPriority } from '../../presentation/maintenance/sentences';
+import {
+  megabitsPerGigabit,
+  describeObstacles,
+  isSavedForPriority,
+  migrationSpeed,
+} from '../../presentation/maintenance/sentences';
 import { formatAction } from '../../presentation/verdict';
 import type { MaintenanceView, MaintenanceAction, MaintenanceValues } from '../../protocol/maintenance';
 import { placedEdits } from '../lsp/edits';
@@ -104,7 +109,12 @@ export const maintenanceActions: PlanActions<MaintenanceAction, MaintenancePlann
     const { cluster } = planner.design;
     // The scenario runs on the design as it is written, without the speed that was chosen on the page.
     const { plan } = yield* planner.plan(values, undefined);
-    return edit(appendDeclarations(document, maintenanceScenario(cluster, plan, freeName(cluster))));
+    const speed = migrationSpeed(cluster) / megabitsPerGigabit;
+    const note =
+      (values.speed ?? speed) === speed
+        ? ''
+        : `# These times are for the design's ${speed} Gbit/s. For ${values.speed} Gbit/s, set speed in a network and add the scenario again.\n`;
+    return edit(appendDeclarations(document, note + maintenanceScenario(cluster, plan, freeName(cluster))));
   },
   *saveChecklist(planner, { values }) {
     const { design, plan } = yield* planner.plan(values, values.speed);

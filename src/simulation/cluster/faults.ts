@@ -178,15 +178,15 @@ export function healPartition(engine: Engine, cause: number): void {
   engine.consequences.networkChanged(engine, cause, true);
 }
 
-/** Lets the link between two sites fail, or repairs it. */
-export function setSiteLinkFault(engine: Engine, link: SiteLink, failed: boolean, cause: number): void {
+/** Lets the link between two sites fail, or repairs it. `first`: the key of the site that the action names first. */
+export function setSiteLinkFault(engine: Engine, link: SiteLink, first: string, failed: boolean, cause: number): void {
   const { siteLinks } = engine.faults;
   const [subject, name] = [subjectOf('link', link.name), capitalised(describeLink(link))];
   if (siteLinks.has(link.key) === failed) {
     recordRefusal(engine, { kind: 'network', subject, cause, text: describeUnchanged(name, failed) });
     return;
   }
-  if (failed) siteLinks.set(link.key, link);
+  if (failed) siteLinks.set(link.key, { ...link, first });
   else siteLinks.delete(link.key);
   const text = `${name} ${failed ? 'fails' : 'is up again'}`;
   const event = recordState(engine, 'network', subject, failed ? 'down' : 'up', cause, text);

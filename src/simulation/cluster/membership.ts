@@ -187,7 +187,7 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
   // These include failed nodes that are not removed yet.
   const members = voters(engine);
   // All nodes of a side are together. If sides overlap, nodes that have lost the most contacts, detected or not, leave.
-  const { sides, pruned } = divideIntoSides(members, areTogether, answers);
+  const { sides, pruned } = divideIntoSides(engine, members, areTogether, answers);
   if (sides.length < 2) return undefined;
   const { winner: majority, tallies, race } = arbitrate(engine, sides);
   const forced = engine.forcedQuorum ? sides.find((side) => side.some((node) => node === engine.coreOwner)) : undefined;

@@ -194,7 +194,7 @@ function waitingSides(
     (node) =>
       waitsToJoin(node) && (forced !== undefined || (mayBeMember(engine, node) && !cannotAuthenticate(engine, node))),
   );
-  const { sides } = divideIntoSides(waiting, (left, right) => inContact(engine, left, right));
+  const { sides } = divideIntoSides(engine, waiting, (left, right) => inContact(engine, left, right));
   return { sides, ...arbitrate(engine, sides) };
 }
 

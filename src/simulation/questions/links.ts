@@ -18,3 +18,11 @@ export function lackSiteLink(engine: Engine, one: Located | undefined, other: Lo
   if (engine.faults.siteLinks.size === 0 || !one || !other) return false;
   return areSitesDisconnected(engine, siteOf(engine.cluster, one), siteOf(engine.cluster, other));
 }
+
+/** Checks whether a node is in the site that loses a tie after the failure of a link: the one that the action names second. */
+export function losesTie({ cluster, faults }: Engine, node: ClusterNode): boolean {
+  const site = siteOf(cluster, node);
+  for (const { sites, first } of faults.siteLinks.values())
+    if (site !== first && sites.some(({ key }) => key === site)) return true;
+  return false;
+}

@@ -8,7 +8,7 @@ import type { Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
 import type { DiskPart } from '../structure/structure';
 import { lacksDomainForWitness, reachesServer } from './domain';
-import { areSitesDisconnected } from './links';
+import { areSitesDisconnected, losesTie } from './links';
 import { inContact, reachesOutside } from './networks';
 import { isUp, membersUp, nodeOfShareHost } from './nodes';
 import { canUse, diskOf, isBehindFailedLink } from './storage';
@@ -39,9 +39,10 @@ function removeFromCounts(declaredDown: Map<NodeRun, number>, removed: NodeRun, 
 
 /**
  * Returns the node to remove first among those that have declared others down: the one that reaches the fewest now,
- * then the one that has declared the most down, then the one with the highest number.
+ * then the one that has declared the most down, then one whose site loses a tie, then the one with the highest number.
  */
 function leastConnected(
+  engine: Engine,
   declaredDown: ReadonlyMap<NodeRun, number>,
   unreachable: ReadonlyMap<NodeRun, number>,
 ): NodeRun | undefined {
@@ -49,6 +50,7 @@ function leastConnected(
   const order = ([left, leftMissed]: [NodeRun, number], [right, rightMissed]: [NodeRun, number]): number =>
     (unreachable.get(right) ?? 0) - (unreachable.get(left) ?? 0) ||
     rightMissed - leftMissed ||
+    Number(losesTie(engine, right.node)) - Number(losesTie(engine, left.node)) ||
     right.node.id - left.node.id;
   return candidates.toSorted(order)[0]?.[0];
 }
@@ -56,13 +58,18 @@ function leastConnected(
 /**
  * Removes nodes one by one, those that reach the fewest others first, until the remaining nodes can all communicate.
  */
-function pruneToSide(nodes: PartitionSide, areTogether: CanCommunicate, answers: CanCommunicate): PartitionSide {
+function pruneToSide(
+  engine: Engine,
+  nodes: PartitionSide,
+  areTogether: CanCommunicate,
+  answers: CanCommunicate,
+): PartitionSide {
   const declaredDown = countUnreachable(nodes, areTogether);
   const unreachable = answers === areTogether ? declaredDown : countUnreachable(nodes, answers);
   for (
-    let removed = leastConnected(declaredDown, unreachable);
+    let removed = leastConnected(engine, declaredDown, unreachable);
     removed;
-    removed = leastConnected(declaredDown, unreachable)
+    removed = leastConnected(engine, declaredDown, unreachable)
   ) {
     removeFromCounts(declaredDown, removed, areTogether);
     if (unreachable !== declaredDown) removeFromCounts(unreachable, removed, answers);
@@ -88,11 +95,16 @@ export function withAllConnected(
  * `areTogether` says which pairs have not declared each other down, `answers` which of these still answer. Time: at
  * worst cubic in the number of nodes, and only after a loss of contact.
  */
-export function divideIntoSides(nodes: PartitionSide, areTogether: CanCommunicate, answers = areTogether): Division {
+export function divideIntoSides(
+  engine: Engine,
+  nodes: PartitionSide,
+  areTogether: CanCommunicate,
+  answers = areTogether,
+): Division {
   const sides: PartitionSide[] = [];
   let rest = nodes;
   while (rest.length > 0) {
-    const side = new Set(pruneToSide(rest, areTogether, answers));
+    const side = new Set(pruneToSide(engine, rest, areTogether, answers));
     sides.push([...side]);
     rest = rest.filter((node) => !side.has(node));
   }
@@ -239,7 +251,8 @@ export function witnessOwner(engine: Engine): NodeRun | undefined {
 
 /**
  * Returns the side that gets the witness: the only one that can access it. Of several, the side of its owner if that
- * has at least half of the node votes, else the strongest other (rule `witness-race`).
+ * has at least half of the node votes, else the strongest other. After the failure of a link, the site that the action
+ * names first takes the place of the owner (rule `witness-race`).
  */
 function witnessSide(
   engine: Engine,
@@ -247,7 +260,8 @@ function witnessSide(
 ): { readonly side: PartitionSide | undefined; readonly race: boolean } {
   const candidates = sides.filter((side) => hasWitnessVote(engine, side));
   const owner = witnessOwner(engine);
-  const own = candidates.find((side) => side.some((node) => node === owner));
+  const favored = candidates.filter((side) => !side.some(({ node }) => losesTie(engine, node)));
+  const own = favored.length === 1 ? favored[0] : candidates.find((side) => side.some((node) => node === owner));
   if (candidates.length < 2) return { side: candidates[0], race: false };
   const all = nodeVotes(engine, engine.nodeList);
   if (own && 2 * nodeVotes(engine, own) >= all) return { side: own, race: true };

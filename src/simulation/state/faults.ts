@@ -1,6 +1,11 @@
 /** The faults of storage, networks and the witness that exist at one time of a run. */
 import type { SiteLink } from '../../model/links';
 
+interface FailedLink extends SiteLink {
+  /** The key of the site that the action names first. It keeps quorum if either site could. */
+  readonly first: string;
+}
+
 /** Current faults, by the keys of the elements. */
 export interface Faults {
   readonly disks: Set<string>;
@@ -28,7 +33,7 @@ export interface Faults {
   readonly withoutClients: Set<string>;
 
   /** Links between sites that are down, by their keys. Only in the host cluster. */
-  readonly siteLinks: Map<string, SiteLink>;
+  readonly siteLinks: Map<string, FailedLink>;
   partitions: Partition[];
   /** A witness that is not a disk has failed. */
   witness: boolean;

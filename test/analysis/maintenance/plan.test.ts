@@ -33,6 +33,21 @@ function shortly({ steps }: Maintenance): readonly string[] {
 }
 
 describe('planMaintenance', () => {
+  it('names a virtual machine that starts on a host during its drain, and then cannot leave', () => {
+    const groups = [
+      ['A', 1, '20GB'],
+      ['B', 1, '20GB'],
+      ['C', 2, '6GB'],
+    ] as const;
+    const design = groups.map(([name, host, memory]) =>
+      machineGroup({ name, group: `owner = ${nodeName(host)}`, memory }),
+    );
+    const cluster = clusterOf([headOf({ nodes: 2, version: '2022' }), ...design].join('\n'));
+    const { steps, interrupted } = runToEnd(planMaintenance(cluster, { order: ['HV-02'], update_ms }));
+    expect(steps[0]?.stuck).toContain('B');
+    expect(interrupted.filter(({ service }) => service.name === 'B').map(({ why }) => why)).toEqual(['stuck']);
+  });
+
   it.each<readonly [string, Plan, readonly string[], readonly string[]]>([
     [
       'moves virtual machines live',

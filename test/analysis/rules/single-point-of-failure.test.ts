@@ -79,9 +79,9 @@ describe('single points of failure are found', () => {
     ['no pool of Storage Spaces Direct', placed('rack', ['A', 'B'], { storage: pool }), []],
     ['no storage that is mirrored across sites', placed('site', ['A', 'A', 'B', 'B']), []],
     [
-      'a storage in one of two sites, not the site too',
+      'a storage in one of two sites, and the link at the second site, but not its own site',
       placed('site', ['A', 'A', 'B', 'B'], { storage: 'site = A' }),
-      [san],
+      [san, 'site B'],
     ],
     ['a site with most votes', placed('site', ['A', 'A', 'A', 'B', 'B']), ['site A']],
     [

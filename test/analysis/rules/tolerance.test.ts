@@ -241,15 +241,16 @@ group VM2 { owner = A  virtual_machine VM2 { memory = 4GB  vhd "C:\ClusterStorag
     ],
     ['too many combinations to check', `${small('tolerates = 5')}\n${many}`, ['design/not-verified info']],
     [
-      'a storage and a witness without a site',
+      'a storage, a node and a witness without a site',
       `${small('', 'site = East')}\n${sites}`,
-      ['storage/site-missing info', 'quorum/witness-site-missing info'],
+      ['storage/site-missing info', 'design/site-missing info', 'quorum/witness-site-missing info'],
     ],
     [
-      'a switch and a server without a site, but not those with one',
+      'a node, a switch and a server without a site, but not those with one',
       `${small('', 'site = East')}\n${sites}\nswitch Core\nserver DC1\nserver DC2 { site = West }`,
       [
         'storage/site-missing info',
+        'design/site-missing info',
         'design/site-missing info',
         'design/site-missing info',
         'quorum/witness-site-missing info',
@@ -262,6 +263,7 @@ group VM2 { owner = A  virtual_machine VM2 { memory = 4GB  vhd "C:\ClusterStorag
   it('offer each site as a fix for a missing one', () => {
     const { document, late } = lateOf(`${small('', 'site = East')}\n${sites}\nswitch Core`);
     expect(late.map(({ fixes }) => fixes.map(({ title }) => title))).toEqual([
+      ['Set site to East', 'Set site to West'],
       ['Set site to East', 'Set site to West'],
       ['Set site to East', 'Set site to West'],
       ['Set witness_site to East', 'Set witness_site to West'],

@@ -9,6 +9,18 @@ const tight = put(folder, 'tight.hacluster', soundDesign.replaceAll('memory     
 const invalidDesign = put(folder, 'unclear.hacluster', soundDesign.replace('owner = HostA', 'owner = HostC'));
 
 describe('hacluster verify', () => {
+  it('says that the design has errors', async () => {
+    const file = put(
+      folder,
+      'overfull.hacluster',
+      soundDesign.replaceAll('memory        = 2GB', 'memory        = 2TB'),
+    );
+    expect((await run(['verify', file])).stdout).toMatch(
+      /^The design has \d+ errors? \(.*capacity\/.*Run hacluster check\.$/m,
+    );
+    expect((await run(['verify', sound])).stdout).not.toContain('The design has');
+  });
+
   it.each<readonly [string, readonly string[], number, object]>([
     [
       'as many faults as the design claims to tolerate, of nodes',

@@ -85,11 +85,19 @@ export function isAcceptedPoint(design: Design, fault: Fault): boolean {
 
 const automaticReplicas = 'Only a synchronous replica with failover_mode = automatic takes over by itself.';
 
+/** Checks whether there are nodes outside a site or rack, and none of them has a vote, as in a site for manual recovery. */
+function hasAllVotes(cluster: Cluster, location: Fault): boolean {
+  const inside = failsWith(cluster, location).nodes;
+  const outside = cluster.nodes.all.filter((node) => !inside.includes(node));
+  return outside.length > 0 && outside.every(({ values }) => values.node_weight === 0);
+}
+
 /** Says what ends a single point of failure; undefined for the kinds that have rules of their own. */
-export function singlePointAdvice({ profile }: Cluster, { kind, name }: Fault, lost: Reasons): string | undefined {
+export function singlePointAdvice(cluster: Cluster, fault: Fault, lost: Reasons): string | undefined {
+  const { kind, name } = fault;
   switch (findingsByKind[kind]) {
     case 'storage': {
-      const direct = profile.maximumPoolServers === undefined ? '' : ', or use Storage Spaces Direct';
+      const direct = cluster.profile.maximumPoolServers === undefined ? '' : ', or use Storage Spaces Direct';
       return waitsForFailover(lost) ? automaticReplicas : `Mirror its data to a second storage${direct}.`;
     }
     case 'device':
@@ -97,6 +105,8 @@ export function singlePointAdvice({ profile }: Cluster, { kind, name }: Fault, l
         ? 'Connect its networks to a second switch.'
         : 'Provide what it serves on a second server.';
     case 'location':
+      if (lost[0]?.why === 'quorum' && hasAllVotes(cluster, fault))
+        return 'No node outside it has a vote, so an administrator has to force quorum. If that is intended, keep the runbook at hand.';
       if (lost[0]?.why === 'quorum') return 'Distribute the nodes and the witness so that most votes remain.';
       return lost[0]?.why === 'no_replica' ? automaticReplicas : `Provide what they need outside ${name}.`;
     case 'link':
@@ -114,11 +124,20 @@ function adviceOn(cluster: Cluster, { fault, lost, recovery }: SingleFault): str
   return lost[0]?.why === 'quorum' && recovery?.mayLoseData ? `${advice} ${automaticReplicas}` : advice;
 }
 
-function storageFinding(cluster: Cluster, point: SingleFault): readonly Finding[] {
+function isInside(cluster: Cluster, storage: SingleFault, location: SingleFault): boolean {
+  return failsWith(cluster, location.fault).storages.some(({ key }) => key === storage.fault.key);
+}
+
+/** It also names the sites and racks of the storage, which have no finding for the same services. */
+function storageFinding(cluster: Cluster, point: SingleFault, locations: readonly SingleFault[]): readonly Finding[] {
   const storage = cluster.storages.get(point.fault.key);
   // `storage/site-missing` asks about a storage that counts as mirrored.
   if (!storage || point.lost.length === 0 || isAssumedMirrored(cluster, storage)) return [];
-  const message = `${describePoint(point)}. ${adviceOn(cluster, point)}`;
+  const around = locations
+    .filter((one) => one.lost.length > 0 && isInside(cluster, point, one))
+    .map(({ fault }) => `${fault.kind} ${fault.name}`);
+  const more = around.length === 0 ? '' : ` It also fails with ${formatList(around, 'or')}.`;
+  const message = `${describePoint(point)}.${more} ${adviceOn(cluster, point)}`;
   return [singlePointFinding(message, blockHeaderOf(storage))];
 }
 
@@ -162,12 +181,12 @@ export function* singlePointsOfFailure(
   const { results } = yield* listSingleFaults(simulator, kinds, { withRecovery: true });
   const devices = results.filter(({ fault }) => findingsByKind[fault.kind] === 'device');
   const storages = results.filter(({ fault }) => findingsByKind[fault.kind] === 'storage');
+  const locations = results.filter(({ fault }) => findingsByKind[fault.kind] === 'location');
   const isWitnessAdvised = advisesWitness(design);
   const byReason = new Map<DownReason, SingleFault[]>();
-  for (const point of results.filter(({ fault }) => findingsByKind[fault.kind] === 'location')) {
-    const isInside = ({ fault }: SingleFault): boolean =>
-      failsWith(cluster, point.fault).storages.some(({ key }) => key === fault.key);
-    const withStorage = new Set(storages.filter(isInside).flatMap(({ lost }) => lost.map(({ service }) => service)));
+  for (const point of locations) {
+    const inside = storages.filter((storage) => isInside(cluster, storage, point));
+    const withStorage = new Set(inside.flatMap(({ lost }) => lost.map(({ service }) => service)));
     const lost = point.lost.filter(({ service }) => !withStorage.has(service));
     const why = lost[0]?.why;
     if (why && !(why === 'quorum' && isWitnessAdvised))
@@ -177,7 +196,7 @@ export function* singlePointsOfFailure(
     ({ fault, lost }) => fault.kind === 'link' && !(lost[0]?.why === 'quorum' && isWitnessAdvised),
   );
   return [
-    ...storages.flatMap((point) => storageFinding(cluster, point)),
+    ...storages.flatMap((point) => storageFinding(cluster, point, locations)),
     ...devices.flatMap((point) => deviceFinding(cluster, point)),
     ...[...byReason.values()].flatMap((points) => locationFinding(cluster, points)),
     ...links.flatMap((point) => linkFinding(cluster, point)),

@@ -1,5 +1,5 @@
 /**
- * Finds storages, switches, servers and file share witnesses without a site in a cluster with several sites. Every verdict about sites
+ * Finds nodes, storages, switches, servers and file share witnesses without a site in a cluster with several sites. Every verdict about sites
  * then rests on an assumption.
  */
 import { analysisFinding } from '../../../checks/codes';
