@@ -6,6 +6,7 @@ import { isConnected } from '../../model/networks';
 import { countVotes, majorityOf, quorumSetup } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
+import { isStated } from '../../model/stated';
 import { formatCount } from '../../util/text';
 import { ids, machineClusterId, type MachineCluster } from '../ids';
 import type { Card } from '../layout/card';
@@ -96,7 +97,7 @@ export function storageCard(storage: Storage, input: ViewInput): Card {
   const site = input.cluster.sites.get(siteOf(input.cluster, storage));
   return {
     ...elementCard(ids.storage(name), 'storage', name, state),
-    detail: joinDetails(storageKinds[values.kind], site?.name),
+    detail: joinDetails(isStated(input.cluster, storage, 'kind') ? storageKinds[values.kind] : undefined, site?.name),
   };
 }
 
