@@ -16,7 +16,7 @@ import { leastTextLength } from './inventory/storage';
 import { InputReader, type InputFile } from './read/inputs';
 import { ImportError, ImportReport, type Remark } from './remark';
 import { withStoppedMemory } from './stopped';
-import { totalsOfImport, type ImportTotals } from './totals';
+import { coresOfHosts, totalsOfImport, type ImportTotals } from './totals';
 
 export type { NewHosts } from './hosts';
 export type { InputFile } from './read/inputs';
@@ -51,6 +51,8 @@ export interface ImportedBlocks extends Omit<ImportedDesign, 'text'> {
   readonly drafts: readonly Draft[];
   /** Number of hosts in the input. */
   readonly hosts: number;
+  /** The cores of those that are up; undefined unless the input has them for each. */
+  readonly cores: number | undefined;
 }
 
 /** The blocks of one cluster. `listed`: its virtual machines, if it is from an inventory. */
@@ -78,6 +80,13 @@ export function importBlocks(files: readonly InputFile[], options: ImportOptions
       file,
       (names) => `Other inventories than that of a Hyper-V cluster: ${names}. Import them by themselves.`,
     );
+  const [first] = files;
+  if (inventory && first && files.length === 1 && /tabvInfo\.csv$/i.test(first.name))
+    report.add(
+      'missing',
+      'files',
+      `${first.name} is only one file of an RVTools export. To get the hosts and disks too, choose all its files together.`,
+    );
   const { drafts: found, listed } = convertChosen(
     (wanted) =>
       inventory
@@ -101,6 +110,7 @@ export function importBlocks(files: readonly InputFile[], options: ImportOptions
   return {
     heading: `Imported from ${names}.`,
     hosts: oldHosts,
+    cores: coresOfHosts(found),
     totals: totalsOfImport(drafts, listed),
     ...withNewCluster(withStoppedMemory(drafts, report), report.remarks(), planned),
   };

@@ -1,5 +1,6 @@
 /** The totals of an import, which the user can check against the source. */
 import { bytesPerMb } from '../../model/memory';
+import { coresOf } from '../../model/processors';
 import { sumBy } from '../../util/arrays';
 import { formatCount, formatNumber } from '../../util/text';
 import type { Draft } from './draft';
@@ -53,6 +54,14 @@ export function totalsOfImport(drafts: readonly Draft[], listed: readonly Invent
     storage: storage > 0 ? storage / bytesPerMb : null,
     storage_in_use: inUse > 0 ? inUse / bytesPerMb : null,
   };
+}
+
+/** Adds up the cores of the nodes that are up; undefined unless each has its processors. */
+export function coresOfHosts(drafts: readonly Draft[]): number | undefined {
+  const up = drafts.filter(({ keyword, values }) => keyword === 'node' && (values?.['state'] ?? 'up') === 'up');
+  const coresIn = (node: Draft): number =>
+    coresOf({ cores: numberIn(node, 'cores'), processors: numberIn(node, 'processors') }) ?? NaN;
+  return sumBy(up, coresIn) || undefined;
 }
 
 /** One total in words: `300`, `virtual machines`, `285 running`. */

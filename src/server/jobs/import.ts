@@ -23,7 +23,7 @@ import { recommendedReserve } from '../../model/memory';
 import { ratioFor } from '../../model/processors';
 import { sizingForm } from '../../presentation/capacity/form';
 import { reviewVerdict } from '../../presentation/capacity/verdict';
-import type { SizingValues } from '../../protocol/capacity';
+import type { SizingForm, SizingValues } from '../../protocol/capacity';
 import type {
   ChosenFile,
   HostChoice,
@@ -101,6 +101,29 @@ function choiceOf({ count, memory = 0, reserve = 0, cores, first }: NewHosts, si
   };
 }
 
+/** Says which choices for new nodes the design cannot store. */
+function remarksOnSizing({ growth, perCore }: SizingValues, { processorRatio = 0 }: NewHosts): readonly Remark[] {
+  const written = processorRatio / ratioFor({}, 1);
+  const texts = {
+    growth:
+      growth &&
+      `The design does not store the growth of ${growth}%. Without it, fewer nodes can be enough: enter it again on the Capacity page.`,
+    processor_ratio:
+      perCore &&
+      written > perCore &&
+      `The design allows ${written} virtual processors for each core instead of ${perCore}, because processor_ratio is a whole number. Enter ${perCore} again on the Capacity page.`,
+  };
+  return Object.entries(texts).flatMap(([subject, text]) => (text ? { kind: 'assumed', subject, text } : []));
+}
+
+/** Returns the form for new nodes. Its figure for today is that of the hosts in the files. */
+function formOf(cluster: Cluster, sizing: SizingValues, { totals, cores }: ImportedBlocks): SizingForm {
+  return {
+    ...sizingForm(cluster, runToEnd(toleranceOf(cluster, sizingRequest(cluster, sizing)))),
+    perCoreToday: cores === undefined ? null : Math.round((totals.processors_running / cores) * 10) / 10,
+  };
+}
+
 const nothingChosen: HostChoice = { count: null, memory: null, reserve: null, cores: null, sizing: {}, first: null };
 
 /** Converts the files and says what was found, what is missing, and which nodes are needed. Files without hosts get new nodes. */
@@ -127,18 +150,19 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
     const text = writeImport(imported);
     const cluster = clusterIn(text);
     const { sizing } = choices.hosts ?? nothingChosen;
+    const verdict = runToEnd(reviewVerdict(cluster, sizing));
     return {
       cluster: chosen ?? cluster.name,
       clusters,
       hostsInFiles: imported.hosts,
       hosts: hosts ? choiceOf(hosts, sizing) : null,
-      form: hosts ? sizingForm(cluster, runToEnd(toleranceOf(cluster, sizingRequest(cluster, sizing)))) : null,
+      form: hosts ? formOf(cluster, sizing, imported) : null,
       name: cluster.name,
       version: cluster.version,
       versions,
-      verdict: runToEnd(reviewVerdict(cluster, sizing)),
+      verdict: hosts ? { ...verdict, detail: verdict.detail.replace(/^You have/, 'You plan') } : verdict,
       totals: describeTotals(imported.totals),
-      remarks: remarksOf(imported.report, text),
+      remarks: remarksOf([...(hosts ? remarksOnSizing(sizing, hosts) : []), ...imported.report], text),
       text,
     };
   } catch (error) {

@@ -71,7 +71,21 @@ describe('a list', () => {
     ['UUID,Name,RAM GB,Disk GB / 1,A,8,50 / 1,A,8,200 / 2,B,8,70 / 2,B,8,70', ['A', 'B'], [50, 200, 70, 70]],
     ['Name,RAM GB,Disk,Capacity GB / A,8,Hard disk 1,50 / A,,Hard disk 2,50', ['A'], [50, 50]],
     ['Name,RAM GB,Disk,Total Disk GB / A,8,Hard disk 1,50 / A,8,Hard disk 2,50', ['A'], [50]],
-    ['Name,RAM GB,IP Address / A,8,10.0.0.1 / A,8,10.0.0.2 / B,8,10.0.0.3', ['A', 'B'], []],
+    ['Name,RAM GB,MAC / A,8,a / A,8,b / B,8,c', ['A', 'B'], []],
+    ['Name,RAM GB,IP Address / A,8,10.0.0.1 / A,8,10.0.0.2 / B,8,10.0.0.3', ['A', 'A 2', 'B'], []],
+    ['Name,RAM GB,Disk GB / A,8,50 / A,8,60 / B,8,70', ['A', 'A 2', 'B'], [50, 60, 70]],
+    ['Name,RAM GB,Datastore,Disk GB / A,8,x,50 / A,8,y,60 / B,8,x,70', ['A', 'A 2', 'B'], [50, 60, 70]],
+    ['Name,RAM GB,Disk GB / A,8,50 / A,,60 / B,8,70', ['A', 'B'], [50, 60, 70]],
+    ['Name,RAM GB,Path,Size GB / A,8,a.vhdx,50 / B,8,b.vhdx,70 / A,8,c.vhdx,60', ['A', 'B'], [50, 60, 70]],
+    ['Name,RAM GB,Disk,Capacity GB / A,8,Disk 1,50 / B,4,Disk 1,70 / A,8,Disk 2,60', ['A', 'B'], [50, 60, 70]],
+    [
+      'Name,RAM GB,Disk,Capacity GB / A,8,Disk 1,50 / A,8,Disk 1,51 / A,8,Disk 2,60 / A,8,Disk 2,61',
+      ['A', 'A 2'],
+      [50, 60, 51, 61],
+    ],
+    ['Name,ID,RAM GB / A,-,8 / A,-,8 / B,3,8', ['A', 'A 2', 'B'], []],
+    ['Name,VM ID,RAM GB / A,n/a,8 / A,n/a,8 / B,3,8', ['A', 'A 2', 'B'], []],
+    ['Name,ID,vCPU,RAM GB / A,1,2,8 / A,1,4,8', ['A', 'A 2'], []],
     ['ID,Name,RAM GB,NIC,Disk GB / 1,A,8,a,50 / 1,A,8,a,60 / 1,A,8,b,50 / 1,A,8,b,60', ['A'], [50, 60]],
     ['UUID,Name,RAM GB / 1,A,8 / 1,Clone,8', ['A', 'Clone'], []],
     ['UUID,Name,RAM GB,Host / 1,A,8,X / 1,A,8,Y', ['A', 'A 2'], []],
@@ -89,13 +103,39 @@ describe('a list', () => {
     ['A,4 / B,8 / Prod Total,12 / C,2 / Summe Test,2 / All (total),14', 'A B C'],
     ['Total Prod,12 / A,4 / B,8 / Total Test,3 / C,1 / D,2', 'A B C D'],
     ['A,4 / B,8 / Prod_Total,12', 'A B'],
-    ['A,4,on / B,16,on / C,2,on / Zwischensumme,22 / D,1,on / E,2,on / Test,3', 'A B C D E'],
+    ['A,4,on / B,16,on / C,2,on / Zwischensumme,22 / D,1,on / E,2,on / Test,3', 'A B C D E Test'],
+    ['A,256 / B,256 / C,8 / D,4,on', 'A B C D'],
+    ['A,4,on / B,8,on / Average,6 / Max,8 / Total,12', 'A B'],
+    ['A,4 / B,8 / Mittelwert,6 / Max,8', 'A B Max'],
     ['A,4,on / B,4 / C,8,on', 'A B C'],
     ['A,4 / sum-01,4', 'A sum-01'],
     ['A,4,on / B,4,on / SAP-SUM,8,on', 'A B SAP-SUM'],
     ['A,4 / B,4 / Total Recall,6', 'A B Total Recall'],
   ])('does not count its subtotals: %s', (rows, names) => {
     expect(labelsOf(importRows(`Name,RAM GB,State / ${rows}`), 'group').join(' ')).toBe(names);
+  });
+
+  it.each<readonly [rows: string, isCounted: boolean]>([
+    ['A,2,8,100,on / B,2,8,100,on / X,4,16,200', false],
+    ['A,2,8,,on / B,2,8,,on / C,1,4,,on / X,5,20', false],
+    ['A,2,8,100,on / B,2,8,100,on / X,4,16,50 / C,2,32,50,on', true],
+    ['A,2,8,,on / B,2,8,,on / X,4,16 / C,2,32,,on', true],
+    ['A,2,8,100,on / X,16,256,500 / B,2,8,100,on', true],
+  ])('counts a row without a state unless its numbers prove a sum: %s', (rows, isCounted) => {
+    const result = importRows(`Name,vCPU,RAM GB,Disk GB,State / ${rows}`);
+    expect(labelsOf(result, 'group').includes('X')).toBe(isCounted);
+    expect(reportOf(result)).toContain(isCounted ? 'X. They count: if they are totals' : 'Left out as totals: X.');
+  });
+
+  it('of hosts does not count a row that may be their sum', () => {
+    const Hosts = rowsOf('Name,Cluster,Cores,RAM GB / X,C,16,256 / Y,C,16,256 / Both,,32,512');
+    const result = importSheets({ Servers: rowsOf('Name,vCPU,RAM GB / A,2,8'), Hosts });
+    expect(labelsOf(result, 'node')).toEqual(['X', 'Y']);
+    expect(reportOf(result)).toContain('Both. They do not count');
+  });
+
+  it('says how to join rows that it counts one by one', () => {
+    expect(reportOf(importRows('Name,RAM GB,Disk GB / A,8,50 / A,8,60 / B,8,70'))).toContain('add a column "ID"');
   });
 
   it.each<readonly [text: string, names: string, said: string]>([
@@ -148,6 +188,13 @@ describe('the disks of an inventory', () => {
     const result = importSheets({ ...whole, vDatastore: [...vDatastore, backup] });
     expect(labelsOf(result, 'disk')).toEqual(['SSD', 'SAS']);
     expect(reportOf(result)).toContain('and do not count: local and BACKUP.');
+  });
+
+  it('can be missing, and the virtual machines still need the storage', () => {
+    const result = importRows('VM,Powerstate,CPUs,Memory,Provisioned MiB / A,on,1,1024,10240', 'RVTools_tabvInfo.csv');
+    expect(result.text).toContain(String.raw`"A Configuration" { path = "C:\ClusterStorage\Volume1\A" }`);
+    expect(result.text).toMatch(/configuration += "A Configuration"/);
+    expect(reportOf(result)).toContain('choose all its files together');
   });
 
   it('are on the datastore of the column that has one', () => {

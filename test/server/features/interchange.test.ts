@@ -58,10 +58,32 @@ describe('the review of an import', () => {
         const { verdict, form } = runToEnd(nodes.hosts({ ...sizing, ...size }));
         expect(verdict.title).toBe(result.verdict.title);
         expect(verdict.title).toContain(`ou need ${result.hosts?.count ?? 0} nodes`);
-        expect(form).toEqual(result.form);
+        expect({ ...form, perCoreToday: null }).toEqual(result.form);
       }
     },
   );
+
+  it('tells the hosts of the files from the planned nodes', () => {
+    const files = [
+      fileOf('vms.csv', 'Name,vCPU,RAM GB\nA,16,8\nB,8,8'),
+      fileOf('hosts.csv', 'Name,Cores,RAM GB\nX,8,256\nY,8,256'),
+    ];
+    expect(review(files, { hosts: hosts(3, 256, { cores: 32 }) })).toMatchObject({
+      form: { perCoreToday: 1.5 },
+      verdict: { detail: expect.stringMatching(/^You plan 3 nodes/) as string },
+    });
+  });
+
+  it.each<readonly [sizing: SizingValues, said: string | undefined]>([
+    [{ growth: 25 }, 'does not store the growth of 25%'],
+    [{ perCore: 3 }, 'allows 4 virtual processors for each core instead of 3'],
+    [{ growth: 0, perCore: 6 }, undefined],
+  ])('says what the design does not store of %o', (sizing, said) => {
+    const result = review([six], { hosts: hosts(3, 256, { sizing }) });
+    if ('refused' in result) throw new Error(result.refused);
+    const texts = result.remarks.map(({ text }) => text).filter((text) => text.includes('Capacity page'));
+    expect(texts).toEqual(said ? [expect.stringContaining(said)] : []);
+  });
 
   it('keeps the hosts of the files until the user plans new ones', () => {
     const files = [fileOf('cluster.json', JSON.stringify(collected()))];

@@ -19,7 +19,7 @@ const vm = (name: string, owner: string, memory: number): string =>
 const lab = `cluster LAB { version = "2022"  quorum { witness = "\\\\DC\\Witness" } }
 node A { memory = 32GB }
 node B { memory = 32GB }
-storage SAN
+storage SAN { kind = fibre_channel }
 disk CSV1 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volume1" }
 disk Data { storage = SAN  volume "S:" }
 ${vm('WEB', 'A', 8)}${vm('DB', 'B', 16)}
@@ -120,7 +120,7 @@ describe('the tree', () => {
     ],
     [['Nodes'], ['A | up · 1 role · 8 of 30 GB', 'B | up · 2 roles · 16 of 30 GB']],
     [['Nodes', 'node:A'], ['NIC1 | to S1 · LAN']],
-    [['Storage'], ['SAN | Fibre Channel', 'Far | Fibre Channel', 'Witness | \\\\DC\\Witness']],
+    [['Storage'], ['SAN | Fibre Channel', 'Far | ', 'Witness | \\\\DC\\Witness']],
     [['Storage', 'storage:SAN', 'disk:Copied'], ['Replica on Far | secondary · asynchronous · manual']],
     [['Networks'], ['LAN | cluster and clients', 'S1 | switch', 'NAS | server']],
   ])('has under %j', async (keys, expected) => {

@@ -238,6 +238,19 @@ export const deviceColumns = {
   disk: /disk|drive|vhd|vmdk|volume|datastore|container|controller|path|file|scsi|lun|label|thin|format/,
 } as const;
 
+/** Those of them that name one adapter or disk. An address, a network or a datastore can as well be that of another virtual machine. */
+export const deviceLabels = {
+  adapter: /mac(?!hine)|^(?:v?nic|(?:network)?adapter)(?:name|label|id|key|num|number|no|index)?$/,
+  disk: /^(?:vm|v|virtual|hard)?(?:disk|drive|volume|vhdx?|vmdk)(?:name|label|uu?id|id|key|num|number|no|index|letter|path|file|filename)?$|^(?:scsi|lun)(?:id|unit)?$/,
+  /** Cells that name a disk, whatever their column is called. */
+  diskCell: /\.(?:vmdk|a?vhdx?|qcow2)$|^(?:hard )?disk ?\d+$/i,
+} as const;
+
+/** Checks whether a cell has an id, and not a sign that there is none. */
+export function isId(text: string | undefined): boolean {
+  return text !== undefined && !/^(?:[^\p{L}1-9]*|#?n\/?a|none|null|unknown|tbd)$/iu.test(text);
+}
+
 /** What tells a list of hosts from a list of virtual machines. Both have names, processors and memory. */
 export const listSigns = {
   machineColumns: `${machineName}, ${virtualProcessors}, vCores, vRAM, VM ID, VM UUID, Guest OS, VM OS`,

@@ -1,5 +1,5 @@
 /** Turns one cluster of an inventory into the blocks of a design. */
-import { UniqueNames, plainText, type Draft } from '../draft';
+import { UniqueNames, plainText, writeDraftName, type Draft } from '../draft';
 import type { NewHosts } from '../hosts';
 import { demandFor } from '../cluster/machines';
 import { entryOf } from '../read/record';
@@ -105,6 +105,17 @@ function machineBlock(machine: InventoryMachine, label: string, disks: readonly 
   };
 }
 
+/** Returns a virtual machine and, if it has a `path`, its configuration resource. */
+function withConfiguration(machine: Draft, path: string | undefined, names: UniqueNames): readonly Draft[] {
+  if (path === undefined) return [machine];
+  const label = names.take(`${machine.label ?? ''} Configuration`);
+  const name = { written: writeDraftName(label) };
+  return [
+    { keyword: 'virtual_machine_configuration', label, values: { path } },
+    { ...machine, values: { ...machine.values, configuration: name, depends_on: name } },
+  ];
+}
+
 function clusterNamed({ clusters }: ChosenInventory, name: string | undefined): InventoryCluster | undefined {
   return clusters.find((one) => one.name.toLowerCase() === name?.toLowerCase());
 }
@@ -126,7 +137,8 @@ function groupBlocks(
         ? clusterNamed(inventory, machine.cluster ?? inventory.name)?.priority
         : machine.priority;
     const isRunning = machine.state === 'running';
-    const disks = storage.disksOf(machine, name, folders.take(folderName(name)));
+    const folder = folders.take(folderName(name));
+    const disks = storage.disksOf(machine, name, folder);
     const block = machineBlock(machine, name, disks);
     const together = machine.affinity.map((rule): InventoryNote => [
       'left_out',
@@ -154,7 +166,7 @@ function groupBlocks(
         priority: entryOf(priorities, restart),
         anti_affinity_class_names: machine.antiAffinity.length > 0 ? machine.antiAffinity : undefined,
       },
-      blocks: [...resources, block],
+      blocks: [...resources, ...withConfiguration(block, storage.folderOf(machine, folder), names)],
     };
   });
 }

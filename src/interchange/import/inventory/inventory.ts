@@ -164,9 +164,17 @@ export function readInventory(sheets: readonly InventorySheet[], report: ImportR
     processors: rowsOf(one.tables('processors')),
     memory: rowsOf(one.tables('memory')),
     disks: rowsOf(one.read('disks', byMachine).tables),
-    hosts: one
-      .read('hosts', byName)
-      .tables.flatMap(({ rows }) => withoutSums(rows, ['cluster', 'datacenter', 'processorModel'], report)),
+    hosts: one.read('hosts', byName).tables.flatMap(({ rows }) =>
+      withoutSums(
+        rows,
+        {
+          descriptive: ['cluster', 'datacenter', 'processorModel'],
+          numbers: ['cores', 'sockets', 'threads'],
+          countsInDoubt: false,
+        },
+        report,
+      ),
+    ),
     datastores: rowsOf(one.read('datastores', byName).tables),
     clusters: rowsOf(one.read('clusters', byName).tables),
   }));

@@ -159,7 +159,8 @@ export class MachineReader {
   ): readonly InventoryMachine[] {
     reportUnnamed(rows, report);
     const descriptive = ['state', 'isRunning', 'id', 'host', 'guestOs', 'serverType', 'firmware'] as const;
-    return withoutSums(rows, descriptive, report).flatMap((row) => {
+    const numbers = ['processors', 'storage', 'provisioned'] as const;
+    return withoutSums(rows, { descriptive, numbers, countsInDoubt: true }, report).flatMap((row) => {
       const name = row.text('name');
       if (name === undefined) return [];
       const machine = this.#machineOf(name, row, traits);

@@ -1,9 +1,9 @@
 /** Makes one row for each virtual machine of a list, with its name and all its processors. */
 import { groupBy } from '../../../util/arrays';
 import type { ImportReport } from '../remark';
-import { columnKeys, deviceColumns, maxDiskColumns, type FieldName } from './columns';
+import { columnKeys, deviceColumns, deviceLabels, isId, maxDiskColumns, type FieldName } from './columns';
 import { cellText, sheetLabel, type Column, type InventorySheet } from './sheets';
-import { hasWordForSums } from './sums';
+import { namesSummary } from './sums';
 import type { InventoryRow } from './table';
 
 type Row = InventoryRow<'machines'>;
@@ -13,7 +13,7 @@ type Field = FieldName<'machines'>;
 function numbered(rows: readonly Row[], { sheet }: InventorySheet, report: ImportReport): readonly Row[] {
   const digits = String(rows.length).length;
   const names = rows.map(
-    ({ cells }, index) => cells.map(cellText).find(hasWordForSums) ?? `VM${String(index + 1).padStart(digits, '0')}`,
+    ({ cells }, index) => cells.map(cellText).find(namesSummary) ?? `VM${String(index + 1).padStart(digits, '0')}`,
   );
   report.add(
     'assumed',
@@ -83,7 +83,7 @@ const maxDevices = 64;
 
 type Group = readonly [Row, ...Row[]];
 
-const idOf = (row: Row): string | undefined => row.text('id') ?? row.text('uuid');
+const idOf = (row: Row): string | undefined => [row.text('id'), row.text('uuid')].find(isId);
 
 function textsIn({ cells }: Row, columns: readonly Column[]): string {
   return columns.map(({ index }) => cellText(cells[index])).join('\n');
@@ -93,20 +93,37 @@ function differs(rows: readonly Row[], valueOf: (row: Row) => unknown): boolean 
   return rows.length > 1 && new Set(rows.map(valueOf)).size > 1;
 }
 
-/** A clone can have the id of its original, and a replica also its name. So the place must be the same, too, and the memory. */
+/** Checks whether the rows that have a number in a field have different ones. */
+function differsIn(rows: readonly Row[], field: Field): boolean {
+  return rows.length > 1 && new Set(rows.flatMap((row) => row.number(field) ?? [])).size > 1;
+}
+
+/** A clone can have the id of its original, and a replica also its name. So the place must be the same, too, and the size. */
 function groupsById(rows: readonly Row[]): readonly Group[] {
   const keyOf = (row: Row): unknown =>
     idOf(row) === undefined
       ? row
       : [idOf(row), ...(['name', 'vcenter', 'cluster', 'host'] as const).map((field) => row.text(field))].join('\n');
   return [...groupBy(rows, keyOf).values()].flatMap((group): readonly Group[] =>
-    differs(
-      group.filter((row) => row.number('memory')),
-      (row) => row.number('memory'),
-    )
-      ? group.map((row) => [row])
-      : [group],
+    (['memory', 'processors'] as const).some((field) => differsIn(group, field)) ? group.map((row) => [row]) : [group],
   );
+}
+
+/** Splits equal rows into virtual machines. Each has a device only once; a row without memory continues the one before it. */
+function splitByDevice([first, ...others]: Group, labelOf: (row: Row) => string): readonly Group[] {
+  let last: [Row, ...Row[]] = [first];
+  const machines = [last];
+  const seen = new Map([[labelOf(first), 1]]);
+  for (const row of others) {
+    const label = labelOf(row);
+    const index = label === '' ? machines.length : (seen.get(label) ?? 0);
+    seen.set(label, index + 1);
+    const own = first.number('memory') && !row.number('memory') ? last : machines[index];
+    own?.push(row);
+    last = own ?? [row];
+    if (!own) machines.push(last);
+  }
+  return machines;
 }
 
 /** Joins the rows of a list that has one for each network adapter or disk. */
@@ -114,24 +131,33 @@ class DeviceRows {
   readonly #sizes: readonly Column[];
   readonly #adapters: readonly Column[];
   readonly #disks: readonly Column[];
+  /** The columns that name one adapter or disk. */
+  readonly #labels: readonly Column[];
   /** The columns that describe the virtual machine itself. */
   readonly #own: readonly Column[];
 
   constructor(private readonly source: InventorySheet) {
-    const { headers, columns } = source;
+    const { headers, columns, sheet } = source;
     const read = new Set([...columns.values()].flat());
     const unread = (pattern: RegExp): readonly Column[] =>
       headers.filter((one) => !read.has(one) && pattern.test(one.key));
     this.#sizes = sizeFields.flatMap((field) => columns.get(field) ?? []);
     this.#adapters = unread(deviceColumns.adapter);
     this.#disks = unread(deviceColumns.disk);
+    this.#labels = [
+      ...this.#adapters.filter(({ key }) => deviceLabels.adapter.test(key)),
+      ...this.#disks.filter(
+        ({ key, index }) =>
+          deviceLabels.disk.test(key) || sheet.rows.some((cells) => deviceLabels.diskCell.test(cellText(cells[index]))),
+      ),
+    ];
     const devices = new Set([...this.#sizes, ...this.#adapters, ...this.#disks]);
     this.#own = headers.filter((one) => !devices.has(one) && (read.has(one) || !one.unit));
   }
 
   combine(rows: readonly Row[], report: ImportReport): readonly Row[] {
     const hasIds = rows.some((row) => idOf(row) !== undefined);
-    const groups = hasIds ? groupsById(rows) : this.#groupsByName(rows);
+    const groups = hasIds ? groupsById(rows) : this.#groupsByName(rows, report);
     const repeated = groups.filter(({ length }) => length > 1);
     const perDisk = sizeFields.filter((field) => this.#isPerDisk(field, repeated));
     return groups.map(([first, ...others]) => {
@@ -140,30 +166,47 @@ class DeviceRows {
         'assumed',
         first.text('name') ?? '',
         (names) =>
-          `Several rows are combined to one virtual machine, because they only describe its adapters or disks: ${names}.`,
+          `Several rows are combined to one virtual machine, because they only describe its adapters or disks: ${names}. Its memory counts once: if they are several, give them different names.`,
       );
       return this.#join([first, ...others], perDisk);
     });
   }
 
-  /** Rows that follow each other and only differ in their devices. None are joined if the names do not tell the virtual machines apart. */
-  #groupsByName(rows: readonly Row[]): readonly Group[] {
-    const groups: [Row, ...Row[]][] = [];
-    for (const row of rows) {
-      const last = groups.at(-1);
+  /** Rows that only differ in their devices. An empty cell repeats that of the row above. */
+  #equalRows(rows: readonly Row[]): readonly Group[] {
+    let above: Row | undefined;
+    const keyOf = (row: Row): unknown => {
       const agrees = ({ index }: Column): boolean =>
-        ['', cellText(last?.[0].cells[index])].includes(cellText(row.cells[index]));
-      if (last && row.text('name') !== undefined && this.#own.every(agrees)) last.push(row);
-      else groups.push([row]);
-    }
-    const names = new Set(groups.map(([first]) => first.text('name'))).size;
-    const differIn = (columns: readonly Column[]): boolean =>
-      groups.some((group) => differs(group, (row) => textsIn(row, columns)));
-    const isByDevice =
-      names > groups.length * 0.7 &&
-      groups.every(({ length }) => length <= maxDevices) &&
-      (differIn(this.#disks) || (names > 1 && differIn([...this.#sizes, ...this.#adapters])));
-    return isByDevice ? groups : rows.map((row) => [row]);
+        ['', cellText(above?.cells[index])].includes(cellText(row.cells[index]));
+      if (!above || row.text('name') === undefined || !this.#own.every(agrees)) above = row;
+      return row.text('name') === undefined ? row : textsIn(above, this.#own);
+    };
+    return [...groupBy(rows, keyOf).values()];
+  }
+
+  /** Joins equal rows if a column names their devices. None are joined if the names do not tell the virtual machines apart. */
+  #groupsByName(rows: readonly Row[], report: ImportReport): readonly Group[] {
+    const equal = this.#equalRows(rows);
+    const names = new Set(equal.map(([first]) => first.text('name'))).size;
+    const areNamed =
+      names > equal.length * 0.7 &&
+      equal.every(({ length }) => length <= maxDevices) &&
+      (names > 1 || this.#labels.some((column) => this.#disks.includes(column)));
+    if (!areNamed) return rows.map((row) => [row]);
+    const machines = equal.flatMap((group) => {
+      const split = splitByDevice(group, (row) => textsIn(row, this.#labels).trim());
+      if (split.length > 1)
+        report.collect(
+          'assumed',
+          group[0].text('name') ?? '',
+          (list) =>
+            `Rows with the same name count as several virtual machines: ${list}. If they are the disks or adapters of one, add a column "ID" with one value for each virtual machine.`,
+        );
+      return split;
+    });
+    // Subtotals are found by the rows above them, so the order stays.
+    const byFirstRow = new Map(machines.map((group) => [group[0], group]));
+    return rows.map((row) => byFirstRow.get(row)).filter((group) => group !== undefined);
   }
 
   /** Checks whether a size is that of one disk, and not the total that each row repeats. */
@@ -172,15 +215,7 @@ class DeviceRows {
     if (key === undefined) return false;
     const hasDisks =
       !/total|provisioned|use/.test(key) && groups.some((group) => differs(group, (row) => textsIn(row, this.#disks)));
-    return (
-      hasDisks ||
-      groups.some((group) =>
-        differs(
-          group.filter((row) => row.number(field)),
-          (row) => row.number(field),
-        ),
-      )
-    );
+    return hasDisks || groups.some((group) => differsIn(group, field));
   }
 
   #join(rows: Group, perDisk: readonly Field[]): Row {

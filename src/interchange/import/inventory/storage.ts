@@ -76,6 +76,7 @@ export class InventoryStorage {
   readonly #rawDisks: Draft[] = [];
   /** The bytes of the files on each volume, by its name in lower case; NaN if a file has no size. */
   readonly #stored = new Map<string, number>();
+  #hasDisks: boolean | undefined;
 
   constructor(
     private readonly inventory: Inventory,
@@ -125,6 +126,12 @@ export class InventoryStorage {
     return [...vhds, ...passthrough];
   }
 
+  /** Returns the folder of a virtual machine if the input has its storage, but no disks at all. It makes the machine depend on the volume. */
+  folderOf({ unlistedStorage }: InventoryMachine, folder: string): string | undefined {
+    this.#hasDisks ??= this.inventory.machines.some(({ disks }) => disks.length > 0);
+    return unlistedStorage === undefined || this.#hasDisks ? undefined : `${volumePath(defaultVolume)}\\${folder}`;
+  }
+
   /** Returns the storage block and its disks; none if the input has no sizes. Call it after `disksOf`. `isNew`: for new nodes. */
   blocks(isNew: boolean): readonly Draft[] {
     this.#reportPaths();
@@ -168,7 +175,7 @@ export class InventoryStorage {
       this.report.add(
         'assumed',
         defaultVolume,
-        `The input does not say which datastores hold the virtual machines: one Cluster Shared Volume, ${defaultVolume}, has the size of all provisioned storage.`,
+        `Without their disks, the virtual machines are not assigned to datastores: all are on one Cluster Shared Volume, ${defaultVolume}, which has the size of all provisioned storage.`,
       );
     }
     return all.map(({ name, size }): Draft => ({
@@ -184,6 +191,7 @@ export class InventoryStorage {
   #datastores(used: ReadonlyMap<string, string>): readonly Pick<Datastore, 'name' | 'size'>[] {
     const findHost = hostFinder(this.inventory.hosts);
     const ownHosts = ({ hosts }: Datastore): number => hosts.filter((host) => findHost(host)).length;
+    const hasDatastores = this.inventory.machines.some(({ disks }) => disks.some((disk) => datastoreOf(disk)));
     const byName = groupBy(this.inventory.datastores, ({ name }) => name.toLowerCase());
     return [...byName].flatMap(([key, all]) => {
       const own = all.filter((one) => ownHosts(one) > 0);
@@ -192,10 +200,10 @@ export class InventoryStorage {
       if (used.has(key))
         return { name: first.name, size: others.reduce((sum, one) => sum && one.size && sum + one.size, first.size) };
       if (own.length > 0 || first.hosts.length === 0)
-        this.report.collect(
-          'left_out',
-          first.name,
-          (names) => `Datastores that hold no disk of an imported virtual machine, and do not count: ${names}.`,
+        this.report.collect('left_out', first.name, (names) =>
+          hasDatastores
+            ? `Datastores that hold no disk of an imported virtual machine, and do not count: ${names}.`
+            : `These datastores do not count, because the input does not say which disks they hold: ${names}.`,
         );
       return [];
     });

@@ -1,4 +1,4 @@
-/** Finds the rows of a list that hold sums of other rows. */
+/** Finds the rows of a list that hold sums or averages of other rows. */
 import type { ImportReport } from '../remark';
 
 const words =
@@ -13,9 +13,14 @@ const withWord = new RegExp(`(?:^|[\\s(:])${words}(?:$|[\\s):])`, 'i');
 /** The name has it as a part, as `Prod_Total` does. A virtual machine can have such a name, too. */
 const withPart = new RegExp(`(?:^|[^a-z])${words}(?:$|[^a-z])`, 'i');
 
-/** Checks whether a text has a word for sums. */
-export function hasWordForSums(text: string): boolean {
-  return withWord.test(text);
+const statistic = /^(?:average|avg|minimum|maximum|durchschnitt|mittelwert|anzahl|moyenne)\W*$/i;
+
+/** A virtual machine can have one of these names, too. */
+const shortStatistic = /^(?:mean|median|min|max|count)\W*$/i;
+
+/** Checks whether a text has a word for sums, or is one such as `Average`. */
+export function namesSummary(text: string): boolean {
+  return withWord.test(text) || statistic.test(text);
 }
 
 /** Subtotals are nested, so a sum can begin after any of this many earlier ones. */
@@ -26,74 +31,132 @@ const isAbout = (one: number, other: number): boolean => one > 0 && Math.abs(one
 interface Row {
   readonly name: string;
   readonly memory: number;
+  /** Its other numbers, such as processors and storage; 0 for an empty cell. */
+  readonly others: readonly number[];
   /** Whether it has a value that a sum does not have, such as a state. */
   readonly isDescribed: boolean;
 }
 
-/** Returns the rows whose memory is that of the group of rows before them. `leastRows`: how many rows such a group must have. */
-function sumsOfRowsBefore(rows: readonly Row[], leastRows: (row: Row) => number): readonly Row[] {
-  const nothing = { count: 0, memory: 0 };
+/** What makes a row the sum of a group: how many rows that has at least, and whether the memory alone decides. */
+interface Evidence {
+  readonly rows: number;
+  readonly isMemoryEnough?: boolean;
+}
+
+/** Returns the rows that are the sum of the group of rows before them. */
+function sumsOfRowsBefore(rows: readonly Row[], evidenceFor: (row: Row) => Evidence | undefined): readonly Row[] {
+  const nothing = { count: 0, memory: 0, others: [] as readonly number[] };
   let total = nothing;
   // The totals before each group.
   const starts: (typeof total)[] = [];
   return rows.filter((row) => {
-    const least = leastRows(row);
+    const evidence = evidenceFor(row);
+    const hasOthers = ({ others }: typeof total): boolean =>
+      row.others.every((value, at) => value === 0 || isAbout(value, (total.others[at] ?? 0) - (others[at] ?? 0)));
     const isSum =
-      least <= total.count &&
+      evidence !== undefined &&
       [nothing, ...starts.slice(-maxNested)].some(
-        ({ count, memory }) => total.count - count >= least && isAbout(row.memory, total.memory - memory),
+        (start) =>
+          total.count - start.count >= evidence.rows &&
+          isAbout(row.memory, total.memory - start.memory) &&
+          (evidence.isMemoryEnough === true || hasOthers(start)),
       );
     if (isSum || row.memory === 0) starts.push(total);
-    else total = { count: total.count + 1, memory: total.memory + row.memory };
+    if (!isSum)
+      total = {
+        count: total.count + Math.sign(row.memory),
+        memory: total.memory + row.memory,
+        others: row.others.map((value, at) => value + (total.others[at] ?? 0)),
+      };
     return isSum;
   });
 }
 
-/**
- * Leaves out the rows with the sums of a table. A row that has none of the `descriptive` fields is one if its name is a word for sums, or if it has
- * more memory than any row with such a field. A row whose memory is that of the group above or below it is one if its name has such a word, or if
- * only it lacks these fields.
- */
+function byName({ name, isDescribed }: Row): Evidence | undefined {
+  if (withWord.test(name)) return { rows: 1, isMemoryEnough: !isDescribed };
+  return !isDescribed && withPart.test(name) ? { rows: 2 } : undefined;
+}
+
+/** Sizes are often powers of two, so one machine can have the memory and processors of two others. A sum needs more rows or numbers than that. */
+function byNumbers({ others }: Row): Evidence | undefined {
+  const count = others.filter((value) => value > 0).length;
+  return count === 0 ? undefined : { rows: count === 1 ? 3 : 2 };
+}
+
+/** Returns the rows that are totals, and those that only may be. */
+function findSums(rows: readonly Row[]): { readonly sums: ReadonlySet<Row>; readonly doubtful: ReadonlySet<Row> } {
+  const described = rows.filter(({ isDescribed }) => isDescribed);
+  const areMostDescribed =
+    described.length > 0 && described.length >= rows.filter(({ name }) => !namesSummary(name)).length / 2;
+  const isBare = ({ isDescribed }: Row): boolean => !isDescribed && areMostDescribed;
+  const isStatistic = (row: Row): boolean =>
+    statistic.test(row.name) ? !row.isDescribed : shortStatistic.test(row.name) && isBare(row);
+  const listed = rows.filter((row) => !isStatistic(row));
+  const sums = new Set([
+    ...rows.filter((row) => isStatistic(row) || (!row.isDescribed && onlyWord.test(row.name))),
+    ...sumsOfRowsBefore(listed, (row) => byName(row) ?? (isBare(row) ? byNumbers(row) : undefined)),
+    ...sumsOfRowsBefore(listed.toReversed(), byName),
+  ]);
+  const kept = rows.filter((row) => !sums.has(row));
+  const largest = described.reduce((max, { memory }) => Math.max(max, memory), 0);
+  const isNamed = ({ name, memory, isDescribed }: Row): boolean =>
+    !isDescribed && memory > 0 && (withWord.test(name) || shortStatistic.test(name));
+  const doubtful = new Set([
+    ...kept.filter((row) => isNamed(row) || (isBare(row) && row.memory > largest)),
+    ...sumsOfRowsBefore(kept, (row) => (isBare(row) ? { rows: 2, isMemoryEnough: true } : undefined)),
+  ]);
+  return { sums, doubtful };
+}
+
+/** How to find the totals in one kind of list. */
+export interface SumSigns<Field extends string> {
+  /** The fields that a total does not have. */
+  readonly descriptive: readonly Field[];
+  /** The numbers beside the memory that a total can have. */
+  readonly numbers: readonly Field[];
+  /** Whether a row that may be a total counts. More virtual machines are the worse outcome, and so are fewer hosts. */
+  readonly countsInDoubt: boolean;
+}
+
+/** Leaves out the rows with the sums of a table, and reports those that may be sums. */
 export function withoutSums<
   Field extends string,
   T extends {
     readonly text: (field: Field | 'name') => string | undefined;
-    readonly number: (field: 'memory') => number | undefined;
+    readonly number: (field: Field | 'memory') => number | undefined;
   },
->(all: readonly T[], descriptive: readonly Field[], report: ImportReport): readonly T[] {
+>(all: readonly T[], { descriptive, numbers, countsInDoubt }: SumSigns<Field>, report: ImportReport): readonly T[] {
   const rows = all.map((row) => ({
     row,
     name: row.text('name') ?? '',
     memory: row.number('memory') ?? 0,
+    others: numbers.map((field) => row.number(field) ?? 0),
     isDescribed: descriptive.some((field) => row.text(field) !== undefined),
   }));
-  const described = rows.filter(({ isDescribed }) => isDescribed);
-  const largest = described.length === 0 ? Infinity : described.reduce((max, { memory }) => Math.max(max, memory), 0);
   const named = rows.filter(({ name }) => name !== '');
-  const byName = ({ name, isDescribed }: Row): number =>
-    hasWordForSums(name) ? 1 : !isDescribed && withPart.test(name) ? 2 : Infinity;
-  const byBareness = ({ isDescribed }: Row): number =>
-    !isDescribed && described.length > rows.length / 2 ? 2 : Infinity;
-  const sums = new Set([
-    ...named.filter(({ name, memory, isDescribed }) => !isDescribed && (onlyWord.test(name) || memory > largest)),
-    ...sumsOfRowsBefore(named, (row) => Math.min(byName(row), byBareness(row))),
-    ...sumsOfRowsBefore(named.toReversed(), byName),
-  ]);
-  const kept = named.filter((row) => !sums.has(row));
+  const { sums, doubtful } = findSums(named);
   for (const row of named) {
     if (sums.has(row)) report.collect('left_out', row.name, (names) => `Left out as totals: ${names}.`);
-    else if (!row.isDescribed && row.memory > 0 && hasWordForSums(row.name))
+    else if (doubtful.has(row) && countsInDoubt)
       report.collect(
         'assumed',
         row.name,
         (names) =>
-          `These rows are named like totals, but are not the sum of the rows beside them: ${names}. They count: if they are totals, delete them.`,
+          `These rows may be totals, by their name or their memory: ${names}. They count: if they are totals, delete them.`,
+      );
+    else if (doubtful.has(row))
+      report.collect(
+        'left_out',
+        row.name,
+        (names) =>
+          `These rows may be totals, by their name or their memory: ${names}. They do not count: if they are hosts, fill in their cluster.`,
       );
   }
-  const [last, ...others] = kept.toReversed();
+  const kept = rows.filter((row) => !sums.has(row) && (countsInDoubt || !doubtful.has(row)));
+  const [last, ...others] = kept.filter(({ name }) => name !== '').toReversed();
   if (
     last &&
-    described.length === 0 &&
+    !rows.some(({ isDescribed }) => isDescribed) &&
     others.length > 2 &&
     last.memory > 0 &&
     last.memory === others.reduce((sum, { memory }) => sum + memory, 0)
@@ -103,5 +166,5 @@ export function withoutSums<
       last.name,
       `The last row, ${last.name}, has the memory of all others together. It counts: if it is their sum, delete it.`,
     );
-  return rows.filter((row) => !sums.has(row)).map(({ row }) => row);
+  return kept.map(({ row }) => row);
 }

@@ -7,6 +7,7 @@ import {
   inventoryFields,
   columnKeys,
   inventoryUnits,
+  isId,
   quantityColumns,
   relevantColumn,
   type InventoryField,
@@ -106,8 +107,12 @@ export class TableReader<Kind extends TableKind> {
   rows(): readonly InventoryRow<Kind>[] {
     const { kind, sheet, columns } = this.table;
     const hasIds = columns.has('id') && (kind !== 'disks' || columns.has('path'));
-    const rows = hasIds ? new Map(sheet.rows.map((row) => [JSON.stringify(row), row])).values() : sheet.rows;
-    return Array.from(rows, (cells) => this.#rowOf(cells));
+    const rows = sheet.rows.map((cells) => this.#rowOf(cells));
+    const keyOf = ({ cells }: InventoryRow<Kind>): unknown =>
+      kind !== 'machines' || columns.get('id')?.some(({ index }) => isId(cellText(cells[index])))
+        ? JSON.stringify(cells)
+        : cells;
+    return hasIds ? [...new Map(rows.map((row) => [keyOf(row), row])).values()] : rows;
   }
 
   #rowOf(cells: readonly Cell[]): InventoryRow<Kind> {
