@@ -46,8 +46,8 @@ function spansOf(document: Document, edits: readonly Edit[]): PlacedEdit[] {
 
 /**
  * Applies preferred fixes until none is left. `only` restricts them to one code, or to codes for which the function
- * returns true. A fix is skipped if it does not remove its finding or causes a new error. Running it again changes
- * nothing.
+ * returns true. A fix is skipped if it does not remove its finding or causes a new error, other than in text that
+ * could not be read before. Running it again changes nothing.
  */
 export function fixAll(documents: readonly Document[], only?: string | ((code: string) => boolean)): FixResult {
   const isWanted = typeof only === 'string' ? (code: string): boolean => code === only : (only ?? (() => true));
@@ -190,9 +190,9 @@ function isImprovement(
   after: readonly Finding[],
   candidates: readonly Candidate[],
 ): boolean {
-  // The content of an unknown block or attribute is not read. What its fix reveals is fixed in the next round.
   const revealsContent = candidates.every(({ finding }) => finding.code.startsWith('language/unknown-'));
-  const isLeft = ({ code, fixes }: Finding): boolean => !syntaxCodes.has(code) || !fixes.some((fix) => fix.preferred);
+  const isBlocks = candidates.every(({ finding }) => finding.code === 'language/unknown-block');
+  const isLeft = (finding: Finding): boolean => !mayBeRevealed(finding, isBlocks);
   if (revealsContent && !after.every(isLeft) && isImprovement(before, after.filter(isLeft), candidates)) return true;
   const fixed = countByCode(candidates.map(({ finding }) => finding));
   const old = countByCode(before);
@@ -207,6 +207,16 @@ function isImprovement(
   return [...errors].every(
     ([code, count]) => count <= (oldErrors.get(code) ?? 0) || (mayReveal && !code.startsWith('language/')),
   );
+}
+
+/**
+ * The content of an unknown block or attribute is not read, so its fix can reveal errors that were there before. In an
+ * attribute, a value without any fix rather shows that another attribute was meant.
+ */
+function mayBeRevealed({ code, fixes }: Finding, inBlock: boolean): boolean {
+  if (syntaxCodes.has(code) && fixes.some(({ preferred }) => preferred)) return true;
+  if (inBlock) return code.startsWith('language/') && code !== 'language/unknown-block' && code !== 'language/syntax';
+  return code === 'language/wrong-type' && fixes.length > 0;
 }
 
 function countByCode(findings: readonly Finding[]): ReadonlyMap<string, number> {

@@ -30,6 +30,7 @@ import { featureMissing } from './rules/node/feature-missing';
 import { hyperVRoleMissing } from './rules/node/hyper-v-role-missing';
 import { processorsDiffer } from './rules/node/processors-differ';
 import { singleNode } from './rules/node/single';
+import { tooFewProcessors } from './rules/node/too-few-processors';
 import { updateMissing } from './rules/node/update-missing';
 import { updatesDiffer } from './rules/node/updates-differ';
 import { diskOnly } from './rules/quorum/disk-only';
@@ -130,6 +131,7 @@ export const allRules: readonly Rule[] = [
   updatesDiffer,
   singleNode,
   processorsDiffer,
+  tooFewProcessors,
   singlePath,
   directLink,
   uplinkLoop,

@@ -13,14 +13,21 @@ const badRun = /[^\s{}[\]()=,;"#]+/y;
 const otherQuotes = /['‘’‚][^'‘’"\r\n]*['‘’]|[“”„«»][^“”«»"\r\n]*[“”«»"]/y;
 /** A Windows path without quotes. Its folders and file can contain spaces. */
 const pathWithSpaces = /(?:[A-Za-z]:|\\)\\(?:[^\s{}[\]=,;"#]| (?=[^\s{}[\]=,;"#]*(?:\\|\.[A-Za-z]{2,5}(?![^\s]))))+/y;
+/** `!SQL` or `!=`. It has no fix, because leaving it out would reverse the meaning. */
+const negation = /!+[\p{L}\p{N}="$(]/uy;
 /** Marks around words in PowerShell, YAML and templates: `$true`, `<name>`, `-Name`. */
-const foreignMarks = /^[$@<`~&*!-]+(?=[A-Za-z0-9])|[>`.!?]+$/g;
+const foreignMarks = /^[$@<`~&*-]+(?=[A-Za-z0-9])|[>`.!?]+$/g;
 /**
  * Invisible characters without a meaning in names or paths. They come from copied text: Windows adds U+202A to a path
  * that is copied from the properties of a file, and web pages add U+200B to long names.
  */
 const hidden = /[\u200B\u200E\u200F\u202A-\u202E\u2060-\u2064]/;
 const allHidden = new RegExp(hidden, 'g');
+
+/** Checks whether a line has a `!` that negates something. */
+export function hasNegation(line: string): boolean {
+  return new RegExp(negation.source, 'u').test(line.replaceAll(/"[^"]*"/g, '""'));
+}
 
 /** Returns the word that ends at `at`, if the following text belongs to it. */
 export function wordBefore(at: number, tokens: readonly Token[]): Token | undefined {
@@ -36,6 +43,10 @@ export function lexInvalid(text: string, at: number, tokens: Token[], push: Push
   const end = at + bad.length;
   if (/\s/.test(character)) return at + 1;
   if (hidden.test(character) && (!prefix || withoutHidden(bad) === '')) return at + 1;
+  if (prefix ? text.startsWith('!=', at) : matchAt(negation, text, at) !== '') {
+    report("The language has no '!'. Write the state or value that you mean.", at, at + 1);
+    return at + 1;
+  }
   if (bad === ':' && prefix?.text.length !== 1 && lexColon(at, tokens, push, report)) return end;
   if (prefix) {
     tokens.pop();

@@ -34,6 +34,8 @@ export interface NumberValue {
   readonly value: number;
   readonly unit: string | undefined;
   readonly text: string;
+  /** `1,024` can be 1024 or a fraction, so nothing is computed with its value. */
+  readonly isAmbiguous?: true;
 }
 
 /** A list such as `[a, b]`. */

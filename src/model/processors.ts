@@ -34,6 +34,11 @@ export function logicalProcessorsOf({ processors, cores }: Processors): number |
   return processors ?? (cores && cores * threadsPerCore);
 }
 
+/** Checks whether the two numbers of a node contradict each other. */
+export function hasFewerProcessorsThanCores({ processors = Infinity, cores = 0 }: Processors): boolean {
+  return processors < cores;
+}
+
 /** Virtual processors for each core with which new hardware is planned: the default of the sizer of ODIN for Azure Local. */
 export const usualPerCore = 4;
 

@@ -258,8 +258,12 @@ function checkWithin(
   const isAboutService = term.kind === 'state' && isAvailable(term.state.text);
   const subject = isAboutService ? findSubject(run.cluster, term.subject) : undefined;
   const claim = subject ? claimInService(run, subject, reported) : reported;
-  if (!holdsBefore(run, reported, window.from_ms)) return look(run, claim, window, true);
-  return checkLasting(run, claim, window, input);
+  const judgement = holdsBefore(run, reported, window.from_ms)
+    ? checkLasting(run, claim, window, input)
+    : look(run, claim, window, true);
+  if (!judgement || judgement.passed) return judgement;
+  const late = look(run, claim, { from_ms: window.to_ms, to_ms: Infinity }, true);
+  return late?.passed ? { ...judgement, detail: `${judgement.detail}, then ${late.detail}` } : judgement;
 }
 
 function checkTerm(

@@ -15,7 +15,7 @@ describe('fixes that declare what is missing', () => {
     [
       'a name with a mark of snippets is made harmless where there is a placeholder',
       'cluster C { }\ngroup G { owner = "A$CLIPBOARD" }',
-      [['node "A\\$CLIPBOARD" { memory = ${1:4GB} }', true]],
+      [['node "A\\$CLIPBOARD" { memory = ${1:64GB} }', true]],
     ],
     [
       'and stays as it is where there is none',

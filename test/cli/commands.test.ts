@@ -91,7 +91,7 @@ const calls: readonly (readonly [readonly string[], number, RegExp, RegExp?])[] 
   [
     ['test', sound, impatient],
     1,
-    /FAILED: HostA fails\n.*impatient\.hacluster:28:3: expected VM1 online on HostB within 3s: .+\n1 scenario passed, 1 failed/,
+    /FAILED: HostA fails\n.*impatient\.hacluster:28:3: expected VM1 online on HostB within 3s: .+ at 3 s, then online on HostB.* at .+\n1 scenario passed, 1 failed/,
   ],
   [
     ['test', unnoticed],
@@ -177,6 +177,14 @@ describe('standard input', () => {
     expect(outcome.stdout).toMatch(stdout);
     expect([outcome.status, outcome.stderr]).toEqual([exit, '']);
   });
+});
+
+it.each([
+  ['cluster C\nnode A { memory = 8GB }\n', 'there is no scenario'],
+  ['cluster C\nnode A { memory = 8GB }\nscenario S { at 0s fail node A }\n', "no scenario has an 'expect' line"],
+])('test says that nothing was tested: %j', async (design, why) => {
+  const { status, stderr } = await run(['test', '-'], design);
+  expect([status, stderr]).toEqual([0, `hacluster: nothing was tested, because ${why}.\n`]);
 });
 
 describe('files are changed by --write and -o only', () => {

@@ -98,7 +98,7 @@ describe('the output of simulate and test', () => {
     expect([name, passed]).toEqual(['One', false]);
     expect(expectations.map((one) => [one.text, one.passed, one.detail])).toEqual([
       ['S online on HV-02 within 1m', true, 'online on HV-02 at 6 s'],
-      ['S online on HV-02 within 3s', false, 'offline on HV-01 at 4 s'],
+      ['S online on HV-02 within 3s', false, 'offline on HV-01 at 4 s, then online on HV-02 at 6 s'],
       ['cluster stopped', false, 'the cluster is running at 6 s'],
     ]);
   });

@@ -17,8 +17,12 @@ describe('an expectation with "within"', () => {
   it.each([
     ['at 0s fail node B; expect SQL online within 10m', true, 'online on A at 0 s'],
     ['at 0s fail node A; expect SQL online within 5m', true, 'online on B (still booting) at 4 min 41 s'],
-    ['at 0s fail node A; expect SQL online within 1m', false, 'offline on A at 1 min'],
-    ['at 0s fail node A; expect Files online within 5s', false, 'offline on A at 5 s'],
+    [
+      'at 0s fail node A; expect SQL online within 1m',
+      false,
+      'offline on A at 1 min, then online on B (still booting) at 4 min 41 s',
+    ],
+    ['at 0s fail node A; expect Files online within 5s', false, 'offline on A at 5 s, then online on B at 28 s'],
     ['at 0s fail storage SAN; expect SQL online within 10m', false, 'down, although reported as online on A at 10 min'],
     [
       'at 0s fail storage SAN; expect group SQL online within 10m',

@@ -49,7 +49,8 @@ export function addToCluster(disk: Disk): Fix {
  */
 export function configurationBlock(name: string, path: string, provider: string | undefined): string {
   const dependency = provider === undefined ? [] : [`depends_on = ${writeTerm(provider)}`];
-  const lines = [`path       = ${writeString(path)}`, ...dependency].map((line) => `\n  ${line}`);
+  const key = provider === undefined ? 'path' : 'path'.padEnd('depends_on'.length);
+  const lines = [`${key} = ${writeString(path)}`, ...dependency].map((line) => `\n  ${line}`);
   return `virtual_machine_configuration ${writeName(name)} {${lines.join('')}\n}`;
 }
 

@@ -3,12 +3,15 @@
 import type { Edit } from '../../language/declaration';
 import { endOfLine, type Span } from '../../language/span';
 import { writeName, writeString } from '../../language/tokens';
+import type { Attribute } from '../../language/tree';
+import { suggestRoleSetting } from '../../model/bind/suggestions';
 import type { Disk, VirtualMachine } from '../../model/elements';
 import { plainMarkdown as plain } from '../../model/markdown';
 import { formatList } from '../../util/text';
 import { endWithComments, insertAtEnd, leadingLines, removeBlock } from '../edits/groups';
 import { addDiskResources, configurationBlock, nameConfiguration } from '../edits/resources';
 import {
+  containsComment,
   deeperIndentation,
   editedText,
   indentationOf,
@@ -84,7 +87,7 @@ function joinGroup(
   const lines = parts.flatMap((one) => [
     ...configurationLines(one, indentation),
     ...leadingLines(documents, one.machine).map((line) => indentation + line),
-    ...machineLines(one, indentation),
+    ...machineLines(one, indentation, []),
   ]);
   return [
     ...(disks.length > 0 ? [addDiskResources(cluster, group, disks)] : []),
@@ -108,14 +111,19 @@ function newGroup(
   const indentation = deeperIndentation(base);
   const comments = (machine: VirtualMachine): readonly string[] =>
     isAlone ? [] : leadingLines(design.documents, machine);
+  const settings = roleSettingsIn(chosen.machine);
+  if (owner) settings.delete('owner');
   const lines = [
     `group ${writeName(name)} {`,
     ...(owner ? [`${indentation}owner = ${writeName(owner.name)}`] : []),
+    ...[...settings].map(
+      ([setting, item]) => indentation + setting + declaration.text.slice(item.name.span.end, item.span.end),
+    ),
     ...disks.map((disk) => `${indentation}${diskResourceKeyword(design.cluster, disk)} ${writeName(disk.name)}`),
     ...parts.flatMap((one) => [
       ...configurationLines(one, indentation),
       ...comments(one.machine).map((line) => indentation + line),
-      ...machineLines(one, indentation, base),
+      ...machineLines(one, indentation, [...settings.values()], base),
     ]),
     `${base}}`,
   ];
@@ -126,6 +134,17 @@ function newGroup(
     { place: { declaration, span }, newText: lines.join(lineBreakOf(declaration)) },
     ...others.flatMap(({ machine }) => removeBlock(design.documents, machine)),
   ];
+}
+
+/** Returns the attributes of a virtual machine that only a group has, such as `priority`, by their names there. */
+function roleSettingsIn({ block, declaration }: VirtualMachine): Map<string, Attribute> {
+  const settings = new Map<string, Attribute>();
+  for (const item of block.items) {
+    if (item.kind !== 'attribute' || containsComment(declaration, item.span)) continue;
+    const name = suggestRoleSetting(item.name.text);
+    if (name !== undefined && !settings.has(name)) settings.set(name, item);
+  }
+  return settings;
 }
 
 function startsLine({ block, declaration: { text } }: VirtualMachine): boolean {
@@ -141,15 +160,19 @@ function configurationLines({ configuration }: MachineParts, indentation: string
 }
 
 /**
- * Returns the block of a virtual machine for its group, including comments after it. `base` is its current indentation.
+ * Returns the block of a virtual machine for its group, including comments after it. `moved`: attributes that the group
+ * gets. `base` is its current indentation.
  */
 function machineLines(
   { machine, configuration, providers, paths }: MachineParts,
   indentation: string,
+  moved: readonly Attribute[],
   base = indentationOf(machine.declaration.text, machine.block.span.start),
 ): readonly string[] {
   const { declaration, block } = machine;
-  const removed = block.items.filter((item) => item.kind === 'attribute' && standaloneOnly.has(item.name.text));
+  const removed = block.items.filter(
+    (item) => item.kind === 'attribute' && (standaloneOnly.has(item.name.text) || moved.includes(item)),
+  );
   const kept = { ...machine, block: { ...block, items: block.items.filter((item) => !removed.includes(item)) } };
   const changes = [
     ...removed.map((item) => removeStatement(declaration, item.span)),

@@ -83,7 +83,7 @@ function checkMachine(design: Checked, parts: MachineParts, draft: PlanDraft, ad
   if (!configuration && machine.vhds.length === 0) {
     addCheck(
       'error',
-      `${name} has no virtual hard disk, so the folder of its configuration is unknown. Set configuration_path.`,
+      `${name} has no virtual hard disk, so the folder of its configuration is unknown. Add one with vhd "PATH", or set configuration_path.`,
     );
   }
   for (const ref of dependencyTermsOf(machine.values.depends_on)) {

@@ -3,13 +3,24 @@
  * known while one declaration is parsed.
  */
 
-import type { Finding, Fix, Place } from '../../language/declaration';
+import type { Edit, Finding, Fix, Place } from '../../language/declaration';
 import { blockSchema } from '../../language/schema/schema';
 import { spanTouches } from '../../language/span';
-import type { Block, Item } from '../../language/tree';
-import { meansSharedVolume, suggestAttribute, suggestBlock } from '../../model/bind/suggestions';
+import { writeName } from '../../language/tokens';
+import type { Attribute, Block, Item } from '../../language/tree';
+import { impliedAttribute, suggestAttribute, suggestBlock, suggestRoleSetting } from '../../model/bind/suggestions';
 import type { Cluster } from '../../model/cluster';
-import { attributeIn, insertStatements, removeStatement, type BlockAt } from '../edits/text';
+import {
+  attributeIn,
+  editedText,
+  insertion,
+  insertStatements,
+  lineBreakOf,
+  removeKeepingComments,
+  removeStatement,
+  setAttribute,
+  type BlockAt,
+} from '../edits/text';
 import { attributeMoves, witnessMoves, type Nesting } from './misplaced';
 import { statementFixes } from './statements';
 
@@ -23,36 +34,69 @@ function nestingAt({ declaration, span }: Place): Nesting | undefined {
   }
 }
 
-/** `csv CSV1` is a disk that stays a Cluster Shared Volume. */
-function asSharedVolume(at: BlockAt, fix: Fix): Fix {
-  const schema = blockSchema('disk');
-  const { items } = at.block;
-  const isSet = items.some(
-    (item) => item.kind === 'attribute' && schema && suggestAttribute(item.name.text, schema) === 'shared_volume',
-  );
-  if (isSet) return fix;
-  const last = items.findLast((item) => item.kind === 'attribute');
-  const edits = [...fix.edits, insertStatements(at, ['shared_volume = true'], last)];
-  return { ...fix, title: 'Change to disk with shared_volume = true', edits };
+/** `csv CSV1` is a disk that stays a Cluster Shared Volume, and `antiaffinity` a rule that keeps roles apart. */
+function withImpliedAttribute(at: BlockAt, fix: Fix): Fix {
+  const { keyword, items } = at.block;
+  const implied = impliedAttribute(keyword.text);
+  const schema = blockSchema(suggestBlock(keyword.text, undefined) ?? '');
+  if (!implied || !schema) return fix;
+  const attributes = items.filter((item) => item.kind === 'attribute');
+  if (attributes.some(({ name }) => suggestAttribute(name.text, schema) === implied.name)) return fix;
+  const text = `${implied.name} = ${implied.value}`;
+  const edits = [...fix.edits, insertStatements(at, [text], attributes.at(-1))];
+  return { ...fix, title: `${fix.title} with ${text}`, edits };
+}
+
+/** Returns the edits that make `type = fileshare  path = …` a `witness`, whose kind follows from its value. */
+function asWitness({ block, declaration }: BlockAt): readonly Edit[] {
+  const attributes = block.items.filter((item) => item.kind === 'attribute');
+  const [witness, second] = attributes.filter(({ name }) => /^(?:path|share|disk|account)$/i.test(name.text));
+  if (!witness || second || attributeIn(block, 'witness')) return [];
+  const isKind = ({ name, value }: Attribute): boolean =>
+    /^(?:type|kind)$/i.test(name.text) &&
+    value !== undefined &&
+    'text' in value &&
+    /^(?:file[ _-]?share|share|disk|cloud)$/i.test(value.text);
+  return [
+    { place: { declaration, span: witness.name.span }, newText: 'witness' },
+    ...attributes.filter(isKind).map(({ span }) => removeKeepingComments(declaration, span)),
+  ];
 }
 
 /** Moves a `quorum` block from the top of a file into a cluster that has none. */
-function quorumMoves({ settings, quorum }: Cluster, { block, declaration }: BlockAt): readonly Fix[] {
+function quorumMoves({ settings, quorum }: Cluster, at: BlockAt): readonly Fix[] {
+  const { block, declaration } = at;
   if (!settings || quorum || !block.body) return [];
-  const text = `quorum ${declaration.text.slice(block.body.start, block.body.end).replaceAll('\r', '')}`;
+  const text = `quorum ${editedText(declaration, block.body, asWitness(at)).replaceAll('\r', '')}`;
   const edits = [
     removeStatement(declaration, block.span),
     insertStatements(settings, [text], settings.block.items.at(-1)),
   ];
-  return [{ title: `Move it to cluster ${settings.name}`, preferred: true, edits }];
+  const renamed = block.keyword.text === 'quorum' ? '' : ' as its quorum block';
+  return [{ title: `Move it to cluster ${settings.name}${renamed}`, preferred: true, edits }];
+}
+
+const maxStorages = 5;
+
+/** Returns the fixes for a disk without a storage: one for each storage, or one that declares the first. */
+function storageFixes({ storages }: Cluster, disk: BlockAt): readonly Fix[] {
+  const { block, declaration } = disk;
+  const useStorage = (name: string): Edit => setAttribute(disk, 'storage', writeName(name));
+  if (storages.all.length === 0) {
+    const storage = insertion(declaration, block.span.start, `storage SAN1${lineBreakOf(declaration)}`);
+    return [{ title: 'Put it on a new storage SAN1', preferred: false, edits: [storage, useStorage('SAN1')] }];
+  }
+  return storages.all
+    .slice(0, maxStorages)
+    .map(({ name }) => ({ title: `Put it on storage ${name}`, preferred: false, edits: [useStorage(name)] }));
 }
 
 /** Returns the fixes for an error in the header of a block. */
 function headerFixes(cluster: Cluster, nesting: Nesting, { code, fixes }: Finding): readonly Fix[] {
   const [own, parent] = nesting;
   const { keyword, label, body } = own.block;
-  if (code === 'language/unknown-block' && !parent && meansSharedVolume(keyword.text))
-    return fixes.map((fix) => asSharedVolume(own, fix));
+  if (code === 'language/unknown-block' && !parent && impliedAttribute(keyword.text))
+    return fixes.map((fix) => withImpliedAttribute(own, fix));
   if (suggestBlock(keyword.text, 'cluster') !== 'quorum' || (code === 'language/syntax' && !label)) return fixes;
   // The label is the witness, which the usual fix would remove.
   if (label && !attributeIn(own.block, 'witness')) return body ? [] : witnessMoves(cluster, nesting);
@@ -64,18 +108,24 @@ const codesOfReading: ReadonlySet<string> = new Set([
   'language/wrong-type',
   'language/unknown-attribute',
   'language/unknown-block',
+  'language/missing-attribute',
   'language/unresolved-reference',
 ]);
 
 /** Returns the findings, with the fixes for loosely written scenarios and for what is in the wrong block. */
 export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]): readonly Finding[] {
   const ofScenarios = new Map<Block, ReturnType<typeof statementFixes>>();
+  const unclustered = new Map(
+    findings.flatMap(({ code, place, fixes }) => (code === 'vm/not-highly-available' ? [[place.span, fixes]] : [])),
+  );
 
   const fixesOf = (finding: Finding): readonly Fix[] => {
     const { code, place, fixes } = finding;
     const nesting = nestingAt(place);
     if (!nesting) return fixes;
     const [{ block, declaration }] = nesting;
+    if (code === 'language/missing-attribute')
+      return block.keyword.text === 'disk' ? storageFixes(cluster, nesting[0]) : fixes;
     const top = nesting.at(-1)?.block ?? block;
     // Below `test "…"`, the lines are not read as statements yet, and a fix for a part of one would destroy it.
     const isUnreadScenario =
@@ -91,6 +141,9 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
       return isGuess && (fixes.length > 0 || code === 'language/unresolved-reference') ? fixes : intended;
     }
     if (item?.kind === 'attribute' && code === 'language/unknown-attribute') {
+      const clustering = unclustered.get(block.header);
+      if (clustering && suggestRoleSetting(item.name.text) !== undefined)
+        return clustering.map((fix) => ({ ...fix, preferred: false }));
       const moves = attributeMoves(cluster, nesting, item);
       return moves.length === 0 ? fixes : [...moves, ...fixes.map((fix) => ({ ...fix, preferred: false }))];
     }

@@ -1,6 +1,7 @@
 /** Reads a line of a scenario loosely: as names, times and keywords, with the usual other words for these. */
 
 import { lex } from '../../language/lexer';
+import { hasNegation } from '../../language/lexer-recovery';
 import { actionForms, expectedStates, subjectKinds, wordingsOf } from '../../language/schema/actions';
 import { millisecondsOf, unitForSpelling } from '../../language/schema/units';
 import type { Token } from '../../language/tokens';
@@ -133,8 +134,9 @@ function readPhrase(tokens: readonly Token[]): { readonly keyword: string; reado
   return undefined;
 }
 
-/** Splits a line into its parts. Undefined if it has a number that is not a time. */
+/** Splits a line into its parts. Undefined if it has a negation, or a number that is not a time. */
 export function readLoosely(text: string, cluster: Cluster): LooseLine | undefined {
+  if (hasNegation(text)) return undefined;
   const tokens = lex(text).tokens.filter(({ kind }) => kind !== 'end' && kind !== '=');
   const [names, times, found]: [Name[], Time[], string[]] = [[], [], []];
   const rest: string[] = [];

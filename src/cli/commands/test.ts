@@ -60,7 +60,16 @@ export function testCommand({ files, format }: TestCall, stdin: Uint8Array): Com
   const isSuccess = report.failed === 0 && report.files.every(({ errors }) => errors === undefined);
   const outcome = printedOutcome(printers[format](report, times), isSuccess);
   const refused = report.files.flatMap((file) => file.refused ?? []);
-  return refused.length === 0 ? outcome : { ...usageErrorOutcome(reportRefused(refused)), stdout: outcome.stdout };
+  if (refused.length > 0) return { ...usageErrorOutcome(reportRefused(refused)), stdout: outcome.stdout };
+  return isSuccess ? { ...outcome, stderr: nothingTested(report) } : outcome;
+}
+
+/** Returns the warning for a run that passes without checking anything; empty for other runs. */
+function nothingTested({ files }: TestReport): string {
+  const scenarios = files.flatMap((file) => file.scenarios);
+  if (scenarios.some(({ expectations }) => expectations.length > 0)) return '';
+  const why = scenarios.length === 0 ? 'there is no scenario' : "no scenario has an 'expect' line";
+  return `hacluster: nothing was tested, because ${why}.\n`;
 }
 
 function expectationLine({ file, range, text, detail }: ExpectationResult): string {

@@ -12,6 +12,7 @@ export interface ParsedLine {
   at: number;
   readonly end: number;
   readonly report: Cursor['report'];
+  readonly replaceReports: Cursor['replaceReports'];
   failed: boolean;
 }
 
@@ -28,7 +29,14 @@ export function takeLine(cursor: Cursor, begin = false): ParsedLine {
     if (token.kind === ']') depth -= 1;
     tokens.push(cursor.next());
   }
-  return { tokens, at: 0, end: cursor.lastEnd(), report: cursor.report.bind(cursor), failed: false };
+  return {
+    tokens,
+    at: 0,
+    end: cursor.lastEnd(),
+    report: cursor.report.bind(cursor),
+    replaceReports: cursor.replaceReports.bind(cursor),
+    failed: false,
+  };
 }
 
 /** Returns the next token of a line; undefined at its end. */
@@ -73,6 +81,8 @@ export function takeName(line: ParsedLine, what: string): Word | undefined {
 export function takeDuration(line: ParsedLine, after: string): NumberValue | undefined {
   const token = peekInLine(line);
   if (token?.kind !== 'number') {
+    // Quotation marks, which the lexer asks for around `1:30`, would not make it a time.
+    if (token?.kind === 'string' && !line.failed) line.replaceReports(spanOf(token));
     return reportLineProblem(
       line,
       `Expected a duration such as 30s after '${after}', found ${describeCurrentToken(line)}.`,

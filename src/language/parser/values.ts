@@ -93,8 +93,10 @@ function parsePrimary(cursor: Cursor, depth: number): Value | undefined {
   cursor.next();
   if (token.kind === 'name' || token.kind === 'string')
     return { kind: token.kind, span: spanOf(token), text: token.text };
-  if (token.kind === 'number') return parseNumber(cursor, depth === 0 ? takeDecimals(cursor, token) : token);
-  return undefined;
+  if (token.kind !== 'number') return undefined;
+  const whole = depth === 0 ? takeDecimals(cursor, token) : token;
+  const number = parseNumber(cursor, whole);
+  return whole !== token && mayBeThousands(whole) ? { ...number, isAmbiguous: true } : number;
 }
 
 /** Skips and reports operators in place of a name, as in `= and B` or `A and or B`. */
@@ -108,6 +110,10 @@ function passOperators(cursor: Cursor): void {
   }
 }
 
+function mayBeThousands({ text }: Token): boolean {
+  return /\.[0-9]{3}(?![0-9])/.test(text);
+}
+
 /** Reads a number with a decimal comma, such as `1,5TB`, and reports it. In a list, commas separate items. */
 function takeDecimals(cursor: Cursor, token: Token): Token {
   const comma = cursor.peek();
@@ -118,7 +124,7 @@ function takeDecimals(cursor: Cursor, token: Token): Token {
   cursor.next();
   const whole: Token = { ...token, end: decimals.end, text: `${token.text}.${decimals.text}` };
   const span = spanOf(whole);
-  const thousands = /^[0-9]{3}(?![0-9])/.test(decimals.text) ? `${token.text}${decimals.text}` : undefined;
+  const thousands = mayBeThousands(whole) ? `${token.text}${decimals.text}` : undefined;
   if (thousands === undefined) {
     const fix = { title: `Change to ${whole.text}`, span, newText: whole.text };
     cursor.report(`Use '.' for decimals, not ',': ${whole.text}.`, span, fix);

@@ -253,7 +253,7 @@ export const machineBlocks = {
         need: 'all',
         required: true,
         property: 'VmStoreRootPath',
-        doc: 'Path of the configuration file.',
+        doc: 'Path of the configuration file. Windows shows only its folder, as VmStoreRootPath.',
         source: sources.virtualMachine,
       },
       ...commonResourceAttributes,

@@ -54,6 +54,8 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
     );
   }
   if (value.kind !== 'number') return wrong(`${name} must be ${form.what}.`);
+  // The parser has reported it.
+  if (value.isAmbiguous) return undefined;
   const result = toBaseUnit(schema, value.value, value.unit);
   if (result === undefined) {
     if (value.unit === undefined) {
@@ -62,7 +64,7 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
       );
       return wrong(`${name} must be ${form.what}. Add a unit: ${form.units.join(', ')}.`, fixes);
     }
-    const intendedUnit = unitForSpelling(value.unit);
+    const intendedUnit = schema.type === 'speed' ? speedUnitFor(value.unit) : unitForSpelling(value.unit);
     const isValidWithUnit =
       intendedUnit !== undefined && isWithin(schema, toBaseUnit(schema, value.value, intendedUnit) ?? NaN);
     return wrong(
@@ -73,6 +75,12 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
     );
   }
   return validateRange(name, schema, result, value, reporter);
+}
+
+/** Returns `Gbps` for `G`, `Gb`, `Gbit` or `GbE`. `GB` can mean bytes, and has none. */
+function speedUnitFor(word: string): string | undefined {
+  const prefix = /^([GgMm])(?:b|bits?|b[Ee])?$/.exec(word)?.[1];
+  return prefix && `${prefix.toUpperCase()}bps`;
 }
 
 /** Returns the valid ways to write a number that lacks its unit, the most likely first. */

@@ -4,10 +4,11 @@ import type { AttributeSchema, RefKind } from '../../language/schema/types';
 import { isBareName, writeName, writeString } from '../../language/tokens';
 import type { Value } from '../../language/tree';
 import { trimmedToLength } from '../../util/arrays';
-import { formatList, nearest } from '../../util/text';
+import { formatList } from '../../util/text';
 import type { Dependency, PathValue, Ref, WitnessValue } from '../values';
 import { readNumber } from './read-number';
 import { singleNamespaces, type Reporter, type ReferenceUse } from './report';
+import { suggestValue } from './suggestions';
 
 interface ReadContext {
   readonly name: string;
@@ -94,10 +95,7 @@ function readKeyword(words: readonly string[], value: Value, context: ReadContex
   const write = (word: string): string => (isBareName(word) ? word : writeString(word));
   if (text !== undefined && words.includes(text) && value.kind === (isBareName(text) ? 'name' : 'string')) return text;
   const expected = `one of ${formatList(words.map(write), 'or')}`;
-  const meant =
-    text === undefined
-      ? undefined
-      : (words.find((word) => word.toLowerCase() === text.toLowerCase()) ?? nearest(text, words));
+  const meant = text === undefined ? undefined : suggestValue(text, words);
   return wrongType(context, value, expected, meant === undefined ? undefined : write(meant));
 }
 

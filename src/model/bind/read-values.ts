@@ -4,10 +4,10 @@ import { attributeSchema, blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema, BlockSchema } from '../../language/schema/types';
 import { atVersion, type Version } from '../../language/schema/version';
 import type { Attribute, Block } from '../../language/tree';
-import { capitalised, withArticle } from '../../util/text';
 import { readValue } from './read-value';
 import { singleNamespaces, silentReporter, type Reporter, type ReferenceUse } from './report';
-import { suggestAttribute, suggestInnerBlock } from './suggestions';
+import { suggestAttribute } from './suggestions';
+import { reportUnknownAttribute } from './unknown-attribute';
 
 /** The values for missing attributes: the Windows version, and the `defaults` of the file by keyword. */
 export interface Defaults {
@@ -62,7 +62,7 @@ function readAttributes(
     if (item.kind !== 'attribute') continue;
     const attribute = attributeSchema(schema, item.name.text);
     if (!attribute) {
-      reportUnknown(item, block, schema, reporter);
+      reportUnknownAttribute(item, block, schema, reporter);
       continue;
     }
     const first = sameIn(seen, item, attribute);
@@ -113,18 +113,6 @@ function readOne(
   const entries = single ?? readValue(schema, item.value, { name, reporter, uses }) ?? [];
   const old = values[name];
   values[name] = new Map<unknown, unknown>([...(old instanceof Map ? old : []), [key, entries]]);
-}
-
-function reportUnknown(item: Attribute, block: Block, schema: BlockSchema, reporter: Reporter): void {
-  const name = item.name.text;
-  const given = new Set(block.items.flatMap((other) => (other.kind === 'attribute' ? [other.name.text] : [])));
-  const meant = suggestAttribute(name, schema, given);
-  const inner = suggestInnerBlock(name, schema);
-  const placeHint = inner === undefined ? '' : ` Put it in a ${inner} block.`;
-  const hint = meant === undefined ? placeHint : ` Did you mean ${meant}?`;
-  const fixes = meant === undefined ? [] : [reporter.replacement(`Change to ${meant}`, item.name.span, meant)];
-  const message = `${capitalised(withArticle(block.keyword.text))} has no attribute '${name}'.${hint}`;
-  reporter.report('language/unknown-attribute', message, item.name.span, fixes);
 }
 
 function reportTwice(item: Attribute, first: Attribute, block: Block, reporter: Reporter): void {
@@ -186,9 +174,11 @@ function reportAbsent(block: Block, name: string, attribute: AttributeSchema, re
   const message = `${block.keyword.text}${label} needs the attribute ${name}: ${attribute.doc}`;
   const text = `${name} = ${placeholders[attribute.type] ?? '${1:name}'}`;
   const at = block.body ? block.body.start + 1 : block.header.end;
+  const newLine = /^[ \t]*(\r?\n[ \t]*)[^\s}]/.exec(reporter.declaration.text.slice(at))?.[1];
+  const inBody = newLine === undefined ? ` ${text} ` : newLine + text;
   const edit = {
     place: { declaration: reporter.declaration, span: { start: at, end: at } },
-    newText: block.body ? ` ${text} ` : ` { ${text} }`,
+    newText: block.body ? inBody : ` { ${text} }`,
   };
   reporter.report('language/missing-attribute', message, block.header, [
     { title: `Insert ${name}`, preferred: false, edits: [edit], snippet: true },

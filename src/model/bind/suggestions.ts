@@ -1,5 +1,5 @@
 /** Finds the block or attribute that an unknown word stands for: an administrator's term, a Windows name, or a misspelling. */
-import { blockSchema, topKeywords } from '../../language/schema/schema';
+import { blocks, blockSchema, topKeywords } from '../../language/schema/schema';
 import type { BlockSchema } from '../../language/schema/types';
 import { nearest } from '../../util/text';
 
@@ -7,6 +7,8 @@ import { nearest } from '../../util/text';
 type Synonyms = Readonly<Record<string, readonly string[]>>;
 
 const sharedVolumeWords = ['csv', 'datastore', 'sharedvolume', 'clustersharedvolume'];
+
+const antiAffinityWords = ['antiaffinity', 'antiaffinityrule'];
 
 const blockSynonyms: Synonyms = {
   node: ['host', 'clusternode', 'hypervhost', 'hypervisor', 'vmhost'],
@@ -27,6 +29,7 @@ const blockSynonyms: Synonyms = {
   generic_application: ['application', 'app'],
   workload: ['application', 'app', 'service'],
   availability_group: ['ag'],
+  affinity_rule: ['affinity', ...antiAffinityWords],
   site: ['datacenter', 'location'],
   scenario: ['test'],
 };
@@ -112,9 +115,35 @@ export function suggestAttribute(name: string, block: BlockSchema, taken?: Reado
   return attributeNamed(name, block, taken) ?? nearest(name, words);
 }
 
-/** Checks whether a word for a disk says that it is a Cluster Shared Volume. */
-export function meansSharedVolume(keyword: string): boolean {
-  return sharedVolumeWords.includes(normalize(keyword));
+/** Returns the attribute of a group that an attribute of a virtual machine was probably meant as. */
+export function suggestRoleSetting(name: string): string | undefined {
+  if (Object.hasOwn(blocks.virtual_machine.attributes, name)) return undefined;
+  return suggestAttribute(name, blocks.virtual_machine) === undefined
+    ? suggestAttribute(name, blocks.group)
+    : undefined;
+}
+
+/** Returns the attribute that a word for a block implies: `csv` is a disk that is a Cluster Shared Volume. */
+export function impliedAttribute(keyword: string): { readonly name: string; readonly value: string } | undefined {
+  if (sharedVolumeWords.includes(normalize(keyword))) return { name: 'shared_volume', value: 'true' };
+  return antiAffinityWords.includes(normalize(keyword)) ? { name: 'kind', value: 'different_node' } : undefined;
+}
+
+/** The numbers are the values of a role's Priority in PowerShell. */
+const valueSynonyms: Synonyms = {
+  high: ['3000'],
+  medium: ['2000', 'normal'],
+  low: ['1000'],
+  no_auto_start: ['0'],
+  different_node: ['antiaffinity'],
+  same_node: ['affinity'],
+};
+
+/** Returns the word among the valid values that was probably meant, such as `2022` for `Windows Server 2022`. */
+export function suggestValue(text: string, words: readonly string[]): string | undefined {
+  const name = normalize(text).replace(/^(?:windows|win|ws)?(?:server)?(20\d\d(?:r2)?)(?:standard|datacenter)?$/, '$1');
+  const candidates = words.map((word) => [word, undefined] as const);
+  return findByName(name, candidates, valueSynonyms) ?? nearest(text, words);
 }
 
 /** Returns the keyword of the only block inside `block` that has this attribute. */

@@ -15,6 +15,7 @@ import {
 import { checkDesign } from '../../checks/check';
 import { blocksSimulation } from '../../checks/codes';
 import { useShortForm, expandShortForm } from '../../checks/edits/short-form';
+import { indentationOf } from '../../checks/edits/text';
 import { fixAll } from '../../checks/fix';
 import { hasSyntaxErrors } from '../../checks/queries/syntax';
 import type { Edit, Finding } from '../../language/declaration';
@@ -222,6 +223,12 @@ function editSupport({ workspace, textDocument }: ClientCapabilities): EditSuppo
   };
 }
 
+/** The editor indents the further lines of a snippet like the line in which it begins. */
+function withoutIndentation({ place, newText }: Edit): Edit {
+  const indentation = indentationOf(place.declaration.text, place.span.start);
+  return { place, newText: newText.replaceAll(`\n${indentation}`, '\n') };
+}
+
 function asSnippet({ range, newText }: PlacedEdit): TextDocumentEdit['edits'][number] {
   return { range, snippet: { kind: 'snippet', value: newText } };
 }
@@ -243,7 +250,7 @@ function actionsFor(
   return finding.fixes
     .filter(({ snippet }) => snippet !== true || (support.snippets && support.versions))
     .flatMap((fix): CodeAction[] => {
-      const edits = placedEdits(fix.edits, analysis.design.documents);
+      const edits = placedEdits(fix.snippet ? fix.edits.map(withoutIndentation) : fix.edits, analysis.design.documents);
       if (!edits) return [];
       return [
         {

@@ -3,12 +3,14 @@
  * simulation.
  */
 
+import { whyUnprotected } from '../../analysis/failures/services';
 import { stateViewOf } from '../../diagram/state-view';
-import { changedBetween } from '../../util/arrays';
+import { changedBetween, groupBy } from '../../util/arrays';
 import type { Cluster } from '../../model/cluster';
 import type { Group, VirtualMachine } from '../../model/elements';
 import { machineMb, nodeMb, formatMemory } from '../../model/memory';
-import { isPlacedByLoad, machinesOf, shouldRun } from '../../model/owners';
+import { isPlacedByLoad, machinesOf, nodesThatCanTake, shouldRun, startingMachines } from '../../model/owners';
+import { tieOf } from '../../model/ties';
 
 /**
  * The memory of the nodes in one version of a design, in MB, with the groups and virtual machines that were counted.
@@ -89,7 +91,9 @@ export function hasKnownPlacement(cluster: Cluster): boolean {
 
 /** The effect of a node failure on memory, in MB. */
 export interface MemoryAfterFailure {
-  /** Memory that the virtual machines in its groups need on other nodes. */
+  /** Its roles that cannot fail over, and its virtual machines that are not clustered. */
+  readonly down: readonly (Group | VirtualMachine)[];
+  /** Memory that the virtual machines in its other roles need on other nodes. */
   readonly needed: number;
   /** Total free memory of the other nodes that are up, before the failure. */
   readonly free: number;
@@ -106,9 +110,27 @@ export function memoryAfterFailures(cluster: Cluster): ReadonlyMap<string, Memor
   if (!hasKnownPlacement(cluster)) return new Map();
   const { free, moving } = book(cluster);
   const total = nodes.reduce((sum, { key }) => sum + (free.get(key) ?? 0), 0);
-  return new Map(
-    nodes.map(({ key }) => [key, { needed: moving.get(key) ?? 0, free: total - (free.get(key) ?? 0) }] as const),
+  const stateView = stateViewOf(cluster, undefined);
+  const tied = groupBy(
+    cluster.groups.all.filter((group) => shouldRun(group) && !canFailOver(cluster, group)),
+    (group) => stateView.ownerOf(group)?.toLowerCase(),
   );
+  const unclustered = groupBy(
+    cluster.virtualMachines.all.filter(({ group, values }) => group === '' && values.state === 'running'),
+    ({ values }) => values.host?.key,
+  );
+  return new Map(
+    nodes.map(({ key }) => {
+      const groups = tied.get(key) ?? [];
+      const needed = (moving.get(key) ?? 0) - memoryOf(groups.flatMap(machinesOf));
+      return [key, { down: [...groups, ...(unclustered.get(key) ?? [])], needed, free: total - (free.get(key) ?? 0) }];
+    }),
+  );
+}
+
+function canFailOver(cluster: Cluster, group: Group): boolean {
+  if (whyUnprotected(cluster, group) ?? tieOf(cluster, startingMachines(group))) return false;
+  return nodesThatCanTake(cluster, group).length > 1;
 }
 
 /** Formats free memory: `12 GB free`, or by how much it is exceeded. */

@@ -1,8 +1,11 @@
 /** Inlay hints: values that follow from the design but are not written in it, such as votes and default owners. */
 import { InlayHintKind, type InlayHint } from 'vscode-languageserver';
+import { formatSomeNames } from '../../checks/phrases';
 import { stateViewOf } from '../../diagram/state-view';
 import type { Declaration } from '../../language/declaration';
+import { blocks } from '../../language/schema/schema';
 import { endOfLine, type Range, type Span } from '../../language/span';
+import { attributeNamed } from '../../model/bind/suggestions';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { formatMemory, mbPerGb } from '../../model/memory';
@@ -61,17 +64,21 @@ function nodeHints(node: ClusterNode, votes: Votes): readonly Hint[] {
   ];
 }
 
-/** Shows the free memory after the failure of a node. Only if it has virtual machines that would move. */
+/** Shows what stays down after the failure of a node, or else the free memory, if it has virtual machines that would move. */
 function failureHints(after: MemoryAfterFailure | undefined): readonly Hint[] {
-  if (!after || after.needed === 0) return [];
-  const { needed, free } = after;
+  if (!after || (after.needed === 0 && after.down.length === 0)) return [];
+  const { down, needed, free } = after;
   const left = free - needed;
   // The editor wraps lines at a decimal point, which would make "49.9 GB" read as "9 GB".
   const rounded = Math.abs(left) < mbPerGb ? left : Math.floor(left / mbPerGb) * mbPerGb;
+  const effects = [
+    ...(down.length > 0 ? [`${formatSomeNames(down)} ${down.length === 1 ? 'stays' : 'stay'} down`] : []),
+    ...(down.length === 0 || (needed > 0 && left < 0) ? [describeFreeMemory(rounded)] : []),
+  ];
   return [
     {
-      label: `if it fails: ${describeFreeMemory(rounded)}`,
-      tooltip: `The virtual machines of its roles need ${formatMemory(needed)}; the other nodes that are up have ${formatMemory(free)} of free memory in total.`,
+      label: `if it fails: ${effects.join(', ')}`,
+      tooltip: `Its virtual machines that can fail over need ${formatMemory(needed)}; the other nodes that are up have ${formatMemory(free)} of free memory in total.`,
     },
   ];
 }
@@ -98,7 +105,9 @@ function hintedBlocksIn({ document, design }: NamedSubject, range: Range): reado
   const votes = nodes.length > 0 ? votesOf(cluster) : undefined;
   const failures = nodes.length > 0 ? memoryAfterFailures(cluster) : undefined;
   const { settings } = cluster;
-  const hasVersion = settings?.block.items.some((item) => item.kind === 'attribute' && item.name.text === 'version');
+  const hasVersion = settings?.block.items.some(
+    (item) => item.kind === 'attribute' && attributeNamed(item.name.text, blocks.cluster) === 'version',
+  );
   return [
     ...groups.map((group) => ({ ...headerOf(group), hints: groupHints(cluster, group, stateView.ownerOf(group)) })),
     ...nodes.map((node) => ({

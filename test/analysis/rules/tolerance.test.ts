@@ -260,6 +260,13 @@ group VM2 { owner = A  virtual_machine VM2 { memory = 4GB  vhd "C:\ClusterStorag
     expect(codes(text)).toEqual(found);
   });
 
+  it('name every cause if nothing can fail over', () => {
+    const tied = small('').replace('= 4GB', '= 4GB  possible_owners = [A]');
+    expect(lateOf(`${tied}\nvirtual_machine DC { memory = 4GB  host = A }`).late[0]?.message).toContain(
+      'VM1 and DC stay down: nothing in the design can fail over, because VM1 has only one possible owner and DC is not clustered.',
+    );
+  });
+
   it('offer each site as a fix for a missing one', () => {
     const { document, late } = lateOf(`${small('', 'site = East')}\n${sites}\nswitch Core`);
     expect(late.map(({ fixes }) => fixes.map(({ title }) => title))).toEqual([

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { blocksDesign, blocksScenario } from '../../../src/checks/codes';
 import type { Fix } from '../../../src/language/declaration';
-import { findingsOf, fixed, fixText } from '../support';
+import { errorsOf, findingsOf, fixed, fixText } from '../support';
 
 /** Accepts one fix after the other, as a user does in the editor, until none is left. */
 function accept(text: string, choose: (fixes: readonly Fix[]) => Fix | undefined, fromEnd = false): string {
@@ -111,6 +111,12 @@ describe('lines of a scenario', () => {
     'do not fail HV2',
     'move SQL from HV2',
     'expect SQL not running',
+    'expect !SQL online',
+    'expect SQL !online',
+    'expect SQL!=online',
+    'expect SQL != online',
+    'expect !(SQL online)',
+    'at 1:30 fail node HV2',
     'expect SQL running for 5m',
     'expect outage of SQL above 5m',
     'wait 5m',
@@ -232,6 +238,106 @@ describe('what is in the wrong block', () => {
     const { findings } = findingsOf(design(typed));
     const unknown = findings.filter(({ code }) => code === 'language/unknown-attribute');
     expect(unknown.map(({ fixes }) => preferred(fixes))).toEqual([undefined]);
+  });
+});
+
+describe('usual words', () => {
+  const role = (inside: string): Partial<typeof parts> => ({ role: parts.role.replace('owner', `${inside}  owner`) });
+  const rule = (header: string, rest = ''): Partial<typeof parts> => ({
+    more: `group B { owner = HV1 }\n${header} R { groups = [SQL, B]${rest} }`,
+  });
+  const apart = rule('affinity_rule', '  kind = different_node');
+  const speed = (value: string): Partial<typeof parts> => ({ more: `network Live { speed = ${value} }` });
+
+  it.each<[string, Partial<typeof parts>, Partial<typeof parts>]>([
+    ['Windows Server 2022', { cluster: parts.cluster.replace('2022', 'Windows Server 2022') }, {}],
+    ['10Gb', speed('10Gb'), speed('10Gbps')],
+    ['10GB can be bytes', speed('10GB'), speed('10GB')],
+    ['priority 3000', role('priority = 3000'), role('priority = high')],
+    ['!true', role('auto_failback = !true'), role('auto_failback = !true')],
+    ['anti_affinity', rule('affinity_rule', '  kind = anti_affinity'), apart],
+    ['antiaffinity', rule('antiaffinity'), apart],
+    ['vhdx =', { role: parts.role.replace('vhd ', 'vhdx = ') }, {}],
+    ['cpus that can be sockets', { more: 'node HV3 { cpus = 2 }' }, { more: 'node HV3 { cpus = 2 }' }],
+    ['cpus that cannot', { more: 'node HV3 { cpus = 48 }' }, { more: 'node HV3 { processors = 48 }' }],
+    [
+      'a witness with type and path',
+      {
+        cluster: 'cluster Office { version = "2022" }',
+        nodes: `witness { path = ${share}  type = fileshare }\n${parts.nodes}`,
+      },
+      {},
+    ],
+    [
+      'a block with a mistake that has no fix',
+      { role: parts.role.replace('virtual_machine SQL {', 'vm SQL { colour = red ') },
+      { role: parts.role.replace('SQL { memory', 'SQL { colour = red  memory') },
+    ],
+    ['a size without a unit', { more: 'node HV3 { Memory: 256 }' }, { more: 'node HV3 { memory = 256 }' }],
+  ])('%s', (_, typed, meant) => {
+    expectMeant(design(typed), design(meant));
+  });
+});
+
+describe('a mistake', () => {
+  const alone = (inside: string): string => `virtual_machine DC { memory = 4GB  host = HV1  ${inside} }`;
+  const dcFile = file.replace('sql', 'dc');
+  const tied = parts.role.replace('vhd ', 'possible_owners = [HV2]  vhd ');
+  const sockets = 'node HV3 { memory = 128GB  processors = 2  cores = 32 }';
+
+  it.each<[string, Partial<typeof parts>]>([
+    ['It is a setting of a role', { more: alone('priority = high') }],
+    ['Write vhd "PATH"', { more: alone('disk = CSV1') }],
+    ['DC is not clustered', { more: `${alone('')}\naffinity_rule R { kind = same_node  groups = [SQL, DC] }` }],
+    ['with witness =', { cluster: 'cluster Office { quorum { type = fileshare } }' }],
+    ['only a placeholder', { cluster: parts.cluster.replace(share, String.raw`"\\server\share"`) }],
+    ['fewer logical processors (2) than cores (32)', { more: sockets }],
+    ['Correct the processors of HV3', { more: sockets, role: parts.role.replace('memory', 'processors = 8  memory') }],
+    ['no memory beyond its reserve', { nodes: parts.nodes.replaceAll('128GB', '1GB') }],
+  ])('is explained: %s', (words, typed) => {
+    expect(findingsOf(design(typed)).findings.filter(({ message }) => message.includes(words))).toHaveLength(1);
+  });
+
+  it('in a number is not computed with', () => {
+    const { findings } = findingsOf(design({ nodes: parts.nodes.replaceAll('128GB', '1,024GB') }));
+    expect(findings.map(({ code }) => code)).toEqual(['language/syntax', 'language/syntax']);
+  });
+
+  it.each<[string, Partial<typeof parts>, string]>([
+    [
+      String.raw`Declare C:\ClusterStorage\Volume1 on disk CSV1`,
+      { disk: parts.disk.replace(`  ${volume}`, '') },
+      parts.disk,
+    ],
+    [
+      'Declare node HV3 like HV2',
+      { role: parts.role.replace('HV2', 'HV3') },
+      `${parts.nodes}\nnode HV3 { memory = 128GB }\n`,
+    ],
+    ['Put it on storage SAN', { more: 'disk D {\n  size = 1GB\n}' }, 'disk D {\n  storage = SAN\n  size = 1GB\n}'],
+    [
+      'Put it on a new storage SAN1',
+      { storage: '', disk: parts.disk.replace('storage = SAN  ', '') },
+      `storage SAN1\n${parts.disk.replace('SAN', 'SAN1')}`,
+    ],
+    [
+      'Make DC highly available',
+      { more: alone(`priority = high  failback = false  ${dcFile}`) },
+      'group DC {\n  owner = HV1\n  priority = high\n  auto_failback = false\n',
+    ],
+    ['Let every node own SQL', { role: tied }, parts.role],
+    [
+      'Remove HV1 from the preferred owners',
+      { role: tied.replace('virtual', 'preferred_owners = [HV1]  virtual') },
+      tied,
+    ],
+    ['Enlarge disk CSV1 to 3 TB', { role: parts.role.replace(file, `${file} { size = 3TB }`) }, 'SAN  size = 3TB'],
+  ])('has the fix %s, which leaves no error', (title, typed, meant) => {
+    const { document, findings } = findingsOf(design(typed));
+    const fix = findings.flatMap(({ fixes }) => fixes).find((one) => one.title === title);
+    const text = fix ? fixed(document, fix) : '';
+    expect(text).toContain(meant);
+    expect(errorsOf(text)).toEqual([]);
   });
 });
 

@@ -94,7 +94,7 @@ group "Virtual Machine(2)" {
 `,
       `${shared}group MAIL {
   virtual_machine_configuration "MAIL Configuration" {
-    path       = "C:\\ClusterStorage\\Volume1\\MAIL\\MAIL.vmcx"
+    path = "C:\\ClusterStorage\\Volume1\\MAIL\\MAIL.vmcx"
   }
   virtual_machine MAIL {
     memory = 2GB
@@ -295,7 +295,7 @@ virtual_machine P { memory = 1GB  vhd "F:\\p.vhd" { kind = differencing  parent 
       `${base}group G { ip_address A }\nvirtual_machine A { memory = 1GB  vhd "F:\\a.vhd" }\n`,
       'Another resource',
     ],
-    ['no disk at all', `${base}virtual_machine A { memory = 1GB }\n`, 'Set configuration_path'],
+    ['no disk at all', `${base}virtual_machine A { memory = 1GB }\n`, 'set configuration_path'],
     [
       'a dependency that stays behind',
       `${base}group G { ip_address I }\nvirtual_machine A { memory = 1GB  vhd "F:\\a.vhd"  depends_on = I }\n`,

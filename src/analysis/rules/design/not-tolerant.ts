@@ -9,9 +9,10 @@ import type { Design } from '../../../model/design';
 import { isShareHost, providersOfWitness } from '../../../model/needs/storage';
 import { startingMachines } from '../../../model/owners';
 import { tieOf } from '../../../model/ties';
+import { formatList } from '../../../util/text';
 import { describeReason, type Loss } from '../../failures/losses';
 import type { DownReason } from '../../failures/reasons';
-import type { Service } from '../../failures/services';
+import { servicesOf, type Service, type Unprotected } from '../../failures/services';
 import type { Counterexample } from '../../tolerance/verify';
 import {
   toleratesPlace,
@@ -66,19 +67,45 @@ function adviceOnTiedRole(cluster: Cluster, services: readonly Service[]): strin
   );
 }
 
-function findingOf(cluster: Cluster, code: 'quorum' | 'design', all: readonly Counterexample[]): readonly Finding[] {
+const obstacles: Readonly<Record<Unprotected, readonly [one: string, several: string]>> = {
+  one_possible_owner: ['has only one possible owner', 'have only one possible owner'],
+  no_auto_start: ['has the priority no_auto_start', 'have the priority no_auto_start'],
+  not_clustered: ['is not clustered', 'are not clustered'],
+};
+
+const reasonsOfUnprotected: ReadonlySet<DownReason> = new Set(['not_clustered', 'down', 'no_auto_start']);
+
+/** Unprotected services only fail a design that has no others, so each of them is a cause. Undefined if there are others. */
+function describeUnprotected(cluster: Cluster): string | undefined {
+  const services = servicesOf(cluster);
+  if (services.some(({ unprotected }) => unprotected === undefined)) return undefined;
+  const causes = Object.entries(obstacles).flatMap(([obstacle, [one, several]]) => {
+    const alike = services.filter(({ unprotected }) => unprotected === obstacle);
+    return alike.length === 0 ? [] : `${formatSomeNames(alike)} ${alike.length === 1 ? one : several}`;
+  });
+  return `nothing in the design can fail over, because ${formatList(causes)}`;
+}
+
+/** `lost` has only the losses that no other finding explains. */
+interface Unexplained extends Counterexample {
+  readonly allLost: readonly Loss[];
+}
+
+function findingOf(cluster: Cluster, code: 'quorum' | 'design', all: readonly Unexplained[]): readonly Finding[] {
   const [first, ...others] = all;
   const place = toleratesPlace(cluster);
   const why = first?.lost[0]?.why;
   if (!first || !why || !place) return [];
-  const losses = first.lost.filter((loss) => loss.why === why);
+  const unprotected =
+    first.faults.length > 0 && reasonsOfUnprotected.has(why) ? describeUnprotected(cluster) : undefined;
+  const losses = unprotected ? first.allLost : first.lost.filter((loss) => loss.why === why);
   const services = losses.map(({ service }) => service);
   const advice =
     (why === 'quorum' ? adviceOnWitness(cluster) : undefined) ??
     (why === 'no_device' ? adviceOnTiedRole(cluster, services) : undefined) ??
     adviceFor[why] ??
     'Simulate this failure to see what happens.';
-  const message = `${formatFailureCondition(first)}, ${formatSomeNames(services)} ${services.length === 1 ? 'stays' : 'stay'} down: ${describeReason(losses)}.${describeOtherCombinations(others.length, 'not be survived either')} ${advice}`;
+  const message = `${formatFailureCondition(first)}, ${formatSomeNames(services)} ${services.length === 1 ? 'stays' : 'stay'} down: ${unprotected ?? describeReason(losses)}.${describeOtherCombinations(others.length, 'not be survived either')} ${advice}`;
   return [analysisFinding(`${code}/not-tolerant`, { message, place })];
 }
 
@@ -100,6 +127,7 @@ export function unexplainedFailures(
     );
   };
   const open = others
+    .map((one): Unexplained => ({ ...one, allLost: one.lost }))
     .map((one) => (one.faults.length === 0 ? one : { ...one, lost: one.lost.filter((loss) => !isExplained(loss)) }))
     .filter(({ lost }) => lost.length > 0);
   const whyOf = ({ lost }: Counterexample): DownReason | undefined => lost[0]?.why;

@@ -38,10 +38,11 @@ function tooMuchOn(design: Checked, node: ClusterNode): readonly Found[] {
   };
   const canMove = design.cluster.profile.queuesGroups && left.every(({ group }) => group !== '');
   const elsewhere = `; ${left.length === 1 ? 'it starts' : 'they start'} on another node instead if one has enough memory`;
+  const available = nodeMb(node) > 0 ? `only ${formatMemory(nodeMb(node))} for them` : 'no memory beyond its reserve';
   const outcome = `cannot start there${canMove ? elsewhere : ''}`;
   return [
     {
-      message: `The virtual machines that start on ${node.name} need ${formatMemory(neededMb)}, including ${String(machineOverheadMb)} MB of overhead for each, but ${node.name} has only ${formatMemory(nodeMb(node))} for them: ${formatSomeNames(left)} ${outcome}.`,
+      message: `The virtual machines that start on ${node.name} need ${formatMemory(neededMb)}, including ${String(machineOverheadMb)} MB of overhead for each, but ${node.name} has ${available}: ${formatSomeNames(left)} ${outcome}.`,
       place: tooLarge ? writtenValueOf(tooLarge, memoryAttribute(tooLarge)) : atNode.place,
       related: [
         ...left.map((machine) => ({

@@ -1,11 +1,13 @@
 /** The rules `group/owner-not-possible` and `group/preferred-not-possible`, explained in docs/rules. */
 
+import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { ownerListsOf, type OwnerList } from '../../../model/owners';
 import type { Ref } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
+import { attributeIn, removeFromList, removeKeepingComments } from '../../edits/text';
 import { allGroupsIn } from '../../queries/elements';
 import {
   connectedOwners,
@@ -57,9 +59,23 @@ export const preferredNotPossible: DeclarationRule = {
     ofEach(allGroupsIn(bound), (group) =>
       impossible(cluster, group, group.values.preferred_owners ?? [], (owner) => {
         return `${owner.name} is a preferred owner of role ${group.name}, but not a possible owner of ${whyNotPossible(cluster, group, owner)}: the role never fails over or fails back to it.`;
-      }),
+      }).map((found) => ({ ...found, fixes: removePreferred(group, found) })),
     ),
 };
+
+/** Not preferred, because the list of possible owners can be the wrong one. No fix for a list in `defaults`. */
+function removePreferred({ block, declaration }: Group, { place }: Found): readonly Fix[] {
+  const attribute = attributeIn(block, 'preferred_owners');
+  const list = attribute?.value;
+  if (!attribute || list?.kind !== 'list') return [];
+  const item = list.items.find(({ span }) => span === place.span);
+  if (!item || !('text' in item)) return [];
+  const edit =
+    list.items.length === 1
+      ? removeKeepingComments(declaration, attribute.span)
+      : removeFromList(declaration, list, item);
+  return edit ? [{ title: `Remove ${item.text} from the preferred owners`, preferred: false, edits: [edit] }] : [];
+}
 
 /** Reports each name that is not a possible owner. Groups without any possible owner are reported by another rule. */
 function impossible(

@@ -1,11 +1,12 @@
 /** The rule `group/single-possible-owner`, explained in docs/rules/group/single-possible-owner.md. */
 
-import { blockHeaderOf } from '../../../language/declaration';
+import { blockHeaderOf, type Fix } from '../../../language/declaration';
 import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
-import type { Group } from '../../../model/elements';
+import type { Group, Resource } from '../../../model/elements';
 import { ownerListsOf } from '../../../model/owners';
 import { formatList } from '../../../util/text';
+import { attributeIn, removeKeepingComments } from '../../edits/text';
 import { allGroupsIn } from '../../queries/elements';
 import { ownerCandidatesOf, connectedOwners, possibleCandidates, relatedLists } from '../../queries/owners';
 import type { DeclarationRule, Found } from '../../rule';
@@ -51,6 +52,16 @@ function tied(cluster: Cluster, group: Group): readonly Found[] {
       message: `Only ${only.name} can own role ${group.name}: if ${only.name} fails, ${resources} ${group.resources.length > 1 ? 'stay' : 'stays'} offline until it is back.`,
       place: resource ? writtenValueOf(resource, 'possible_owners') : blockHeaderOf(group),
       related: relatedLists(lists.filter((list) => list !== alone)),
+      fixes: resource && lists.length === 1 ? allowAllNodes(resource) : [],
     },
+  ];
+}
+
+/** Not preferred, because a license or a device can be the reason for the list. */
+function allowAllNodes({ name, block, declaration }: Resource): readonly Fix[] {
+  const list = attributeIn(block, 'possible_owners');
+  if (!list) return [];
+  return [
+    { title: `Let every node own ${name}`, preferred: false, edits: [removeKeepingComments(declaration, list.span)] },
   ];
 }

@@ -5,12 +5,14 @@ import type { Span } from '../../../language/span';
 import { plainInSnippet, writeName } from '../../../language/tokens';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Design } from '../../../model/design';
+import type { ClusterNode } from '../../../model/elements';
 import { elementKinds, type Namespace } from '../../../model/kinds';
 import type { Ref } from '../../../model/values';
 import { ofEach, concatenated } from '../../../util/arrays';
 import { foreignParts } from './action-parts';
 import { nearest } from '../../../util/text';
 import { writeTerm } from '../../edits/dependency';
+import { insertAfter, writtenValue } from '../../edits/new-blocks';
 import { insertion, lineBreakOf } from '../../edits/text';
 import { danglingKey } from '../../facts/names';
 import type { Checked } from '../../facts/types';
@@ -43,8 +45,13 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
   const isReplicaOnNode = attribute === 'replica' && !namespaces.includes('storage');
   const onRole = isReplicaOnNode ? replicaNamingRole(design.cluster, ref) : undefined;
   if (onRole) return onRole;
-  const { meant, isSure } = suggestion(design, reference);
   const what = describeMissing(reference);
+  const machine = namespaces.includes('group') ? design.cluster.virtualMachines.get(ref.key) : undefined;
+  if (machine?.group === '') {
+    const message = `${what} is named ${ref.name}. The virtual machine ${machine.name} is not clustered: make it highly available first.`;
+    return { message, place: ref.place };
+  }
+  const { meant, isSure } = suggestion(design, reference);
   const hint = meant === undefined ? '' : ` Did you mean ${meant}?`;
   return {
     message: `${what} is named ${ref.name}.${hint}`,
@@ -197,6 +204,7 @@ function bodyOf(design: Design, namespace: Namespace): Body | undefined {
     case 'server':
       return { text: '{ }', snippet: false };
     case 'node':
+      return { text: '{ memory = ${1:64GB} }', snippet: true };
     case 'virtual_machine':
       return { text: '{ memory = ${1:4GB} }', snippet: true };
     case 'disk': {
@@ -217,6 +225,22 @@ function bodyOf(design: Design, namespace: Namespace): Body | undefined {
   }
 }
 
+const hardware = ['memory', 'memory_reserve', 'processors', 'cores', 'processor_vendor', 'processor_generation'];
+
+/** Returns the fix that declares a node after another one, with its memory and processors. */
+function declareNodeLike(other: ClusterNode, name: string): Fix {
+  const attributes = hardware.flatMap((attribute) => {
+    const value = writtenValue(other, attribute);
+    return value === undefined ? [] : `${attribute} = ${value}`;
+  });
+  const line = `node ${writeName(name)}${attributes.length > 0 ? ` { ${attributes.join('  ')} }` : ''}`;
+  return {
+    title: `Declare node ${name} like ${other.name}`,
+    preferred: false,
+    edits: [insertAfter(other, [line], false)],
+  };
+}
+
 /**
  * Returns the fix that declares the missing element above the declaration that uses it. Not offered in scenarios, which
  * only refer to existing elements. Preferred if there is no similar name and the declaration needs no input from the
@@ -229,6 +253,8 @@ function declare(design: Design, { ref, namespaces, attribute }: Reference, isAl
   const user = declaration.blocks.find((block) => block.span.start <= span.start && span.end <= block.span.end);
   if (!namespace || body === undefined || !user) return [];
   const name = writeName(ref.name);
+  const last = namespace === 'node' ? design.cluster.nodes.all.at(-1) : undefined;
+  if (last && !hasSyntaxErrors(last.declaration)) return [declareNodeLike(last, ref.name)];
   const text = `${namespace} ${body.snippet ? plainInSnippet(name) : name} ${body.text}${lineBreakOf(declaration)}`;
   const edit: Edit = insertion(declaration, user.span.start, text);
   const title = `Declare ${elementKinds[namespace].label} ${ref.name}`;

@@ -34,6 +34,9 @@ export function useFreeDisk(design: Checked, scope: QuorumScope, mayBePreferred:
   ];
 }
 
+/** The path that `useShare` leaves if the user does not fill it in. */
+export const sharePlaceholder = '\\\\server\\share';
+
 /** Returns the fix that adds a file share witness. The user fills in its path. */
 export function useShare(scope: QuorumScope): Fix {
   const share = '"\\\\\\\\${1:server}\\\\${2:share}"';

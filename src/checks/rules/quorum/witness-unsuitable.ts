@@ -13,7 +13,7 @@ import { quorumsIn, type QuorumScope } from '../../queries/quorum';
 import { blockLabelOf } from '../../queries/syntax';
 import { isTooSmallForWitness, minWitnessBytes, witnessObstaclesOf } from '../../queries/witness-disk';
 import type { DeclarationRule } from '../../rule';
-import { useFreeDisk, useShare, useWritten } from './witness-fixes';
+import { sharePlaceholder, useFreeDisk, useShare, useWritten } from './witness-fixes';
 
 /** Finds witnesses that do not work, or that fail together with the nodes. */
 export const witnessUnsuitable: DeclarationRule = {
@@ -30,6 +30,7 @@ export const witnessUnsuitable: DeclarationRule = {
 };
 
 interface Fault {
+  readonly severity?: 'warning';
   readonly message: string;
   readonly related: readonly Related[];
   readonly fixes: readonly Fix[];
@@ -71,6 +72,10 @@ function diskFault(design: Checked, scope: QuorumScope, disk: Disk): Fault | und
 }
 
 function shareFault(cluster: Cluster, scope: QuorumScope, text: string): Fault | undefined {
+  if (text === sharePlaceholder) {
+    const message = `The witness ${text} of ${scope.element.name} is only a placeholder. Write the path of your file share.`;
+    return { severity: 'warning', message, related: [], fixes: [] };
+  }
   const host = serverOfShare(cluster, text);
   if (!host) return undefined;
   return {

@@ -104,8 +104,9 @@ function unknownIn(bound: BoundDeclaration, design: Checked, { name, group, path
       related: others.map(({ path }) => ({ place: path.place, message: `${path.text} is on it, too.` })),
       fixes: [
         ...sameGuid(design.cluster, group, first),
+        ...declareOnDisk(design.cluster, group, first),
         ...existing(design.cluster, group, [first, ...others]),
-        ...declare(bound, design.cluster, group, first),
+        ...declareDisk(bound, design.cluster, first),
       ],
     };
   });
@@ -183,34 +184,36 @@ function existing(cluster: Cluster, group: Group | undefined, unknown: readonly 
   }));
 }
 
-/** Returns the fix that declares the volume, on a disk of the group without volumes or on a new disk. */
-function declare(
-  bound: BoundDeclaration,
-  cluster: Cluster,
-  group: Group | undefined,
-  unknown: UnknownPath,
-): readonly Fix[] {
-  const { path, volume } = unknown;
-  if (!isFullPath(unknown)) return [];
+/** Returns the statement that declares a volume, and its name in the title of a fix. */
+function newVolume({ path, volume }: UnknownPath): { statement: string; what: string; isShared: boolean } {
   const guid = guidInPath(path.text);
   const isShared = guid === undefined && !letter.test(volume);
   const statement = guid === undefined ? `volume ${writeString(volume)}` : `volume { guid = "{${guid}}" }`;
-  const bare = isShared || !group ? [] : disksOf(cluster, group).filter(({ volumes }) => volumes.length === 0);
-  const what = guid === undefined ? volume : `volume {${guid}}`;
-  return [
-    ...bare.map((disk) => ({
+  return { statement, isShared, what: guid === undefined ? volume : `volume {${guid}}` };
+}
+
+/** Returns fixes that declare the volume on a disk without volumes: a Cluster Shared Volume, or a disk of the group. */
+function declareOnDisk(cluster: Cluster, group: Group | undefined, unknown: UnknownPath): readonly Fix[] {
+  if (!isFullPath(unknown)) return [];
+  const { statement, what, isShared } = newVolume(unknown);
+  const disks = isShared
+    ? cluster.disks.all.filter(({ values }) => values.shared_volume)
+    : group && disksOf(cluster, group);
+  return (disks ?? [])
+    .filter(({ volumes }) => volumes.length === 0)
+    .slice(0, maxOffered)
+    .map((disk) => ({
       title: `Declare ${what} on disk ${disk.name}`,
       preferred: false,
       edits: [insertStatements(disk, [statement], disk.block.items.at(-1))],
-    })),
-    newDisk(
-      bound,
-      cluster,
-      path,
-      `Declare a disk with ${what}`,
-      `${isShared ? 'shared_volume = true  ' : ''}${statement}`,
-    ),
-  ];
+    }));
+}
+
+function declareDisk(bound: BoundDeclaration, cluster: Cluster, unknown: UnknownPath): readonly Fix[] {
+  if (!isFullPath(unknown)) return [];
+  const { statement, what, isShared } = newVolume(unknown);
+  const inner = `${isShared ? 'shared_volume = true  ' : ''}${statement}`;
+  return [newDisk(bound, cluster, unknown.path, `Declare a disk with ${what}`, inner)];
 }
 
 /** Returns the fix that declares a new disk above the declaration that needs it. */

@@ -1,9 +1,11 @@
 /** The rule `storage/volume-overfull`, explained in docs/rules/storage/volume-overfull.md. */
 
-import { formatSize } from '../../../language/schema/units';
+import type { Fix } from '../../../language/declaration';
+import { formatSize, writeSize } from '../../../language/schema/units';
 import type { Disk } from '../../../model/elements';
 import type { PathValue } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
+import { setAttribute } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { disksIn } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
@@ -56,11 +58,16 @@ function overfull(design: Checked, disk: Disk): readonly Found[] {
   const place = writtenValueOf(disk, 'size');
   if (taken > size) {
     const message = `The virtual hard disks on disk ${disk.name} need ${formatSize(taken)}, but it has only ${formatSize(size)}.`;
-    return [{ message, place, related: largest(fixed) }];
+    return [{ message, place, related: largest(fixed), fixes: [enlarge(disk, max)] }];
   }
   if (max <= size) return [];
   const message = `The virtual hard disks on disk ${disk.name} can grow to ${formatSize(max)}, but it has only ${formatSize(size)}: when it is full, the virtual machines on it are paused.`;
-  return [{ message, place, related: largest(vhds), severity: 'info' }];
+  return [{ message, place, related: largest(vhds), severity: 'info', fixes: [enlarge(disk, max)] }];
+}
+
+function enlarge(disk: Disk, bytes: number): Fix {
+  const edits = [setAttribute(disk, 'size', writeSize(bytes))];
+  return { title: `Enlarge disk ${disk.name} to ${formatSize(bytes)}`, preferred: false, edits };
 }
 
 function sizeOf(vhds: readonly StoredFile[]): number {

@@ -2,7 +2,7 @@
 
 import { isVirtualMachine, type ClusterNode, type VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
-import { lacksProcessors, logicalProcessorsOf } from '../../../model/processors';
+import { hasFewerProcessorsThanCores, lacksProcessors, logicalProcessorsOf } from '../../../model/processors';
 import { ofEach, concatenated } from '../../../util/arrays';
 import { shortListOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
@@ -38,9 +38,11 @@ function onNodes(machine: VirtualMachine, nodes: readonly ClusterNode[]): readon
   if (tooSmall.length === 0) return [];
   const names = tooSmall.map(({ name }) => name);
   const fewest = Math.min(...tooSmall.map(({ values }) => logicalProcessorsOf(values) ?? 0));
+  const doubtful = tooSmall.find(({ values }) => hasFewerProcessorsThanCores(values));
+  const advice = doubtful ? `Correct the processors of ${doubtful.name} first.` : `Give it at most ${fewest}.`;
   return [
     {
-      message: `${machine.name} has ${machine.values.processors} virtual processors, more than the logical processors of ${shortListOf(names, maxShown)}: it cannot start there. Give it at most ${fewest}.`,
+      message: `${machine.name} has ${machine.values.processors} virtual processors, more than the logical processors of ${shortListOf(names, maxShown)}: it cannot start there. ${advice}`,
       ...(tooSmall.length === nodes.length && machine.values.state === 'running' && { severity: 'error' }),
       place: writtenValueOf(machine, 'processors'),
       related: tooSmall.slice(0, maxShown).map((node) => ({

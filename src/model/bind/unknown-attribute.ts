@@ -1,0 +1,57 @@
+/** Reports an attribute that its block does not have, and says what to write instead. */
+import type { Fix } from '../../language/declaration';
+import { blockSchema } from '../../language/schema/schema';
+import type { BlockSchema } from '../../language/schema/types';
+import type { Attribute, Block } from '../../language/tree';
+import { capitalised, withArticle } from '../../util/text';
+import type { Reporter } from './report';
+import { suggestAttribute, suggestBlock, suggestInnerBlock, suggestRoleSetting } from './suggestions';
+
+interface Advice {
+  readonly hint: string;
+  readonly fixes?: readonly Fix[];
+}
+
+/** Up to this number, the `cpus` of a node are more likely its sockets than its logical processors. */
+const maxSockets = 8;
+
+function otherName({ name, value }: Attribute, block: Block, meant: string, reporter: Reporter): Advice {
+  const isFew = value?.kind === 'number' && value.value <= maxSockets;
+  const mayBeSockets = block.keyword.text === 'node' && meant === 'processors' && isFew && !/logical/i.test(name.text);
+  return {
+    hint: ` Did you mean ${meant}?${mayBeSockets ? ' It counts logical processors, not sockets.' : ''}`,
+    fixes: [reporter.replacement(`Change to ${meant}`, name.span, meant, !mayBeSockets)],
+  };
+}
+
+/** `vhdx = "…"` stands for the block `vhd "…"`. */
+function blockWithPath({ name, value }: Attribute, block: Block, reporter: Reporter): Advice | undefined {
+  const keyword = suggestBlock(name.text, block.keyword.text);
+  if (keyword === undefined || blockSchema(keyword)?.label.endsWith('path') !== true) return undefined;
+  const hint = ` Write ${keyword} "PATH", without '='.`;
+  if (value?.kind !== 'string' || !/[:\\/]/.test(value.text)) return { hint };
+  const span = { start: name.span.start, end: value.span.start };
+  const hasComment = reporter.declaration.comments.some(
+    (one) => span.start < one.span.end && one.span.start < span.end,
+  );
+  return { hint, fixes: hasComment ? [] : [reporter.replacement(`Change to ${keyword}`, span, `${keyword} `)] };
+}
+
+function placeHint(name: string, block: Block, schema: BlockSchema): string {
+  const inner = suggestInnerBlock(name, schema);
+  if (inner !== undefined) return ` Put it in a ${inner} block.`;
+  if (block.keyword.text === 'quorum') return ' Name the disk, file share or account with witness = ….';
+  const isOfRole = block.keyword.text === 'virtual_machine' && suggestRoleSetting(name) !== undefined;
+  return isOfRole ? ' It is a setting of a role, and belongs in a group block around the virtual machine.' : '';
+}
+
+/** Reports an attribute that is not in the schema of its block. */
+export function reportUnknownAttribute(item: Attribute, block: Block, schema: BlockSchema, reporter: Reporter): void {
+  const name = item.name.text;
+  const given = new Set(block.items.flatMap((other) => (other.kind === 'attribute' ? [other.name.text] : [])));
+  const meant = suggestAttribute(name, schema, given);
+  const advice = meant === undefined ? blockWithPath(item, block, reporter) : otherName(item, block, meant, reporter);
+  const hint = advice?.hint ?? placeHint(name, block, schema);
+  const message = `${capitalised(withArticle(block.keyword.text))} has no attribute '${name}'.${hint}`;
+  reporter.report('language/unknown-attribute', message, item.name.span, advice?.fixes);
+}
