@@ -186,7 +186,11 @@ function addCapacity(program: Command, onCall: OnCall): void {
     .command('capacity')
     .description('find out which nodes and how much storage are needed, and how many more virtual machines fit')
     .argument(...fileArgument)
-    .addOption(formatOption(['text', 'json', 'design']));
+    .addOption(formatOption(['text', 'json', 'design']))
+    .addHelpText(
+      'after',
+      '\nExit status: 0 for every answer, also if the nodes are not enough (verify tests that);\n1 if the design has errors or cannot be written; 2 invalid arguments or unreadable file.',
+    );
   withCapacityOptions(command).action((file: string, options: Omit<CapacityCall, 'command' | 'file'>) => {
     onCall({ command: 'capacity', file, ...options });
   });

@@ -66,13 +66,8 @@ export function footprintFactor(
 /** The racks that each piece of a mirror is in. Parity is assumed to use all of them. */
 const mirrorCopies: Readonly<Partial<Record<Resiliency, number>>> = { two_way_mirror: 2, three_way_mirror: 3 };
 
-/**
- * Like `footprintFactor`, for a pool that may count racks. Their number then decides the efficiency of parity. A rack
- * holds only one copy of the same data, so drives of a rack that is much larger than the others cannot be filled.
- */
-function factorInPool(resiliency: Resiliency, pool: Pool, hardware: PoolHardware): number {
-  const racks = racksOfVolume(resiliency, pool);
-  if (!racks) return footprintFactor(resiliency, hardware);
+/** A rack holds only one copy of the same data, so drives of a rack that is much larger than the others cannot be filled. */
+function fillableServers(resiliency: Resiliency, racks: readonly (readonly unknown[])[]): number {
   const width = mirrorCopies[resiliency] ?? racks.length;
   const sizes = racks.map(({ length }) => length).sort((left, right) => right - left);
   // Even if the largest racks have a copy of everything, the others have to hold the rest.
@@ -80,7 +75,22 @@ function factorInPool(resiliency: Resiliency, pool: Pool, hardware: PoolHardware
     const others = sizes.slice(largest).reduce((sum, size) => sum + size, 0);
     return (others * width) / (width - largest);
   });
-  const usableShare = Math.min(...limits) / hardware.servers;
+  return Math.min(...limits);
+}
+
+/** Returns the number of servers in each rack, if these are too unequal for a volume to fill all drives. */
+export function limitingRacks(resiliency: Resiliency, pool: Pool): readonly number[] | undefined {
+  const racks = racksOfVolume(resiliency, pool);
+  return racks && fillableServers(resiliency, racks) < pool.servers.length
+    ? racks.map(({ length }) => length)
+    : undefined;
+}
+
+/** Like `footprintFactor`, for a pool that may count racks. Their number then decides the efficiency of parity. */
+function factorInPool(resiliency: Resiliency, pool: Pool, hardware: PoolHardware): number {
+  const racks = racksOfVolume(resiliency, pool);
+  if (!racks) return footprintFactor(resiliency, hardware);
+  const usableShare = fillableServers(resiliency, racks) / hardware.servers;
   return footprintFactor(resiliency, { ...hardware, servers: racks.length }) / usableShare;
 }
 

@@ -116,9 +116,18 @@ export interface NodeSizeView {
   readonly cores: number | null;
 }
 
+export interface RemarkView {
+  readonly title: string;
+  readonly text: string;
+}
+
 /** Which nodes and storage are needed. */
 export interface CapacityHosts extends PlanAnswer {
   readonly part: 'hosts';
+  /** The values for which this was calculated. */
+  readonly values: CapacityValues;
+  /** What the loss of a site or rack leaves running today, and would not with these nodes. */
+  readonly givenUp: RemarkView | null;
   readonly form: SizingForm;
   readonly size: NodeSizeView;
   /** Whether some number of these nodes is enough. */
@@ -132,7 +141,7 @@ export interface CapacityHosts extends PlanAnswer {
   /** What the design lacks with its own nodes. */
   readonly today: PlanReason | null;
   /** What decides the number of nodes, and what a realistic reserve or ratio would change. */
-  readonly remarks: readonly { readonly title: string; readonly text: string }[];
+  readonly remarks: readonly RemarkView[];
   /** That smaller nodes would do. */
   readonly note: string | null;
   readonly assumptions: readonly Assumption[];

@@ -1,7 +1,7 @@
 /** The table of alternatives on the capacity page, the buttons that take the selected one, and the fields for another size. */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { AlternativeRow, CapacityAlternatives, CapacityHosts } from '../../src/protocol/capacity';
+import type { AlternativeRow, CapacityAlternatives, CapacityHosts, CapacityValues } from '../../src/protocol/capacity';
 import { Button, LinkButton } from '../shared/controls';
 import { OptionalNumber } from '../shared/SizingFields';
 import { sizes, type PartProps } from './Question';
@@ -26,6 +26,10 @@ function selectedRow({ part, values, hosts }: AlternativesProps): AlternativeRow
   if (newMemory === undefined) return rows.find(({ origin }) => origin === 'design');
   const same = rows.filter(({ size }) => size.memory === newMemory && size.cores === newCores);
   return same.find(({ origin }) => origin !== 'design') ?? same[0];
+}
+
+function sizingKey({ failures, kinds, growth, perCore, newMemory, newCores }: CapacityValues): string {
+  return JSON.stringify([failures, kinds ?? [], growth, perCore, newMemory, newCores]);
 }
 
 function OtherSize({ values, change }: PartProps): VNode {
@@ -64,10 +68,8 @@ export function Alternatives(props: AlternativesProps): VNode {
         ? { newMemory: undefined, newCores: undefined }
         : { newMemory: size.memory, newCores: size.cores ?? undefined },
     );
-  // The buttons take the nodes of the verdict, so they wait until it is about the selected row.
-  const isReady =
-    hosts.isEnough &&
-    (!selected || (selected.size.memory === hosts.size.memory && selected.size.cores === hosts.size.cores));
+  // The buttons take the values of the form, so they wait until the verdict is about these.
+  const isReady = hosts.isEnough && sizingKey(hosts.values) === sizingKey(values);
   return (
     <section class="alternatives" aria-label="Alternatives">
       <h3>

@@ -10,7 +10,7 @@ import { usePlan, type PlanHost } from '../shared/plan-state';
 import { NumberField, SelectField, ExplainedRow, PlanPage, WhyNot } from '../shared/planning';
 import { SizingFields } from '../shared/SizingFields';
 import { Alternatives } from './Alternatives';
-import { Calculation, Resources } from './Needed';
+import { Calculation, Remark, Resources } from './Needed';
 import { Question, sizes, type PartProps } from './Question';
 import './capacity.css';
 
@@ -173,6 +173,7 @@ export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
     <PlanPage host={host} shown={shown} verdict={hosts?.verdict} waiting="Simulating the loss of each node…">
       {hosts && (
         <div class="capacity">
+          {hosts.givenUp && <Remark {...hosts.givenUp} />}
           <SizingFields form={hosts.form} values={values} change={change} />
           <Alternatives hosts={hosts} part={alternatives} {...parts} />
           <Resources {...hosts} />

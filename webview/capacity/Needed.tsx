@@ -1,9 +1,21 @@
 /** What the selected nodes mean for memory, processors and storage, what decides their number, and how it is calculated. */
 import type { VNode } from 'preact';
-import type { CapacityHosts, PoolSteps } from '../../src/protocol/capacity';
+import type { CapacityHosts, PoolSteps, RemarkView } from '../../src/protocol/capacity';
 import { Icon } from '../shared/icons';
 import { Fold } from '../shared/parts';
 import { WhyNot } from '../shared/planning';
+
+export function Remark({ title, text }: RemarkView): VNode {
+  return (
+    <div class="remark">
+      <Icon name="idea" />
+      <div>
+        <b>{title}</b>
+        <p>{text}</p>
+      </div>
+    </div>
+  );
+}
 
 /** Shows how full the nodes are after the loss. */
 export function Resources({ title, ratio, resources, remarks }: CapacityHosts): VNode {
@@ -30,13 +42,7 @@ export function Resources({ title, ratio, resources, remarks }: CapacityHosts): 
         </tbody>
       </table>
       {remarks.map((remark) => (
-        <div key={remark.title} class="remark">
-          <Icon name="idea" />
-          <div>
-            <b>{remark.title}</b>
-            <p>{remark.text}</p>
-          </div>
-        </div>
+        <Remark key={remark.title} {...remark} />
       ))}
     </section>
   );

@@ -1,16 +1,17 @@
 /** Alternatives for new nodes: for the sizes that servers are ordered with, how many are needed, and which of these answers are worth comparing. */
 import { sizeUnits } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
-import { bytesPerMb, machineMb } from '../../model/memory';
+import { bytesPerMb, machineMb, serverMemoryGb } from '../../model/memory';
 import { coresOf, logicalProcessorsOf } from '../../model/processors';
 import { initiallyRunningMachines, servicesOf } from '../failures/services';
 import type { Progress } from '../progress';
 import { hostsNeeded, limitingFactorOf, type HostsNeeded, type SizingRequest } from './hosts-needed';
+import { protectedMb } from './node-counts';
 import { newNodesRequest, requiredProcessors, type SizingChoices } from './sizing';
 import { demandTotalsOf, type DemandTotals } from './totals';
 
-/** The memory that the sizer of ODIN for Azure Local offers for a node, GB. */
-const usualMemoryGb = [64, 128, 192, 256, 384, 512, 768, 1024, 1536, 2048, 3072, 4096] as const;
+/** The sizes that the sizer of ODIN for Azure Local offers for a node, GB. */
+const usualMemoryGb = serverMemoryGb.filter((gb) => gb !== 96 && gb <= 4096);
 
 /** Cores of a node. Our own choice: two processors of 8 to 64 cores. */
 const usualCores = [16, 24, 32, 48, 64, 96, 128] as const;
@@ -65,7 +66,9 @@ export function bestAlternatives(
   rivals: readonly HostsNeeded[] = [],
 ): readonly HostsNeeded[] {
   const unbeaten: { readonly needed: HostsNeeded; readonly purchase: Purchase }[] = [];
-  for (const needed of found.toSorted(byFewestCores)) {
+  // An answer that gives something up must not displace one that keeps it.
+  const keeping = found.filter(({ count, givenUp }) => count !== undefined && givenUp.length === 0);
+  for (const needed of (keeping.length > 0 ? keeping : found).toSorted(byFewestCores)) {
     const purchase = purchaseOf(needed);
     const others = [...unbeaten.map((one) => one.purchase), ...rivals.map(purchaseOf)];
     if (purchase && !others.some((other) => isAsGood(other, purchase))) unbeaten.push({ needed, purchase });
@@ -140,11 +143,8 @@ class LowerBounds {
     private readonly cluster: Cluster,
     private readonly choices: SizingChoices,
   ) {
-    const protectedMachines = servicesOf(cluster).flatMap(({ machine, unprotected }) =>
-      unprotected ? [] : (machine ?? []),
-    );
     this.#totals = demandTotalsOf(cluster, choices.growth);
-    this.#protectedMb = protectedMachines.reduce((sum, machine) => sum + machineMb(machine), 0);
+    this.#protectedMb = protectedMb(cluster);
     this.#largestMb = initiallyRunningMachines(cluster).reduce((max, machine) => Math.max(max, machineMb(machine)), 0);
   }
 

@@ -8,7 +8,7 @@ import { shouldRun } from '../../model/owners';
 import { stoppedMachines } from '../failures/services';
 import type { Progress } from '../progress';
 import type { Remarks } from './decisive';
-import { smallestHostMb } from './hosts-needed';
+import { smallerServerMb } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { capacityRequest, findCapacity, withNodeMemory, type Capacity, type CapacityRequest } from './more-machines';
 import { explainSizing, type Sizing, type SizingChoices } from './sizing';
@@ -27,8 +27,8 @@ export interface SizingAnswers {
   readonly sizing: Sizing;
   readonly remarks: Remarks;
   /**
-   * The least memory per node with which the same number of nodes is enough, MB. Undefined if no number is enough, or if
-   * this one is not with the recommended reserve.
+   * Less memory that can be ordered and with which the same number of nodes is enough, MB. Undefined if there is none,
+   * or if this number is not enough with the recommended reserve.
    */
   readonly smallestMb: number | undefined;
   /** Undefined if no virtual machine is stopped, or the design does not survive as it is. */
@@ -48,7 +48,7 @@ export function* answerSizing(design: Design, choices: SizingChoices): Generator
   const { cluster } = design;
   const { remarks, ...sizing } = yield* explainSizing(cluster, choices);
   const started = sizing.limit ? undefined : yield* verifyAllStarted(design, sizing.needed);
-  const smallestMb = remarks.recommendedReserve ? undefined : yield* smallestHostMb(cluster, sizing.needed);
+  const smallestMb = remarks.recommendedReserve ? undefined : yield* smallerServerMb(cluster, sizing.needed);
   return { sizing, remarks, started, smallestMb };
 }
 
@@ -66,7 +66,7 @@ export function* answerMore(
     memory: replace.memory,
     capacity: yield* findCapacity(
       withNodeMemory(documents, replace.node, replace.memory),
-      { ...request, kinds: now.kinds },
+      { ...request, kinds: now.kinds, kept: now.kept },
       reader,
     ),
   };
@@ -97,5 +97,5 @@ export function* verifyAllStarted(
   const stopped = stoppedMachines(design.cluster);
   if (stopped.length === 0) return undefined;
   const { cluster } = readDesign(withStarted(design, stopped));
-  return { count: stopped.length, limit: yield* createLimitFinder(tolerance)(cluster) };
+  return { count: stopped.length, limit: yield* createLimitFinder({ ...tolerance, kept: [] })(cluster) };
 }

@@ -3,12 +3,15 @@ import { blocks } from '../../language/schema/schema';
 import type { Cluster } from '../../model/cluster';
 import { collectionOf } from '../../model/collection';
 import type { Group, VirtualMachine } from '../../model/elements';
+import { locationKinds } from '../../model/kinds';
 import { bytesPerMb, machineMb, recommendedReserve } from '../../model/memory';
 import { isPool, type Resiliency } from '../../model/pools';
 import { ratioFor, usualPerCore } from '../../model/processors';
 import { initiallyRunningMachines } from '../failures/services';
 import type { Progress } from '../progress';
 import { fewerNodes, hostsNeeded, limitingDevices, limitingFactorOf, type HostsNeeded } from './hosts-needed';
+import { findGivenUp, fullRecoveries, type GivenUp } from './location-losses';
+import { NodeCounts } from './node-counts';
 import { resourceShortages } from './resources';
 import { otherKinds } from './tolerance';
 import { demandTotalsOf } from './totals';
@@ -34,6 +37,10 @@ export type Decisive = { readonly count: number } & (
   | { readonly kind: 'volumes' }
   /** The loss of a site, a rack or another element. `count` survives only the loss of nodes. */
   | { readonly kind: 'locations' }
+  /** What the loss of a site or rack leaves running today. `count` gives that up. */
+  | { readonly kind: 'kept'; readonly givenUp: readonly GivenUp[] }
+  /** A site or rack has to be survived without an administrator. With `count`, one can bring everything back. */
+  | { readonly kind: 'administrator' }
   /** `count` applies with the `reserve` of a node that states none, in bytes. */
   | { readonly kind: 'reserve'; readonly reserve: number }
 );
@@ -148,8 +155,24 @@ function* decisiveVolumes(cluster: Cluster, needed: HostsNeeded): ReturnType<Fin
 
 function* decisiveLocations(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
   if (needed.failures === 0 || otherKinds(needed).length === 0) return undefined;
-  const count = yield* fewerNodes(cluster, { ...needed, kinds: ['node'] });
+  const count = yield* fewerNodes(cluster, { ...needed, kinds: ['node'], kept: [] });
   return count === undefined ? undefined : { kind: 'locations', count };
+}
+
+function* decisiveKept(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
+  const { kept = [] } = needed;
+  const count = kept.length > 0 ? yield* fewerNodes(cluster, { ...needed, kept: [] }) : undefined;
+  if (count === undefined) return undefined;
+  const givenUp = yield* findGivenUp(new NodeCounts(cluster, needed).build(count), kept);
+  return givenUp.length > 0 ? { kind: 'kept', count, givenUp } : undefined;
+}
+
+function* decisiveAdministrator(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
+  const locations = locationKinds.filter((kind) => needed.kinds.includes(kind));
+  if (needed.count !== undefined || locations.length === 0) return undefined;
+  const kinds = needed.kinds.filter((kind) => !locations.some((one) => one === kind));
+  const count = yield* fewerNodes(cluster, { ...needed, kinds, kept: fullRecoveries(cluster, locations) });
+  return count === undefined ? undefined : { kind: 'administrator', count };
 }
 
 function* decisiveReserve(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
@@ -160,7 +183,9 @@ function* decisiveReserve(cluster: Cluster, needed: HostsNeeded): ReturnType<Fin
 }
 
 const finders: readonly Finder[] = [
+  decisiveAdministrator,
   decisiveLocations,
+  decisiveKept,
   decisiveRule,
   decisiveMachines,
   decisiveResiliency,

@@ -48,11 +48,6 @@ export function nodesByLocation(
   return locationsWithNodes(cluster, kind).map(({ name, nodes }) => ({ name, count: nodes.length }));
 }
 
-/** For a node of a cluster of equal nodes: returns the node of the design that it is, or that it is a copy of. */
-export function templateOf({ nodes }: Cluster, { block }: ClusterNode): ClusterNode | undefined {
-  return nodes.all.find((one) => one.block === block);
-}
-
 /** Returns unused names for additional nodes. */
 function extraNodeNames({ nodes }: Cluster, count: number): readonly string[] {
   const names: string[] = [];

@@ -3,7 +3,7 @@
  * been verified, placed by the cluster itself.
  */
 import type { Cluster } from '../../model/cluster';
-import { bytesPerMb, mbPerGb, nodeMb } from '../../model/memory';
+import { bytesPerMb, mbPerGb, nodeMb, serverMemoryGb } from '../../model/memory';
 import { quorumSetup } from '../../model/quorum';
 import { hasTies } from '../../model/ties';
 import { distinct } from '../../util/arrays';
@@ -11,9 +11,10 @@ import { pack } from '../placement/packing';
 import { enforcedClasses, groupMemoryMb } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import type { CapacityLimit } from './limit';
-import { NodeCounts, type NodeShortage, type Requirements } from './node-counts';
+import { findGivenUp, lossesToday, type GivenUp } from './location-losses';
+import { isAsToday, NodeCounts, type NodeShortage, type Requirements } from './node-counts';
 import { findBoundary, type SearchBoundary } from './search';
-import { toleranceOf, type ToleranceRequest } from './tolerance';
+import { spreadKinds, toleranceOf, type ToleranceRequest } from './tolerance';
 import type { DemandTotals } from './totals';
 import { withWitness } from './variants';
 
@@ -36,6 +37,8 @@ export interface HostsNeeded extends Requirements {
   readonly shortage: NodeShortage | undefined;
   /** Set if the answer adds a witness to the design, because that saves a node: the answer without it. */
   readonly withoutWitness: HostsNeeded | undefined;
+  /** What the loss of a site or rack leaves running today, and would not with these nodes. */
+  readonly givenUp: readonly GivenUp[];
 }
 
 function couldBePacked(cluster: Cluster, count: number, usableMb: number): boolean {
@@ -82,22 +85,17 @@ function* countNodes(cluster: Cluster, requirements: Requirements): Generator<Pr
   const shortageOf = (one: number, limit: CapacityLimit | undefined): NodeShortage | undefined => {
     if (!limit) return undefined;
     const left = nodes.left(one);
-    const isPackable = limit.why === 'memory' && couldBePacked(largest, left, usableMb);
+    const isPackable = limit.why === 'memory' && !limit.today && couldBePacked(largest, left, usableMb);
     return { kind: 'failure', count: one, left, limit, couldBePacked: isPackable };
   };
   const shortage =
     fewer === undefined ? undefined : (nodes.calculatedShortage(fewer) ?? shortageOf(fewer, found.failure));
   const built = nodes.build(count ?? cluster.nodes.all.length);
-  return { ...requirements, totals, usableMb, count, built, shortage, withoutWitness: undefined };
+  return { ...requirements, totals, usableMb, count, built, shortage, withoutWitness: undefined, givenUp: [] };
 }
 
-/**
- * Finds the fewest nodes that survive what is asked for, and have enough processors and pool space. A design without a
- * witness gets one if that saves a node.
- */
-export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generator<Progress, HostsNeeded, undefined> {
-  const { node, growth, ratio } = request;
-  const requirements = { node, growth, ratio, ...(yield* toleranceOf(cluster, request)) };
+/** A design without a witness gets one if that saves a node. */
+function* countWithWitness(cluster: Cluster, requirements: Requirements): Generator<Progress, HostsNeeded, undefined> {
   const needed = yield* countNodes(cluster, requirements);
   const { shortage, count = Infinity } = needed;
   // A pool that loses its quorum takes the disks with it.
@@ -105,6 +103,34 @@ export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generato
   if (!lacksVotes || quorumSetup(cluster).witness !== undefined) return needed;
   const witnessed = yield* countNodes(withWitness(cluster), requirements);
   return (witnessed.count ?? Infinity) < count ? { ...witnessed, withoutWitness: needed } : needed;
+}
+
+/**
+ * Finds the fewest nodes that survive what is asked for, and have enough processors and pool space. A loss that no
+ * number can keep as it is today is given up.
+ */
+export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generator<Progress, HostsNeeded, undefined> {
+  const { node, growth, ratio } = request;
+  const requirements = { node, growth, ratio, ...(yield* toleranceOf(cluster, request)) };
+  let needed = yield* countWithWitness(cluster, requirements);
+  while (needed.count === undefined && needed.kept?.length) {
+    const limit = needed.shortage?.kind === 'failure' ? needed.shortage.limit : undefined;
+    const kept = limit?.today ? needed.kept.filter(({ fault }) => !limit.after.includes(fault)) : [];
+    needed = yield* countWithWitness(cluster, { ...requirements, kept });
+  }
+  const { count, kinds, kept, built } = needed;
+  if (count === undefined || isAsToday(cluster, count, needed)) return needed;
+  const losses = yield* lossesToday(
+    cluster,
+    spreadKinds(cluster).filter((kind) => !kinds.includes(kind)),
+  );
+  return {
+    ...needed,
+    givenUp: yield* findGivenUp(
+      built,
+      losses.filter((loss) => !kept?.includes(loss)),
+    ),
+  };
 }
 
 /** Returns how many nodes a variant of a design needs, if these are fewer than the `count` of an answer. */
@@ -140,6 +166,21 @@ export function limitingDevices({ shortage, built }: HostsNeeded): readonly stri
 /** Checks whether fewer nodes would have enough memory, but lose quorum. */
 export function isLimitedByQuorum({ count, shortage }: HostsNeeded): boolean {
   return count !== undefined && shortage?.kind === 'failure' && shortage.limit.why === 'quorum';
+}
+
+/** Finds the least memory that servers are sold with and with which as many nodes would do, MB; undefined unless that is less than they have. */
+export function* smallerServerMb(
+  cluster: Cluster,
+  needed: HostsNeeded,
+): Generator<Progress, number | undefined, undefined> {
+  const { count, node, usableMb, totals, withoutWitness, givenUp } = needed;
+  if (count === undefined || totals.running === 0 || givenUp.length > 0) return undefined;
+  const hostMb = node.memory / bytesPerMb;
+  const nodes = new NodeCounts(withoutWitness ? withWitness(cluster) : cluster, needed);
+  const leastMb = nodes.needsMb / Math.max(1, nodes.left(count)) + hostMb - usableMb;
+  for (const mb of serverMemoryGb.map((gb) => gb * mbPerGb).filter((one) => one >= leastMb && one < hostMb))
+    if (!(yield* nodes.limitOf(count, { ...node, memory: mb * bytesPerMb }))) return mb;
+  return undefined;
 }
 
 /** Resolution of the search for the least memory, as a share of a node's memory. The steps are whole GB. */

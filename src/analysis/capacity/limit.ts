@@ -13,6 +13,7 @@ import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
 import { freeMemoryIn, groupMemoryMb, type FreeMemory } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { findCounterexample, verifyTolerance, type Counterexample } from '../tolerance/verify';
+import { compareLoss, type WorseLoss } from './location-losses';
 import { otherKinds, type Tolerance } from './tolerance';
 
 export interface CapacityLimit {
@@ -33,6 +34,8 @@ export interface CapacityLimit {
   readonly largestFreeMb: number;
   /** The nodes that could take it if they had more free memory; undefined if all remaining ones could. */
   readonly nodes: readonly ClusterNode[] | undefined;
+  /** Set if the loss need not be survived, but the service runs after it today. */
+  readonly today?: WorseLoss['today'];
 }
 
 /**
@@ -92,6 +95,11 @@ export function createLimitFinder(tolerance: Tolerance): LimitFinder {
     const known =
       limitOf(cluster, simulator.atRest) ?? (isSuspected ? limitOf(cluster, simulator.fail(suspect)) : undefined);
     if (known) return known;
+    for (const loss of tolerance.kept ?? []) {
+      const worse = yield* compareLoss(simulator, loss, { done, total: done + 1 });
+      const limit = worse && limitOf(cluster, worse.outcome);
+      if (limit) return { ...limit, today: worse.today };
+    }
     const before = done;
     const work = firstCounterexample(simulator, tolerance);
     let step = work.next();

@@ -7,10 +7,10 @@ import { defaultResiliency, isPool, whyResiliencyUnsupported, type Resiliency } 
 import { storagesOf } from '../../model/replicas';
 import { servicesOf } from '../failures/services';
 import type { Progress } from '../progress';
-import { equalNodes, type EqualNodes, type NodeSize } from './equal-nodes';
+import { equalNodes, nodeSizeOf, type EqualNodes, type NodeSize } from './equal-nodes';
 import { createLimitFinder, type CapacityLimit, type LimitFinder } from './limit';
 import { resourceShortages, type ResourceShortage } from './resources';
-import { afterWorstLoss, locationsWithNodes, type Tolerance } from './tolerance';
+import { afterWorstLoss, keptKinds, locationsWithNodes, type Tolerance } from './tolerance';
 import { demandTotalsOf, withGrownMemory, type DemandTotals } from './totals';
 
 /** The size of the nodes to count, and the requirements that they must meet. */
@@ -35,7 +35,7 @@ export type NodeShortage = { readonly count: number } & (
 );
 
 /** Returns the memory of the virtual machines that have to run whichever nodes fail, MB. */
-function protectedMb(cluster: Cluster): number {
+export function protectedMb(cluster: Cluster): number {
   return servicesOf(cluster).reduce((sum, { machine, unprotected }) => {
     return machine && !unprotected ? sum + machineMb(machine) : sum;
   }, 0);
@@ -70,6 +70,18 @@ function volumeShortage(today: Cluster, built: Cluster): NodeShortage | undefine
  */
 function poolsNeedHalves(cluster: Cluster, kind: LocationKind): boolean {
   return kind === 'site' ? hasReplicatedPools(cluster) : poolsWithReplicas(cluster).some(({ racks }) => racks);
+}
+
+function hasEqualHalves(cluster: Cluster, kind: LocationKind): boolean {
+  const [one, other] = locationsWithNodes(cluster, kind);
+  return one?.nodes.length === other?.nodes.length;
+}
+
+/** Checks whether an answer is the nodes that the design has. It gives up nothing then, however the cluster would place the roles. */
+export function isAsToday(cluster: Cluster, count: number, { node, growth }: Requirements): boolean {
+  const own = nodeSizeOf(cluster);
+  const isOwnSize = own.memory === node.memory && own.reserve === node.reserve && own.processors === node.processors;
+  return isOwnSize && growth === 0 && count === cluster.nodes.all.length;
 }
 
 function maxNodes({ profile, storages, nodes }: Cluster): number {
@@ -108,19 +120,17 @@ export class NodeCounts {
 
   /**
    * Returns the numbers that are worth trying, in ascending order. Two sites or racks get as many nodes each if the pools need that, or if
-   * either may fail: the smaller half would have no quorum.
+   * either may fail: the smaller half would have no quorum. So do equal halves whose loss is kept.
    */
   candidates(): readonly number[] {
     const { cluster, requirements, largest } = this;
     const { failures, kinds } = requirements;
     const inTwo = locationKinds.filter((kind) => locationsWithNodes(cluster, kind).length === 2);
     const forPools = inTwo.filter((kind) => poolsNeedHalves(cluster, kind));
-    const halved = inTwo.filter((kind) => kinds.includes(kind) || forPools.includes(kind));
+    const kept = keptKinds(requirements).filter((kind) => hasEqualHalves(cluster, kind));
+    const halved = inTwo.filter((kind) => [...kinds, ...forPools, ...kept].includes(kind));
     const hasHalves = (count: number): boolean =>
-      (count === cluster.nodes.all.length ? forPools : halved).every((kind) => {
-        const [one, other] = locationsWithNodes(this.build(count), kind);
-        return one?.nodes.length === other?.nodes.length;
-      });
+      (count === cluster.nodes.all.length ? forPools : halved).every((kind) => hasEqualHalves(this.build(count), kind));
     return Array.from({ length: largest.nodes.all.length - failures }, (_, at) => failures + 1 + at).filter(hasHalves);
   }
 
@@ -147,6 +157,9 @@ export class NodeCounts {
 
   /** Verifies a number of nodes. Returns undefined if it survives. */
   *limitOf(count: number, node = this.requirements.node): Generator<Progress, CapacityLimit | undefined, undefined> {
+    const { cluster, requirements } = this;
+    if (requirements.kept?.length && isAsToday(cluster, count, { ...requirements, node }))
+      return yield* createLimitFinder({ ...requirements, kept: [] })(this.#grown.build(count, node));
     const limit = yield* this.#findLimit(this.#grown.build(count, node));
     // Smaller virtual machines are placed differently, so the cluster is verified before its growth too.
     return limit ?? (this.#today && (yield* this.#findLimit(this.#today.build(count, node))));

@@ -10,6 +10,7 @@ import { findRemarks, type Remarks } from './decisive';
 import { nodeSizeOf, withOneMoreNode } from './equal-nodes';
 import { hostsNeeded, type HostsNeeded, type SizingRequest } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
+import { isAsToday } from './node-counts';
 import { resourceShortages, type ResourceShortage } from './resources';
 import { afterWorstLoss, nodeFailuresOf, toleranceOf } from './tolerance';
 import { demandTotalsOf } from './totals';
@@ -73,11 +74,10 @@ function* findCountAsPlaced(
   needed: HostsNeeded,
   isEnough: boolean,
 ): Generator<Progress, number | undefined, undefined> {
-  const { count = Infinity, shortage, node, growth, totals } = needed;
-  const own = nodeSizeOf(cluster);
-  const isOwnSize = own.memory === node.memory && own.reserve === node.reserve && own.processors === node.processors;
+  const { count = Infinity, shortage, node, totals } = needed;
+  const isOwnSize = isAsToday(cluster, cluster.nodes.all.length, needed);
   const fewer = cluster.nodes.all.length + (isEnough ? 0 : 1);
-  if (!isOwnSize || growth > 0 || shortage?.kind !== 'failure' || fewer >= count) return undefined;
+  if (!isOwnSize || shortage?.kind !== 'failure' || fewer >= count) return undefined;
   const asPlaced = isEnough ? cluster : withOneMoreNode(cluster, node);
   if (resourceShortages(asPlaced, totals, needed).length > 0) return undefined;
   return !isEnough && (yield* createLimitFinder(needed)(asPlaced)) ? undefined : fewer;
@@ -89,7 +89,7 @@ export function* sizeCluster(
   request = sizingRequest(cluster),
 ): Generator<Progress, Sizing, undefined> {
   const tolerance = yield* toleranceOf(cluster, request);
-  const limit = yield* createLimitFinder(tolerance)(cluster);
+  const limit = yield* createLimitFinder({ ...tolerance, kept: [] })(cluster);
   const ratio = processorRatio(cluster);
   const shortages = resourceShortages(cluster, demandTotalsOf(cluster), { ...tolerance, ratio });
   const needed = yield* hostsNeeded(cluster, request);

@@ -8,16 +8,18 @@ import { possibleFaults } from '../failures/faults';
 import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { verifyTolerance } from '../tolerance/verify';
+import { lossesToday, type LocationLoss } from './location-losses';
 
 /** Any `failures` nodes at once, or any one element of the other `kinds`. */
 export interface Tolerance {
   readonly failures: number;
   readonly kinds: readonly FaultKind[];
+  /** Losses of sites and racks that are not among `kinds`. What runs after them has to go on doing so. */
+  readonly kept?: readonly LocationLoss[] | undefined;
 }
 
-/** What the user asks for. Without `kinds`, the sites and racks that the design survives today are kept. */
-export interface ToleranceRequest {
-  readonly failures: number;
+/** What the user asks for. Without `kinds`, all that the loss of a site or rack leaves running today is kept. */
+export interface ToleranceRequest extends Omit<Tolerance, 'kinds'> {
   readonly kinds?: readonly FaultKind[] | undefined;
 }
 
@@ -71,11 +73,21 @@ function* survivedLocationKinds(cluster: Cluster): Generator<Progress, readonly 
 /** Completes a request with what the design survives today. Kinds of which it has no element are left out. */
 export function* toleranceOf(
   cluster: Cluster,
-  { failures, kinds }: ToleranceRequest,
+  { failures, kinds, kept }: ToleranceRequest,
 ): Generator<Progress, Tolerance, undefined> {
   const asked = kinds ?? (failures === 0 ? [] : yield* survivedLocationKinds(cluster));
   const others = [...new Set(asked)].filter((kind) => kind !== 'node' && possibleFaults(cluster, [kind]).length > 0);
-  return { failures, kinds: failures > 0 ? ['node', ...others] : others };
+  const partly = kinds || failures === 0 ? [] : spreadKinds(cluster).filter((kind) => !others.includes(kind));
+  return {
+    failures,
+    kinds: failures > 0 ? ['node', ...others] : others,
+    kept: kept ?? (yield* lossesToday(cluster, partly)),
+  };
+}
+
+/** Returns the kinds of locations whose loss need not be survived, but must leave running what it does today. */
+export function keptKinds({ kept = [] }: Tolerance): readonly LocationKind[] {
+  return locationKinds.filter((kind) => kept.some(({ fault }) => fault.kind === kind));
 }
 
 /** Returns the nodes of each site and rack that may fail. */

@@ -12,12 +12,18 @@ import { simulationFindings } from '../rules/rules';
 import { runScenario } from '../scenarios';
 import type { HostsNeeded } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
+import { findGivenUp, lossesToday, type GivenUp } from './location-losses';
+import { resourceShortages } from './resources';
+import { otherKinds, spreadKinds } from './tolerance';
 import { withGrownMemory } from './totals';
 
 /** The design with the nodes of an answer. */
 export interface UsedNodes extends ReplacedNodes {
   /** Scenarios that passed with the old nodes, and do not with the new ones. */
   readonly brokenScenarios: readonly string[];
+  /** Warnings of rules that find more than before. */
+  readonly warnings: readonly Finding[];
+  readonly givenUp: readonly GivenUp[];
 }
 
 /** Why the design is not changed: the edit is not possible, its result has an error, or does not survive. */
@@ -45,7 +51,7 @@ function* tryNodes(
   needed: HostsNeeded,
   before: readonly Finding[],
   keepsOwners: boolean,
-): Generator<Progress, ReplacedNodes | NodesNotUsed, undefined> {
+): Generator<Progress, (ReplacedNodes & Pick<UsedNodes, 'warnings'>) | NodesNotUsed, undefined> {
   const replaced = replaceNodes(design, {
     target: needed.built,
     tolerates: needed.failures,
@@ -63,7 +69,7 @@ function* tryNodes(
   const error =
     [...added, ...after.filter(isAboutCapacity)].find(({ severity }) => severity === 'error') ??
     added.find((one) => keepsOwners && one.severity === 'warning' && isAboutCapacity(one));
-  return error ? { error } : replaced;
+  return error ? { error } : { ...replaced, warnings: added.filter(({ severity }) => severity === 'warning') };
 }
 
 function passes(cluster: Cluster, scenario: Scenario | undefined): boolean {
@@ -71,12 +77,22 @@ function passes(cluster: Cluster, scenario: Scenario | undefined): boolean {
   return attempt !== undefined && 'run' in attempt && attempt.run.verdicts.every(({ passed }) => passed);
 }
 
+/** Raises the failures of an answer to the `tolerates` of the design, if its nodes survive that many. */
+function* keepingTolerates({ tolerates }: Cluster, needed: HostsNeeded): Generator<Progress, HostsNeeded, undefined> {
+  const { built, totals, failures } = needed;
+  if (tolerates <= failures || tolerates >= built.nodes.all.length) return needed;
+  const raised: HostsNeeded = { ...needed, failures: tolerates, kinds: ['node', ...otherKinds(needed)] };
+  const isShort = resourceShortages(built, totals, raised).length > 0 || (yield* createLimitFinder(raised)(built));
+  return isShort ? needed : raised;
+}
+
 /** Gives a design the nodes that it needs. Its roles keep their owners if it survives with them. */
 export function* useNodes(
   design: Design,
-  needed: HostsNeeded,
+  answer: HostsNeeded,
 ): Generator<Progress, UsedNodes | NodesNotUsed, undefined> {
-  if (needed.count === undefined) return { refused: 'No number of these nodes is enough. Choose another size.' };
+  if (answer.count === undefined) return { refused: 'No number of these nodes is enough. Choose another size.' };
+  const needed = yield* keepingTolerates(design.cluster, answer);
   const before = yield* findingsOf(design);
   let result = yield* tryNodes(design, needed, before, true);
   if (!('design' in result) && design.cluster.groups.all.some(({ values }) => values.owner))
@@ -86,5 +102,6 @@ export function* useNodes(
   const broken = cluster.scenarios.all.filter(
     (one) => !passes(cluster, one) && passes(old, old.scenarios.get(one.key)),
   );
-  return { ...result, brokenScenarios: broken.map(({ name }) => name) };
+  const givenUp = yield* findGivenUp(cluster, yield* lossesToday(old, spreadKinds(old)));
+  return { ...result, givenUp, brokenScenarios: broken.map(({ name }) => name) };
 }

@@ -7,15 +7,16 @@ import type { Attribute, Block, Item } from '../../language/tree';
 import { blocksIn } from '../../model/bind/element';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
-import { isAvailabilityGroup, type Resource, type Scenario } from '../../model/elements';
+import { isAvailabilityGroup, type ClusterNode, type Group, type Resource, type Scenario } from '../../model/elements';
 import { networkOfAddress } from '../../model/networks';
-import { nodesThatCanTake } from '../../model/owners';
+import { affinityRulesOf, nodesThatCanTake } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
 import { computerKeysIn } from '../../model/shares';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome } from '../../util/text';
 import { groupMbAtStart } from '../queries/load';
 import { nameIndexOf, referencesOf, resolveReference } from '../queries/names';
+import { classKeysOf } from './anti-affinity';
 import { nodesByFreeMemory, type DesignEdit } from './change-element';
 import { resourcesAndMachines, writtenPathsOf } from './machine-folder';
 import {
@@ -124,7 +125,10 @@ function unnamedUsers(cluster: Cluster, isDeleted: (place: Place) => boolean): r
   return !isGone(quorum) && isLost(quorum?.values.witness?.text ?? '') ? [...users, 'the witness'] : users;
 }
 
-/** Returns new owners for the roles of deleted nodes, by their blocks. The largest go first, to the nodes with the most free memory. */
+/**
+ * Returns new owners for the roles of deleted nodes, by their blocks. The largest go first, to the nodes with the fewest
+ * roles that they should be apart from, and then with the most free memory.
+ */
 function newOwners(cluster: Cluster, isDeleted: (place: Place) => boolean): ReadonlyMap<Block, string> {
   const owners = new Map<Block, string>();
   const gone = new Set(cluster.nodes.all.filter((node) => isDeleted(placeOf(node))).map(({ key }) => key));
@@ -133,10 +137,23 @@ function newOwners(cluster: Cluster, isDeleted: (place: Place) => boolean): Read
   const groups = cluster.groups.all.filter(
     (group) => gone.has(group.values.owner?.key ?? '') && !isDeleted(placeOf(group)),
   );
+  const rulesOf = affinityRulesOf(cluster);
+  const apartKeys = (group: Group): readonly string[] => [
+    ...classKeysOf(group).map((key) => `class ${key}`),
+    ...rulesOf(group.key).flatMap(({ key, values }) => (values.kind?.startsWith('different') ? `rule ${key}` : [])),
+  ];
+  const onNode = groupBy(cluster.groups.all, ({ values }) => values.owner?.key);
+  const taken = new Map(others.map(({ node }) => [node, onNode.get(node.key)?.flatMap(apartKeys) ?? []]));
   for (const group of groups.toSorted((one, other) => groupMbAtStart(other) - groupMbAtStart(one))) {
     const able = nodesThatCanTake(cluster, group);
-    const best = others.sort((one, other) => other.freeMb - one.freeMb).find(({ node }) => able.includes(node));
+    const keys = apartKeys(group);
+    const conflicts = (node: ClusterNode): number =>
+      keys.length === 0 ? 0 : (taken.get(node)?.filter((key) => keys.includes(key)).length ?? 0);
+    const best = others
+      .sort((one, other) => conflicts(one.node) - conflicts(other.node) || other.freeMb - one.freeMb)
+      .find(({ node }) => able.includes(node));
     if (!best) continue;
+    taken.get(best.node)?.push(...keys);
     best.freeMb -= groupMbAtStart(group);
     owners.set(group.block, best.node.name);
   }

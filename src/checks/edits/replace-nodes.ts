@@ -192,7 +192,14 @@ const changeSettings: Step = ({ cluster }, { tolerates, processorRatio: ratio })
     ...(tolerates !== cluster.tolerates && { tolerates: String(tolerates) }),
     ...(ratio !== processorRatio(cluster) && { processor_ratio: String(ratio) }),
   };
-  return { edits: cluster.settings ? withValues(cluster.settings, values) : [] };
+  const changes = [
+    ...(values.tolerates ? [`tolerates from ${cluster.tolerates} to ${tolerates}`] : []),
+    ...(values.processor_ratio ? [`processor_ratio from ${processorRatio(cluster)} to ${ratio}`] : []),
+  ];
+  return {
+    edits: cluster.settings ? withValues(cluster.settings, values) : [],
+    note: `Changed ${formatList(changes)}.`,
+  };
 };
 
 /** Gives a design the nodes and the witness of another cluster. Comments and the layout of the text stay. */

@@ -12,7 +12,7 @@ import {
 import type { CapacityLimit } from '../../analysis/capacity/limit';
 import { countsByNode, type Capacity } from '../../analysis/capacity/more-machines';
 import { poolSpaces, processorSupply } from '../../analysis/capacity/resources';
-import { sizingRequest, type SizingChoices } from '../../analysis/capacity/sizing';
+import { newNodesRequest, sizingRequest, type SizingChoices } from '../../analysis/capacity/sizing';
 import { useNodes } from '../../analysis/capacity/use-nodes';
 import { exemptServices } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
@@ -72,6 +72,14 @@ function decisiveReport(one: Decisive): object {
   return { kind: one.kind, names, hosts_without: one.count };
 }
 
+function givenUpReport({ givenUp }: HostsNeeded): readonly object[] {
+  return givenUp.map(({ fault, names, today }) => ({
+    after: `${fault.kind} ${fault.name}`,
+    names,
+    with_administrator: today === 'with an administrator',
+  }));
+}
+
 function resourcesReport(hosts: HostsNeeded): object {
   const { totals, built, usableMb, ratio } = hosts;
   const supply = processorSupply(built, hosts);
@@ -99,7 +107,6 @@ function resourcesReport(hosts: HostsNeeded): object {
   };
 }
 
-/** The keys that describe the nodes are about `hosts_needed`, so about the design without an added witness. */
 function alternativeReport({ needed, origin }: Alternative): object {
   const { count, node, withoutWitness } = needed;
   const [purchase, cores] = [purchaseOf(needed), coresOf(node)];
@@ -114,9 +121,11 @@ function alternativeReport({ needed, origin }: Alternative): object {
     total_memory: purchase ? toMb(purchase.memory) : null,
     limited_by: limitingFactorOf(needed) ?? null,
     typed: origin === 'typed',
+    gives_up: givenUpReport(needed),
   };
 }
 
+/** The keys that describe the nodes are about `hosts_needed`, so about the design without an added witness. */
 function report(
   cluster: Cluster,
   { started, sizing: { needed }, remarks }: SizingAnswers,
@@ -139,6 +148,7 @@ function report(
     hosts_needed_with_recommended_reserve: (remarks.recommendedReserve ?? needed).count ?? null,
     hosts_needed_with_usual_ratio: (remarks.usualRatio ?? needed).count ?? null,
     decided_by: remarks.decisive.map(decisiveReport),
+    gives_up: givenUpReport(needed),
     hosts_for_quorum: isLimitedByQuorum(hosts),
     limited_by: limitingFactorOf(hosts) ?? null,
     growth: hosts.growth,
@@ -178,7 +188,18 @@ function sizingChoices(cluster: Cluster, call: CapacityCall): SizingChoices {
   return hostCores === undefined ? choices : asNewNodes(cluster, choices);
 }
 
-/** A size in the options is always among the alternatives, with the number of the headline. */
+function isSizeTyped({ hostMemory, hostProcessors, hostCores }: CapacityCall): boolean {
+  return (hostMemory ?? hostProcessors ?? hostCores) !== undefined;
+}
+
+/** A size in the options is planned as new nodes, as on the page. Only the headline keeps the reserve and ratio of the design. */
+function nodesToOrder(cluster: Cluster, call: CapacityCall, onProgress: OnProgress): HostsNeeded {
+  const choices = sizingChoices(cluster, call);
+  const request = isSizeTyped(call) ? newNodesRequest(cluster, choices) : sizingRequest(cluster, choices);
+  return runWithProgress(hostsNeeded(cluster, request), 'failures simulated', onProgress);
+}
+
+/** A size in the options is always among the alternatives. */
 function compareSizes(
   cluster: Cluster,
   call: CapacityCall,
@@ -189,18 +210,16 @@ function compareSizes(
   const { failures, kinds, growth, perCore, hostReserve: reserve } = call;
   const work = findAlternatives(cluster, { failures, kinds, growth, perCore, reserve });
   const usual = runWithProgress(work, 'sizes of nodes simulated', onProgress);
-  const isTyped = (call.hostMemory ?? call.hostProcessors ?? call.hostCores) !== undefined;
-  return listAlternatives(
-    usual,
-    isTyped ? [{ origin: 'typed', needed: sizing.needed, decisive: remarks.decisive }] : [],
-  );
+  if (!isSizeTyped(call)) return listAlternatives(usual, []);
+  const needed = call.hostCores === undefined ? nodesToOrder(cluster, call, onProgress) : sizing.needed;
+  const decisive = needed.count === sizing.needed.count ? remarks.decisive : [];
+  return listAlternatives(usual, [{ origin: 'typed', needed, decisive }]);
 }
 
 /** Prints or writes the design with the nodes that it needs. What has changed goes to standard error. */
 function designOutcome(call: CapacityCall, source: SourceFile, design: Design, onProgress: OnProgress): CommandOutcome {
   const { cluster, documents } = design;
-  const request = sizingRequest(cluster, sizingChoices(cluster, call));
-  const needed = runWithProgress(hostsNeeded(cluster, request), 'failures simulated', onProgress);
+  const needed = nodesToOrder(cluster, call, onProgress);
   const used = runWithProgress(useNodes(design, needed), 'failures simulated with the new nodes', onProgress);
   const refuse = (why: string): CommandOutcome => ({ ...printedOutcome('', false), stderr: `${why}\n` });
   if (!('design' in used)) return refuse(describeNodesNotUsed(used));
@@ -255,9 +274,8 @@ export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgres
     runWithProgress(answerMore(design, questions, reader), 'failures simulated with more virtual machines', onProgress);
   if (call.format === 'json') {
     const { needed } = answers.sizing;
-    const smallestMb =
-      (needed.withoutWitness ? undefined : answers.smallestMb) ??
-      runWithProgress(smallestHostMb(cluster, needed.withoutWitness ?? needed), 'failures simulated', onProgress);
+    const work = smallestHostMb(cluster, needed.withoutWitness ?? needed);
+    const smallestMb = runWithProgress(work, 'failures simulated', onProgress);
     return printedOutcome(formatJson(report(cluster, answers, more(), smallestMb, alternatives)), true);
   }
   return printedOutcome(

@@ -6,12 +6,13 @@ import type { NodesNotUsed, UsedNodes } from '../../analysis/capacity/use-nodes'
 import type { Progress } from '../../analysis/progress';
 import { sizeUnits } from '../../language/schema/units';
 import { bytesPerMb, formatMemory, recommendedReserve } from '../../model/memory';
-import { coresOf } from '../../model/processors';
+import { coresOf, processorRatio } from '../../model/processors';
 import type { AlternativeRow, CapacityAlternatives, NodeSizeView } from '../../protocol/capacity';
+import { distinct } from '../../util/arrays';
 import { formatCount, formatNumber, formatSome } from '../../util/text';
 import { assumed } from '../assumptions';
 import type { ReportSection, ReportTable } from '../report/document';
-import { limitLabel } from './remarks';
+import { describeGivenUp, limitLabel, stoppedRemark } from './remarks';
 import { describeLimit, formatNodeSize, formatTolerated, paragraph } from './sentences';
 
 /** A row of the table. `origin`: a usual size, one that the user has typed, or that of the design. */
@@ -37,7 +38,7 @@ export function listAlternatives(usual: readonly HostsNeeded[], own: readonly Al
   const typed = own.filter(({ origin }) => origin === 'typed').map(({ needed }) => needed);
   const best = bestAlternatives(
     usual,
-    typed.filter((one) => isPlannedAsNew(one, usual)),
+    typed.filter((one) => isPlannedAsNew(one, usual) && one.givenUp.length === 0),
   );
   const all = [...own, ...best.map((needed): Alternative => ({ needed, origin: 'usual' }))];
   return all
@@ -73,6 +74,7 @@ function alternativeRow({ needed, origin, decisive }: Alternative): AlternativeR
     remark: [
       ...(withoutWitness ? ['and a witness'] : []),
       ...(originLabels[origin] ? [originLabels[origin]] : []),
+      ...distinct(needed.givenUp.map(({ fault }) => `less without a ${fault.kind}`)),
     ].join(', '),
     memory: formatSize(node.memory),
     cores: cores === undefined ? '–' : formatNumber(cores),
@@ -98,6 +100,9 @@ export function describeAlternatives(alternatives: readonly Alternative[]): read
         return `A node of ${origin === 'typed' ? 'your' : 'today’s'} size keeps ${formatMemory(needed.node.reserve / bytesPerMb)}${ratio}.`;
       }),
     ),
+    ...(usual.some(stoppedRemark)
+      ? ['Stopped VMs are not counted, and some of these nodes are too small for one of them.']
+      : []),
     'Cores to license are those for Windows Server: every core, and at least 16 in a node.',
   ];
 }
@@ -158,11 +163,21 @@ export function alternativesText(alternatives: readonly Alternative[]): string {
 }
 
 /** Says what has changed in the design. */
-export function describeUsedNodes({ node }: HostsNeeded, { design, notes, brokenScenarios }: UsedNodes): string {
+export function describeUsedNodes(needed: HostsNeeded, used: UsedNodes): string {
+  const { node, ratio } = needed;
+  const { design, notes, brokenScenarios, warnings, givenUp } = used;
+  const written = { ...needed, ratio: processorRatio(design.cluster) };
+  const stopped = stoppedRemark(needed);
+  const codes = distinct(warnings.map(({ code }) => code));
   const broken = formatSome(brokenScenarios.map((name) => `“${name}”`));
   return paragraph(
     `The design now has ${formatCount(design.cluster.nodes.all.length, 'node')} of ${formatNodeSize(node)}.`,
     ...notes,
+    written.ratio !== ratio &&
+      `processor_ratio is a whole number, so the design allows ${perCoreOf(written)} virtual processors for each core, although the nodes were counted with ${perCoreOf(needed)}.`,
+    describeGivenUp(givenUp),
+    stopped && `${stopped.title}.`,
+    codes.length > 0 && `The design has new warnings: ${formatSome(codes)}.`,
     brokenScenarios.length === 1 && `The scenario ${broken} no longer passes.`,
     brokenScenarios.length > 1 && `The scenarios ${broken} no longer pass.`,
   );

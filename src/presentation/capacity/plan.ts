@@ -8,7 +8,7 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, formatMemory, mbPerGb, nodeMb } from '../../model/memory';
 import { processorRatio } from '../../model/processors';
-import type { CapacityHosts, CapacityMore, CapacityReplaced, HostBar } from '../../protocol/capacity';
+import type { CapacityHosts, CapacityMore, CapacityReplaced, CapacityValues, HostBar } from '../../protocol/capacity';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { PlanReason } from '../../protocol/pages';
 import { capitalised, formatCount, formatNumber } from '../../util/text';
@@ -16,11 +16,12 @@ import { assumed } from '../assumptions';
 import { describeUncountedMemory } from '../verdict';
 import { nodeSizeView } from './alternatives';
 import { sizingForm } from './form';
-import { remarksOf } from './remarks';
+import { givenUpRemark, remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import {
   describeAllStarted,
   describeFailure,
+  describeFullPools,
   describePlacement,
   describeSmaller,
   describeWhyNotMore,
@@ -57,8 +58,9 @@ function moreVerdict(cluster: Cluster, found: Capacity, request: CapacityRequest
       title: 'No more VMs',
       detail: `The design ${survival}, but not one more VM of ${size} fits.`,
     };
-  const detail = `With ${size} each, the design still ${survival}.`;
-  return { state: 'online', title: formatCount(more, 'more VM'), detail };
+  const fullPools = describeFullPools(cluster);
+  const detail = paragraph(`With ${size} each, the design still ${survival}.`, fullPools);
+  return { state: fullPools === undefined ? 'online' : 'pending', title: formatCount(more, 'more VM'), detail };
 }
 
 /** Returns one virtual machine of each of the most common sizes. */
@@ -187,6 +189,7 @@ export function hostsNeededView(
   cluster: Cluster,
   sizing: ExplainedSizing,
   smallestMb: number | undefined,
+  values: CapacityValues,
 ): CapacityHosts {
   const { needed, remarks } = sizing;
   const form = sizingForm(cluster, needed);
@@ -195,6 +198,8 @@ export function hostsNeededView(
     size.cores !== null && needed.ratio === processorRatio(cluster) && perCoreOf(needed) !== form.perCore;
   return {
     part: 'hosts',
+    values,
+    givenUp: givenUpRemark(needed) ?? null,
     verdict: sizingVerdict(cluster, sizing),
     why: whyNotFewer(sizing) ?? null,
     today: whyNotToday(sizing) ?? null,
@@ -205,7 +210,7 @@ export function hostsNeededView(
     ratio: isOwnRatio ? `the design allows ${perCoreOf(needed)} virtual processors per core` : null,
     resources: resourceRows(needed),
     pools: poolSteps(needed),
-    remarks: remarksOf(cluster, needed, remarks),
+    remarks: remarksOf(cluster, { ...needed, givenUp: [] }, remarks),
     note: describeSmaller(needed, smallestMb) ?? null,
     assumptions: [...nodeAssumptions(cluster, needed), ...describeUncountedMemory(cluster).map(assumed)],
   };

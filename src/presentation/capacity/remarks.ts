@@ -2,12 +2,16 @@
 import type { Decisive, Remarks } from '../../analysis/capacity/decisive';
 import { isLimitedByQuorum, limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { processorSupply, virtualPerCore } from '../../analysis/capacity/resources';
-import { otherKinds } from '../../analysis/capacity/tolerance';
+import type { GivenUp } from '../../analysis/capacity/location-losses';
+import { keptKinds, otherKinds } from '../../analysis/capacity/tolerance';
+import { stoppedMachines } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
-import { bytesPerMb, formatMemory } from '../../model/memory';
+import { bytesPerMb, formatMemory, machineMb } from '../../model/memory';
 import { formatSpace } from '../../model/pool-space';
-import { processorRatio, usualPerCore } from '../../model/processors';
-import { formatCount, formatList } from '../../util/text';
+import { lacksProcessors, processorRatio, usualPerCore } from '../../model/processors';
+import { distinct } from '../../util/arrays';
+import { formatCount, formatList, formatSome } from '../../util/text';
+import { formatFault } from '../verdict';
 import { formatAnyNodes, formatPerCore, paragraph } from './sentences';
 
 /** The title is a sentence without its full stop. */
@@ -48,6 +52,48 @@ function describeMachines(needed: HostsNeeded, one: Extract<Decisive, { kind: 'm
   };
 }
 
+/** Further losses are only counted. */
+const maxGivenUp = 2;
+
+/** Says which services would stay down after the loss of a site or rack, although they run after it today. */
+export function describeGivenUp(givenUp: readonly GivenUp[]): string {
+  const named = distinct(givenUp.map(({ fault }) => fault)).slice(0, maxGivenUp);
+  const others = distinct(givenUp.map(({ fault }) => fault)).length - named.length;
+  return paragraph(
+    ...givenUp
+      .filter(({ fault }) => named.includes(fault))
+      .map(({ fault, names, today }) =>
+        today === 'by itself'
+          ? `After the loss of ${formatFault(fault)}, ${formatSome(names)} would stay down; today ${names.length === 1 ? 'it needs' : 'they need'} no administrator.`
+          : `After the loss of ${formatFault(fault)}, an administrator could no longer bring back ${formatSome(names)}.`,
+      ),
+    others > 0 && `${formatCount(others, 'other loss', 'other losses')} would be worse too.`,
+  );
+}
+
+/** Returns the remark that belongs beside the headline; undefined if the nodes keep everything. */
+export function givenUpRemark({ givenUp }: HostsNeeded): Remark | undefined {
+  const kinds = formatList(distinct(givenUp.map(({ fault }) => fault.kind)), 'or');
+  if (givenUp.length === 0) return undefined;
+  return {
+    title: `These nodes keep less running after the loss of a ${kinds} than today’s`,
+    text: describeGivenUp(givenUp),
+  };
+}
+
+/** Names the stopped virtual machines for which a node is too small even if it is empty; undefined if there are none. */
+export function stoppedRemark({ built, usableMb, count }: HostsNeeded): Remark | undefined {
+  const [node] = built.nodes.all;
+  const names = stoppedMachines(built)
+    .filter((machine) => machineMb(machine) > usableMb || (node && lacksProcessors(node, machine)))
+    .map(({ name }) => name);
+  if (count === undefined || names.length === 0) return undefined;
+  return {
+    title: `${formatSome(names)} could not start on any of these nodes`,
+    text: `${names.length === 1 ? 'It is stopped and not counted, and needs' : 'They are stopped and not counted, and need'} more memory or processors than one node has.`,
+  };
+}
+
 /** Says what decides the number of nodes, and how many would do without it. */
 function describeDecisive(needed: HostsNeeded, one: Decisive): Remark {
   const instead = formatInstead(needed, one.count);
@@ -74,6 +120,19 @@ function describeDecisive(needed: HostsNeeded, one: Decisive): Remark {
         `The loss of one ${formatList(otherKinds(needed), 'or')}`,
         `If the design only had to survive ${formatAnyNodes(needed.failures)}, ${instead}.`,
       );
+    case 'kept':
+      return remark(
+        `What runs after the loss of a ${formatList(keptKinds(needed), 'or')} today`,
+        `Without that, ${instead}. ${describeGivenUp(one.givenUp)}`,
+      );
+    case 'administrator':
+      return {
+        title: `With the steps of an administrator, ${instead}`,
+        text: `With these, everything can be brought back after the loss of a ${formatList(
+          otherKinds(needed).filter((kind) => kind === 'site' || kind === 'rack'),
+          'or',
+        )}, but not by itself.`,
+      };
     case 'reserve':
       return remark(
         `The reserve of ${formatMemory(needed.node.reserve / bytesPerMb)} in each node`,
@@ -117,10 +176,11 @@ function describeWitness({ count }: HostsNeeded): Remark {
   };
 }
 
-/** Returns all remarks on an answer: first what would need more nodes, then what would need fewer. */
+/** Returns all remarks on an answer: first what it gives up, then what would need more nodes, then what would need fewer. */
 export function remarksOf(cluster: Cluster, needed: HostsNeeded, remarks: Remarks): readonly Remark[] {
   const { decisive, recommendedReserve, usualRatio } = remarks;
   return [
+    ...[givenUpRemark(needed), stoppedRemark(needed)].filter((one) => one !== undefined),
     ...(needed.withoutWitness ? [describeWitness(needed.withoutWitness)] : []),
     ...(usualRatio ? [describeRatio(cluster, needed, usualRatio)] : []),
     ...(recommendedReserve ? [describeReserve(needed, recommendedReserve)] : []),
@@ -133,7 +193,7 @@ export function remarkLines(cluster: Cluster, needed: HostsNeeded, remarks: Rema
   return remarksOf(cluster, needed, remarks).map(({ title, text }) => `${title}. ${text}`);
 }
 
-/** Names what limits a number of nodes in a few words; empty if no smaller cluster would have a node left. */
+/** Names what limits a number of nodes in a few words. */
 export function limitLabel(needed: HostsNeeded, decisive: readonly Decisive[] = []): string {
   const machines = decisive.find((one) => one.kind === 'machines');
   if (decisive.some(({ kind }) => kind === 'rule')) return 'a rule';
@@ -141,6 +201,10 @@ export function limitLabel(needed: HostsNeeded, decisive: readonly Decisive[] = 
   if (machines) return machines.names.length === 1 ? 'one large VM' : 'large VMs';
   if (needed.shortage?.kind === 'volume') return 'resiliency';
   if (isLimitedByQuorum(needed)) return 'quorum';
+  const { shortage } = needed;
   const factor = limitingFactorOf(needed);
-  return factor === 'design' ? 'the design' : (factor ?? '');
+  if (factor !== 'design') return factor ?? 'fewest possible';
+  if (shortage?.kind !== 'failure') return 'possible owners';
+  const [fault] = shortage.limit.after;
+  return fault ? `loss of a ${fault.kind}` : 'placement';
 }

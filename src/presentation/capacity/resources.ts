@@ -7,12 +7,12 @@ import { sizeUnits } from '../../language/schema/units';
 import type { Disk } from '../../model/elements';
 import { machineOverheadMb, nodeMb, formatMemory } from '../../model/memory';
 import { formatSpace, usualMirrorShare, type PoolSpace, type VolumeSpace } from '../../model/pool-space';
-import { isPool } from '../../model/pools';
+import { isPool, type Pool } from '../../model/pools';
 import { coresOf, usualPerCore, usualRatio } from '../../model/processors';
 import type { PoolSteps, ResourceRow } from '../../protocol/capacity';
 import { distinct } from '../../util/arrays';
 import { formatCount, formatNumber, formatSome } from '../../util/text';
-import { formatAllowedPerCore, formatLoss, formatPerCore, paragraph } from './sentences';
+import { formatAllowedPerCore, formatLoss, formatPerCore, formatUnequalRacks, paragraph } from './sentences';
 
 type Row = Omit<ResourceRow, 'isLimit'>;
 
@@ -59,7 +59,7 @@ function processorsRow(needed: HostsNeeded): Row {
     ...row,
     available: formatNumber(supply.virtual),
     share: shareOf(totals.processors, supply.virtual),
-    why: `${formatCount(supply.cores, 'core')} with ${formatCount(supply.logical, 'logical processor')}. Each core carries ${formatPerCore(perCore)} and may carry ${formatAllowedPerCore(supply)}${isUsual ? `; the usual ${usualPerCore} would do too` : ''}.`,
+    why: `${formatCount(supply.cores, 'core')} with ${formatCount(supply.logical, 'logical processor')}. Virtual processors for each core: ${formatPerCore(perCore)}, of ${formatAllowedPerCore(supply)} that are allowed${isUsual ? ` and ${usualPerCore} that are usual` : ''}.`,
   };
 }
 
@@ -79,11 +79,14 @@ function storageRow({ totals, built }: HostsNeeded): Row {
   const disks = [...byDisk.keys()]
     .flatMap((key) => built.disks.get(key) ?? [])
     .filter(({ values }) => !counted.has(values.storage?.key ?? ''));
-  const available = disks.reduce(
-    (sum, { values }) => sum + (values.size ?? NaN),
-    spaces.reduce((sum, space) => sum + ownSpace(space, sizeOf), 0),
-  );
   const inPools = distinct(spaces.flatMap(({ pool }) => pool.volumes.map(({ disk }) => disk)));
+  // Two pools that replicate all their volumes hold only as much as the smaller one.
+  const areMirrored =
+    spaces.length === 2 && inPools.length > 0 && spaces.every(({ pool }) => pool.volumes.length === inPools.length);
+  const poolSpace = areMirrored
+    ? Math.min(...spaces.map(({ usable }) => usable))
+    : spaces.reduce((sum, space) => sum + ownSpace(space, sizeOf), 0);
+  const available = disks.reduce((sum, { values }) => sum + (values.size ?? NaN), poolSpace);
   const volumes = inPools.reduce((sum, disk) => sum + sizeOf(disk), 0);
   const isKnown = available > 0;
   // Rounding must not make enough space look too little.
@@ -92,7 +95,7 @@ function storageRow({ totals, built }: HostsNeeded): Row {
     .filter((one) => isPool(one) && !counted.has(one.key))
     .map(({ name }) => name);
   const holders = [
-    ...(spaces.length > 0 ? ['the usable space of the pool'] : []),
+    ...(spaces.length > 0 ? [`the usable space of the ${areMirrored ? 'smaller ' : ''}pool`] : []),
     ...(disks.length > 0 ? ['the size of the disks'] : []),
   ];
   return {
@@ -126,13 +129,15 @@ export function resourceRows(needed: HostsNeeded): readonly ResourceRow[] {
   ];
 }
 
-function volumesStep({ resiliency, disks, size, footprint }: VolumeSpace): PoolSteps['steps'][number] {
+function volumesStep(pool: Pool, volume: VolumeSpace): PoolSteps['steps'][number] {
+  const { resiliency, disks, size, footprint } = volume;
+  const racks = formatUnequalRacks({ pool, volumes: [volume] });
   const mirrored = resiliency === 'mirror_accelerated_parity' ? `, if ${usualMirrorShare * 100}% is mirrored` : '';
   const efficiency = `${Math.round((size / footprint) * 1000) / 10}% efficiency${mirrored}`;
   return {
     name: 'Volumes',
     size: formatSpace(footprint),
-    why: `${formatSome(disks.map(({ name }) => name))}: ${formatSpace(size)} as ${resiliency}, ${efficiency}`,
+    why: `${formatSome(disks.map(({ name }) => name))}: ${formatSpace(size)} as ${resiliency}, ${efficiency}${racks === undefined ? '' : ` with ${racks}`}`,
   };
 }
 
@@ -148,7 +153,7 @@ function stepsOf({ pool, drives, driveSize, raw, reserve, volumes, footprint, us
         why: `${servers} × ${formatCount(drives, 'drive')} × ${formatSpace(driveSize)}`,
       },
       { name: 'Reserve', size: formatSpace(reserve), why: 'for repairs: one drive in each node, at most four' },
-      ...volumes.filter(({ size }) => size > 0).map(volumesStep),
+      ...volumes.filter(({ size }) => size > 0).map((one) => volumesStep(pool, one)),
       {
         name: free < 0 ? 'Missing' : 'Free',
         size: formatSpace(Math.abs(free)),

@@ -15,16 +15,17 @@ import {
   type CapacityRequest,
 } from '../../analysis/capacity/more-machines';
 import type { NodeShortage } from '../../analysis/capacity/node-counts';
-import type { ProcessorSupply, ResourceShortage } from '../../analysis/capacity/resources';
+import { poolSpaces, type ProcessorSupply, type ResourceShortage } from '../../analysis/capacity/resources';
 import type { Sizing } from '../../analysis/capacity/sizing';
 import { locationsWithNodes, otherKinds, type Remaining, type Tolerance } from '../../analysis/capacity/tolerance';
+import { demandTotalsOf } from '../../analysis/capacity/totals';
 import type { AllStartedResult } from '../../analysis/capacity/answers';
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import { exemptServices, servicesOf } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
 import { locationKinds } from '../../model/kinds';
 import { bytesPerMb, formatMemory, machineOverheadMb, mbPerGb, serverMemoryGb } from '../../model/memory';
-import { formatSpace } from '../../model/pool-space';
+import { formatSpace, limitingRacks, missingSpace, type PoolSpace } from '../../model/pool-space';
 import { coresOf } from '../../model/processors';
 import type { PlanReason } from '../../protocol/pages';
 import { formatCount, formatList, formatNumber } from '../../util/text';
@@ -86,17 +87,19 @@ export function describeFailure(limit: CapacityLimit): string {
 
 /** Says which service stays down after which loss, and why. */
 export function describeLimit(limit: CapacityLimit): string {
-  const { after, actions, service, others, why, needsMb, largestFreeMb, nodes } = limit;
+  const { after, actions, service, others, why, needsMb, largestFreeMb, nodes, today } = limit;
   const isLater = (actions[0]?.time_ms ?? 0) > 0;
   const lost = formatLost(limit);
-  const when =
-    after.length === 0
-      ? 'Without any failure'
-      : isLater
-        ? `If ${lost} ${after.length === 1 ? 'fails' : 'fail'} ${afterSettling}`
-        : `After the loss of ${lost}`;
+  const loss = isLater
+    ? `If ${lost} ${after.length === 1 ? 'fails' : 'fail'} ${afterSettling}`
+    : `After the loss of ${lost}`;
+  const steps = today === 'with an administrator' ? ', even with the steps of an administrator' : '';
+  const when = after.length === 0 ? 'Without any failure' : loss + steps;
   const name = service.kind === 'virtual_machine' ? service.name : `${serviceNouns[service.kind]} ${service.name}`;
-  const more = others > 0 && `${formatCount(others, 'other role')} would stay down too.`;
+  const more = paragraph(
+    others > 0 && `${formatCount(others, 'other role')} would stay down too.`,
+    today && `Today ${others > 0 ? 'they run' : 'it runs'} after ${steps ? 'these steps' : 'that loss'}.`,
+  );
   if (why !== 'memory' || nodes?.length === 0 || largestFreeMb >= needsMb)
     return paragraph(
       `${when}, ${name} would ${after.length === 0 ? 'not run' : 'stay down'}: ${downReasonTexts[why]}.`,
@@ -185,15 +188,37 @@ function describeResourceShortage(shortage: ResourceShortage, failures: number):
   if (shortage.kind === 'processors')
     return describeProcessorShortage(shortage.supply, `${formatNumber(shortage.needed)} are`, failures);
   const { pool, raw, reserve, footprint } = shortage.space;
-  return `With ${formatCount(pool.servers.length, 'node')}, pool ${pool.storage.name} has ${formatSpace(raw - reserve, Math.floor)} beside its reserve, but its volumes and their copies need ${formatSpace(footprint, Math.ceil)}.`;
+  const racks = formatUnequalRacks(shortage.space);
+  return paragraph(
+    `With ${formatCount(pool.servers.length, 'node')}, pool ${pool.storage.name} has ${formatSpace(raw - reserve, Math.floor)} beside its reserve, but its volumes and their copies need ${formatSpace(footprint, Math.ceil)}.`,
+    racks !== undefined && `That includes ${racks}.`,
+  );
+}
+
+/** Names the drives that cannot be filled because a rack holds only one copy of the same data; undefined if there are none. */
+export function formatUnequalRacks({ pool, volumes }: Pick<PoolSpace, 'pool' | 'volumes'>): string | undefined {
+  const racks = volumes.map(({ resiliency }) => limitingRacks(resiliency, pool)).find(Boolean);
+  return racks && `drives that cannot be filled, because the racks have ${racks.join(' + ')} nodes`;
+}
+
+/** Says that further virtual machines have no disk space; undefined unless a pool is too small already. */
+export function describeFullPools(cluster: Cluster): string | undefined {
+  const names = poolSpaces(cluster, demandTotalsOf(cluster))
+    .filter((space) => missingSpace(space) > 0)
+    .map(({ pool }) => pool.storage.name);
+  if (names.length === 0) return undefined;
+  return `That leaves out disk space: ${names.length === 1 ? 'pool' : 'pools'} ${formatList(names)} ${names.length === 1 ? 'is' : 'are'} too small already.`;
 }
 
 /** Says why a number of nodes is not enough. */
 function describeShortage(shortage: NodeShortage, { needed: { failures }, countAsPlaced }: Sizing): string {
-  const remaining = (left: number): string => formatCount(left, left === shortage.count ? 'node' : 'remaining node');
+  const remaining = (left: number): string => {
+    if (left === shortage.count) return formatCount(left, 'node');
+    return left === 1 ? 'The remaining node' : `The ${left} remaining nodes`;
+  };
   switch (shortage.kind) {
     case 'memory':
-      return `${remaining(shortage.left)} would have ${formatMemory(shortage.haveMb)} for virtual machines, and ${formatMemory(shortage.needsMb)} have to run there.`;
+      return `${remaining(shortage.left)} would have ${formatMemory(shortage.haveMb)} for virtual machines, which need ${formatMemory(shortage.needsMb)}.`;
     case 'processors':
     case 'pool':
       return describeResourceShortage(shortage, failures);
@@ -211,14 +236,10 @@ function describeShortage(shortage: NodeShortage, { needed: { failures }, countA
   }
 }
 
-/** No server is bought with less memory, MB. */
-const leastAdvisedMb = 32 * mbPerGb;
-
 /** Says that smaller nodes would do; undefined if they would not. */
-export function describeSmaller({ count, node }: HostsNeeded, smallestMb: number | undefined): string | undefined {
+export function describeSmaller({ count }: HostsNeeded, smallestMb: number | undefined): string | undefined {
   if (count === undefined || smallestMb === undefined) return undefined;
-  if (smallestMb >= node.memory / bytesPerMb || smallestMb < leastAdvisedMb) return undefined;
-  return `${formatCount(count, 'node')} of ${formatMemory(smallestMb)} would be enough too, with little to spare.`;
+  return `${formatCount(count, 'node')} of ${formatMemory(smallestMb)} would be enough too.`;
 }
 
 /** Marks a sentence about the design as it is written, if the nodes were counted with growth. */

@@ -15,6 +15,7 @@ import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import {
   describeAllStarted,
   describeFailure,
+  describeFullPools,
   describeLimit,
   describePlacement,
   describeSmaller,
@@ -37,7 +38,11 @@ function moreText(cluster: Cluster, found: Capacity, request: CapacityRequest): 
   if (!survives && limit) return `No more virtual machines fit: ${describeFailure(limit)}.\n${describeLimit(limit)}`;
   if (more === 0) return `No more virtual machines of ${size} fit.\n${describeWhyNotMore(found, request)}`;
   const fit = `${formatCount(more, 'more virtual machine')} of ${size} ${more === 1 ? 'fits' : 'fit'}`;
-  const answer = paragraph(`${fit}: the design still ${formatSurvives(cluster, found)}.`, describePlacement(found));
+  const answer = paragraph(
+    `${fit}: the design still ${formatSurvives(cluster, found)}.`,
+    describePlacement(found),
+    describeFullPools(cluster),
+  );
   return `${answer}\nWhy not ${formatNumber(tooManyOf(found))}? ${describeWhyNotMore(found, request)}`;
 }
 
@@ -66,6 +71,13 @@ function tables(needed: HostsNeeded): readonly string[] {
   ];
 }
 
+/** After the table of other nodes, a sentence would seem to be about those. */
+function aboutOwnNodes(cluster: Cluster, { count, node }: HostsNeeded, text: string): string {
+  const own = nodeSizeOf(cluster);
+  const areOwn = count === cluster.nodes.all.length && node.memory === own.memory && node.processors === own.processors;
+  return areOwn ? text : `With the nodes that you have: ${text}`;
+}
+
 function hostsText(
   cluster: Cluster,
   { sizing, started, smallestMb, remarks }: SizingAnswers,
@@ -76,7 +88,8 @@ function hostsText(
   const verdict = `${title}.\n${detail}`;
   if (servicesOf(cluster).length === 0) return [verdict, whyNotToday(sizing)?.text ?? ''];
   const reasons = [...remarkLines(cluster, needed, remarks), ...reasonLines(sizing)];
-  const notes = [describeSmaller(needed, smallestMb), started && describeAllStarted(started, 'virtual machine')];
+  const stopped = started && aboutOwnNodes(cluster, needed, describeAllStarted(started, 'virtual machine'));
+  const notes = [describeSmaller(needed, smallestMb), stopped];
   return [
     verdict,
     reasons.join('\n'),
@@ -109,15 +122,12 @@ export function capacityText(
   alternatives: readonly Alternative[],
 ): string {
   const { needed } = answers.sizing;
-  const isOwnCluster = needed.count === cluster.nodes.all.length && needed.node.memory === nodeSizeOf(cluster).memory;
   const others = more ? moreTexts(cluster, more, first) : {};
   const paragraphs = [...new Set([first, 'hosts', 'more', 'replaced'] as const)].flatMap((topic) => {
     const text = others[topic];
     if (topic === 'hosts') return hostsText(cluster, answers, alternatives);
     if (text === undefined) return [];
-    // After the table of other nodes, the answer would seem to be about those.
-    const isAfterOthers = topic === 'more' && first === 'hosts' && !isOwnCluster;
-    return withoutGrowth(needed, isAfterOthers ? `With the nodes that you have: ${text}` : text);
+    return withoutGrowth(needed, topic === 'more' && first === 'hosts' ? aboutOwnNodes(cluster, needed, text) : text);
   });
   const assumptions = [
     ...nodeAssumptions(cluster, needed),

@@ -2,7 +2,8 @@
 import { nodesByLocation, nodeSizeOf, type NodeSize } from '../../analysis/capacity/equal-nodes';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { sizeCluster, sizingRequest, type Sizing, type SizingChoices } from '../../analysis/capacity/sizing';
-import { otherKinds, spreadKinds } from '../../analysis/capacity/tolerance';
+import { keptKinds, otherKinds, spreadKinds } from '../../analysis/capacity/tolerance';
+import { withGroupValues } from '../../analysis/capacity/variants';
 import { possibleFaults } from '../../analysis/failures/faults';
 import { servicesOf } from '../../analysis/failures/services';
 import { untestedAmong } from '../../analysis/failures/untested';
@@ -18,6 +19,9 @@ import { capitalised, countOf, formatCount, formatList, formatSome } from '../..
 import { assumed, designAssumptions, untestedFailures } from '../assumptions';
 import { describeFailure, describeSurvival, formatNodeSize, formatSurvives } from './sentences';
 
+/** The nodes of more sites or racks do not fit into a headline. */
+const maxListed = 6;
+
 /** Returns `2 in each site` or `3 in East and 2 in West`; undefined unless the nodes are in several sites or racks. */
 function formatSpread({ built }: HostsNeeded): string | undefined {
   const [kind] = spreadKinds(built);
@@ -29,7 +33,7 @@ function formatSpread({ built }: HostsNeeded): string | undefined {
     return `${counts[0]} in each ${locations.length === 2 ? kind : `of ${locations.length} ${kind}s`}`;
   return locations.length === 2 && isComplete
     ? formatList(locations.map(({ name, count }) => `${count} in ${name}`))
-    : `spread over ${locations.length} ${kind}s`;
+    : `spread over ${locations.length} ${kind}s${isComplete && locations.length <= maxListed ? ` as ${locations.map(({ count }) => count).join(' + ')}` : ''}`;
 }
 
 /** Returns `you need 6 nodes of 768 GB and 64 cores, and 142 TB of storage`. */
@@ -90,15 +94,23 @@ function describeDevices(cluster: Cluster, { built }: HostsNeeded): readonly str
 /** Lists what the number of nodes assumes about their devices, cables and locations, and the failures that it leaves out. */
 export function nodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly Assumption[] {
   const kinds = otherKinds(needed);
-  const ignored = spreadKinds(cluster).filter((kind) => !kinds.includes(kind));
+  const kept = needed.givenUp.length === 0 && needed.count !== undefined ? keptKinds(needed) : [];
+  const ignored = spreadKinds(cluster).filter((kind) => ![...kinds, ...kept].includes(kind));
+  // The nodes were counted without owners, which the design may well have.
+  const owned = withGroupValues(needed.built, ({ key, values }) => cluster.groups.get(key)?.values ?? values);
   const texts = [
     ...describeDevices(cluster, needed),
     ...describeDirectCables(cluster, needed),
+    ...(kept.length > 0
+      ? [
+          `The design does not survive the loss of every ${formatList(kept, 'or')}. These nodes keep what runs after such a loss today, by itself or with an administrator.`,
+        ]
+      : []),
     ...(ignored.length > 0 ? [`The nodes are not counted for the loss of a ${formatList(ignored, 'or')}.`] : []),
   ];
   return [
     ...texts.map(assumed),
-    ...(kinds.length > 0 ? designAssumptions(needed.built, kinds) : []),
+    ...(kinds.length > 0 ? designAssumptions(owned, kinds) : []),
     ...untestedFailures(untestedAmong(cluster, possibleFaults(cluster, kinds))),
   ];
 }
@@ -153,14 +165,14 @@ function describeToday(cluster: Cluster, sizing: Sizing): string {
   return shortages.length > 0 ? `${have}, ${describeLacking(sizing)}.` : `${have}, and ${today}${survives}.`;
 }
 
-/** Returns what is needed as the title, and how the design compares as the detail. It is `pending` if only the growth needs more nodes. */
+/** Returns what is needed as the title, and how the design compares as the detail. It is `pending` if only the growth needs more nodes, or the answer gives something up. */
 export function sizingVerdict(cluster: Cluster, sizing: Sizing): PageVerdictView {
   const { needed } = sizing;
   if (servicesOf(cluster).length === 0 && isEnoughToday(sizing))
     return { state: 'pending', title: 'Nothing to size yet', detail: describeSurvival(cluster, needed) };
   const isShort = (needed.count ?? Infinity) > cluster.nodes.all.length;
   return {
-    state: isEnoughToday(sizing) ? (isShort ? 'pending' : 'online') : 'failed',
+    state: isEnoughToday(sizing) ? (isShort || needed.givenUp.length > 0 ? 'pending' : 'online') : 'failed',
     title: describeNeed(needed),
     detail: describeToday(cluster, sizing),
   };

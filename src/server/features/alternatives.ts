@@ -1,10 +1,12 @@
 /** Runs the analyses behind the upper part of the page *Plan Capacity*: the nodes that are needed, their alternatives, and the edit that takes them. */
 import { asNewNodes, findAlternatives, newNodesNeeded } from '../../analysis/capacity/alternatives';
-import { smallestHostMb, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { smallerServerMb, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { explainSizing, type ExplainedSizing, type SizingChoices } from '../../analysis/capacity/sizing';
+import { toleranceOf } from '../../analysis/capacity/tolerance';
 import { useNodes, type NodesNotUsed, type UsedNodes } from '../../analysis/capacity/use-nodes';
 import type { Document } from '../../language/document';
 import { sizeUnits } from '../../language/schema/units';
+import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import {
   alternativesView,
@@ -18,8 +20,15 @@ import { hostsNeededView } from '../../presentation/capacity/plan';
 import type { CapacityAlternatives, CapacityHosts, CapacityValues, SizingValues } from '../../protocol/capacity';
 import { createCache, type PlanWork } from './planner';
 
-function formValues({ failures, kinds, growth, perCore }: SizingValues): SizingChoices {
-  return { failures, kinds, growth, perCore };
+function* formValues(cluster: Cluster, values: SizingValues): PlanWork<SizingChoices> {
+  const { failures, growth, perCore } = values;
+  return { failures, kinds: yield* chosenKinds(cluster, values), growth, perCore };
+}
+
+/** The kinds that the form shows at first mean the same when they are chosen again: they keep what a loss leaves running today. */
+export function* chosenKinds(cluster: Cluster, { kinds }: SizingValues): PlanWork<SizingValues['kinds']> {
+  const usual = kinds && (yield* toleranceOf(cluster, { failures: 1 }));
+  return usual?.kinds.join() === kinds?.join() ? undefined : kinds;
 }
 
 /** The files that get the nodes of an answer. */
@@ -38,10 +47,10 @@ export class NodesPlanner {
   constructor(private readonly design: Design) {}
 
   /** `gb`: the memory of new nodes; undefined for nodes like those of the design. */
-  #sizing(values: SizingValues, gb?: number, chosenCores?: number): PlanWork<ExplainedSizing> {
+  *#sizing(values: SizingValues, gb?: number, chosenCores?: number): PlanWork<ExplainedSizing> {
     const { cluster } = this.design;
-    const form = formValues(values);
-    return this.#sizings([form, gb, gb && chosenCores], function* () {
+    const form = yield* formValues(cluster, values);
+    return yield* this.#sizings([form, gb, gb && chosenCores], function* () {
       if (gb === undefined) return yield* explainSizing(cluster, form);
       const memory = Math.round(gb * 1024) * sizeUnits.MB;
       const cores = chosenCores ?? (yield* newNodesNeeded(cluster, form, memory)).node.cores;
@@ -56,11 +65,11 @@ export class NodesPlanner {
   *hosts(values: CapacityValues): PlanWork<CapacityHosts> {
     const { cluster } = this.design;
     const sizing = yield* this.#selected(values);
-    const key = [formValues(values), sizing.needed.node, sizing.needed.ratio];
+    const key = [yield* formValues(cluster, values), sizing.needed.node, sizing.needed.ratio];
     const smallestMb = sizing.remarks.recommendedReserve
       ? undefined
-      : yield* this.#smallest(key, () => smallestHostMb(cluster, sizing.needed));
-    return hostsNeededView(cluster, sizing, smallestMb);
+      : yield* this.#smallest(key, () => smallerServerMb(cluster, sizing.needed));
+    return hostsNeededView(cluster, sizing, smallestMb, values);
   }
 
   *alternatives(values: CapacityValues): PlanWork<CapacityAlternatives> {
@@ -83,7 +92,7 @@ export class NodesPlanner {
       if (!same) return listAlternatives(usual, [...own, selected]);
       return rows.map((row) => (row === same ? { ...selected, origin: row.origin } : row));
     };
-    const form = formValues(values);
+    const form = yield* formValues(cluster, values);
     const usual = yield* this.#usual(form, function* () {
       const work = findAlternatives(cluster, form);
       for (let next = work.next(); ; next = work.next()) {
@@ -99,7 +108,8 @@ export class NodesPlanner {
   *change(values: CapacityValues): PlanWork<NodesChange | { readonly refused: string }> {
     const { design } = this;
     const { needed } = yield* this.#selected(values);
-    const used = yield* this.#used([formValues(values), needed.node, needed.ratio], () => useNodes(design, needed));
+    const key = [yield* formValues(design.cluster, values), needed.node, needed.ratio];
+    const used = yield* this.#used(key, () => useNodes(design, needed));
     if (!('design' in used)) return { refused: describeNodesNotUsed(used) };
     const files = design.documents.flatMap((document, index) => {
       const changed = used.design.documents[index];

@@ -27,7 +27,7 @@ import { moreMachinesView, replacedNodeView } from '../../presentation/capacity/
 import { formatAction } from '../../presentation/verdict';
 import type { CapacityMore, CapacityReplaced, CapacityAction, CapacityValues } from '../../protocol/capacity';
 import { editsTo, placedEdits } from '../lsp/edits';
-import { NodesPlanner } from './alternatives';
+import { chosenKinds, NodesPlanner } from './alternatives';
 import { appendDeclarations, createCache, planOutdated, type PlanActions, type PlanWork } from './planner';
 
 const bytesPerGb = mbPerGb * bytesPerMb;
@@ -77,7 +77,7 @@ export class CapacityPlanner {
     variant: readonly unknown[],
     documents: () => readonly Document[],
   ): PlanWork<Capacity> {
-    const asked = this.request(values);
+    const asked = this.request({ ...values, kinds: yield* chosenKinds(this.design.cluster, values) });
     const request = { ...asked, ...(yield* toleranceOf(this.design.cluster, asked)) };
     return yield* this.#capacities([request, variant], () => findCapacity(documents(), request, this.#reader));
   }

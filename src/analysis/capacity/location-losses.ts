@@ -1,0 +1,125 @@
+/** What the loss of a site or rack leaves running today, by itself or after an administrator's steps, and what other nodes would lose of that. */
+import type { Cluster } from '../../model/cluster';
+import type { FaultKind } from '../../model/kinds';
+import { possibleFaults, type Fault } from '../failures/faults';
+import { servicesOf, type Service } from '../failures/services';
+import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
+import type { Progress } from '../progress';
+import { findRecovery } from '../recovery/recovery';
+import { summarizeRecovery } from '../tolerance/recoverable';
+
+/** The services that run after the loss of one site or rack, by keys that are the same in all variants of a design. */
+export interface LocationLoss {
+  readonly fault: Fault;
+  readonly running: ReadonlySet<string>;
+  /** Those that only an administrator brings back. */
+  readonly restored: ReadonlySet<string>;
+}
+
+function keysOf(services: readonly Service[]): ReadonlySet<string> {
+  return new Set(services.map(keyOf));
+}
+
+function keyOf({ kind, name }: Service): string {
+  return `${kind} ${name}`;
+}
+
+const unknownProgress: Progress = { done: 0, total: 1 };
+
+/** Returns the outcome after the steps of an administrator; the same one if no step helps. */
+function* afterRecovery(
+  simulator: FailureSimulator,
+  outcome: FailureOutcome,
+  progress: Progress,
+): Generator<Progress, FailureOutcome, undefined> {
+  const helps = yield* summarizeRecovery(simulator, outcome, progress);
+  const recovery = helps && findRecovery(simulator.cluster, outcome.run);
+  return recovery ? simulator.evaluate(recovery.run, outcome.faults) : outcome;
+}
+
+const lossesByCluster = new WeakMap<Cluster, Map<FaultKind, readonly LocationLoss[]>>();
+
+/** Simulates the loss of each element of some kinds. Losses that leave nothing running are left out. */
+export function* lossesToday(
+  cluster: Cluster,
+  kinds: readonly FaultKind[],
+): Generator<Progress, readonly LocationLoss[], undefined> {
+  const known = lossesByCluster.get(cluster) ?? new Map<FaultKind, readonly LocationLoss[]>();
+  lossesByCluster.set(cluster, known);
+  for (const kind of kinds.filter((one) => !known.has(one))) {
+    const simulator = new FailureSimulator(cluster);
+    const upIn = ({ down, unprotected }: FailureOutcome): readonly Service[] => {
+      const stopped = new Set([...down, ...unprotected]);
+      return simulator.services.filter((service) => !stopped.has(service));
+    };
+    const losses: LocationLoss[] = [];
+    for (const fault of possibleFaults(cluster, [kind])) {
+      yield unknownProgress;
+      const outcome = simulator.fail([fault]);
+      const running = keysOf(upIn(outcome));
+      const recovered = yield* afterRecovery(simulator, outcome, unknownProgress);
+      const restored = keysOf(upIn(recovered).filter((service) => !running.has(keyOf(service))));
+      if (running.size + restored.size > 0) losses.push({ fault, running, restored });
+    }
+    known.set(kind, losses);
+  }
+  return kinds.flatMap((kind) => known.get(kind) ?? []);
+}
+
+/** Returns the losses of some kinds of elements, after each of which an administrator has to be able to bring everything back. */
+export function fullRecoveries(cluster: Cluster, kinds: readonly FaultKind[]): readonly LocationLoss[] {
+  const restored = keysOf(servicesOf(cluster));
+  return possibleFaults(cluster, kinds).map((fault) => ({ fault, running: new Set(), restored }));
+}
+
+/** A loss after which a variant of the design runs less than the design. `outcome.down` has only the difference. */
+export interface WorseLoss {
+  readonly outcome: FailureOutcome;
+  /** How these services come back today. */
+  readonly today: 'by itself' | 'with an administrator';
+}
+
+/** Simulates a loss in a variant. Returns undefined if all that runs after it today still does, and needs no administrator that it does not need today. */
+export function* compareLoss(
+  simulator: FailureSimulator,
+  { fault, running, restored }: LocationLoss,
+  progress = unknownProgress,
+): Generator<Progress, WorseLoss | undefined, undefined> {
+  const among = (outcome: FailureOutcome, keys: ReadonlySet<string>): FailureOutcome | undefined => {
+    const down = outcome.down.filter((service) => keys.has(keyOf(service)));
+    return down.length > 0 ? { ...outcome, down } : undefined;
+  };
+  yield progress;
+  const outcome = simulator.fail([fault]);
+  const stopped = among(outcome, running);
+  if (stopped) return { outcome: stopped, today: 'by itself' };
+  const left = among(outcome, restored) && among(yield* afterRecovery(simulator, outcome, progress), restored);
+  return left && { outcome: left, today: 'with an administrator' };
+}
+
+/** Services that run after a loss today, and would stay down with other nodes. */
+export interface GivenUp extends Pick<WorseLoss, 'today'> {
+  readonly fault: Fault;
+  readonly names: readonly string[];
+}
+
+/** Returns what a variant of a design gives up after each of some losses. */
+export function* findGivenUp(
+  variant: Cluster,
+  losses: readonly LocationLoss[],
+): Generator<Progress, readonly GivenUp[], undefined> {
+  const found: GivenUp[] = [];
+  let simulator: FailureSimulator | undefined;
+  for (const loss of losses) {
+    simulator ??= new FailureSimulator(variant);
+    for (const part of [
+      { ...loss, restored: new Set<string>() },
+      { ...loss, running: new Set<string>() },
+    ]) {
+      const worse = part.running.size + part.restored.size > 0 ? yield* compareLoss(simulator, part) : undefined;
+      if (worse)
+        found.push({ fault: loss.fault, today: worse.today, names: worse.outcome.down.map(({ name }) => name) });
+    }
+  }
+  return found;
+}
