@@ -48,11 +48,16 @@ function Bars({ title, bars, others }: CapacityMore): VNode {
 function More({ part, values, change, act }: PartProps & { readonly part: CapacityMore }): VNode {
   const { like, more } = part;
   const memory = values.vmMemory ?? part.vmMemory;
+  const isBesideOthers = Boolean(values.growth) || values.newMemory !== undefined;
   const alike = like.find((one) => one.memory === memory);
   return (
     <Question
       title="How many more VMs fit"
-      count={formatNumber(more)}
+      count={
+        isBesideOthers
+          ? `${formatNumber(more)} on today’s nodes${values.growth ? ', without growth' : ''}`
+          : formatNumber(more)
+      }
       fields={
         <>
           {like.length > 0 && (

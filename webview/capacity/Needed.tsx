@@ -32,7 +32,7 @@ export function Resources({ title, ratio, resources, remarks }: CapacityHosts): 
               <td class="bar" aria-hidden="true">
                 {share !== null && (
                   <span>
-                    <i style={{ width: `${Math.min(1, share) * 100}%` }} />
+                    <i class={share > 1 ? 'over' : undefined} style={{ width: `${Math.min(1, share) * 100}%` }} />
                   </span>
                 )}
               </td>

@@ -116,7 +116,7 @@ export function* newNodesNeeded(
   const most = Math.max(...options);
   const largest = yield* hostsNeeded(cluster, requestFor(cluster, choices, memory, most));
   const cores = options.find((one) => one * threads >= requiredProcessors(largest)) ?? most;
-  if (largest.count === undefined || cores === most) return largest;
+  if (cores === most) return largest;
   return yield* hostsNeeded(cluster, requestFor(cluster, choices, memory, cores));
 }
 

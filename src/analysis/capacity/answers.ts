@@ -8,11 +8,13 @@ import { shouldRun } from '../../model/owners';
 import { stoppedMachines } from '../failures/services';
 import type { Progress } from '../progress';
 import type { Remarks } from './decisive';
-import { smallerServerMb } from './hosts-needed';
+import { smallerServerMb, type HostsNeeded } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { capacityRequest, findCapacity, withNodeMemory, type Capacity, type CapacityRequest } from './more-machines';
+import { isAsToday, NodeCounts } from './node-counts';
 import { explainSizing, type Sizing, type SizingChoices } from './sizing';
 import type { Tolerance } from './tolerance';
+import { withWitness } from './variants';
 
 /** The user's choices; the defaults of the others come from the design. Memory in bytes. */
 interface CapacityQuestions extends SizingChoices {
@@ -33,6 +35,8 @@ export interface SizingAnswers {
   readonly smallestMb: number | undefined;
   /** Undefined if no virtual machine is stopped, or the design does not survive as it is. */
   readonly started: AllStartedResult | undefined;
+  /** Whether the nodes of the answer are enough with the stopped virtual machines. Undefined if they are those of the design. */
+  readonly areEnoughWithStopped: boolean | undefined;
 }
 
 /** How many more virtual machines fit. In a large design, this takes several times as long as the sizing. */
@@ -49,7 +53,16 @@ export function* answerSizing(design: Design, choices: SizingChoices): Generator
   const { remarks, ...sizing } = yield* explainSizing(cluster, choices);
   const started = sizing.limit ? undefined : yield* verifyAllStarted(design, sizing.needed);
   const smallestMb = remarks.recommendedReserve ? undefined : yield* smallerServerMb(cluster, sizing.needed);
-  return { sizing, remarks, started, smallestMb };
+  const areEnoughWithStopped = started && (yield* verifyWithStopped(design, sizing.needed));
+  return { sizing, remarks, started, areEnoughWithStopped, smallestMb };
+}
+
+function* verifyWithStopped(design: Design, needed: HostsNeeded): Generator<Progress, boolean | undefined, undefined> {
+  const { count, withoutWitness } = needed;
+  if (count === undefined || isAsToday(design.cluster, count, needed)) return undefined;
+  const { cluster } = readDesign(withStarted(design, stoppedMachines(design.cluster)));
+  const nodes = new NodeCounts(withoutWitness ? withWitness(cluster) : cluster, needed);
+  return !nodes.calculatedShortage(count) && !(yield* nodes.limitOf(count));
 }
 
 /** Answers how many more virtual machines fit. A `reader` that has read the design saves time. */

@@ -25,7 +25,7 @@ export type Decisive = { readonly count: number } & (
       readonly kind: 'machines';
       readonly names: readonly string[];
       readonly needs: MachineNeed;
-      /** Memory of the largest of them, MB. */
+      /** Memory of the largest of them after growth, MB. */
       readonly memoryMb: number;
       /** The nodes that are needed if their roles have a high priority; undefined unless that saves a node. */
       readonly countWithPriority: number | undefined;
@@ -97,7 +97,9 @@ function* decisiveMachines(cluster: Cluster, needed: HostsNeeded): ReturnType<Fi
     kind: 'machines',
     names: machines.map(({ name }) => name),
     needs,
-    memoryMb: Math.max(...machines.map(({ values }) => (values.memory ?? 0) / bytesPerMb)),
+    memoryMb: Math.max(
+      ...machines.map(({ key }) => (needed.built.virtualMachines.get(key)?.values.memory ?? 0) / bytesPerMb),
+    ),
     count,
     countWithPriority: needs === 'memory' ? yield* countWithPriority(cluster, needed, machines) : undefined,
   };

@@ -14,6 +14,8 @@ export interface LocationLoss {
   readonly running: ReadonlySet<string>;
   /** Those that only an administrator brings back. */
   readonly restored: ReadonlySet<string>;
+  /** Set if this is asked for, and not what the design does today. */
+  readonly isWanted?: true;
 }
 
 function keysOf(services: readonly Service[]): ReadonlySet<string> {
@@ -69,7 +71,7 @@ export function* lossesToday(
 /** Returns the losses of some kinds of elements, after each of which an administrator has to be able to bring everything back. */
 export function fullRecoveries(cluster: Cluster, kinds: readonly FaultKind[]): readonly LocationLoss[] {
   const restored = keysOf(servicesOf(cluster));
-  return possibleFaults(cluster, kinds).map((fault) => ({ fault, running: new Set(), restored }));
+  return possibleFaults(cluster, kinds).map((fault) => ({ fault, running: new Set(), restored, isWanted: true }));
 }
 
 /** A loss after which a variant of the design runs less than the design. `outcome.down` has only the difference. */

@@ -158,7 +158,7 @@ export class NodeCounts {
   /** Verifies a number of nodes. Returns undefined if it survives. */
   *limitOf(count: number, node = this.requirements.node): Generator<Progress, CapacityLimit | undefined, undefined> {
     const { cluster, requirements } = this;
-    if (requirements.kept?.length && isAsToday(cluster, count, { ...requirements, node }))
+    if (requirements.kept?.some(({ isWanted }) => !isWanted) && isAsToday(cluster, count, { ...requirements, node }))
       return yield* createLimitFinder({ ...requirements, kept: [] })(this.#grown.build(count, node));
     const limit = yield* this.#findLimit(this.#grown.build(count, node));
     // Smaller virtual machines are placed differently, so the cluster is verified before its growth too.

@@ -90,7 +90,9 @@ export function describeAlternatives(alternatives: readonly Alternative[]): read
   const [first] = usual;
   if (!first) return [];
   const different = alternatives.filter(({ needed, origin }) => origin !== 'usual' && !isPlannedAsNew(needed, usual));
-  const reserves = usual.map(({ node }) => node.reserve / bytesPerMb);
+  const reserves = alternatives
+    .filter((one) => !different.includes(one))
+    .map(({ needed }) => needed.node.reserve / bytesPerMb);
   const [least, most] = [formatMemory(Math.min(...reserves)), formatMemory(Math.max(...reserves))];
   return [
     paragraph(

@@ -1,10 +1,16 @@
 /** The remarks below the headline of `capacity`: what decides the number of nodes, and what would change it. */
 import type { Decisive, Remarks } from '../../analysis/capacity/decisive';
-import { isLimitedByQuorum, limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import {
+  isLimitedByQuorum,
+  lacksProcessorsToo,
+  limitingFactorOf,
+  type HostsNeeded,
+} from '../../analysis/capacity/hosts-needed';
 import { processorSupply, virtualPerCore } from '../../analysis/capacity/resources';
 import type { GivenUp } from '../../analysis/capacity/location-losses';
 import { keptKinds, otherKinds } from '../../analysis/capacity/tolerance';
-import { stoppedMachines } from '../../analysis/failures/services';
+import type { DownReason } from '../../analysis/failures/reasons';
+import { initiallyRunningMachines, stoppedMachines } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, formatMemory, machineMb } from '../../model/memory';
 import { formatSpace } from '../../model/pool-space';
@@ -26,15 +32,23 @@ function formatInstead({ count, withoutWitness }: HostsNeeded, fewer: number): s
   return `${nodes} would do${count === undefined ? '' : ` instead of ${count}`}`;
 }
 
-function decides({ count }: HostsNeeded, isOne = true): string {
+/** `isFurther`: something else has been named before. */
+function decides({ count }: HostsNeeded, isFurther: boolean, isOne = true): string {
   if (count === undefined) return `${isOne ? 'is' : 'are'} why no number is enough`;
-  return `${isOne ? 'decides' : 'decide'} the number of nodes`;
+  return `${isFurther ? 'also ' : ''}${isOne ? 'decides' : 'decide'} the number of nodes`;
 }
 
-function describeMachines(needed: HostsNeeded, one: Extract<Decisive, { kind: 'machines' }>): Remark {
+function describeMachines(
+  needed: HostsNeeded,
+  one: Extract<Decisive, { kind: 'machines' }>,
+  isFurther: boolean,
+): Remark {
   const { names, needs, memoryMb, count, countWithPriority } = one;
   const isOne = names.length === 1;
-  const size = needs === 'memory' ? ` (${isOne ? '' : 'up to '}${formatMemory(memoryMb)})` : '';
+  const size =
+    needs === 'memory'
+      ? ` (${isOne ? '' : 'up to '}${formatMemory(memoryMb)}${needed.growth > 0 ? ' with growth' : ''})`
+      : '';
   const what = {
     memory: 'that much memory free on one node',
     processors: 'a node with as many logical processors as it has virtual ones',
@@ -42,7 +56,7 @@ function describeMachines(needed: HostsNeeded, one: Extract<Decisive, { kind: 'm
   }[needs];
   const them = isOne ? 'it' : 'them';
   return {
-    title: `${formatList(names)}${size} ${decides(needed, isOne)}`,
+    title: `${formatList(names)}${size} ${decides(needed, isFurther, isOne)}`,
     text: paragraph(
       `${isOne ? 'It' : 'Each'} needs ${what}${needed.kinds.length > 0 ? ', also after a failure' : ''}.`,
       `Without ${them}, ${formatInstead(needed, count)}.`,
@@ -95,12 +109,15 @@ export function stoppedRemark({ built, usableMb, count }: HostsNeeded): Remark |
 }
 
 /** Says what decides the number of nodes, and how many would do without it. */
-function describeDecisive(needed: HostsNeeded, one: Decisive): Remark {
+function describeDecisive(needed: HostsNeeded, one: Decisive, isFurther: boolean): Remark {
   const instead = formatInstead(needed, one.count);
-  const remark = (subject: string, text: string): Remark => ({ title: `${subject} ${decides(needed)}`, text });
+  const remark = (subject: string, text: string): Remark => ({
+    title: `${subject} ${decides(needed, isFurther)}`,
+    text,
+  });
   switch (one.kind) {
     case 'machines':
-      return describeMachines(needed, one);
+      return describeMachines(needed, one, isFurther);
     case 'rule':
       return remark(
         `The ${one.rule === 'affinity_rule' ? 'affinity rule' : 'anti-affinity class'} ${one.name}`,
@@ -128,10 +145,10 @@ function describeDecisive(needed: HostsNeeded, one: Decisive): Remark {
     case 'administrator':
       return {
         title: `With the steps of an administrator, ${instead}`,
-        text: `With these, everything can be brought back after the loss of a ${formatList(
+        text: `An administrator can then bring everything back after the loss of a ${formatList(
           otherKinds(needed).filter((kind) => kind === 'site' || kind === 'rack'),
           'or',
-        )}, but not by itself.`,
+        )}; it does not return by itself.`,
       };
     case 'reserve':
       return remark(
@@ -169,6 +186,21 @@ function describeRatio(cluster: Cluster, needed: HostsNeeded, usual: HostsNeeded
   };
 }
 
+/** No number of nodes helps a virtual machine that has more processors than one of them. */
+function describeTooFewProcessors({ built, node }: HostsNeeded): readonly Remark[] {
+  const { processors = Infinity } = node;
+  const names = initiallyRunningMachines(built).flatMap(({ name, values }) =>
+    values.processors > processors ? name : [],
+  );
+  if (names.length === 0) return [];
+  return [
+    {
+      title: `A node has too few processors for ${formatSome(names)}`,
+      text: `It has ${formatCount(processors, 'logical processor')}, and no virtual machine can have more virtual ones. Choose more cores.`,
+    },
+  ];
+}
+
 function describeWitness({ count }: HostsNeeded): Remark {
   return {
     title: `Without a witness, ${count === undefined ? 'no number of nodes is enough' : `you need ${count} nodes`}`,
@@ -184,7 +216,8 @@ export function remarksOf(cluster: Cluster, needed: HostsNeeded, remarks: Remark
     ...(needed.withoutWitness ? [describeWitness(needed.withoutWitness)] : []),
     ...(usualRatio ? [describeRatio(cluster, needed, usualRatio)] : []),
     ...(recommendedReserve ? [describeReserve(needed, recommendedReserve)] : []),
-    ...decisive.map((one) => describeDecisive(needed, one)),
+    ...(decisive.some(({ kind }) => kind === 'machines') ? [] : describeTooFewProcessors(needed)),
+    ...decisive.map((one, index) => describeDecisive(needed, one, index > 0)),
   ];
 }
 
@@ -192,6 +225,18 @@ export function remarksOf(cluster: Cluster, needed: HostsNeeded, remarks: Remark
 export function remarkLines(cluster: Cluster, needed: HostsNeeded, remarks: Remarks): readonly string[] {
   return remarksOf(cluster, needed, remarks).map(({ title, text }) => `${title}. ${text}`);
 }
+
+const failureLabels: Readonly<Partial<Record<DownReason, string>>> = {
+  affinity: 'a rule',
+  no_replica: 'replicas',
+  no_device: 'devices',
+  not_possible_owner: 'possible owners',
+  no_path: 'paths to storage',
+  disk: 'disks',
+  guest_quorum: 'a guest cluster',
+  too_few_hosts: 'an NLB cluster',
+  no_domain: 'domain controllers',
+};
 
 /** Names what limits a number of nodes in a few words. */
 export function limitLabel(needed: HostsNeeded, decisive: readonly Decisive[] = []): string {
@@ -203,8 +248,8 @@ export function limitLabel(needed: HostsNeeded, decisive: readonly Decisive[] = 
   if (isLimitedByQuorum(needed)) return 'quorum';
   const { shortage } = needed;
   const factor = limitingFactorOf(needed);
+  if (lacksProcessorsToo(needed)) return 'memory, processors';
   if (factor !== 'design') return factor ?? 'fewest possible';
   if (shortage?.kind !== 'failure') return 'possible owners';
-  const [fault] = shortage.limit.after;
-  return fault ? `loss of a ${fault.kind}` : 'placement';
+  return failureLabels[shortage.limit.why] ?? 'failover';
 }

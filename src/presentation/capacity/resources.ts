@@ -1,5 +1,10 @@
 /** The three resources that capacity counts, each with its demand and its supply, and the steps from the drives of a pool to its usable space. */
-import { limitingDevices, limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import {
+  lacksProcessorsToo,
+  limitingDevices,
+  limitingFactorOf,
+  type HostsNeeded,
+} from '../../analysis/capacity/hosts-needed';
 import { poolSpaces, processorSupply, volumeSize } from '../../analysis/capacity/resources';
 import { requiredProcessors } from '../../analysis/capacity/sizing';
 import { afterWorstLoss } from '../../analysis/capacity/tolerance';
@@ -124,7 +129,7 @@ export function resourceRows(needed: HostsNeeded): readonly ResourceRow[] {
   const limiting = limitingDevices(needed).length > 0 ? undefined : limitingFactorOf(needed);
   return [
     { ...memoryRow(needed), isLimit: limiting === 'memory' },
-    { ...processorsRow(needed), isLimit: limiting === 'processors' },
+    { ...processorsRow(needed), isLimit: limiting === 'processors' || lacksProcessorsToo(needed) },
     { ...storageRow(needed), isLimit: limiting === 'storage' },
   ];
 }

@@ -143,11 +143,16 @@ export function describePlacement(found: Capacity): string | undefined {
 
 /** Says whether the design would still survive with its stopped virtual machines running. */
 export function describeAllStarted({ count, limit }: AllStartedResult, machine: MachineWord): string {
+  return limit
+    ? `${formatIfStarted(count, machine)}, the design would not survive. ${describeLimit(limit)}`
+    : `${formatIfStarted(count, machine)}, the design would still survive.`;
+}
+
+/** Returns `If the VM that is stopped now was started`. */
+export function formatIfStarted(count: number, machine: MachineWord): string {
   const those =
     count === 1 ? `${machine} that is stopped now was` : `${formatCount(count, machine)} that are stopped now were`;
-  return limit
-    ? `If the ${those} started, the design would not survive. ${describeLimit(limit)}`
-    : `If the ${those} started, the design would still survive.`;
+  return `If the ${those} started`;
 }
 
 /** A server reports up to this share less memory than it is sold with. */

@@ -20,7 +20,9 @@ import {
   describePlacement,
   describeSmaller,
   describeWhyNotMore,
+  formatIfStarted,
   formatMachineSize,
+  formatNodeSize,
   formatSurvives,
   paragraph,
   reasonLines,
@@ -78,18 +80,21 @@ function aboutOwnNodes(cluster: Cluster, { count, node }: HostsNeeded, text: str
   return areOwn ? text : `With the nodes that you have: ${text}`;
 }
 
-function hostsText(
-  cluster: Cluster,
-  { sizing, started, smallestMb, remarks }: SizingAnswers,
-  alternatives: readonly Alternative[],
-): readonly string[] {
+function stoppedText({ sizing: { needed }, started, areEnoughWithStopped }: SizingAnswers): string | undefined {
+  if (!started || needed.count === undefined) return undefined;
+  if (areEnoughWithStopped === undefined) return describeAllStarted(started, 'virtual machine');
+  const nodes = `${formatCount(needed.count, 'node')} of ${formatNodeSize(needed.node)}`;
+  return `${formatIfStarted(started.count, 'virtual machine')}, ${nodes} would ${areEnoughWithStopped ? 'still' : 'not'} be enough.`;
+}
+
+function hostsText(cluster: Cluster, answers: SizingAnswers, alternatives: readonly Alternative[]): readonly string[] {
+  const { sizing, smallestMb, remarks } = answers;
   const { needed } = sizing;
   const { title, detail } = sizingVerdict(cluster, sizing);
   const verdict = `${title}.\n${detail}`;
   if (servicesOf(cluster).length === 0) return [verdict, whyNotToday(sizing)?.text ?? ''];
   const reasons = [...remarkLines(cluster, needed, remarks), ...reasonLines(sizing)];
-  const stopped = started && aboutOwnNodes(cluster, needed, describeAllStarted(started, 'virtual machine'));
-  const notes = [describeSmaller(needed, smallestMb), stopped];
+  const notes = [stoppedText(answers), describeSmaller(needed, smallestMb)];
   return [
     verdict,
     reasons.join('\n'),

@@ -124,15 +124,18 @@ function isEnoughToday({ limit, shortages }: Sizing): boolean {
   return !limit && shortages.length === 0;
 }
 
+/** `plan`: the nodes of the design are new ones that an import is about to write. */
+type OwnVerb = 'have' | 'plan';
+
 /** Returns `You have 4 nodes`, with their size if it is not that of the answer. */
-function describeOwnNodes(cluster: Cluster, { node, withoutWitness }: HostsNeeded): string {
+function describeOwnNodes(cluster: Cluster, { node, withoutWitness }: HostsNeeded, verb: OwnVerb): string {
   const nodes = cluster.nodes.all;
   const own = nodeSizeOf(cluster);
   const size = hasOnly(cluster, node) ? '' : ` of ${hasOnly(cluster, own) ? formatNodeSize(own) : 'different sizes'}`;
   const away = nodes
     .filter(({ values }) => values.state !== 'up')
     .map(({ name, values }) => `${name} is ${values.state}`);
-  return `You have ${formatCount(nodes.length, 'node')}${size}${withoutWitness ? ' without a witness' : ''}${away.length > 0 ? `, of which ${formatList(away)}` : ''}`;
+  return `You ${verb} ${formatCount(nodes.length, 'node')}${size}${withoutWitness ? ' without a witness' : ''}${away.length > 0 ? `, of which ${formatList(away)}` : ''}`;
 }
 
 const lacking = { processors: 'too few processors', pool: 'too little space in the pool' } as const;
@@ -142,11 +145,11 @@ function describeLacking({ shortages }: Sizing): string {
 }
 
 /** Says in one sentence how the design does with its own nodes, and why these can be enough although more are needed, or the reverse. */
-function describeToday(cluster: Cluster, sizing: Sizing): string {
+function describeToday(cluster: Cluster, sizing: Sizing, verb: OwnVerb): string {
   const { needed, limit, shortages, countAsPlaced } = sizing;
   const { count = Infinity, node, growth } = needed;
   const nodes = cluster.nodes.all;
-  const have = describeOwnNodes(cluster, needed);
+  const have = describeOwnNodes(cluster, needed, verb);
   const today = growth > 0 ? 'without growth ' : '';
   const survives = `the design ${formatSurvives(cluster, needed)}`;
   if (countAsPlaced !== undefined) {
@@ -166,7 +169,7 @@ function describeToday(cluster: Cluster, sizing: Sizing): string {
 }
 
 /** Returns what is needed as the title, and how the design compares as the detail. It is `pending` if only the growth needs more nodes, or the answer gives something up. */
-export function sizingVerdict(cluster: Cluster, sizing: Sizing): PageVerdictView {
+export function sizingVerdict(cluster: Cluster, sizing: Sizing, verb: OwnVerb = 'have'): PageVerdictView {
   const { needed } = sizing;
   if (servicesOf(cluster).length === 0 && isEnoughToday(sizing))
     return { state: 'pending', title: 'Nothing to size yet', detail: describeSurvival(cluster, needed) };
@@ -174,7 +177,7 @@ export function sizingVerdict(cluster: Cluster, sizing: Sizing): PageVerdictView
   return {
     state: isEnoughToday(sizing) ? (isShort || needed.givenUp.length > 0 ? 'pending' : 'online') : 'failed',
     title: describeNeed(needed),
-    detail: describeToday(cluster, sizing),
+    detail: describeToday(cluster, sizing, verb),
   };
 }
 
@@ -207,7 +210,8 @@ export function* capacitySummary(cluster: Cluster): Generator<Progress, PageVerd
 /** Returns the verdict of `capacity`, or says what is missing for it. */
 export function* reviewVerdict(
   cluster: Cluster,
-  choices: SizingChoices = {},
+  choices: SizingChoices,
+  verb: OwnVerb,
 ): Generator<Progress, PageVerdictView, undefined> {
   const incomplete = withoutMemory(cluster);
   if (cluster.nodes.all.length === 0)
@@ -218,5 +222,5 @@ export function* reviewVerdict(
       title: `The memory of ${incomplete.length > 2 ? countOf(incomplete.length, 'element') : formatList(incomplete)} is missing`,
       detail: `Add it to the design to see what fits: ${formatSome(incomplete)}.`,
     };
-  return sizingVerdict(cluster, yield* sizeCluster(cluster, sizingRequest(cluster, choices)));
+  return sizingVerdict(cluster, yield* sizeCluster(cluster, sizingRequest(cluster, choices)), verb);
 }

@@ -150,7 +150,7 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
     const text = writeImport(imported);
     const cluster = clusterIn(text);
     const { sizing } = choices.hosts ?? nothingChosen;
-    const verdict = runToEnd(reviewVerdict(cluster, sizing));
+    const verdict = runToEnd(reviewVerdict(cluster, sizing, hosts ? 'plan' : 'have'));
     return {
       cluster: chosen ?? cluster.name,
       clusters,
@@ -160,7 +160,7 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
       name: cluster.name,
       version: cluster.version,
       versions,
-      verdict: hosts ? { ...verdict, detail: verdict.detail.replace(/^You have/, 'You plan') } : verdict,
+      verdict,
       totals: describeTotals(imported.totals),
       remarks: remarksOf([...(hosts ? remarksOnSizing(sizing, hosts) : []), ...imported.report], text),
       text,
