@@ -51,6 +51,17 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
     await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 
+  it('offers the nodes only for the values that they were counted with', async () => {
+    const page = await open();
+    const offer = page.getByText('Show Change');
+    await offer.waitFor();
+    await page.locator('input[placeholder="0"]').focus();
+    await page.keyboard.type('20');
+    await expect.poll(() => offer.count()).toBe(0);
+    await answer(page, { growth: 20 });
+    await offer.waitFor();
+  });
+
   it('sends each value that is changed', async () => {
     const page = await open();
     await page.locator('[aria-label="How many more VMs fit"] input[type=number]').focus();

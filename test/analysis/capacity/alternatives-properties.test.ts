@@ -7,7 +7,9 @@ import {
   purchaseOf,
 } from '../../../src/analysis/capacity/alternatives';
 import type { HostsNeeded } from '../../../src/analysis/capacity/hosts-needed';
+import { spreadKinds } from '../../../src/analysis/capacity/tolerance';
 import { useNodes } from '../../../src/analysis/capacity/use-nodes';
+import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { blockingFindings, checkDesign } from '../../../src/checks/check';
 import { sizeUnits } from '../../../src/language/schema/units';
@@ -32,6 +34,16 @@ function lossesNotSurvived({ cluster }: Design, { failures, kinds }: HostsNeeded
   return losses.filter((one) => simulator.fail(one).down.length > 0).map((one) => one.map(({ name }) => name).join());
 }
 
+/** Returns the services that the loss of a site or rack keeps down with the new nodes, but not with the old ones. */
+function newlyDown(before: Design, after: Design): readonly string[] {
+  const [old, now] = [new FailureSimulator(before.cluster), new FailureSimulator(after.cluster)];
+  return possibleFaults(before.cluster, spreadKinds(before.cluster)).flatMap((fault) => {
+    const { down, unprotected } = old.fail([fault]);
+    const stopped = [...down, ...unprotected].map(({ name }) => name);
+    return now.fail([fault]).down.flatMap(({ name }) => (stopped.includes(name) ? [] : `${fault.name}: ${name}`));
+  });
+}
+
 describe('the alternatives of a random design', () => {
   it('are not beaten by each other, and survive what was kept when they are written and read again', () => {
     const seen = { written: 0, refused: 0, added: 0, removed: 0, locations: 0 };
@@ -54,6 +66,7 @@ describe('the alternatives of a random design', () => {
         for (const needed of [...usual, ...typed].filter(({ count }) => count !== undefined)) {
           const result = runToEnd(useNodes(design, needed));
           if (!('design' in result)) {
+            expect(result, text).not.toHaveProperty('limit');
             seen.refused += 1;
             continue;
           }
@@ -64,6 +77,11 @@ describe('the alternatives of a random design', () => {
           expect(sizes, written).toEqual(Array.from({ length: needed.count ?? 0 }, () => ({ memory, cores })));
           expect(errorCodes(design), written).toEqual(expect.arrayContaining([...errorCodes(again)]));
           expect(lossesNotSurvived(again, needed), written).toEqual([]);
+          const givenUp = needed.givenUp.map(({ fault }) => fault.name);
+          const unannounced = newlyDown(design, again).filter(
+            (one) => !givenUp.some((name) => one.startsWith(`${name}:`)),
+          );
+          expect(unannounced, written).toEqual([]);
           expect(written.match(/# about/g)?.length, written).toBe(text.match(/# about/g)?.length);
           seen.written += 1;
           seen.added += Number(sizes.length > cluster.nodes.all.length);

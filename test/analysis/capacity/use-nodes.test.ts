@@ -46,7 +46,7 @@ describe('using the nodes of an answer', () => {
     );
     expect(use([before], 128)).toEqual({
       texts: [after],
-      said: 'The design now has 2 nodes of 128 GB and 16 cores. Deleted C1.',
+      said: 'The design now has 2 nodes of 128 GB and 16 cores. Deleted C1. Changed processor_ratio from 8 to 2.',
     });
   });
 
@@ -124,7 +124,58 @@ describe('using the nodes of an answer', () => {
       /\nscenario Loss/,
       /The scenario “Loss” no longer passes\./,
     ],
-    ['two failures', [head, threeNodes, storage, ...large], 128, { failures: 2 }, /tolerates = 2/, /nodes of 128 GB/],
+    [
+      'two failures',
+      [head, threeNodes, storage, ...large],
+      128,
+      { failures: 2 },
+      /tolerates = 2/,
+      /Changed tolerates from \d to 2/,
+    ],
+    [
+      'fewer failures than the nodes survive',
+      [
+        head.replace('quorum', 'tolerates = 1  quorum'),
+        'site East\nsite West\nnode E1 { memory = 256GB  site = East }\nnode W1 { memory = 256GB  site = West }',
+        storage,
+        machine('V1', 8),
+      ],
+      64,
+      { kinds: ['site'] },
+      /tolerates = 1/,
+      /Changed processor_ratio/,
+    ],
+    [
+      'a ratio that cannot be written',
+      [head, threeNodes, storage, ...large],
+      128,
+      { perCore: 3 },
+      /processor_ratio = 2/,
+      /allows 4 .* counted with 3\./,
+    ],
+    [
+      'a stopped virtual machine that is too large',
+      [head, threeNodes, storage, machine('V1', 8), machine('Big', 60, '', 'state = off  ')],
+      64,
+      {},
+      /memory_reserve = 6GB/,
+      /Big could not start on any of these nodes/,
+    ],
+    [
+      'roles that should be apart',
+      [
+        head,
+        threeNodes,
+        storage,
+        machine('Db', 30, 'owner = A  '),
+        machine('W1', 2, 'owner = B  anti_affinity_class_names = ["Web"]  '),
+        machine('W2', 2, 'owner = C1  anti_affinity_class_names = ["Web"]  '),
+      ],
+      128,
+      {},
+      /group W2 \{ owner = A/,
+      /Deleted C1/,
+    ],
     ['another ratio', [head, threeNodes, storage, ...large], 128, { perCore: 6 }, /processor_ratio = 3/, /2 nodes/],
     [
       'a paused node',

@@ -74,7 +74,9 @@ describe('the answers of Plan Capacity', () => {
   it('writes the selected nodes once, and then says that the design has them', () => {
     const values = { newMemory: 128, newCores: 16 };
     const change = runToEnd(new CapacityPlanner(designWith([24, 24, 24])).nodes.change(values));
-    expect(change).toMatchObject({ summary: 'The design now has 2 nodes of 128 GB and 16 cores. Deleted HV-03.' });
+    expect(change).toMatchObject({
+      summary: 'The design now has 2 nodes of 128 GB and 16 cores. Deleted HV-03. Changed processor_ratio from 8 to 2.',
+    });
     const changed = designOf('files' in change ? (change.files[0]?.text ?? '') : '');
     expect(runToEnd(new CapacityPlanner(changed).nodes.change(values))).toEqual({
       refused: 'The design has these nodes already.',

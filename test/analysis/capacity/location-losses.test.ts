@@ -1,0 +1,61 @@
+import { describe, expect, it } from 'vitest';
+import { explainSizing, type SizingChoices } from '../../../src/analysis/capacity/sizing';
+import { sizeUnits } from '../../../src/language/schema/units';
+import { remarkLines } from '../../../src/presentation/capacity/remarks';
+import { runToEnd } from '../../../src/util/slices';
+import { clusterOf } from '../../support/design';
+
+/** Three virtual machines of 60 GB in Leeds, whose disks have a replica in York. A node holds two of them. */
+function stretched(modes: readonly string[], york = ['Y1', 'Y2']): string {
+  return [
+    'cluster C { version = "2022"  quorum { witness = "cloud" } }\nsite Leeds\nsite York',
+    'defaults { node { memory = 140GB  memory_reserve = 12GB } }\nnode L1 { site = Leeds }\nnode L2 { site = Leeds }',
+    ...york.map((name) => `node ${name} { site = York }`),
+    `storage SL { site = Leeds  nodes = [L1, L2] }\nstorage SY { site = York  nodes = [${york.join(', ')}] }`,
+    ...modes.flatMap((mode, at) => [
+      `disk D${at} { storage = SL  shared_volume = true  volume "C:\\ClusterStorage\\D${at}"  replica SY { mode = ${mode} } }`,
+      `group V${at} { owner = L${(at % 2) + 1}  virtual_machine V${at} { memory = 60GB  vhd "C:\\ClusterStorage\\D${at}\\V.vhdx" } }`,
+    ]),
+  ].join('\n');
+}
+
+const mixed = stretched(['synchronous', 'asynchronous']);
+const recovery = stretched(['synchronous', 'synchronous', 'asynchronous']);
+
+describe('what the loss of a site leaves running today', () => {
+  it.each<readonly [string, string, SizingChoices, number | undefined, RegExp]>([
+    [
+      'is kept if only some roles return by themselves',
+      mixed,
+      {},
+      4,
+      /^What runs after .* 3 nodes would do instead of 4\. After the loss of site Leeds, V0 would stay down/,
+    ],
+    ['is kept on larger nodes', mixed, { memory: 512 * sizeUnits.GB, reserve: 0 }, 4, /^What runs after/],
+    [
+      'is kept if it needs an administrator',
+      recovery,
+      {},
+      4,
+      /^What runs after .* an administrator could no longer bring back/,
+    ],
+    [
+      'is named if other kinds give it up',
+      mixed,
+      { kinds: ['node'] },
+      3,
+      /^These nodes keep less running .* site Leeds, V0 would stay down/,
+    ],
+    [
+      'can be completed by an administrator with more nodes',
+      stretched(['synchronous', 'synchronous', 'asynchronous'], ['Y1']),
+      { kinds: ['node', 'site'] },
+      undefined,
+      /^With the steps of an administrator, [4-9] nodes would do/,
+    ],
+  ])('%s', (_, text, choices, count, remark) => {
+    const cluster = clusterOf(text);
+    const { needed, remarks } = runToEnd(explainSizing(cluster, choices));
+    expect([needed.count, remarkLines(cluster, needed, remarks)[0]]).toEqual([count, expect.stringMatching(remark)]);
+  });
+});
