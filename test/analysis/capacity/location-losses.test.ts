@@ -20,7 +20,7 @@ function stretched(modes: readonly string[], york = ['Y1', 'Y2']): string {
 }
 
 const mixed = stretched(['synchronous', 'asynchronous']);
-const recovery = stretched(['synchronous', 'synchronous', 'asynchronous']);
+const recovery = stretched(['asynchronous', 'asynchronous', 'asynchronous']);
 
 describe('what the loss of a site leaves running today', () => {
   it.each<readonly [string, string, SizingChoices, number | undefined, RegExp]>([

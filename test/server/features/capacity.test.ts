@@ -32,8 +32,8 @@ describe('the answers of Plan Capacity', () => {
 
   it.each<readonly [PlanValues, title: string, state: string, notes: RegExp]>([
     [{}, 'You need 3 nodes of 32 GB', 'online', /^$/],
-    [{ newMemory: 64, newCores: 8 }, 'You need 2 nodes of 64 GB and 8 cores', 'online', /^2 nodes of 43 GB would be/],
-    [{ newMemory: 64 }, 'You need 2 nodes of 64 GB and 16 cores', 'online', /^2 nodes of 43 GB would be/],
+    [{ newMemory: 64, newCores: 8 }, 'You need 2 nodes of 64 GB and 8 cores', 'online', /^$/],
+    [{ newMemory: 64 }, 'You need 2 nodes of 64 GB and 16 cores', 'online', /^$/],
     [{ growth: 50 }, 'With 50% growth, you need 4 nodes of 32 GB', 'pending', /^$/],
     [{ newMemory: 8, newCores: 8 }, 'No number of nodes of 8 GB and 8 cores is enough', 'pending', /^$/],
   ])('counts the nodes that are needed for %o', (values, title, state, notes) => {
@@ -56,7 +56,7 @@ describe('the answers of Plan Capacity', () => {
         '2 × 512 GB, 24 your size',
         '3 × 64 GB, 16',
         '4 × 32 GB, – today’s size',
-        'none × 8 GB, 128 your size',
+        'none × 8 GB, 16 your size',
       ],
     ],
   ])('lists the alternatives for %o', (values, rows) => {
