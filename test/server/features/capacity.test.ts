@@ -34,6 +34,7 @@ describe('the answers of Plan Capacity', () => {
     [{}, 'You need 3 nodes of 32 GB', 'online', /^$/],
     [{ newMemory: 64, newCores: 8 }, 'You need 2 nodes of 64 GB and 8 cores', 'online', /^$/],
     [{ newMemory: 64 }, 'You need 2 nodes of 64 GB and 16 cores', 'online', /^$/],
+    [{ newMemory: 128 }, 'You need 2 nodes of 128 GB and 16 cores', 'online', /^2 nodes of 64 GB would be/],
     [{ growth: 50 }, 'With 50% growth, you need 4 nodes of 32 GB', 'pending', /^$/],
     [{ newMemory: 8, newCores: 8 }, 'No number of nodes of 8 GB and 8 cores is enough', 'pending', /^$/],
   ])('counts the nodes that are needed for %o', (values, title, state, notes) => {
