@@ -52,6 +52,7 @@ describe('nothing runs without what it needs', () => {
     ['a guest does not take over a witness or a name without the domain', withoutDomain, '0s fail server DC; 1m fail node A', 'FCI down, SQL1 back'],
     ['it does when the domain returns', withoutDomain, '0s fail server DC; 1m fail node A; 1h repair server DC', 'FCI back, SQL1 back'],
     ['a virtual machine needs its configuration', configurationOnSlow, '0s fail storage Slow', 'ERP down'],
+    ['also one that is written beside its short form', `${twoArrays}group ERP { virtual_machine_configuration Settings { path = "C:\\ClusterStorage\\Volume2\\ERP" }  virtual_machine ERP { memory = 1GB } }`, '0s fail storage Slow', 'ERP down'],
     ['also outside the cluster', local('configuration_path = "C:\\ClusterStorage\\Volume2\\Tool"'), '0s fail storage Slow', 'Tool down'],
     ['one outside the cluster needs its share', `${local('vhd "\\\\NAS\\VMs\\t.vhdx"')}\n${share}`, '0s fail storage NAS', 'Tool down'],
     ['a share of a scale-out file server needs its volume', onShareOf('SOFS', scaleOut), '0s fail storage Slow', 'ERP down, SOFS down'],
