@@ -49,7 +49,7 @@ describe('what to do about a run', () => {
     [
       sales,
       `${london}; at 0s fail node DR`,
-      'No step of an administrator helps. Repair site London or node DR. After the repair of node DR, an administrator still has to act.',
+      'No step of an administrator was found. Moving or stopping other roles was not tried. Repair site London or node DR. After the repair of node DR, an administrator still has to act.',
     ],
     [
       guests,

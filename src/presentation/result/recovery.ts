@@ -33,10 +33,12 @@ function describeRepairs({ failures, any, needSteps }: Repairs): string {
   return sentences(`Repair ${list(failures)}.`, needSteps.length > 0 && `${after}, an administrator still has to act.`);
 }
 
+const noStep = 'No step of an administrator was found. Moving or stopping other roles was not tried.';
+
 function describeWhatIsLeft(cluster: Cluster, run: Run, recovery?: Recovery, repairs?: Repairs): string {
   const what = repairs && describeRepairs(repairs);
   if (recovery) return sentences(describeLeftDown(cluster, recovery.run), what);
-  return sentences(describeGuestQuorumIn(cluster, run) || (what && 'No step of an administrator helps.'), what);
+  return sentences(describeGuestQuorumIn(cluster, run) || (what && noStep), what);
 }
 
 /** Finds and describes the way out of a run, in slices. Returns null if there is nothing to say. */
