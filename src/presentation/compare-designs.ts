@@ -113,7 +113,9 @@ function describeWeakness(
       return most.length > otherMost.length
         ? [
             `in ${it}, up to ${describeStayingDown(most, 'VM')} after the loss of one ${own.kind}`,
-            `in ${other}, up to ${formatNumber(otherMost.length)}`,
+            counterpart.failures.some(({ isPartlyTested }) => isPartlyTested)
+              ? `in ${other}, at least ${formatNumber(otherMost.length)}, and more are not tested`
+              : `in ${other}, up to ${formatNumber(otherMost.length)}`,
           ]
         : [
             `in ${it}, the loss of one ${own.kind} or another keeps ${formatServiceCount(everDown(own), 'VM')} down`,
@@ -227,6 +229,8 @@ function verdictCell(verdict: KindVerdict): ComparedCell {
     return result === 'survived' ? { state: 'online', text: 'survived' } : { state: 'failed', text: 'not survived' };
   if (result === 'not_survived') {
     const most = mostDown(verdict);
+    if (verdict.failures.some(({ isPartlyTested }) => isPartlyTested))
+      return { state: 'failed', text: `${describeDown(most)}, maybe more` };
     const isAlways = verdict.failures.every(({ down }) => down.length === most.length);
     if (everDown(verdict).length === most.length && isAlways) return { state: 'failed', text: describeDown(most) };
     return { state: 'failed', text: `${isAlways ? '' : 'up to '}${describeStayingDown(most, 'VM')}` };
@@ -236,10 +240,13 @@ function verdictCell(verdict: KindVerdict): ComparedCell {
   return { state: 'online', text: outage_ms > 0 ? `back after ${formatRounded(outage_ms)}` : 'no outage' };
 }
 
-function atRestCell({ downAtRest }: Safety): ComparedCell {
-  return downAtRest.length > 0
-    ? { state: 'failed', text: describeDown(downAtRest) }
-    : { state: 'online', text: 'everything runs' };
+function atRestCell({ downAtRest, lateAtRest }: Safety): ComparedCell {
+  if (downAtRest.length > 0) return { state: 'failed', text: describeDown(downAtRest) };
+  if (lateAtRest.length === 0) return { state: 'online', text: 'everything runs' };
+  return {
+    state: 'pending',
+    text: `${formatServiceNames(lateAtRest, 2)} ${lateAtRest.length === 1 ? 'has' : 'have'} to start first`,
+  };
 }
 
 /** Returns `6: SAN, 5 nodes`. */
@@ -313,6 +320,7 @@ function rowsOf(comparison: SafetyComparison): readonly ComparedRow[] {
   if (a.downAtRest.length + b.downAtRest.length > 0)
     return [...row('Without a failure', atRestCell), ...row('Nodes', nodesCell)];
   return [
+    ...row('Without a failure', atRestCell, a.lateAtRest.length + b.lateAtRest.length > 0),
     ...verdictRows(comparison),
     ...row('Single points of failure', singlePointsCell),
     ...row('Replicas', replicasCell, replicasCell(a).text !== replicasCell(b).text),
@@ -329,7 +337,7 @@ function failureView({ side, own, other }: DifferentFailure, names: SideNames): 
     if (!other) return `; ${there} has no such ${own.faults[0]?.kind ?? ''}`;
     if (other.result === 'not_tested') return `; not tested in ${there}`;
     if (other.down.length === 0) return ' only';
-    return `, ${other.down.length > 2 ? formatServiceCount(other.down, 'VM') : formatServiceNames(other.down)} in ${there}`;
+    return `, ${other.down.length > 2 ? formatServiceCount(other.down, 'VM') : formatServiceNames(other.down)} in ${there}${other.isPartlyTested ? ', where more are not tested' : ''}`;
   };
   return {
     kind: own.faults[0]?.kind ?? 'node',
@@ -358,7 +366,7 @@ function assumptionsOf(comparison: SafetyComparison, names: SideNames): readonly
       cluster,
       single.results.flatMap(({ fault, lost }) => (lost.length > 0 ? fault : [])),
     ),
-    ...untestedFailures(single.results.flatMap(({ untested }) => untested ?? [])),
+    ...untestedFailures(single.results.flatMap(({ untested, partlyUntested }) => untested ?? partlyUntested ?? [])),
     ...single.skipped.map((kind) => assumed(`The ${pluralOfKind(kind)} are not tested: there are too many.`)),
   ];
   const [a, b] = [of(comparison.a), of(comparison.b)];

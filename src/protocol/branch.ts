@@ -33,6 +33,8 @@ export interface DifferenceRow {
 /** One of the two runs. */
 export interface ComparedRun {
   readonly session: string;
+  /** The title of the run, which follows its actions. */
+  readonly title: string;
   /** The step that is compared. */
   readonly comparedStep: Step;
   /** The step at which its session is paused. */

@@ -238,13 +238,13 @@ describe('the result of a run', () => {
     holds(property, 100);
   });
 
-  it('becomes a scenario that passes', () => {
+  it('becomes a scenario of which only the marked expectations fail', () => {
     const property = fc.property(cases, ({ text, actions }) => {
       const { cluster, run } = simulated(withScenario(text, actions));
       const statements = scenarioStatements(cluster, run);
       const { verdicts } = simulated(withScenario(text, statements)).run;
       expect(verdicts.filter(({ passed }) => passed).map(({ text }) => `expect ${text}`)).toEqual(
-        statements.filter((line) => line.startsWith('expect')),
+        statements.filter((line) => line.startsWith('expect') && !line.includes('# fails until')),
       );
     });
     holds(property, 60);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { scenarioStatements } from '../../src/analysis/result/scenario';
 import type { Cluster } from '../../src/model/cluster';
 import { describeResult } from '../../src/presentation/result/headline';
 import { resultView, resultReport } from '../../src/presentation/result/result';
@@ -18,6 +19,7 @@ const crowded = [
   machineGroup({ name: 'ERP', group: 'owner = HV-01', memory: '24GB' }),
   machineGroup({ name: 'FILE', group: 'owner = HV-02', memory: '12GB' }),
 ].join('\n');
+const preempting = crowded.replace('owner = HV-02', 'owner = HV-02  priority = low');
 
 /** Two hosts with one virtual machine each, and a guest cluster of both virtual machines. */
 const pair = (inside: string): string =>
@@ -134,7 +136,22 @@ describe('the result of a run', () => {
       'red',
       'A and SQL stay down',
       'A: disk A disk is unavailable.',
-      'SQL: the guest cluster has lost quorum with A, and does not form again by itself.',
+      'SQL: the guest cluster has no quorum while A is down.',
+    ],
+    [
+      preempting,
+      'at 0s fail node HV-01',
+      'red',
+      'FILE stays down',
+      'It was preempted by ERP, and no node has enough free memory.',
+    ],
+    [
+      `${one}\nnetwork LAN { subnet = "10.0.0.0/24" }\nnetwork HB { role = cluster }\ngroup FS { ip_address IP { address = "10.0.0.9" } }`,
+      'at 0s fail network LAN',
+      'red',
+      'FS stays down; VM1 is not tested',
+      'No remaining node has the network.',
+      'VM1 names no virtual switch on a network. Set virtual_switches in the virtual machines and in their networks.',
     ],
     [
       pair(''),
@@ -169,9 +186,19 @@ describe('the result of a run', () => {
       { VM1: 'was unmonitored, then moved to HV-03 (the last of 2 outages)' },
     ],
     [
-      crowded.replace('owner = HV-02', 'owner = HV-02  priority = low'),
-      'at 0s fail node HV-01',
-      { FILE: 'no node has enough free memory', ERP: 'moved to HV-02 and waited there for a preempted role to stop' },
+      preempting,
+      'at 0s fail node HV-01; at 30m repair node HV-01',
+      {
+        FILE: 'was preempted by ERP and was down until “repair node HV-01”, then moved to HV-01',
+        ERP: 'moved to HV-02 and waited there for a preempted role to stop',
+      },
+    ],
+    [
+      one,
+      'at 0s fail disk "VM1 disk"; at 10m repair disk "VM1 disk"',
+      {
+        VM1: 'waited for the retry period of VM1 disk, which ended 50 min 6 s after “repair disk "VM1 disk"”; bringing the role online avoids that wait',
+      },
     ],
     [
       pair('').replace('App { }', 'App { online_time = 20s }'),
@@ -191,6 +218,23 @@ describe('the result of a run', () => {
     const [cluster, { input }] = runOf(one, statements);
     const { mark, headline } = describeResult(cluster, simulate(cluster, { ...input, until_ms }));
     expect([mark, headline]).toEqual(expected);
+  });
+
+  it('does not name a later failure as the end of an outage', () => {
+    const simulated = runOf(pair(database(witness)), 'at 0s fail node HV-01; at 5s crash virtual_machine B');
+    expect(reasonsIn(...simulated)).toMatchObject({ SQL: 'had lost quorum after “crash virtual_machine B”' });
+  });
+
+  it.each([
+    [one, 'at 0s fail node HV-01', ['expect outage of VM1 below 2m']],
+    [one, 'at 0s offline group VM1', ['expect VM1 offline']],
+    [
+      crowded,
+      'at 0s fail node HV-01',
+      ['expect ERP online  # fails until the design prevents this outage', 'expect no outage of FILE'],
+    ],
+  ])('%#: becomes a scenario that a better design passes', (design, statements, expected) => {
+    expect(scenarioStatements(...runOf(design, statements)).slice(2)).toEqual(expected);
   });
 
   it('lists the nodes that were rejected for a role that waited', () => {

@@ -63,7 +63,7 @@ interface ResultProps {
 
 export function Result({ run: { currentStep, view, result, remedies, recovery }, send, more }: ResultProps): VNode {
   const isDown = view?.phases.at(-1)?.state === 'failed';
-  const hasOutages = isDown || view?.rows.some(({ outage }) => outage !== '' && outage !== 'none') === true;
+  const hasOutages = isDown || view?.rows.some(({ outage }) => !['', 'none', 'not tested'].includes(outage)) === true;
   useEffect(() => {
     if (!result) send({ type: 'result' });
     if (hasOutages && !remedies) send({ type: 'remedies' });

@@ -216,6 +216,13 @@ export function untestedAmong(cluster: Cluster, faults: readonly Fault[]): reado
   return all.filter((untested) => includesAll(faults, untested));
 }
 
+/** Returns the services that untested faults may keep down, beyond those that are known to be. */
+export function servicesLeftOpen(untested: UntestedFaults | undefined, down: readonly Service[]): readonly Service[] {
+  if (!untested) return [];
+  const known = new Set(down.map(({ position }) => position));
+  return untested.services.filter(({ position }) => !known.has(position));
+}
+
 /** Checks whether some faults include all of an untested set. */
 export function includesAll(faults: readonly Fault[], untested: Pick<UntestedFaults, 'faults'>): boolean {
   return untested.faults.every((one) => faults.some(({ kind, key }) => kind === one.kind && key === one.key));

@@ -4,6 +4,7 @@ import { isAvailable } from '../../run/outages';
 import { candidatesOf } from '../../run/placements';
 import {
   causesOf,
+  eventOf,
   subjectKey,
   type Outage,
   type Rejection,
@@ -19,8 +20,8 @@ import type { FailureOutcome } from '../failures/simulator';
 
 /** Why something stays down, or how its last outage ended. */
 export type OutageReason =
-  /** `loss` is undefined for an application. */
-  | { readonly kind: 'down'; readonly loss: Loss | undefined }
+  /** `loss` is undefined for an application. `preemptedBy`: the role that has taken its memory. */
+  | { readonly kind: 'down'; readonly loss: Loss | undefined; readonly preemptedBy: string | undefined }
   /** An action has stopped it, or made it fail, and it stays down for no other reason. */
   | { readonly kind: 'stopped'; readonly action: TraceEvent }
   /** The run ends before the outage does, and more would have happened. */
@@ -31,6 +32,9 @@ export type OutageReason =
       readonly unreachable: Outage['reason'];
       /** The later action that ended the outage, such as a repair. */
       readonly awaitedAction: TraceEvent | undefined;
+      /** The restart of a resource after its retry period that ended the outage, and the last repair before it. */
+      readonly retry: { readonly restart: TraceEvent; readonly repair: TraceEvent | undefined } | undefined;
+      readonly preemptedBy: string | undefined;
       /** Why no node took its role at first. */
       readonly rejection: Rejection | undefined;
       readonly wasUnmonitored: boolean;
@@ -40,6 +44,8 @@ export type OutageReason =
       readonly hasPreempted: boolean;
       /** It is a guest cluster, and had stopped. */
       readonly lostQuorum: boolean;
+      /** The action that stopped it, if the outage had begun before. */
+      readonly laterFailure: TraceEvent | undefined;
       /** Its new owner; undefined if it stayed on its node. */
       readonly movedTo: string | undefined;
     };
@@ -50,7 +56,7 @@ export function formOf({ input }: Run, { kind, text }: TraceEvent): string | und
 }
 
 /** The cluster does not start again what one of these actions has stopped. */
-const stoppingForms: ReadonlySet<unknown> = new Set([
+export const stoppingForms: ReadonlySet<unknown> = new Set([
   'offline group',
   'offline resource',
   'stop virtual_machine',
@@ -66,6 +72,9 @@ export const startingForms: ReadonlySet<unknown> = new Set([
 
 /** Failures inside a role or virtual machine. The reasons of verdicts do not know them, because these are about hardware. */
 const failingForms: ReadonlySet<unknown> = new Set(['fail resource', 'crash virtual_machine', 'fail workload']);
+
+/** Actions that take something away. The end of an outage can follow from one, but it is not what the service waited for. */
+const disruptingForms = /^(?:fail|crash|isolate|disconnect|partition|(?:stop|shutdown|restart) node)\b/;
 
 /** The reasons that are given for want of a better one. */
 const vagueReasons: ReadonlySet<DownReason> = new Set<DownReason>(['dependency', 'already_tried']);
@@ -87,6 +96,17 @@ function eventsBySubject({ events }: Run): ReadonlyMap<string, readonly TraceEve
 
 function changeIn({ changes }: TraceEvent, { kind, name }: Subject, property: string) {
   return changes.find((one) => one.property === property && one.subject.kind === kind && one.subject.name === name);
+}
+
+function isPreemption({ kind, details }: TraceEvent): boolean {
+  return kind === 'placement' && details?.['rule'] === ('preempt-lowest-first' satisfies RuleId);
+}
+
+/** Returns the name of the role for which an event preempts its own; undefined for other events. */
+export function preemptorIn({ events }: Run, event: TraceEvent): string | undefined {
+  const cause = eventOf(events, event.cause ?? 0);
+  if (!cause || !isPreemption(cause) || cause.subject.name === event.subject.name) return undefined;
+  return changeIn(event, event.subject, 'status')?.after === 'queued' ? cause.subject.name : undefined;
 }
 
 interface Explained {
@@ -122,6 +142,19 @@ export function createReasonFinder({ run, lossOf }: FailureOutcome, isCutShort: 
         event.time_ms === outage.to_ms &&
         (changeIn(event, outage.subject, 'state') ?? changeIn(event, outage.subject, 'reachable')),
     );
+  const preemptorOf = (service: Service | undefined, outage: Outage): string | undefined =>
+    service?.group &&
+    during({ kind: 'group', name: service.group.name }, outage)
+      .flatMap((event) => preemptorIn(run, event) ?? [])
+      .at(-1);
+  const retryBehind = (end: TraceEvent | undefined, { from_ms }: Outage) => {
+    const restart = (end ? causesOf(run.events, end) : []).find(
+      ({ time_ms, details }) => time_ms > from_ms && details?.['rule'] === ('retry-series' satisfies RuleId),
+    );
+    if (!restart) return undefined;
+    const last = actions.findLast(({ id, time_ms }) => id < restart.id && time_ms > from_ms);
+    return { restart, repair: last && /^(?:repair|connect)\b/.test(formOf(run, last) ?? '') ? last : undefined };
+  };
 
   const whyStaysDown = (service: Service | undefined, outage: Outage): OutageReason => {
     if (isCutShort) return { kind: 'open' };
@@ -138,7 +171,8 @@ export function createReasonFinder({ run, lossOf }: FailureOutcome, isCutShort: 
     if (order && stoppingForms.has(formOf(run, order)) && (order === cause || isVague))
       return { kind: 'stopped', action: order };
     const hasFailedInside = cause && failingForms.has(formOf(run, cause));
-    return hasFailedInside && isVague ? { kind: 'stopped', action: cause } : { kind: 'down', loss };
+    if (hasFailedInside && isVague) return { kind: 'stopped', action: cause };
+    return { kind: 'down', loss, preemptedBy: why === 'memory' ? preemptorOf(service, outage) : undefined };
   };
 
   const howItEnded = (service: Service | undefined, outage: Outage): OutageReason => {
@@ -152,25 +186,33 @@ export function createReasonFinder({ run, lossOf }: FailureOutcome, isCutShort: 
     const hasWaited = statuses.includes('queued') || statuses.includes('anti_affinity_conflict');
     const owners = changes('owner');
     const [before, after] = [owners[0]?.before, owners.at(-1)?.after];
-    const action = actionBehind(endOf(outage));
-    const isLater = action && action.time_ms > outage.from_ms && action !== actionBehind(beginningOf(outage));
+    const laterActionBehind = (event: TraceEvent | undefined): TraceEvent | undefined => {
+      const action = actionBehind(event);
+      const isLater = action && action.time_ms > outage.from_ms && action !== actionBehind(beginningOf(outage));
+      return isLater ? action : undefined;
+    };
+    const end = endOf(outage);
+    const [action, retry] = [laterActionBehind(end), retryBehind(end, outage)];
+    const stop =
+      outage.subject.kind === 'guest_cluster'
+        ? during(outage.subject, outage).find((event) => changeIn(event, outage.subject, 'state')?.after === 'stopped')
+        : undefined;
     return {
       kind: 'interrupted',
       unreachable: outage.reason,
-      awaitedAction: isLater ? action : undefined,
+      awaitedAction: action && !retry && !disruptingForms.test(formOf(run, action) ?? '') ? action : undefined,
+      retry,
+      preemptedBy: preemptorOf(service, outage),
       rejection: rejected && hasWaited ? mostInformative(candidatesOf(rejected)) : undefined,
       followsMachine:
         outage.subject.kind === 'workload' &&
         during(outage.subject, outage).some((event) =>
           causesOf(run.events, event).some(({ subject, to }) => subject.kind === 'virtual_machine' && to === 'serving'),
         ),
-      hasPreempted: events.some(
-        ({ kind, details }) => kind === 'placement' && details?.['rule'] === ('preempt-lowest-first' satisfies RuleId),
-      ),
+      hasPreempted: events.some(isPreemption),
       wasUnmonitored: statuses.includes('unmonitored'),
-      lostQuorum:
-        outage.subject.kind === 'guest_cluster' &&
-        during(outage.subject, outage).some((event) => changeIn(event, outage.subject, 'state')?.after === 'stopped'),
+      lostQuorum: stop !== undefined,
+      laterFailure: laterActionBehind(stop),
       movedTo: typeof after === 'string' && after !== before ? after : undefined,
     };
   };

@@ -13,7 +13,7 @@ import { groupBy } from '../../util/arrays';
 import { possibleFaults, type Fault } from '../failures/faults';
 import type { Service } from '../failures/services';
 import { FailureSimulator, nodesLostIn } from '../failures/simulator';
-import { untestedAmong, type UntestedFaults } from '../failures/untested';
+import { servicesLeftOpen, untestedAmong, type UntestedFaults } from '../failures/untested';
 import { createReasonFinder, formOf, startingForms, type OutageReason } from './reasons';
 
 /**
@@ -57,6 +57,8 @@ export interface RunResult {
   readonly failedExpectations: number;
   /** Failures whose effect the design does not describe. */
   readonly untested: UntestedFaults | undefined;
+  /** The services that these failures may keep down, too. */
+  readonly notTested: readonly Service[];
   /** More would have happened after its end. */
   readonly isCutShort: boolean;
 }
@@ -177,6 +179,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     refused,
     failedExpectations,
     untested,
+    notTested: servicesLeftOpen(untested, [...outcome.down, ...outcome.unprotected]),
     isCutShort,
   };
 }

@@ -1,4 +1,4 @@
-/** Turns a run into the lines of a scenario, with expectations that state what it showed. */
+/** Turns a run into the lines of a scenario, with expectations that a better design meets, too. */
 
 import { addBlocks, inLineBreaksOf } from '../../checks/edits/new-blocks';
 import type { Edit } from '../../language/declaration';
@@ -13,10 +13,14 @@ import { endState } from '../../run/state';
 import { declaredSubject, locationOfSubject, stateOf } from '../../run/subjects';
 import { subjectKey, type Run, type Subject } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
+import { formOf, stoppingForms } from './reasons';
 import { runResult, totalDuration, type Affected } from './result';
 
 /** Maximum number of services with an outage that get an expectation, and of those without. */
 const maxExpected = 10;
+
+/** Ends an expectation that the run does not meet: a scenario must not pass because something stays down. */
+const notYet = '  # fails until the design prevents this outage';
 
 /** Returns a name as an expectation takes it: with its kind if an element of another kind is found first. */
 function writeSubject(cluster: Cluster, { kind, name }: Subject): string {
@@ -31,15 +35,27 @@ function boundAbove(outage_ms: number): number {
   return (Math.floor(outage_ms / step) + 1) * step;
 }
 
-function expectationsOf(cluster: Cluster, run: Run, { subject, outages, outage_ms }: Affected): readonly string[] {
+/** Checks whether an action has chosen the node of a role. Otherwise, any node will do. */
+function isMovedByOrder(run: Run, { service }: Affected): boolean {
+  return run.events.some(
+    (event) =>
+      event.subject.name === service?.group?.name &&
+      ['move group', 'force failover'].includes(formOf(run, event) ?? ''),
+  );
+}
+
+function expectationsOf(cluster: Cluster, run: Run, affected: Affected): readonly string[] {
+  const { subject, outages, outage_ms } = affected;
   const name = writeSubject(cluster, subject);
   const state = stateOf(cluster, endState(run), subject);
   if (outage_ms === Infinity) {
-    // No state of the language says that clients cannot use something that is online.
-    const canBeStated = !isAvailable(state) && expectedStates.includes(String(state));
-    return [canBeStated ? `expect ${name} ${String(state)}` : `# ${name} stays down.`];
+    const reason = runResult(cluster, run).reasonOf(affected);
+    const isOrdered = reason.kind === 'stopped' && stoppingForms.has(formOf(run, reason.action));
+    if (!isOrdered) return [`expect ${name} online${notYet}`];
+    return !isAvailable(state) && expectedStates.includes(String(state)) ? [`expect ${name} ${String(state)}`] : [];
   }
-  const node = state === 'online' ? locationOfSubject(cluster, endState(run), subject) : null;
+  const node =
+    state === 'online' && isMovedByOrder(run, affected) ? locationOfSubject(cluster, endState(run), subject) : null;
   return [
     ...(typeof node === 'string' ? [`expect ${name} online on ${writeName(node)}`] : []),
     `expect outage of ${name} below ${writeDuration(boundAbove(totalDuration(outages)))}`,
@@ -57,7 +73,7 @@ function asWritten(actions: readonly TimedAction[]): readonly TimedAction[] {
   return written;
 }
 
-/** Returns the statements of a scenario that repeats a run. Its expectations pass as long as the design behaves as it does now. */
+/** Returns the statements of a scenario that repeats a run. It passes if no failure keeps anything down, and the design does no worse than now. */
 export function scenarioStatements(cluster: Cluster, { input }: Run): readonly string[] {
   const actions = asWritten(input.actions);
   const run = simulate(cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined });
@@ -67,7 +83,7 @@ export function scenarioStatements(cluster: Cluster, { input }: Run): readonly s
   const others = Math.max(0, affected.length - maxExpected) + Math.max(0, unaffected.length - maxExpected);
   return [
     ...actions.map(({ time_ms, text }) => `at ${writeDuration(time_ms)} ${text}`),
-    `expect cluster ${isClusterRunning ? 'running' : 'stopped'}`,
+    `expect cluster running${isClusterRunning ? '' : notYet}`,
     ...affected.slice(0, maxExpected).flatMap((one) => expectationsOf(cluster, run, one)),
     ...unaffected.slice(0, maxExpected).map((one) => `expect no outage of ${writeSubject(cluster, one)}`),
     ...(others > 0 ? [`# ${others} more have no expectation.`] : []),

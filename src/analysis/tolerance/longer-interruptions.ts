@@ -42,8 +42,8 @@ function counterpartsOf(service: Service, own: readonly Service[], others: reado
 export function longerInterruptions(own: Safety, other: Safety): readonly LongerInterruption[] {
   const [services, otherServices] = [own.services.filter(hasMembers), other.services.filter(hasMembers)];
   const found = [...new Set(own.single.results.map(({ fault }) => fault.kind))].flatMap((kind) => {
-    const ofKind = ({ single }: Safety): readonly SingleFault[] =>
-      single.results.filter(({ fault }) => fault.kind === kind);
+    const ofKind = ({ onceStarted }: Safety): readonly SingleFault[] =>
+      onceStarted.filter(({ fault }) => fault.kind === kind);
     const [results, otherResults] = [ofKind(own), ofKind(other)];
     if (otherResults.length === 0 || otherResults.some(({ untested }) => untested)) return [];
     return services.flatMap((service): readonly LongerInterruption[] => {

@@ -33,7 +33,7 @@ export interface DifferentFailure {
   readonly side: Side;
   readonly own: SimulatedFailure;
   /** The same failure in the other design; `survived` for nodes of which it survives any. Undefined if it has no such element. */
-  readonly other: Pick<SimulatedFailure, 'down' | 'result'> | undefined;
+  readonly other: Pick<SimulatedFailure, 'down' | 'result' | 'isPartlyTested'> | undefined;
 }
 
 /** An interruption that is much longer in one design. It does not make that design less safe. */

@@ -6,7 +6,7 @@ import { storageKeysOf } from '../../model/needs/storage';
 import { quorumSetup } from '../../model/quorum';
 import { replicatedElements } from '../../model/replicas';
 import type { TimedAction } from '../../run/input';
-import { isCabledNetwork, possibleFaults, type Fault } from '../failures/faults';
+import { faultAction, isCabledNetwork, possibleFaults, type Fault } from '../failures/faults';
 import type { Service } from '../failures/services';
 import { FailureSimulator, longestInterruption } from '../failures/simulator';
 import type { Progress } from '../progress';
@@ -24,6 +24,8 @@ export interface SimulatedFailure {
   readonly faults: readonly Fault[];
   readonly actions: readonly TimedAction[];
   readonly down: readonly Service[];
+  /** More may stay down than the design lets the simulation find. */
+  readonly isPartlyTested?: boolean;
   readonly result: Extract<KindResult, 'survived' | 'not_survived' | 'not_tested'>;
 }
 
@@ -44,9 +46,13 @@ export interface Safety {
   readonly services: readonly Service[];
   /** If there are any, no failure is simulated. */
   readonly downAtRest: readonly Service[];
+  /** Services that have to start first, such as a virtual machine that does not fit on its owner. */
+  readonly lateAtRest: readonly Service[];
   readonly unprotected: readonly Service[];
   readonly verdicts: readonly KindVerdict[];
   readonly single: SingleFaults;
+  /** The single failures with the interruptions that they cause once everything has started. */
+  readonly onceStarted: readonly SingleFault[];
   readonly singlePoints: readonly Fault[];
   readonly replicas: { readonly synchronous: number; readonly asynchronous: number };
   /** Whether a failure keeps a service down until an administrator forces a replica to take over. */
@@ -67,11 +73,19 @@ function resultWithoutElements({ cluster, services }: FailureSimulator, kind: Fa
   return holdsFiles && !services.some(hasUnknownFiles) ? 'none' : 'undeclared';
 }
 
-function simulatedFailure({ fault, action, lost, unprotected, untested }: SingleFault): SimulatedFailure {
+function simulatedFailure({
+  fault,
+  action,
+  lost,
+  unprotected,
+  untested,
+  partlyUntested,
+}: SingleFault): SimulatedFailure {
   return {
     faults: [fault],
     actions: [action],
     down: [...lost.map(({ service }) => service), ...unprotected],
+    isPartlyTested: partlyUntested !== undefined,
     result: lost.length > 0 ? 'not_survived' : untested ? 'not_tested' : 'survived',
   };
 }
@@ -129,6 +143,22 @@ function leastFreeMb({ cluster, services }: FailureSimulator, { results }: Singl
   return demandMb > 0 && free.length > 0 ? Math.min(...free) : undefined;
 }
 
+/** A failure at 0 s finds a service that starts late still starting, and would be blamed for that. */
+function* failuresOnceStarted(
+  simulator: FailureSimulator,
+  { results }: SingleFaults,
+): Generator<Progress, readonly SingleFault[], undefined> {
+  const [, settled_ms] = simulator.starts;
+  if (settled_ms === undefined || simulator.atRest.interrupted.length === 0) return results;
+  const found: SingleFault[] = [];
+  for (const result of results) {
+    yield { done: found.length, total: results.length };
+    const { interrupted } = result.action.time_ms > 0 ? result : simulator.failAt([result.fault], settled_ms);
+    found.push({ ...result, interrupted, action: faultAction(result.fault, settled_ms) });
+  }
+  return found;
+}
+
 /** Simulates each single failure of some kinds, and up to `nodes` nodes at once. */
 export function* assessSafety(
   cluster: Cluster,
@@ -153,9 +183,11 @@ export function* assessSafety(
     cluster,
     services,
     downAtRest: atRest.down,
+    lateAtRest: atRest.interrupted.map(({ service }) => service),
     unprotected: services.filter(({ unprotected }) => unprotected !== undefined),
     verdicts,
     single,
+    onceStarted: yield* failuresOnceStarted(simulator, single),
     singlePoints: singlePointsAmong(cluster, single.results).map(({ fault }) => fault),
     replicas: { synchronous, asynchronous: replicas.length - synchronous },
     needsForcedFailover: single.results.some(({ lost }) => lost.some(({ why }) => why === 'no_replica')),

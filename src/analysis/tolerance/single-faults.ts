@@ -11,7 +11,7 @@ import { elementsFailedBy, possibleFaults, isCabledNetwork, isRedundant, type Fa
 import type { Loss } from '../failures/losses';
 import type { Service } from '../failures/services';
 import { lossesOf, type FailureOutcome, type FailureSimulator, type Interruption } from '../failures/simulator';
-import { untestedAmong, type UntestedFaults } from '../failures/untested';
+import { servicesLeftOpen, untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
 import { checkNodeFailures } from './node-failures';
 import { summarizeRecovery, type RecoverySummary } from './recoverable';
@@ -33,6 +33,8 @@ export interface SingleFault {
   readonly continuingSite: string | undefined;
   /** Set if nothing is lost only because the design does not describe the effect of the fault. */
   readonly untested: UntestedFaults | undefined;
+  /** Set if something is lost, and the design does not describe the effect on further services. */
+  readonly partlyUntested: UntestedFaults | undefined;
   /** What an administrator can do; undefined if no step helps, or if that was not asked for. */
   readonly recovery: RecoverySummary | undefined;
   /** Whether the user has accepted it as a single point of failure. This changes no verdict. */
@@ -96,7 +98,9 @@ export function* listSingleFaults(
     const [action] = outcome.run.input.actions;
     const lost = lossesOf(outcome).filter(({ service }) => !downAnyway.has(service));
     const unprotected = outcome.unprotected.filter((service) => !downAnyway.has(service));
-    const untested = lost.length === 0 ? untestedAmong(cluster, [fault])[0] : undefined;
+    const [unknown] = untestedAmong(cluster, [fault]);
+    const untested = lost.length === 0 ? unknown : undefined;
+    const partlyUntested = !untested && servicesLeftOpen(unknown, outcome.down).length > 0 ? unknown : undefined;
     const stillDown = [...outcome.down, ...outcome.unprotected].filter((service) => downAnyway.has(service));
     const { interrupted } = outcome;
     const looksHarmless = lost.length === 0 && (fault.kind === 'link' || interrupted.length + unprotected.length === 0);
@@ -114,6 +118,7 @@ export function* listSingleFaults(
         outdatedOn,
         continuingSite,
         untested,
+        partlyUntested,
         recovery,
       });
     onOutcome?.(outcome);

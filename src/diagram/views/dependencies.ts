@@ -58,6 +58,13 @@ function verbFor(count: number): string {
   return count === 1 ? 'needs' : 'need';
 }
 
+/** Returns "all 6 roles need", "1 guest role needs", or the sum of both kinds. */
+function describeUsers(users: number, guests: number, roles: readonly Role[]): string {
+  if (users === 0) return `${formatCount(guests, 'guest role')} ${verbFor(guests)}`;
+  if (guests > 0 && (users < roles.length || users === 1)) return `${formatCount(users + guests, 'role')} need`;
+  return `${describeShare(users, roles)} ${verbFor(users)}`;
+}
+
 function countUsers(graph: DependencyGraph, { id }: DependencyUnit, input: ViewInput) {
   const count = { users: 0, guests: 0 };
   for (const one of lostUnits(graph, id, (unit) => verticesOf(unit, input))) {
@@ -134,8 +141,7 @@ function drawnOf(
       const needs = redirect(vertex.needs, vertex.id);
       const gate = dependencyOperatorOf({ ...vertex, card, needs: vertex.enough === undefined ? needs : vertex.needs });
       if (!card || users + guests === 0) return { ...vertex, card, needs, gate };
-      const share = users > 0 ? describeShare(users, roles) : formatCount(guests, 'guest role');
-      const detail = `${share} ${verbFor(users || guests)} it`;
+      const detail = `${describeUsers(users, guests, roles)} it`;
       return { ...vertex, card: { ...card, detail, description: card.detail }, needs, gate };
     });
     return { entry, vertices, users };

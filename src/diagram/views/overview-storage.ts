@@ -63,7 +63,8 @@ function diskCard({ id, members, toggle }: MergedEntry<OwnedDisk>, input: ViewIn
     return { id, members, toggle, kind, name: countDisks(members), state, detail, detailColor, ...stateDetail(state) };
   }
   const votes = kind === 'witness' ? votesOf(input) : undefined;
-  const detail = votes?.text ?? (disk.values.clustered ? owned : 'not clustered');
+  const detail =
+    votes?.text ?? (disk.values.clustered || input.stateView.guestClusterOf(disk) ? owned : 'not clustered');
   return {
     ...elementCard(id, kind, name, state),
     detail,
@@ -72,7 +73,7 @@ function diskCard({ id, members, toggle }: MergedEntry<OwnedDisk>, input: ViewIn
   };
 }
 
-/** Says in one line what has happened to the disks of a storage. */
+/** Says in one line what has happened to the disks of a storage. A disk that only lacks its owner does not impair it. */
 function describeChanges(disks: readonly OwnedDisk[], input: ViewInput): Partial<Card> {
   const troubled = disks.filter(
     ({ state, disk }) => state !== 'online' && state !== input.initialView?.diskState(disk),
@@ -80,8 +81,12 @@ function describeChanges(disks: readonly OwnedDisk[], input: ViewInput): Partial
   const worst = worstState(troubled.map(({ state }) => state));
   const trouble = stateDetail(worst);
   const nameOf = (some: readonly OwnedDisk[]): string => (some.length === 1 ? formatNameRange(some) : countDisks(some));
-  if (trouble)
-    return { ...trouble, detail: `${nameOf(troubled.filter(({ state }) => state === worst))} ${trouble.detail}` };
+  if (trouble) {
+    const name = nameOf(troubled.filter(({ state }) => state === worst));
+    const isImpaired = troubled.some(({ state }) => state === 'failed' || state === 'unreachable');
+    const detail = worst === 'down' ? `${name}: owner down` : `${name} ${trouble.detail}`;
+    return { ...trouble, detail, ...(isImpaired && { state: 'partial_online' }) };
+  }
   const moved = disks.filter(({ from }) => from !== undefined);
   const [owner, other] = new Set(moved.map((disk) => disk.owner));
   if (owner === undefined) return { detail: countDisks(disks) };
@@ -138,12 +143,7 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
     if (folding.storage === true) {
       const change =
         base.state === 'online' && paths === undefined && disks.length > 0 ? describeChanges(disks, input) : {};
-      const isImpaired =
-        base.state === 'online' && change.detailColor !== undefined && change.detailColor !== 'accent-text';
-      return cardBlock(
-        { ...card, ...change, style: 'card', bold: true, ...(isImpaired && { state: 'partial_online' }) },
-        width,
-      );
+      return cardBlock({ ...card, ...change, style: 'card', bold: true }, width);
     }
     const keyOf = ({ kind, state, from }: OwnedDisk): string => `${kind}/${state}/${String(from !== undefined)}`;
     const over = Math.max(maxCards, 2 * Math.floor(width / minCardWidth));
@@ -163,12 +163,14 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
   )
     return undefined;
   const isWitness = witness !== undefined && disk === undefined;
-  const own = isWitness ? (input.observed('witness', witness) ?? 'online') : 'online';
+  const observed = (witness === undefined ? undefined : input.observed('witness', witness)) ?? 'online';
+  const isAboutWitness = isWitness || (observed === 'failed' && hasQuorum && !isForced);
+  const own = isAboutWitness ? observed : 'online';
   // A witness that works gets no tick while the cluster has no quorum.
   const quorum = isForced ? 'forced' : hasQuorum ? 'online' : isWitness ? 'too_few_votes' : 'failed';
   const state = own === 'online' ? quorum : own;
   const id = ids.witness(witness ?? '');
-  const name = !isWitness ? 'Quorum' : witnessKinds[model] === 'account' ? 'Cloud witness' : 'Witness';
+  const name = !isAboutWitness ? 'Quorum' : witnessKinds[model] === 'account' ? 'Cloud witness' : 'Witness';
   const card: Card = { ...elementCard(id, 'witness', name, state), element: input.cluster.quorum && id };
   const color: ColorRole = stateDetail(quorum)?.detailColor ?? 'muted';
   const place = witness === undefined ? 'no witness' : isWitness ? witness : `witness on disk “${witness}”`;
@@ -188,7 +190,12 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
         width,
       );
     }
-    if (folding.storage === true) return cardBlock({ ...card, bold: true, detail: votes, detailColor: color }, width);
+    if (folding.storage === true) {
+      // Beside a failed witness, the votes of the cluster would read as its own.
+      const trouble = isForced ? undefined : stateDetail(own);
+      const detail = trouble ? joinDetails(trouble.detail, hasQuorum ? 'quorum holds' : 'no quorum') : votes;
+      return cardBlock({ ...card, bold: true, detail, detailColor: trouble?.detailColor ?? color }, width);
+    }
     const inner = width - 2 * padding;
     const lines = [
       ...wrapText(description, inner - 4, detailStyle).map((text) => ({ text, color: 'text' }) as const),

@@ -278,7 +278,7 @@ export function roleCard({ id, members, toggle }: MergedEntry<Role>, cluster: Cl
   const shown = on.length > 0 ? on : members;
   const state = worstState([...new Set(shown.map((role) => role.state))]);
   const hasMoved = first.from !== undefined;
-  const origin = members.every(({ from }) => from === first.from) ? `from ${first.from ?? ''}` : 'moved here';
+  const origin = members.every(({ from }) => from === first.from) ? `from ${first.from ?? ''}` : 'moved';
   const moved =
     hasMoved && stateLook(state)?.glyph !== 'failed'
       ? ({ detail: origin, detailColor: 'accent-text' } as const)

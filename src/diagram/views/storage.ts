@@ -65,7 +65,7 @@ function describeDisk({ disk, kind, owner }: OwnedDisk, usedBytes: number, { inp
         : paths,
     bytes === undefined ? undefined : usedBytes > 0 ? formatUsage(usedBytes, bytes) : formatBytes(bytes),
     kind === 'witness' ? (votesOf(input).hasWitnessVote ? 'has a vote' : 'has no vote now') : undefined,
-    clustered ? undefined : 'not clustered',
+    clustered || guest ? undefined : 'not clustered',
   );
 }
 

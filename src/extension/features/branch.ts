@@ -32,7 +32,7 @@ class BranchPanel extends PagePanel<ToBranchPage> {
     this.uri = vscode.Uri.parse(String(pair.own.configuration['program']));
 
     const { log, server } = services;
-    const names = { own: pair.own.name, other: pair.other.name };
+    let names = { own: pair.own.name, other: pair.other.name };
     const sideOf = (session: string): Side | undefined => sides.find((side) => pair[side].id === session);
     const last: Partial<Record<ToBranchPage['type'], ToBranchPage>> = {};
     const show = (message: ToBranchPage): void => {
@@ -48,6 +48,7 @@ class BranchPanel extends PagePanel<ToBranchPage> {
         // If one of the runs has not started yet, another comparison follows.
         if (!difference) return;
         delete last.failed;
+        names = { own: difference.own.title, other: `${difference.other.title}, a branch` };
         show({ type: 'difference', names, difference });
       } catch (error) {
         log.error(`Comparing two runs of ${this.uri.toString()}:`, error instanceof Error ? error : String(error));

@@ -248,8 +248,9 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
   if (mark === 'red') {
     const { more, headline, ...words } = describeRed(cluster, run, result, recovery);
     const also = result.dataLoss.length > 0 ? ', and data may be lost' : '';
+    const open = result.notTested.length > 0 ? `; ${withVerb(result.notTested, 'is', 'are')} not tested` : '';
     const notes = [...more.map((text): ResultNote => ({ mark, text })), ...notesOf(cautions)];
-    return { ...words, mark, headline: headline + also, notes };
+    return { ...words, mark, headline: headline + also + open, notes };
   }
   const [first, ...others] = cautions;
   const back = describeBack(

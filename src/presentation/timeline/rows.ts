@@ -204,9 +204,11 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
     kind === 'group' && findGroup(cluster, name.toLowerCase())?.guestCluster !== undefined;
   const nodes = cluster.nodes.all.map((node) => nodeRow(run, history, node));
   const quorum = quorumRow(cluster, history);
-  const clusters = [...cluster.guestClusters.all, ...cluster.nlbClusters.all];
+  const clusters = [...cluster.guestClusters.all, ...cluster.nlbClusters.all].map(({ kind, name }) =>
+    serviceRow(kind, name),
+  );
   const workloads = cluster.workloads.all.filter(({ name }) => totalOf(subjectOf('workload', name)) > 0);
-  const others = roles.filter((row) => !isAffected(row) && row.bars[0]?.state === 'online');
+  const others = [...roles, ...clusters].filter((row) => !isAffected(row) && row.bars[0]?.state === 'online');
   const affectedRows = (kind: 'switch' | 'adapter' | 'server' | 'replica'): readonly Row[] =>
     declaredSubjects[kind](cluster)
       .all.map(({ name }) => rowOf(kind, { kind, name }, undefined))
@@ -230,7 +232,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
       maxRows.role,
       'guest role',
     ),
-    ...clusters.map(({ kind, name }) => serviceRow(kind, name)).filter(isAffected),
+    ...clusters.filter(isAffected),
     ...merged(
       workloads.map(({ name }) => serviceRow('workload', name)),
       maxRows.workload,
@@ -238,7 +240,11 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
     ),
   ];
   const [other] = others;
-  const name = countOf(others.length, others.length === roles.length ? 'role' : 'other');
+  const name = countOf(others.length, others.length === roles.length && clusters.length === 0 ? 'role' : 'other');
   const rest: readonly Row[] = other ? [{ ...other, kind: 'rest', name: others.length === 1 ? other.name : name }] : [];
-  return [...affected, ...rest].map(withOutage);
+  const isTested = runResult(cluster, run).notTested.length === 0;
+  return [
+    ...affected.map(withOutage),
+    ...rest.map(withOutage).map((row) => (isTested ? row : { ...row, outage: 'not tested' })),
+  ];
 }

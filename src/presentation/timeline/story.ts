@@ -1,5 +1,6 @@
 /** Puts the phases of a run into words: a label for the stepper, a headline and one sentence. */
 
+import { preemptorIn } from '../../analysis/result/reasons';
 import { runResult, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
@@ -255,12 +256,30 @@ function describeOwners(owners: ReadonlyMap<string, string>, verb: readonly [str
   )} to ${where}`;
 }
 
+/** Says which roles fail over only when a resiliency period ends, after others have. */
+function describeLateMoves(run: Run, events: readonly TraceEvent[]): string | undefined {
+  const causedBy = ({ id }: TraceEvent) => events.filter(({ kind, cause }) => kind === 'placement' && cause === id);
+  const end = events.find((event) => awaitedNode(run, event.id) !== undefined && causedBy(event).length > 0);
+  if (!end || end.time_ms === events[0]?.time_ms) return undefined;
+  const late = formatSome(
+    causedBy(end).map(({ subject }) => subject.name),
+    2,
+  );
+  const wait = formatRounded(end.time_ms - timeOf(run, end.cause ?? 0));
+  return `For ${late}, the cluster first waits ${wait} in case ${awaitedNode(run, end.id) ?? ''} comes back.`;
+}
+
 function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
   const isBalancer = events.every((event) => isRebalancing(run, event));
-  const moves = rest.filter((event) => isOwnerChange(event) && isRebalancing(run, event) === isBalancer);
-  const owners = newOwners(moves);
+  const all = rest.filter((event) => isOwnerChange(event) && isRebalancing(run, event) === isBalancer);
+  const preempted = new Set(rest.filter((event) => preemptorIn(run, event)).map(({ subject }) => subject.name));
+  // The headline is about the roles of the host cluster that the action itself displaces.
+  const direct = all.filter(({ subject }) => subject.cluster === undefined && !preempted.has(subject.name));
+  const moves = direct.length > 0 ? direct : all;
+  const inGuests = newOwners(direct.length > 0 ? all.filter(({ subject }) => subject.cluster !== undefined) : []);
+  const [owners, placed] = [newOwners(moves), newOwners(all)];
   const decisions = events.filter(({ kind }) => kind === 'placement');
-  const unplaced = [...new Set(decisions.map(({ subject }) => subject.name))].filter((name) => !owners.has(name));
+  const unplaced = [...new Set(decisions.map(({ subject }) => subject.name))].filter((name) => !placed.has(name));
   const first = events.find(({ kind }) => kind !== 'action');
   if (owners.size === 0) {
     const starting = events.filter(({ to }) => to === 'online_pending').map(({ subject }) => subject.name);
@@ -288,11 +307,16 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
   ];
   const onward = later.length > 0 ? `, then on to ${formatSome(later, 2)}` : '';
   const why = previous && awaited ? `${awaited} did not come back within ${waitBefore(run, previous)}.` : usual;
+  const sentences = [
+    unplaced.length > 0 ? `No other node takes ${formatSome(unplaced)}.` : (describeLateMoves(run, events) ?? why),
+    preempted.size > 0 ? `To make room, the cluster preempts ${formatSome([...preempted])}.` : undefined,
+    inGuests.size > 0 ? `In the guests, ${describeOwners(inGuests, ['fails over', 'fail over'])}.` : undefined,
+  ];
   return {
     label: isFailover ? 'Fails over' : 'Moves',
     state: 'pending',
     headline: describeOwners(firstOwners, isFailover ? ['fails over', 'fail over'] : ['moves', 'move']) + onward,
-    sentence: unplaced.length > 0 ? `No other node takes ${formatSome(unplaced)}.` : why,
+    sentence: sentences.filter((one) => one !== undefined).join(' '),
   };
 }
 

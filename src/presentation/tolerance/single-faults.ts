@@ -98,10 +98,10 @@ function describeOutdated({ outdatedOn }: SingleFault): string {
 }
 
 function describeEffects(result: SingleFault, total: number): string {
-  const { lost, unprotected, untested, interrupted, recovery } = result;
+  const { lost, unprotected, untested, partlyUntested, interrupted, recovery } = result;
   const down = [...lost.map(({ service }) => service), ...unprotected];
   if (down.length > 0)
-    return `${subjectWith(down, total, ['stays', 'stay'])} down${lost.length === 0 ? ' (not protected)' : ''}${recovery ? `: ${describeRecoverySteps(recovery)}` : ''}`;
+    return `${subjectWith(down, total, ['stays', 'stay'])} down${lost.length === 0 ? ' (not protected)' : ''}${partlyUntested ? ', maybe more' : ''}${recovery ? `: ${describeRecoverySteps(recovery)}` : ''}`;
   if (untested) return 'Not tested';
   if (interrupted.length === 0) return result.stillDown.length > 0 ? 'No further outage' : 'No outage';
   const services = interrupted.map(({ service }) => service);
@@ -120,7 +120,8 @@ function rowOf(cluster: Cluster, alike: readonly SingleFault[], total: number): 
   const worst = alike.reduce((one, other) =>
     (sizeOf(other) - sizeOf(one) || longestInterruption(other) - longestInterruption(one)) > 0 ? other : one,
   );
-  const { fault, action, untested } = worst;
+  const { fault, action } = worst;
+  const untested = worst.untested ?? worst.partlyUntested;
   const text = describeResult(worst, total);
   const isSame = alike.every((one) => describeResult(one, total) === text);
   return {

@@ -7,6 +7,7 @@ import { formatRounded } from '../../model/duration';
 import { allGroups } from '../../model/guest-clusters';
 import { describeResult, formatAffected } from '../../presentation/result/headline';
 import { formatOutageTotal } from '../../presentation/result/reasons';
+import { describeRun } from '../../presentation/timeline/story';
 import {
   differenceRequest,
   type ComparedMetric,
@@ -23,7 +24,7 @@ import { sharedSteps } from '../../run/history';
 import { observedState, stateAtStep } from '../../run/observed';
 import { subjectKey, type Outage, type Run } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
-import { formatState } from '../../util/text';
+import { formatSome, formatState } from '../../util/text';
 import type { ServerContext } from '../requests';
 import { stepOf, type RunningSimulation, type Simulations } from './simulation/sessions';
 
@@ -88,7 +89,8 @@ function simulationAt(running: RunningSimulation, step: number): RunningSimulati
 }
 
 function comparedRun(at: RunningSimulation, pausedAt: number): ComparedRun {
-  return { session: at.session, comparedStep: stepOf(at), pausedAt };
+  const { design, run } = at.presentation;
+  return { session: at.session, title: describeRun(design.cluster, run), comparedStep: stepOf(at), pausedAt };
 }
 
 function actionsOnlyIn(run: DifferentAction['run'], { input }: Run, other: Run): readonly DifferentAction[] {
@@ -160,7 +162,9 @@ function expectationsIn({ verdicts }: Run): string {
 function figuresOf({ design: { cluster }, run }: PausedStep): Readonly<Record<string, string>> {
   const { affected, down } = runResult(cluster, run);
   const [longest] = affected;
+  const actions = run.input.actions.toSorted((one, other) => one.time_ms - other.time_ms);
   return {
+    Actions: formatSome(actions.map(({ time_ms, text }) => `${text} at ${formatRounded(time_ms)}`)) || 'none',
     Result: describeResult(cluster, run).headline,
     'With an outage': affected.length > 0 ? formatAffected(affected) : 'none',
     'Longest outage': longest ? `${formatOutageTotal(longest.outage_ms)}, ${longest.subject.name}` : 'none',

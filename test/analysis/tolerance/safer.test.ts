@@ -65,6 +65,16 @@ describe('a much longer interruption', () => {
   });
 });
 
+describe('a virtual machine that does not fit on its owner', () => {
+  const crowded = together(spread).replace('node N1 { memory = 128GB', 'node N1 { memory = 48GB');
+
+  it('is named, and no failure is blamed for its start', () => {
+    const { rows, failures } = designsView(compare(spread, crowded), names);
+    expect(failures).toEqual([]);
+    expect(rows[0]).toMatchObject({ a: { text: 'everything runs' }, b: { text: 'V2 has to start first' } });
+  });
+});
+
 describe('the safer of two designs', () => {
   it.each<readonly [what: string, safer: string, other: string, detail: string]>([
     ['too little memory', base, small('40GB'), 'It survives no node failure; A survives any one node.'],

@@ -38,6 +38,24 @@ describe('the phases of a run', () => {
     ]);
   });
 
+  it.each([
+    [
+      machineGroup({ name: 'Low', group: 'owner = HV-02  priority = low', memory: '12GB' }),
+      'V fails over to HV-02',
+      'HV-01 did not come back within 4 min. To make room, the cluster preempts Low.',
+    ],
+    [
+      'group S { owner = HV-01  generic_service Print }',
+      'S and V fail over to HV-02',
+      'For V, the cluster first waits 4 min in case HV-01 comes back.',
+    ],
+  ])('%#: say what else happens in a failover', (more, headline, sentence) => {
+    const machine = machineGroup({ name: 'V', group: 'owner = HV-01', memory: '24GB' });
+    const pair = clusterOf([headOf({ version: '2022', nodes: 2 }), machine, more].join('\n'));
+    const phase = describePhases(pair, runOf(pair, ['0s fail node HV-01'])).find(({ label }) => label === 'Fails over');
+    expect([phase?.headline, phase?.sentence]).toEqual([headline, sentence]);
+  });
+
   it('count the wait for the witness as part of the detection', () => {
     const pair = clusterOf(
       `${headOf({ version: '2022', nodes: 2 })}\n${machineGroup({ name: 'V', group: 'owner = HV-01' })}`,
@@ -117,6 +135,7 @@ describe('the rows of the time line', () => {
   const table: readonly (readonly [Design, actions: string, rows: readonly string[]])[] = [
     ['lab', '0s fail node LAB-02', ['LAB-02: down', 'WEB-02: online …', 'BUILD-01: online …', '2 others: online none']],
     ['lab', '0s fail witness', ['4 roles: online none']],
+    ['unswitched', '0s fail network LAN', ['2 roles: online not tested']],
     ['twoNodes', '0s fail workload "Order entry"', ['Order entry: failed stays down', '2 roles: online none']],
     ['twoNodes', '0s fail node HostA, 2m fail witness', ['HostA: down', 'HostB: up, but no quorum', 'Quorum: 1 of 3 votes', 'VM1: down stays down', 'VM2: down stays down']],
   ];

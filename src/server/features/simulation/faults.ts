@@ -101,9 +101,10 @@ function machinesOn(cluster: Cluster, disk: Disk): readonly VirtualMachine[] {
   return group?.resources.filter(isVirtualMachine) ?? [];
 }
 
-function ofDisks({ cluster, stateOf }: PickerContext, { disks }: FaultScope): readonly FaultChoice[] {
+function ofDisks({ cluster, view, stateOf }: PickerContext, { disks }: FaultScope): readonly FaultChoice[] {
   const choices = disks
-    .filter(({ key, values }) => values.clustered && key !== cluster.quorum?.values.witness?.key)
+    .filter((disk) => disk.values.clustered || view.guestClusterOf(disk) !== undefined)
+    .filter(({ key }) => key !== cluster.quorum?.values.witness?.key)
     .map((disk) => ({ disk, machines: machinesOn(cluster, disk) }));
   const used = choices.filter(({ machines }) => machines.length > 0);
   const unused = choices.filter(({ machines }) => machines.length === 0);
