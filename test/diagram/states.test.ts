@@ -83,6 +83,18 @@ describe('the state of a role', () => {
   });
 });
 
+describe('the folded cards below the nodes', () => {
+  it.each([
+    ['0s fail storage SAN1', 'witness', 'failed'],
+    ['0s fail node HostA', 'storage', 'online'],
+  ])('right after “%s” show the %s as %s', async (action, kind, state) => {
+    const steps = stepsOf(exampleText('two-nodes-2008'), [action]);
+    const diagrams = await Promise.all(steps.slice(0, 12).map((step) => draw(step, { view: 'overview', height: 100 })));
+    const states = diagrams.flatMap(({ shapes }) => shapes.filter((one) => one.kind === kind).map((one) => one.state));
+    expect(states.at(-1)).toBe(state);
+  });
+});
+
 describe('the votes', () => {
   const lab = exampleText('three-node-lab');
   const lost = ['0s fail node LAB-01', '0s fail node LAB-02', '0s fail witness'];

@@ -4,6 +4,7 @@ import { runToEnd } from '../../../../src/util/slices';
 import { endState } from '../../../../src/run/state';
 import { faultChoices } from '../../../../src/server/features/simulation/faults';
 import { exampleText } from '../../../diagram/examples';
+import { guestDisks } from '../../../diagram/guest-disks';
 import { runOf } from '../../../simulation/support';
 import { clusterOf } from '../../../support/design';
 import { salesDesign } from '../../../support/result';
@@ -32,6 +33,10 @@ function offered(design: string, lines: readonly string[]): readonly string[] {
 }
 
 describe('the list of faults', () => {
+  it('has the disk of a guest cluster that the hosts do not cluster', () => {
+    expect(offered(guestDisks.replace('size = 500GB', '$&  clustered = false'), [])).toContain('fail disk Data');
+  });
+
   it.each<readonly [after: string, has: readonly string[], lacks: readonly string[]]>([
     ['', ['fail site East', 'fail rack R1', 'fail rack R2'], ['repair rack R2']],
     ['0s fail rack R1', ['repair rack R1', 'repair site East', 'fail rack R2'], ['fail rack R1']],
