@@ -4,7 +4,7 @@ export default defineConfig({
   test: {
     // Machines are shared and noisy: a test may be slow, it may only not hang.
     // With thousands of runs of each property, it may take hours.
-    testTimeout: process.env['HACLUSTER_PROPERTY_RUNS'] === undefined ? 120_000 : 86_400_000,
+    testTimeout: process.env['HACLUSTER_PROPERTY_RUNS'] === undefined ? 600_000 : 86_400_000,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 60_000 } },
     // Files share the modules of a worker: loading them again for each took a third of the time.

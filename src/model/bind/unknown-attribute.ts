@@ -17,7 +17,7 @@ const maxSockets = 8;
 
 function otherName({ name, value }: Attribute, block: Block, meant: string, reporter: Reporter): Advice {
   const isFew = value?.kind === 'number' && value.value <= maxSockets;
-  const mayBeSockets = block.keyword.text === 'node' && meant === 'processors' && isFew && !/logical/i.test(name.text);
+  const mayBeSockets = block.keyword.text === 'node' && meant === 'processors' && isFew && /^cpus?$/i.test(name.text);
   return {
     hint: ` Did you mean ${meant}?${mayBeSockets ? ' It counts logical processors, not sockets.' : ''}`,
     fixes: [reporter.replacement(`Change to ${meant}`, name.span, meant, !mayBeSockets)],

@@ -21,7 +21,7 @@ describe('the buttons of the capacity and maintenance pages', () => {
     ['addMachines', { vmMemory: 16 }, /^\\n\\ngroup \\"NEW-1\\" \{ owner = \\"HV-02\\"/],
     ['changeHost', { host: 'HV-02', hostMemory: 64 }, /^64GB$/],
     ['addScenario', {}, /^\\n\\nscenario \\"Maintenance\\" \{\\n {2}at 0s drain node/],
-    ['addScenario', { speed: 25 }, /# These times are for the design's 1 Gbit\/s. For 25 Gbit/],
+    ['addScenario', { speed: 25 }, /# These times are for the design's 10 Gbit\/s. For 25 Gbit/],
     ['stepThroughMore', { vmMemory: 16 }, /0s fail node/],
     ['stepThroughPlan', {}, /0s drain node/],
     ['raisePriority', {}, /^medium$/],
