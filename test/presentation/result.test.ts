@@ -135,8 +135,7 @@ describe('the result of a run', () => {
       'at 0s fail disk "A disk"',
       'red',
       'A and SQL stay down',
-      'A: disk A disk is unavailable.',
-      'SQL: the guest cluster has no quorum while A is down.',
+      'A: disk A disk is unavailable. SQL: the guest cluster has no quorum while A is down.',
     ],
     [
       preempting,

@@ -81,8 +81,13 @@ describe('the axis of a time line', () => {
     const { parts } = axisOf(view, 800);
     expect(parts.filter(({ fold }) => fold)).toHaveLength(2);
     const [opening, rest] = parts;
-    expect(opening).toMatchObject({ from_ms: 0, to_ms: 10_000, opens: true });
-    expect(rest?.from_ms).toBe(10_000);
+    expect(opening).toMatchObject({ from_ms: 0, to_ms: 26_500, opens: true });
+    expect(rest?.from_ms).toBe(26_500);
+  });
+
+  it('keeps the detection of a failure on the scale of the first seconds', () => {
+    const axis = axisOf({ times: [0, 5000, 10_000, 20_000, 260_000], folds: [], end_ms: 340_000 }, 400);
+    expect(axis.xOf(20_000)).toBeCloseTo(2 * axis.xOf(10_000));
   });
 
   const words: readonly (readonly [label: string, expected: string])[] = [

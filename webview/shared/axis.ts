@@ -16,6 +16,8 @@ const sizes = {
    * `openedSpan_ms` long and has at least `openingInstants` event times in them.
    */
   opening_ms: 10_000,
+  /** The first seconds last until the last event in this time, so that the detection of a failure is on their scale. */
+  longestOpening_ms: 30_000,
   openingShare: 0.45,
   openedSpan_ms: 40_000,
   openingInstants: 3,
@@ -69,8 +71,9 @@ function partsOf({ from_ms, to_ms, instants }: Section): readonly { readonly to_
   const early = instants.filter((time) => time <= opening).length;
   const whole = to_ms - from_ms < sizes.openedSpan_ms || early < sizes.openingInstants;
   if (whole) return [{ to_ms, share: 1 }];
+  const last = instants.findLast((time) => time <= from_ms + sizes.longestOpening_ms) ?? opening;
   return [
-    { to_ms: opening, share: sizes.openingShare },
+    { to_ms: Math.max(opening, last), share: sizes.openingShare },
     { to_ms, share: 1 - sizes.openingShare },
   ];
 }

@@ -8,7 +8,7 @@ import { serviceKey } from './compare';
 import type { Safety } from './safety';
 import type { SingleFault } from './single-faults';
 
-/** The longest interruption of a service among the failures of one kind. */
+/** An interruption of a service that is much longer than any by this kind of failure in the other design. */
 export interface LongerInterruption extends Pick<SingleFault, 'fault' | 'action'> {
   readonly service: Service;
   readonly outage_ms: number;
@@ -16,8 +16,8 @@ export interface LongerInterruption extends Pick<SingleFault, 'fault' | 'action'
   readonly other_ms: number;
 }
 
-/** Much longer is at least twice as long, and a minute more. */
-const muchLonger = { times: 2, by_ms: 60_000 } as const;
+/** Much longer is at least half as long again, and a minute more. */
+const muchLonger = { times: 1.5, by_ms: 60_000 } as const;
 
 function hasMembers({ kind, group }: Service): boolean {
   if (kind === 'group') return group !== undefined && availabilityGroupOf(group) !== undefined;
@@ -49,15 +49,13 @@ export function longerInterruptions(own: Safety, other: Safety): readonly Longer
     return services.flatMap((service): readonly LongerInterruption[] => {
       const counterparts = counterpartsOf(service, services, otherServices);
       if (counterparts.length === 0) return [];
-      const worst = results.reduce((one, next) => (outageOf(next, service) > outageOf(one, service) ? next : one));
-      const outage_ms = outageOf(worst, service);
       const other_ms = counterparts
         .flatMap((one) => otherResults.map((result) => outageOf(result, one)))
         .reduce((longest, ms) => Math.max(longest, ms));
-      const isLonger = outage_ms >= Math.max(other_ms * muchLonger.times, other_ms + muchLonger.by_ms);
-      return isLonger && outage_ms < Infinity
-        ? [{ fault: worst.fault, action: worst.action, service, outage_ms, other_ms }]
-        : [];
+      const least_ms = Math.max(other_ms * muchLonger.times, other_ms + muchLonger.by_ms);
+      return results
+        .map((one) => ({ fault: one.fault, action: one.action, service, outage_ms: outageOf(one, service), other_ms }))
+        .filter(({ outage_ms }) => outage_ms >= least_ms && outage_ms < Infinity);
     });
   });
   return found.sort((one, next) => next.outage_ms - next.other_ms - (one.outage_ms - one.other_ms));

@@ -58,10 +58,11 @@ function verbFor(count: number): string {
   return count === 1 ? 'needs' : 'need';
 }
 
-/** Returns "all 6 roles need", "1 guest role needs", or the sum of both kinds. */
+/** Returns "all 6 roles need", "1 guest role needs", or both kinds. */
 function describeUsers(users: number, guests: number, roles: readonly Role[]): string {
   if (users === 0) return `${formatCount(guests, 'guest role')} ${verbFor(guests)}`;
-  if (guests > 0 && (users < roles.length || users === 1)) return `${formatCount(users + guests, 'role')} need`;
+  if (guests > 0 && (users < roles.length || users === 1))
+    return `${formatCount(users, 'role')} and ${formatCount(guests, 'guest role')} need`;
   return `${describeShare(users, roles)} ${verbFor(users)}`;
 }
 

@@ -140,6 +140,19 @@ export function neededByGroup(cluster: Cluster, { values, guestCluster }: Group)
   return guestCluster === undefined ? earlier : [...earlier, ...present(cluster.guestClusters.get(guestCluster))];
 }
 
+/** Returns the role that serves the file share witness of a guest cluster, unless that is a member or a guest role. */
+function witnessRoleOf(cluster: Cluster, service: MachineCluster): UnitElement | undefined {
+  const path = service.kind === 'guest_cluster' ? service.quorum?.values.witness?.text : undefined;
+  if (!path?.startsWith('\\\\')) return undefined;
+  const members = membersOf(cluster, service);
+  for (const one of providersOfPath(cluster, path, '')) {
+    if (one.kind === 'virtual_machine')
+      return members.includes(one) ? undefined : (cluster.groups.get(one.group) ?? one);
+    if (one.kind === 'group') return one.guestCluster === undefined ? one : undefined;
+  }
+  return undefined;
+}
+
 function neededBy(cluster: Cluster, element: UnitElement, sources: Sources): readonly UnitElement[] {
   switch (element.kind) {
     case 'group': {
@@ -152,7 +165,10 @@ function neededBy(cluster: Cluster, element: UnitElement, sources: Sources): rea
       return impliedNeedsOf(cluster, element, sources);
     case 'guest_cluster':
     case 'nlb_cluster':
-      return membersOf(cluster, element).map((machine) => cluster.groups.get(machine.group) ?? machine);
+      return [
+        ...membersOf(cluster, element).map((machine) => cluster.groups.get(machine.group) ?? machine),
+        ...present(witnessRoleOf(cluster, element)),
+      ];
     case 'disk':
       return element.replica?.isAutomatic === true ? storagesOf(cluster, element) : storageOf(element, sources);
     default:
@@ -161,14 +177,14 @@ function neededBy(cluster: Cluster, element: UnitElement, sources: Sources): rea
 }
 
 /**
- * Returns how many of its `members` keep a cluster of virtual machines available; its witness counts as present. A disk
- * with an automatic replica needs one of its two storages.
+ * Returns how many of its `members` keep a cluster of virtual machines available; a witness that is not among them
+ * counts as present. A disk with an automatic replica needs one of its two storages.
  */
-function enoughOf(element: UnitElement, members: number): number | undefined {
+function enoughOf(cluster: Cluster, element: UnitElement, members: number): number | undefined {
   if (element.kind === 'disk') return members > 1 ? 1 : undefined;
   if (element.kind === 'nlb_cluster') return Math.min(members, element.values.minimum);
   if (element.kind !== 'guest_cluster') return undefined;
-  const witness = element.quorum?.values.witness ? 1 : 0;
+  const witness = element.quorum?.values.witness && !witnessRoleOf(cluster, element) ? 1 : 0;
   return Math.min(members, majorityOf(members + witness) - witness);
 }
 
@@ -197,7 +213,7 @@ function buildGraph(cluster: Cluster, sources: Sources): DependencyGraph {
     const needs = all.length > 1 ? [...new Set(all)] : all;
     const isFrame = element.kind === 'group' && !isOneCard(element);
     const hasAlternatives = isFrame && element.resources.some(({ values }) => hasOr(values.depends_on));
-    const unit = { id, element, isFrame, needs, enough: enoughOf(element, needs.length), hasAlternatives };
+    const unit = { id, element, isFrame, needs, enough: enoughOf(cluster, element, needs.length), hasAlternatives };
     units.set(id, unit);
     for (const need of needs) {
       const known = users.get(need);

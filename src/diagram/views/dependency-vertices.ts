@@ -8,7 +8,7 @@ import { uniqueById, ids, machineId, resourceId } from '../ids';
 import { formatNameRange, kindNames, joinDetails, resourceKinds, formatBytes, resourceTypeName } from '../labels';
 import type { Card } from '../layout/card';
 import { impliedNeedsOf, neededByGroup, unitId, type DependencyUnit, type UnitElement } from './dependency-graph';
-import { elementCard, networkCard, networkRoles, ownedDisk, serviceCard, storageCard } from './elements';
+import { elementCard, lacksQuorum, networkCard, networkRoles, ownedDisk, serviceCard, storageCard } from './elements';
 import type { ViewInput } from './input';
 import { resourceState, roleCard, roleOf, stateDetail, stateInRole, type Role } from './roles';
 
@@ -163,7 +163,10 @@ function cardOf(element: Exclude<UnitElement, Group | VirtualMachine>, input: Vi
   switch (element.kind) {
     case 'guest_cluster':
     case 'nlb_cluster':
-      return { ...serviceCard(element, input), detail: kindNames[element.kind] };
+      return {
+        ...serviceCard(element, input),
+        detail: lacksQuorum(element, input) ? 'no quorum' : kindNames[element.kind],
+      };
     case 'disk': {
       const { id, kind, name, state } = ownedDisk(element, input);
       const bytes = element.values.size;

@@ -217,6 +217,11 @@ export function votesOf(input: ViewInput): ShownVotes {
   return { ...votes, isForced, text: `${prefix}${present} of ${formatCount(total, 'vote')}` };
 }
 
+/** Whether a guest cluster has stopped in a run, which its members do not show. */
+export function lacksQuorum({ kind, name }: MachineCluster, { source: { run, state } }: ViewInput): boolean {
+  return kind === 'guest_cluster' && run !== undefined && state?.get(kind, name, 'state') === 'stopped';
+}
+
 /** The detail names the members, or says how many of them run. */
 export function serviceCard(service: MachineCluster, input: ViewInput): Card {
   const members = membersOf(input.cluster, service);
@@ -236,6 +241,6 @@ export function serviceCard(service: MachineCluster, input: ViewInput): Card {
         : members.map(({ name }) => name).join(', ');
   return {
     ...elementCard(machineClusterId(service), service.kind, service.name, state),
-    detail: joinDetails(kind, count),
+    detail: joinDetails(lacksQuorum(service, input) ? 'no quorum' : kind, count),
   };
 }

@@ -127,6 +127,18 @@ function mayChange({ group, machines }: RoleInfo, node: string | undefined, chan
   );
 }
 
+const paused = 'paused';
+
+/** A virtual machine that is paused without its storage is down for its users, but its resource stays online. */
+function isPaused({ machines }: RoleInfo, { node, state }: Placement, input: ViewInput): boolean {
+  const recorded = input.source.state;
+  if (state !== 'down' || machines.length === 0 || node === undefined) return false;
+  return (
+    recorded?.get('node', node, 'state') !== 'down' &&
+    machines.every((one) => recorded?.get('resource', one.name, 'state') === 'online' && usesFailedDisk(one, input))
+  );
+}
+
 function problemOf({ isWanted, machines }: RoleInfo, state: string, input: ViewInput): string | undefined {
   if (!input.source.run)
     return isWanted && (state === 'offline' || state === 'failed' || queued.has(state)) ? 'cannot start' : undefined;
@@ -176,7 +188,7 @@ export function roleOf(element: Group | VirtualMachine, input: ViewInput): Role 
     state: shownState(info, now.state, input),
     from: undefined,
     isAffected: false,
-    problem: problemOf(info, now.state, input),
+    problem: isPaused(info, now, input) ? paused : problemOf(info, now.state, input),
   };
   if (!run || !initialView || !finalView || !mayChange(info, now.node, run.changing)) return role;
   const first = placementOf(cluster, run.initial, initialView, info);
@@ -221,8 +233,8 @@ export function resourceState(resource: Resource, role: Role, input: ViewInput):
 const withoutMemory: ReadonlySet<string> = new Set(['offline', 'failed', 'down', ...queued]);
 
 /** Returns the memory in MB that the role uses on its node. */
-export function memoryOf({ info, observed }: Role): number {
-  return withoutMemory.has(observed) ? 0 : info.mb;
+export function memoryOf({ info, observed, problem }: Role): number {
+  return withoutMemory.has(observed) && problem !== paused ? 0 : info.mb;
 }
 
 /** Whether the role is off because the design says so. */

@@ -134,19 +134,22 @@ export function cautionsIn(run: Run, result: RunResult, first = 1, last = Infini
   ];
 }
 
+function describeFailedExpectations({ verdicts }: Run, { failedExpectations }: RunResult): string {
+  return `${verdicts.length === 1 ? 'the expectation' : `${failedExpectations} of ${verdicts.length} expectations`} failed`;
+}
+
 function cautionsOfRun(run: Run, result: RunResult): readonly Caution[] {
-  const { untested, failedExpectations } = result;
+  const { untested } = result;
   const limit = run.bounded ? 'at the maximum number of events' : `after ${formatRounded(run.end_ms)}`;
   const failed = run.verdicts.find(({ passed }) => !passed);
-  const count =
-    run.verdicts.length === 1 ? 'the expectation' : `${failedExpectations} of ${run.verdicts.length} expectations`;
+  const brief = describeFailedExpectations(run, result);
   return [
     ...cautionsIn(run, result),
     ...(untested ? [{ brief: 'a failure is not tested', text: describeWhyUntested(untested) }] : []),
     ...(result.isCutShort
       ? [{ brief: 'the run is incomplete', text: `The run was stopped ${limit}. More would have happened.` }]
       : []),
-    ...(failed ? [{ brief: `${count} failed`, text: `Expected ${failed.text}, but found: ${failed.detail}.` }] : []),
+    ...(failed ? [{ brief, text: `Expected ${failed.text}, but found: ${failed.detail}.` }] : []),
   ];
 }
 
@@ -190,6 +193,17 @@ function whyInterrupted(cluster: Cluster, run: Run, { affected, reasonOf }: RunR
   return `${who} ${describeOutageReason(cluster, run, longest, reason)}.`;
 }
 
+/** Names the guest clusters that had lost quorum, unless the sentence before is about one of them. Begins with a space. */
+function describeLostGuestQuorum({ affected, reasonOf }: RunResult): string {
+  const guests = affected.filter((one) => {
+    const reason = reasonOf(one);
+    return one.subject.kind === 'guest_cluster' && reason.kind === 'interrupted' && reason.lostQuorum;
+  });
+  const others = guests.filter((one) => one !== affected[0]);
+  if (others.length === 0) return '';
+  return ` The guest ${others.length === 1 ? 'cluster' : 'clusters'} ${namesOf(others)} had lost quorum.`;
+}
+
 /** Ends the headline of a result for which there are steps. */
 function describeHelp(recovery: Recovery | undefined): string {
   if (!recovery) return '';
@@ -221,7 +235,8 @@ function describeRed(
     const sentence = `${capitalised(downReasonTexts.quorum)}.`;
     return { label: 'Stops', headline: 'The cluster is not running', sentence, more: [] };
   }
-  const [sentence = '', ...others] = whyDown(cluster, run, result);
+  const reasons = whyDown(cluster, run, result);
+  const [sentence, others] = [reasons.slice(0, 2).join(' '), reasons.slice(2)];
   const unprotected = down.filter(({ isUnprotected }) => isUnprotected);
   const more = [
     ...others.slice(0, maxNotes),
@@ -250,7 +265,8 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
     const also = result.dataLoss.length > 0 ? ', and data may be lost' : '';
     const open = result.notTested.length > 0 ? `; ${withVerb(result.notTested, 'is', 'are')} not tested` : '';
     const notes = [...more.map((text): ResultNote => ({ mark, text })), ...notesOf(cautions)];
-    return { ...words, mark, headline: headline + also + open, notes };
+    const failed = result.failedExpectations > 0 ? `; ${describeFailedExpectations(run, result)}` : '';
+    return { ...words, mark, headline: headline + also + open + failed, notes };
   }
   const [first, ...others] = cautions;
   const back = describeBack(
@@ -259,7 +275,10 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
     (affected[0]?.outages.length ?? 0) > 1,
   );
   const label = affected.length > 0 ? 'Available' : 'No outage';
-  if (!first) return { mark, label, headline: back, sentence: whyInterrupted(cluster, run, result), notes: [] };
+  if (!first) {
+    const sentence = whyInterrupted(cluster, run, result) + describeLostGuestQuorum(result);
+    return { mark, label, headline: back, sentence, notes: [] };
+  }
   const words = { mark, sentence: first.text, notes: notesOf(others) };
   if (untested && first.text === describeWhyUntested(untested))
     return { ...words, label: 'Not tested', headline: 'The design does not say what this failure does' };

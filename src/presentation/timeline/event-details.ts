@@ -24,7 +24,7 @@ import {
 } from '../../run/trace';
 import { assumptionsIn, timings } from '../../simulation/rules';
 import { runToEnd } from '../../util/slices';
-import { countOf, formatList, formatState } from '../../util/text';
+import { countOf, formatList, formatSome, formatState } from '../../util/text';
 import { linksInSlices, settledTime, type EventLinks } from './events';
 
 /** Maximum number of consequences to list. The rest is only counted. */
@@ -137,6 +137,12 @@ function isHeldByReplica(cluster: Cluster, { subject }: TraceEvent, { node, reje
   );
 }
 
+/** Returns ` after preempting Lab`; empty if the decision preempts nothing. */
+function afterPreempting({ text }: TraceEvent): string {
+  const names = / and preempts ([^:]+)/.exec(text)?.[1];
+  return names === undefined ? '' : ` after preempting ${formatSome(names.split(', '))}`;
+}
+
 function rowOf(cluster: Cluster, event: TraceEvent, candidate: Candidate): CandidateRow {
   const { node, chosen, free_mb, needed_mb } = candidate;
   const rank = preference(cluster, event, node);
@@ -145,7 +151,7 @@ function rowOf(cluster: Cluster, event: TraceEvent, candidate: Candidate): Candi
     node,
     chosen,
     rule: chosen
-      ? taken
+      ? taken + afterPreempting(event)
       : isHeldByReplica(cluster, event, candidate)
         ? 'rejected: its replica cannot take over'
         : whyNot(candidate),
@@ -245,11 +251,14 @@ function metRequirements(cluster: Cluster, decision: TraceEvent, links: EventLin
   const group = findGroup(cluster, decision.subject.name.toLowerCase());
   if (!chosen || !group) return [];
   const { needed_mb, free_mb } = chosen;
+  const preempting = afterPreempting(decision);
   const owner = `Possible owner of ${ownedWords(group.resources.length)}`;
   const memory =
     needed_mb === undefined || free_mb === undefined
       ? []
-      : [`${formatMemory(free_mb)} free, ${formatMemory(needed_mb)} needed`];
+      : [
+          `${formatMemory(free_mb)} free, ${formatMemory(needed_mb)} needed${preempting === '' ? '' : `: fits${preempting}`}`,
+        ];
   const path = group.guestCluster === undefined ? pathCheck(cluster, group) : [];
   return [owner, ...path, 'Up, not paused', ...memory, ...failoverCheck(cluster, group, decision, links)];
 }

@@ -7,10 +7,11 @@ import { formatRounded } from '../../model/duration';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outages';
-import { subjectOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { subjectKey, subjectOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatList, formatSome } from '../../util/text';
 import { withVerb } from '../result/headline';
+import { describeGuestStops, describePauses, pausesAt } from './interruptions';
 import { describeEnd, describeOutcome, subjectsIn, type PhaseWords } from './outcome';
 import {
   isClusterStop,
@@ -125,6 +126,12 @@ function describeLosses({ cluster, run, phase }: Context): string | undefined {
   const time_ms = timeOf(run, phase.stop);
   const newOutages = run.outages.filter(({ from_ms }) => from_ms === time_ms);
   const stopped = subjectsIn(cluster, newOutages);
+  const pauses = pausesAt(run, phase.stop);
+  if (pauses.length > 0) {
+    const paused = new Set(pauses.map(({ subject }) => subjectKey(subject)));
+    const others = stopped.filter((one) => !paused.has(subjectKey(one)));
+    return describePauses(run, pauses) + (others.length > 0 ? ` ${withVerb(others, 'stops', 'stop')}.` : '');
+  }
   if (stopped.length === 0) return undefined;
   const state = historyOf(run).at(phase.stop);
   const states = newOutages.map(({ subject: { kind, name } }) => state.get(kind, name, 'state'));
@@ -168,11 +175,13 @@ function describeActionPhase(context: Context): PhaseWords {
   };
 }
 
+function isHostMembership({ kind, subject }: TraceEvent): boolean {
+  return kind === 'membership' && subject.kind === 'node' && subject.cluster === undefined;
+}
+
 function describeDetection(context: Context): PhaseWords {
   const { events } = context;
-  const memberships = events.filter(({ kind }) => kind === 'membership');
-  const ofHosts = memberships.filter(({ subject }) => subject.kind === 'node' && subject.cluster === undefined);
-  const removed = ofHosts.map(({ subject }) => subject.name);
+  const removed = events.filter(isHostMembership).map(({ subject }) => subject.name);
   const quorum = events.findLast(({ kind, subject }) => kind === 'quorum' && subject.kind === 'cluster');
   const { votes, present } = (quorum?.to === 'stopped' ? undefined : quorum?.details) ?? {};
   const owners = events.filter(({ kind, node, to }) => kind === 'disk' && node !== undefined && to === undefined);
@@ -192,6 +201,7 @@ function describeDetection(context: Context): PhaseWords {
     typeof votes === 'number' && typeof present === 'number'
       ? `Quorum holds with ${present} of ${countOf(votes, 'vote')}${adjusted}.`
       : undefined,
+    describeGuestStops(context.run, events),
     inGuests.size > 0 ? `In the guests, ${describeOwners(inGuests, ['fails over', 'fail over'])}.` : undefined,
     owners.length > 0 && owners.length <= 2 ? `${formatList(takeovers)}.` : undefined,
     ...events
@@ -284,11 +294,14 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
   if (owners.size === 0) {
     const starting = events.filter(({ to }) => to === 'online_pending').map(({ subject }) => subject.name);
     const isRestart = starting.length > 0;
+    const ends = rest.filter(({ id, subject }) => id > (first?.id ?? 0) && starting.includes(subject.name));
+    const isInVain = ends.some(({ to }) => to === 'failed') && !ends.some(({ to }) => to === 'online');
+    const starts = isInVain ? 'tries to start' : 'starts';
     return {
-      label: isRestart ? 'Starts' : 'No failover',
+      label: isRestart ? capitalised(starts) : 'No failover',
       state: isRestart ? 'pending' : 'failed',
       headline: isRestart
-        ? `The cluster starts ${formatSome([...new Set(starting)], 2)}`
+        ? `The cluster ${starts} ${formatSome([...new Set(starting)], 2)}`
         : `No other node takes ${formatSome(unplaced, 2)}`,
       sentence: `${first?.text ?? ''}.`,
     };
@@ -310,6 +323,7 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
   const sentences = [
     unplaced.length > 0 ? `No other node takes ${formatSome(unplaced)}.` : (describeLateMoves(run, events) ?? why),
     preempted.size > 0 ? `To make room, the cluster preempts ${formatSome([...preempted])}.` : undefined,
+    describeGuestStops(run, events),
     inGuests.size > 0 ? `In the guests, ${describeOwners(inGuests, ['fails over', 'fail over'])}.` : undefined,
   ];
   return {
@@ -331,7 +345,8 @@ const describers: Readonly<Record<PhaseKind, (context: Context) => PhaseWords>> 
 /** Formats the time at which what the label says happens. What follows, such as a replica that catches up, does not delay it. */
 function formatTimeOfPhase({ run, phase, events }: Context, { label }: PhaseWords): string {
   const [start_ms, stop_ms] = [timeOf(run, phase.first - 1), timeOf(run, phase.stop)];
-  if (label === 'Detected') return formatRounded(timeOf(run, phase.first));
+  if (label === 'Detected') return formatRounded(timeOf(run, events.find(isHostMembership)?.id ?? phase.first));
+  if (label === 'Stays down') return 'at the end';
   if (label === 'Stops') return formatRounded(events.findLast(isClusterStop)?.time_ms ?? stop_ms);
   const first_ms = events.find(isOwnerChange)?.time_ms ?? stop_ms;
   if (phase.kind === 'moves' && stop_ms - first_ms >= 60_000) return `from ${formatRounded(first_ms)}`;

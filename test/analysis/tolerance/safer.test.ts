@@ -56,6 +56,11 @@ describe('a much longer interruption', () => {
     expect(designsView(comparison, names).failures).toMatchObject([{ name: 'N1', actions: ['0s fail node N1'] }]);
   });
 
+  it('is listed for each failure that causes it', () => {
+    const { interruptions } = compare(farm, farm.replace('minimum = 1', 'minimum = 2'));
+    expect(interruptions.map(({ fault }) => fault.name)).toEqual(['N1', 'N2']);
+  });
+
   it.each([
     ['plain virtual machines', large, together(large)],
     ['a guest cluster on other nodes', spread, spread.replace('owner = N1', 'owner = N3')],

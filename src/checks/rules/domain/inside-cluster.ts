@@ -5,6 +5,7 @@ import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterSettings, VirtualMachine } from '../../../model/elements';
 import { isOnShare, providersOf, type StorageProvider } from '../../../model/needs/storage';
+import { quorumSetup } from '../../../model/quorum';
 import { formatList } from '../../../util/text';
 import { addToList, attributeIn, insertion, lineBreakOf } from '../../edits/text';
 import { releaseName } from '../../queries/releases';
@@ -26,9 +27,11 @@ export const domainInsideCluster: DesignRule = {
     const subject =
       machines.length > 1 ? `All domain controllers, ${names}, run` : `The only domain controller, ${names}, runs`;
     const deadlock = deadlockOf(cluster, machines);
+    const { witness, disk } = quorumSetup(cluster);
+    const needsNetwork = witness !== undefined && disk === undefined;
     const effect =
       deadlock === undefined
-        ? 'While the cluster is down there is no domain and no DNS, so it may have to start without a file share or cloud witness'
+        ? `While the cluster is down there is no domain and no DNS${needsNetwork ? ', so it may have to start without a file share or cloud witness' : ''}`
         : `${deadlock}, so after a power failure neither starts`;
     return [
       {

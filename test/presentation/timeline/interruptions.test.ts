@@ -1,0 +1,88 @@
+import { describe, expect, it } from 'vitest';
+import { candidateRows } from '../../../src/presentation/timeline/event-details';
+import { describePhases } from '../../../src/presentation/timeline/story';
+import { diagramOf, draw, shapeOf, stepsOf } from '../../diagram/draw';
+import { runOf } from '../../simulation/support';
+import { clusterOf } from '../../support/design';
+
+const machine = (name: string, group: string, memory = '8GB'): string =>
+  `group ${name} { ${group}  virtual_machine ${name} { memory = ${memory}  vhd "C:\\ClusterStorage\\Volume1\\${name}.vhdx" } }`;
+
+const hosts = `cluster HV { version = "2022"  quorum { witness = "\\\\OUTSIDE\\Witness" } }
+node N1 { memory = 64GB }
+node N2 { memory = 64GB }
+storage SAN { kind = fibre_channel }
+disk CSV1 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volume1" }`;
+
+/** The witness of the guest cluster is on the node of its first member. */
+const guests = `${hosts}
+node N3 { memory = 64GB }
+${machine('A', 'owner = N1')}
+${machine('B', 'owner = N2')}
+guest_cluster SQL {
+  members = [A, B]
+  quorum { witness = "\\\\FILES\\Witness" }
+  group Data { owner = A  generic_service Engine }
+}
+nlb_cluster Web { members = [A, B] }
+network LAN { subnet = "10.0.0.0/24" }
+disk Shares { storage = SAN  volume "S:" }
+group Files {
+  owner = N1
+  physical_disk Shares
+  ip_address Address { address = "10.0.0.5" }
+  network_name FilesName { computer_name = "FILES"  depends_on = Address }
+  file_server Server { depends_on = FilesName and Shares }
+  file_share Witness { path = "S:\\Witness"  depends_on = Server }
+}`;
+
+const crowded = `${hosts}
+${machine('ERP', 'owner = N1  priority = high', '40GB')}
+${machine('Till', 'owner = N1  priority = low', '20GB')}
+${machine('Mail', 'owner = N2', '10GB')}
+${machine('Lab', 'owner = N2  priority = low', '30GB')}`;
+
+const [nodeFails, storageFails] = ['0s fail node N1', '0s fail storage SAN'];
+
+describe('a phase', () => {
+  // prettier-ignore
+  it.each([
+    ['Detected', '20 s', 'The guest cluster SQL loses quorum with 1 of 3 votes: its witness is unavailable, too.', guests, nodeFails],
+    ['Available', '5 min 41 s', 'The guest cluster SQL had lost quorum.', guests, nodeFails],
+    ['Fails', '0 s', '4 VMs are paused, and can resume if the storage returns within 30 min.', crowded, storageFails],
+    ['Stays down', 'at the end', 'Lab: it was preempted by ERP', crowded, nodeFails],
+  ])('“%s %s” says “%s”', (label, when, sentence, text, action) => {
+    const cluster = clusterOf(text);
+    const phase = describePhases(cluster, runOf(cluster, [action])).find((one) => one.label === label);
+    expect(phase?.sentence).toContain(sentence);
+    expect(phase?.when).toBe(when);
+  });
+});
+
+describe('a node that only has enough memory after a preemption', () => {
+  it('is chosen with that reason', () => {
+    const cluster = clusterOf(crowded);
+    const decisions = runOf(cluster, [nodeFails]).events.filter(({ kind }) => kind === 'placement');
+    expect(decisions.map((event) => candidateRows(cluster, event)[0]?.rule)).toContain('chosen after preempting Lab');
+  });
+});
+
+describe('a card', () => {
+  it.each([
+    ['guest_cluster:SQL', 'needs 2 of 3: A, B and Files'],
+    ['disk:CSV1', '2 roles and 1 guest role need it'],
+  ])('%s of the dependencies says “%s”', async (id, words) => {
+    expect(shapeOf(await diagramOf(guests, { view: 'dependencies' }), id).accessibleName).toContain(words);
+  });
+
+  it.each([
+    ['guest_cluster:SQL', 'no quorum', 'SQL: The cluster stops', guests, nodeFails],
+    ['resource:ERP', 'paused', 'Lab is paused', crowded, storageFails],
+    ['node:N1', '60 of', 'Lab is paused', crowded, storageFails],
+  ])('%s says “%s” after “%s”', async (id, words, event, text, action) => {
+    const step = runOf(clusterOf(text), [action]).events.findIndex((one) => one.text.startsWith(event)) + 1;
+    const sources = stepsOf(text, [action]).slice(step, step + 1);
+    const [diagram] = await Promise.all(sources.map((source) => draw(source, { view: 'overview' })));
+    expect(diagram && shapeOf(diagram, id).accessibleName).toContain(words);
+  });
+});
