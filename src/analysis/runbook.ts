@@ -5,7 +5,7 @@ import type { Service } from './failures/services';
 import type { FailureOutcome, FailureSimulator } from './failures/simulator';
 import type { Progress } from './progress';
 import { lackHardware } from './recovery/hardware';
-import { findRecovery, type Recovery } from './recovery/recovery';
+import { findRecovery, lossesDespiteFailover, type Recovery } from './recovery/recovery';
 import type { SingleFault } from './tolerance/single-faults';
 
 /** Steps are only searched for this many failures: each search takes several runs. */
@@ -59,16 +59,19 @@ export function* sortByRecovery<T>(
   const searched = open.slice(0, maxSearchedFailures);
   const downAnyway = new Set(atRest.down);
   const [recoverable, withoutSteps, cutShort]: [T[], SingleFault[], SingleFault[]] = [[], [], []];
-  for (const [done, failure] of searched.entries()) {
+  for (const [done, single] of searched.entries()) {
     yield { done, total: searched.length };
-    const outcome = simulator.failAt([failure.fault], failure.action.time_ms);
+    const outcome = simulator.failAt([single.fault], single.action.time_ms);
+    const failure = { ...single, despiteFailover: lossesDespiteFailover(cluster, outcome.run) };
     const recovery = findRecovery(cluster, outcome.run);
     if (recovery?.restores.some((one) => !downAnyway.has(one))) recoverable.push(read({ failure, outcome, recovery }));
     else (outcome.run.bounded ? cutShort : withoutSteps).push(failure);
   }
   return {
     recoverable,
-    needRepair: fatal.filter((one) => withoutHardware.has(one) || withoutSteps.includes(one)),
+    needRepair: fatal.flatMap((one) =>
+      withoutHardware.has(one) ? [one] : withoutSteps.filter(({ fault }) => fault === one.fault),
+    ),
     notSearched: [...cutShort, ...open.slice(maxSearchedFailures)],
   };
 }

@@ -10,6 +10,7 @@ import type { Scenario } from '../model/elements';
 import { findGroup, guestOf } from '../model/guest-clusters';
 import { labelOfKind } from '../model/kinds';
 import { linkOfSites, type SiteLink } from '../model/links';
+import { availabilityGroupOf } from '../model/replicas';
 import {
   adapterSubject,
   declaredSubject,
@@ -126,8 +127,12 @@ function unknownPart(cluster: Cluster, phrase: ActionPhrase): string | undefined
     return `A link is between two different sites, but '${nameInSlot(phrase, 'SITE')}' is named twice.`;
   if (phrase.form !== 'force failover') return undefined;
   const [name, replica] = [nameInSlot(phrase, 'NAME'), nameInSlot(phrase, 'REPLICA')];
-  if (!replicatedSubject(cluster, name))
-    return `There is no replicated disk or availability group '${name}' in this design.`;
+  if (!replicatedSubject(cluster, name)) {
+    const role = findGroup(cluster, name.toLowerCase());
+    const meant = role && availabilityGroupOf(role);
+    const hint = meant ? ` Did you mean '${meant.name}', the availability group of this role?` : '';
+    return `There is no replicated disk or availability group '${name}' in this design.${hint}`;
+  }
   const isKnown = declaredSubject(cluster, 'replica', replicaSubject(name, replica).name);
   return isKnown ? undefined : `${name} has no replica on '${replica}'.`;
 }

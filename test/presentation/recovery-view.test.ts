@@ -23,8 +23,9 @@ describe('the way back', () => {
     expect(viewOf(statements)?.wayBack).toEqual(viewOf(london)?.wayBack);
   });
 
-  it('ends with the repair', () => {
-    expect(viewOf(`${recovered}; at 20m repair site London`)).toBeNull();
+  it('is still shown after the repair', () => {
+    const steps = viewOf(london)?.wayBack.steps;
+    expect(viewOf(`${recovered}; at 20m repair site London`)?.wayBack).toEqual({ title: 'The way back', steps });
   });
 
   it.each([

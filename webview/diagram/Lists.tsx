@@ -78,12 +78,16 @@ interface FindingProps {
 /** A short first sentence, with more after it, is the title of a finding. */
 const titlePattern = /^(.{1,80}?)\. (?=[A-Z])/;
 
+/** What a button calls the kinds of elements whose name would not be understood. */
+const unnamed: Readonly<Record<string, string>> = { witness: 'the Witness', link: 'the Link' };
+
 /** A finding with its fixes and links. */
 export function FindingItem({ finding, fails, send }: FindingProps): VNode {
   const { severity, code, message, fixes, uri, range } = finding;
   const [start = '', title] = titlePattern.exec(message) ?? [];
   const action = typeof fails === 'string' ? faultOf(fails) : undefined;
-  const name = fails?.startsWith('witness:') === true ? 'the Witness' : fails?.slice(fails.indexOf(':') + 1);
+  const [kind = '', ...rest] = fails?.split(':') ?? [];
+  const name = unnamed[kind] ?? rest.join(':');
   return (
     <li class="finding">
       <Icon name={severityIcons[severity]} />
@@ -100,7 +104,7 @@ export function FindingItem({ finding, fails, send }: FindingProps): VNode {
             </Button>
           ))}
           {action !== undefined && (
-            <LinkButton onClick={() => send({ type: 'simulate', action })}>{`Fail ${name ?? ''}`}</LinkButton>
+            <LinkButton onClick={() => send({ type: 'simulate', action })}>{`Fail ${name}`}</LinkButton>
           )}
           <LinkButton onClick={() => send({ type: 'place', uri, line: range.start.line })}>Go to Text</LinkButton>
           <LinkButton onClick={() => send({ type: 'rule', code })}>Show Rule</LinkButton>

@@ -2,7 +2,7 @@
 import type { Cluster } from '../../model/cluster';
 import { filePathsOf, isShareHost, providerKey, providersBehind } from '../../model/needs/storage';
 import { resolvePath } from '../../model/paths';
-import { distinct } from '../../util/arrays';
+import { distinct, groupBy } from '../../util/arrays';
 import { shortListOf } from '../../util/text';
 import { downReasonTexts, type DownReason } from './reasons';
 import { storageUserOf, type Service } from './services';
@@ -61,4 +61,13 @@ export function describeReason(losses: readonly Omit<Loss, 'service'>[]): string
   const missing = why === 'disk' ? distinct(losses.flatMap((loss) => loss.missing ?? [])) : [];
   if (missing.length > 0) return `${shortListOf(missing, 3)} ${missing.length === 1 ? 'is' : 'are'} unavailable`;
   return (losses.length > 1 ? pluralTexts[why] : undefined) ?? downReasonTexts[why];
+}
+
+/** Says why a forced failover does not bring some services back; empty without any. */
+export function describeFutileFailover(losses: readonly Loss[] = []): string {
+  const sentences = [...groupBy(losses, ({ why }) => why).values()].map((some) => {
+    const names = some.map(({ service }) => service.name);
+    return `A forced failover would not bring back ${shortListOf(names, 3)}: ${describeReason(some)}.`;
+  });
+  return sentences.join(' ');
 }

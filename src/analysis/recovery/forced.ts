@@ -5,9 +5,12 @@ import type { Intervention } from '../../simulation/cluster/interventions';
 import { failuresInEffect, keyOfAction } from './repairs';
 import { interventionAction, interventionsAt } from './steps';
 
-/** Returns the forced steps that were carried out since the first failure that is still in effect. Each takes one run. */
+/**
+ * Returns the forced steps that were carried out since the first failure that is still in effect; all of them once
+ * everything is repaired. Each takes one run.
+ */
 export function* forcedSteps(cluster: Cluster, run: Run): Generator<undefined, readonly Intervention[]> {
-  const since_ms = failuresInEffect(run)[0]?.time_ms ?? Infinity;
+  const since_ms = failuresInEffect(run)[0]?.time_ms ?? 0;
   const actions = run.input.actions.toSorted((one, other) => one.time_ms - other.time_ms);
   const steps: Intervention[] = [];
   for (const [index, action] of actions.entries()) {

@@ -10,6 +10,7 @@ import type { ForcedFailover, ForcedQuorum, Intervention } from '../../simulatio
 import { StepwiseRun } from '../../simulation/simulate';
 import { groupBy, unique } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
+import type { Loss } from '../failures/losses';
 import { needsAnyDisk } from '../failures/reasons';
 import { findService, type Service } from '../failures/services';
 import { runResult } from '../result/result';
@@ -125,6 +126,12 @@ const maxSteps = 100;
 /** Maximum number of runs for one side that try to do without a step. */
 const maxOmissions = 16;
 
+interface SearchResult {
+  readonly recovery?: Recovery | undefined;
+  /** The run with every step that might have helped, if a forced failover is among them. */
+  readonly forced?: Run | undefined;
+}
+
 class RecoverySearch {
   readonly #down: ReadonlySet<Service>;
   readonly #start_ms: number;
@@ -138,9 +145,9 @@ class RecoverySearch {
     this.#start_ms = firstStepTime(run);
   }
 
-  *find(): Generator<undefined, Recovery | undefined> {
+  *find(): Generator<undefined, SearchResult> {
     const first = yield* this.#attempt({ quorumOn: undefined, excluded: new Set() });
-    if (!first) return undefined;
+    if (!first) return {};
     let best = yield* this.#shorten(first);
     for (const quorumOn of first.otherSides) {
       const attempt = yield* this.#attempt({ quorumOn, excluded: new Set() });
@@ -149,7 +156,10 @@ class RecoverySearch {
     }
     const { steps, restores, staysDown, mayLoseData, back_ms, run } = best;
     const helps = staysDown.length < this.#down.size;
-    return helps ? { steps, restores, staysDown, mayLoseData, back_ms, run } : undefined;
+    return {
+      recovery: helps ? { steps, restores, staysDown, mayLoseData, back_ms, run } : undefined,
+      forced: first.steps.some(({ kind }) => kind === 'force failover') ? first.run : undefined,
+    };
   }
 
   /** Returns those of some services that an order is for; undefined if it is for the whole cluster. */
@@ -266,15 +276,35 @@ function mayBeNeedless({ kind }: RecoveryStep, steps: readonly RecoveryStep[]): 
   return steps.some((step) => isForNode(step.kind) || (kind === 'force failover' && isStart(step.kind)));
 }
 
-const known = new WeakMap<Run, Recovery | undefined>();
+const known = new WeakMap<Run, SearchResult>();
+
+function* search(cluster: Cluster, run: Run): Generator<undefined, SearchResult> {
+  const found = known.get(run);
+  if (found) return found;
+  const down = isCutShort(cluster, run) ? [] : servicesDownIn(cluster, run);
+  const result: SearchResult = down.length > 0 ? yield* new RecoverySearch(cluster, run, down).find() : {};
+  known.set(run, result);
+  return result;
+}
+
+/** Returns the services that stay down in a run for a known reason. */
+export function lossesIn(cluster: Cluster, run: Run): readonly Loss[] {
+  const { down, reasonOf } = runResult(cluster, run);
+  return down.map(reasonOf).flatMap((reason) => (reason.kind === 'down' ? (reason.loss ?? []) : []));
+}
+
+/** Returns what seems to need only a forced failover, but stays down after it, with the reason that it has then. */
+export function lossesDespiteFailover(cluster: Cluster, run: Run): readonly Loss[] {
+  const { recovery, forced } = runToEnd(search(cluster, run));
+  if (!forced) return [];
+  const left = lossesIn(cluster, recovery?.run ?? run).filter(({ why }) => why === 'no_replica');
+  const services = new Set(left.map(({ service }) => service));
+  return lossesIn(cluster, forced).filter(({ service, why }) => services.has(service) && why !== 'no_replica');
+}
 
 /** Like {@link findRecovery}, in slices of some milliseconds. */
 export function* findRecoveryInSlices(cluster: Cluster, run: Run): Generator<undefined, Recovery | undefined> {
-  if (known.has(run)) return known.get(run);
-  const down = isCutShort(cluster, run) ? [] : servicesDownIn(cluster, run);
-  const recovery = down.length > 0 ? yield* new RecoverySearch(cluster, run, down).find() : undefined;
-  known.set(run, recovery);
-  return recovery;
+  return (yield* search(cluster, run)).recovery;
 }
 
 /** Returns the steps that bring back what stays down in a run; undefined if nothing does, no step helps, or the run was ended early. */

@@ -4,6 +4,7 @@ import type { TimedAction } from '../../run/input';
 import type { Run } from '../../run/trace';
 import { StepwiseRun } from '../../simulation/simulate';
 import { timeAfter } from '../failures/simulator';
+import { runResult } from '../result/result';
 import { findRecoveryInSlices, isCutShort, servicesDownIn } from './recovery';
 
 /** The verb that undoes each verb of a failure. */
@@ -47,18 +48,34 @@ export interface Repairs {
   readonly any: boolean;
   /** Those of `failures` whose repair only helps with steps after it. */
   readonly needSteps: readonly TimedAction[];
+  /** How many roles only start at the end of their retry period after a repair, unless they are brought online. */
+  readonly awaitRetry: number;
+}
+
+/** Returns the roles that a retry period keeps down after a time. */
+function rolesAwaitingRetry(cluster: Cluster, run: Run, time_ms: number): readonly string[] {
+  const { affected, reasonOf } = runResult(cluster, run);
+  return affected.flatMap((one) => {
+    const reason = reasonOf(one);
+    const isLate = reason.kind === 'interrupted' && (reason.retry?.restart.time_ms ?? 0) > time_ms;
+    return isLate ? (one.service?.group?.name ?? []) : [];
+  });
 }
 
 /** Returns the repairs after which less stays down, with the steps that they make possible; undefined if none helps. */
 export function* findRepairs(cluster: Cluster, run: Run): Generator<undefined, Repairs | undefined> {
   const down = isCutShort(cluster, run) ? 0 : servicesDownIn(cluster, run).length;
   const failures = down > 0 ? failuresInEffect(run) : [];
+  const retrying = new Set<string>();
   function* helps(some: readonly TimedAction[]): Generator<undefined, 'alone' | 'with steps' | undefined> {
     const repairs = some.flatMap((failure) => repairOf(failure, timeAfter(run)) ?? []);
     const stepwise = new StepwiseRun(cluster, { ...run.input, actions: [...run.input.actions, ...repairs] });
     yield* stepwise.runInSlices();
     const repaired = stepwise.finish();
-    if (servicesDownIn(cluster, repaired).length < down) return 'alone';
+    if (servicesDownIn(cluster, repaired).length < down) {
+      for (const role of rolesAwaitingRetry(cluster, repaired, timeAfter(run))) retrying.add(role);
+      return 'alone';
+    }
     const recovery = yield* findRecoveryInSlices(cluster, repaired);
     return recovery && recovery.staysDown.length < down ? 'with steps' : undefined;
   }
@@ -68,7 +85,7 @@ export function* findRepairs(cluster: Cluster, run: Run): Generator<undefined, R
     if (help) helpful.push(failure);
     if (help === 'with steps') needSteps.push(failure);
   }
-  if (helpful.length > 0) return { failures: helpful, any: true, needSteps };
+  if (helpful.length > 0) return { failures: helpful, any: true, needSteps, awaitRetry: retrying.size };
   const help = failures.length > 1 ? yield* helps(failures) : undefined;
-  return help && { failures, any: false, needSteps: help === 'alone' ? [] : failures };
+  return help && { failures, any: false, needSteps: help === 'alone' ? [] : failures, awaitRetry: retrying.size };
 }

@@ -13,6 +13,7 @@ import type { Service } from '../failures/services';
 import { lossesOf, type FailureOutcome, type FailureSimulator, type Interruption } from '../failures/simulator';
 import { servicesLeftOpen, untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
+import { lossesDespiteFailover } from '../recovery/recovery';
 import { checkNodeFailures } from './node-failures';
 import { summarizeRecovery, type RecoverySummary } from './recoverable';
 import type { Counterexample } from './verify';
@@ -37,6 +38,8 @@ export interface SingleFault {
   readonly partlyUntested: UntestedFaults | undefined;
   /** What an administrator can do; undefined if no step helps, or if that was not asked for. */
   readonly recovery: RecoverySummary | undefined;
+  /** What a forced failover would not bring back, and why. Only known with the search for `recovery`. */
+  readonly despiteFailover?: readonly Loss[];
   /** Whether the user has accepted it as a single point of failure. This changes no verdict. */
   readonly isAccepted?: boolean;
 }
@@ -107,6 +110,8 @@ export function* listSingleFaults(
     const outdatedOn = looksHarmless ? holdersOfOutdated(simulator, outcome) : [];
     const continuingSite = fault.kind === 'link' ? siteThatContinues(simulator, outcome, fault) : undefined;
     const recovery = withRecovery ? yield* summarizeRecovery(simulator, outcome, progress) : undefined;
+    const mayNeedFailover = withRecovery && lost.some(({ why }) => why === 'no_replica' || why === 'quorum');
+    const despiteFailover = mayNeedFailover ? lossesDespiteFailover(cluster, outcome.run) : [];
     if (action)
       results.push({
         fault,
@@ -120,6 +125,7 @@ export function* listSingleFaults(
         untested,
         partlyUntested,
         recovery,
+        despiteFailover,
       });
     onOutcome?.(outcome);
   }

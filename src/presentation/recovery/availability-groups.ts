@@ -37,7 +37,10 @@ export function forceGroupInstruction(group: AvailabilityGroup, step: ForcedFail
     precondition:
       from === to
         ? 'Only if no other replica has become the primary since.'
-        : `Only if no client can reach the old primary on ${from}: otherwise both copies are changed.`,
+        : sentences(
+            `Only if no client can reach the old primary on ${from}: otherwise both copies are changed.`,
+            risk !== undefined && `If ${from}, or the connection to it, can be repaired in time, prefer that.`,
+          ),
     loss: lossOf(group, step),
     mayLoseData: risk !== undefined,
     ...inSqlServer(to, [`${alter(name)} FORCE_FAILOVER_ALLOW_DATA_LOSS;`], note),

@@ -5,7 +5,6 @@ import type { Cluster } from '../../model/cluster';
 import type { Disk } from '../../model/elements';
 import { reaches } from '../../model/owners';
 import type { ForcedFailover } from '../../simulation/cluster/interventions';
-import { groupBy } from '../../util/arrays';
 import { formatSome } from '../../util/text';
 import { inPowerShell, instruction, onElement, sentences, type Instruction } from './instruction';
 
@@ -19,25 +18,11 @@ export function forceDiskInstruction({ name, from, to, risk }: ForcedFailover): 
     loss:
       risk === undefined
         ? `No data is lost if the replica on ${to} was in sync until the failure.`
-        : `Data may be lost: the replica on ${to} ${why}. Writes that have not reached it will be missing.`,
+        : `Data may be lost: the replica on ${to} ${why}. Writes that have not reached it will be missing, and are overwritten on ${from} when the replication resumes. If you need them, keep ${from} from contact with the cluster until you have copied ${name} there.`,
     mayLoseData: risk !== undefined,
     note: `Bring the replica of ${name} on ${to} online by hand, on a node that uses ${to}. No command for this is confirmed: read Microsoft’s “${page.title}”, which is written for Azure Local, and rehearse the step. Then bring the roles online that do not start by themselves.`,
     page,
   });
-}
-
-/** Returns an instruction for each old source that may have writes which its replica lacks. */
-export function saveWritesInstructions(failovers: readonly ForcedFailover[]): readonly Instruction[] {
-  const atRisk = failovers.filter(({ of, risk }) => of === 'disk' && risk !== undefined);
-  return [...groupBy(atRisk, ({ from }) => from)].map(([from, some]) =>
-    instruction({
-      title: `Save what only ${from} has received`,
-      loss: `When the replication resumes, it can overwrite the last writes on ${from}.`,
-      mayLoseData: true,
-      note: `If you need them, copy ${formatSome(some.map(({ name }) => name))} on ${from} before it has contact with the cluster again.`,
-      page: sources.stretchedClusters,
-    }),
-  );
 }
 
 function moveCommand(cluster: Cluster, disk: Disk, node: string): readonly string[] {

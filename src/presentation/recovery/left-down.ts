@@ -1,6 +1,7 @@
 /** What can be said about the services that no step brings back. */
 import type { Loss } from '../../analysis/failures/losses';
 import type { Service } from '../../analysis/failures/services';
+import { lossesIn } from '../../analysis/recovery/recovery';
 import { runResult, type Affected } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import type { Run } from '../../run/trace';
@@ -22,11 +23,6 @@ export function describeGuestQuorum(cluster: Cluster, losses: readonly Loss[], d
     .filter((name) => cluster.guestClusters.get(name.toLowerCase())?.values.members?.some(runs));
   if (names.length === 0) return '';
   return `Forcing quorum in ${formatSome(names)}, on a member that still runs, may help. That is not simulated.`;
-}
-
-function lossesIn(cluster: Cluster, run: Run): readonly Loss[] {
-  const { down, reasonOf } = runResult(cluster, run);
-  return down.map(reasonOf).flatMap((reason) => (reason.kind === 'down' ? (reason.loss ?? []) : []));
 }
 
 /** Like {@link describeGuestQuorum}, for the end of a run. */

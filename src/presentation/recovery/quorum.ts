@@ -5,15 +5,17 @@ import { sources } from '../../language/sources';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { quorumSetup } from '../../model/quorum';
+import { subjectOf } from '../../run/trace';
 import type { ForcedQuorum } from '../../simulation/cluster/interventions';
 import { formatList } from '../../util/text';
+import { withVerb } from '../result/headline';
 import { inPowerShell, instruction, nodeNames, sentences, weightCommands, type Instruction } from './instruction';
 
 const listNodes = 'Get-ClusterNode | Format-Table Name, State, NodeWeight';
 
-/** Returns `DB1 is` or `DB1 and DB2 are`. */
-function withVerb(names: readonly string[]): string {
-  return `${formatList(names)} ${names.length === 1 ? 'is' : 'are'}`;
+function continueWhenUp(names: readonly string[]): string {
+  const nodes = names.map((name) => subjectOf('node', name));
+  return `Continue when ${withVerb(nodes, 'is', 'are', Infinity)} Up.`;
 }
 
 /** Returns the nodes that are not part of the forced cluster. */
@@ -39,10 +41,10 @@ function changedVotes(
 }
 
 function preconditionOf(cluster: Cluster, step: ForcedQuorum): string {
-  const missing = missingNodes(cluster, step).map(({ name }) => name);
+  const missing = missingNodes(cluster, step);
   return sentences(
     missing.length > 0 &&
-      `Only if ${withVerb(missing)} really off, or the cluster service there is stopped and disabled: otherwise two clusters can run. Being out of reach is not enough.`,
+      `Only if ${withVerb(missing, 'is', 'are', Infinity)} really off, or the cluster service there is stopped and disabled: otherwise two clusters can run. Being out of reach is not enough: at the console of a node that still runs, open Services, stop Cluster Service, and set its startup type to Disabled.`,
     'If a repair can bring quorum back in time, prefer that.',
   );
 }
@@ -70,7 +72,7 @@ export function forceQuorumInstruction(cluster: Cluster, step: ForcedQuorum): In
     listNodes,
   ];
   const note = sentences(
-    `Ignore a message that a service is already stopped or running. Continue when ${withVerb([node, ...joining])} Up.`,
+    `Ignore a message that a service is already stopped or running. ${continueWhenUp([node, ...joining])}`,
     given.length + taken.length > 0 &&
       'NodeWeight leaves the votes with the nodes that run; the simulation does not show that.',
   );
@@ -86,14 +88,14 @@ export function rejoinInstructions(cluster: Cluster, step: ForcedQuorum): readon
   const names = formatList(missing);
   const common = {
     title: `Let ${names} join the running cluster`,
-    precondition: `Repair the network to ${node} first, and only then switch ${names} on, or enable the cluster service there. It starts with Windows, and without contact it can form a second cluster with old data.`,
+    precondition: `Repair the network to ${node} first, and only then switch ${names} on, or set the startup type of Cluster Service there back to Automatic. That service starts with Windows, and without contact it can form a second cluster with old data.`,
   };
   if (!isAtLeast(version, '2012')) {
     const note = `Start one node at a time, and see on ${node} that it has joined before you start the next.`;
     return [instruction({ ...common, note, page: sources.forcedQuorum2008 })];
   }
   const start = [`Start-ClusterNode -Name ${nodeNames(missing)} -PreventQuorum`, listNodes];
-  const note = `Leave out a node that has joined by itself. Continue when ${withVerb(missing)} Up.`;
+  const note = `Leave out a node that has joined by itself. ${continueWhenUp(missing)}`;
   return [instruction({ ...common, ...inPowerShell(version, node, start, note), page: sources.forcedQuorum })];
 }
 

@@ -15,8 +15,9 @@ import type { Run } from '../../run/trace';
 import type { ForcedFailover, Intervention, StartedNode } from '../../simulation/cluster/interventions';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatSome } from '../../util/text';
+import { withVerb } from '../result/headline';
 import { forceGroupInstruction, groupFailbackInstructions, resumeInstructions } from './availability-groups';
-import { diskFailbackInstructions, forceDiskInstruction, saveWritesInstructions } from './disks';
+import { diskFailbackInstructions, forceDiskInstruction } from './disks';
 import { inPowerShell, instruction, onElement, type Instruction } from './instruction';
 import { forceQuorumInstruction, rejoinInstructions, voteInstructions } from './quorum';
 
@@ -131,7 +132,6 @@ function wayBackSteps(cluster: Cluster, recovered: Run, steps: readonly Interven
   const failovers = [...lastOfEach.values()];
   if (!quorum && failovers.length === 0) return [];
   return [
-    ...saveWritesInstructions(failovers),
     ...(quorum ? rejoinInstructions(cluster, quorum) : []),
     ...failovers.flatMap((step) => {
       const group = groupOf(cluster, step);
@@ -152,18 +152,35 @@ function formatLost({ phrase: { form, verb, arguments: slots } }: TimedAction): 
 
 function wayBackTitle(run: Run): string {
   const names = distinct(failuresInEffect(run).map(formatLost));
-  if (names.length === 0) return 'Afterwards';
+  if (names.length === 0) return 'The way back';
   return commentText(`When ${formatSome(names)} ${names.length === 1 ? 'is' : 'are'} back`);
 }
 
 /** Maximum number of steps that are named. What is back before the first of them is listed with it. */
 const maxReturns = 3;
 
-/** Returns `A is back 3 min after step 1; B is back with step 2`. `withVerb` names some services. */
-export function describeReturn(
-  { restores, steps, back_ms }: Recovery,
-  withVerb: (services: readonly Service[], singular: string, plural: string) => string,
-): string {
+/** Returns the virtual machines that are turned off in a run because their storage was away for too long. */
+function turnedOffIn({ events }: Run): ReadonlySet<string> {
+  return new Set(
+    events.filter(({ text }) => text.includes(' is turned off: it was paused for ')).map(({ subject }) => subject.name),
+  );
+}
+
+/** Says which virtual machines only return that fast while they are paused; none if no later step would take longer. */
+function describePauseLimits(cluster: Cluster, run: Run, recovery: Recovery, maxNames?: number): readonly string[] {
+  const [without, withSteps] = [turnedOffIn(run), turnedOffIn(recovery.run)];
+  const resumed = recovery.restores.filter(({ name }) => without.has(name) && !withSteps.has(name));
+  const limitOf = ({ name }: Service): number =>
+    cluster.virtualMachines.get(name.toLowerCase())?.values.automatic_critical_error_action_timeout ?? 0;
+  return [...groupBy(resumed, limitOf)].map(
+    ([limit_ms, some]) =>
+      `after a pause of ${formatRounded(limit_ms)}, ${withVerb(some, 'is', 'are', maxNames)} turned off and must boot first`,
+  );
+}
+
+/** Returns `A is back 3 min after step 1; B is back with step 2`. `run`: without the steps. `maxNames`: as in {@link withVerb}. */
+export function describeReturn(cluster: Cluster, run: Run, recovery: Recovery, maxNames?: number): string {
+  const { restores, steps, back_ms } = recovery;
   const timeOf = (service: Service): number => back_ms.get(service) ?? 0;
   const stepOf = (service: Service): number => steps.findLastIndex(({ action }) => action.time_ms <= timeOf(service));
   const indexes = distinct(restores.map(stepOf)).toSorted((one, other) => one - other);
@@ -176,9 +193,9 @@ export function describeReturn(
     const start_ms = steps[index]?.action.time_ms ?? 0;
     const wait_ms = some.reduce((max, one) => Math.max(max, timeOf(one) - start_ms), 0);
     const when = wait_ms === 0 ? 'with' : `${formatRounded(wait_ms)} after`;
-    return `${withVerb(some, 'is', 'are')} back ${when} ${steps.length > 1 ? `step ${index + 1}` : 'the step'}`;
+    return `${withVerb(some, 'is', 'are', maxNames)} back ${when} ${steps.length > 1 ? `step ${index + 1}` : 'the step'}`;
   });
-  return parts.join('; ');
+  return [...parts, ...describePauseLimits(cluster, run, recovery, maxNames)].join('; ');
 }
 
 /** Returns the way back from the forced steps of a run that has them all. */

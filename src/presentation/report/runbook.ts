@@ -1,7 +1,6 @@
 /** The runbook of a design: what an administrator does after each single failure that keeps services down. */
 import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
-import { describeReason } from '../../analysis/failures/losses';
-import type { Service } from '../../analysis/failures/services';
+import { describeFutileFailover, describeReason } from '../../analysis/failures/losses';
 import { longestInterruption, type FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import { downAfter, maxSearchedFailures, sortByRecovery, type RecoverableFailure } from '../../analysis/runbook';
@@ -18,6 +17,7 @@ import { describeAssumption, skippedKinds, untestedFailures } from '../assumptio
 import { sentences } from '../recovery/instruction';
 import { describeGuestQuorum, describeLeftDown } from '../recovery/left-down';
 import { describeRecovery, describeReturn, type RecoveryInstructions } from '../recovery/recovery';
+import { withVerb } from '../result/headline';
 import { afterSettling, formatFault, formatServiceNames } from '../verdict';
 import { reportSection, sectionTitles, type ReportSection } from './document';
 
@@ -32,20 +32,16 @@ interface Procedure extends RecoveryInstructions {
   readonly losses: readonly string[];
 }
 
-function withVerb(services: readonly Pick<Service, 'name'>[], singular: string, plural: string): string {
-  return `${formatServiceNames(services, maxNames)} ${services.length === 1 ? singular : plural}`;
-}
-
 /** Returns `A stays down: the cluster has lost quorum.`, once for each reason. */
 function describeDown({ lost, unprotected }: SingleFault): readonly string[] {
   const byReason = [...groupBy(lost, ({ why }) => why).values()].map((losses) => {
     const services = losses.map(({ service }) => service);
-    return `${withVerb(services, 'stays', 'stay')} down: ${describeReason(losses)}.`;
+    return `${withVerb(services, 'stays', 'stay', maxNames)} down: ${describeReason(losses)}.`;
   });
   if (unprotected.length === 0) return byReason;
   return [
     ...byReason,
-    `${withVerb(unprotected, 'is', 'are')} not protected by a failover, and ${unprotected.length === 1 ? 'stays' : 'stay'} down.`,
+    `${withVerb(unprotected, 'is', 'are', maxNames)} not protected by a failover, and ${unprotected.length === 1 ? 'stays' : 'stay'} down.`,
   ];
 }
 
@@ -65,34 +61,44 @@ function signsOf(cluster: Cluster, { failure, outcome }: RecoverableFailure): re
   return [
     fault.sites && `${formatList(fault.sites)} both have power, but cannot reach each other.`,
     fault.kind === 'storage' && `The nodes have lost the disks on ${fault.name}.`,
-    off.length > 0 ? `${withVerb(off, 'does', 'do')} not answer.` : 'No node has lost power.',
+    off.length > 0 ? `${withVerb(off, 'does', 'do', maxNames)} not answer.` : 'No node has lost power.',
     off.length > 0 &&
       cluster.sites.all.length > 1 &&
       'From another site, a failed link can look the same although everything still runs. Check on site, or over another connection.',
     !outcome.isClusterRunning &&
-      `${withVerb(left, 'runs', 'run')}, but the cluster does not. Look for event 1177, quorum was lost, in the System log.`,
+      `${withVerb(left, 'runs', 'run', maxNames)}, but the cluster does not. Look for event 1177, quorum was lost, in the System log.`,
     !outcome.isClusterRunning &&
       lacksWitness &&
       'Without a domain controller, the nodes cannot take over the witness, so its vote is missing. Forced quorum does not need that vote.',
     outcome.isClusterRunning &&
       `The cluster still has quorum on ${formatServiceNames(members, maxNames)}. Do not force quorum.`,
-    outcome.isClusterRunning && excluded.length > 0 && `${withVerb(excluded, 'has', 'have')} left the cluster.`,
+    outcome.isClusterRunning &&
+      excluded.length > 0 &&
+      `${withVerb(excluded, 'has', 'have', maxNames)} left the cluster.`,
     ...describeDown(failure),
     services.length > 0 &&
-      `${withVerb(services, 'is', 'are')} interrupted for up to ${formatRounded(longestInterruption(failure))}, and ${services.length === 1 ? 'needs' : 'need'} no step.`,
+      `${withVerb(services, 'is', 'are', maxNames)} interrupted for up to ${formatRounded(longestInterruption(failure))}, and ${services.length === 1 ? 'needs' : 'need'} no step.`,
     action.time_ms > 0 && `This is the outcome ${afterSettling}.`,
   ].filter((sign) => typeof sign === 'string');
 }
 
-function lossesOf(cluster: Cluster, { failure, recovery }: RecoverableFailure): readonly string[] {
+function lossesOf(cluster: Cluster, { failure, outcome, recovery }: RecoverableFailure): readonly string[] {
   const { steps, staysDown } = recovery;
   const atRisk = steps.flatMap((step) => (step.kind === 'force failover' && step.mayLoseData ? [step.name] : []));
   return [
     atRisk.length > 0
       ? `The latest changes to ${formatSome(atRisk, maxNames)} may be lost. Tell the owners of the data.`
       : 'The steps lose no stored data, if their conditions are met.',
-    `In the simulation, ${describeReturn(recovery, withVerb)}.`,
-    ...(staysDown.length > 0 ? [`${describeLeftDown(cluster, recovery.run)} ${describeRepair([failure.fault])}`] : []),
+    `In the simulation, ${describeReturn(cluster, outcome.run, recovery, maxNames)}.`,
+    ...(staysDown.length > 0
+      ? [
+          sentences(
+            describeLeftDown(cluster, recovery.run),
+            describeFutileFailover(failure.despiteFailover),
+            describeRepair([failure.fault]),
+          ),
+        ]
+      : []),
   ];
 }
 
@@ -155,7 +161,9 @@ const poolAfterRepair =
   'A pool of Storage Spaces Direct that has lost its quorum may not return by itself. Start all its nodes, bring the pool online, make it writable if it is read-only, and bring its virtual disks online.';
 
 function repairSections(cluster: Cluster, failures: readonly SingleFault[]): readonly ReportSection[] {
-  const alike = groupBy(failures, (one) => describeDown(one).join(' '));
+  const alike = groupBy(failures, (one) =>
+    sentences(...describeDown(one), describeFutileFailover(one.despiteFailover)),
+  );
   const rows = [...alike].map(([down, all]) => {
     const faults = all.map(({ fault }) => fault);
     const guests = describeGuestQuorum(cluster, all[0].lost, downAfter(all[0]));
@@ -177,7 +185,7 @@ function gapsOf(
   const faults = notSearched.map(({ fault }) => formatFault(fault));
   return [
     ...(downAnyway.length > 0
-      ? [`${withVerb(downAnyway, 'is', 'are')} down even without a failure. Correct the design.`]
+      ? [`${withVerb(downAnyway, 'is', 'are', maxNames)} down even without a failure. Correct the design.`]
       : []),
     ...(faults.length > 0
       ? [

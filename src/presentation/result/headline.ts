@@ -15,9 +15,9 @@ import type { Run, Subject, TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
 import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
 import { isClusterStop } from '../timeline/phases';
-import { describeWhyUntested, formatServiceCount, serviceNouns } from '../verdict';
+import { describeWhyUntested, formatServiceCount, formatServiceNames, serviceNouns } from '../verdict';
 import { describeOutageReason, reasonsOfDown } from './reasons';
-import { describeAssumedWaits, describeOnlyCopies, describeSteps } from './recovered';
+import { describeWaits, describeOnlyCopies, describeSteps } from './recovered';
 
 interface ResultWords {
   readonly mark: Mark;
@@ -49,9 +49,10 @@ export function formatAffected(affected: readonly Affected[]): string {
   return formatSubjects(affected.map(({ subject }) => subject));
 }
 
-/** Returns `A stops`, `A and B stop` or `12 VMs stop`. */
-export function withVerb(subjects: readonly Subject[], singular: string, plural: string): string {
-  return `${formatSubjects(subjects)} ${subjects.length === 1 ? singular : plural}`;
+/** Returns `A stops`, `A and B stop` or `12 VMs stop`. With `maxNames`, that many are named instead of counted. */
+export function withVerb(subjects: readonly Subject[], singular: string, plural: string, maxNames?: number): string {
+  const who = maxNames === undefined ? formatSubjects(subjects) : formatServiceNames(subjects, maxNames);
+  return `${who} ${subjects.length === 1 ? singular : plural}`;
 }
 
 function namesOf(affected: readonly Affected[]): string {
@@ -69,7 +70,10 @@ function missingVotes(cluster: Cluster, run: Run, stop: TraceEvent): readonly st
     ({ name, values }) => values.node_weight !== 0 && hasVote(name) && isGone(name),
   );
   const witness = cluster.quorum?.values.witness?.text;
-  const isWitnessGone = witness !== undefined && state.get('witness', witness, 'state') === 'failed';
+  const isWitnessGone =
+    witness !== undefined &&
+    state.get('witness', witness, 'state') === 'failed' &&
+    state.get('witness', witness, 'votes') !== 0;
   return [...(isWitnessGone ? ['the witness'] : []), ...nodes.map(({ name }) => name)];
 }
 
@@ -293,7 +297,7 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
     mark,
     label,
     headline: dataLoss.length > 0 ? `${describeWhereBack(cluster, run, affected)}. Data may be lost` : headline,
-    sentence: `${steps} Down for ${length}${describeAssumedWaits(run, recoverySteps)}.`,
+    sentence: `${steps} Down for ${length}${describeWaits(run, recoverySteps)}.`,
     notes: notesOf([...cautions.filter(({ text }) => text !== steps), ...copies.map((text) => ({ text }))]),
   };
 }

@@ -34,13 +34,13 @@ export function describeSteps(run: Run, steps: readonly TraceEvent[]): string {
 const shortestReaction_ms = 60_000;
 
 /** Names the waits before the steps if they are those that a recovery assumes, or too short; otherwise empty. */
-export function describeAssumedWaits({ input }: Run, steps: readonly TraceEvent[]): string {
+export function describeWaits({ input }: Run, steps: readonly TraceEvent[]): string {
   const waitBefore = ({ time_ms }: TraceEvent): number =>
     time_ms - input.actions.reduce((last, one) => (one.time_ms < time_ms ? Math.max(last, one.time_ms) : last), 0);
   const [first_ms = 0, ...later] = steps.map(waitBefore);
   if (first_ms < shortestReaction_ms) return ', if the administrator acts at once';
   if (first_ms % stepInterval_ms !== 0 || later.some((one) => one !== stepInterval_ms)) return '';
-  const wait = `, with ${formatRounded(first_ms)} assumed before`;
+  const wait = `, with ${formatRounded(first_ms)} before`;
   if (later.length === 0) return `${wait} the step`;
   if (first_ms === stepInterval_ms) return `${wait} each step`;
   return `${wait} the first step and ${formatRounded(stepInterval_ms)} before each other`;

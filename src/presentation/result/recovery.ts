@@ -1,7 +1,8 @@
 /** What to do about a run in which services stay down: the steps of an administrator, and what has to be repaired. */
 
+import { describeFutileFailover } from '../../analysis/failures/losses';
 import { forcedSteps } from '../../analysis/recovery/forced';
-import { findRecoveryInSlices, type Recovery } from '../../analysis/recovery/recovery';
+import { findRecoveryInSlices, lossesDespiteFailover, type Recovery } from '../../analysis/recovery/recovery';
 import { failuresInEffect, findRepairs, type Repairs } from '../../analysis/recovery/repairs';
 import { writeDuration } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
@@ -12,7 +13,7 @@ import { formatList, formatSome } from '../../util/text';
 import { sentences } from '../recovery/instruction';
 import { describeGuestQuorumIn, describeLeftDown } from '../recovery/left-down';
 import { describeRecovery, describeReturn, describeWayBack } from '../recovery/recovery';
-import { describeResult, withVerb } from './headline';
+import { describeResult } from './headline';
 
 /** Returns what a failure has broken: `node DB1`, `the link between London and Leeds`. */
 function formatBroken({ phrase: { form, arguments: slots } }: TimedAction): string {
@@ -27,18 +28,24 @@ function formatBroken({ phrase: { form, arguments: slots } }: TimedAction): stri
 }
 
 /** Returns `Repair site London or node DR. After the repair of node DR, an administrator still has to act.` */
-function describeRepairs({ failures, any, needSteps }: Repairs): string {
+function describeRepairs({ failures, any, needSteps, awaitRetry }: Repairs): string {
   const list = (some: readonly TimedAction[]): string => formatList(some.map(formatBroken), any ? 'or' : 'and');
   const after = needSteps.length === failures.length ? 'After that' : `After the repair of ${list(needSteps)}`;
-  return sentences(`Repair ${list(failures)}.`, needSteps.length > 0 && `${after}, an administrator still has to act.`);
+  const online = awaitRetry === 1 ? 'the role online, or it waits for its' : 'the roles online, or they wait for their';
+  return sentences(
+    `Repair ${list(failures)}.`,
+    awaitRetry > 0 && `Then bring ${online} retry period.`,
+    needSteps.length > 0 && `${after}, an administrator still has to act.`,
+  );
 }
 
 const noStep = 'No step of an administrator was found. Moving or stopping other roles was not tried.';
 
 function describeWhatIsLeft(cluster: Cluster, run: Run, recovery?: Recovery, repairs?: Repairs): string {
   const what = repairs && describeRepairs(repairs);
-  if (recovery) return sentences(describeLeftDown(cluster, recovery.run), what);
-  return sentences(describeGuestQuorumIn(cluster, run) || (what && noStep), what);
+  const futile = describeFutileFailover(lossesDespiteFailover(cluster, run));
+  if (recovery) return sentences(describeLeftDown(cluster, recovery.run), futile, what);
+  return sentences(futile, describeGuestQuorumIn(cluster, run) || (what && noStep), what);
 }
 
 /** Finds and describes the way out of a run, in slices. Returns null if there is nothing to say. */
@@ -58,7 +65,7 @@ export function* recoveryView(cluster: Cluster, run: Run): Generator<undefined, 
   const plan = {
     headline,
     sentence,
-    outcome: `simulated: ${describeReturn(recovery, withVerb)}`,
+    outcome: `simulated: ${describeReturn(cluster, run, recovery)}`,
     steps: describeRecovery(cluster, run, recovery).steps,
     actions: recovery.steps.map(({ action }) => `${writeDuration(action.time_ms)} ${action.text}`),
   };

@@ -91,7 +91,7 @@ function rejectedNodes(cluster: Cluster, run: Run, { affected, reasonOf }: RunRe
       : reason.kind === 'down' && reason.loss?.why !== 'disk' && last && isUnplaced(last) && last;
     if (!decision) continue;
     const title = `Nodes rejected for ${one.subject.name} at ${formatRounded(decision.time_ms)}`;
-    return { title, candidates: candidateRows(cluster, decision) };
+    return { title, candidates: candidateRows(cluster, run, decision) };
   }
   return null;
 }

@@ -11,6 +11,7 @@ import { availabilityGroupOf } from '../../model/replicas';
 import type { CandidateRow, ExpectationRow } from '../../protocol/common';
 import type { EventDetails, EventLink } from '../../protocol/timeline';
 import type { TimedExpectation } from '../../run/input';
+import { lastStops } from '../../run/node-stops';
 import { candidatesOf } from '../../run/placements';
 import {
   causesOf,
@@ -79,7 +80,7 @@ export function eventDetails(
   return {
     step,
     question: questionOf(chain),
-    candidates: decision ? candidateRows(cluster, decision) : [],
+    candidates: decision ? candidateRows(cluster, run, decision) : [],
     checks: decision ? metRequirements(cluster, decision, links) : [],
     assumed: assumedIn(chain),
     facts: factsOf(event),
@@ -169,10 +170,16 @@ function rankOf({ chosen, rejected_by }: Candidate): number {
  * Returns every node that was considered in a decision: first the chosen one, then other suitable nodes, then the
  * rejected ones.
  */
-export function candidateRows(cluster: Cluster, event: TraceEvent): readonly CandidateRow[] {
+export function candidateRows(cluster: Cluster, run: Run, event: TraceEvent): readonly CandidateRow[] {
+  const stops = lastStops(run, event.id);
+  const lacksQuorum = ({ node, rejected_by }: Candidate): boolean =>
+    rejected_by === 'down' && stops.get(node)?.lacksQuorum === true;
   return candidatesOf(event)
     .toSorted((one, other) => rankOf(one) - rankOf(other))
-    .map((candidate) => rowOf(cluster, event, candidate));
+    .map((one) => ({
+      ...rowOf(cluster, event, one),
+      ...(lacksQuorum(one) && { rule: 'rejected: up, but no quorum' }),
+    }));
 }
 
 /** Maximum number of changes to list: the failure of a host changes hundreds of elements. */

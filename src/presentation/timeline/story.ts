@@ -144,6 +144,14 @@ function describeLosses({ cluster, run, phase }: Context): string | undefined {
     : `${withVerb(stopped, 'stops', 'stop')}.`;
 }
 
+/** Returns the first effect of an action, or all nodes that lose power with a site or rack. */
+function describeEffect(action: TraceEvent, events: readonly TraceEvent[]): string | undefined {
+  const effects = events.filter(({ cause }) => cause === action.id);
+  const off = effects.filter(({ subject, text }) => text === `${subject.name} loses power`);
+  if (off.length > 1) return `${formatSome(off.map(({ subject }) => subject.name))} lose power.`;
+  return effects[0] && `${effects[0].text}.`;
+}
+
 function describeActionPhase(context: Context): PhaseWords {
   const { cluster, run, events, isSingle } = context;
   const actions = events.filter(({ kind }) => kind === 'action');
@@ -162,14 +170,14 @@ function describeActionPhase(context: Context): PhaseWords {
       sentence: `${refused.refusal.text}.`,
     };
   const state = verbOf(action)?.[1] ?? 'pending';
-  const effect = actions.length > 1 ? undefined : events.find(({ cause }) => cause === action.id);
+  const effect = actions.length > 1 ? undefined : describeEffect(action, events);
   const headline = describeAll(actions, runResult(cluster, run));
   const label = actions.length > 1 ? countOf(actions.length, 'action') : headline;
   return {
     label: isSingle && state === 'failed' ? 'Fails' : label,
     state,
     headline,
-    sentence: [effect && `${effect.text}.`, refused && `${refused.refusal.text}.`, describeLosses(context)]
+    sentence: [effect, refused && `${refused.refusal.text}.`, describeLosses(context)]
       .filter((part) => part !== undefined)
       .join(' '),
   };
@@ -355,7 +363,8 @@ function formatTimeOfPhase({ run, phase, events }: Context, { label }: PhaseWord
     (last, { to_ms }) => (to_ms !== null && to_ms <= stop_ms ? Math.max(last, to_ms) : last),
     0,
   );
-  return formatRounded(Math.max(back_ms, start_ms));
+  // If everything was back before the last action, the phase shows the end of what that action has started.
+  return formatRounded(back_ms < timeOf(run, phase.episode.first) ? stop_ms : Math.max(back_ms, start_ms));
 }
 
 /** Returns the phases of a run in words. The last one is the result of the whole run. */

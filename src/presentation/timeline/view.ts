@@ -11,11 +11,11 @@ import { describePhases, describeRun } from './story';
 /** Maximum number of decisions that a phase explains. The others are in its list of events. */
 const maxDecisions = 3;
 
-function decisionsIn(cluster: Cluster, events: readonly TraceEvent[]): readonly DecisionView[] {
+function decisionsIn(cluster: Cluster, run: Run, events: readonly TraceEvent[]): readonly DecisionView[] {
   const first = events.filter(({ kind }) => kind === 'placement').slice(0, maxDecisions);
   return first.flatMap((event) => {
     const { id, subject } = event;
-    const candidates = candidateRows(cluster, event);
+    const candidates = candidateRows(cluster, run, event);
     const node = candidates.find(({ chosen }) => chosen)?.node;
     const question =
       node === undefined ? `Why does no node take ${subject.name}?` : `Why does ${subject.name} go to ${node}?`;
@@ -31,7 +31,7 @@ export function* timelineInSlices(
   const { events, end_ms, bounded } = run;
   const phases = describePhases(cluster, run).map((phase) => ({
     ...phase,
-    decisions: decisionsIn(cluster, events.slice(phase.first - 1, phase.last)),
+    decisions: decisionsIn(cluster, run, events.slice(phase.first - 1, phase.last)),
   }));
   yield;
   const rows = yield* timelineRows(cluster, run);

@@ -70,9 +70,10 @@ function describeVotes({ votes, present, needed }: Tally): string {
 }
 
 function recountText({ forcedQuorum }: Engine, before: Tally, { votes, present, needed }: Tally): string {
+  const all = forcedQuorum && votes > before.votes ? '; every node and any witness count while it is forced' : '';
   // Only a cluster that was forced to start has had too few votes.
   if (before.present < before.needed)
-    return `The cluster ${forcedQuorum ? 'keeps running, and quorum is forced' : 'has quorum again'}: ${describeVotes({ votes, present, needed })}`;
+    return `The cluster ${forcedQuorum ? 'keeps running, and quorum is forced' : 'has quorum again'}: ${describeVotes({ votes, present, needed })}${all}`;
   const isSame = votes === before.votes && present === before.present;
   const adjusted = isSame ? '' : `; dynamic quorum adjusts this to ${present} of ${votes} votes, ${needed} needed`;
   return `The cluster keeps quorum: ${describeVotes(before)}${adjusted}`;

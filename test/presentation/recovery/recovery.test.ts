@@ -56,6 +56,9 @@ describe('the instructions of a recovery', () => {
 
   it.each<readonly [string, string, string, RegExp]>([
     ['the nodes that must be off', databaseDesign(), london, /Only if DB1 and DB2 are really off/],
+    ['how to stop the other nodes', databaseDesign(), london, /stop Cluster Service, and set its startup type/],
+    ['a repair before a loss', databaseDesign(), london, /If DB1, or the connection to it, can be repaired in time/],
+    ['the last writes on the old source', replicaDesign(), '0s fail site North', /until you have copied Data there/],
     ['why data may be lost', databaseDesign(), london, /Data may be lost: the replica on DR is asynchronous/],
     [
       'a synchronous replica',
@@ -103,7 +106,6 @@ describe('the instructions of a recovery', () => {
       '0s fail site North',
       /Move-ClusterGroup -Name 'ERP' -Node 'N1'/,
     ],
-    ['the last writes on the old source', replicaDesign(), '0s fail site North', /^1. Save what only NorthSAN has/],
     ['a snapshot of a synchronous replica', databaseDesign({ mode: 'synchronous' }), london, /database snapshot/],
     ['other roles', rackDesign(), '0s fail rack R1', /Return Files to where it ran/],
     ['a quote in SQL', databaseDesign({ dr: "D'R" }), london, /REPLICA ON N'D''R' WITH/],

@@ -6,13 +6,13 @@ import { shownSimulationFindings } from '../../../checks/suppressions';
 import { blockHeaderOf, type Finding, type Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
-import { describeLink, linkOfSites, type SiteLink } from '../../../model/links';
+import { describeLink, linkOfSites, siteLinks, type SiteLink } from '../../../model/links';
 import { allLocations } from '../../../model/locations';
 import { failsWith } from '../../../model/needs/failures';
 import { capitalised, formatList } from '../../../util/text';
 import { faultKinds, type FaultKind } from '../../../model/kinds';
 import { isAssumedMirrored, type Fault } from '../../failures/faults';
-import { describeReason } from '../../failures/losses';
+import { describeFutileFailover, describeReason, type Loss } from '../../failures/losses';
 import type { DownReason } from '../../failures/reasons';
 import type { FailureSimulator } from '../../failures/simulator';
 import type { Progress } from '../../progress';
@@ -119,8 +119,9 @@ export function singlePointAdvice(cluster: Cluster, fault: Fault, lost: Reasons)
   }
 }
 
-function adviceOn(cluster: Cluster, { fault, lost, recovery }: SingleFault): string {
-  const advice = singlePointAdvice(cluster, fault, lost) ?? '';
+function adviceOn(cluster: Cluster, { fault, lost, recovery, despiteFailover }: SingleFault): string {
+  const futile = describeFutileFailover(despiteFailover);
+  const advice = `${futile} ${singlePointAdvice(cluster, fault, lost) ?? ''}`.trim();
   return lost[0]?.why === 'quorum' && recovery?.mayLoseData ? `${advice} ${automaticReplicas}` : advice;
 }
 
@@ -133,10 +134,11 @@ function storageFinding(cluster: Cluster, point: SingleFault, locations: readonl
   const storage = cluster.storages.get(point.fault.key);
   // `storage/site-missing` asks about a storage that counts as mirrored.
   if (!storage || point.lost.length === 0 || isAssumedMirrored(cluster, storage)) return [];
-  const around = locations
-    .filter((one) => one.lost.length > 0 && isInside(cluster, point, one))
-    .map(({ fault }) => `${fault.kind} ${fault.name}`);
-  const more = around.length === 0 ? '' : ` It also fails with ${formatList(around, 'or')}.`;
+  const around = locations.filter((one) => one.lost.length > 0 && isInside(cluster, point, one));
+  const names = around.map(({ fault }) => `${fault.kind} ${fault.name}`);
+  const futile = point.recovery ? describeFutileFailover(around[0]?.despiteFailover) : '';
+  const then = futile === '' ? '' : ` In that case, ${futile.replace(/^A/, 'a')}`;
+  const more = around.length === 0 ? '' : ` It also fails with ${formatList(names, 'or')}.${then}`;
   const message = `${describePoint(point)}.${more} ${adviceOn(cluster, point)}`;
   return [singlePointFinding(message, blockHeaderOf(storage))];
 }
@@ -156,13 +158,23 @@ function linkFinding(cluster: Cluster, point: SingleFault): readonly Finding[] {
   return [singlePointFinding(message, blockHeaderOf(link.sites[1]))];
 }
 
+/** Returns the link that a finding of this rule is about. Its place cannot tell it from a finding about a site. */
+export function linkOfFinding(cluster: Cluster, { message }: Finding): SiteLink | undefined {
+  return siteLinks(cluster).find((link) => message.startsWith(`${capitalised(describeLink(link))} is a single point`));
+}
+
+/** `withStorage`: what stays down for another reason than `lost`, and is explained at a storage of the site or rack. */
+type LocationPoint = SingleFault & { readonly withStorage: readonly Loss[] };
+
 /** Sites and racks that fail for the same reason are one finding, at the worst of them. */
-function locationFinding(cluster: Cluster, points: readonly SingleFault[]): readonly Finding[] {
+function locationFinding(cluster: Cluster, points: readonly LocationPoint[]): readonly Finding[] {
   const [worst, ...others] = points.toSorted((one, other) => other.lost.length - one.lost.length);
   const element = allLocations(cluster).find(({ kind, key }) => kind === worst?.fault.kind && key === worst.fault.key);
   if (!worst || !element) return [];
   const more = others.length === 0 ? '' : ` The same applies to ${formatList(others.map(({ fault }) => fault.name))}.`;
-  const message = `${describePoint(worst)}, because ${describeReason(worst.lost)}. ${adviceOn(cluster, worst)}${more}`;
+  const names = formatSomeNames(worst.withStorage.map(({ service }) => service));
+  const also = worst.withStorage.length === 0 ? '' : ` The loss of its storage also keeps ${names} down.`;
+  const message = `${describePoint(worst)}, because ${describeReason(worst.lost)}.${also} ${adviceOn(cluster, worst)}${more}`;
   return [singlePointFinding(message, blockHeaderOf(element))];
 }
 
@@ -183,14 +195,15 @@ export function* singlePointsOfFailure(
   const storages = results.filter(({ fault }) => findingsByKind[fault.kind] === 'storage');
   const locations = results.filter(({ fault }) => findingsByKind[fault.kind] === 'location');
   const isWitnessAdvised = advisesWitness(design);
-  const byReason = new Map<DownReason, SingleFault[]>();
+  const byReason = new Map<DownReason, LocationPoint[]>();
   for (const point of locations) {
     const inside = storages.filter((storage) => isInside(cluster, storage, point));
-    const withStorage = new Set(inside.flatMap(({ lost }) => lost.map(({ service }) => service)));
-    const lost = point.lost.filter(({ service }) => !withStorage.has(service));
-    const why = lost[0]?.why;
+    const ofStorages = new Set(inside.flatMap(({ lost }) => lost.map(({ service }) => service)));
+    const why = point.lost.find(({ service }) => !ofStorages.has(service))?.why;
+    const withStorage = point.lost.filter((loss) => ofStorages.has(loss.service) && loss.why !== why);
+    const lost = point.lost.filter((loss) => !withStorage.includes(loss));
     if (why && !(why === 'quorum' && isWitnessAdvised))
-      byReason.set(why, [...(byReason.get(why) ?? []), { ...point, lost }]);
+      byReason.set(why, [...(byReason.get(why) ?? []), { ...point, lost, withStorage }]);
   }
   const links = results.filter(
     ({ fault, lost }) => fault.kind === 'link' && !(lost[0]?.why === 'quorum' && isWitnessAdvised),

@@ -1,5 +1,6 @@
 /** The findings that the panel lists below a diagram, with their fixes and the views that they concern. */
 
+import { linkOfFinding, singlePointCode } from '../../../analysis/rules/design/single-point-of-failure';
 import { shapesOfFindings } from '../../../diagram/anchors';
 import type { ViewName } from '../../../diagram/diagram';
 import { deviceId, ids, parseId } from '../../../diagram/ids';
@@ -56,7 +57,10 @@ export function summarizeFindings({ design, findings }: Analysis): FindingsView 
     return subjects[view].kinds.some((one) => one === kind);
   };
   const elementToFail = (finding: Finding): string | undefined => {
-    if (finding.code === 'design/single-point-of-failure') return inOverview(finding);
+    if (finding.code === singlePointCode) {
+      const link = linkOfFinding(cluster, finding);
+      return link ? ids.link(link.sites[0].name, link.sites[1].name) : inOverview(finding);
+    }
     return finding.code.endsWith('/single-path') ? switchOf.get(inNetwork(finding) ?? '') : undefined;
   };
   const byView = (['overview', 'dependencies', 'storage', 'network'] as const).map((view) => ({

@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest';
+import { linkOfFinding } from '../../../src/analysis/rules/design/single-point-of-failure';
+import { simulationFindings } from '../../../src/analysis/rules/rules';
+import { formatRounded } from '../../../src/model/duration';
+import { writeRunbook } from '../../../src/presentation/report/report';
+import { recoveryView } from '../../../src/presentation/result/recovery';
+import { describePhases } from '../../../src/presentation/timeline/story';
+import { runViewOf } from '../../../src/presentation/timeline/view';
+import { runToEnd } from '../../../src/util/slices';
+import { clusterOf, designOf } from '../../support/design';
+import { runOf } from '../../support/result';
+import { databaseDesign, replicaDesign } from './designs';
+
+/** Two nodes in North, and in South one that is too small for the virtual machine. The witness is in South. */
+const smallSouth = replicaDesign()
+  .replace('version =', 'witness_site = South  version =')
+  .replace(
+    'node S1 { site = South }',
+    'node N2 { site = North }\nnode S1 { site = South  memory = 6GB }\nnode S2 { site = South  memory = 6GB }',
+  )
+  .replace('[N1]', '[N1, N2]');
+const futile = 'A forced failover would not bring back ERP: no node has enough free memory.';
+const link = 'at 0s disconnect site North from site South';
+
+/** Three nodes with a vote, so that the witness in London has none. */
+const oddVotes = databaseDesign()
+  .replace('node_weight = 0', '')
+  .replace('version =', 'witness_site = London  quorum { witness = "account" }  version =');
+
+function findingsOf(text: string) {
+  const design = designOf(text);
+  return runToEnd(simulationFindings(design, [])).map((finding) => ({
+    message: finding.message,
+    link: linkOfFinding(design.cluster, finding)?.name,
+  }));
+}
+
+describe('a forced failover that would not help', () => {
+  it('is named in the result and the runbook', () => {
+    expect(runToEnd(recoveryView(...runOf(smallSouth, 'at 0s fail site North')))?.repairs).toContain(futile);
+    expect(runToEnd(writeRunbook(clusterOf(smallSouth), ''))).toContain(futile);
+  });
+
+  it('is named in the finding of a link', () => {
+    expect(findingsOf(smallSouth).find((one) => one.link === 'North to South')?.message).toContain(futile);
+  });
+});
+
+describe('the words about a lost site', () => {
+  it('name every role in its finding', () => {
+    const design = `${smallSouth.replace('witness_site = South', 'witness_site = North')}
+group Files { owner = N1  resource Service { type = "Generic Service" } }`;
+    const site = findingsOf(design).find(({ message }) => message.startsWith('Site North'));
+    expect(site?.message).toContain('ERP and Files stay down');
+    expect(site?.link).toBeUndefined();
+  });
+
+  it('name every node, and only the votes that were counted', () => {
+    const phases = describePhases(...runOf(oddVotes, 'at 0s fail site London'));
+    expect(phases[0]?.sentence).toContain('DB1 and DB2 lose power.');
+    expect(phases.at(-1)?.sentence).toContain('Without the votes of DB1 and DB2, it');
+  });
+
+  it('give the last phase after a repair the time that it shows', () => {
+    const steps = 'at 5m force quorum on node DR; at 10m force failover of Sales to DR; at 20m repair site London';
+    const [cluster, run] = runOf(databaseDesign(), `at 0s fail site London; ${steps}`);
+    expect(describePhases(cluster, run).at(-1)?.when).toBe(formatRounded(run.events.at(-1)?.time_ms ?? 0));
+  });
+
+  it('tell a rejected node without quorum from one without power', () => {
+    const { phases } = runViewOf(...runOf(smallSouth, link), { run: '', session: '' });
+    const rows = phases.flatMap(({ decisions }) => decisions.flatMap(({ candidates }) => candidates));
+    expect(rows.find(({ node }) => node === 'N2')?.rule).toBe('rejected: up, but no quorum');
+  });
+});
+
+describe('the words about a lost storage', () => {
+  it('say how long a virtual machine stays paused', () => {
+    const view = runToEnd(recoveryView(...runOf(replicaDesign(), 'at 0s fail storage NorthSAN')));
+    expect(view?.plan?.outcome).toContain('after a pause of 30 min, ERP is turned off and must boot first');
+  });
+
+  it('ask to bring a role online after the repair', () => {
+    const design = `cluster C { version = "2022" }\nnode A\nnode B\nstorage SAN\ndisk D { storage = SAN }
+group Files { owner = A  physical_disk D  generic_service S { depends_on = D } }`;
+    expect(runToEnd(recoveryView(...runOf(design, 'at 0s fail storage SAN')))?.repairs).toContain(
+      'Repair storage SAN. Then bring the role online',
+    );
+  });
+});
