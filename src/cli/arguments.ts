@@ -189,7 +189,7 @@ function addCapacity(program: Command, onCall: OnCall): void {
     .addOption(formatOption(['text', 'json', 'design']))
     .addHelpText(
       'after',
-      '\nExit status: 0 for every answer, also if the nodes are not enough (verify tests that);\n1 if the design has errors or cannot be written; 2 invalid arguments or unreadable file.',
+      '\nExit status: 0 for every answer, also if the nodes are not enough (verify tests that);\n1 if the design cannot be simulated or written; 2 invalid arguments or unreadable file.',
     );
   withCapacityOptions(command).action((file: string, options: Omit<CapacityCall, 'command' | 'file'>) => {
     onCall({ command: 'capacity', file, ...options });

@@ -30,6 +30,8 @@ interface TestCase {
   readonly output?: string;
   readonly failure?: Problem;
   readonly error?: Problem;
+  /** Why it was not tested. */
+  readonly skipped?: string;
 }
 
 /** Combines several problems: the message is the first one, with the number of the others. */
@@ -42,17 +44,19 @@ function combineProblems(type: string, messages: readonly string[], lines: reado
 /** Real times of the scenarios that were run, in ms. */
 export type TestTimes = ReadonlyMap<ScenarioResult, number>;
 
-function caseOf(result: ScenarioResult, times: TestTimes): TestCase {
+function caseOf(result: ScenarioResult, times: TestTimes, fileNotes: readonly string[]): TestCase {
   const {
     name,
     duration_ms,
     expectations,
+    not_tested,
+    notes = [],
     result: { headline },
   } = result;
   const output = `${headline}. Simulated time: ${formatRounded(duration_ms)}`;
-  const ran = { name, took_ms: times.get(result) ?? 0, output };
+  const ran = { name, took_ms: times.get(result) ?? 0, output: [output, ...notes, ...fileNotes].join('\n') };
   const failed = expectations.filter(({ passed }) => !passed);
-  if (failed.length === 0) return ran;
+  if (failed.length === 0) return not_tested === undefined ? ran : { ...ran, skipped: `Not tested: ${not_tested}` };
   const messages = failed.map(({ text, detail }) => `expect ${text}: ${detail}`);
   const lines = failed.map(({ file, range: { start } }, index) => {
     return `${file}:${start.line + 1}:${start.character + 1}: ${messages[index] ?? ''}`;
@@ -67,8 +71,8 @@ function refusedCaseOf({ name, message, file, range: { start } }: RefusedScenari
 }
 
 function casesOf(result: FileResult, times: TestTimes): readonly TestCase[] {
-  const { file, scenarios, errors = [], refused = [] } = result;
-  const cases = [...scenarios.map((one) => caseOf(one, times)), ...refused.map(refusedCaseOf)];
+  const { file, scenarios, errors = [], refused = [], notes = [] } = result;
+  const cases = [...scenarios.map((one) => caseOf(one, times, notes)), ...refused.map(refusedCaseOf)];
   const [first] = errors;
   if (!first) return cases;
   const messages = errors.map(({ message, range }) => `line ${range.start.line + 1}: ${message}`);
@@ -98,20 +102,23 @@ function classNameOf(file: string): string {
 }
 
 function totals(cases: readonly TestCase[]): Attributes {
+  const skipped = cases.filter((one) => one.skipped !== undefined).length;
   return {
     tests: cases.length,
     failures: cases.filter(({ failure }) => failure).length,
     errors: cases.filter(({ error }) => error).length,
+    ...(skipped > 0 && { skipped }),
     time: secondsOf(cases.reduce((sum, { took_ms }) => sum + took_ms, 0)),
   };
 }
 
-function caseElement(classname: string, { name, took_ms, output, failure, error }: TestCase): Tree {
+function caseElement(classname: string, { name, took_ms, output, failure, error, skipped }: TestCase): Tree {
   const problems = Object.entries({ failure, error }).flatMap(([tag, problem]) => {
     return problem ? element(tag, { message: problem.message, type: problem.type }, [problem.lines.join('\n')]) : [];
   });
+  const skips = skipped === undefined ? [] : [element('skipped', { message: skipped }, [])];
   const texts = output === undefined ? [] : [element('system-out', {}, [output])];
-  return element('testcase', { classname, name, time: secondsOf(took_ms) }, [...problems, ...texts]);
+  return element('testcase', { classname, name, time: secondsOf(took_ms) }, [...problems, ...skips, ...texts]);
 }
 
 /** Converts a test report to JUnit XML: a suite for each file, a case for each scenario. */
@@ -144,6 +151,8 @@ export interface FileResult {
   readonly scenarios: readonly ScenarioResult[];
   readonly errors?: readonly Diagnostic[];
   readonly refused?: readonly RefusedScenarioResult[];
+  /** Says that the design has errors that do not prevent a run. */
+  readonly notes?: readonly string[];
 }
 
 /** The output of `test --format json`. `passed` and `failed` count scenarios. */

@@ -164,6 +164,8 @@ export interface ExpectationResult {
   readonly detail: string;
   /** Set if the expectation was met for a time, but did not last. */
   readonly lapsed?: true;
+  /** Set if it passed only because it does not count an earlier outage. */
+  readonly note?: string;
 }
 
 /** The output of `simulate --format json`. */
@@ -195,10 +197,14 @@ export interface ScenarioResult {
   readonly expectations: readonly ExpectationResult[];
   readonly duration_ms: number;
   readonly result: ResultJson;
+  /** Why a scenario that passed proves nothing. */
+  readonly not_tested?: string;
+  /** What its verdict does not show: refused actions, and outages that an expectation does not count. */
+  readonly notes?: readonly string[];
 }
 
-function judged({ text, place, passed, detail, lapsed }: ExpectationVerdict, locate: Locate): ExpectationResult {
-  return { text, ...locate(place), passed, detail, ...(lapsed && { lapsed }) };
+function judged({ text, place, passed, detail, lapsed, note }: ExpectationVerdict, locate: Locate): ExpectationResult {
+  return { text, ...locate(place), passed, detail, ...(lapsed && { lapsed }), ...(note !== undefined && { note }) };
 }
 
 /** Converts an event to the JSON printed by `simulate`: without changes, with the candidates of decisions. */

@@ -61,7 +61,10 @@ export function lexInvalid(text: string, at: number, tokens: Token[], push: Push
     lexUnquoted(word, at, push, report);
     return at + word.length;
   }
-  report(`Unexpected '${bad}'. Put text in straight double quotation marks ("…").`, at, end);
+  const advice = /^<=?$/.test(bad)
+    ? "For a limit of time, write 'below' or 'within'."
+    : 'Put text in straight double quotation marks ("…").';
+  report(`Unexpected '${bad}'. ${advice}`, at, end);
   push('bad', at, end, bad);
   return end;
 }

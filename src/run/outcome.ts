@@ -51,6 +51,8 @@ export interface ExpectationVerdict {
   readonly settled_ms: number;
   /** It held for a time, but did not last until the end of its period. */
   readonly lapsed?: true;
+  /** Says from when it counts, if it passed only because an outage was before that time. */
+  readonly note?: string;
 }
 
 /** A condition on a state, and a description of what was found. */
@@ -65,11 +67,15 @@ function sameName(left: unknown, right: string): boolean {
   return typeof left === 'string' && left.toLowerCase() === right.toLowerCase();
 }
 
-function describerOf(cluster: Cluster, subject: Subject): Claim['describe'] {
+function describerOf(cluster: Cluster, subject: Subject, expected: string): Claim['describe'] {
+  const machine = expected === 'serving' ? machineSubject(cluster, subject) : undefined;
   return (state) => {
     const word = formatState(String(stateOf(cluster, state, subject) ?? 'unknown'));
     const place = locationOfSubject(cluster, state, subject);
-    return place === null ? word : `${word} on ${String(place)}`;
+    const reported = place === null ? word : `${word} on ${String(place)}`;
+    const actual = machine && word === 'online' ? state.get('virtual_machine', machine.name, 'state') : 'serving';
+    if (actual === 'serving') return reported;
+    return actual === 'starting' ? `${reported} (still booting)` : `not serving, although reported as ${reported}`;
   };
 }
 
@@ -96,7 +102,7 @@ function claimOf(cluster: Cluster, term: ExpectTerm): Claim | undefined {
     holds: (state) =>
       isInState(cluster, state, subject, term.state.text) &&
       (on === undefined || isOn(cluster, state, subject, on.text)),
-    describe: describerOf(cluster, subject),
+    describe: describerOf(cluster, subject, term.state.text),
   };
 }
 
@@ -281,6 +287,21 @@ function checkTerm(
   return checkOutage(run, term, window, input.until_ms !== undefined || timed);
 }
 
+/** Names an outage that `always` or `within` would not allow, but that was over before the `at` line from which they count. */
+function describeUncounted(
+  run: RunRecord,
+  { statement: { term, time }, since_ms }: TimedExpectation,
+): string | undefined {
+  if (since_ms === 0 || !time || time.kind === 'at') return undefined;
+  if (term?.kind !== 'state' || term.on !== undefined || !isAvailable(term.state.text)) return undefined;
+  const subject = findSubject(run.cluster, term.subject);
+  if (!subject) return undefined;
+  const allowed_ms = time.kind === 'always' ? 0 : (durationOf(time.duration) ?? 0);
+  const gap = gapsFor(run, subject).find(({ from_ms, to_ms }) => to_ms <= since_ms && to_ms - from_ms > allowed_ms);
+  if (!gap) return undefined;
+  return `It counts from the 'at' line above it, at ${formatRounded(since_ms)}. Before that, ${subject.name} was down for ${formatRounded(gap.to_ms - gap.from_ms)}. To test the whole run, use 'expect no outage of' or 'expect outage of … below'.`;
+}
+
 /**
  * Checks an expectation: within a time, at a time, always, or at the end. If the run was ended at a given
  * time, an open outage counts up to it, and not indefinitely.
@@ -289,5 +310,6 @@ export function checkExpectations(run: RunRecord, expectation: TimedExpectation,
   const { statement, text, place, since_ms } = expectation;
   const judgement = statement.term && checkTerm(run, statement.term, expectation, input);
   const unknown: Judgement = { passed: false, detail: 'the design has no such element', settled_ms: since_ms };
-  return { text, place, ...(judgement ?? unknown) };
+  const note = judgement?.passed ? describeUncounted(run, expectation) : undefined;
+  return { text, place, ...(judgement ?? unknown), ...(note !== undefined && { note }) };
 }

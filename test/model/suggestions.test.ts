@@ -73,7 +73,8 @@ describe("an administrator's word gets one error, whose fix writes the word of t
 
 describe('a number without a unit gets the likely unit first', () => {
   it.each([
-    ['memory = 4GB', 'memory = 4096', 'Write 4096MB'],
+    ['memory = 4GB', 'memory = 4096', 'Write 4GB'],
+    ['memory = 4GB', 'memory = 1536', 'Write 1536MB'],
     ['memory = 4GB', 'memory = 16', 'Write 16GB'],
     ['memory = 64GB', 'memory = 512', 'Write 512GB'],
     ['memory = 4GB', 'memory = 4294967296', 'Write 4GB'],
@@ -81,5 +82,37 @@ describe('a number without a unit gets the likely unit first', () => {
     ['failover_period = 6h', 'failover_period = 6', 'Write 6h'],
   ])('%s, written as %s', (right, written, title) => {
     expect(errorsIn(design.replace(right, written)).map(({ fixes }) => fixes[0]?.title)).toEqual([title]);
+  });
+});
+
+describe('the first error says what to write', () => {
+  const role = (text: string): string => `group H { ${text}  virtual_machine W { memory = 1GB } }`;
+  it.each([
+    ['network N { role = "Cluster only" }', 'one of', 'Write cluster', true],
+    ['network N { role = 3 }', 'one of', 'Write cluster_and_client', true],
+    ['network N { role = storage }', 'none for iSCSI', 'Write none', false],
+    ['network N { role = management }', 'for management', 'Write cluster_and_client', false],
+    ['storage S { kind = FC }', 'one of', 'Write fibre_channel', true],
+    ['node N { memory = 64GB  node_weight = false }', '0 or 1', 'Write 0', true],
+    ['node N { memory = 64GB  sockets = 2 }', 'cores of all sockets', undefined, undefined],
+    ['disk E { storage = SAN  letter = Q }', 'Write volume', 'Change to volume', true],
+    ['disk E { storage = SAN  path = "Q:" }', 'Write volume', 'Change to volume', true],
+    ['virtual_machine W { memory = 1GB  gen = 2 }', 'generation', 'Change to generation', true],
+    ['virtual_machine W { memory = 1GB  tpm = shared }', 'virtual_tpm', 'Change to virtual_tpm', true],
+    [role('auto_failback = prevent'), 'true or false', 'Write false', true],
+    [role('depends_on = G'), 'starts_after', 'Change to starts_after = [G]', false],
+    [role('requires = [V]'), 'starts_after', 'Change to starts_after = [G]', false],
+    [role('depends_on = V or W'), 'starts_after', undefined, undefined],
+    ['scenario S { expect outage of V < 5m }', "'below'", 'Change to expect outage of V below 5m', true],
+  ])('%s', (text, words, title, preferred) => {
+    const [first] = errorsIn(design + text).filter(({ code }) => code.startsWith('language/'));
+    expect(first?.message).toContain(words);
+    expect([first?.fixes[0]?.title, first?.fixes[0]?.preferred]).toEqual([title, preferred]);
+  });
+
+  it('offers the disk with the name of an undeclared volume first', () => {
+    const disks = ['Vol1', 'Vol2'].map((name) => `disk ${name} { storage = SAN  shared_volume = true }\n`);
+    const [error] = errorsIn(design.replace('Volume1\\v.vhdx', 'Vol2\\v.vhdx') + disks.join(''));
+    expect(error?.fixes.find(({ title }) => title.startsWith('Declare'))?.title).toMatch(/on disk Vol2$/);
   });
 });

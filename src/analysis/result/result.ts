@@ -6,7 +6,7 @@
 import type { Cluster } from '../../model/cluster';
 import { historyOf } from '../../run/history';
 import { candidatesOf } from '../../run/placements';
-import { endState } from '../../run/state';
+import { endState, type ClusterState } from '../../run/state';
 import { eventOf, subjectKey, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { groupBy } from '../../util/arrays';
@@ -96,12 +96,21 @@ function isRecoveryStep(run: Run, action: TraceEvent, wasStoppedByFailure: (acti
   return historyOf(run).at(action.id).get('node', action.subject.name, 'state') === 'quarantined';
 }
 
-function untestedAtEnd(cluster: Cluster, run: Run): UntestedFaults | undefined {
-  const state = endState(run);
+function untestedIn(cluster: Cluster, state: ClusterState): UntestedFaults | undefined {
   const failed = possibleFaults(cluster, ['network', 'switch', 'adapter']).filter(
     ({ kind, name }) => state.get(kind, name, 'state') === 'down',
   );
   return untestedAmong(cluster, failed)[0];
+}
+
+/** Returns failures of a run whose effect the design does not describe, even if they are repaired before its end. */
+export function untestedDuring(cluster: Cluster, run: Run): UntestedFaults | undefined {
+  for (const event of run.events) {
+    const isRepair = event.kind === 'action' && /^repair (?:network|switch|adapter)/.test(formOf(run, event) ?? '');
+    const untested = isRepair ? untestedIn(cluster, historyOf(run).at(event.id)) : undefined;
+    if (untested) return untested;
+  }
+  return runResult(cluster, run).untested;
 }
 
 /** Returns the storages, servers and disks that are unavailable at the end of a run. A disk that waits for its replica has not failed itself. */
@@ -163,7 +172,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
   );
   const dataLoss = run.events.filter(({ details }) => details?.['may_lose_data'] === true);
   const failedExpectations = run.verdicts.filter(({ passed }) => !passed).length;
-  const untested = untestedAtEnd(cluster, run);
+  const untested = untestedIn(cluster, endState(run));
   const { isClusterRunning } = outcome;
   const isClean = dataLoss.length + recoverySteps.length + refused.length + failedExpectations === 0;
   const isComplete = !untested && !isCutShort;

@@ -157,7 +157,15 @@ function checkMachineOnNodes(
       );
     }
   }
-  const small = nodes.filter((node) => nodeMb(node) < machineMb(machine));
+  const unknown = nodes.filter(({ values }) => values.memory === undefined);
+  if (unknown.length > 0) {
+    addCheck(
+      'warning',
+      `The design has no valid memory for ${formatSomeNames(unknown)}, so ${machine.name} may not fit there.`,
+      blockLabelOf(machine),
+    );
+  }
+  const small = nodes.filter((node) => node.values.memory !== undefined && nodeMb(node) < machineMb(machine));
   if (small.length > 0) {
     addCheck(
       'warning',

@@ -68,7 +68,9 @@ export function intendedActions(line: LooseLine, earlierVerb: string | undefined
   const { names, keywords, withoutTimes } = line;
   const at = keywords.findIndex((word) => verbs.has(word));
   const [verb = '', others] = [keywords[at], keywords.toSpliced(at, 1)];
-  const related = relatedVerbs[verb] ?? [verb];
+  // What has no power cannot restart, so it is switched on again.
+  const isOff = verb === 'restart' && (earlierVerb === 'fail' || earlierVerb === 'shutdown');
+  const related = isOff ? ['repair', 'start', verb] : (relatedVerbs[verb] ?? [verb]);
   const fitting = related
     .flatMap((one) => wordings.filter(([first]) => first === one))
     .filter((wording) => hasKeywords(wording, others) && fitsSlots(wording, names));

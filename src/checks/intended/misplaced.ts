@@ -8,7 +8,7 @@ import { writeName } from '../../language/tokens';
 import type { Attribute, Block, Value } from '../../language/tree';
 import { readValue } from '../../model/bind/read-value';
 import { createReporter, type ReferenceUse } from '../../model/bind/report';
-import { attributeNamed } from '../../model/bind/suggestions';
+import { attributeNamed, isDependsOn } from '../../model/bind/suggestions';
 import type { Cluster } from '../../model/cluster';
 import {
   attributeIn,
@@ -140,6 +140,33 @@ function asQuorumAttribute({ text }: Declaration, span: Span, value: Value): Mis
   return { span, name, rest: `= ${written}`, value };
 }
 
+/** Returns the names in a value such as `A and B` or `[A, B]`. */
+function namesIn(value: Value): readonly string[] {
+  if (value.kind === 'list') return value.items.flatMap(namesIn);
+  if (value.kind === 'and' || value.kind === 'or') return value.operands.flatMap(namesIn);
+  return value.kind === 'name' || value.kind === 'string' ? [value.text] : [];
+}
+
+/**
+ * Returns the fixes for a `depends_on` of a role that names another role or one of its resources, which no resource can
+ * depend on. Undefined for any other attribute. A start order is weaker than a dependency, so the user decides.
+ */
+function startOrderFixes(cluster: Cluster, at: BlockAt, { name, value, span }: Attribute): readonly Fix[] | undefined {
+  const { block, declaration } = at;
+  if (block.keyword.text !== 'group' || !value || !isDependsOn(name.text)) return undefined;
+  const own = block.label?.text.toLowerCase();
+  const names = namesIn(value).map((one) => one.toLowerCase());
+  const others = names.flatMap((key) => {
+    const role = cluster.groups.get(cluster.resources.get(key)?.group ?? key);
+    return role && role.key !== own ? writeName(role.name) : [];
+  });
+  if (others.length === 0) return undefined;
+  if (others.length < names.length || value.kind === 'or' || attributeIn(block, 'starts_after')) return [];
+  const newText = `starts_after = [${[...new Set(others)].join(', ')}]`;
+  const edits = [{ place: { declaration, span }, newText }];
+  return containsComment(declaration, span) ? [] : [{ title: `Change to ${newText}`, preferred: false, edits }];
+}
+
 /** Returns the fixes for an attribute that its block does not have. None if it is only another word for one that it has. */
 export function attributeMoves(cluster: Cluster, nesting: Nesting, attribute: Attribute): readonly Fix[] {
   const [{ block, declaration }] = nesting;
@@ -147,6 +174,8 @@ export function attributeMoves(cluster: Cluster, nesting: Nesting, attribute: At
   const schema = blockSchema(block.keyword.text);
   if (!value || !schema || schema.statements || attributeNamed(name.text, schema) !== undefined) return [];
   if (containsComment(declaration, { start: span.start, end: value.span.start })) return [];
+  const startOrder = startOrderFixes(cluster, nesting[0], attribute);
+  if (startOrder) return startOrder;
   const textOf = ({ start, end }: Span): string => declaration.text.slice(start, end);
   if (name.text.toLowerCase() === 'quorum')
     return moveFixes(cluster, nesting, asQuorumAttribute(declaration, span, value));

@@ -18,7 +18,7 @@ import {
   type OnProgress,
 } from '../call';
 import { readSource, readToRun } from '../io/read';
-import { namedJson, notRunOutcome, runWithProgress, subjectOfText, untestedJson } from './common';
+import { namedJson, notRunOutcome, runWithProgress, subjectOfText, untestedJson, withDesignErrors } from './common';
 
 const minute_ms = 60_000;
 
@@ -72,7 +72,10 @@ export function availabilityCommand(call: AvailabilityCall, stdin: Uint8Array, o
     'combinations simulated',
     onProgress,
   );
-  return printedOutcome(call.format === 'json' ? formatJson(report(found)) : availabilityText(cluster, found), true);
+  return printedOutcome(
+    call.format === 'json' ? formatJson(report(found)) : withDesignErrors(availabilityText(cluster, found), design),
+    true,
+  );
 }
 
 /** Creates the JSON output. Every combination up to the order is checked, so the list is complete. */
@@ -101,7 +104,9 @@ export function cutSetsCommand(call: CutSetsCall, stdin: Uint8Array, onProgress:
     onProgress,
   );
   return printedOutcome(
-    call.format === 'json' ? formatJson(describeCutSets(found)) : cutSetsText(cluster, found, kinds),
+    call.format === 'json'
+      ? formatJson(describeCutSets(found))
+      : withDesignErrors(cutSetsText(cluster, found, kinds), design),
     true,
   );
 }

@@ -37,7 +37,7 @@ import {
   type OnProgress,
 } from '../call';
 import { encodeSources, gatherSources, readSource, readToRun, refuseStandardInput, type SourceFile } from '../io/read';
-import { hostNamed, notRunOutcome, runWithProgress } from './common';
+import { hostNamed, notRunOutcome, runWithProgress, withDesignErrors } from './common';
 
 function limitReport({ why, after, actions, service, needsMb, largestFreeMb }: CapacityLimit): object {
   return {
@@ -278,8 +278,6 @@ export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgres
     const smallestMb = runWithProgress(work, 'failures simulated', onProgress);
     return printedOutcome(formatJson(report(cluster, answers, more(), smallestMb, alternatives)), true);
   }
-  return printedOutcome(
-    capacityText(cluster, answers, isOnlySizing(call) ? undefined : more(), firstTopic(call), alternatives),
-    true,
-  );
+  const text = capacityText(cluster, answers, isOnlySizing(call) ? undefined : more(), firstTopic(call), alternatives);
+  return printedOutcome(withDesignErrors(text, design), true);
 }

@@ -4,13 +4,18 @@
 
 import type { UntestedFaults } from '../../analysis/failures/untested';
 import type { Progress } from '../../analysis/progress';
+import { checkDesign } from '../../checks/check';
+import { scenarioAt } from '../../checks/queries/syntax';
 import type { Diagnostic } from '../../interchange/diagnostics';
+import type { Finding } from '../../language/declaration';
 import { parseAction } from '../../language/parser/parse';
 import { isSubjectKind } from '../../language/schema/actions';
 import type { Word } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
 import { durationOf } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
+import { describeErrors } from '../../presentation/assumptions';
 import { describeWhyUntested } from '../../presentation/verdict';
 import { inputOfScenario, problemsOfInput, type RunInput, type TimedAction } from '../../run/input';
 import { findSubject, machineSubject } from '../../run/subjects';
@@ -104,6 +109,16 @@ export function notRunOutcome(
   if (format === 'json') return printedOutcome(formatJson({ version: 1, errors }), false);
   const lines = [...diagnosticLines({ file, diagnostics: errors }), `${what}: fix these errors first.`, ''];
   return printedOutcome(lines.join('\n'), false);
+}
+
+/** Returns the findings outside the scenarios. The checks that simulate are not run. */
+export function designFindings(design: Design): readonly Finding[] {
+  return checkDesign(design).filter(({ place }) => scenarioAt(place) === undefined);
+}
+
+/** Ends the text of an answer with a sentence about the errors of the design, if it has any. */
+export function withDesignErrors(text: string, design: Design): string {
+  return [text, ...describeErrors(designFindings(design)).map((sentence) => `${sentence}\n`)].join('\n');
 }
 
 /** Maximum number of progress messages of a task. */

@@ -13,7 +13,7 @@ import { describeImpossible, describeObstacles } from '../../presentation/mainte
 import { maintenanceText } from '../../presentation/maintenance/text';
 import { printedOutcome, formatJson, type CommandOutcome, type MaintenanceCall, type OnProgress } from '../call';
 import { readSource, readToRun, refuseInputAsOutput } from '../io/read';
-import { hostNamed, notRunOutcome, runWithProgress } from './common';
+import { hostNamed, notRunOutcome, runWithProgress, withDesignErrors } from './common';
 
 function moveReport({ machine, to, mode, ms }: MaintenanceMove): object {
   return { vm: machine, to, mode, ms };
@@ -80,7 +80,7 @@ export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onP
   const plan = runWithProgress(work, 'steps planned and checked', onProgress);
   const texts = {
     json: () => formatJson(report(plan)),
-    text: () => maintenanceText(cluster, plan),
+    text: () => withDesignErrors(maintenanceText(cluster, plan), design),
     scenario: () => maintenanceScenario(cluster, plan),
     powershell: () => maintenanceChecklist(cluster, plan, describeObstacles(plan)),
   };

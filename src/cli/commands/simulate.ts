@@ -1,7 +1,7 @@
 /** `hacluster simulate`: prints one run as text or as JSON. */
 
 import { findRecovery, type Recovery } from '../../analysis/recovery/recovery';
-import { runResult, type Affected } from '../../analysis/result/result';
+import { runResult, untestedDuring, type Affected } from '../../analysis/result/result';
 import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
 import { resultToJson, runToJson, type Locate } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
@@ -19,7 +19,7 @@ import { runToEnd } from '../../util/slices';
 import { formatSome } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type SimulateCall } from '../call';
 import { readSource, readToRun } from '../io/read';
-import { inputOfActions, inputOfName, refuseProblems } from './common';
+import { inputOfActions, inputOfName, refuseProblems, withDesignErrors } from './common';
 import { diagnosticLines } from './diagnostics';
 
 const usage = 'Use --scenario NAME or --at "0s fail node NAME"';
@@ -52,7 +52,10 @@ export function simulateCommand(call: SimulateCall, stdin: Uint8Array): CommandO
   refuseProblems(cluster, input, file);
   const result = run(cluster, { ...input, seed: seed ?? input.seed, until_ms: until });
   const isSuccess = result.verdicts.every(({ passed }) => passed);
-  const text = format === 'json' ? runJson(cluster, result, locatorOf(documents)) : runText(cluster, result);
+  const text =
+    format === 'json'
+      ? runJson(cluster, result, locatorOf(documents))
+      : withDesignErrors(runText(cluster, result), design);
   return printedOutcome(text, isSuccess);
 }
 
@@ -117,9 +120,11 @@ function runText(cluster: Cluster, run: Run): string {
   const { input, events, verdicts, waiting, end_ms, bounded } = run;
   const { headline, sentence, notes } = describeResult(cluster, run, findRecovery(cluster, run));
   const { affected, reasonOf } = runResult(cluster, run);
-  const verdictLines = verdicts.map(
-    ({ passed, text, detail }) => `  ${passed ? 'passed' : 'FAILED'}: ${text} (${detail})`,
-  );
+  const met = verdicts.length > 0 && untestedDuring(cluster, run) ? 'NOT TESTED' : 'passed';
+  const verdictLines = verdicts.flatMap(({ passed, text, detail, note }) => [
+    `  ${passed ? met : 'FAILED'}: ${text} (${detail})`,
+    ...(note === undefined ? [] : [`    ${note}`]),
+  ]);
   return [
     input.scenario,
     ...eventLines(events),

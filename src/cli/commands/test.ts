@@ -1,6 +1,6 @@
 /** `hacluster test`: runs the scenarios of designs and checks their expectations. */
 
-import { runResult } from '../../analysis/result/result';
+import { runResult, untestedDuring } from '../../analysis/result/result';
 import { runScenario } from '../../analysis/scenarios';
 import { locatorOf } from '../../interchange/diagnostics';
 import {
@@ -12,11 +12,30 @@ import {
   type TestTimes,
 } from '../../interchange/junit';
 import { resultToJson, scenarioResult, type ExpectationResult, type ScenarioResult } from '../../interchange/run-json';
-import { describeResult } from '../../presentation/result/headline';
+import type { Cluster } from '../../model/cluster';
+import { describeErrors } from '../../presentation/assumptions';
+import { describeRefusal, describeResult } from '../../presentation/result/headline';
+import { describeWhyUntested } from '../../presentation/verdict';
+import type { Run } from '../../run/trace';
 import { countOf } from '../../util/text';
 import { printedOutcome, formatJson, usageErrorOutcome, type CommandOutcome, type TestCall } from '../call';
 import { readSource, readToRun, type SourceFile } from '../io/read';
+import { designFindings } from './common';
 import { diagnosticLines } from './diagnostics';
+
+/** Adds to the result of a scenario what its verdict does not show. */
+function withNotes(cluster: Cluster, run: Run, result: ScenarioResult): ScenarioResult {
+  const untested = result.passed ? untestedDuring(cluster, run) : undefined;
+  const notes = [
+    ...runResult(cluster, run).refused.map(describeRefusal),
+    ...result.expectations.flatMap(({ text, note }) => (note === undefined ? [] : `expect ${text}: ${note}`)),
+  ];
+  return {
+    ...result,
+    ...(untested && { not_tested: describeWhyUntested(untested) }),
+    ...(notes.length > 0 && { notes }),
+  };
+}
 
 /** Runs the scenarios of a file and records the real time of each in `times`. */
 function resultOf(source: SourceFile, times: Map<ScenarioResult, number>): FileResult {
@@ -32,12 +51,13 @@ function resultOf(source: SourceFile, times: Map<ScenarioResult, number>): FileR
     if ('run' in scenarioRun) {
       const { run } = scenarioRun;
       const json = resultToJson(runResult(cluster, run), describeResult(cluster, run).headline);
-      const result = scenarioResult(run, json, locate);
+      const result = withNotes(cluster, run, scenarioResult(run, json, locate));
       times.set(result, performance.now() - start);
       scenarios.push(result);
     } else refused.push({ name: scenario.name, message: scenarioRun.refused, ...locate(scenarioRun.place) });
   }
-  return { file: source.name, scenarios, ...(refused.length > 0 && { refused }) };
+  const notes = scenarios.length > 0 ? describeErrors(designFindings(design)) : [];
+  return { file: source.name, scenarios, ...(refused.length > 0 && { refused }), ...(notes.length > 0 && { notes }) };
 }
 
 const printers: Readonly<Record<TestCall['format'], (report: TestReport, times: TestTimes) => string>> = {
@@ -77,11 +97,21 @@ function expectationLine({ file, range, text, detail }: ExpectationResult): stri
 }
 
 /** A scenario can pass although something stays down, so a result that says more follows it. */
-function scenarioLines({ name, passed, expectations, result }: ScenarioResult): readonly string[] {
+function scenarioLines({
+  name,
+  passed,
+  expectations,
+  result,
+  not_tested,
+  notes = [],
+}: ScenarioResult): readonly string[] {
   return [
-    `${passed ? 'passed' : 'FAILED'}: ${name}`,
+    ...(not_tested === undefined
+      ? [`${passed ? 'passed' : 'FAILED'}: ${name}`]
+      : [`NOT TESTED: ${name}`, `  ${not_tested}`]),
     ...expectations.filter((one) => !one.passed).map(expectationLine),
     ...(result.mark === 'red' || (passed && result.mark === 'amber') ? [`  result: ${result.headline}.`] : []),
+    ...notes.map((note) => `  ${note}`),
   ];
 }
 
@@ -89,16 +119,25 @@ function refusedLines({ name, file, range, message }: RefusedScenarioResult): re
   return [`NOT RUN: ${name}`, `  ${file}:${range.start.line + 1}:${range.start.character + 1}: ${message}`];
 }
 
-function fileLines({ file, scenarios, errors = [], refused = [] }: FileResult): readonly string[] {
+function fileLines({ file, scenarios, errors = [], refused = [], notes = [] }: FileResult): readonly string[] {
   if (errors.length > 0) return [...diagnosticLines({ file, diagnostics: errors }), `${file}: not simulated.`];
-  return [...scenarios.flatMap(scenarioLines), ...refused.flatMap(refusedLines)];
+  return [
+    ...scenarios.flatMap(scenarioLines),
+    ...refused.flatMap(refusedLines),
+    ...notes.map((note) => `${file}: ${note}`),
+  ];
 }
 
 /** Formats a test report: a line for each scenario, its failed expectations below it, and the totals at the end. */
 function testText({ files, passed, failed }: TestReport): string {
   const refused = files.reduce((sum, file) => sum + (file.refused?.length ?? 0), 0);
-  const sum = `${countOf(passed, 'scenario')} passed, ${failed} failed${refused > 0 ? `, ${refused} not run` : ''}.`;
-  const down = files.flatMap(({ scenarios }) => scenarios).filter((one) => one.passed && one.result.mark === 'red');
+  const proven = files
+    .flatMap(({ scenarios }) => scenarios)
+    .filter((one) => one.passed && one.not_tested === undefined);
+  const untested = passed - proven.length;
+  const others = `${untested > 0 ? `, ${untested} not tested` : ''}${refused > 0 ? `, ${refused} not run` : ''}`;
+  const sum = `${countOf(proven.length, 'scenario')} passed, ${failed} failed${others}.`;
+  const down = proven.filter(({ result }) => result.mark === 'red');
   const remark = down.length > 0 ? [`Something stays down in ${countOf(down.length, 'passed scenario')}.`] : [];
   return [...files.flatMap(fileLines), ...remark, sum, ''].join('\n');
 }

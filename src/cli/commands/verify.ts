@@ -5,15 +5,13 @@ import { tryMoves, type MoveTest } from '../../analysis/moves/moves';
 import { checkReserve } from '../../analysis/tolerance/reserve';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { verifyTolerance as verifyDesign, type Verification } from '../../analysis/tolerance/verify';
-import { checkDesign } from '../../checks/check';
-import { scenarioAt } from '../../checks/queries/syntax';
 import type { Finding } from '../../language/declaration';
 import { describeErrors, designAssumptions } from '../../presentation/assumptions';
 import { verificationText } from '../../presentation/tolerance/text';
 import { formatAction } from '../../presentation/verdict';
 import { printedOutcome, formatJson, type CommandOutcome, type OnProgress, type VerifyCall } from '../call';
 import { readSource, readToRun } from '../io/read';
-import { namedJson, notRunOutcome, runWithProgress, untestedJson } from './common';
+import { designFindings, namedJson, notRunOutcome, runWithProgress, untestedJson } from './common';
 
 function verificationJson(
   simulator: FailureSimulator,
@@ -66,7 +64,7 @@ export function verifyCommand(call: VerifyCall, stdin: Uint8Array, onProgress: O
   const lacksNodes = cluster.nodes.all.length === 0 && cluster.virtualMachines.all.length > 0;
   const isSuccess =
     !lacksNodes && found.counterexamples.length === 0 && (moves ?? []).every(({ why }) => why === undefined);
-  const findings = checkDesign(design).filter(({ place }) => scenarioAt(place) === undefined);
+  const findings = designFindings(design);
   const text =
     call.format === 'json'
       ? formatJson(verificationJson(simulator, found, moves, findings))

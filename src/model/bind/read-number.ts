@@ -90,7 +90,9 @@ function withUnits(name: string, schema: NumberSchema, { text, value }: Extract<
   if (isBytes && isWithin(schema, value)) return [writeSize(value)];
   const units = new Set([...likelyUnit(name, schema, value), ...forms[schema.type].units]);
   const valid = [...units].filter((unit) => isWithin(schema, toBaseUnit(schema, value, unit) ?? NaN));
-  return valid.slice(0, value === 0 ? 1 : undefined).map((unit) => text + unit);
+  const isWholeGb = schema.type === 'size' && valid[0] === 'MB' && value > 0 && value % 1024 === 0;
+  const write = (unit: string): string => (isWholeGb && unit === 'MB' ? writeSize(value * sizeUnits.MB) : text + unit);
+  return valid.slice(0, value === 0 ? 1 : undefined).map(write);
 }
 
 /** Hyper-V Manager shows memory in MB, and a duration that must be whole hours is probably given in hours. */

@@ -34,7 +34,11 @@ type Result =
  */
 export function readValue(schema: AttributeSchema, value: Value, context: ReadContext): Result {
   switch (schema.type) {
-    case 'integer':
+    case 'integer': {
+      const truth = schema.max === 1 && value.kind === 'name' ? truths.get(value.text.toLowerCase()) : undefined;
+      if (truth !== undefined) return wrongType(context, value, '0 or 1', truth === 'true' ? '1' : '0');
+      return readNumber(context.name, schema, value, context.reporter);
+    }
     case 'size':
     case 'duration':
     case 'speed':
@@ -78,10 +82,12 @@ const truths: ReadonlyMap<string, string> = new Map([
   ['yes', 'true'],
   ['on', 'true'],
   ['1', 'true'],
+  ['allow', 'true'],
   ['false', 'false'],
   ['no', 'false'],
   ['off', 'false'],
   ['0', 'false'],
+  ['prevent', 'false'],
 ]);
 
 function readBoolean(value: Value, context: ReadContext): boolean | undefined {
@@ -90,12 +96,28 @@ function readBoolean(value: Value, context: ReadContext): boolean | undefined {
   return wrongType(context, value, 'true or false', meant);
 }
 
+/** Reports a purpose such as `storage` in place of the role of a network. It does not decide the role, so no fix is preferred. */
+function wrongNetworkRole(context: ReadContext, value: Value, text: string, expected: string): undefined {
+  const { name, reporter } = context;
+  const isStorage = /iscsi|storage|san/i.test(text);
+  const likely = isStorage ? 'none' : /heartbeat|migration|csv/i.test(text) ? 'cluster' : 'cluster_and_client';
+  const fixes = [...new Set([likely, 'cluster', 'cluster_and_client', 'none'])].map((word) =>
+    reporter.replacement(`Write ${word}`, value.span, word, false),
+  );
+  const advice =
+    'Use none for iSCSI, cluster for heartbeats and live migration, and cluster_and_client for management.';
+  reporter.report('language/wrong-type', `${name} must be ${expected}. ${advice}`, value.span, fixes);
+  return undefined;
+}
+
 function readKeyword(words: readonly string[], value: Value, context: ReadContext): string | undefined {
   const text = isWordValue(value) || value.kind === 'number' ? value.text : undefined;
   const write = (word: string): string => (isBareName(word) ? word : writeString(word));
   if (text !== undefined && words.includes(text) && value.kind === (isBareName(text) ? 'name' : 'string')) return text;
   const expected = `one of ${formatList(words.map(write), 'or')}`;
   const meant = text === undefined ? undefined : suggestValue(text, words);
+  if (meant === undefined && words.includes('cluster_and_client'))
+    return wrongNetworkRole(context, value, text ?? '', expected);
   return wrongType(context, value, expected, meant === undefined ? undefined : write(meant));
 }
 

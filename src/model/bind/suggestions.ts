@@ -18,7 +18,7 @@ const blockSynonyms: Synonyms = {
   disk: ['lun', 'clusterdisk', ...sharedVolumeWords],
   physical_disk: ['disk', 'lun', 'clusterdisk'],
   vhd: ['disk', 'vhdx', 'vmdk', 'harddisk', 'harddrive', 'virtualdisk', 'virtualharddisk'],
-  volume: ['drive', 'partition'],
+  volume: ['drive', 'partition', 'path', 'letter', 'driveletter', 'mountpoint'],
   network: ['vlan', 'subnet', 'clusternetwork'],
   adapter: ['nic', 'hba', 'netadapter', 'networkadapter'],
   quorum: ['witness', 'filesharewitness', 'diskwitness', 'cloudwitness'],
@@ -61,6 +61,8 @@ const attributeSynonyms: Synonyms = {
   auto_failback: ['failback', 'allowfailback'],
   anti_affinity_class_names: ['antiaffinity'],
   node_weight: ['vote', 'votes', 'weight'],
+  virtual_tpm: ['tpm', 'vtpm'],
+  generation: ['gen'],
   version: ['os', 'release', 'windows'],
   guest_os: ['os', 'operatingsystem'],
   tolerates: ['tolerance', 'ftt', 'failurestotolerate'],
@@ -123,18 +125,28 @@ export function suggestRoleSetting(name: string): string | undefined {
     : undefined;
 }
 
+/** Checks whether a name is `depends_on`, or another word for it. */
+export function isDependsOn(name: string): boolean {
+  return attributeNamed(name, blocks.virtual_machine) === 'depends_on';
+}
+
 /** Returns the attribute that a word for a block implies: `csv` is a disk that is a Cluster Shared Volume. */
 export function impliedAttribute(keyword: string): { readonly name: string; readonly value: string } | undefined {
   if (sharedVolumeWords.includes(normalize(keyword))) return { name: 'shared_volume', value: 'true' };
   return antiAffinityWords.includes(normalize(keyword)) ? { name: 'kind', value: 'different_node' } : undefined;
 }
 
-/** The numbers are the values of a role's Priority in PowerShell. */
+/** The numbers are the values of a role's Priority and a network's Role in PowerShell. */
 const valueSynonyms: Synonyms = {
   high: ['3000'],
   medium: ['2000', 'normal'],
   low: ['1000'],
   no_auto_start: ['0'],
+  none: ['0'],
+  cluster: ['1', 'clusteronly'],
+  cluster_and_client: ['3'],
+  fibre_channel: ['fc', 'fiberchannel'],
+  storage_spaces_direct: ['s2d'],
   different_node: ['antiaffinity'],
   same_node: ['affinity'],
 };

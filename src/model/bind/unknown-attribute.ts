@@ -5,7 +5,7 @@ import type { BlockSchema } from '../../language/schema/types';
 import type { Attribute, Block } from '../../language/tree';
 import { capitalised, withArticle } from '../../util/text';
 import type { Reporter } from './report';
-import { suggestAttribute, suggestBlock, suggestInnerBlock, suggestRoleSetting } from './suggestions';
+import { isDependsOn, suggestAttribute, suggestBlock, suggestInnerBlock, suggestRoleSetting } from './suggestions';
 
 interface Advice {
   readonly hint: string;
@@ -29,15 +29,22 @@ function blockWithPath({ name, value }: Attribute, block: Block, reporter: Repor
   const keyword = suggestBlock(name.text, block.keyword.text);
   if (keyword === undefined || blockSchema(keyword)?.label.endsWith('path') !== true) return undefined;
   const hint = ` Write ${keyword} "PATH", without '='.`;
-  if (value?.kind !== 'string' || !/[:\\/]/.test(value.text)) return { hint };
-  const span = { start: name.span.start, end: value.span.start };
+  if (value?.kind !== 'string' && value?.kind !== 'name') return { hint };
+  const isLetter = keyword === 'volume' && /^[a-z]$/i.test(value.text);
+  if (!isLetter && !/[:\\/]/.test(value.text)) return { hint };
+  const span = { start: name.span.start, end: isLetter ? value.span.end : value.span.start };
+  const newText = isLetter ? `${keyword} "${value.text}:"` : `${keyword} `;
   const hasComment = reporter.declaration.comments.some(
     (one) => span.start < one.span.end && one.span.start < span.end,
   );
-  return { hint, fixes: hasComment ? [] : [reporter.replacement(`Change to ${keyword}`, span, `${keyword} `)] };
+  return { hint, fixes: hasComment ? [] : [reporter.replacement(`Change to ${keyword}`, span, newText)] };
 }
 
 function placeHint(name: string, block: Block, schema: BlockSchema): string {
+  if (block.keyword.text === 'group' && isDependsOn(name))
+    return ' To start it after other roles, write starts_after = […]. Only its resources have dependencies.';
+  if (block.keyword.text === 'node' && /sockets$/i.test(name))
+    return ' Write the cores of all sockets together as cores, or the logical processors as processors.';
   const inner = suggestInnerBlock(name, schema);
   if (inner !== undefined) return ` Put it in a ${inner} block.`;
   if (block.keyword.text === 'quorum') return ' Name the disk, file share or account with witness = ….';

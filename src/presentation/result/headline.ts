@@ -107,6 +107,11 @@ interface Caution {
   readonly text: string;
 }
 
+/** Says which action was refused, and why. */
+export function describeRefusal({ action, refusal }: RunResult['refused'][number]): string {
+  return `“${action.text}” was refused. ${refusal.text}.`;
+}
+
 /** Returns the cautions about the events from `first` to `last`, the most serious first. */
 export function cautionsIn(run: Run, result: RunResult, first = 1, last = Infinity): readonly Caution[] {
   const isIn = ({ id }: TraceEvent): boolean => first <= id && id <= last;
@@ -123,9 +128,9 @@ export function cautionsIn(run: Run, result: RunResult, first = 1, last = Infini
             text: `${formatSome(losses)} ${losses.length === 1 ? 'was' : 'were'} forced to fail over to a replica that may lack data.`,
           },
         ]),
-    ...refused.slice(0, maxNotes).map(({ action, refusal }) => ({
+    ...refused.slice(0, maxNotes).map((one) => ({
       brief: `${refused.length === 1 ? 'an action was' : `${refused.length} actions were`} refused`,
-      text: `“${action.text}” was refused. ${refusal.text}.`,
+      text: describeRefusal(one),
     })),
     ...(steps.length === 0
       ? []

@@ -238,7 +238,9 @@ export function stopEmptyNodes(engine: Engine): void {
  * stops, then the host is off, or starts again.
  */
 export function shutDownHost(engine: Engine, node: NodeRun, restarts: boolean, cause: number): void {
-  if (!node.powered) refuseOnNode(engine, node, cause, node.isShutDown ? 'is already shut down' : 'has no power');
+  const advice = restarts ? `: '${node.isShutDown ? 'start' : 'repair'} node' brings it back` : '';
+  if (!node.powered)
+    refuseOnNode(engine, node, cause, (node.isShutDown ? 'is already shut down' : 'has no power') + advice);
   else if (isBooting(node)) refuseOnNode(engine, node, cause, 'is still booting, and can be shut down afterwards');
   else if (engine.shutdowns.has(node)) refuseOnNode(engine, node, cause, 'is already shutting down');
   else {

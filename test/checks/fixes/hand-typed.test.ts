@@ -60,6 +60,7 @@ describe('lines of a scenario', () => {
     ['30s fial CSV1', 'at 30s fail disk CSV1'],
     ['power off HV2 at 5 minutes', 'at 5m fail node HV2'],
     ['at 5 min: shut down HV2', 'at 5m shutdown node HV2'],
+    ['kill HV2 / at 30m reboot HV2', 'at 0s fail node HV2 / at 30m repair node HV2'],
     ['at 2hrs reboot HV1', 'at 2h restart node HV1'],
     ['migrate SQL to HV1 live', 'at 0s move group SQL to HV1 live'],
     ['take SQL offline', 'at 0s offline group SQL'],

@@ -334,6 +334,11 @@ virtual_machine B { memory = 1GB  state = off  host = HV-01  vhd "F:\\b.vhd" }\n
       ['B is on HV-01, but HV-02 will own'],
     ],
     [
+      'nodes whose memory is not known',
+      `${base.replace('node HV-02 { memory = 32GB', 'node HV-02 { memory = 32768')}virtual_machine A { memory = 3GB  state = off  vhd "F:\\a.vhd" }\n`,
+      ['no valid memory for HV-02'],
+    ],
+    [
       'nodes that are too small, and switches that are missing',
       `${base.replace('node HV-02 { memory = 32GB', 'node HV-02 { memory = 4GB  virtual_switches = ["LAN"]')}virtual_machine A { memory = 3GB  state = off  virtual_switches = ["DMZ"]  vhd "F:\\a.vhd" }\n`,
       ['HV-02 does not have enough memory for A', 'HV-02 has no virtual switch DMZ'],

@@ -44,8 +44,10 @@ function crossGroupTerms(bound: BoundDeclaration, design: Checked, resource: Res
 function stray(design: Checked, resource: Resource, provider: Resource, ref: Ref): Found {
   const names = nameIndexOf(design);
   const groupOf = (one: Resource): string => names.spelling('group', one.group) ?? one.group;
+  const isOrder = isVirtualMachine(resource) && isVirtualMachine(provider);
+  const advice = isOrder ? ' For a start order, give the role starts_after instead.' : '';
   return {
-    message: `${resource.name} depends on ${provider.name}, which is in role ${groupOf(provider)}, not in ${groupOf(resource)}: a resource can only depend on resources in its own role, and while the roles are on different nodes, ${resource.name} cannot come online.`,
+    message: `${resource.name} depends on ${provider.name}, which is in role ${groupOf(provider)}, not in ${groupOf(resource)}: a resource can only depend on resources in its own role, and while the roles are on different nodes, ${resource.name} cannot come online.${advice}`,
     place: ref.place,
     related: [{ place: blockLabelOf(provider), message: `${provider.name} is declared here.` }],
     fixes: [...withoutTerm(resource, ref), ...together(design, resource, provider)],

@@ -199,8 +199,10 @@ function declareOnDisk(cluster: Cluster, group: Group | undefined, unknown: Unkn
   const disks = isShared
     ? cluster.disks.all.filter(({ values }) => values.shared_volume)
     : group && disksOf(cluster, group);
+  const hasName = ({ key }: Disk): number => Number(unknown.volume.toLowerCase().endsWith(`\\${key}`));
   return (disks ?? [])
     .filter(({ volumes }) => volumes.length === 0)
+    .sort((one, other) => hasName(other) - hasName(one))
     .slice(0, maxOffered)
     .map((disk) => ({
       title: `Declare ${what} on disk ${disk.name}`,

@@ -1,0 +1,50 @@
+import { describe, expect, it } from 'vitest';
+import { run, soundDesign } from '../run';
+
+const design = String.raw`cluster C { version = "2022"  quorum { witness = "\\FS\W" } }
+network LAN
+network iSCSI { role = none }
+node A { memory = 64GB }
+node B { memory = 64GB }
+storage SAN { kind = iscsi }
+disk D { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
+group G { owner = A  virtual_machine V { memory = 4GB  vhd "C:\ClusterStorage\Volume1\v.vhdx" } }
+`;
+
+const repaired = 'at 0s fail node A; at 30m repair node A';
+
+describe('what the verdict of a scenario does not show', () => {
+  it.each([
+    ['at 0s fail network iSCSI; expect no outage of V', 0, /not tested/i],
+    ['at 0s fail network iSCSI; at 5m repair network iSCSI; expect no outage of V', 0, /not tested/i],
+    [`${repaired}; expect V serving always`, 0, /counts from .* at 30 min\. Before that, V was down for/],
+    [`${repaired}; expect V online within 1m`, 0, /counts from .* at 30 min/],
+    ['at 0s fail node A; at 30m restart node A', 0, /“restart node A” was refused\. .*'repair node'/],
+    ['at 0s fail storage SAN; expect V serving at 1m', 1, /not serving, although reported as online/],
+  ])('%s', async (lines, status, words) => {
+    for (const args of [['test'], ['test', '--reporter', 'junit'], ['simulate', '--scenario', 'S']]) {
+      const outcome = await run([...args, '-'], `${design}scenario S { ${lines} }`);
+      expect(outcome.stdout).toMatch(words);
+      expect(outcome.status).toBe(status);
+    }
+  });
+
+  it('is nothing if the outage was as short as expected', async () => {
+    const { stdout } = await run(['test', '-'], `${design}scenario S { ${repaired}; expect V serving within 20m }`);
+    expect(stdout).toBe('passed: S\n1 scenario passed, 0 failed.\n');
+  });
+});
+
+describe('the errors of a design are named by', () => {
+  it.each([
+    ['test'],
+    ['simulate', '--scenario', 'HostA fails'],
+    ['maintenance'],
+    ['capacity'],
+    ['availability'],
+    ['cutsets', '--of', 'VM1'],
+  ])('%s', async (...args) => {
+    const { stdout } = await run([...args, '-'], soundDesign.replace('G:\\VM2\\os', 'X:\\VM2\\os'));
+    expect(stdout).toContain('The design has 1 error (storage/unknown-volume)');
+  });
+});
