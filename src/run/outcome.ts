@@ -287,15 +287,24 @@ function checkTerm(
   return checkOutage(run, term, window, input.until_ms !== undefined || timed);
 }
 
-/** Names an outage that `always` or `within` would not allow, but that was over before the `at` line from which they count. */
+/**
+ * Names an outage that `always` or `within` would not allow, but that was over before the `at` line from which they
+ * count, unless another expectation is about it.
+ */
 function describeUncounted(
   run: RunRecord,
   { statement: { term, time }, since_ms }: TimedExpectation,
+  { expectations }: RunInput,
 ): string | undefined {
   if (since_ms === 0 || !time || time.kind === 'at') return undefined;
   if (term?.kind !== 'state' || term.on !== undefined || !isAvailable(term.state.text)) return undefined;
   const subject = findSubject(run.cluster, term.subject);
   if (!subject) return undefined;
+  const isCovered = expectations.some(({ statement: { term: other }, since_ms: from_ms }) => {
+    if (other?.kind !== 'outage' && (other?.kind !== 'state' || from_ms >= since_ms)) return false;
+    return findSubject(run.cluster, other.subject)?.name === subject.name;
+  });
+  if (isCovered) return undefined;
   const allowed_ms = time.kind === 'always' ? 0 : (durationOf(time.duration) ?? 0);
   const gap = gapsFor(run, subject).find(({ from_ms, to_ms }) => to_ms <= since_ms && to_ms - from_ms > allowed_ms);
   if (!gap) return undefined;
@@ -310,6 +319,6 @@ export function checkExpectations(run: RunRecord, expectation: TimedExpectation,
   const { statement, text, place, since_ms } = expectation;
   const judgement = statement.term && checkTerm(run, statement.term, expectation, input);
   const unknown: Judgement = { passed: false, detail: 'the design has no such element', settled_ms: since_ms };
-  const note = judgement?.passed ? describeUncounted(run, expectation) : undefined;
+  const note = judgement?.passed ? describeUncounted(run, expectation, input) : undefined;
   return { text, place, ...(judgement ?? unknown), ...(note !== undefined && { note }) };
 }

@@ -29,8 +29,12 @@ describe('what the verdict of a scenario does not show', () => {
     }
   });
 
-  it('is nothing if the outage was as short as expected', async () => {
-    const { stdout } = await run(['test', '-'], `${design}scenario S { ${repaired}; expect V serving within 20m }`);
+  it.each([
+    `${repaired}; expect V serving within 20m`,
+    `${repaired}; expect V serving always; expect outage of V below 20m`,
+    'at 0s fail node A; expect V serving within 20m; at 30m repair node A; expect V serving always',
+  ])('is nothing for %s', async (lines) => {
+    const { stdout } = await run(['test', '-'], `${design}scenario S { ${lines} }`);
     expect(stdout).toBe('passed: S\n1 scenario passed, 0 failed.\n');
   });
 });

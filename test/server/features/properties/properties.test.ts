@@ -100,7 +100,7 @@ describe('the form of a selection', () => {
 describe('a change in a form', () => {
   it.each([
     [machine, 'virtual_machine.memory', '24gb', ['-    memory = 8GB # agreed', '+    memory = 24GB # agreed']],
-    [machine, 'virtual_machine.memory', '4096', ['-    memory = 8GB # agreed', '+    memory = 4GB # agreed']],
+    [machine, 'virtual_machine.memory', '4096', ['-    memory = 8GB # agreed', '+    memory = 4096MB # agreed']],
     [machine, 'virtual_machine.boot_time', '1 min 30 s', ['+    boot_time = 90s']],
     [machine, 'group.state', 'offline', ['+  state    = offline']],
     [machine, 'group.failover_period', '3', ['+  failover_period = 3h']],
