@@ -1,4 +1,5 @@
 /** The comparison of two designs in words: the headline, the verdicts side by side, and the failures that end differently. */
+import { licensedCores } from '../analysis/capacity/alternatives';
 import { machinesWithoutFiles } from '../analysis/failures/assumptions';
 import type { Service } from '../analysis/failures/services';
 import {
@@ -277,9 +278,11 @@ function nodesCell({ cluster }: Safety): ComparedCell {
   return plainCell(`${sizes.length} × ${formatMemory(Math.min(...sizes))} to ${formatMemory(Math.max(...sizes))}`);
 }
 
-function coresCell({ cluster }: Safety): ComparedCell {
+function coresCell({ cluster }: Safety, counted = (cores: number): number => cores): ComparedCell {
   const cores = cluster.nodes.all.map(({ values }) => coresOf(values));
-  return plainCell(cores.includes(undefined) ? 'not stated' : formatNumber(sumBy(cores, (count) => count)));
+  return plainCell(
+    cores.includes(undefined) ? 'not stated' : formatNumber(sumBy(cores, (count) => count && counted(count))),
+  );
 }
 
 function memoryCell({ freeMb, single }: Safety): ComparedCell {
@@ -326,6 +329,12 @@ function rowsOf(comparison: SafetyComparison): readonly ComparedRow[] {
     ...row('Replicas', replicasCell, replicasCell(a).text !== replicasCell(b).text),
     ...row('Nodes', nodesCell),
     ...row('Cores of all nodes', coresCell, coresCell(a).text !== coresCell(b).text),
+    ...row(
+      'Cores to license',
+      (one) => coresCell(one, licensedCores),
+      [a, b].some((one) => coresCell(one, licensedCores).text !== coresCell(one).text) &&
+        coresCell(a).text !== coresCell(b).text,
+    ),
     ...row('Memory after a node fails', memoryCell, (a.freeMb ?? b.freeMb) !== undefined),
   ];
 }

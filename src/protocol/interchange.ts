@@ -60,8 +60,14 @@ export interface ImportReview {
   /** The name and release of the design, and all releases. */
   readonly name: string;
   readonly version: string;
+  /** False if `version` is only the default. */
+  readonly isVersionSet: boolean;
   readonly versions: readonly string[];
   readonly verdict: PageVerdictView;
+  /** Below the verdict: what decides the number of new nodes, and which choices the design does not store. */
+  readonly notes: readonly string[];
+  /** Says which patterns for leaving out match no virtual machine. */
+  readonly unmatched: string | null;
   /** The totals, such as `300`, `virtual machines`, `285 running`. */
   readonly totals: readonly { readonly amount: string; readonly what: string; readonly detail: string }[];
   readonly remarks: readonly {

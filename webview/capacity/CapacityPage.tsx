@@ -49,15 +49,12 @@ function More({ part, values, change, act }: PartProps & { readonly part: Capaci
   const { like, more } = part;
   const memory = values.vmMemory ?? part.vmMemory;
   const isBesideOthers = Boolean(values.growth) || values.newMemory !== undefined;
+  const today = `today’s nodes${values.growth ? ', without growth' : ''}`;
   const alike = like.find((one) => one.memory === memory);
   return (
     <Question
       title="How many more VMs fit"
-      count={
-        isBesideOthers
-          ? `${formatNumber(more)} on today’s nodes${values.growth ? ', without growth' : ''}`
-          : formatNumber(more)
-      }
+      count={isBesideOthers ? `${formatNumber(more)} on ${today}` : formatNumber(more)}
       fields={
         <>
           {like.length > 0 && (
@@ -88,7 +85,7 @@ function More({ part, values, change, act }: PartProps & { readonly part: Capaci
     >
       <Reply answer={part} />
       {part.placement !== null && <p>{part.placement}</p>}
-      {part.stopped !== null && <p>{part.stopped}</p>}
+      {part.stopped !== null && <p>{isBesideOthers ? `On ${today}: ${part.stopped}` : part.stopped}</p>}
       <div class="actions">
         {more > 0 && (
           <Button

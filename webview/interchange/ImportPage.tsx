@@ -47,6 +47,26 @@ function Remarks({ remarks, show }: RemarksProps): VNode {
   );
 }
 
+interface NotesProps {
+  readonly texts: readonly string[];
+  readonly icon: 'information' | 'warning';
+}
+
+/** Remarks that belong to the verdict or field above them. */
+function Notes({ texts, icon }: NotesProps): VNode | null {
+  if (texts.length === 0) return null;
+  return (
+    <ul class={icon === 'warning' ? 'remarks missing' : 'remarks'}>
+      {texts.map((text) => (
+        <li key={text}>
+          <Icon name={icon} />
+          <span>{text}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 interface ReviewProps {
   readonly review: ImportReview;
   readonly choices: ImportChoices;
@@ -55,7 +75,7 @@ interface ReviewProps {
 }
 
 function Review({ review, choices, send, show }: ReviewProps): VNode {
-  const { cluster, clusters, verdict, totals, remarks } = review;
+  const { cluster, clusters, verdict, notes, unmatched, totals, remarks } = review;
   // The newest choices, which the page may not show yet.
   const newest = useRef(choices);
   const choose = (changes: Partial<ImportChoices>): void => {
@@ -65,6 +85,7 @@ function Review({ review, choices, send, show }: ReviewProps): VNode {
   return (
     <div class="sheet">
       <VerdictLine verdict={verdict} />
+      <Notes texts={notes} icon="information" />
       {clusters.length > 1 && (
         <section>
           <h3>Cluster</h3>
@@ -94,6 +115,7 @@ function Review({ review, choices, send, show }: ReviewProps): VNode {
           ))}
         </ul>
         <ExcludeField chosen={choices.exclude} choose={(exclude) => choose({ exclude })} />
+        <Notes texts={unmatched === null ? [] : [unmatched]} icon="warning" />
       </section>
       <NodeFields
         key={`nodes of ${cluster}`}

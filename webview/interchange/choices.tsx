@@ -170,7 +170,8 @@ interface NewClusterProps {
 }
 
 /** Name and Windows release of the cluster in the design. */
-export function NewClusterFields({ review: { name, version, versions }, choose }: NewClusterProps): VNode {
+export function NewClusterFields({ review, choose }: NewClusterProps): VNode {
+  const { name, version, isVersionSet, versions } = review;
   const later = useDebounce();
   const [text, setText] = useState(name);
   return (
@@ -187,7 +188,11 @@ export function NewClusterFields({ review: { name, version, versions }, choose }
         />
         <label class="number">
           <span>Windows Server</span>
-          <select value={version} onChange={({ currentTarget }) => choose({ version: currentTarget.value })}>
+          <select
+            value={isVersionSet ? version : ''}
+            onChange={({ currentTarget }) => choose({ version: currentTarget.value })}
+          >
+            {!isVersionSet && <option value="">not set</option>}
             {versions.map((one) => (
               <option key={one} value={one}>
                 {one}

@@ -133,7 +133,7 @@ function TimeLine({ steps, ticks, shown }: MaintenanceView & { readonly shown: n
           ))}
         {steps.some(({ risk }) => risk !== null) && (
           <span>
-            <i class="unsafe" /> no other node may fail
+            <i class="unsafe" /> a second failure keeps roles down
           </span>
         )}
       </p>

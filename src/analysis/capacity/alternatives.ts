@@ -35,8 +35,12 @@ interface Purchase {
 }
 
 /** Windows Server is licensed for every core, in packs of two, and for at least 16 in a server. */
+export function licensedCores(cores: number): number {
+  return Math.max(16, cores + (cores % 2));
+}
+
 function purchaseFor(nodes: number, memory: number, cores: number): Purchase {
-  return { nodes, licensedCores: nodes * Math.max(16, cores + (cores % 2)), memory: nodes * memory };
+  return { nodes, licensedCores: nodes * licensedCores(cores), memory: nodes * memory };
 }
 
 /** Undefined if no number of nodes is enough. Nodes without a number of cores count with the smallest license. */

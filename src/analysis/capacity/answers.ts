@@ -57,10 +57,15 @@ export function* answerSizing(design: Design, choices: SizingChoices): Generator
   return { sizing, remarks, started, areEnoughWithStopped, smallestMb };
 }
 
-function* verifyWithStopped(design: Design, needed: HostsNeeded): Generator<Progress, boolean | undefined, undefined> {
+/** Checks whether the nodes of an answer are enough with the stopped virtual machines. Undefined if there are none, or the nodes are those of the design. */
+export function* verifyWithStopped(
+  design: Design,
+  needed: HostsNeeded,
+): Generator<Progress, boolean | undefined, undefined> {
   const { count, withoutWitness } = needed;
-  if (count === undefined || isAsToday(design.cluster, count, needed)) return undefined;
-  const { cluster } = readDesign(withStarted(design, stoppedMachines(design.cluster)));
+  const stopped = stoppedMachines(design.cluster);
+  if (count === undefined || stopped.length === 0 || isAsToday(design.cluster, count, needed)) return undefined;
+  const { cluster } = readDesign(withStarted(design, stopped));
   const nodes = new NodeCounts(withoutWitness ? withWitness(cluster) : cluster, needed);
   return !nodes.calculatedShortage(count) && !(yield* nodes.limitOf(count));
 }

@@ -78,6 +78,8 @@ function* findCountAsPlaced(
   const isOwnSize = isAsToday(cluster, cluster.nodes.all.length, needed);
   const fewer = cluster.nodes.all.length + (isEnough ? 0 : 1);
   if (!isOwnSize || shortage?.kind !== 'failure' || fewer >= count) return undefined;
+  // A number that was skipped for equal sites or racks is not a matter of placement.
+  if (!isEnough && shortage.count < fewer) return undefined;
   const asPlaced = isEnough ? cluster : withOneMoreNode(cluster, node);
   if (resourceShortages(asPlaced, totals, needed).length > 0) return undefined;
   return !isEnough && (yield* createLimitFinder(needed)(asPlaced)) ? undefined : fewer;

@@ -34,6 +34,8 @@ export interface SecondFailureRisk {
   readonly reasons: readonly LossByReason[];
   /** Whether other services are down too, because they wait for the host anyway. They are not counted. */
   readonly isAdditional: boolean;
+  /** Whether the loss of the witness keeps services down too while the host is off. */
+  readonly needsWitness: boolean;
   /** When the cluster has a reserve again, ms from the start of the plan. */
   readonly until_ms: number;
 }
@@ -80,6 +82,12 @@ interface Replay {
   readonly actions: readonly TimedAction[];
 }
 
+/** Runs the plan up to a time, at which a fault ends it. */
+function runWithFault({ simulator, offset_ms, actions }: Replay, fault: Fault, at_ms: number): Run {
+  const all = [...actions.filter(({ time_ms }) => time_ms < at_ms), faultAction(fault, at_ms)];
+  return simulator.run(all.map((action) => ({ ...action, time_ms: action.time_ms - offset_ms })));
+}
+
 /** The search during one step. */
 interface StepSearch {
   readonly step: HostUpdate;
@@ -89,7 +97,7 @@ interface StepSearch {
 }
 
 /** A node that must not fail. */
-type Critical = Omit<SecondFailureRisk, 'others' | 'until_ms'>;
+type Critical = Omit<SecondFailureRisk, 'others' | 'needsWitness' | 'until_ms'>;
 
 function countByKind(services: readonly Service[]): Pick<SecondFailureRisk, 'machines' | 'groups'> {
   const machines = services.filter(({ machine }) => machine).length;
@@ -141,9 +149,23 @@ export class SecondFailures {
     const repair_ms = returned_ms + second_ms;
     const inRepair = repair_ms < to_ms ? yield* this.#criticalAt(search, repair_ms) : [];
     if (critical.length > 0) this.#suspects = [host, ...critical.map((one) => one.host)];
-    const riskOf = ([worst, ...others]: readonly Critical[]): SecondFailureRisk | undefined =>
-      worst && { ...worst, others: others.map((one) => one.host), until_ms: inRepair.length > 0 ? to_ms : resumed_ms };
-    return { risk: riskOf(critical.length > 0 ? critical : inRepair), repairRisk: riskOf(inRepair) };
+    const until_ms = inRepair.length > 0 ? to_ms : resumed_ms;
+    const riskOf = ([worst, ...others]: readonly Critical[], needsWitness = false): SecondFailureRisk | undefined =>
+      worst && { ...worst, others: others.map((one) => one.host), needsWitness, until_ms };
+    const risk = critical.length > 0 ? riskOf(critical, this.#needsWitness(search, last_ms)) : riskOf(inRepair);
+    return { risk, repairRisk: riskOf(inRepair) };
+  }
+
+  /** The loss of the witness is only simulated if the other nodes have no majority by themselves. */
+  #needsWitness({ step, excused, replay }: StepSearch, at_ms: number): boolean {
+    const { cluster } = this.simulator;
+    const [witness] = possibleFaults(cluster, ['witness']);
+    const voters = cluster.nodes.all.filter(({ values }) => values.node_weight !== 0);
+    const left = voters.filter(({ name, values }) => name !== step.host && values.state !== 'down');
+    if (!witness || 2 * left.length > voters.length + 1) return false;
+    const own = this.#nodes.filter(({ name }) => name === step.host);
+    const { down } = replay().simulator.evaluate(runWithFault(replay(), witness, at_ms), [...own, witness]);
+    return down.some(({ position }) => !excused.has(position));
   }
 
   #replayFor({ from_ms }: HostUpdate): Replay {
@@ -187,9 +209,8 @@ export class SecondFailures {
       if (found.length === maxCriticalNodes) break;
       if (proof && isProved(proof, fault) && this.#survivesAlone(fault)) continue;
       yield;
-      const { simulator, offset_ms, actions } = replay();
-      const all = [...actions.filter(({ time_ms }) => time_ms < at_ms), faultAction(fault, at_ms)];
-      const run = simulator.run(all.map((action) => ({ ...action, time_ms: action.time_ms - offset_ms })));
+      const { simulator } = replay();
+      const run = runWithFault(replay(), fault, at_ms);
       const { down, unprotected } = simulator.evaluate(run, [...away, fault]);
       const lost = down.filter(({ position }) => !excused.has(position));
       if (!lost[0]) continue;

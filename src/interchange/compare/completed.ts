@@ -61,7 +61,10 @@ function textsOf({ bound }: Cluster, isWanted: (kind: string, name: string) => b
  * Writes an imported cluster for a simulation beside a design: what the input does not contain is as in the design, for example the memory of
  * a node that could not be reached, and the guest clusters that no cmdlet returns. `real` is the import as it is.
  */
-export function writeCompletedImport({ heading, drafts }: ImportedBlocks, real: Cluster, design: Cluster): string {
+export function writeCompletedImport(input: ImportedBlocks, real: Cluster, design: Cluster): string {
+  // A table of virtual machines says nothing about nodes.
+  const nodes = real.nodes.all.length > 0 ? [] : design.nodes.all;
+  const drafts = [...input.drafts, ...nodes.map(({ name }): Draft => ({ keyword: 'node', label: name }))];
   const known = new Map(
     comparedElements(design)
       .flatMap(withInner)
@@ -126,5 +129,5 @@ export function writeCompletedImport({ heading, drafts }: ImportedBlocks, real: 
       absent.has(kind) ||
       (kind === 'storage' && storages.has(name) && !isImported('storage', name)),
   );
-  return [writeBlocks(heading, drafts.map(complete).map(withQuorum)), ...added, ''].join('\n');
+  return [writeBlocks(input.heading, drafts.map(complete).map(withQuorum)), ...added, ''].join('\n');
 }

@@ -43,9 +43,13 @@ export function withoutExcluded<T>(
       );
     return found.length === 0;
   });
-  for (const pattern of unused)
-    report.collect('missing', pattern, (list) => `No virtual machine matches ${list}, so none is left out for it.`);
+  for (const pattern of unused) report.collect('missing', pattern, describeUnmatched);
   return kept;
+}
+
+/** The remark on patterns that match nothing. */
+export function describeUnmatched(patterns: string): string {
+  return `No virtual machine matches ${patterns}, so none is left out for it.`;
 }
 
 const isMachine = ({ keyword }: Draft): boolean => keyword === 'virtual_machine';

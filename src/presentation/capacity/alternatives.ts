@@ -91,7 +91,7 @@ export function describeAlternatives(alternatives: readonly Alternative[]): read
   if (!first) return [];
   const different = alternatives.filter(({ needed, origin }) => origin !== 'usual' && !isPlannedAsNew(needed, usual));
   const reserves = alternatives
-    .filter((one) => !different.includes(one))
+    .filter((one) => one.origin !== 'design' && !different.includes(one))
     .map(({ needed }) => needed.node.reserve / bytesPerMb);
   const [least, most] = [formatMemory(Math.min(...reserves)), formatMemory(Math.max(...reserves))];
   return [

@@ -3,7 +3,7 @@ import { perCoreOf } from '../../analysis/capacity/alternatives';
 import type { MemoryUse } from '../../analysis/capacity/extra-machines';
 import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
 import type { ExplainedSizing } from '../../analysis/capacity/sizing';
-import type { AllStartedResult } from '../../analysis/capacity/answers';
+import type { AllStartedResult, SizingAnswers } from '../../analysis/capacity/answers';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, formatMemory, mbPerGb, nodeMb } from '../../model/memory';
@@ -16,7 +16,7 @@ import { assumed } from '../assumptions';
 import { describeUncountedMemory } from '../verdict';
 import { nodeSizeView } from './alternatives';
 import { sizingForm } from './form';
-import { givenUpRemark, remarksOf } from './remarks';
+import { givenUpRemark, remarksOf, tooFewWithStoppedRemark } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import {
   describeAllStarted,
@@ -188,7 +188,7 @@ export function replacedNodeView(cluster: Cluster, answer: ReplacedAnswer): Capa
 export function hostsNeededView(
   cluster: Cluster,
   sizing: ExplainedSizing,
-  smallestMb: number | undefined,
+  { smallestMb, areEnoughWithStopped }: Pick<SizingAnswers, 'smallestMb' | 'areEnoughWithStopped'>,
   values: CapacityValues,
 ): CapacityHosts {
   const { needed, remarks } = sizing;
@@ -210,7 +210,10 @@ export function hostsNeededView(
     ratio: isOwnRatio ? `the design allows ${perCoreOf(needed)} virtual processors per core` : null,
     resources: resourceRows(needed),
     pools: poolSteps(needed),
-    remarks: remarksOf(cluster, { ...needed, givenUp: [] }, remarks),
+    remarks: [
+      ...(areEnoughWithStopped === false ? [tooFewWithStoppedRemark(cluster, needed)] : []),
+      ...remarksOf(cluster, { ...needed, givenUp: [] }, remarks),
+    ],
     note: describeSmaller(needed, smallestMb) ?? null,
     assumptions: [...nodeAssumptions(cluster, needed), ...describeUncountedMemory(cluster).map(assumed)],
   };

@@ -18,7 +18,7 @@ import { lacksProcessors, processorRatio, usualPerCore } from '../../model/proce
 import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import { formatFault } from '../verdict';
-import { formatAnyNodes, formatPerCore, paragraph } from './sentences';
+import { formatAnyNodes, formatIfStarted, formatPerCore, paragraph } from './sentences';
 
 /** The title is a sentence without its full stop. */
 export interface Remark {
@@ -55,10 +55,15 @@ function describeMachines(
     devices: 'a node with its devices',
   }[needs];
   const them = isOne ? 'it' : 'them';
+  const down = needed.shortage?.kind === 'failure' ? needed.shortage.limit.service.name : undefined;
   return {
     title: `${formatList(names)}${size} ${decides(needed, isFurther, isOne)}`,
     text: paragraph(
       `${isOne ? 'It' : 'Each'} needs ${what}${needed.kinds.length > 0 ? ', also after a failure' : ''}.`,
+      down !== undefined &&
+        needed.count !== undefined &&
+        !names.includes(down) &&
+        `With fewer nodes, that leaves too little for ${down}.`,
       `Without ${them}, ${formatInstead(needed, count)}.`,
       countWithPriority !== undefined &&
         `With priority = high in ${isOne ? 'its role' : 'their roles'}, ${countWithPriority} would do.`,
@@ -105,6 +110,15 @@ export function stoppedRemark({ built, usableMb, count }: HostsNeeded): Remark |
   return {
     title: `${formatSome(names)} could not start on any of these nodes`,
     text: `${names.length === 1 ? 'It is stopped and not counted, and needs' : 'They are stopped and not counted, and need'} more memory or processors than one node has.`,
+  };
+}
+
+/** Says that the nodes of an answer have no room for the stopped virtual machines. */
+export function tooFewWithStoppedRemark(cluster: Cluster, { growth }: HostsNeeded): Remark {
+  const names = stoppedMachines(cluster).map(({ name }) => name);
+  return {
+    title: `${formatIfStarted(names.length, 'VM')}, these nodes would not be enough${growth > 0 ? ' with growth' : ''}`,
+    text: `${formatSome(names)} ${names.length === 1 ? 'is' : 'are'} not counted. Only what runs in the design is.`,
   };
 }
 

@@ -76,12 +76,22 @@ function ownSpace({ pool, volumes, usable }: PoolSpace, sizeOf: (disk: Disk) => 
   return Math.max(0, usable - replicas.reduce((sum, disk) => sum + sizeOf(disk), 0));
 }
 
-function storageRow({ totals, built }: HostsNeeded): Row {
-  const { provisioned, inUse, isUsePartial, uncounted, unused, byDisk } = totals;
+/** The space for the files of virtual machines, in pools and on other disks. */
+interface StorageSupply {
+  /** Bytes; not a number if a disk has no size. */
+  readonly available: number;
+  readonly spaces: readonly PoolSpace[];
+  readonly disks: readonly Disk[];
+  readonly areMirrored: boolean;
+  /** The size of the volumes in the pools, bytes. */
+  readonly volumes: number;
+}
+
+function storageSupply({ totals, built }: HostsNeeded): StorageSupply {
   const spaces = poolSpaces(built, totals);
   const sizeOf = (disk: Disk): number => volumeSize(disk, totals);
   const counted = new Set(spaces.map(({ pool }) => pool.storage.key));
-  const disks = [...byDisk.keys()]
+  const disks = [...totals.byDisk.keys()]
     .flatMap((key) => built.disks.get(key) ?? [])
     .filter(({ values }) => !counted.has(values.storage?.key ?? ''));
   const inPools = distinct(spaces.flatMap(({ pool }) => pool.volumes.map(({ disk }) => disk)));
@@ -93,11 +103,36 @@ function storageRow({ totals, built }: HostsNeeded): Row {
     : spaces.reduce((sum, space) => sum + ownSpace(space, sizeOf), 0);
   const available = disks.reduce((sum, { values }) => sum + (values.size ?? NaN), poolSpace);
   const volumes = inPools.reduce((sum, disk) => sum + sizeOf(disk), 0);
+  return { available, spaces, disks, areMirrored, volumes };
+}
+
+/** Returns the space that the virtual machines lack on the nodes of an answer; undefined if none, or if that is unknown. */
+export function formatMissingStorage(needed: HostsNeeded): string | undefined {
+  const { available } = storageSupply(needed);
+  const missing = needed.totals.provisioned - available;
+  if (!(available > 0 && missing > 0)) return undefined;
+  return formatSpace(missing, missing < sizeUnits.TB ? Math.ceil : Math.round);
+}
+
+/** Formats demand and supply. Both are in GB if rounding would make enough space look too little. */
+function formatStorage(provisioned: number, { available, spaces }: StorageSupply): readonly [string, string] {
+  const demand = formatSpace(provisioned, Math.ceil);
+  const supply = formatSpace(available, spaces.length > 0 ? Math.floor : Math.round);
+  const looksShort = provisioned <= available && demand !== supply && demand === formatSpace(available, Math.ceil);
+  const inGb = (bytes: number): string => `${formatNumber(Math.ceil(bytes / sizeUnits.GB))} GB`;
+  return looksShort ? [inGb(provisioned), inGb(available)] : [demand, supply];
+}
+
+function storageRow(needed: HostsNeeded): Row {
+  const { totals, built } = needed;
+  const { provisioned, inUse, isUsePartial, uncounted, unused } = totals;
+  const storage = storageSupply(needed);
+  const { available, spaces, disks, areMirrored, volumes } = storage;
+  const [demand, supply] = formatStorage(provisioned, storage);
+  const missing = formatMissingStorage(needed);
   const isKnown = available > 0;
-  // Rounding must not make enough space look too little.
-  const isJustEnough = provisioned <= available && available - provisioned < sizeUnits.TB / 10;
   const withoutDrives = built.storages.all
-    .filter((one) => isPool(one) && !counted.has(one.key))
+    .filter((one) => isPool(one) && !spaces.some(({ pool }) => pool.storage.key === one.key))
     .map(({ name }) => name);
   const holders = [
     ...(spaces.length > 0 ? [`the usable space of the ${areMirrored ? 'smaller ' : ''}pool`] : []),
@@ -105,13 +140,13 @@ function storageRow({ totals, built }: HostsNeeded): Row {
   ];
   return {
     name: 'Storage',
-    needed: provisioned > 0 ? formatSpace(provisioned, Math.ceil) : 'no sizes',
-    available: isKnown ? formatSpace(available, isJustEnough ? Math.ceil : Math.floor) : null,
+    needed: provisioned > 0 ? demand : 'no sizes',
+    available: isKnown ? supply : null,
     share: isKnown ? shareOf(provisioned, available) : null,
     why: paragraph(
       provisioned === 0 && `The design declares no size of a disk${unused.length > 0 ? ' that is in use' : ''}.`,
       provisioned > 0 && `As provisioned${isKnown ? `, against ${holders.join(' and ')}` : ''}.`,
-      isKnown && provisioned > available && `${formatSpace(provisioned - available, Math.ceil)} missing.`,
+      missing !== undefined && `${missing} missing.`,
       volumes > provisioned && `With their free space, the volumes have ${formatSpace(volumes)}.`,
       inUse !== undefined &&
         `${formatSpace(inUse, Math.ceil)} in use${isUsePartial ? ', if disks without used_size are full' : ''}.`,

@@ -1,7 +1,13 @@
 /** The sentence that answers "what do I need?", and the verdict around it. Command line, page, report, side bar and import all use these. */
 import { nodesByLocation, nodeSizeOf, type NodeSize } from '../../analysis/capacity/equal-nodes';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
-import { sizeCluster, sizingRequest, type Sizing, type SizingChoices } from '../../analysis/capacity/sizing';
+import {
+  explainSizing,
+  sizeCluster,
+  sizingRequest,
+  type Sizing,
+  type SizingChoices,
+} from '../../analysis/capacity/sizing';
 import { keptKinds, otherKinds, spreadKinds } from '../../analysis/capacity/tolerance';
 import { withGroupValues } from '../../analysis/capacity/variants';
 import { possibleFaults } from '../../analysis/failures/faults';
@@ -17,7 +23,9 @@ import type { PageVerdictView } from '../../protocol/interchange';
 import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
 import { assumed, designAssumptions, untestedFailures } from '../assumptions';
-import { describeFailure, describeSurvival, formatNodeSize, formatSurvives } from './sentences';
+import { remarkLines } from './remarks';
+import { formatMissingStorage } from './resources';
+import { describeFailure, describeSurvival, formatNodeSize, formatSurvives, whyNotFewer } from './sentences';
 
 /** The nodes of more sites or racks do not fit into a headline. */
 const maxListed = 6;
@@ -163,21 +171,25 @@ function describeToday(cluster: Cluster, sizing: Sizing, verb: OwnVerb): string 
     const areAlike = hasOnly(cluster, node) && nodes.every(({ values }) => values.state === 'up');
     return isByOwners && areAlike && count <= nodes.length
       ? `${have}, but as the roles are placed now, ${describeFailure(limit)}.`
-      : `${have}, and ${growth > 0 ? 'even ' : ''}${today}${describeFailure(limit)}.`;
+      : `${have}, and ${growth > 0 && limit.after.length > 0 ? 'even ' : ''}${today}${describeFailure(limit)}.`;
   }
   return shortages.length > 0 ? `${have}, ${describeLacking(sizing)}.` : `${have}, and ${today}${survives}.`;
 }
 
-/** Returns what is needed as the title, and how the design compares as the detail. It is `pending` if only the growth needs more nodes, or the answer gives something up. */
+/** Returns what is needed as the title, and how the design compares as the detail. It is `pending` if only the growth needs more nodes, storage is missing, or the answer gives something up. */
 export function sizingVerdict(cluster: Cluster, sizing: Sizing, verb: OwnVerb = 'have'): PageVerdictView {
   const { needed } = sizing;
   if (servicesOf(cluster).length === 0 && isEnoughToday(sizing))
     return { state: 'pending', title: 'Nothing to size yet', detail: describeSurvival(cluster, needed) };
   const isShort = (needed.count ?? Infinity) > cluster.nodes.all.length;
+  const missing = needed.count === undefined ? undefined : formatMissingStorage(needed);
+  const isComplete = !isShort && needed.givenUp.length === 0 && missing === undefined;
+  const today = describeToday(cluster, sizing, verb);
+  const storage = `${needed.growth > 0 ? 'with growth, ' : ''}${missing ?? ''} of storage is missing`;
   return {
-    state: isEnoughToday(sizing) ? (isShort || needed.givenUp.length > 0 ? 'pending' : 'online') : 'failed',
+    state: isEnoughToday(sizing) ? (isComplete ? 'online' : 'pending') : 'failed',
     title: describeNeed(needed),
-    detail: describeToday(cluster, sizing, verb),
+    detail: missing === undefined ? today : today.replace(/\.$/, `; ${storage}.`),
   };
 }
 
@@ -193,6 +205,7 @@ function shortTitle(cluster: Cluster, sizing: Sizing): string {
   if (needed.withoutWitness && !isEnoughToday(sizing))
     return count > have ? `Needs ${count} nodes and a witness, has ${have}` : 'Needs a witness';
   if (count > have) return `Needs ${count} nodes, has ${have}`;
+  if (isEnoughToday(sizing) && formatMissingStorage(needed) !== undefined) return 'Enough nodes, too little storage';
   return isEnoughToday(sizing)
     ? `${formatCount(count, 'node')}${needed.withoutWitness ? ' and a witness' : ''} ${count === 1 ? 'is' : 'are'} enough${count < have ? `, has ${have}` : ''}`
     : 'Not enough as it is now';
@@ -207,20 +220,42 @@ export function* capacitySummary(cluster: Cluster): Generator<Progress, PageVerd
   return { ...verdict, title: shortTitle(cluster, sizing), detail: `${verdict.title}. ${verdict.detail}` };
 }
 
-/** Returns the verdict of `capacity`, or says what is missing for it. */
-export function* reviewVerdict(
-  cluster: Cluster,
-  choices: SizingChoices,
-  verb: OwnVerb,
-): Generator<Progress, PageVerdictView, undefined> {
+/** Says what a design lacks for a verdict; undefined if nothing. */
+function incompleteVerdict(cluster: Cluster): PageVerdictView | undefined {
   const incomplete = withoutMemory(cluster);
   if (cluster.nodes.all.length === 0)
     return { state: 'pending', title: 'Choose the nodes', detail: 'Enter the number of nodes and their memory.' };
-  if (incomplete.length > 0)
-    return {
-      state: 'pending',
-      title: `The memory of ${incomplete.length > 2 ? countOf(incomplete.length, 'element') : formatList(incomplete)} is missing`,
-      detail: `Add it to the design to see what fits: ${formatSome(incomplete)}.`,
-    };
-  return sizingVerdict(cluster, yield* sizeCluster(cluster, sizingRequest(cluster, choices)), verb);
+  if (incomplete.length === 0) return undefined;
+  return {
+    state: 'pending',
+    title: `The memory of ${incomplete.length > 2 ? countOf(incomplete.length, 'element') : formatList(incomplete)} is missing`,
+    detail: `Add it to the design to see what fits: ${formatSome(incomplete)}.`,
+  };
+}
+
+/** The nodes of an import: the hosts of its files, or new ones whose number the user has chosen or left open. */
+type ReviewedNodes = 'kept' | 'chosen' | 'proposed';
+
+/** Returns the verdict of `capacity`, or says what is missing for it. `reasons`: what decides the number of new nodes. */
+export function* reviewVerdict(
+  cluster: Cluster,
+  choices: SizingChoices,
+  nodes: ReviewedNodes,
+): Generator<Progress, { readonly verdict: PageVerdictView; readonly reasons: readonly string[] }, undefined> {
+  const incomplete = incompleteVerdict(cluster);
+  if (incomplete) return { verdict: incomplete, reasons: [] };
+  if (nodes === 'kept') {
+    const sizing = yield* sizeCluster(cluster, sizingRequest(cluster, choices));
+    return { verdict: sizingVerdict(cluster, sizing), reasons: [] };
+  }
+  const sizing = yield* explainSizing(cluster, choices);
+  const verdict = sizingVerdict(cluster, sizing, 'plan');
+  const reasons = remarkLines(cluster, sizing.needed, sizing.remarks);
+  if (sizing.needed.count !== undefined) return { verdict, reasons };
+  const why = whyNotFewer(sizing);
+  const standIn = `Until you choose other nodes, the design gets ${cluster.nodes.all.length} of these.`;
+  return {
+    verdict: nodes === 'proposed' ? { ...verdict, detail: standIn } : verdict,
+    reasons: reasons.length === 0 && why ? [`${why.question} ${why.text}`] : reasons,
+  };
 }

@@ -35,10 +35,10 @@ const day = 24 * 60 * minute;
 /** Limits of the page: names for each target, labels on the time line, and interrupted services for each reason. */
 const maxShown = { names: 8, ticks: 8, interrupted: 60 } as const;
 
-/** The time of day after some time: `23:42`, `1:05 (+1 day)`. */
+/** The time of day after some time, rounded up to a minute: `23:42`, `1:05 (+1 day)`. */
 function clock(start: string, ms: number): string {
   const [hours = 0, minutes = 0] = start.split(':').map(Number);
-  const at = (hours * 60 + minutes) * minute + ms;
+  const at = (hours * 60 + minutes + Math.ceil(ms / minute)) * minute;
   const days = Math.floor(at / day);
   const [hour, rest] = [Math.floor((at % day) / (60 * minute)), Math.floor((at % (60 * minute)) / minute)];
   const time = `${hour}:${String(rest).padStart(2, '0')}`;

@@ -216,14 +216,15 @@ export function describeOutcome(plan: Maintenance, machine: MachineWord): string
 const maxNamed = 3;
 
 /** Says what happens if a second node fails during the maintenance of the first, and why, without a period. */
-export function describeRisk({ host, others, reasons, isAdditional }: SecondFailureRisk, machine: MachineWord): string {
+export function describeRisk(risk: SecondFailureRisk, machine: MachineWord): string {
+  const { host, others, reasons, isAdditional, needsWitness } = risk;
   const losses = reasons.map(
     ({ kinds, why }) =>
       `${countServices(kinds, machine, isAdditional)} ${kinds.length === 1 ? 'stays' : 'stay'} down: ${reasonFor(kinds, why)}`,
   );
   const more =
     others.length > 0 ? `; ${others.length > maxNamed ? 'other nodes' : formatList(others)} must not fail either` : '';
-  return `If ${host} fails meanwhile, ${losses.join('; ')}${more}`;
+  return `If ${host} fails meanwhile, ${losses.join('; ')}${more}${needsWitness ? '. The witness must not fail or restart either' : ''}`;
 }
 
 /** Returns the speed of the fastest network for live migrations, Mbit/s. */

@@ -1,5 +1,6 @@
 /** Runs the analyses behind the upper part of the page *Plan Capacity*: the nodes that are needed, their alternatives, and the edit that takes them. */
 import { asNewNodes, findAlternatives, newNodesNeeded } from '../../analysis/capacity/alternatives';
+import { verifyWithStopped } from '../../analysis/capacity/answers';
 import { smallerServerMb, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { explainSizing, type ExplainedSizing, type SizingChoices } from '../../analysis/capacity/sizing';
 import { toleranceOf } from '../../analysis/capacity/tolerance';
@@ -41,6 +42,7 @@ interface NodesChange {
 export class NodesPlanner {
   readonly #sizings = createCache<ExplainedSizing>();
   readonly #smallest = createCache<number | undefined>();
+  readonly #withStopped = createCache<boolean | undefined>();
   readonly #usual = createCache<readonly HostsNeeded[]>();
   readonly #used = createCache<UsedNodes | NodesNotUsed>();
 
@@ -69,7 +71,8 @@ export class NodesPlanner {
     const smallestMb = sizing.remarks.recommendedReserve
       ? undefined
       : yield* this.#smallest(key, () => smallerServerMb(cluster, sizing.needed));
-    return hostsNeededView(cluster, sizing, smallestMb, values);
+    const areEnoughWithStopped = yield* this.#withStopped(key, () => verifyWithStopped(this.design, sizing.needed));
+    return hostsNeededView(cluster, sizing, { smallestMb, areEnoughWithStopped }, values);
   }
 
   *alternatives(values: CapacityValues): PlanWork<CapacityAlternatives> {

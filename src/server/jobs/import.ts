@@ -14,6 +14,7 @@ import {
   type NewHosts,
   type Remark,
 } from '../../interchange/import';
+import { describeUnmatched } from '../../interchange/import/exclude';
 import { createDocument } from '../../language/document';
 import { isVersion, versions } from '../../language/schema/version';
 import { writeString } from '../../language/tokens';
@@ -102,18 +103,15 @@ function choiceOf({ count, memory = 0, reserve = 0, cores, first }: NewHosts, si
 }
 
 /** Says which choices for new nodes the design cannot store. */
-function remarksOnSizing({ growth, perCore }: SizingValues, { processorRatio = 0 }: NewHosts): readonly Remark[] {
+function remarksOnSizing({ growth, perCore }: SizingValues, { processorRatio = 0 }: NewHosts): readonly string[] {
   const written = processorRatio / ratioFor({}, 1);
-  const texts = {
-    growth:
-      growth &&
-      `The design does not store the growth of ${growth}%. Without it, fewer nodes can be enough: enter it again on the Capacity page.`,
-    processor_ratio:
-      perCore &&
+  return [
+    growth &&
+      `The design does not store the growth of ${growth}%. Its disks have today’s sizes, and fewer nodes can seem enough: enter the growth again on the Capacity page.`,
+    perCore &&
       written > perCore &&
       `The design allows ${written} virtual processors for each core instead of ${perCore}, because processor_ratio is a whole number. Enter ${perCore} again on the Capacity page.`,
-  };
-  return Object.entries(texts).flatMap(([subject, text]) => (text ? { kind: 'assumed', subject, text } : []));
+  ].filter((text) => typeof text === 'string');
 }
 
 /** Returns the form for new nodes. Its figure for today is that of the hosts in the files. */
@@ -149,8 +147,11 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
     const { imported, clusters, chosen } = keepsHosts ? asFound : importWith(hosts);
     const text = writeImport(imported);
     const cluster = clusterIn(text);
-    const { sizing } = choices.hosts ?? nothingChosen;
-    const verdict = runToEnd(reviewVerdict(cluster, sizing, hosts ? 'plan' : 'have'));
+    const { sizing, count } = choices.hosts ?? nothingChosen;
+    const newNodes = count === null ? 'proposed' : 'chosen';
+    const { verdict, reasons } = runToEnd(reviewVerdict(cluster, sizing, hosts ? newNodes : 'kept'));
+    const { report } = imported;
+    const unmatched = report.find((one) => one.text === describeUnmatched(one.subject));
     return {
       cluster: chosen ?? cluster.name,
       clusters,
@@ -159,10 +160,16 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
       form: hosts ? formOf(cluster, sizing, imported) : null,
       name: cluster.name,
       version: cluster.version,
+      isVersionSet: !report.some(({ kind, subject }) => kind === 'missing' && subject === 'version'),
       versions,
       verdict,
+      notes: [...reasons, ...(hosts ? remarksOnSizing(sizing, hosts) : [])],
+      unmatched: unmatched?.text ?? null,
       totals: describeTotals(imported.totals),
-      remarks: remarksOf([...(hosts ? remarksOnSizing(sizing, hosts) : []), ...imported.report], text),
+      remarks: remarksOf(
+        report.filter((one) => one !== unmatched),
+        text,
+      ),
       text,
     };
   } catch (error) {

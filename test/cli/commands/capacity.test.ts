@@ -152,6 +152,15 @@ describe('hacluster capacity', () => {
       /^You need 4 nodes of 64 GB\.\nYou have 2 nodes, .*: 3 are enough as the roles are placed now, but you need 4 if the cluster places the roles itself\.\n\n.*\nWhat is missing today\? .*\nWhy not 3\? This is about the placement/,
     ],
     [
+      'that sites, and not the placement, rule out one more node',
+      `cluster M { version = "2022"  quorum { witness = "cloud" } }
+${['N', 'S'].map((site) => `site ${site}\nnode ${site}1 { memory = 128GB  site = ${site} }\nstorage ${site}S { site = ${site}  nodes = [${site}1] }`).join('\n')}
+disk C1 { storage = NS  shared_volume = true  volume "C:\\ClusterStorage\\V1"  replica SS { mode = asynchronous } }
+group E { owner = N1  virtual_machine E { memory = 16GB  vhd "C:\\ClusterStorage\\V1\\e.vhdx" } }`,
+      [],
+      /the loss of N1\.\n\nWhy not 2\? After the loss of N1, .* Both sites need the same number of nodes\./,
+    ],
+    [
       'that one more node is not enough with these owners either',
       smallDesign(2, ['40@H1', '40@H2', '40']),
       [],

@@ -51,12 +51,26 @@ Settings: 25 the same, 1 different.
 
   it.each([
     [['cores = 12', 'cores = 16'], /Cores of all nodes +24 +32\n/],
+    [['cores = 12', 'cores = 16'], /Cores to license +32 +32\n/],
     [['cores = 12', ''], /Cores of all nodes +24 +not stated\n/],
   ])('has the cores if they differ: %j', async (attributes, row) => {
     const files = attributes.map((attribute, index) =>
       put(folder, `cores${index}.hacluster`, soundDesign.replaceAll('memory = 8GB', `memory = 8GB  ${attribute}`)),
     );
     expect((await run(['compare', ...files])).stdout).toMatch(row);
+  });
+
+  it.each([
+    [4, /^Not in the snapshot:/],
+    [40, /^As built, VM does not run even without a failure/],
+  ])('simulates a table with a virtual machine of %d GB on the nodes of the design', async (gb, start) => {
+    const text = `cluster C { quorum { witness = "cloud" } }
+defaults { node { memory = 32GB } }
+node A
+node B
+group VM { virtual_machine VM { memory = 4GB } }`;
+    const files = [put(folder, 'two.hacluster', text), put(folder, 'vms.csv', `Name,vCPU,RAM GB\nVM,1,${gb}`)];
+    expect((await run(['compare', ...files])).stdout).toMatch(start);
   });
 
   it('prints JSON', async () => {

@@ -68,6 +68,16 @@ describe('hacluster maintenance', () => {
     );
   });
 
+  it.each([
+    ['two nodes', '', true],
+    ['three nodes', 'node C { memory = 32GB }', false],
+    ['three nodes, one without a vote', 'node C { memory = 32GB  node_weight = 0 }', true],
+  ])('says whether %s need their witness meanwhile', async (_, more, isNeeded) => {
+    const text = design.replace('}', 'quorum { witness = "cloud" } }') + more;
+    const { stdout } = await run(['maintenance', put(folder, 'witness.hacluster', text)]);
+    expect(stdout.includes('The witness must not fail or restart either.')).toBe(isNeeded);
+  });
+
   it('warns until the storage is repaired', async () => {
     const pool =
       'storage S { kind = storage_spaces_direct }\ndisk D { storage = S  shared_volume = true  volume "C:\\ClusterStorage\\D" }\n';

@@ -43,6 +43,31 @@ describe('the answers of Plan Capacity', () => {
     expect(found.note ?? '').toMatch(notes);
   });
 
+  const onDisk = (size: string): string =>
+    `storage S\ndisk D { storage = S  size = ${size}  shared_volume = true  volume "C:\\ClusterStorage\\D" }
+group F { virtual_machine F { memory = 1GB  vhd "C:\\ClusterStorage\\D\\f.vhdx" { size = ${size} } } }`;
+
+  it.each<readonly [size: string, growth: number, state: string, row: string, detail: RegExp]>([
+    ['8881GB', 0, 'online', '8.7 TB of 8.7 TB', /any one node\.$/],
+    ['8881GB', 30, 'pending', '11.3 TB of 8.7 TB', /; with growth, 2\.6 TB of storage is missing\.$/],
+    ['8830GB', 0, 'online', '8,830 GB of 8,830 GB', /any one node\.$/],
+  ])('judges a full disk of %s with %d per cent of growth', (size, growth, state, row, detail) => {
+    const { verdict, resources } = runToEnd(
+      new CapacityPlanner(designWith([4], '', onDisk(size))).nodes.hosts({ growth }),
+    );
+    expect(verdict).toMatchObject({ state, detail: expect.stringMatching(detail) as string });
+    expect(`${resources[2]?.needed ?? ''} of ${resources[2]?.available ?? ''}`).toBe(row);
+  });
+
+  it.each([
+    [64, true],
+    [128, false],
+  ])('says whether nodes of %d GB lack room for a stopped virtual machine', (newMemory, isSaid) => {
+    const design = designWith([12, 12, 12], '', 'group OLD { virtual_machine OLD { memory = 28GB  state = off } }');
+    const { remarks } = runToEnd(new CapacityPlanner(design).nodes.hosts({ newMemory }));
+    expect(remarks.some(({ title }) => title.endsWith('these nodes would not be enough'))).toBe(isSaid);
+  });
+
   const cellsOf = ({ rows }: CapacityAlternatives): readonly string[] =>
     rows.map(({ nodes, remark, memory, cores }) => `${nodes} × ${memory}, ${cores} ${remark}`.trim());
 

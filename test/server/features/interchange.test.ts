@@ -81,8 +81,27 @@ describe('the review of an import', () => {
   ])('says what the design does not store of %o', (sizing, said) => {
     const result = review([six], { hosts: hosts(3, 256, { sizing }) });
     if ('refused' in result) throw new Error(result.refused);
-    const texts = result.remarks.map(({ text }) => text).filter((text) => text.includes('Capacity page'));
+    const texts = result.notes.filter((text) => text.includes('Capacity page'));
     expect(texts).toEqual(said ? [expect.stringContaining(said)] : []);
+  });
+
+  it.each<readonly [HostChoice, detail: RegExp, note: RegExp]>([
+    [hosts(null, 64), /^Until you choose other nodes, the design gets 2 of these/, /^SQL \(128 GB\) is why no number/],
+    [hosts(3, 64), /^You plan 3 nodes/, /^SQL \(128 GB\) is why no number/],
+    [hosts(null, 256, { cores: 4 }), /^Until you choose/, /SQL/],
+  ])('names the virtual machine for which the nodes are too small: %o', (chosen, detail, note) => {
+    const result = review([fileOf('vms.csv', 'Name,vCPU,RAM GB\nSQL,16,128\nA,2,8\nB,2,8')], { hosts: chosen });
+    if ('refused' in result) throw new Error(result.refused);
+    expect(result.verdict.detail).toMatch(detail);
+    expect(result.notes.join('\n')).toMatch(note);
+  });
+
+  it.each<readonly [Partial<ImportChoices>, object]>([
+    [{}, { isVersionSet: false, unmatched: null }],
+    [{ version: '2025' }, { isVersionSet: true }],
+    [{ exclude: 'vcsa*' }, { unmatched: 'No virtual machine matches vcsa*, so none is left out for it.' }],
+  ])('tells the fields what became of %o', (choices, expected) => {
+    expect(review([six], choices)).toMatchObject(expected);
   });
 
   it('keeps the hosts of the files until the user plans new ones', () => {

@@ -11,21 +11,21 @@ describe('the answers of Plan Maintenance', () => {
   const viewOf = (design: Design, values: PlanValues) => runToEnd(new MaintenancePlanner(design).view(values));
 
   it.each<readonly [string, Design, PlanValues, string, RegExp]>([
-    ['nothing is interrupted', designWith([4]), {}, 'All 3 nodes are updated by 23:00', /^No role is interrupted\.$/],
-    ['after midnight', designWith([4]), { start: '23:30' }, 'All 3 nodes are updated by 0:30 (+1 day)', /./],
-    ['one host', designWith([4]), { order: ['HV-03'] }, 'The node is updated by 22:20', /./],
+    ['nothing is interrupted', designWith([4]), {}, 'All 3 nodes are updated by 23:01', /^No role is interrupted\.$/],
+    ['after midnight', designWith([4]), { start: '23:30' }, 'All 3 nodes are updated by 0:31 (+1 day)', /./],
+    ['one host', designWith([4]), { order: ['HV-03'] }, 'The node is updated by 22:21', /./],
     [
       'a low priority',
       designWith([4], 'priority = low'),
       {},
-      'All 3 nodes are updated by 23:03',
+      'All 3 nodes are updated by 23:04',
       /^1 VM is interrupted/,
     ],
     [
       'a file server moves offline',
       designWith([4], '', 'group "FS" { owner = HV-02  file_server "Files" { } }'),
       {},
-      'All 3 nodes are updated by 23:00',
+      'All 3 nodes are updated by 23:01',
       /^1 role is interrupted for /,
     ],
     [

@@ -198,7 +198,8 @@ function reportNewCluster(
   report: ImportReport,
 ): void {
   const how = 'To plan with new nodes, state their number and memory, for example: --hosts 6 --host-memory 768GB';
-  if (!newHosts && hosts.length === 0) report.add('missing', 'hosts', `The hosts are not in the input. ${how}`);
+  const named = machines.some(({ host }) => host !== undefined) ? ', only their names, which are not used' : '';
+  if (!newHosts && hosts.length === 0) report.add('missing', 'hosts', `The hosts are not in the input${named}. ${how}`);
   else if (!newHosts) report.add('assumed', 'hosts', `The nodes are the hosts of the input (${hosts.length}). ${how}`);
   if (!newHosts)
     report.add('missing', 'networks', 'Networks and quorum belong to the new cluster: add them to the design.');

@@ -198,13 +198,13 @@ export class TableReader<Kind extends TableKind> {
       this.report.collect(
         'assumed',
         `${ambiguous} in "${column.title}"`,
-        (examples) => `The separator is between thousands in numbers such as ${examples}.`,
+        (examples) => `Numbers such as ${examples} are read with a thousands separator.`,
       );
     else if (ambiguous !== undefined)
       this.report.collect(
         'assumed',
         `${ambiguous} in "${column.title}"`,
-        (examples) => `The separator is the decimal sign in numbers such as ${examples}.`,
+        (examples) => `Numbers such as ${examples} are read with a decimal sign.`,
       );
     const example = this.#cellsOf(column).find(
       (cell) => numberOf(cell, field, format) === undefined && cellText(cell) !== '',
