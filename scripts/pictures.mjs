@@ -99,6 +99,15 @@ const panels = {
     await diagram(page, 'three-node-lab', 'overview');
     await (await fail(page, 'LAB-03', 'Available')).locator('.remedies[aria-busy="false"]').waitFor();
   },
+  'docs/images/sites': (page) => diagram(page, 'sql-two-sites', 'overview'),
+  'docs/images/recovery': async (page) => {
+    await diagram(page, 'sql-two-sites', 'overview');
+    await (
+      await fail(page, '2 steps recover it', 'Stops')
+    )
+      .getByRole('button', { name: 'Step Through Recovery' })
+      .waitFor();
+  },
   'docs/images/tolerance': (page) => plan(page, 'three-node-lab', 'Verify Failure Tolerance'),
   'docs/images/capacity': (page) => plan(page, 'sixteen-hosts', 'Plan Capacity'),
   'docs/images/maintenance': (page) => plan(page, 'three-node-lab', 'Plan Maintenance'),
