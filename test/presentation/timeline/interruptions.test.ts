@@ -62,8 +62,11 @@ describe('a phase', () => {
 describe('a node that only has enough memory after a preemption', () => {
   it('is chosen with that reason', () => {
     const cluster = clusterOf(crowded);
-    const decisions = runOf(cluster, [nodeFails]).events.filter(({ kind }) => kind === 'placement');
-    expect(decisions.map((event) => candidateRows(cluster, event)[0]?.rule)).toContain('chosen after preempting Lab');
+    const run = runOf(cluster, [nodeFails]);
+    const decisions = run.events.filter(({ kind }) => kind === 'placement');
+    expect(decisions.map((event) => candidateRows(cluster, run, event)[0]?.rule)).toContain(
+      'chosen after preempting Lab',
+    );
   });
 });
 
