@@ -76,6 +76,8 @@ export interface TestedScenario {
   /** The result of its run, which can be red although the scenario has passed. */
   readonly mark: 'green' | 'amber' | 'red';
   readonly headline: string;
+  /** Set if it passed, but the design does not say what one of its failures does: what to add. */
+  readonly notTested?: string;
   readonly expectations: readonly ScenarioVerdict[];
   /** Indexes in the answer to `hacluster/declared`; empty if `coverage` was not requested. */
   readonly exercised: readonly number[];

@@ -51,7 +51,7 @@ export interface ExpectationVerdict {
   readonly settled_ms: number;
   /** It held for a time, but did not last until the end of its period. */
   readonly lapsed?: true;
-  /** Says from when it counts, if it passed only because an outage was before that time. */
+  /** Names an outage despite which it passed: one before the time from which it counts, or one that the cluster does not report. */
   readonly note?: string;
 }
 
@@ -311,6 +311,25 @@ function describeUncounted(
   return `It counts from the 'at' line above it, at ${formatRounded(since_ms)}. Before that, ${subject.name} was down for ${formatRounded(gap.to_ms - gap.from_ms)}. To test the whole run, use 'expect no outage of' or 'expect outage of … below'.`;
 }
 
+/** Except with `within`, `online` is what the cluster reports. Says so if clients could not use the subject meanwhile. */
+function describeUnreported(
+  run: RunRecord,
+  { statement: { term, time }, since_ms }: TimedExpectation,
+): string | undefined {
+  if (term?.kind !== 'state' || term.state.text !== 'online' || time?.kind === 'within') return undefined;
+  const subject = findSubject(run.cluster, term.subject);
+  const reported = claimOf(run.cluster, term);
+  if (!subject || !reported) return undefined;
+  const found = look(
+    run,
+    claimInService(run, subject, reported),
+    windowOf(time, since_ms, run.end_ms),
+    time?.kind !== 'always',
+  );
+  if (!found || found.passed) return undefined;
+  return `It only tests what the cluster reports. ${subject.name}: ${found.detail}. To test what clients get, use 'expect no outage of' or 'expect outage of … below'.`;
+}
+
 /**
  * Checks an expectation: within a time, at a time, always, or at the end. If the run was ended at a given
  * time, an open outage counts up to it, and not indefinitely.
@@ -319,6 +338,8 @@ export function checkExpectations(run: RunRecord, expectation: TimedExpectation,
   const { statement, text, place, since_ms } = expectation;
   const judgement = statement.term && checkTerm(run, statement.term, expectation, input);
   const unknown: Judgement = { passed: false, detail: 'the design has no such element', settled_ms: since_ms };
-  const note = judgement?.passed ? describeUncounted(run, expectation, input) : undefined;
+  const note = judgement?.passed
+    ? (describeUnreported(run, expectation) ?? describeUncounted(run, expectation, input))
+    : undefined;
   return { text, place, ...(judgement ?? unknown), ...(note !== undefined && { note }) };
 }

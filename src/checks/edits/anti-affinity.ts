@@ -1,6 +1,6 @@
 /** Edits of the anti-affinity classes of groups. */
 
-import type { Edit, Fix } from '../../language/declaration';
+import type { Edit, Fix, Place } from '../../language/declaration';
 import { writeString } from '../../language/tokens';
 import type { Group } from '../../model/elements';
 import { formatList } from '../../util/text';
@@ -9,6 +9,19 @@ import { addToList, attributeIn, attributeText, insertStatements } from './text'
 /** Returns the anti-affinity classes of a group. */
 export function antiAffinityClassesOf(group: Group): readonly string[] {
   return group.values.anti_affinity_class_names ?? [];
+}
+
+/** Returns a class as it is written in the block of a group; undefined if the group inherits it. */
+export function writtenClassOf(
+  group: Group,
+  key: string,
+): { readonly text: string; readonly place: Place } | undefined {
+  const value = attributeIn(group.block, 'anti_affinity_class_names')?.value;
+  for (const item of value?.kind === 'list' ? value.items : []) {
+    if ((item.kind === 'string' || item.kind === 'name') && item.text.toLowerCase() === key)
+      return { text: item.text, place: { declaration: group.declaration, span: item.span } };
+  }
+  return undefined;
 }
 
 /** Returns the anti-affinity classes of a group in lower case, without duplicates. */

@@ -58,9 +58,13 @@ function parseState(line: ParsedLine, subject: SubjectPhrase): ExpectTerm | unde
   }
   const token = peekInLine(line);
   if (token?.kind !== 'name' || !expectedStates.includes(token.text)) {
+    const isNegated = line.tokens.slice(line.at).some(({ text }) => text === 'not' || text === 'never');
+    const hint = isNegated
+      ? " A state cannot be negated. For a service that is never down, write 'expect no outage of NAME'."
+      : '';
     return reportLineProblem(
       line,
-      `Expected a state (${expectedStates.join(', ')}) or 'owned by', found ${describeCurrentToken(line)}.`,
+      `Expected a state (${expectedStates.join(', ')}) or 'owned by', found ${describeCurrentToken(line)}.${hint}`,
     );
   }
   line.at += 1;

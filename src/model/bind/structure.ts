@@ -1,5 +1,6 @@
 /** Checks which blocks a declaration has: their keywords, places and labels. */
 import { blockSchema, mayContain } from '../../language/schema/schema';
+import type { Span } from '../../language/span';
 import type { Block } from '../../language/tree';
 import { capitalised, formatList, withArticle } from '../../util/text';
 import type { Reporter } from './report';
@@ -35,8 +36,24 @@ function reportSecond(block: Block, first: Block, reporter: Reporter): void {
   reporter.report('language/duplicate-name', message, block.header, [], [{ place, message: 'The first one is here.' }]);
 }
 
+/** In `tolerates = 1 node`, the last word is read as a block. Returns the span from the number to the end of the word. */
+function unitOfTolerates(block: Block, parent: Block | undefined, text: string): Span | undefined {
+  const before = parent?.items[parent.items.indexOf(block) - 1];
+  if (before?.kind !== 'attribute' || before.name.text !== 'tolerates' || before.value?.kind !== 'number')
+    return undefined;
+  const span = { start: before.span.end, end: block.span.end };
+  return /^ +node(?: failures?)?$/i.test(text.slice(span.start, span.end)) ? span : undefined;
+}
+
 function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: Reporter): void {
   const keyword = block.keyword.text;
+  const unit = unitOfTolerates(block, parent, reporter.declaration.text);
+  if (unit) {
+    const fix = reporter.replacement('Keep only the number', unit, '');
+    const message = `tolerates is a number of nodes, without a word after it. Remove '${reporter.declaration.text.slice(unit.start, unit.end).trim()}'.`;
+    reporter.report('language/unknown-block', message, block.keyword.span, [fix]);
+    return;
+  }
   const where = parent ? `inside ${withArticle(parent.keyword.text)}` : 'at the top of a file';
   const meant = suggestBlock(keyword, parent?.keyword.text);
   const known = blockSchema(keyword) !== undefined;
@@ -50,6 +67,7 @@ function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: R
 
 /** Describes where a block is allowed. `defaults` is left out, because it only describes blocks that are elsewhere. */
 function placeOf(keyword: string): string {
+  if (keyword === 'witness') return ' Write quorum { witness = … } inside the cluster.';
   const parents = ['cluster', 'node', 'disk', 'group', 'virtual_machine', 'availability_group', 'guest_cluster'].filter(
     (parent) => mayContain(parent, keyword),
   );

@@ -16,6 +16,12 @@ interface Advice {
 const maxSockets = 8;
 
 function otherName({ name, value }: Attribute, block: Block, meant: string, reporter: Reporter): Advice {
+  // The value of `anti_affinity` is often the other role, which as a class would keep nothing apart.
+  if (meant === 'anti_affinity_class_names' && !/class/i.test(name.text))
+    return {
+      hint: ` Did you mean ${meant}? It lists classes, not roles: give the same class to all roles that are to be kept apart.`,
+      fixes: [reporter.replacement(`Change to ${meant}`, name.span, meant, false)],
+    };
   const isFew = value?.kind === 'number' && value.value <= maxSockets;
   const mayBeSockets = block.keyword.text === 'node' && meant === 'processors' && isFew && /^cpus?$/i.test(name.text);
   return {
@@ -45,6 +51,12 @@ function placeHint(name: string, block: Block, schema: BlockSchema): string {
     return ' To start it after other roles, write starts_after = […]. Only its resources have dependencies.';
   if (block.keyword.text === 'node' && /sockets$/i.test(name))
     return ' Write the cores of all sockets together as cores, or the logical processors as processors.';
+  if (block.keyword.text === 'cluster' && /^domain$/i.test(name))
+    return ' The name of the domain is not needed. To say what the cluster depends on, write domain_controllers = […].';
+  if (block.keyword.text === 'virtual_machine' && /^auto_?start$/i.test(name))
+    return ' The cluster starts a virtual machine in a group block by itself, unless the group has priority = no_auto_start.';
+  if (block.keyword.text === 'virtual_machine' && /^(?:clustered|highly_?available)$/i.test(name))
+    return ' It is clustered if it is inside a group block.';
   const inner = suggestInnerBlock(name, schema);
   if (inner !== undefined) return ` Put it in a ${inner} block.`;
   if (block.keyword.text === 'quorum') return ' Name the disk, file share or account with witness = ….';

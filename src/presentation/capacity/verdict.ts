@@ -1,6 +1,6 @@
 /** The sentence that answers "what do I need?", and the verdict around it. Command line, page, report, side bar and import all use these. */
 import { nodesByLocation, nodeSizeOf, type NodeSize } from '../../analysis/capacity/equal-nodes';
-import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { limitingDevices, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import {
   explainSizing,
   sizeCluster,
@@ -48,7 +48,11 @@ function formatSpread({ built }: HostsNeeded): string | undefined {
 function formatNeed(needed: HostsNeeded): string {
   const { count, node, totals, withoutWitness } = needed;
   const size = formatNodeSize(node);
-  if (count === undefined) return `no number of nodes of ${size} is enough`;
+  if (count === undefined) {
+    const lacksDevice = needed.shortage?.kind === 'failure' && needed.shortage.limit.why === 'no_device';
+    const devices = lacksDevice ? limitingDevices(needed) : [];
+    return `no number of nodes of ${size} is enough${devices.length > 0 ? ` without more devices (${formatList(devices)})` : ''}`;
+  }
   const nodes = formatCount(count, 'node');
   const parts = [
     withoutWitness ? `${nodes} and a witness, with ${size} in each node` : `${nodes} of ${size}`,

@@ -171,6 +171,11 @@ export function verificationText(
       ? ['', 'What stays down:', ...shown, ...describeRest(counterexamples, 'counterexample'), '']
       : []),
     ...(isChecked ? [sum] : []),
+    ...(isChecked && counterexamples.length === 0 && verification.unprotected.length > 0
+      ? [
+          'What is not protected stays down if its node fails. That counts as survived, and leaves the exit status at 0.',
+        ]
+      : []),
     ...(moves ? moveLines(moves) : []),
     ...assumptionLines([
       ...designAssumptions(cluster, kinds),

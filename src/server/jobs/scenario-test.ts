@@ -1,6 +1,6 @@
 /** The background job that runs one scenario and checks its expectations. */
 
-import { runResult } from '../../analysis/result/result';
+import { runResult, untestedDuring } from '../../analysis/result/result';
 import {
   causesOfVerdict,
   declaredKeys,
@@ -15,6 +15,7 @@ import type { Design } from '../../model/design';
 import { formatRounded, formatTime } from '../../model/duration';
 import { labelOfKind } from '../../model/kinds';
 import { describeResult } from '../../presentation/result/headline';
+import { describeWhyUntested } from '../../presentation/verdict';
 import type {
   DeclaredElementName,
   TestedScenario,
@@ -69,9 +70,12 @@ function describeRun({ design, coverage }: ScenarioTestRequest, run: Run): Teste
     const behind = passed ? [] : causesOfVerdict(cluster, run, index).slice(0, maxCauses);
     return { text, uri, range, passed, detail, causes: behind.map(causeOf) };
   };
+  const isPassed = run.verdicts.every(({ passed }) => passed);
+  const untested = isPassed ? untestedDuring(cluster, run) : undefined;
   return {
     kind: 'judged',
-    passed: run.verdicts.every(({ passed }) => passed),
+    passed: isPassed,
+    ...(untested && { notTested: describeWhyUntested(untested) }),
     duration_ms: run.end_ms,
     simulated: formatRounded(run.end_ms),
     headline: describeResult(cluster, run).headline,

@@ -83,6 +83,15 @@ describe('what an answer keeps', () => {
   });
 });
 
+describe('the headline', () => {
+  it('names the devices without which no number of nodes is enough', () => {
+    const text = design(['devices = ["GPU"]', '', ''], [8], '', 'assigned_devices = ["GPU"]');
+    expect(describeNeed(runToEnd(explainSizing(clusterOf(text))).needed)).toMatch(
+      /enough without more devices \(GPU\)$/,
+    );
+  });
+});
+
 describe('the remarks on an answer', () => {
   const small = Array.from({ length: 16 }, () => 6);
   const apart = 'affinity_rule Apart { kind = different_node  groups = [V1, V2, V3] }';

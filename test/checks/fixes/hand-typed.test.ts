@@ -255,6 +255,12 @@ describe('usual words', () => {
     ['10Gb', speed('10Gb'), speed('10Gbps')],
     ['10GB can be bytes', speed('10GB'), speed('10GB')],
     ['priority 3000', role('priority = 3000'), role('priority = high')],
+    ['anti_affinity, whose value can be a role', role('anti_affinity = ["B"]'), role('anti_affinity = ["B"]')],
+    ...['node', 'node failure'].map((word): [string, Partial<typeof parts>, Partial<typeof parts>] => [
+      `tolerates = 1 ${word}`,
+      { cluster: parts.cluster.replace('quorum', `tolerates = 1 ${word}\n  quorum`) },
+      { cluster: parts.cluster.replace('quorum', 'tolerates = 1\n  quorum') },
+    ]),
     ['!true', role('auto_failback = !true'), role('auto_failback = !true')],
     ['anti_affinity', rule('affinity_rule', '  kind = anti_affinity'), apart],
     ['antiaffinity', rule('antiaffinity'), apart],
@@ -288,6 +294,21 @@ describe('a mistake', () => {
 
   it.each<[string, Partial<typeof parts>]>([
     ['It is a setting of a role', { more: alone('priority = high') }],
+    ['It lists classes, not roles', { more: 'group B { anti_affinity = SQL }' }],
+    ['does not keep B apart from SQL', { more: 'group B { anti_affinity_class_names = [SQL] }' }],
+    ['the only one in class Web', { more: 'group B { anti_affinity_class_names = [Web] }' }],
+    [
+      'in site South, but witness_site is North',
+      {
+        cluster: parts.cluster.replace('quorum', 'witness_site = North  quorum'),
+        more: 'site North\nsite South\nserver FS { site = South }',
+      },
+    ],
+    ['write domain_controllers', { cluster: parts.cluster.replace('quorum', 'domain = "corp"  quorum') }],
+    ['unless the group has priority = no_auto_start', { more: alone('autostart = true') }],
+    ['clustered if it is inside a group block', { more: alone('clustered = true') }],
+    ['Write quorum { witness', { more: `witness { path = ${share} }` }],
+    ['expect no outage of NAME', { more: 'scenario T { at 0s fail node HV1; expect SQL is not down }' }],
     ['Write vhd "PATH"', { more: alone('disk = CSV1') }],
     ['DC is not clustered', { more: `${alone('')}\naffinity_rule R { kind = same_node  groups = [SQL, DC] }` }],
     ['with witness =', { cluster: 'cluster Office { quorum { type = fileshare } }' }],

@@ -20,6 +20,11 @@ describe('what the verdict of a scenario does not show', () => {
     [`${repaired}; expect V serving always`, 0, /counts from .* at 30 min\. Before that, V was down for/],
     [`${repaired}; expect V online within 1m`, 0, /counts from .* at 30 min/],
     ['at 0s fail node A; at 30m restart node A', 0, /“restart node A” was refused\. .*'repair node'/],
+    [
+      'at 0s fail storage SAN; expect V online at 1m',
+      0,
+      /only tests what the cluster reports\. V: .*although reported/,
+    ],
     ['at 0s fail storage SAN; expect V serving at 1m', 1, /not serving, although reported as online/],
   ])('%s', async (lines, status, words) => {
     for (const args of [['test'], ['test', '--reporter', 'junit'], ['simulate', '--scenario', 'S']]) {
@@ -31,6 +36,7 @@ describe('what the verdict of a scenario does not show', () => {
 
   it.each([
     `${repaired}; expect V serving within 20m`,
+    `${repaired}; expect V online`,
     `${repaired}; expect V serving always; expect outage of V below 20m`,
     'at 0s fail node A; expect V serving within 20m; at 30m repair node A; expect V serving always',
   ])('is nothing for %s', async (lines) => {

@@ -106,7 +106,7 @@ describe('hacluster verify', () => {
       'virtual_machine "VM1" {\n    possible_owners = [HostA]',
     );
     expect((await run(['verify', put(folder, 'bound.hacluster', bound)])).stdout).toBe(
-      'C survives any one node, except 1 VM that is not protected: VM1.\nChecked 2 single failures of nodes: 2 survived.\n',
+      'C survives any one node, except 1 VM that is not protected: VM1.\nChecked 2 single failures of nodes: 2 survived.\nWhat is not protected stays down if its node fails. That counts as survived, and leaves the exit status at 0.\n',
     );
     expect((await run(['verify', sound, '--kinds', 'site,rack'])).stdout).toBe(
       'The design has no site or rack that can fail.\n',

@@ -58,6 +58,29 @@ function tested(result: RunScenarioResult): TestedScenario {
   return result;
 }
 
+describe('a failure whose effect the design does not describe', () => {
+  const iscsi = String.raw`cluster C { version = "2022"  quorum { witness = "\\FS\W" } }
+network LAN
+network iSCSI { role = none }
+node A { memory = 64GB }
+node B { memory = 64GB }
+storage SAN { kind = iscsi }
+disk D { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
+group G { owner = A  virtual_machine V { memory = 4GB  vhd "C:\ClusterStorage\Volume1\v.vhdx" } }
+`;
+
+  it.each([
+    ['at 0s fail network iSCSI; expect no outage of V', true],
+    ['at 0s fail network iSCSI; expect V offline', false],
+    ['at 0s fail node B; expect no outage of V', false],
+  ])('leaves a scenario that passes not tested: %s', async (lines, isUntested) => {
+    const one = await started();
+    one.open(uri, `${iscsi}scenario S { ${lines} }`);
+    const { notTested } = tested(await one.request(runScenarioRequest, { uri, name: 'S' }));
+    expect(notTested !== undefined).toBe(isUntested);
+  });
+});
+
 describe('the list of scenarios', () => {
   const closed = `${folder}/closed.hacluster`;
 

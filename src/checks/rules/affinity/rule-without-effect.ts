@@ -1,11 +1,12 @@
 /** The rule `affinity/rule-without-effect`, explained in docs/rules/affinity/rule-without-effect.md. */
 
 import { blockHeaderOf } from '../../../language/declaration';
-import type { AffinityRule } from '../../../model/elements';
+import type { AffinityRule, Group } from '../../../model/elements';
 import { countOf, formatList } from '../../../util/text';
+import { classKeysOf, writtenClassOf } from '../../edits/anti-affinity';
 import type { Checked } from '../../facts/types';
 import { affinityPhrases, type AffinityKind } from '../../queries/affinity';
-import { elementsIn } from '../../queries/elements';
+import { elementsIn, groupsIn } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -21,9 +22,9 @@ const opposites: Readonly<Record<AffinityKind, readonly AffinityKind[]>> = {
 export const ruleWithoutEffect: DeclarationRule = {
   code: 'affinity/rule-without-effect',
   severity: 'warning',
-  about: ['affinity_rule'],
-  check: (declaration, design) =>
-    elementsIn(declaration, 'affinity_rule').flatMap((rule) => {
+  about: ['affinity_rule', 'anti_affinity_class_names='],
+  check: (declaration, design) => [
+    ...elementsIn(declaration, 'affinity_rule').flatMap((rule) => {
       const { kind, groups } = rule.values;
       if (!kind || !groups) return [];
       const keys = new Set(groups.map(({ key }) => key));
@@ -31,7 +32,20 @@ export const ruleWithoutEffect: DeclarationRule = {
         tooFewGroups(rule, keys) ?? tooFewPlaces(rule, kind, keys, design) ?? contradiction(rule, kind, keys, design)
       );
     }),
+    ...groupsIn(declaration).flatMap((group) => rolesAsClasses(group, design)),
+  ],
 };
+
+/** Reports a class that only this group has and that is the name of another group, which was probably meant. */
+function rolesAsClasses(group: Group, { cluster, facts }: Checked): readonly Found[] {
+  return classKeysOf(group).flatMap((key) => {
+    const other = key === group.key || facts.classMembers(key).length > 1 ? undefined : cluster.groups.get(key);
+    const written = other && writtenClassOf(group, key);
+    if (!other || !written) return [];
+    const message = `This does not keep ${group.name} apart from ${other.name}: ${written.text} is read as a class, and no other role has it. Give both roles the same class.`;
+    return [{ message, place: written.place }];
+  });
+}
 
 type Keys = ReadonlySet<string>;
 

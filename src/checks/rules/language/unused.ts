@@ -5,8 +5,7 @@ import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Disk } from '../../../model/elements';
 import { adaptersOf } from '../../../model/cabling';
 import { concatenated } from '../../../util/arrays';
-import { classKeysOf } from '../../edits/anti-affinity';
-import { attributeIn } from '../../edits/text';
+import { classKeysOf, writtenClassOf } from '../../edits/anti-affinity';
 import type { Checked } from '../../facts/types';
 import { isWitness } from '../../queries/disks';
 import { disksIn, elementsIn, groupsIn } from '../../queries/elements';
@@ -73,17 +72,16 @@ function unusedSwitches(bound: BoundDeclaration, { cluster }: Checked): readonly
 }
 
 /** Finds anti-affinity classes with a single group: they have no effect. */
-function unusedClasses(bound: BoundDeclaration, { facts }: Checked): readonly Found[] {
+function unusedClasses(bound: BoundDeclaration, { cluster, facts }: Checked): readonly Found[] {
   return groupsIn(bound)
     .filter(({ values }) => values.anti_affinity_class_names)
     .flatMap((group) =>
       classKeysOf(group).flatMap((name) => {
-        const value = attributeIn(group.block, 'anti_affinity_class_names')?.value;
-        if (facts.classMembers(name).length > 1 || value?.kind !== 'list') return [];
-        const item = value.items.find((one) => one.kind === 'string' && one.text.toLowerCase() === name);
-        if (item?.kind !== 'string') return [];
-        const message = `Role ${group.name} is the only one in class ${item.text}, so the class has no effect.`;
-        return faded(message, { declaration: group.declaration, span: item.span });
+        const written = facts.classMembers(name).length > 1 ? undefined : writtenClassOf(group, name);
+        // `affinity/rule-without-effect` reports a class with the name of another role.
+        if (!written || (name !== group.key && cluster.groups.get(name))) return [];
+        const message = `Role ${group.name} is the only one in class ${written.text}, so the class has no effect.`;
+        return faded(message, written.place);
       }),
     );
 }

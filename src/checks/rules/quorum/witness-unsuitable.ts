@@ -6,6 +6,7 @@ import type { Cluster } from '../../../model/cluster';
 import type { Disk, Resource } from '../../../model/elements';
 import { isSharePath, modelForWitness, witnessKinds } from '../../../model/quorum';
 import { computerKeysIn } from '../../../model/shares';
+import { siteOf } from '../../../model/sites';
 import { formatList } from '../../../util/text';
 import { setAttribute } from '../../edits/text';
 import type { Checked } from '../../facts/types';
@@ -77,11 +78,25 @@ function shareFault(cluster: Cluster, scope: QuorumScope, text: string): Fault |
     return { severity: 'warning', message, related: [], fixes: [] };
   }
   const host = serverOfShare(cluster, text);
-  if (!host) return undefined;
+  if (!host) return siteFault(cluster, text);
   return {
     message: `The witness ${text} of ${scope.element.name} is on ${host.name}, a virtual machine on this cluster: if the node that runs it fails, the witness is lost just when its vote is needed.`,
     related: [{ place: blockLabelOf(host), message: `${host.name} is declared here.` }],
     fixes: [useShare(scope)],
+  };
+}
+
+function siteFault(cluster: Cluster, path: string): Fault | undefined {
+  const [server] = (isSharePath(path) ? computerKeysIn(path) : []).flatMap((key) => cluster.servers.get(key) ?? []);
+  if (!server) return undefined;
+  const actual = cluster.sites.get(siteOf(cluster, server));
+  const stated = cluster.sites.get(cluster.settings?.values.witness_site?.key);
+  if (!actual || !stated || actual.key === stated.key) return undefined;
+  return {
+    severity: 'warning',
+    message: `The witness ${path} is on server ${server.name} in site ${actual.name}, but witness_site is ${stated.name}, so it counts as lost with either site. Correct the site of ${server.name}, or remove witness_site.`,
+    related: [{ place: blockLabelOf(server), message: `${server.name} is declared here.` }],
+    fixes: [],
   };
 }
 

@@ -213,6 +213,15 @@ function reportResult(
     run.errored(item, refusal(result));
     return;
   }
+  if (result.notTested !== undefined) {
+    item.description = 'not tested';
+    run.appendOutput(`NOT TESTED: ${name}. ${result.notTested}${newLine}`, undefined, item);
+    item.children.forEach((expectation) => {
+      run.skipped(expectation);
+    });
+    run.skipped(item);
+    return;
+  }
   const { passed, expectations, simulated, mark, headline } = result;
   const time = `${headline}. Simulated time: ${simulated}`;
   item.description = mark === 'green' ? '' : headline;
