@@ -8,6 +8,11 @@ export interface SideNames {
   readonly b: string;
 }
 
+/** What a design and an import are called. Files without nodes do not describe a cluster that was built. */
+export function importNames(hasNodes: boolean): SideNames {
+  return { a: 'as designed', b: hasNodes ? 'as built' : 'according to the files' };
+}
+
 /** Follows the number of settings that could not be compared. */
 export const mayDiffer = 'The cluster may differ in what is not in the snapshot.';
 

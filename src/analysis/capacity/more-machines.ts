@@ -37,8 +37,10 @@ export interface Capacity extends Tolerance {
   readonly placement: readonly ClusterNode[];
   /** How many more fit if the cluster places them. */
   readonly withoutPlacement: number;
-  /** Upper limit: the free memory after the worst loss holds no more virtual machines than this. */
+  /** Upper limit: no placement lets more virtual machines fit than this. */
   readonly bound: number;
+  /** What sets `bound`: the free memory after the worst loss, the ratio of processors, or the maximum of a cluster. */
+  readonly boundBy: 'memory' | 'processors' | 'maximum';
   /**
    * Why the design does not survive as it is, or with `tooMany`. Undefined if the limit is the maximum of a cluster, or
    * `processors`.
@@ -162,7 +164,9 @@ export function* findCapacity(
   const used = virtualProcessors(cluster);
   const byProcessors = supply ? Math.max(0, Math.floor((supply.virtual - used) / vmProcessors)) : Infinity;
   const maxCount = Math.min(byProcessors, maxClusterMachines - cluster.virtualMachines.all.length);
-  const found = { ...tolerance, ...(yield* fitMachines(design, { ...request, ...tolerance }, maxCount, reader)) };
+  const fitted = yield* fitMachines(design, { ...request, ...tolerance }, maxCount, reader);
+  const cap = maxCount === byProcessors ? 'processors' : 'maximum';
+  const found: Capacity = { ...tolerance, ...fitted, boundBy: fitted.bound < maxCount ? 'memory' : cap };
   const isByProcessors = supply && !found.limit && found.more === byProcessors;
   return isByProcessors ? { ...found, processors: { supply, used: used + found.more * vmProcessors } } : found;
 }
@@ -173,7 +177,7 @@ function* fitMachines(
   request: MachineSize & Tolerance,
   maxCount: number,
   reader: DesignReader,
-): Generator<Progress, Omit<Capacity, keyof Tolerance>, undefined> {
+): Generator<Progress, Omit<Capacity, keyof Tolerance | 'boundBy'>, undefined> {
   const { cluster } = design;
   const { vmMemory } = request;
   const findLimit = createLimitFinder(request);

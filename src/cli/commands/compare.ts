@@ -25,7 +25,7 @@ import type { Diagnostic } from '../../interchange/diagnostics';
 import { importBlocks } from '../../interchange/import';
 import type { Cluster } from '../../model/cluster';
 import { assumptionLines } from '../../presentation/assumptions';
-import { describeConsequence, kindText, mayDiffer, type SideNames } from '../../presentation/compare';
+import { describeConsequence, importNames, kindText, mayDiffer, type SideNames } from '../../presentation/compare';
 import { designNames, designsVerdict, designsView } from '../../presentation/compare-designs';
 import type { Assumption } from '../../protocol/assumptions';
 import { countOf, formatSome } from '../../util/text';
@@ -219,7 +219,7 @@ function namesOf(files: readonly string[], sides: readonly [ComparedSide, Compar
 }
 
 function sidesOf({ a, b }: SideNames, sides: readonly [ComparedSide, ComparedSide]): SideNames {
-  return isAsBuilt(sides) ? { a: 'as designed', b: 'as built' } : { a: `in ${a}`, b: `in ${b}` };
+  return isAsBuilt(sides) ? importNames(sides[1].madeUp === undefined) : { a: `in ${a}`, b: `in ${b}` };
 }
 
 /** The lines about failures, which come before the settings, and what they assume, which comes last. */
@@ -281,7 +281,9 @@ function compareText(
     ...(count > 0 || unknown === 0 ? [`${count} different`] : []),
     ...(unknown > 0 ? [`${unknown} not compared`] : []),
   ];
+  const madeUp = isAsBuilt(sides) ? sides[1].madeUp : undefined;
   return [
+    ...(madeUp !== undefined && (lines.length > 0 || count > 0) ? [madeUp, ''] : []),
     ...(lines.length > 0 ? [...lines, ''] : []),
     ...headings.flatMap(([verdict, heading]) =>
       section(

@@ -55,7 +55,10 @@ function withPlanning(cluster: Draft, hosts: NewHosts, report: ImportReport): Dr
   if (isChosen) report.withdraw('assumed', 'tolerates');
   return {
     ...cluster,
-    notes: notes.filter((note) => !(isChosen && note.startsWith('tolerates:'))),
+    notes: [
+      ...notes.filter((note) => !(isChosen && note.startsWith('tolerates:'))),
+      'processor_ratio: for each logical processor, so 2 means 4 virtual processors for each core',
+    ],
     values: { ...values, ...(isChosen && { tolerates }), processor_ratio: processorRatio },
   };
 }

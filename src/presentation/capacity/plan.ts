@@ -24,6 +24,7 @@ import {
   describeFullPools,
   describePlacement,
   describeSmaller,
+  describeUncountedSpace,
   describeWhyNotMore,
   formatLost,
   formatMachineSize,
@@ -59,7 +60,10 @@ function moreVerdict(cluster: Cluster, found: Capacity, request: CapacityRequest
       detail: `The design ${survival}, but not one more VM of ${size} fits.`,
     };
   const fullPools = describeFullPools(cluster);
-  const detail = paragraph(`With ${size} each, the design still ${survival}.`, fullPools);
+  const detail = paragraph(
+    `With ${size} each, the design still ${survival}.`,
+    fullPools ?? describeUncountedSpace(cluster),
+  );
   return { state: fullPools === undefined ? 'online' : 'pending', title: formatCount(more, 'more VM'), detail };
 }
 
@@ -125,7 +129,7 @@ export function moreMachinesView(cluster: Cluster, answer: MoreAnswer): Capacity
     more,
     tooMany: tooManyOf(found),
     placement: describePlacement(found) ?? null,
-    stopped: started ? describeAllStarted(started, 'VM') : null,
+    stopped: started ? describeAllStarted(started, 'VM', more) : null,
     canStepThrough,
     like: sizesIn(cluster),
     title: `Memory ${more === 0 ? 'of the nodes' : `with ${formatCount(more, 'more VM')},`} ${when}`,

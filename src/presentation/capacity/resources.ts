@@ -130,6 +130,9 @@ function storageRow(needed: HostsNeeded): Row {
   const { available, spaces, disks, areMirrored, volumes } = storage;
   const [demand, supply] = formatStorage(provisioned, storage);
   const missing = formatMissingStorage(needed);
+  const tooSmall = disks
+    .filter(({ key, values }) => (totals.byDisk.get(key) ?? 0) > (values.size ?? Infinity))
+    .map(({ name }) => name);
   const isKnown = available > 0;
   const withoutDrives = built.storages.all
     .filter((one) => isPool(one) && !spaces.some(({ pool }) => pool.storage.key === one.key))
@@ -147,6 +150,7 @@ function storageRow(needed: HostsNeeded): Row {
       provisioned === 0 && `The design declares no size of a disk${unused.length > 0 ? ' that is in use' : ''}.`,
       provisioned > 0 && `As provisioned${isKnown ? `, against ${holders.join(' and ')}` : ''}.`,
       missing !== undefined && `${missing} missing.`,
+      missing !== undefined && tooSmall.length > 0 && `Increase the size of ${formatSome(tooSmall)} in the design.`,
       volumes > provisioned && `With their free space, the volumes have ${formatSpace(volumes)}.`,
       inUse !== undefined &&
         `${formatSpace(inUse, Math.ceil)} in use${isUsePartial ? ', if disks without used_size are full' : ''}.`,

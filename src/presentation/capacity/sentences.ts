@@ -114,9 +114,15 @@ export function describeLimit(limit: CapacityLimit): string {
   return paragraph(`${when}, ${needs}; ${after.length > 0 ? 'after the failover, ' : ''}${available}.`, more);
 }
 
+const boundTexts = {
+  memory: 'the free memory holds no more',
+  processors: 'the processors allow no more',
+  maximum: 'a cluster can have no more',
+} as const;
+
 /** Says why not one more virtual machine fits. */
 export function describeWhyNotMore(
-  { more, bound, limit, processors }: Capacity,
+  { more, bound, boundBy, limit, processors }: Capacity,
   { failures, vmProcessors = 1 }: CapacityRequest,
 ): string {
   if (processors)
@@ -125,7 +131,7 @@ export function describeWhyNotMore(
   const isOpen = more > 0 && more < bound && limit.why === 'memory';
   return paragraph(
     describeLimit(limit),
-    isOpen && `With another placement, up to ${formatNumber(bound)} might fit; the free memory holds no more.`,
+    isOpen && `With another placement, up to ${formatNumber(bound)} might fit; ${boundTexts[boundBy]}.`,
   );
 }
 
@@ -141,11 +147,12 @@ export function describePlacement(found: Capacity): string | undefined {
   return `This needs a certain placement: ${formatList(counts)}. If the cluster places them, ${without}.`;
 }
 
-/** Says whether the design would still survive with its stopped virtual machines running. */
-export function describeAllStarted({ count, limit }: AllStartedResult, machine: MachineWord): string {
+/** Says whether the design would still survive with its stopped virtual machines running. `more`: the extra ones that are offered beside it. */
+export function describeAllStarted({ count, limit }: AllStartedResult, machine: MachineWord, more = 0): string {
+  const condition = `${formatIfStarted(count, machine)}${more > 0 ? ` and no ${machine} was added` : ''}`;
   return limit
-    ? `${formatIfStarted(count, machine)}, the design would not survive. ${describeLimit(limit)}`
-    : `${formatIfStarted(count, machine)}, the design would still survive.`;
+    ? `${condition}, the design would not survive. ${describeLimit(limit)}`
+    : `${condition}, the design would still survive.`;
 }
 
 /** Returns `If the VM that is stopped now was started`. */
@@ -213,6 +220,11 @@ export function describeFullPools(cluster: Cluster): string | undefined {
     .map(({ pool }) => pool.storage.name);
   if (names.length === 0) return undefined;
   return `That leaves out disk space: ${names.length === 1 ? 'pool' : 'pools'} ${formatList(names)} ${names.length === 1 ? 'is' : 'are'} too small already.`;
+}
+
+/** Says that further virtual machines have no disks; undefined if the design has no sizes that suggest otherwise. */
+export function describeUncountedSpace(cluster: Cluster): string | undefined {
+  return demandTotalsOf(cluster).provisioned > 0 ? 'Their disk space is not counted.' : undefined;
 }
 
 /** Says why a number of nodes is not enough. */

@@ -19,6 +19,7 @@ import {
   describeLimit,
   describePlacement,
   describeSmaller,
+  describeUncountedSpace,
   describeWhyNotMore,
   formatIfStarted,
   formatMachineSize,
@@ -43,7 +44,7 @@ function moreText(cluster: Cluster, found: Capacity, request: CapacityRequest): 
   const answer = paragraph(
     `${fit}: the design still ${formatSurvives(cluster, found)}.`,
     describePlacement(found),
-    describeFullPools(cluster),
+    describeFullPools(cluster) ?? describeUncountedSpace(cluster),
   );
   return `${answer}\nWhy not ${formatNumber(tooManyOf(found))}? ${describeWhyNotMore(found, request)}`;
 }

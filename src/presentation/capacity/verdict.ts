@@ -180,6 +180,14 @@ function describeToday(cluster: Cluster, sizing: Sizing, verb: OwnVerb): string 
   return shortages.length > 0 ? `${have}, ${describeLacking(sizing)}.` : `${have}, and ${today}${survives}.`;
 }
 
+/** Returns `5 nodes are needed` if the nodes of the design are only enough without growth. */
+function describeNodesForGrowth(cluster: Cluster, sizing: Sizing): string | undefined {
+  const { count = 0, growth, node } = sizing.needed;
+  const isByGrowth = growth > 0 && isEnoughToday(sizing) && sizing.countAsPlaced === undefined;
+  if (!isByGrowth || count <= cluster.nodes.all.length) return undefined;
+  return `${formatCount(count, 'node')}${hasOnly(cluster, node) ? '' : ` of ${formatNodeSize(node)}`} are needed`;
+}
+
 /** Returns what is needed as the title, and how the design compares as the detail. It is `pending` if only the growth needs more nodes, storage is missing, or the answer gives something up. */
 export function sizingVerdict(cluster: Cluster, sizing: Sizing, verb: OwnVerb = 'have'): PageVerdictView {
   const { needed } = sizing;
@@ -189,11 +197,13 @@ export function sizingVerdict(cluster: Cluster, sizing: Sizing, verb: OwnVerb = 
   const missing = needed.count === undefined ? undefined : formatMissingStorage(needed);
   const isComplete = !isShort && needed.givenUp.length === 0 && missing === undefined;
   const today = describeToday(cluster, sizing, verb);
-  const storage = `${needed.growth > 0 ? 'with growth, ' : ''}${missing ?? ''} of storage is missing`;
+  const lacks = [describeNodesForGrowth(cluster, sizing), missing && `${missing} of storage is missing`]
+    .filter(Boolean)
+    .join(' and ');
   return {
     state: isEnoughToday(sizing) ? (isComplete ? 'online' : 'pending') : 'failed',
     title: describeNeed(needed),
-    detail: missing === undefined ? today : today.replace(/\.$/, `; ${storage}.`),
+    detail: lacks === '' ? today : today.replace(/\.$/, `; ${needed.growth > 0 ? 'with growth, ' : ''}${lacks}.`),
   };
 }
 

@@ -120,7 +120,7 @@ function riskOf(
   const { until_ms } = risk;
   return {
     until_ms,
-    text: `No other node may fail for ${formatSeconds(until_ms - from_ms)}. ${describeRisk(risk, 'VM')}.`,
+    text: `No other node may fail for ${formatSeconds(until_ms - from_ms)}, counted from the start of the drain. ${describeRisk(risk, 'VM')}.`,
   };
 }
 

@@ -30,7 +30,7 @@ import type { Cluster } from '../../model/cluster';
 import { readDesign } from '../../model/design';
 import { formatRounded } from '../../model/duration';
 import { includesOf } from '../../model/includes';
-import { describeConsequence, kindText, mayDiffer, type SideNames } from '../../presentation/compare';
+import { describeConsequence, importNames, kindText, mayDiffer, type SideNames } from '../../presentation/compare';
 import { asSentence, designNames, designsVerdict, designsView } from '../../presentation/compare-designs';
 import type {
   CompareParams,
@@ -166,12 +166,15 @@ function notSimulated(count: number, withoutMemory: string): PageVerdictView {
   };
 }
 
-const asBuilt: SideNames = { a: 'as designed', b: 'as built' };
-
-function verdictOf(consequences: readonly Consequence[], count: number, hasSameNodes: boolean): PageVerdictView {
+function verdictOf(
+  consequences: readonly Consequence[],
+  count: number,
+  hasSameNodes: boolean,
+  names: SideNames,
+): PageVerdictView {
   const [worst] = consequences;
   if (worst) {
-    const [title = '', rest = ''] = describeConsequence(worst, asBuilt).replace(/\.$/, '').split('; ');
+    const [title = '', rest = ''] = describeConsequence(worst, names).replace(/\.$/, '').split('; ');
     const count = consequences.filter(({ node }) => node !== '').length;
     const more = count > 1 ? ` ${count} node failures end differently.` : '';
     return { state: worst.b.length > 0 ? 'failed' : 'pending', title, detail: `${capitalised(rest)}.${more}` };
@@ -200,7 +203,12 @@ type Outcome = Pick<ComparisonView, 'verdict' | 'failures' | 'designs'> & { read
 
 const noOutcome = { failures: [], designs: null, causes: new Set<string>() } as const;
 
-function* outcomeAsBuilt(cluster: Cluster, real: Cluster, count: number): Generator<Progress, Outcome, undefined> {
+function* outcomeAsBuilt(
+  cluster: Cluster,
+  real: Cluster,
+  count: number,
+  names: SideNames,
+): Generator<Progress, Outcome, undefined> {
   const [all, others] = [yield* nodeFailures(cluster), yield* nodeFailures(real)];
   const consequences = consequencesOf(all, others);
   const affected = new Set(
@@ -212,7 +220,7 @@ function* outcomeAsBuilt(cluster: Cluster, real: Cluster, count: number): Genera
   const hasSameNodes =
     cluster.nodes.all.length === real.nodes.all.length && cluster.nodes.all.every(({ key }) => real.nodes.get(key));
   return {
-    verdict: verdictOf(consequences, count, hasSameNodes),
+    verdict: verdictOf(consequences, count, hasSameNodes, names),
     failures: failuresView(consequences, all, others),
     designs: null,
     causes: new Set([...affected, ...members]),
@@ -246,17 +254,20 @@ export function* compareDesign(
     const { same, differences, state } = settings;
     const count = differences.filter(({ verdict }) => verdict !== 'unknown').length;
     const isImport = b.snapshot !== undefined;
-    const names = isImport ? asBuilt : namesOfDesigns(cluster, b.cluster, documents, compared);
+    const names = isImport
+      ? importNames(b.madeUp === undefined)
+      : namesOfDesigns(cluster, b.cluster, documents, compared);
     const other = b.simulated(cluster);
     const [incomplete] = [cluster, other].flatMap(withoutMemory);
     let outcome: Outcome;
     if (incomplete !== undefined) outcome = { ...noOutcome, verdict: notSimulated(count, incomplete) };
-    else if (isImport) outcome = yield* outcomeAsBuilt(cluster, other, count);
+    else if (isImport) outcome = yield* outcomeAsBuilt(cluster, other, count, names);
     else {
       const safety = yield* compareSafety(cluster, other, { differsOnlyInPlacement: differsOnlyInPlacement(settings) });
       outcome = { ...noOutcome, verdict: designsVerdict(safety, names), designs: designsView(safety, names) };
     }
     const { verdict, failures, designs, causes } = outcome;
+    const detail = [verdict.detail, b.madeUp].filter(Boolean).join(' ');
     const edits: ComparisonEdit[] = [];
     // Another design is not a cluster that commands could change.
     const shown = (all: readonly SettingDifference[]): readonly SettingDifference[] =>
@@ -268,7 +279,7 @@ export function* compareDesign(
       isImport,
       other: chosen ?? b.cluster.name,
       others: available,
-      verdict: withUnknown(verdict, differences.length - count),
+      verdict: withUnknown({ ...verdict, detail }, differences.length - count),
       designs,
       failures,
       settings: groupsOf(shown(differences), documents, (name) => causes.has(name.toLowerCase()), edits),

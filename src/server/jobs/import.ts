@@ -3,6 +3,7 @@ import { newNodesNeeded } from '../../analysis/capacity/alternatives';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { sizingRequest, usualMemory } from '../../analysis/capacity/sizing';
 import { toleranceOf } from '../../analysis/capacity/tolerance';
+import { checkDesign } from '../../checks/check';
 import {
   describeTotals,
   importBlocks,
@@ -19,7 +20,7 @@ import { createDocument } from '../../language/document';
 import { isVersion, versions } from '../../language/schema/version';
 import { writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
-import { readDesign } from '../../model/design';
+import { readDesign, type Design } from '../../model/design';
 import { recommendedReserve } from '../../model/memory';
 import { ratioFor } from '../../model/processors';
 import { sizingForm } from '../../presentation/capacity/form';
@@ -31,8 +32,10 @@ import type {
   ImportReview,
   ImportReviewParams,
   ImportReviewResult,
+  PageVerdictView,
 } from '../../protocol/interchange';
 import { runToEnd } from '../../util/slices';
+import { formatCount } from '../../util/text';
 
 const gigabyte = 1024 ** 3;
 
@@ -56,8 +59,21 @@ function remarksOf(report: readonly Remark[], text: string): ImportReview['remar
   });
 }
 
-function clusterIn(text: string): Cluster {
-  return readDesign([createDocument('', text)]).cluster;
+function designIn(text: string): Design {
+  return readDesign([createDocument('', text)]);
+}
+
+/** A design with errors is never green: the simulation runs it as it is written, even if it cannot be built. */
+function withErrors(verdict: PageVerdictView, design: Design): PageVerdictView {
+  const errors = checkDesign(design).filter(({ severity }) => severity === 'error');
+  const [first] = errors;
+  if (!first) return verdict;
+  const said = `The design has ${formatCount(errors.length, 'error')}, so the cluster may not work as simulated.`;
+  return {
+    ...verdict,
+    state: verdict.state === 'online' ? 'pending' : verdict.state,
+    detail: `${verdict.detail} ${said} ${errors.length > 1 ? 'The first: ' : ''}${first.message}`,
+  };
 }
 
 const inBytes = (gigabytes: number | null): number | undefined =>
@@ -74,7 +90,7 @@ function completeHosts(choice: HostChoice, importWith: (hosts: NewHosts) => Impo
   const planning = { tolerates: failures, processorRatio: perCore && Math.ceil(ratioFor({}, perCore)) };
   const size = { memory: inBytes(choice.memory), reserve: inBytes(choice.reserve), cores: choice.cores ?? undefined };
   const propose = (): HostsNeeded => {
-    const cluster = clusterIn(writeImport(importWith({ ...placeholder, ...planning })));
+    const { cluster } = designIn(writeImport(importWith({ ...placeholder, ...planning })));
     const choices = { ...choice.sizing, ...size };
     return runToEnd(newNodesNeeded(cluster, choices, size.memory ?? usualMemory(cluster, choices)));
   };
@@ -107,7 +123,7 @@ function remarksOnSizing({ growth, perCore }: SizingValues, { processorRatio = 0
   const written = processorRatio / ratioFor({}, 1);
   return [
     growth &&
-      `The design does not store the growth of ${growth}%. Its disks have today’s sizes, and fewer nodes can seem enough: enter the growth again on the Capacity page.`,
+      `The design does not store the growth of ${growth}%. Its disks have today’s sizes: increase them in the design. Fewer nodes can seem enough: enter the growth again on the Capacity page.`,
     perCore &&
       written > perCore &&
       `The design allows ${written} virtual processors for each core instead of ${perCore}, because processor_ratio is a whole number. Enter ${perCore} again on the Capacity page.`,
@@ -146,7 +162,8 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
       : completeHosts(choices.hosts ?? nothingChosen, (some) => importWith(some).imported);
     const { imported, clusters, chosen } = keepsHosts ? asFound : importWith(hosts);
     const text = writeImport(imported);
-    const cluster = clusterIn(text);
+    const design = designIn(text);
+    const { cluster } = design;
     const { sizing, count } = choices.hosts ?? nothingChosen;
     const newNodes = count === null ? 'proposed' : 'chosen';
     const { verdict, reasons } = runToEnd(reviewVerdict(cluster, sizing, hosts ? newNodes : 'kept'));
@@ -162,7 +179,7 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
       version: cluster.version,
       isVersionSet: !report.some(({ kind, subject }) => kind === 'missing' && subject === 'version'),
       versions,
-      verdict,
+      verdict: withErrors(verdict, design),
       notes: [...reasons, ...(hosts ? remarksOnSizing(sizing, hosts) : [])],
       unmatched: unmatched?.text ?? null,
       totals: describeTotals(imported.totals),

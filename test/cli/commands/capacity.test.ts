@@ -113,7 +113,7 @@ describe('hacluster capacity', () => {
       'first what was asked: more virtual machines',
       soundDesign,
       ['--vm-memory', '512MB'],
-      /^3 more virtual machines of 512 MB fit: the design still survives any one node\.\nWhy not 4\? /,
+      /^3 more virtual machines of 512 MB fit: the design still survives any one node\. Their disk space is not counted\.\nWhy not 4\? /,
     ],
     [
       'first what was asked: other nodes',

@@ -29,6 +29,7 @@ describe('an import onto new nodes', () => {
     expect(cluster.switches.all).toHaveLength(2);
     expect([...cluster.nodes.all, ...cluster.switches.all].filter(({ values }) => !values.mtbf)).toEqual([]);
     expect(cluster.settings?.values.processor_ratio).toBe(2);
+    expect(result.text).toContain('# processor_ratio: for each logical processor');
     expect(reportOf(result)).toContain('assumed: Each new node has a cable to each of two switches');
     expect(reportOf(result)).not.toMatch(/missing: .*(?:quorum|witness|networks)/i);
     expect(format(createDocument('new.hacluster', result.text))).toBe(result.text);

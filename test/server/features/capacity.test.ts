@@ -59,6 +59,35 @@ group F { virtual_machine F { memory = 1GB  vhd "C:\\ClusterStorage\\D\\f.vhdx" 
     expect(`${resources[2]?.needed ?? ''} of ${resources[2]?.available ?? ''}`).toBe(row);
   });
 
+  it.each<readonly [more: string, detail: RegExp, storage: RegExp]>([
+    ['', /; with growth, 4 nodes are needed\.$/, /^The design declares no size/],
+    [
+      onDisk('100GB'),
+      /; with growth, 4 nodes are needed and 50 GB of storage is missing\.$/,
+      /missing\. Increase the size of D in/,
+    ],
+  ])('names all that growth lacks, case %#', (more, detail, storage) => {
+    const design = designWith([12, 12, 12], '', more);
+    const { verdict, resources } = runToEnd(new CapacityPlanner(design).nodes.hosts({ growth: 50 }));
+    expect(verdict.detail).toMatch(detail);
+    expect(resources[2]?.why).toMatch(storage);
+  });
+
+  it.each([
+    ['', false],
+    [onDisk('100GB'), true],
+  ])('says that more VMs have no disk space if the design has sizes, case %#', (more, isSaid) => {
+    const { verdict } = runToEnd(new CapacityPlanner(designWith([8], '', more)).more({ vmMemory: 8 }));
+    expect(verdict.detail.endsWith('Their disk space is not counted.')).toBe(isSaid);
+  });
+
+  it('says that a stopped VM is started instead of the extra ones', () => {
+    const design = designWith([8], '', 'group Old { state = offline  virtual_machine Old { memory = 8GB } }');
+    expect(runToEnd(new CapacityPlanner(design).more({ vmMemory: 8 })).stopped).toBe(
+      'If the VM that is stopped now was started and no VM was added, the design would still survive.',
+    );
+  });
+
   it.each([
     [64, true],
     [128, false],

@@ -63,6 +63,28 @@ describe('the review of an import', () => {
     },
   );
 
+  it.each([
+    ['2025', 'online', /any one node\.$/],
+    ['2008', 'pending', /any one node\. The design has \d+ errors?, so the cluster may not work as simulated\. \S/],
+  ])('is only green without errors: Windows Server %s', (version, state, detail) => {
+    const files = [fileOf('vms.csv', 'Name,vCPU,RAM GB,Storage GB\nSQL,4,128,100\nA,2,8,50')];
+    expect(review(files, { version, hosts: hosts(3, 384) })).toMatchObject({
+      verdict: { state, detail: expect.stringMatching(detail) as string },
+    });
+  });
+
+  it('is not compared as a cluster that was built if the files have no nodes', () => {
+    const result = review([six], { exclude: 'VM0' });
+    if ('refused' in result) throw new Error(result.refused);
+    const { cluster, documents } = designOf(result.text);
+    expect(runToEnd(compareDesign(cluster, documents, { files: [six], other: null }))).toMatchObject({
+      comparison: {
+        b: 'According to the files',
+        verdict: { detail: expect.stringContaining('The files have no nodes, so') as string },
+      },
+    });
+  });
+
   it('tells the hosts of the files from the planned nodes', () => {
     const files = [
       fileOf('vms.csv', 'Name,vCPU,RAM GB\nA,16,8\nB,8,8'),

@@ -39,6 +39,12 @@ describe('the answers of Plan Maintenance', () => {
     expect(viewOf(design, values).verdict).toMatchObject({ title, detail: expect.stringMatching(detail) as string });
   });
 
+  it('says from when no other node may fail', () => {
+    expect(viewOf(designWith([12, 12, 12]), {}).steps[0]?.risk?.text).toMatch(
+      /^No other node may fail for .*, counted from the start of the drain\. If /,
+    );
+  });
+
   it('lists in each step what has to be off', () => {
     const low = machineGroup({ name: 'Low', group: 'owner = HV-03  priority = low', memory: '20GB' });
     const { steps } = viewOf(designWith([20, 20], 'priority = high', low), {});

@@ -12,7 +12,7 @@ const gigabyte = 1024 ** 3;
 const storage = 'Storage';
 
 /** The Cluster Shared Volume for disks whose datastore is unknown. */
-const defaultVolume = 'Volume1';
+export const defaultVolume = 'Volume1';
 
 /** Returns a name without the characters that a Windows path cannot have. */
 export function folderName(name: string): string {
