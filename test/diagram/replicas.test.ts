@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { placeOfShape } from '../../src/diagram/anchors';
+import { ids } from '../../src/diagram/ids';
 import { clusterOf } from '../support/design';
 import { availabilityGroup, stretched, wrongCable } from './cabled-designs';
 import { contentOf, diagramAfter, diagramOf, draw, shapeOf, stepsOf } from './draw';
@@ -26,6 +27,15 @@ describe('replicas, servers and switches in the Overview', () => {
   ])('shows %s', async (_, text, actions, id, expected) => {
     const diagram = await (actions.length > 0 ? diagramAfter(text, actions, { view }) : diagramOf(text, { view }));
     expect(contentOf(diagram, id)).toEqual(expected);
+  });
+
+  it.each([
+    ['0s pause node DR', 'synchronous, automatic'],
+    ['0s force failover of Sales-AG to DR', 'asynchronous, manual'],
+  ])('shows the mode in effect of a synchronous secondary after “%s”', async (action, expected) => {
+    const diagram = await diagramAfter(availabilityGroup, [action], { view });
+    const card = shapeOf(diagram, ids.replica('Sales-AG', 'DB2'));
+    expect(card.accessibleName).toContain(` ${expected} failover`);
   });
 
   it('never shows a scale-out file server as online on a node that is down', async () => {

@@ -23,9 +23,13 @@ describe('the way back', () => {
     expect(viewOf(statements)?.wayBack).toEqual(viewOf(london)?.wayBack);
   });
 
-  it('is still shown after the repair', () => {
-    const steps = viewOf(london)?.wayBack.steps;
-    expect(viewOf(`${recovered}; at 20m repair site London`)?.wayBack).toEqual({ title: 'The way back', steps });
+  it('begins after what the repair has done', () => {
+    const [join, ...rest] = viewOf(london)?.wayBack.steps.map(({ title }) => title) ?? [];
+    const wayBack = viewOf(`${recovered}; at 20m repair site London`)?.wayBack;
+    expect(join).toBe('Let DB1 and DB2 join the running cluster');
+    expect(wayBack?.title).toBe('The way back');
+    expect(wayBack?.steps.map(({ title }) => title)).toEqual(rest);
+    expect(wayBack?.steps[0]?.precondition).toContain('The simulation takes this step as done');
   });
 
   it.each([
@@ -50,7 +54,7 @@ describe('what to do about a run', () => {
     [
       sales,
       `${london}; at 0s fail node DR`,
-      'No step of an administrator was found. Moving or stopping other roles was not tried. Repair site London or node DR. After the repair of node DR, an administrator still has to act.',
+      'No step of an administrator was found. Moving or stopping other roles was not tried. Repair site London or node DR. After the repair of node DR, an administrator still has to act: simulate the repair to see the steps.',
     ],
     [
       guests,

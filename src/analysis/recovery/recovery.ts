@@ -7,6 +7,7 @@ import { findGroup, guestOf } from '../../model/guest-clusters';
 import type { TimedAction } from '../../run/input';
 import type { Run } from '../../run/trace';
 import type { ForcedFailover, ForcedQuorum, Intervention } from '../../simulation/cluster/interventions';
+import type { RuleId } from '../../simulation/rules';
 import { StepwiseRun } from '../../simulation/simulate';
 import { groupBy, unique } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
@@ -130,11 +131,14 @@ interface SearchResult {
   readonly recovery?: Recovery | undefined;
   /** The run with every step that might have helped, if a forced failover is among them. */
   readonly forced?: Run | undefined;
+  readonly withoutPartner?: readonly string[];
 }
 
 class RecoverySearch {
   readonly #down: ReadonlySet<Service>;
   readonly #start_ms: number;
+  /** The targets of forced failovers on which an IP address has failed by the assumption `no-partner`. */
+  readonly #withoutPartner = new Set<string>();
 
   constructor(
     readonly cluster: Cluster,
@@ -159,6 +163,7 @@ class RecoverySearch {
     return {
       recovery: helps ? { steps, restores, staysDown, mayLoseData, back_ms, run } : undefined,
       forced: first.steps.some(({ kind }) => kind === 'force failover') ? first.run : undefined,
+      withoutPartner: [...this.#withoutPartner],
     };
   }
 
@@ -207,7 +212,12 @@ class RecoverySearch {
     }
     if (steps.length === 0) return undefined;
     yield* run.runInSlices();
-    return { ...this.#evaluate(run.finish(), steps), choices, otherSides };
+    const finished = run.finish();
+    const failures = finished.events.filter(({ details }) => details?.['rule'] === ('no-partner' satisfies RuleId));
+    for (const step of steps)
+      if (step.kind === 'force failover' && failures.some(({ node }) => node === step.to))
+        this.#withoutPartner.add(step.to);
+    return { ...this.#evaluate(finished, steps), choices, otherSides };
   }
 
   /** Returns the orders of the first kind that has any for the services that stay down. */
@@ -300,6 +310,11 @@ export function lossesDespiteFailover(cluster: Cluster, run: Run): readonly Loss
   const left = lossesIn(cluster, recovery?.run ?? run).filter(({ why }) => why === 'no_replica');
   const services = new Set(left.map(({ service }) => service));
   return lossesIn(cluster, forced).filter(({ service, why }) => services.has(service) && why !== 'no_replica');
+}
+
+/** Returns the nodes on which a forced failover fails by the assumption `no-partner`. */
+export function targetsWithoutPartner(cluster: Cluster, run: Run): readonly string[] {
+  return runToEnd(search(cluster, run)).withoutPartner ?? [];
 }
 
 /** Like {@link findRecovery}, in slices of some milliseconds. */

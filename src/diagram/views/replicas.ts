@@ -101,7 +101,11 @@ export function secondaryCards(
       const replica = availabilityGroup.replicas.find(({ key }) => key === node.key);
       if (!replica || node.name === role.node) return [];
       if (hasReplicaLines(input) && input.nodeState(node) === 'down') return [];
-      return [{ ...replicaCard(availabilityGroup.name, node, replica, input), name }];
+      // An asynchronous primary waits for no secondary, whatever the mode of that is.
+      const primary = availabilityGroup.replicas.find(({ key }) => key === role.node?.toLowerCase());
+      const inEffect =
+        primary?.isSynchronous === false ? { ...replica, isSynchronous: false, isAutomatic: false } : replica;
+      return [{ ...replicaCard(availabilityGroup.name, node, inEffect, input), name }];
     });
   });
   return mergeCards(cards, scope, input);

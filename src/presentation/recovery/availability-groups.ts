@@ -48,10 +48,11 @@ export function forceGroupInstruction(group: AvailabilityGroup, step: ForcedFail
   });
 }
 
-/** Returns the instruction that resumes the replicas which a forced failover has suspended; none if there are no others. */
+/** Returns the instruction that resumes the replicas which a forced failover has suspended; none if there are no others. `isRepaired`: the run has no failure left. */
 export function resumeInstructions(
   group: AvailabilityGroup,
   { name, from, to, risk }: ForcedFailover,
+  isRepaired: boolean,
 ): readonly Instruction[] {
   const others = group.replicas.filter((one) => one !== replicaOn(group, to)).map((one) => one.name);
   if (others.length === 0) return [];
@@ -61,10 +62,11 @@ export function resumeInstructions(
   return [
     instruction({
       title: `Resume the databases of ${name} on ${formatList(others)}`,
-      precondition:
-        from !== to
-          ? `To save what only ${from} has received, first create a database snapshot of each suspended database.`
-          : '',
+      precondition: sentences(
+        isRepaired && 'The simulation takes this step as done, but SQL Server does not do it by itself.',
+        from !== to &&
+          `To save what only ${from} has received, first create a database snapshot of each suspended database.`,
+      ),
       loss: `This discards every transaction that ${to} has never received.`,
       mayLoseData,
       ...inSqlServer(formatList(others), ['ALTER DATABASE [name of the database] SET HADR RESUME;'], note),

@@ -1,5 +1,6 @@
 /** The instructions for disks with Storage Replica: a forced failover, and the way back to their first storage. */
 import { literal } from '../../interchange/export/powershell/text';
+import { isAtLeast } from '../../language/schema/version';
 import { sources } from '../../language/sources';
 import type { Cluster } from '../../model/cluster';
 import type { Disk } from '../../model/elements';
@@ -9,12 +10,21 @@ import { formatSome } from '../../util/text';
 import { inPowerShell, instruction, onElement, sentences, type Instruction } from './instruction';
 
 /** No command for this step could be confirmed. */
-export function forceDiskInstruction({ name, from, to, risk }: ForcedFailover): Instruction {
+export function forceDiskInstruction(cluster: Cluster, { name, from, to, risk }: ForcedFailover): Instruction {
+  const canBePaused =
+    isAtLeast(cluster.version, '2016') &&
+    cluster.virtualMachines.all.length > 0 &&
+    cluster.disks.get(name.toLowerCase())?.values.shared_volume === true;
   const why = risk === 'asynchronous' ? 'is asynchronous' : 'has fallen behind';
   const page = sources.stretchedClusters;
   return instruction({
     title: `Force ${name} to fail over to ${to}`,
-    precondition: `Only if ${from}, or the connection to it, cannot be repaired in time, and nothing writes to ${name} there any more.`,
+    precondition: sentences(
+      `Only if ${from}, or the connection to it, cannot be repaired in time, and nothing writes to ${name} there any more.`,
+      risk !== undefined &&
+        canBePaused &&
+        `If virtual machines on ${name} are paused, it is safer to turn them off first: their memory can be newer than the replica, which can corrupt files. The simulation lets them resume, and counts no time to boot.`,
+    ),
     loss:
       risk === undefined
         ? `No data is lost if the replica on ${to} was in sync until the failure.`

@@ -5,6 +5,7 @@ import { sources } from '../../language/sources';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { quorumSetup } from '../../model/quorum';
+import type { ClusterState } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { ForcedQuorum } from '../../simulation/cluster/interventions';
 import { formatList } from '../../util/text';
@@ -79,11 +80,11 @@ export function forceQuorumInstruction(cluster: Cluster, step: ForcedQuorum): In
   return instruction({ ...common, ...inPowerShell(version, node, commands, note), page: sources.forcedQuorum });
 }
 
-/** Returns the instruction that lets the missing nodes join the forced cluster; none if no node is missing. */
-export function rejoinInstructions(cluster: Cluster, step: ForcedQuorum): readonly Instruction[] {
+/** Returns the instruction that lets the missing nodes join the forced cluster; none if no node is missing `now`. */
+export function rejoinInstructions(cluster: Cluster, step: ForcedQuorum, now: ClusterState): readonly Instruction[] {
   const { version } = cluster;
   const { node } = step;
-  const missing = returningNodes(cluster, step);
+  const missing = returningNodes(cluster, step).filter((name) => now.get('node', name, 'state') !== 'up');
   if (missing.length === 0) return [];
   const names = formatList(missing);
   const common = {

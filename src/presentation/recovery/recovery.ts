@@ -85,7 +85,7 @@ function stepInstruction(cluster: Cluster, step: Intervention, failed: ClusterSt
       return forceQuorumInstruction(cluster, step);
     case 'force failover': {
       const group = groupOf(cluster, step);
-      return group ? forceGroupInstruction(group, step) : forceDiskInstruction(step);
+      return group ? forceGroupInstruction(group, step) : forceDiskInstruction(cluster, step);
     }
     case 'start node':
       return startNodeInstruction(cluster, step, member);
@@ -132,10 +132,10 @@ function wayBackSteps(cluster: Cluster, recovered: Run, steps: readonly Interven
   const failovers = [...lastOfEach.values()];
   if (!quorum && failovers.length === 0) return [];
   return [
-    ...(quorum ? rejoinInstructions(cluster, quorum) : []),
+    ...(quorum ? rejoinInstructions(cluster, quorum, endState(recovered)) : []),
     ...failovers.flatMap((step) => {
       const group = groupOf(cluster, step);
-      return group ? resumeInstructions(group, step) : [];
+      return group ? resumeInstructions(group, step, failuresInEffect(recovered).length === 0) : [];
     }),
     ...failbackInstructions(cluster, recovered.initial, endState(recovered)),
     ...(quorum ? voteInstructions(cluster, quorum) : []),

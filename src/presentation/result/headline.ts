@@ -17,7 +17,14 @@ import { capitalised, countOf, formatCount, formatList, formatSome } from '../..
 import { isClusterStop } from '../timeline/phases';
 import { describeWhyUntested, formatServiceCount, formatServiceNames, serviceNouns } from '../verdict';
 import { describeOutageReason, reasonsOfDown } from './reasons';
-import { describeWaits, describeOnlyCopies, describeSteps } from './recovered';
+import {
+  describeAsynchronousPrimaries,
+  describeOnlyCopies,
+  describeOutdatedReplicas,
+  describeResumed,
+  describeSteps,
+  describeWaits,
+} from './recovered';
 
 interface ResultWords {
   readonly mark: Mark;
@@ -154,6 +161,7 @@ function cautionsOfRun(run: Run, result: RunResult): readonly Caution[] {
   const brief = describeFailedExpectations(run, result);
   return [
     ...cautionsIn(run, result),
+    ...describeResumed(run, result.dataLoss).map((text) => ({ brief: 'data may be lost', text })),
     ...(untested ? [{ brief: 'a failure is not tested', text: describeWhyUntested(untested) }] : []),
     ...(result.isCutShort
       ? [{ brief: 'the run is incomplete', text: `The run was stopped ${limit}. More would have happened.` }]
@@ -286,7 +294,8 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
   const label = affected.length > 0 ? 'Available' : 'No outage';
   if (!first) {
     const sentence = whyInterrupted(cluster, run, result) + describeLostGuestQuorum(result);
-    return { mark, label, headline: back, sentence, notes: [] };
+    const outdated = describeOutdatedReplicas(cluster, run).slice(0, maxNotes);
+    return { mark, label, headline: back, sentence, notes: notesOf(outdated.map((text) => ({ text }))) };
   }
   const words = { mark, sentence: first.text, notes: notesOf(others) };
   if (untested && first.text === describeWhyUntested(untested))
@@ -297,7 +306,10 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
   if (recoverySteps.length === 0 || refused.length > 0 || !longest) return { ...words, label, headline };
   const steps = describeSteps(run, recoverySteps);
   const length = `${affected.length > 1 ? 'up to ' : ''}${formatRounded(longest.outage_ms)}`;
-  const copies = describeOnlyCopies(cluster, run).slice(0, maxNotes);
+  const copies = [...describeOnlyCopies(cluster, run), ...describeAsynchronousPrimaries(cluster, run)].slice(
+    0,
+    maxNotes,
+  );
   return {
     mark,
     label,

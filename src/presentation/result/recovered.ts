@@ -1,15 +1,15 @@
-/** The words for a run in which an administrator has stepped in. */
+/** The words for a run in which an administrator has stepped in, and for the replicas that a run leaves at risk. */
 
 import { stepInterval_ms } from '../../analysis/recovery/recovery';
 import { formOf } from '../../analysis/result/reasons';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
-import { isAvailabilityGroup } from '../../model/elements';
+import { isAvailabilityGroup, type AvailabilityGroup, type Disk } from '../../model/elements';
 import { failoverTargetsOf } from '../../model/replicas';
 import { observedState } from '../../run/observed';
 import { endState, type ClusterState } from '../../run/state';
 import { replicaSubject } from '../../run/subjects';
-import type { Run, TraceEvent } from '../../run/trace';
+import { causesOf, type Run, type TraceEvent } from '../../run/trace';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome } from '../../util/text';
 
@@ -46,24 +46,72 @@ export function describeWaits({ input }: Run, steps: readonly TraceEvent[]): str
   return `${wait} the first step and ${formatRounded(stepInterval_ms)} before each other`;
 }
 
+type Replicated = Disk | AvailabilityGroup;
+
+function replicatedIn({ disks, resources }: Cluster): readonly Replicated[] {
+  return [...disks.all.filter(({ replica }) => replica), ...resources.all.filter(isAvailabilityGroup)];
+}
+
+/** Returns the names of the nodes or storages whose copy is in a state. */
+function holdersIn(cluster: Cluster, { name, key }: Replicated, state: string, at: ClusterState): readonly string[] {
+  return failoverTargetsOf(cluster, key)
+    .map((holder) => holder.name)
+    .filter((holder) => observedState(cluster, at, replicaSubject(name, holder)) === state);
+}
+
 /** Returns a sentence for each node or storage that has been left with the only current copy of a disk or availability group. */
 export function describeOnlyCopies(cluster: Cluster, run: Run): readonly string[] {
-  const replicated = [
-    ...cluster.disks.all.filter(({ replica }) => replica),
-    ...cluster.resources.all.filter(isAvailabilityGroup),
-  ];
-  const alone = replicated.flatMap(({ name, key }) => {
-    const holdersIn = (state: string, at: ClusterState) =>
-      failoverTargetsOf(cluster, key).filter(
-        (holder) => observedState(cluster, at, replicaSubject(name, holder.name)) === state,
-      );
-    const [before = 0, after = 0] = [run.initial, endState(run)].map((at) => holdersIn('secondary', at).length);
+  const alone = replicatedIn(cluster).flatMap((one) => {
+    const [before = 0, after = 0] = [run.initial, endState(run)].map(
+      (at) => holdersIn(cluster, one, 'secondary', at).length,
+    );
     return before === 0 || after > 0
       ? []
-      : holdersIn('primary', endState(run)).map((one) => ({ name, holder: one.name }));
+      : holdersIn(cluster, one, 'primary', endState(run)).map((holder) => ({ name: one.name, holder }));
   });
   return [...groupBy(alone, ({ holder }) => holder)].map(
     ([holder, some]) =>
       `${holder} must not fail: it holds the only current copy of ${formatSome(some.map(({ name }) => name))}.`,
   );
+}
+
+/** Names the replicas that work but are outdated at the end of a run, and what must not fail therefore; empty if there are none. */
+export function describeOutdatedReplicas(cluster: Cluster, run: Run): readonly string[] {
+  const holders = replicatedIn(cluster).flatMap((one) => {
+    const before = holdersIn(cluster, one, 'outdated', run.initial);
+    return holdersIn(cluster, one, 'outdated', endState(run)).filter((holder) => !before.includes(holder));
+  });
+  if (holders.length === 0) return [];
+  const [noun, verb] = holders.length === 1 ? ['replica', 'has'] : ['replicas', 'have'];
+  return [
+    `The ${noun} on ${formatSome(distinct(holders))} ${verb} fallen behind.`,
+    ...describeOnlyCopies(cluster, run),
+  ];
+}
+
+/** Returns a sentence for each availability group that ends with an asynchronous primary, and has secondaries. */
+export function describeAsynchronousPrimaries(cluster: Cluster, run: Run): readonly string[] {
+  return cluster.resources.all.filter(isAvailabilityGroup).flatMap((group) => {
+    const [primary] = holdersIn(cluster, group, 'primary', endState(run));
+    const replica = group.replicas.find(({ key }) => key === primary?.toLowerCase());
+    if (!replica || replica.isSynchronous || holdersIn(cluster, group, 'secondary', endState(run)).length === 0)
+      return [];
+    return `${replica.name} must not fail: while the primary of ${group.name} is asynchronous, no replica takes over by itself, and data may be lost.`;
+  });
+}
+
+/** Warns of the virtual machines that resume because of one of some forced failovers that may lose data; empty if none does. */
+export function describeResumed({ events }: Run, losses: readonly TraceEvent[]): readonly string[] {
+  if (losses.length === 0) return [];
+  const resumed = events.filter(
+    (event) =>
+      event.text.startsWith(`${event.subject.name} resumes: `) &&
+      causesOf(events, event).some(({ id }) => losses.some((loss) => loss.id === id)),
+  );
+  const names = distinct(resumed.map(({ subject }) => subject.name));
+  if (names.length === 0) return [];
+  const [verb, them] = names.length === 1 ? ['resumes', 'it'] : ['resume', 'them'];
+  return [
+    `${formatSome(names)} ${verb} on a disk that may lack the last writes, which can corrupt files. It is safer to turn ${them} off before the forced failover.`,
+  ];
 }

@@ -2,12 +2,19 @@
 
 import { describeFutileFailover } from '../../analysis/failures/losses';
 import { forcedSteps } from '../../analysis/recovery/forced';
-import { findRecoveryInSlices, lossesDespiteFailover, type Recovery } from '../../analysis/recovery/recovery';
+import {
+  findRecoveryInSlices,
+  lossesDespiteFailover,
+  lossesIn,
+  targetsWithoutPartner,
+  type Recovery,
+} from '../../analysis/recovery/recovery';
 import { failuresInEffect, findRepairs, type Repairs } from '../../analysis/recovery/repairs';
 import { writeDuration } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import type { RecoveryView } from '../../protocol/result';
 import type { TimedAction } from '../../run/input';
+import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { formatList, formatSome } from '../../util/text';
 import { sentences } from '../recovery/instruction';
@@ -35,17 +42,34 @@ function describeRepairs({ failures, any, needSteps, awaitRetry }: Repairs): str
   return sentences(
     `Repair ${list(failures)}.`,
     awaitRetry > 0 && `Then bring ${online} retry period.`,
-    needSteps.length > 0 && `${after}, an administrator still has to act.`,
+    needSteps.length > 0 && `${after}, an administrator still has to act: simulate the repair to see the steps.`,
   );
 }
 
 const noStep = 'No step of an administrator was found. Moving or stopping other roles was not tried.';
 
+/** Names the assumption by which a forced failover does not help; empty if it plays no part. */
+function describeNoPartner(cluster: Cluster, run: Run): string {
+  const targets = targetsWithoutPartner(cluster, run);
+  if (targets.length === 0) return '';
+  return `A forced failover to ${formatSome(targets)} is assumed not to help: the IP address fails there too, because no other node can confirm its connection. Two nodes in each site prevent this.`;
+}
+
+/** Names the way out that the search leaves out: giving up the side that has quorum. Empty if no replica waits on another. */
+function describeOtherSide(cluster: Cluster, run: Run): string {
+  const state = endState(run);
+  const isCutOff = failuresInEffect(run).some(({ phrase }) => phrase.form === 'disconnect site');
+  const isRunning = state.get('cluster', cluster.name, 'state') !== 'stopped';
+  if (!isCutOff || !isRunning || !lossesIn(cluster, run).some(({ why }) => why === 'no_replica')) return '';
+  return 'Switching off the nodes that have quorum, and then forcing quorum and the failover in the other site, was not tried either: simulate the failure of the site that has quorum to see those steps.';
+}
+
 function describeWhatIsLeft(cluster: Cluster, run: Run, recovery?: Recovery, repairs?: Repairs): string {
   const what = repairs && describeRepairs(repairs);
   const futile = describeFutileFailover(lossesDespiteFailover(cluster, run));
   if (recovery) return sentences(describeLeftDown(cluster, recovery.run), futile, what);
-  return sentences(futile, describeGuestQuorumIn(cluster, run) || (what && noStep), what);
+  const notTried = what && sentences(noStep, futile === '' && describeOtherSide(cluster, run));
+  return sentences(futile, describeNoPartner(cluster, run), describeGuestQuorumIn(cluster, run) || notTried, what);
 }
 
 /** Finds and describes the way out of a run, in slices. Returns null if there is nothing to say. */

@@ -59,6 +59,7 @@ describe('the instructions of a recovery', () => {
     ['how to stop the other nodes', databaseDesign(), london, /stop Cluster Service, and set its startup type/],
     ['a repair before a loss', databaseDesign(), london, /If DB1, or the connection to it, can be repaired in time/],
     ['the last writes on the old source', replicaDesign(), '0s fail site North', /until you have copied Data there/],
+    ['paused virtual machines', replicaDesign(), '0s fail storage NorthSAN', /on Data are paused, it is safer to turn/],
     ['why data may be lost', databaseDesign(), london, /Data may be lost: the replica on DR is asynchronous/],
     [
       'a synchronous replica',

@@ -3,6 +3,7 @@ import { linkOfFinding } from '../../../src/analysis/rules/design/single-point-o
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { formatRounded } from '../../../src/model/duration';
 import { writeRunbook } from '../../../src/presentation/report/report';
+import { describeResult } from '../../../src/presentation/result/headline';
 import { recoveryView } from '../../../src/presentation/result/recovery';
 import { describePhases } from '../../../src/presentation/timeline/story';
 import { runViewOf } from '../../../src/presentation/timeline/view';
@@ -71,6 +72,49 @@ group Files { owner = N1  resource Service { type = "Generic Service" } }`;
     const { phases } = runViewOf(...runOf(smallSouth, link), { run: '', session: '' });
     const rows = phases.flatMap(({ decisions }) => decisions.flatMap(({ candidates }) => candidates));
     expect(rows.find(({ node }) => node === 'N2')?.rule).toBe('rejected: up, but no quorum');
+  });
+});
+
+describe('what a run leaves at risk', () => {
+  const northWitness = replicaDesign().replace('version =', 'witness_site = North  version =');
+  const forced = 'at 0s fail site London; at 5m force quorum on node DR; at 10m force failover of Sales to DR';
+  const subnets = `cluster C { version = "2022" }
+site London
+site Leeds
+network A { subnet = "10.1.0.0/24" }
+network B { subnet = "10.2.0.0/24" }
+network HB { role = cluster }
+node DB1 { site = London  networks = [A, HB] }
+node DB2 { site = London  networks = [A, HB] }
+node DR { site = Leeds  networks = [B, HB] }
+group Sales {
+  owner = DB1
+  ip_address IPA { address = "10.1.0.5" }
+  ip_address IPB { address = "10.2.0.5" }
+  network_name Listener { depends_on = IPA or IPB }
+  availability_group AG { depends_on = Listener  replica DB1  replica DB2  replica DR { mode = asynchronous } }
+}`;
+
+  it.each([
+    [northWitness, link, /^The replica on SouthSAN has fallen behind\. NorthSAN must not fail/],
+    [northWitness, `${link}; at 5m connect site North to site South`, /^$/],
+    [databaseDesign(), `${forced}; at 20m repair site London`, /DR must not fail: while the primary of Sales is async/],
+    [replicaDesign(), 'at 0s fail storage NorthSAN; at 5m force failover of Data to SouthSAN', /ERP resumes on a disk/],
+    [
+      replicaDesign(),
+      'at 0s fail storage NorthSAN; at 1h force failover of Data to SouthSAN',
+      /^(?!.*resumes).*lack data/,
+    ],
+  ])('is in the notes (%#)', (design, statements, expected) => {
+    const { notes } = describeResult(...runOf(design, statements));
+    expect(notes.map(({ text }) => text).join(' ')).toMatch(expected);
+  });
+
+  it.each([
+    [subnets, 'at 0s fail network A', 'A forced failover to DR is assumed not to help'],
+    [northWitness, `${link}; at 5m fail storage NorthSAN`, 'forcing quorum and the failover in the other site'],
+  ])('is named where no step is found (%#)', (design, statements, expected) => {
+    expect(runToEnd(recoveryView(...runOf(design, statements)))?.repairs).toContain(expected);
   });
 });
 
