@@ -81,6 +81,7 @@ describe('what a run leaves at risk', () => {
   const subnets = `cluster C { version = "2022" }
 site London
 site Leeds
+defaults { node { memory = 64GB } }
 network A { subnet = "10.1.0.0/24" }
 network B { subnet = "10.2.0.0/24" }
 network HB { role = cluster }
