@@ -2,6 +2,18 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
+/** How often an empty file is read again, and the time in between, in ms. */
+const saving = { tries: 200, intervalMs: 50 };
+
+/** Auto Save empties a file before it writes it, so an empty one is read again. @param {string} file */
+function readSaved(file) {
+  for (let tries = saving.tries; ; tries -= 1) {
+    const text = readFileSync(file, 'utf8');
+    if (text !== '' || tries === 0) return text;
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, saving.intervalMs);
+  }
+}
+
 /**
  * A design in the folder of a window.
  * @param {string} folder
@@ -9,19 +21,21 @@ import path from 'node:path';
  */
 export function designFile(folder, name) {
   const file = path.join(folder, name);
-  const text = () => readFileSync(file, 'utf8');
+  const text = () => readSaved(file);
   return {
     /** @param {string} part @returns {number} the first line that contains it, from 1 */
     lineOf: (part) => {
-      const at = text().indexOf(part);
+      const whole = text();
+      const at = whole.indexOf(part);
       if (at < 0) throw new Error(`“${part}” is not in ${name}.`);
-      return text().slice(0, at).split('\n').length;
+      return whole.slice(0, at).split('\n').length;
     },
     /** @param {string} part @returns {{ line: number, column: number }} where it first ends, from 1 */
     endOf: (part) => {
-      const end = text().indexOf(part) + part.length;
+      const whole = text();
+      const end = whole.indexOf(part) + part.length;
       if (end < part.length) throw new Error(`“${part}” is not in ${name}.`);
-      const before = text().slice(0, end).split('\n');
+      const before = whole.slice(0, end).split('\n');
       return { line: before.length, column: (before.at(-1) ?? '').length + 1 };
     },
     /** Replaces a part of the file, as another program would. @param {string} part @param {string} other */
