@@ -1,45 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { blocksDesign, blocksScenario } from '../../../src/checks/codes';
 import type { Fix } from '../../../src/language/declaration';
-import { errorsOf, findingsOf, fixed, fixText } from '../support';
-
-/** Accepts one fix after the other, as a user does in the editor, until none is left. */
-function accept(text: string, choose: (fixes: readonly Fix[]) => Fix | undefined, fromEnd = false): string {
-  for (let round = 0; round < 100; round += 1) {
-    const { document, findings } = findingsOf(text);
-    const fix = (fromEnd ? findings.toReversed() : findings).flatMap(({ fixes }) => choose(fixes) ?? [])[0];
-    if (!fix) return text;
-    text = fixed(document, fix);
-  }
-  throw new Error(`The fixes do not end:\n${text}`);
-}
-
-const preferred = (fixes: readonly Fix[]): Fix | undefined => fixes.find((fix) => fix.preferred);
-
-/** The fixes give what was meant in any order, and also all at once. */
-function expectMeant(typed: string, meant: string): void {
-  expect(accept(typed, preferred)).toBe(meant);
-  expect(accept(typed, preferred, true)).toBe(meant);
-  expect(fixText(typed).text).toBe(meant);
-}
-
-const share = String.raw`"\\FS\Witness"`;
-const file = String.raw`vhd "C:\ClusterStorage\Volume1\sql.vhdx"`;
-const volume = String.raw`volume "C:\ClusterStorage\Volume1"`;
-
-const parts = {
-  cluster: `cluster Office { version = "2022"  quorum { witness = ${share} } }`,
-  nodes: 'node HV1 { memory = 128GB }\nnode HV2 { memory = 128GB }',
-  networks: 'network LAN { role = cluster_and_client }\nnetwork Heartbeat { role = cluster }',
-  storage: 'storage SAN { kind = iscsi }',
-  disk: `disk CSV1 { storage = SAN  size = 2TB  shared_volume = true  ${volume} }`,
-  role: `group SQL { owner = HV2  virtual_machine SQL { memory = 32GB  ${file} } }`,
-  more: '',
-};
-
-function design(changed: Partial<typeof parts>): string {
-  return `${Object.values({ ...parts, ...changed }).join('\n')}\n`;
-}
+import { errorsOf, findingsOf, fixed } from '../support';
+import { accept, design, expectMeant, file, parts, preferred, share, volume } from './typed-design';
 
 function withScenario(lines: string): string {
   return design({ more: `scenario Test {\n  ${lines.replaceAll(' / ', '\n  ')}\n}` });
@@ -390,59 +353,4 @@ describe('the witness', () => {
   ])('stays as it is written, %s', (_, typed) => {
     expectMeant(design(typed), design(typed));
   });
-});
-
-it('a whole design with the usual mistakes becomes what was meant', () => {
-  const typed = String.raw`cluster Office {
-  os = 2022
-  witness = \\FS\Witness
-}
-host HV1 { ram = 128 GB }
-host HV2 { ram = 128G }
-${parts.networks}
-san SAN { type = iSCSI }
-csv CSV1 {
-  storage = SAN
-  size = 2TB
-  ${volume}
-}
-role SQL {
-  vm SQL {
-    memory: 32GB
-    owner = HV2
-    ${file}
-  }
-}
-test "HV2 dies" {
-  kill HV2
-  expect SQL running in 10 minutes
-}
-`;
-  const meant = String.raw`cluster Office {
-  version = "2022"
-  quorum { witness = "\\FS\Witness" }
-}
-node HV1 { memory = 128GB }
-node HV2 { memory = 128GB }
-${parts.networks}
-storage SAN { kind = iscsi }
-disk CSV1 {
-  storage = SAN
-  size = 2TB
-  shared_volume = true
-  ${volume}
-}
-group SQL {
-  owner = HV2
-  virtual_machine SQL {
-    memory = 32GB
-    ${file}
-  }
-}
-scenario "HV2 dies" {
-  at 0s fail node HV2
-  expect SQL online within 10m
-}
-`;
-  expectMeant(typed, meant);
 });
