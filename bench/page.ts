@@ -101,7 +101,7 @@ export function pageOf(setting: Setting, figures: readonly Figure[], former: str
     ),
     'The designs (`mixedDesign` in `bench/generate.ts`) have virtual machines of 1 to 32 GB on Cluster Shared Volumes, which take 70 % of the memory that is left after a node has failed. A cluster with little free memory or with many constraints takes longer, because fewer combinations of faults can be [proved harmless](../ARCHITECTURE.md#verdicts) without a run.',
     '## Beside Pacemaker',
-    `\`crm_simulate --run\` of Pacemaker, the cluster manager of Linux, and \`hacluster simulate\` each read a cluster with the same nodes and virtual machines, and work out the loss of one node. Each figure is the median processor time of the whole process in three runs. \`crm_simulate\` decides once where everything goes; \`hacluster\` also checks the design and follows the failover in time. The aim is to be ${pacemakerAim.times} times faster with ${pacemakerAim.nodes} nodes. ${describeMissed(pacemakerRows)}`,
+    `\`crm_simulate --run\` of Pacemaker, the cluster manager of Linux, and \`hacluster simulate\` each read a cluster with the same nodes and virtual machines, and compute the loss of one node. Each figure is the median processor time of the whole process in three runs. \`crm_simulate\` decides once where everything goes; \`hacluster\` also checks the design and follows the failover in time. The aim is to be ${pacemakerAim.times} times faster with ${pacemakerAim.nodes} nodes. ${describeMissed(pacemakerRows)}`,
     [
       '| cluster | `crm_simulate` | `hacluster simulate` | times faster | measured |',
       '| --- | --- | --- | --- | --- |',

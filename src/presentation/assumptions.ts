@@ -202,7 +202,7 @@ export function describeErrors(findings: readonly Finding[]): readonly string[] 
   ];
 }
 
-/** Says why some of these failures, each of which keeps a service down alone, are no finding of the checks. */
+/** Says why some of these failures, each of which keeps a service down alone, are not reported by the checks. */
 export function wholeNetworks(cluster: Cluster, faults: readonly Fault[]): readonly Assumption[] {
   return about(
     faults.filter((fault) => fault.kind === 'network' && !isCabledNetwork(cluster, fault)),

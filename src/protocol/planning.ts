@@ -49,7 +49,7 @@ export interface PlanActionParams {
   readonly values: PlanValues;
 }
 export type PlanActionResult =
-  /** `summary`: what the user is told afterwards. */
+  /** `summary`: the message that is shown afterwards. */
   | { readonly kind: 'edit'; readonly files: readonly PlannedFile[]; readonly summary?: string }
   /** The new texts of files, to be shown beside the current ones. */
   | {

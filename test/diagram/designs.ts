@@ -85,7 +85,7 @@ export const designs = fc
 export interface ClusterSize {
   readonly nodes: number;
   readonly machines: number;
-  /** The number of shared volumes; 0 gives each virtual machine a disk of its own. */
+  /** The number of Cluster Shared Volumes; 0 gives each virtual machine a disk of its own. */
   readonly volumes: number;
   /** The start of every name. */
   readonly prefix?: string;

@@ -1,4 +1,4 @@
-/** Three nodes with a disk witness, a role with three disks on C, and two shared volumes. */
+/** Three nodes with a disk witness, a role with three disks on C, and two Cluster Shared Volumes. */
 export const threeNodes = `cluster Three { version = "2016"  quorum { witness = Quorum } }
 node A { memory = 32GB }
 node B { memory = 32GB }

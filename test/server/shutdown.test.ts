@@ -26,7 +26,7 @@ class EndlessRunner extends JobRunner {
 
 beforeEach(() => {
   jobs = 0;
-  // Messages travel through setImmediate, while work in slices only goes on when the test runs the timers.
+  // Messages travel through setImmediate, while work in slices only continues when the test runs the timers.
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
 });
 

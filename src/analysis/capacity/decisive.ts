@@ -195,7 +195,7 @@ const finders: readonly Finder[] = [
   decisiveReserve,
 ];
 
-/** Finds each single thing without which fewer nodes would do, or any number at all. */
+/** Finds each single cause without which fewer nodes would do, or any number at all. */
 function* findDecisive(cluster: Cluster, needed: HostsNeeded): Generator<Progress, readonly Decisive[], undefined> {
   const offered = needed.withoutWitness ? withWitness(cluster) : cluster;
   const found: Decisive[] = [];

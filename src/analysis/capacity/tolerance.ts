@@ -14,7 +14,7 @@ import { lossesToday, type LocationLoss } from './location-losses';
 export interface Tolerance {
   readonly failures: number;
   readonly kinds: readonly FaultKind[];
-  /** Losses of sites and racks that are not among `kinds`. What runs after them has to go on doing so. */
+  /** Losses of sites and racks that are not among `kinds`. What runs after them has to keep running. */
   readonly kept?: readonly LocationLoss[] | undefined;
 }
 

@@ -149,7 +149,7 @@ function quorumNotes(hosts: readonly NodeWithRoles[], input: ViewInput): readonl
   return hosts.every(({ node }) => node.values.node_weight === 0) ? ['no vote'] : [];
 }
 
-/** A line of text has room for its longest detail, so that a node keeps its width in a run. */
+/** A line of text has space for its longest detail, so that a node keeps its width in a run. */
 function secondaryWidth(card: Card): number {
   return card.style === 'line' ? naturalWidth({ ...card, detail: 'asynchronous' }) : wordWidth(card);
 }

@@ -227,7 +227,7 @@ interface StorageArea {
 export function storageArea(input: ViewInput, folding: Folding): StorageArea {
   const { cluster, width } = input;
   const disks = groupBy(ownedDisksOf(input), ({ storage }) => storage?.key);
-  // A storage stands below its site, as far as possible.
+  // A storage is drawn below its site, as far as possible.
   const positionOf = (storage: Storage): number => input.sites.findIndex(({ key }) => key === siteOf(cluster, storage));
   const all = cluster.storages.all
     .toSorted((one, other) => positionOf(one) - positionOf(other))

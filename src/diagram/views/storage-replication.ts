@@ -45,7 +45,7 @@ function arrowBlock(
   };
 }
 
-/** Returns the arrows by the storage below which they stand: the upper one of each pair. */
+/** Returns the arrows by the storage below which they are drawn: the upper one of each pair. */
 export function replicationArrows(disks: readonly OwnedDisk[], input: ViewInput): ReadonlyMap<Storage, LayoutBlock> {
   const { all } = input.cluster.storages;
   const replications = disks.flatMap((disk) => {

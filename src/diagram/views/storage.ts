@@ -300,7 +300,7 @@ function legendOf({ columns, users }: Matrix, hasMoves: boolean): readonly Legen
   ];
 }
 
-/** The nodes above narrow columns have no room for the words of their state. */
+/** The nodes above narrow columns have no space for the words of their state. */
 function quorumLegend({ cluster, nodeState }: ViewInput): readonly LegendItem[] {
   const look = stateLook(cluster.nodes.all.map(nodeState).find((state) => state === 'no_quorum'));
   return look ? [{ text: look.word, sign: (x, y) => stateGlyph(look, x - 7, y - 7, panelInk) }] : [];

@@ -113,7 +113,7 @@ export function stoppedRemark({ built, usableMb, count }: HostsNeeded): Remark |
   };
 }
 
-/** Says that the nodes of an answer have no room for the stopped virtual machines. */
+/** Says that the nodes of an answer are too small for the stopped virtual machines. */
 export function tooFewWithStoppedRemark(cluster: Cluster, { growth }: HostsNeeded): Remark {
   const names = stoppedMachines(cluster).map(({ name }) => name);
   return {

@@ -68,7 +68,7 @@ function processorsRow(needed: HostsNeeded): Row {
   };
 }
 
-/** Returns the space that a pool has for volumes of its own. The replicas of others are no further space. */
+/** Returns the space that a pool has for volumes of its own. The replicas of others do not add to it. */
 function ownSpace({ pool, volumes, usable }: PoolSpace, sizeOf: (disk: Disk) => number): number {
   const disks = volumes.flatMap((one) => one.disks);
   const replicas = disks.filter(({ values }) => values.storage?.key !== pool.storage.key);

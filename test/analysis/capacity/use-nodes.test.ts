@@ -15,7 +15,7 @@ function machine(name: string, gb: number, group = '', more = ''): string {
   return `group ${name} { ${group}virtual_machine ${name} { memory = ${gb}GB  ${more}vhd "C:\\ClusterStorage\\V\\${name}.vhdx" } }`;
 }
 
-/** Returns the new texts of the files, and what the user is told. */
+/** Returns the new texts of the files, and the message for the user. */
 function use(files: readonly string[], gb: number, choices: SizingChoices = {}): { texts: string[]; said: string } {
   const design = readDesign(files.map((text, index) => createDocument(`${index}.hacluster`, text)));
   const needed = runToEnd(newNodesNeeded(design.cluster, choices, gb * sizeUnits.GB));

@@ -20,7 +20,7 @@ function real(tables: Json): ComparisonSide {
   return importedSide(importBlocks(files, { decode, cluster: undefined, hosts: undefined }));
 }
 
-/** `kind setting: verdict` for all that is reported; the verdict is the same in both orders, but for its side. */
+/** `kind setting: verdict` for all that is reported; the verdict is the same in both orders, except for its side. */
 function reported(design: string, other: ComparisonSide): readonly string[] {
   const own = designSide(clusterOf(design));
   const [rows = [], reversed = []] = [compareSettings(own, other), compareSettings(other, own)].map(
@@ -34,7 +34,7 @@ function reported(design: string, other: ComparisonSide): readonly string[] {
   return rows;
 }
 
-/** The current state is no setting, and SQL Server sets the owners of an availability group from its replicas. */
+/** The current state is not a setting, and SQL Server sets the owners of an availability group from its replicas. */
 const settings = attributes.filter(
   ({ kind, name }) =>
     !['owner', 'state', 'host'].includes(name) && `${kind} ${name}` !== 'availability_group possible_owners',
