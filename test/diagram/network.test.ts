@@ -88,6 +88,14 @@ describe('the Network view', () => {
     expect(linesIn(diagram, 'failed')).toBe(5);
   });
 
+  it.each([
+    [['0s disconnect node H3 from storage Array'], 'no path from H3'],
+    [['0s disconnect node H3 from storage Array', '1m connect node H3 to storage Array'], '2 paths from each node'],
+  ])('says which paths a storage has after %j', async (actions, paths) => {
+    const diagram = await diagramAfter(rightCables, actions, { view });
+    expect(shapeOf(diagram, 'storage:Array').accessibleName).toContain(paths);
+  });
+
   it('shows that both ends of a direct cable lose their link', async () => {
     const diagram = await diagramAfter(switchless, ['0s fail adapter NIC2 on node A'], { view });
     expect(['A', 'B'].map((node) => shapeOf(diagram, `adapter:${node}/NIC2`).state)).toEqual(['failed', 'no_link']);

@@ -36,6 +36,39 @@ describe('If it fails', () => {
     expect(rowsOf(memory)[label]).toMatch(text);
   });
 
+  it('gives the longest time as a limit if the services are back at different times', () => {
+    const roles = [
+      machineGroup({ name: 'V', group: 'owner = HV-01' }),
+      'group S { owner = HV-01  generic_service Print }',
+    ];
+    const design = designOf([headOf({ nodes: 2, version: '2022' }), ...roles].join('\n'));
+    const { rows } = runToEnd(simulateSingleFaults(design)).overview;
+    expect(rows.find(({ label }) => label === 'HV-01')?.text).toMatch(/^2 \w+ are back within 5 min/);
+  });
+
+  it('names first, and shows, what stays down from the placement as written', () => {
+    const machines = (
+      [
+        ['DC1', 1, 'high', 4],
+        ['DC2', 2, 'high', 4],
+        ['ERP', 1, 'high', 32],
+        ['Mail', 2, 'medium', 24],
+        ['Files', 3, 'medium', 8],
+        ['RDS', 3, 'medium', 28],
+        ['Phone', 2, 'medium', 6],
+        ['Test', 3, 'low', 16],
+      ] as const
+    ).map(([name, node, priority, size]) =>
+      machineGroup({ name, group: `owner = HV-0${node}  priority = ${priority}`, memory: `${size}GB` }),
+    );
+    const head = headOf({ nodes: 3, version: '2022' }).replace(/memory = 32GB/g, 'memory = 64GB  memory_reserve = 6GB');
+    const { rows } = runToEnd(simulateSingleFaults(designOf([head, ...machines].join('\n')))).overview;
+    expect(rows.find(({ label }) => label === 'HV-01')).toMatchObject({
+      text: 'Mail stays down; after rebalancing: Test stays down',
+      action: '0s fail node HV-01',
+    });
+  });
+
   it.each([
     ['HV-02', /^No further outage; Big stays down$/],
     ['HV-01', /^P is back after [^;]+; Big stays down$/],

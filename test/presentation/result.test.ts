@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { scenarioStatements } from '../../src/analysis/result/scenario';
+import { describeExpectations, scenarioStatements } from '../../src/analysis/result/scenario';
 import type { Cluster } from '../../src/model/cluster';
 import { describeResult } from '../../src/presentation/result/headline';
 import { resultView, resultReport } from '../../src/presentation/result/result';
@@ -234,6 +234,13 @@ describe('the result of a run', () => {
     ],
   ])('%#: becomes a scenario that a better design passes', (design, statements, expected) => {
     expect(scenarioStatements(...runOf(design, statements)).slice(2)).toEqual(expected);
+  });
+
+  it.each([
+    [one, 'Its expectations state what this simulation showed.'],
+    [crowded, 'It fails until the design prevents this outage.'],
+  ])('%#: says whether its scenario passes', (design, expected) => {
+    expect(describeExpectations(scenarioStatements(...runOf(design, 'at 0s fail node HV-01')))).toBe(expected);
   });
 
   it('lists the nodes that were rejected for a role that waited', () => {

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { rightCables } from '../diagram/cabled-designs';
 import { clusterOf } from '../support/design';
 import { salesDesign } from '../support/result';
 import { hasBrowser, type Page } from './harness/browser.mjs';
@@ -118,6 +119,12 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
     await button(page, /^Causes and changes/).click();
     await button(page, 'LAB-02 loses power').click();
     await expect.poll(() => stepOf(page)).toBe('2');
+  });
+
+  it('lists the only event of a run', async () => {
+    const page = await open(rightCables, { faults: ['0s disconnect node H3 from storage Array'] });
+    await button(page, 'Show the Event').click();
+    await button(page, 'Hide the Event').waitFor();
   });
 
   it('plays the phases until it is paused', async () => {

@@ -102,7 +102,11 @@ export function Simulation({ run, layout, send, children, below }: SimulationPro
   const goTo = (step: number): void => send({ type: 'goToStep', step });
   const toggleAll = (
     <LinkButton onClick={() => setShowsAll(!showsAll)}>
-      {showsAll ? 'Hide the Events' : `Show All ${currentStep.steps} Events`}
+      {currentStep.steps === 1
+        ? `${showsAll ? 'Hide' : 'Show'} the Event`
+        : showsAll
+          ? 'Hide the Events'
+          : `Show All ${currentStep.steps} Events`}
     </LinkButton>
   );
   const position = view && phase && { view, phase, step: currentStep.step, goTo };

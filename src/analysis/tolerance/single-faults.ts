@@ -24,6 +24,8 @@ export interface SingleFault {
   /** The action with which `simulate` shows it. Its time is not 0 if the outcome is worse after the cluster has settled. */
   readonly action: TimedAction;
   readonly lost: readonly Loss[];
+  /** What stays down from the placement as written, if `lost` is about the settled cluster and lacks some of it. */
+  readonly lostAsWritten?: readonly Service[];
   readonly unprotected: readonly Service[];
   readonly interrupted: readonly Interruption[];
   /** Services that are down even without a fault, and still are after this one. */
@@ -73,6 +75,13 @@ function siteThatContinues({ cluster }: FailureSimulator, { run }: FailureOutcom
   return sites?.find((site) => failsWith(cluster, site).nodes.some(isUp))?.name;
 }
 
+function otherLossesAsWritten(simulator: FailureSimulator, { faults, run, down }: FailureOutcome): readonly Service[] {
+  if (down.length === 0 || run.input.actions[0]?.time_ms === 0) return [];
+  const asWritten = simulator.failAt(faults, 0).down;
+  const settled = new Set(down);
+  return asWritten.every((service) => settled.has(service)) ? [] : asWritten;
+}
+
 interface SingleFaultOptions {
   /** Whether to search for the steps of an administrator, which takes further runs. */
   readonly withRecovery?: boolean;
@@ -117,6 +126,7 @@ export function* listSingleFaults(
         fault,
         action,
         lost,
+        lostAsWritten: otherLossesAsWritten(simulator, outcome),
         unprotected,
         interrupted,
         stillDown,

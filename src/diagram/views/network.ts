@@ -6,8 +6,8 @@
 import { isConnectedToOutside, storagePaths } from '../../model/cabling';
 import { miscabledPathsOf } from '../../model/single-paths';
 import type { Cluster } from '../../model/cluster';
-import type { Server, Storage, Switch } from '../../model/elements';
-import { formatCount } from '../../util/text';
+import type { ClusterNode, Server, Storage, Switch } from '../../model/elements';
+import { formatCount, formatSome } from '../../util/text';
 import { groupBy } from '../../util/arrays';
 import { deviceId, ids } from '../ids';
 import {
@@ -37,7 +37,7 @@ import {
   type LinkEnd,
 } from '../links';
 import { formatNameRange, joinDetails } from '../labels';
-import { deviceCard, storageCard } from './elements';
+import { deviceCard, hasWorkingPath, storageCard } from './elements';
 import type { View, ViewInput } from './input';
 import { mergeCabledAlike, mergedNodesCard, minNodeWidth, nodeBox, type Cabling, type NodeBox } from './network-nodes';
 import { summarizeCabling } from './network-summary';
@@ -151,8 +151,29 @@ function cabledStorageCard(storage: Storage, input: ViewInput): Card {
   const counts = attached.map((node) => input.connectivity.workingPaths(node, storage).length);
   const [least, max] = [Math.min(...counts), Math.max(...counts)];
   const paths = `${least < max ? `${least} to ` : ''}${formatCount(max, 'path')} from each node`;
-  const detail = joinDetails(card.detail, formatNameRange(disks), counts.length === 0 ? undefined : paths);
-  return { ...card, detail, ...stateDetail(card.state), detailPlace: 'below', bold: true };
+  // A node can be disconnected from a storage although its adapters and cables work.
+  const isCut = ({ key }: ClusterNode): boolean => input.isDisconnected(key, 'storage', storage.key);
+  const cut = cluster.nodes.all.some(isCut)
+    ? cluster.nodes.all.filter(
+        (node) => isCut(node) || (attached.includes(node) && !hasWorkingPath(node, storage, input)),
+      )
+    : [];
+  const lost =
+    cut.length > 0
+      ? `no path from ${formatSome(
+          cut.map(({ name }) => name),
+          2,
+        )}`
+      : undefined;
+  const detail = joinDetails(card.detail, formatNameRange(disks), lost ?? (counts.length === 0 ? undefined : paths));
+  return {
+    ...card,
+    detail,
+    ...(lost !== undefined && { detailColor: 'failed' }),
+    ...stateDetail(card.state),
+    detailPlace: 'below',
+    bold: true,
+  };
 }
 
 /** Each switch is next to a row of nodes that use it: above the first or, if it leads to storage, below the last. */

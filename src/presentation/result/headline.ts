@@ -221,6 +221,16 @@ function describeLostGuestQuorum({ affected, reasonOf }: RunResult): string {
   return ` The guest ${others.length === 1 ? 'cluster' : 'clusters'} ${namesOf(others)} had lost quorum.`;
 }
 
+/** Says when the last outage ended, if actions at several times make that later than the headline suggests. Begins with a space. */
+function describeLastEnd({ input }: Run, { affected }: RunResult): string {
+  if (affected.length < 2 || new Set(input.actions.map(({ time_ms }) => time_ms)).size < 2) return '';
+  const outages = affected.flatMap((one) => one.outages);
+  const first_ms = outages.reduce((first, { from_ms }) => Math.min(first, from_ms), Infinity);
+  const last_ms = outages.reduce((last, { to_ms }) => Math.max(last, to_ms ?? 0), 0);
+  if (formatRounded(last_ms - first_ms) === formatRounded(affected[0]?.outage_ms ?? 0)) return '';
+  return ` The outages began at different times, and the last ended at ${formatRounded(last_ms)}.`;
+}
+
 /** Ends the headline of a result for which there are steps. */
 function describeHelp(recovery: Recovery | undefined): string {
   if (!recovery) return '';
@@ -293,7 +303,8 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
   );
   const label = affected.length > 0 ? 'Available' : 'No outage';
   if (!first) {
-    const sentence = whyInterrupted(cluster, run, result) + describeLostGuestQuorum(result);
+    const sentence =
+      whyInterrupted(cluster, run, result) + describeLostGuestQuorum(result) + describeLastEnd(run, result);
     const outdated = describeOutdatedReplicas(cluster, run).slice(0, maxNotes);
     return { mark, label, headline: back, sentence, notes: notesOf(outdated.map((text) => ({ text }))) };
   }

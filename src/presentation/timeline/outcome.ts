@@ -10,7 +10,7 @@ import { subjectKey, type Outage, type Run, type Subject } from '../../run/trace
 import { groupBy } from '../../util/arrays';
 import { formatSome } from '../../util/text';
 import { cautionsIn, describeBack, describeResult, describeStop, withVerb } from '../result/headline';
-import { isClusterStop } from './phases';
+import { isClusterStop, type Phase } from './phases';
 
 export type PhaseWords = Pick<PhaseView, 'label' | 'state' | 'headline' | 'sentence'>;
 
@@ -26,6 +26,25 @@ export function subjectsIn(cluster: Cluster, outages: readonly Outage[]): readon
   );
 }
 
+function isDownAt(run: Run, step: number, { kind, name }: Subject): boolean {
+  const state = historyOf(run).at(step);
+  return !isAvailable(roleState(state.get(kind, name, 'state'), state.get(kind, name, 'reachable')));
+}
+
+/** Returns the outages that begin at the stop of a phase, without those of another action at the same time. */
+export function outagesBeginningIn(run: Run, { stop, episode }: Phase): readonly Outage[] {
+  const event = run.events[stop - 1];
+  const time_ms = event?.time_ms ?? 0;
+  const outages = run.outages.filter(({ from_ms }) => from_ms === time_ms);
+  const [before, next] = [run.events[episode.first - 2], run.events[episode.last]];
+  if (before?.time_ms !== time_ms && next?.time_ms !== time_ms) return outages;
+  // A service whose I/O waits is still online, although its outage has begun.
+  const isHeld = event?.details?.['rule'] === 'held-io';
+  return outages.filter(
+    ({ subject }) => !(before && isDownAt(run, before.id, subject)) && (isHeld || isDownAt(run, stop, subject)),
+  );
+}
+
 /** Returns the result of the whole run as its last phase. */
 export function describeEnd(cluster: Cluster, run: Run): PhaseWords {
   const { mark, label, headline, sentence } = describeResult(cluster, run);
@@ -37,12 +56,10 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
   const timeOf = (id: number): number => run.events[id - 1]?.time_ms ?? 0;
   const [start_ms, end_ms] = [first > 1 ? timeOf(first) : -1, timeOf(last)];
   const state = historyOf(run).at(last);
-  const isOpen = ({ subject: { kind, name } }: Outage): boolean =>
-    !isAvailable(roleState(state.get(kind, name, 'state'), state.get(kind, name, 'reachable')));
   // The next action can follow at the same time: the outages that it causes have not begun yet.
   const outages = run.outages.filter(
     (outage) =>
-      (outage.from_ms < end_ms || (outage.from_ms === end_ms && isOpen(outage))) &&
+      (outage.from_ms < end_ms || (outage.from_ms === end_ms && isDownAt(run, last, outage.subject))) &&
       (outage.to_ms ?? Infinity) > start_ms,
   );
   const down = subjectsIn(

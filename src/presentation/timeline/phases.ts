@@ -131,8 +131,9 @@ function phasesOfEpisode(run: Run, episode: Range): readonly Phase[] {
     rank = Math.max(rank, kinds.indexOf(index >= outcome ? 'outcome' : kind));
     parts[rank]?.push(event);
   });
-  // An action such as a move has no effect of its own: the next phase begins with it.
-  if (parts[0]?.every(({ kind }) => kind === 'action')) {
+  // An action such as a move has no effect of its own: the next phase begins with it. A further failure keeps its phase.
+  const isFurtherFailure = episode.first > 1 && /^(?:fail|crash|isolate|disconnect)\s/i.test(action?.text ?? '');
+  if (!isFurtherFailure && parts[0]?.every(({ kind }) => kind === 'action')) {
     parts.find((part, index) => index > 0 && part.length > 0)?.unshift(...parts[0].splice(0));
   }
   const phases = kinds.flatMap((kind, index): readonly Phase[] => {

@@ -12,7 +12,7 @@ import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatList, formatSome } from '../../util/text';
 import { withVerb } from '../result/headline';
 import { describeGuestStops, describePauses, pausesAt } from './interruptions';
-import { describeEnd, describeOutcome, subjectsIn, type PhaseWords } from './outcome';
+import { describeEnd, describeOutcome, outagesBeginningIn, subjectsIn, type PhaseWords } from './outcome';
 import {
   isClusterStop,
   isNewPrimary,
@@ -123,10 +123,9 @@ function waitBefore(run: Run, phase: Phase): string {
 
 /** Says which services lose their clients at the time of the phase; undefined if none does. */
 function describeLosses({ cluster, run, phase }: Context): string | undefined {
-  const time_ms = timeOf(run, phase.stop);
-  const newOutages = run.outages.filter(({ from_ms }) => from_ms === time_ms);
+  const newOutages = outagesBeginningIn(run, phase);
   const stopped = subjectsIn(cluster, newOutages);
-  const pauses = pausesAt(run, phase.stop);
+  const pauses = pausesAt(run, phase.stop).filter(({ id }) => id >= phase.episode.first);
   if (pauses.length > 0) {
     const paused = new Set(pauses.map(({ subject }) => subjectKey(subject)));
     const others = stopped.filter((one) => !paused.has(subjectKey(one)));
@@ -364,7 +363,9 @@ function formatTimeOfPhase({ run, phase, events }: Context, { label }: PhaseWord
     0,
   );
   // If everything was back before the last action, the phase shows the end of what that action has started.
-  return formatRounded(back_ms < timeOf(run, phase.episode.first) ? stop_ms : Math.max(back_ms, start_ms));
+  const time = formatRounded(back_ms < timeOf(run, phase.episode.first) ? stop_ms : Math.max(back_ms, start_ms));
+  // After a later action, this time differs from the length of the outage in the headline.
+  return run.input.actions.some(({ time_ms }) => time_ms > 0 && time_ms <= start_ms) ? `at ${time}` : time;
 }
 
 /** Returns the phases of a run in words. The last one is the result of the whole run. */

@@ -105,14 +105,23 @@ function describeEffects(result: SingleFault, total: number): string {
   if (untested) return 'Not tested';
   if (interrupted.length === 0) return result.stillDown.length > 0 ? 'No further outage' : 'No outage';
   const services = interrupted.map(({ service }) => service);
-  return `${subjectWith(services, total, ['is', 'are'])} back after ${formatRounded(longestInterruption(result))}`;
+  const longest = formatRounded(longestInterruption(result));
+  const isSame = interrupted.every(({ outage_ms }) => formatRounded(outage_ms) === longest);
+  return `${subjectWith(services, total, ['is', 'are'])} back ${isSame ? 'after' : 'within'} ${longest}`;
+}
+
+/** Begins the text of an outcome after load balancing. Other services that stay down from the placement as written come first. */
+function describePlacement({ action, lostAsWritten = [] }: SingleFault, total: number): string {
+  if (action.time_ms === 0) return '';
+  if (lostAsWritten.length === 0) return 'Worst after rebalancing: ';
+  return `${subjectWith(lostAsWritten, total, ['stays', 'stay'])} down; after rebalancing: `;
 }
 
 /** An outcome that needs the placement after load balancing says so, because the diagram shows the placement as written. */
 function describeResult(result: SingleFault, total: number): string {
   const stillDown = describeStillDown(result);
   const condition = result.continuingSite === undefined ? '' : ` (if ${result.continuingSite} keeps quorum)`;
-  return `${result.action.time_ms > 0 ? 'Worst after rebalancing: ' : ''}${describeEffects(result, total)}${describeOutdated(result)}${stillDown && `; ${stillDown}`}${condition}`;
+  return `${describePlacement(result, total)}${describeEffects(result, total)}${describeOutdated(result)}${stillDown && `; ${stillDown}`}${condition}`;
 }
 
 function rowOf(cluster: Cluster, alike: readonly SingleFault[], total: number): SingleFaultRow {
@@ -120,7 +129,8 @@ function rowOf(cluster: Cluster, alike: readonly SingleFault[], total: number): 
   const worst = alike.reduce((one, other) =>
     (sizeOf(other) - sizeOf(one) || longestInterruption(other) - longestInterruption(one)) > 0 ? other : one,
   );
-  const { fault, action } = worst;
+  const { fault, action, lostAsWritten = [] } = worst;
+  const isAsWritten = lostAsWritten.length > 0;
   const untested = worst.untested ?? worst.partlyUntested;
   const text = describeResult(worst, total);
   const isSame = alike.every((one) => describeResult(one, total) === text);
@@ -134,9 +144,9 @@ function rowOf(cluster: Cluster, alike: readonly SingleFault[], total: number): 
     detail: untested
       ? describeWhyUntested(untested)
       : action.time_ms > 0
-        ? `The outcome is worst ${afterSettling}: the load balancer can move virtual machines to other nodes than the diagram shows.`
+        ? `The outcome ${isAsWritten ? 'differs' : 'is worst'} ${afterSettling}: the load balancer can move virtual machines to other nodes than the diagram shows.`
         : '',
-    action: formatAction(action),
+    action: formatAction(isAsWritten ? { ...action, time_ms: 0 } : action),
   };
 }
 

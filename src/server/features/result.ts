@@ -1,7 +1,7 @@
 /** Answers the requests about the result of a run: outages, recovery, remedies and report. */
 
 import { findRemedies, type TestedRemedy } from '../../analysis/remedies/remedies';
-import { addScenario, scenarioStatements } from '../../analysis/result/scenario';
+import { addScenario, describeExpectations, scenarioStatements } from '../../analysis/result/scenario';
 import type { Edit, Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Design } from '../../model/design';
@@ -107,16 +107,9 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
       if (!running || !design) return null;
       const { run, design: simulated } = running.presentation;
       if (problemsOfInput(design.cluster, run.input).length > 0) return { refused: changedSince };
-      const { name, edits } = addScenario(
-        design,
-        describeActions(simulated.cluster, run),
-        scenarioStatements(simulated.cluster, run),
-      );
-      return planned(
-        design.documents,
-        edits,
-        `Added the scenario “${name}”. Its expectations state what this simulation showed.`,
-      );
+      const statements = scenarioStatements(simulated.cluster, run);
+      const { name, edits } = addScenario(design, describeActions(simulated.cluster, run), statements);
+      return planned(design.documents, edits, `Added the scenario “${name}”. ${describeExpectations(statements)}`);
     },
     result: (params) => {
       const running = shown(params);

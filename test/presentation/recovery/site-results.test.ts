@@ -65,7 +65,7 @@ group Files { owner = N1  resource Service { type = "Generic Service" } }`;
   it('give the last phase after a repair the time that it shows', () => {
     const steps = 'at 5m force quorum on node DR; at 10m force failover of Sales to DR; at 20m repair site London';
     const [cluster, run] = runOf(databaseDesign(), `at 0s fail site London; ${steps}`);
-    expect(describePhases(cluster, run).at(-1)?.when).toBe(formatRounded(run.events.at(-1)?.time_ms ?? 0));
+    expect(describePhases(cluster, run).at(-1)?.when).toBe(`at ${formatRounded(run.events.at(-1)?.time_ms ?? 0)}`);
   });
 
   it('tell a rejected node without quorum from one without power', () => {

@@ -130,6 +130,35 @@ describe('a fault that is added at the end of a run', () => {
   });
 });
 
+describe('a failure that is added at the time of another', () => {
+  it.each([
+    ['fail node LAB-02', 'fail node LAB-01', 'LAB-02 fails', /^LAB-02 loses power. WEB-02 and BUILD-01 stop.$/],
+    ['fail node LAB-02', 'fail witness', 'Witness fails', /^(?!.*stop)/],
+    ['fail witness', 'fail node LAB-02', 'Witness fails', /^(?!.*stop)/],
+    ['fail witness', 'fail node LAB-02', 'LAB-02 fails', /WEB-02 and BUILD-01 stop.$/],
+    [
+      'fail node LAB-02',
+      'disconnect node LAB-03 from storage Array',
+      'LAB-03 is disconnected from Array',
+      /^(?!.*stop)/,
+    ],
+  ])('has its own phase and outages: %s, then %s: %s', (first, second, headline, sentence) => {
+    const input = inputOf([`0s ${first}`]);
+    const run = simulate(lab, { ...input, actions: [...input.actions, { ...actionOf(`0s ${second}`), apart: true }] });
+    expect(describePhases(lab, run).find((one) => one.headline === headline)?.sentence).toMatch(sentence);
+  });
+});
+
+describe('the last phase', () => {
+  it.each([
+    ['0s fail node LAB-02', /^5 min \d+ s: [^.]+\.$/],
+    ['0s fail node LAB-02, 1h crash virtual_machine WEB-01', /^at (1 h \d+ min): .* the last ended at \1\.$/],
+  ])('tells a time in the run from the length of an outage after “%s”', (actions, expected) => {
+    const last = describePhases(lab, runIn('lab', actions)).at(-1);
+    expect(`${last?.when ?? ''}: ${last?.sentence ?? ''}`).toMatch(expected);
+  });
+});
+
 describe('the rows of the time line', () => {
   // prettier-ignore
   const table: readonly (readonly [Design, actions: string, rows: readonly string[]])[] = [
