@@ -14,14 +14,19 @@ export function pageOptions(extensionUri: vscode.Uri): vscode.WebviewOptions {
   return { enableScripts: true, localResourceRoots: [pageFolder(extensionUri)] };
 }
 
+function showsPage({ activeTab }: vscode.TabGroup): boolean {
+  return activeTab?.input instanceof vscode.TabInputWebview || activeTab?.input instanceof vscode.TabInputCustom;
+}
+
 /**
  * Returns the column for a new page. If a page is active, that is its column, so that no third column is created.
- * Otherwise it is the one next to the editor.
+ * Otherwise it is the one next to the editor. A column with a page is returned by its number, because the focus may be
+ * moving there.
  */
 export function columnOfPages(): vscode.ViewColumn {
-  const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
-  const isPage = input instanceof vscode.TabInputWebview || input instanceof vscode.TabInputCustom;
-  return isPage ? vscode.ViewColumn.Active : vscode.ViewColumn.Beside;
+  const { all, activeTabGroup: active } = vscode.window.tabGroups;
+  const next = all[all.indexOf(active) + 1];
+  return [active, next].find((group) => group && showsPage(group))?.viewColumn ?? vscode.ViewColumn.Beside;
 }
 
 /** Returns the icon for the tabs of pages. */
