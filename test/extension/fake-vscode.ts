@@ -157,7 +157,7 @@ export const commands = {
   executeCommand: (command: string) => called(command, undefined),
 };
 export const window = {
-  tabGroups: { activeTabGroup: {} },
+  tabGroups: { all: [], activeTabGroup: {} },
   registerWebviewPanelSerializer: register(workbench.serializers),
   createWebviewPanel: (): FakePanel => {
     const panel = new FakePanel();

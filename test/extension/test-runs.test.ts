@@ -32,7 +32,7 @@ describe('a scenario that passes in the Test Explorer', () => {
       () => Promise.resolve(),
     );
     const scenario = { uri: 'file:///a.hacluster', name: 'S', item } as unknown as ScenarioItem;
-    await runs.runScenarios([scenario], {} as vscode.TestRunRequest, 'run', {} as vscode.CancellationToken);
+    await runs.runScenarios([scenario], {} as never, 'run', {} as vscode.CancellationToken);
     expect(states).toEqual(expected);
     expect(output.join('')).toMatch(words);
     expect(item.description).toBe(description);
