@@ -4,9 +4,9 @@ import type { FaultKind } from '../model/kinds';
 import type { Service } from './failures/services';
 import type { FailureOutcome, FailureSimulator } from './failures/simulator';
 import type { Progress } from './progress';
-import { lackHardware } from './recovery/hardware';
 import { findRecovery, lossesDespiteFailover, type Recovery } from './recovery/recovery';
 import type { SingleFault } from './tolerance/single-faults';
+import { onlyLackHardware } from './tolerance/recoverable';
 
 /** Steps are only searched for this many failures: each search takes several runs. */
 export const maxSearchedFailures = 100;
@@ -37,7 +37,7 @@ export function downAfter({ lost, unprotected }: SingleFault): readonly Service[
 
 function lacksHardware(cluster: Cluster, failure: SingleFault): boolean {
   const reasons = new Map(failure.lost.map(({ service, why }) => [service, why]));
-  return lackHardware(cluster, [failure.fault], downAfter(failure), (service) => reasons.get(service));
+  return onlyLackHardware(cluster, [failure.fault], downAfter(failure), (service) => reasons.get(service));
 }
 
 function rankOf({ fault }: SingleFault): number {

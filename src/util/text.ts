@@ -102,3 +102,8 @@ export function withArticle(keyword: string): string {
 export function pluralOf(noun: string): string {
   return /(?:s|ch)$/.test(noun) ? `${noun}es` : `${noun}s`;
 }
+
+/** Joins sentences, and skips those that are `false` or undefined. */
+export function paragraph(...sentences: readonly (string | false | undefined)[]): string {
+  return sentences.filter(Boolean).join(' ');
+}

@@ -106,8 +106,8 @@ function* countWithWitness(cluster: Cluster, requirements: Requirements): Genera
 }
 
 /**
- * Finds the fewest nodes that survive what is asked for, and have enough processors and pool space. A loss that no
- * number can keep as it is today is given up.
+ * Finds the fewest nodes that survive what is asked for, and have enough processors and pool space. If no number keeps
+ * what runs after the loss of a site or rack today, the answer does without that and lists it in `givenUp`.
  */
 export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generator<Progress, HostsNeeded, undefined> {
   const { node, growth, ratio } = request;

@@ -1,11 +1,13 @@
-/** What has to be repaired when no step of an administrator brings a service back. */
+/** What has to be repaired when no step of an administrator helps, and which forced steps then need a way back. */
 import type { Cluster } from '../../model/cluster';
 import type { TimedAction } from '../../run/input';
 import type { Run } from '../../run/trace';
+import type { Intervention } from '../../simulation/cluster/interventions';
 import { StepwiseRun } from '../../simulation/simulate';
 import { timeAfter } from '../failures/simulator';
 import { runResult } from '../result/result';
 import { findRecoveryInSlices, isCutShort, servicesDownIn } from './recovery';
+import { interventionAction, interventionsAt } from './steps';
 
 /** The verb that undoes each verb of a failure. */
 const undoingVerbs: Readonly<Record<string, string>> = { fail: 'repair', disconnect: 'connect', isolate: 'rejoin' };
@@ -23,7 +25,7 @@ function repairOf({ phrase, text }: TimedAction, time_ms: number): TimedAction |
 }
 
 /** Returns a key that is equal for actions that do the same. */
-export function keyOfAction({ phrase }: TimedAction): string {
+function keyOfAction({ phrase }: TimedAction): string {
   const names = phrase.arguments.flatMap(({ words }) => words.map(({ text }) => text.toLowerCase()));
   return [phrase.form, ...names.sort()].join('\n');
 }
@@ -88,4 +90,21 @@ export function* findRepairs(cluster: Cluster, run: Run): Generator<undefined, R
   if (helpful.length > 0) return { failures: helpful, any: true, needSteps, awaitRetry: retrying.size };
   const help = failures.length > 1 ? yield* helps(failures) : undefined;
   return help && { failures, any: false, needSteps: help === 'alone' ? [] : failures, awaitRetry: retrying.size };
+}
+
+/**
+ * Returns the forced steps that were carried out since the first failure that is still in effect; all of them once
+ * everything is repaired. Each takes one run.
+ */
+export function* forcedSteps(cluster: Cluster, run: Run): Generator<undefined, readonly Intervention[]> {
+  const since_ms = failuresInEffect(run)[0]?.time_ms ?? 0;
+  const actions = run.input.actions.toSorted((one, other) => one.time_ms - other.time_ms);
+  const steps: Intervention[] = [];
+  for (const [index, action] of actions.entries()) {
+    const { phrase, time_ms } = action;
+    if (phrase.verb !== 'force' || time_ms < since_ms || time_ms > run.end_ms) continue;
+    const possible = yield* interventionsAt(cluster, { ...run.input, actions: actions.slice(0, index) }, time_ms);
+    steps.push(...possible.filter((one) => keyOfAction(interventionAction(one, 0)) === keyOfAction(action)));
+  }
+  return steps;
 }

@@ -49,7 +49,7 @@ export function withoutExcluded<T>(
 
 /** The remark on patterns that match nothing. */
 export function describeUnmatched(patterns: string): string {
-  return `No virtual machine matches ${patterns}, so none is left out for it.`;
+  return `No virtual machine matches ${patterns}, so that leaves nothing out.`;
 }
 
 const isMachine = ({ keyword }: Draft): boolean => keyword === 'virtual_machine';

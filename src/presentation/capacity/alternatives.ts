@@ -9,11 +9,11 @@ import { bytesPerMb, formatMemory, recommendedReserve } from '../../model/memory
 import { coresOf, processorRatio } from '../../model/processors';
 import type { AlternativeRow, CapacityAlternatives, NodeSizeView } from '../../protocol/capacity';
 import { distinct } from '../../util/arrays';
-import { formatCount, formatNumber, formatSome } from '../../util/text';
+import { formatCount, formatNumber, formatSome, paragraph } from '../../util/text';
 import { assumed } from '../assumptions';
 import type { ReportSection, ReportTable } from '../report/document';
 import { describeGivenUp, limitLabel, stoppedRemark } from './remarks';
-import { describeLimit, formatNodeSize, formatTolerated, paragraph } from './sentences';
+import { describeLimit, formatNodeSize, formatTolerated } from './sentences';
 
 /** A row of the table. `origin`: a usual size, one that the user has typed, or that of the design. */
 export interface Alternative {

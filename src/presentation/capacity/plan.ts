@@ -11,7 +11,7 @@ import { processorRatio } from '../../model/processors';
 import type { CapacityHosts, CapacityMore, CapacityReplaced, CapacityValues, HostBar } from '../../protocol/capacity';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { PlanReason } from '../../protocol/pages';
-import { capitalised, formatCount, formatNumber } from '../../util/text';
+import { capitalised, formatCount, formatNumber, paragraph } from '../../util/text';
 import { assumed } from '../assumptions';
 import { describeUncountedMemory } from '../verdict';
 import { nodeSizeView } from './alternatives';
@@ -28,7 +28,6 @@ import {
   describeWhyNotMore,
   formatLost,
   formatMachineSize,
-  paragraph,
   formatSurvives,
   whyNotFewer,
   whyNotToday,

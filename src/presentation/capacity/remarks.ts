@@ -16,9 +16,9 @@ import { bytesPerMb, formatMemory, machineMb } from '../../model/memory';
 import { formatSpace } from '../../model/pool-space';
 import { lacksProcessors, processorRatio, usualPerCore } from '../../model/processors';
 import { distinct } from '../../util/arrays';
-import { formatCount, formatList, formatSome } from '../../util/text';
+import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { formatFault } from '../verdict';
-import { formatAnyNodes, formatIfStarted, formatPerCore, paragraph } from './sentences';
+import { formatAnyNodes, formatIfStarted, formatPerCore } from './sentences';
 
 /** The title is a sentence without its full stop. */
 export interface Remark {

@@ -8,14 +8,14 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, formatMemory, machineMb, machineOverheadMb, nodeMb } from '../../model/memory';
 import { sum } from '../../util/arrays';
-import { formatSome } from '../../util/text';
+import { formatSome, paragraph } from '../../util/text';
 import { describeAssumption } from '../assumptions';
 import { sectionTitles, type ReportFigure, type ReportSection } from '../report/document';
 import { describeUncountedMemory, formatServiceCount, formatServiceNames } from '../verdict';
 import type { Alternative } from './alternatives';
 import { remarkLines, remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
-import { paragraph, describeLimiting, reasonLines } from './sentences';
+import { describeLimiting, reasonLines } from './sentences';
 import { describeNeedAlone, nodeAssumptions, sizingVerdict } from './verdict';
 
 /** The nodes that a design needs, and new ones that would do. */

@@ -16,8 +16,8 @@ import { isPool, type Pool } from '../../model/pools';
 import { coresOf, usualPerCore, usualRatio } from '../../model/processors';
 import type { PoolSteps, ResourceRow } from '../../protocol/capacity';
 import { distinct } from '../../util/arrays';
-import { formatCount, formatNumber, formatSome } from '../../util/text';
-import { formatAllowedPerCore, formatLoss, formatPerCore, formatUnequalRacks, paragraph } from './sentences';
+import { formatCount, formatNumber, formatSome, paragraph } from '../../util/text';
+import { formatAllowedPerCore, formatLoss, formatPerCore, formatUnequalRacks } from './sentences';
 
 type Row = Omit<ResourceRow, 'isLimit'>;
 

@@ -28,16 +28,11 @@ import { bytesPerMb, formatMemory, machineOverheadMb, mbPerGb, serverMemoryGb } 
 import { formatSpace, limitingRacks, missingSpace, type PoolSpace } from '../../model/pool-space';
 import { coresOf } from '../../model/processors';
 import type { PlanReason } from '../../protocol/pages';
-import { formatCount, formatList, formatNumber } from '../../util/text';
+import { formatCount, formatList, formatNumber, paragraph } from '../../util/text';
 import { afterSettling, describeUnprotected, formatFault, serviceNouns } from '../verdict';
 
 /** The term for a virtual machine: in full on the command line, `VM` on pages. */
 export type MachineWord = 'virtual machine' | 'VM';
-
-/** Joins sentences, and skips those that are `false` or undefined. */
-export function paragraph(...sentences: readonly (string | false | undefined)[]): string {
-  return sentences.filter(Boolean).join(' ');
-}
 
 const numberWords = ['no', 'one', 'two', 'three', 'four'];
 

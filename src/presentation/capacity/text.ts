@@ -6,7 +6,7 @@ import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/c
 import { servicesOf } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, formatMemory } from '../../model/memory';
-import { formatCount, formatNumber } from '../../util/text';
+import { formatCount, formatNumber, paragraph } from '../../util/text';
 import { assumed, assumptionLines } from '../assumptions';
 import { describeDynamicMemory } from '../verdict';
 import { alternativesText, describeAlternatives, type Alternative } from './alternatives';
@@ -25,7 +25,6 @@ import {
   formatMachineSize,
   formatNodeSize,
   formatSurvives,
-  paragraph,
   reasonLines,
   whyNotToday,
   withoutGrowth,

@@ -6,8 +6,7 @@ import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
 import type { Cluster } from '../../model/cluster';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/maintenance';
-import { countOf, formatList } from '../../util/text';
-import { paragraph } from '../capacity/sentences';
+import { countOf, formatList, paragraph } from '../../util/text';
 import {
   catchUpLabel,
   describeDisplaced,

@@ -2,8 +2,8 @@
 import { sources } from '../../language/sources';
 import type { AvailabilityGroup } from '../../model/elements';
 import type { ForcedFailover } from '../../simulation/cluster/interventions';
-import { formatList } from '../../util/text';
-import { inSqlServer, instruction, sentences, sqlIdentifier, sqlString, type Instruction } from './instruction';
+import { formatList, paragraph } from '../../util/text';
+import { inSqlServer, instruction, sqlIdentifier, sqlString, type Instruction } from './instruction';
 
 function alter(name: string): string {
   return `ALTER AVAILABILITY GROUP ${sqlIdentifier(name)}`;
@@ -27,7 +27,7 @@ function lossOf(group: AvailabilityGroup, { from, to, risk }: ForcedFailover): s
 
 export function forceGroupInstruction(group: AvailabilityGroup, step: ForcedFailover): Instruction {
   const { name, from, to, risk } = step;
-  const note = sentences(
+  const note = paragraph(
     from === to && 'After forced quorum, even the last primary needs this command.',
     group.replicas.length > 1 &&
       `The other replicas are then suspended, and the transaction logs on ${to} grow until you resume them. Resume those that run at once, as the way back describes.`,
@@ -37,7 +37,7 @@ export function forceGroupInstruction(group: AvailabilityGroup, step: ForcedFail
     precondition:
       from === to
         ? 'Only if no other replica has become the primary since.'
-        : sentences(
+        : paragraph(
             `Only if no client can reach the old primary on ${from}: otherwise both copies are changed.`,
             risk !== undefined && `If ${from}, or the connection to it, can be repaired in time, prefer that.`,
           ),
@@ -62,7 +62,7 @@ export function resumeInstructions(
   return [
     instruction({
       title: `Resume the databases of ${name} on ${formatList(others)}`,
-      precondition: sentences(
+      precondition: paragraph(
         isRepaired && 'The simulation takes this step as done, but SQL Server does not do it by itself.',
         from !== to &&
           `To save what only ${from} has received, first create a database snapshot of each suspended database.`,

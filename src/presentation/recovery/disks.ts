@@ -6,8 +6,8 @@ import type { Cluster } from '../../model/cluster';
 import type { Disk } from '../../model/elements';
 import { reaches } from '../../model/owners';
 import type { ForcedFailover } from '../../simulation/cluster/interventions';
-import { formatSome } from '../../util/text';
-import { inPowerShell, instruction, onElement, sentences, type Instruction } from './instruction';
+import { formatSome, paragraph } from '../../util/text';
+import { inPowerShell, instruction, onElement, type Instruction } from './instruction';
 
 /** No command for this step could be confirmed. */
 export function forceDiskInstruction(cluster: Cluster, { name, from, to, risk }: ForcedFailover): Instruction {
@@ -19,7 +19,7 @@ export function forceDiskInstruction(cluster: Cluster, { name, from, to, risk }:
   const page = sources.stretchedClusters;
   return instruction({
     title: `Force ${name} to fail over to ${to}`,
-    precondition: sentences(
+    precondition: paragraph(
       `Only if ${from}, or the connection to it, cannot be repaired in time, and nothing writes to ${name} there any more.`,
       risk !== undefined &&
         canBePaused &&
@@ -56,7 +56,7 @@ export function diskFailbackInstructions(cluster: Cluster, disks: readonly Disk[
   return [
     instruction({
       title: `Move ${namesOf(disks)} back to ${storage.name}`,
-      precondition: sentences(
+      precondition: paragraph(
         `Wait until ${node.name} is Up, and the replication to ${storage.name} is complete.`,
         hasAsynchronous &&
           `Then stop the roles that write to ${namesOf(asynchronous)}, and wait for their last writes.`,

@@ -42,11 +42,6 @@ export function instruction(parts: Pick<Instruction, 'title'> & Partial<Instruct
   };
 }
 
-/** Joins the sentences that apply. */
-export function sentences(...parts: readonly (string | false | undefined)[]): string {
-  return parts.filter(Boolean).join(' ');
-}
-
 /**
  * Commands for a node of a cluster. Windows Server 2008 has no cmdlets for clusters, and 2008 R2 does not load them by
  * itself. PowerShell 7 only gets copies of the objects of a cluster, so that assignments would be lost.

@@ -5,9 +5,8 @@ import { lossesIn } from '../../analysis/recovery/recovery';
 import { runResult, type Affected } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import type { Run } from '../../run/trace';
-import { formatSome } from '../../util/text';
+import { formatSome, paragraph } from '../../util/text';
 import { reasonsOfDown } from '../result/reasons';
-import { sentences } from './instruction';
 
 /** Maximum number of reasons that are named. */
 const maxReasons = 3;
@@ -37,10 +36,11 @@ export function describeLeftDown(cluster: Cluster, recovered: Run): string {
   const others = reasons.slice(maxReasons).flatMap(([, down]) => down);
   const stillDown = (down: readonly Affected[]): string =>
     `${formatSome(down.map(({ subject }) => subject.name))} still ${down.length === 1 ? 'stays' : 'stay'} down`;
-  return sentences(
+  return paragraph(
     ...reasons.slice(0, maxReasons).map(([why, down]) => `${stillDown(down)}: ${why}.`),
     others.length > 0 && `${stillDown(others)} for other reasons.`,
-    lossesIn(cluster, recovered).some(({ why }) => why === 'memory') && 'Stopping less important roles can make room.',
+    lossesIn(cluster, recovered).some(({ why }) => why === 'memory') &&
+      'Stopping less important roles can free memory.',
     describeGuestQuorumIn(cluster, recovered),
   );
 }

@@ -8,9 +8,9 @@ import { quorumSetup } from '../../model/quorum';
 import type { ClusterState } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { ForcedQuorum } from '../../simulation/cluster/interventions';
-import { formatList } from '../../util/text';
+import { formatList, paragraph } from '../../util/text';
 import { withVerb } from '../result/headline';
-import { inPowerShell, instruction, nodeNames, sentences, weightCommands, type Instruction } from './instruction';
+import { inPowerShell, instruction, nodeNames, weightCommands, type Instruction } from './instruction';
 
 const listNodes = 'Get-ClusterNode | Format-Table Name, State, NodeWeight';
 
@@ -43,7 +43,7 @@ function changedVotes(
 
 function preconditionOf(cluster: Cluster, step: ForcedQuorum): string {
   const missing = missingNodes(cluster, step);
-  return sentences(
+  return paragraph(
     missing.length > 0 &&
       `Only if ${withVerb(missing, 'is', 'are', Infinity)} really off, or the cluster service there is stopped and disabled: otherwise two clusters can run. Being out of reach is not enough: at the console of a node that still runs, open Services, stop Cluster Service, and set its startup type to Disabled.`,
     'If a repair can bring quorum back in time, prefer that.',
@@ -72,7 +72,7 @@ export function forceQuorumInstruction(cluster: Cluster, step: ForcedQuorum): In
     ...weightCommands(taken, 0),
     listNodes,
   ];
-  const note = sentences(
+  const note = paragraph(
     `Ignore a message that a service is already stopped or running. ${continueWhenUp([node, ...joining])}`,
     given.length + taken.length > 0 &&
       'NodeWeight leaves the votes with the nodes that run; the simulation does not show that.',

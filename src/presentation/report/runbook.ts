@@ -12,9 +12,8 @@ import { isPool } from '../../model/pools';
 import { endState } from '../../run/state';
 import type { RuleId } from '../../simulation/rules';
 import { groupBy } from '../../util/arrays';
-import { capitalised, formatCount, formatList, formatSome } from '../../util/text';
+import { capitalised, formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { describeAssumption, skippedKinds, untestedFailures } from '../assumptions';
-import { sentences } from '../recovery/instruction';
 import { describeGuestQuorum, describeLeftDown } from '../recovery/left-down';
 import { describeRecovery, describeReturn, type RecoveryInstructions } from '../recovery/recovery';
 import { withVerb } from '../result/headline';
@@ -92,7 +91,7 @@ function lossesOf(cluster: Cluster, { failure, outcome, recovery }: RecoverableF
     `In the simulation, ${describeReturn(cluster, outcome.run, recovery, maxNames)}.`,
     ...(staysDown.length > 0
       ? [
-          sentences(
+          paragraph(
             describeLeftDown(cluster, recovery.run),
             describeFutileFailover(failure.despiteFailover),
             describeRepair([failure.fault]),
@@ -162,12 +161,12 @@ const poolAfterRepair =
 
 function repairSections(cluster: Cluster, failures: readonly SingleFault[]): readonly ReportSection[] {
   const alike = groupBy(failures, (one) =>
-    sentences(...describeDown(one), describeFutileFailover(one.despiteFailover)),
+    paragraph(...describeDown(one), describeFutileFailover(one.despiteFailover)),
   );
   const rows = [...alike].map(([down, all]) => {
     const faults = all.map(({ fault }) => fault);
     const guests = describeGuestQuorum(cluster, all[0].lost, downAfter(all[0]));
-    return [capitalised(formatFaults(faults)), down, sentences(describeRepair(faults), guests)];
+    return [capitalised(formatFaults(faults)), down, paragraph(describeRepair(faults), guests)];
   });
   const lead =
     'The simulation found no step that brings these services back. After the repair, bring roles online that do not start by themselves.';

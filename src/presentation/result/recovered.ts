@@ -5,7 +5,7 @@ import { formOf } from '../../analysis/result/reasons';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { isAvailabilityGroup, type AvailabilityGroup, type Disk } from '../../model/elements';
-import { failoverTargetsOf } from '../../model/replicas';
+import { failoverTargetsOf, replicatedElements } from '../../model/replicas';
 import { observedState } from '../../run/observed';
 import { endState, type ClusterState } from '../../run/state';
 import { replicaSubject } from '../../run/subjects';
@@ -48,10 +48,6 @@ export function describeWaits({ input }: Run, steps: readonly TraceEvent[]): str
 
 type Replicated = Disk | AvailabilityGroup;
 
-function replicatedIn({ disks, resources }: Cluster): readonly Replicated[] {
-  return [...disks.all.filter(({ replica }) => replica), ...resources.all.filter(isAvailabilityGroup)];
-}
-
 /** Returns the names of the nodes or storages whose copy is in a state. */
 function holdersIn(cluster: Cluster, { name, key }: Replicated, state: string, at: ClusterState): readonly string[] {
   return failoverTargetsOf(cluster, key)
@@ -61,7 +57,7 @@ function holdersIn(cluster: Cluster, { name, key }: Replicated, state: string, a
 
 /** Returns a sentence for each node or storage that has been left with the only current copy of a disk or availability group. */
 export function describeOnlyCopies(cluster: Cluster, run: Run): readonly string[] {
-  const alone = replicatedIn(cluster).flatMap((one) => {
+  const alone = replicatedElements(cluster).flatMap((one) => {
     const [before = 0, after = 0] = [run.initial, endState(run)].map(
       (at) => holdersIn(cluster, one, 'secondary', at).length,
     );
@@ -77,7 +73,7 @@ export function describeOnlyCopies(cluster: Cluster, run: Run): readonly string[
 
 /** Names the replicas that work but are outdated at the end of a run, and what must not fail therefore; empty if there are none. */
 export function describeOutdatedReplicas(cluster: Cluster, run: Run): readonly string[] {
-  const holders = replicatedIn(cluster).flatMap((one) => {
+  const holders = replicatedElements(cluster).flatMap((one) => {
     const before = holdersIn(cluster, one, 'outdated', run.initial);
     return holdersIn(cluster, one, 'outdated', endState(run)).filter((holder) => !before.includes(holder));
   });

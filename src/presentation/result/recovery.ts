@@ -1,7 +1,6 @@
 /** What to do about a run in which services stay down: the steps of an administrator, and what has to be repaired. */
 
 import { describeFutileFailover } from '../../analysis/failures/losses';
-import { forcedSteps } from '../../analysis/recovery/forced';
 import {
   findRecoveryInSlices,
   lossesDespiteFailover,
@@ -9,15 +8,14 @@ import {
   targetsWithoutPartner,
   type Recovery,
 } from '../../analysis/recovery/recovery';
-import { failuresInEffect, findRepairs, type Repairs } from '../../analysis/recovery/repairs';
+import { failuresInEffect, findRepairs, type Repairs, forcedSteps } from '../../analysis/recovery/repairs';
 import { writeDuration } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import type { RecoveryView } from '../../protocol/result';
 import type { TimedAction } from '../../run/input';
 import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
-import { formatList, formatSome } from '../../util/text';
-import { sentences } from '../recovery/instruction';
+import { formatList, formatSome, paragraph } from '../../util/text';
 import { describeGuestQuorumIn, describeLeftDown } from '../recovery/left-down';
 import { describeRecovery, describeReturn, describeWayBack } from '../recovery/recovery';
 import { describeResult } from './headline';
@@ -39,7 +37,7 @@ function describeRepairs({ failures, any, needSteps, awaitRetry }: Repairs): str
   const list = (some: readonly TimedAction[]): string => formatList(some.map(formatBroken), any ? 'or' : 'and');
   const after = needSteps.length === failures.length ? 'After that' : `After the repair of ${list(needSteps)}`;
   const online = awaitRetry === 1 ? 'the role online, or it waits for its' : 'the roles online, or they wait for their';
-  return sentences(
+  return paragraph(
     `Repair ${list(failures)}.`,
     awaitRetry > 0 && `Then bring ${online} retry period.`,
     needSteps.length > 0 && `${after}, an administrator still has to act: simulate the repair to see the steps.`,
@@ -67,9 +65,9 @@ function describeOtherSide(cluster: Cluster, run: Run): string {
 function describeWhatIsLeft(cluster: Cluster, run: Run, recovery?: Recovery, repairs?: Repairs): string {
   const what = repairs && describeRepairs(repairs);
   const futile = describeFutileFailover(lossesDespiteFailover(cluster, run));
-  if (recovery) return sentences(describeLeftDown(cluster, recovery.run), futile, what);
-  const notTried = what && sentences(noStep, futile === '' && describeOtherSide(cluster, run));
-  return sentences(futile, describeNoPartner(cluster, run), describeGuestQuorumIn(cluster, run) || notTried, what);
+  if (recovery) return paragraph(describeLeftDown(cluster, recovery.run), futile, what);
+  const notTried = what && paragraph(noStep, futile === '' && describeOtherSide(cluster, run));
+  return paragraph(futile, describeNoPartner(cluster, run), describeGuestQuorumIn(cluster, run) || notTried, what);
 }
 
 /** Finds and describes the way out of a run, in slices. Returns null if there is nothing to say. */

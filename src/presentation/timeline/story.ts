@@ -329,7 +329,7 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
   const why = previous && awaited ? `${awaited} did not come back within ${waitBefore(run, previous)}.` : usual;
   const sentences = [
     unplaced.length > 0 ? `No other node takes ${formatSome(unplaced)}.` : (describeLateMoves(run, events) ?? why),
-    preempted.size > 0 ? `To make room, the cluster preempts ${formatSome([...preempted])}.` : undefined,
+    preempted.size > 0 ? `To free memory, the cluster preempts ${formatSome([...preempted])}.` : undefined,
     describeGuestStops(run, events),
     inGuests.size > 0 ? `In the guests, ${describeOwners(inGuests, ['fails over', 'fail over'])}.` : undefined,
   ];

@@ -42,7 +42,7 @@ describe('the phases of a run', () => {
     [
       machineGroup({ name: 'Low', group: 'owner = HV-02  priority = low', memory: '12GB' }),
       'V fails over to HV-02',
-      'HV-01 did not come back within 4 min. To make room, the cluster preempts Low.',
+      'HV-01 did not come back within 4 min. To free memory, the cluster preempts Low.',
     ],
     [
       'group S { owner = HV-01  generic_service Print }',

@@ -121,7 +121,7 @@ describe('the review of an import', () => {
   it.each<readonly [Partial<ImportChoices>, object]>([
     [{}, { isVersionSet: false, unmatched: null }],
     [{ version: '2025' }, { isVersionSet: true }],
-    [{ exclude: 'vcsa*' }, { unmatched: 'No virtual machine matches vcsa*, so none is left out for it.' }],
+    [{ exclude: 'vcsa*' }, { unmatched: 'No virtual machine matches vcsa*, so that leaves nothing out.' }],
   ])('tells the fields what became of %o', (choices, expected) => {
     expect(review([six], choices)).toMatchObject(expected);
   });

@@ -158,7 +158,7 @@ export class InventoryStorage {
       this.report.collect(
         'assumed',
         one.name,
-        (names) => `New volumes are as large as the virtual disks on them, without room to grow: ${names}.`,
+        (names) => `New volumes are as large as the virtual disks on them, without space to grow: ${names}.`,
       );
       return { ...one, size: Math.ceil(stored / gigabyte) * gigabyte };
     });
