@@ -66,12 +66,17 @@ export async function measureDiagrams(nodes: number, machines: number): Promise<
   const design = reader.read([document]);
   const { cluster } = design;
   const findings = checker.check(design);
-  const failover = simulate(cluster, inputOfActions([`0s fail node "${cluster.nodes.all[0]?.name ?? ''}"`], 'bench'));
+  const firstNode = cluster.nodes.all[0]?.name ?? '';
+  const failover = simulate(cluster, inputOfActions([`0s fail node "${firstNode}"`], 'bench'));
   const history = historyOf(failover);
   const atStep = (run: number): DiagramSource => {
     const step = Math.round((failover.events.length * run) / (warmups + runs - 1));
     return sourceInRun(cluster, findings, failover, { step, state: history.at(step) });
   };
   for (const view of views) figures.push(...(await measure('step to diagram', view, aims.step, atStep)));
+
+  const cycle = 'ip_address A { depends_on = B }  network_name B { depends_on = A }';
+  document = createDocument('bench.hacluster', `${text}\ngroup Cycle { owner = "${firstNode}"  ${cycle} }\n`);
+  figures.push(...(await measure('keystroke with an error to diagram', 'overview', aims.keystroke, afterKeystroke)));
   return figures;
 }

@@ -20,6 +20,7 @@ const headlines: readonly (readonly [name: string, what: string])[] = [
   ['keystroke to diagram, overview', 'keystroke, until the server has drawn the Overview'],
   ['keystroke to diagram, dependencies', 'keystroke, until the server has drawn Dependencies'],
   ['keystroke to diagram, storage', 'keystroke, until the server has drawn Storage'],
+  ['keystroke with an error to diagram', 'keystroke in a design that breaks a rule, until the Overview is drawn'],
   ['step to diagram, overview', 'simulation step, until the server has drawn the Overview'],
   ['step to diagram, dependencies', 'simulation step, until the server has drawn Dependencies'],
   ['step to diagram, storage', 'simulation step, until the server has drawn Storage'],
@@ -94,6 +95,7 @@ export function pageOf(setting: Setting, figures: readonly Figure[], former: str
     '## In the editor',
     `The design has ${nodes} nodes and ${format(machines)} virtual machines. An aim applies to the median of repeated runs. _Processor time_ leaves out other work on the computer. ${describeMissed(rows)}`,
     ['| what | median | 95th percentile | aim | measured |', '| --- | --- | --- | --- | --- |', ...rows].join('\n'),
+    'If a design breaks a rule or leaves an owner open, the start of the cluster is simulated for every diagram, so that a role that cannot start is not drawn as running. That takes longer.',
     '## Commands',
     `Each cell is a whole command with its default options: the median of its processor time in three runs, and of its peak memory. The time of \`check\` is in seconds, the others are multiples of it. The aim is at most ${maxTimesCheck} times \`check\` and 1 GB. ${describeMissed(commandRows)}`,
     [`| command | ${sizes.join(' | ')} | measured |`, `|${' --- |'.repeat(sizes.length + 2)}`, ...commandRows].join(

@@ -1,6 +1,7 @@
 /** Chooses the state that a diagram shows: the start of the cluster, or a step of a simulation. */
 
 import { stateAfterStart } from '../analysis/placement/after-start';
+import { blocksSimulation } from '../checks/codes';
 import type { ViewName } from '../diagram/diagram';
 import { buildScene } from '../diagram/formats/scene/build-scene';
 import type { Scene } from '../diagram/formats/scene/scene';
@@ -39,6 +40,11 @@ function withoutRoles(cluster: Cluster): Cluster {
 /** With more groups, simulating the start would delay the diagram after a keystroke. */
 const maxGroupsToSimulate = 500;
 
+/** An error in the language, such as a half-typed value, says nothing about the start: what is meant is unknown. */
+function mayPreventStart({ severity, code }: Finding): boolean {
+  return severity === 'error' && !blocksSimulation(code);
+}
+
 /**
  * The design after the cluster has started. A large design that names all owners is shown as declared, and only the
  * owners of its shared disks are simulated, unless an error may keep roles from starting.
@@ -46,7 +52,7 @@ const maxGroupsToSimulate = 500;
 export function sourceAtStart(cluster: Cluster, findings: readonly Finding[] = []): DiagramSource {
   const isDeclared =
     cluster.groups.all.length > maxGroupsToSimulate &&
-    !findings.some(({ severity }) => severity === 'error') &&
+    !findings.some(mayPreventStart) &&
     cluster.nodes.all.every(({ values }) => values.state === 'up') &&
     namesOwners(cluster);
   if (!isDeclared) return { cluster, findings, state: startOf(cluster) };

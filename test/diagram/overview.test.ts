@@ -4,7 +4,7 @@ import { stateLook } from '../../src/diagram/paint/states';
 import { toSvgText } from '../../src/diagram/paint/tree';
 import { observedState } from '../../src/run/observed';
 import { clusterWith } from './designs';
-import { contentOf, diagramAfter, diagramOf, draw, shapeOf, stepsOf, views } from './draw';
+import { contentOf, diagramAfter, diagramOf, draw, shapeOf, sourceOf, stepsOf, views } from './draw';
 import { exampleText } from './examples';
 import { threeNodes } from './three-nodes';
 
@@ -73,6 +73,20 @@ describe('the Overview', () => {
   ])('describes the state of an element, case %#', async (text, actions, id, words) => {
     const diagram = await (actions.length === 0 ? diagramOf(text, { view }) : diagramAfter(text, actions, { view }));
     expect(shapeOf(diagram, id).accessibleName).toContain(words);
+  });
+
+  it.each([
+    ['nothing is wrong', ['4GB', '4GB'], false, '600 VMs run on 4 nodes'],
+    ['a value is half typed', ['4GB0', '4GB'], false, '600 VMs run on 4 nodes'],
+    ['a VM fits on no node', ['4TB', '4GB'], true, '599 of 600 VMs run on 4 nodes'],
+    ['both', ['4GB0', '4TB'], true, '599 of 600 VMs run on 4 nodes'],
+  ])('simulates the start of a large design only if a rule is broken: %s', async (_, sizes, isSimulated, lead) => {
+    const text = sizes.reduce(
+      (design, size) => design.replace('memory = 4GB\n', `memory = ${size} \n`),
+      clusterWith({ nodes: 4, machines: 600, volumes: 2 }),
+    );
+    const source = sourceOf(text);
+    expect([source.state !== undefined, (await draw(source, { view })).sentence.lead]).toEqual([isSimulated, lead]);
   });
 
   it.each([
