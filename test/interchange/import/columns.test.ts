@@ -380,7 +380,7 @@ describe('dynamic memory', () => {
     [{ DynamicMemoryEnabled: true, MemoryAssigned: 60 * gigabyte }, '50GB', /it counts as memory_demand/],
     [{ DynamicMemoryEnabled: true, MemoryDemand: 50 * gigabyte }, '50GB', /it counts as memory_demand/],
     [{ DynamicMemoryEnabled: true, MemoryAssigned: 2 * gigabyte }, undefined, /^(?!.*memory_demand)/s],
-    [{ DynamicMemoryEnabled: true }, undefined, /The dynamic memory in use is not in the input for SQL/],
+    [{ DynamicMemoryEnabled: true }, undefined, /The startup memory counts for SQL, although dynamic memory can grow/],
   ])('counts if it is more than the startup memory: %j', (properties, demand, said) => {
     const result = imported([fileOf('cluster.json', JSON.stringify(collected({ VMs: [machine('SQL', properties)] })))]);
     expect(/memory_demand += (\w+)/.exec(result.text)?.[1]).toBe(demand);

@@ -77,10 +77,10 @@ function memoryOf(machine: Fields, name: string, report: ImportReport): Values {
     );
   else if (isDynamic === true && !machine.has('memoryassigned') && !machine.has('memorydemand'))
     report.collect(
-      'missing',
+      'assumed',
       name,
       (names) =>
-        `The dynamic memory in use is not in the input for ${names}: only the startup memory counts. Set memory_demand if they use more.`,
+        `The startup memory counts for ${names}, although dynamic memory can grow. Where more is in use, set memory_demand.`,
     );
   return {
     memory: startup ?? assigned,
