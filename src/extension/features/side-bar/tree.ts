@@ -209,7 +209,8 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
       item = (await this.getChildren(item)).find(({ row }) => row.key === key);
       if (!item) break;
     }
-    if (target !== this.#toReveal) return;
+    // The row of an element that was just added or renamed comes with the next update.
+    if (target !== this.#toReveal || (!item && this.#isOutdated)) return;
     this.#toReveal = undefined;
     this.#revealed = item;
     if (item) await this.#view.reveal(item, { select: true, focus: false });
