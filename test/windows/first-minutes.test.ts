@@ -47,7 +47,7 @@ describe('the command line', () => {
     [['check', 'examples\\three-*.hacluster'], 0, 'three-node-lab.hacluster'],
     [['check', 'Büro.hacluster'], 2, 'Büro.hacluster'],
     [['test', `${project}\\${lab}`], 0, 'scenarios passed, 0 failed'],
-    [['simulate', lab, '--at', '0s fail node LAB-01'], 0, 'virtual machine WEB-01: 5 min'],
+    [['simulate', lab, '--at', '0s fail node LAB-01'], 0, 'WEB-01 is back after 5 min'],
     [['verify', lab], 0, 'survives any one node'],
   ])('%j ends with %i', async (args, code, text) => {
     expect(await hacluster(...args)).toEqual({ code, output: expect.stringContaining(text) as string });
