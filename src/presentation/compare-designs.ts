@@ -29,7 +29,7 @@ import { capitalised, formatCount, formatList, formatNumber, withArticle } from 
 import { assumed, designAssumptions, untestedFailures, wholeNetworks } from './assumptions';
 import { formatAnyNodes } from './capacity/sentences';
 import type { SideNames } from './compare';
-import { pluralOfKind } from './tolerance/verdict';
+import { describeInterruption, pluralOfKind } from './tolerance/verdict';
 import {
   describeDownAtRest,
   describeStayingDown,
@@ -221,7 +221,7 @@ function plainCell(text: string): ComparedCell {
 }
 
 function verdictCell(verdict: KindVerdict): ComparedCell {
-  const { result, count, outage_ms } = verdict;
+  const { result, count } = verdict;
   if (result === 'none') return plainCell('needs none');
   if (result === 'undeclared') return { state: 'unknown', text: 'none declared' };
   if (result === 'cabled') return plainCell('see switches and adapters');
@@ -238,7 +238,7 @@ function verdictCell(verdict: KindVerdict): ComparedCell {
   }
   const unprotected = everDown(verdict);
   if (unprotected.length > 0) return { state: 'pending', text: `survived, but ${areUnprotected(unprotected)}` };
-  return { state: 'online', text: outage_ms > 0 ? `back after ${formatRounded(outage_ms)}` : 'no outage' };
+  return { state: 'online', text: describeInterruption(verdict) };
 }
 
 function atRestCell({ downAtRest, lateAtRest }: Safety): ComparedCell {

@@ -55,7 +55,7 @@ export function formatList(words: readonly string[], joint: 'and' | 'or' = 'and'
  */
 export function shortListOf(words: readonly string[], maxWords: number, count = words.length): string {
   const first = words.slice(0, maxWords);
-  return formatList(count > first.length ? [...first, `${count - first.length} more`] : first);
+  return formatList(count > first.length ? [...first, `${formatNumber(count - first.length)} more`] : first);
 }
 
 /** Like `shortListOf`, but lists a single remaining word instead of `1 more`. */

@@ -161,6 +161,30 @@ describe('the result of a run', () => {
     ],
     [pair(''), 'at 0s fail disk "B disk"', 'red', 'B stays down', 'Disk B disk is unavailable.'],
     [one, 'at 0s offline group VM1', 'red', 'VM1 stays down', 'Nothing is started again after “offline group VM1”.'],
+    [
+      sales,
+      'at 0s fail node DB1; at 1h repair node DB1; at 2h force failover of AG to DB1',
+      'amber',
+      expect.stringMatching(/^Sales is back after .*, but a failover was forced$/) as string,
+      'An administrator forced the failover while nothing was down.',
+    ],
+    [
+      `${sales}\ngroup Lab { owner = DB1  availability_group LabAG { replica DB1  replica DB2 } }`,
+      forced,
+      'red',
+      'Lab stays down, and data of Sales may be lost',
+      'No remaining node is a possible owner.',
+      'Sales was forced to fail over to a replica that may lack data.',
+      'An administrator forced quorum and the failover.',
+    ],
+    [
+      sales,
+      'at 0s fail witness; at 1h fail node DB2; at 1h fail node DB1; at 2h repair node DB2',
+      'red',
+      'The cluster stopped: 0 of 3 votes, 2 needed',
+      expect.any(String) as string,
+      'DB2 runs again, but that is not enough to form the cluster.',
+    ],
   ])('%#: is marked and worded as the run went', (design, statements, ...expected) => {
     const { mark, headline, sentence, notes } = describeResult(...runOf(design, statements));
     expect([mark, headline, sentence, ...notes.map(({ text }) => text)]).toEqual(expected);

@@ -38,6 +38,8 @@ export interface KindVerdict {
   readonly failures: readonly SimulatedFailure[];
   /** The longest interruption of a single failure. */
   readonly outage_ms: number;
+  /** Whether a single failure stops a role on another node to free memory. */
+  readonly hasPreemption?: boolean;
 }
 
 /** What one design survives. */
@@ -102,7 +104,9 @@ function singleVerdict(simulator: FailureSimulator, single: SingleFaults, kind: 
     if (has('not_tested') || single.skipped.includes(kind)) return 'not_tested';
     return has('survived') || single.redundant.some(isOfKind) ? 'survived' : resultWithoutElements(simulator, kind);
   };
-  return { kind, count: 1, result: resultOf(), failures, outage_ms: Math.max(0, ...results.map(longestInterruption)) };
+  const outage_ms = Math.max(0, ...results.map(longestInterruption));
+  const hasPreemption = results.some(({ preempted }) => preempted.length > 0);
+  return { kind, count: 1, result: resultOf(), failures, outage_ms, hasPreemption };
 }
 
 /** Returns the verdicts on two to `nodes` nodes at once. */

@@ -13,6 +13,7 @@ import type { Service } from '../failures/services';
 import { lossesOf, type FailureOutcome, type FailureSimulator, type Interruption } from '../failures/simulator';
 import { servicesLeftOpen, untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
+import { preemptorIn } from '../result/reasons';
 import { lossesDespiteFailover } from '../recovery/recovery';
 import { checkNodeFailures } from './node-failures';
 import { summarizeRecovery, type RecoverySummary } from './recoverable';
@@ -28,6 +29,8 @@ export interface SingleFault {
   readonly lostAsWritten?: readonly Service[];
   readonly unprotected: readonly Service[];
   readonly interrupted: readonly Interruption[];
+  /** The interrupted services that were stopped to free memory for others. Their outages begin after the fault. */
+  readonly preempted: readonly Service[];
   /** Services that are down even without a fault, and still are after this one. */
   readonly stillDown: readonly Service[];
   /** After a fault without an outage, or a link that keeps nothing down: for each replica that falls behind, the node or storage that has it. */
@@ -82,6 +85,11 @@ function otherLossesAsWritten(simulator: FailureSimulator, { faults, run, down }
   return asWritten.every((service) => settled.has(service)) ? [] : asWritten;
 }
 
+function preemptedAmong({ run, interrupted }: FailureOutcome): readonly Service[] {
+  const groups = new Set(run.events.filter((event) => preemptorIn(run, event)).map(({ subject }) => subject.name));
+  return interrupted.map(({ service }) => service).filter(({ group }) => group && groups.has(group.name));
+}
+
 interface SingleFaultOptions {
   /** Whether to search for the steps of an administrator, which takes further runs. */
   readonly withRecovery?: boolean;
@@ -129,6 +137,7 @@ export function* listSingleFaults(
         lostAsWritten: otherLossesAsWritten(simulator, outcome),
         unprotected,
         interrupted,
+        preempted: preemptedAmong(outcome),
         stillDown,
         outdatedOn,
         continuingSite,

@@ -94,9 +94,14 @@ function eventLines(events: readonly TraceEvent[]): readonly string[] {
   });
 }
 
+/** Keeps the seconds after hours, too: a short outage would otherwise begin and end at the same time. */
+function formatInstant(time_ms: number): string {
+  return time_ms < 60_000 ? formatRounded(time_ms) : formatDuration(Math.round(time_ms / 1000) * 1000);
+}
+
 function outageLine({ subject, outages, outage_ms }: Affected, reason: string): string {
   const periods = outages.map(
-    ({ from_ms, to_ms }) => `from ${formatRounded(from_ms)}${to_ms === null ? '' : ` to ${formatRounded(to_ms)}`}`,
+    ({ from_ms, to_ms }) => `from ${formatInstant(from_ms)}${to_ms === null ? '' : ` to ${formatInstant(to_ms)}`}`,
   );
   return `  ${subject.name}: ${formatOutageTotal(outage_ms)}, ${formatSome(periods)}; ${reason}`;
 }

@@ -3,16 +3,18 @@
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { ServiceKind } from '../../analysis/failures/services';
 import type { Recovery } from '../../analysis/recovery/recovery';
-import { formOf } from '../../analysis/result/reasons';
+import { formOf, preemptorIn } from '../../analysis/result/reasons';
 import { runResult, type Affected, type Mark, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { ResultNote } from '../../protocol/result';
 import { historyOf } from '../../run/history';
+import { lastStops, shownNodeState } from '../../run/node-stops';
 import { endState } from '../../run/state';
 import { locationOfSubject } from '../../run/subjects';
 import type { Run, Subject, TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
+import { distinct } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
 import { isClusterStop } from '../timeline/phases';
 import { describeWhyUntested, formatServiceCount, formatServiceNames, serviceNouns } from '../verdict';
@@ -24,6 +26,7 @@ import {
   describeResumed,
   describeSteps,
   describeWaits,
+  isPlannedFailover,
 } from './recovered';
 
 interface ResultWords {
@@ -126,6 +129,7 @@ export function cautionsIn(run: Run, result: RunResult, first = 1, last = Infini
   const refused = result.refused.filter(({ action }) => isIn(action));
   const steps = result.recoverySteps.filter(isIn);
   const isForced = steps.some((step) => formOf(run, step) === 'force quorum');
+  const otherSteps = isPlannedFailover(run, steps) ? 'a failover was forced' : 'an administrator had to step in';
   return [
     ...(losses.length === 0
       ? []
@@ -143,7 +147,7 @@ export function cautionsIn(run: Run, result: RunResult, first = 1, last = Infini
       ? []
       : [
           {
-            brief: isForced ? 'quorum had to be forced' : 'an administrator had to step in',
+            brief: isForced ? 'quorum had to be forced' : otherSteps,
             text: describeSteps(run, steps),
           },
         ]),
@@ -221,9 +225,10 @@ function describeLostGuestQuorum({ affected, reasonOf }: RunResult): string {
   return ` The guest ${others.length === 1 ? 'cluster' : 'clusters'} ${namesOf(others)} had lost quorum.`;
 }
 
-/** Says when the last outage ended, if actions at several times make that later than the headline suggests. Begins with a space. */
-function describeLastEnd({ input }: Run, { affected }: RunResult): string {
-  if (affected.length < 2 || new Set(input.actions.map(({ time_ms }) => time_ms)).size < 2) return '';
+/** Says when the last outage ended, if a later action or a preemption makes that later than the headline suggests. Begins with a space. */
+function describeLastEnd(run: Run, { affected }: RunResult): string {
+  const hasLaterAction = new Set(run.input.actions.map(({ time_ms }) => time_ms)).size > 1;
+  if (affected.length < 2 || !(hasLaterAction || run.events.some((event) => preemptorIn(run, event)))) return '';
   const outages = affected.flatMap((one) => one.outages);
   const first_ms = outages.reduce((first, { from_ms }) => Math.min(first, from_ms), Infinity);
   const last_ms = outages.reduce((last, { to_ms }) => Math.max(last, to_ms ?? 0), 0);
@@ -240,6 +245,20 @@ function describeHelp(recovery: Recovery | undefined): string {
     : `; an administrator can bring back ${formatSubjects(restores)}`;
 }
 
+/** Names the nodes that were off when the cluster stopped, and run again at the end; empty if there are none. */
+function describeReturned(cluster: Cluster, run: Run, stop: TraceEvent): readonly string[] {
+  const [before, after] = [lastStops(run, stop.id - 1), lastStops(run, run.events.length)];
+  const state = historyOf(run).at(stop.id - 1);
+  const names = cluster.nodes.all
+    .filter((node) => shownNodeState(node, String(state.get('node', node.name, 'state')), before) === 'down')
+    .filter((node) => shownNodeState(node, 'down', after) !== 'down')
+    .map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [
+    `${formatSome(names)} ${names.length === 1 ? 'runs' : 'run'} again, but that is not enough to form the cluster.`,
+  ];
+}
+
 function describeRed(
   cluster: Cluster,
   run: Run,
@@ -253,11 +272,13 @@ function describeRed(
   const headline = isOpen
     ? `${withVerb(subjects, 'is', 'are')} still down at ${formatRounded(run.end_ms)}`
     : `${withVerb(subjects, 'stays', 'stay')} down${describeHelp(recovery)}`;
-  if (stop && recovery) {
-    const words = describeStop(cluster, run, stop, '');
-    return { ...words, headline, sentence: `${words.headline}. ${words.sentence}`, more: [] };
+  if (stop) {
+    const more = describeReturned(cluster, run, stop);
+    const words = describeStop(cluster, run, stop, down.length > 0 && !recovery ? headline : '');
+    return recovery
+      ? { ...words, headline, sentence: `${words.headline}. ${words.sentence}`, more }
+      : { ...words, more };
   }
-  if (stop) return { ...describeStop(cluster, run, stop, down.length > 0 ? headline : ''), more: [] };
   if (down.length === 0) {
     const sentence = `${capitalised(downReasonTexts.quorum)}.`;
     return { label: 'Stops', headline: 'The cluster is not running', sentence, more: [] };
@@ -270,6 +291,12 @@ function describeRed(
     ...(unprotected.length > 0 ? [`Not protected: ${namesOf(unprotected)}.`] : []),
   ];
   return { label: isOpen ? 'Down' : 'Stays down', headline, sentence, more };
+}
+
+/** Ends a headline about what stays down. The data that may be lost is named, because it can be that of another role. */
+function describeAlsoLost({ dataLoss }: RunResult): string {
+  const names = distinct(dataLoss.map(({ subject }) => subject.name));
+  return names.length > 0 ? `, and data of ${formatSome(names, 2)} may be lost` : '';
 }
 
 /** Returns `Sales is back on DR`, or `All roles are back`. */
@@ -289,7 +316,7 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
     some.map(({ text }): ResultNote => ({ mark: 'amber', text }));
   if (mark === 'red') {
     const { more, headline, ...words } = describeRed(cluster, run, result, recovery);
-    const also = result.dataLoss.length > 0 ? ', and data may be lost' : '';
+    const also = describeAlsoLost(result);
     const open = result.notTested.length > 0 ? `; ${withVerb(result.notTested, 'is', 'are')} not tested` : '';
     const notes = [...more.map((text): ResultNote => ({ mark, text })), ...notesOf(cautions)];
     const failed = result.failedExpectations > 0 ? `; ${describeFailedExpectations(run, result)}` : '';
@@ -314,7 +341,8 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
   const headline = `${back}, but ${first.brief}`;
   const { recoverySteps, dataLoss, refused } = result;
   const [longest] = affected;
-  if (recoverySteps.length === 0 || refused.length > 0 || !longest) return { ...words, label, headline };
+  if (recoverySteps.length === 0 || refused.length > 0 || !longest || isPlannedFailover(run, recoverySteps))
+    return { ...words, label, headline };
   const steps = describeSteps(run, recoverySteps);
   const length = `${affected.length > 1 ? 'up to ' : ''}${formatRounded(longest.outage_ms)}`;
   const copies = [...describeOnlyCopies(cluster, run), ...describeAsynchronousPrimaries(cluster, run)].slice(

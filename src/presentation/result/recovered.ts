@@ -13,6 +13,19 @@ import { causesOf, type Run, type TraceEvent } from '../../run/trace';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome } from '../../util/text';
 
+/** Checks whether the steps are only forced failovers while nothing was down, such as the way back to a repaired site. */
+export function isPlannedFailover(run: Run, steps: readonly TraceEvent[]): boolean {
+  return steps.every((step) => {
+    const isWithFailure = run.input.actions
+      .filter(({ time_ms }) => time_ms === step.time_ms)
+      .some(({ phrase }) => phrase.form !== 'force failover');
+    const isAnyDown = run.outages.some(
+      ({ from_ms, to_ms }) => from_ms < step.time_ms && step.time_ms < (to_ms ?? Infinity),
+    );
+    return formOf(run, step) === 'force failover' && !isWithFailure && !isAnyDown;
+  });
+}
+
 /** Says what some steps did: `An administrator forced quorum and the failover.` */
 export function describeSteps(run: Run, steps: readonly TraceEvent[]): string {
   const namesOf = (...forms: readonly string[]): readonly string[] =>
@@ -27,7 +40,8 @@ export function describeSteps(run: Run, steps: readonly TraceEvent[]): string {
     ['forced', formatList(forced)],
     ['started', formatSome(namesOf('online group', 'online resource', 'start virtual_machine'))],
   ];
-  return `An administrator ${parts.flatMap(([verb, what]) => (what ? `${verb} ${what}` : [])).join(', and ')}.`;
+  const done = parts.flatMap(([verb, what]) => (what ? `${verb} ${what}` : [])).join(', and ');
+  return `An administrator ${done}${isPlannedFailover(run, steps) ? ' while nothing was down' : ''}.`;
 }
 
 /** Nobody notices a failure and acts in less time. */

@@ -15,7 +15,7 @@ import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { subjectKey, subjectOf, type Run, type Subject } from '../../run/trace';
-import { countOf, formatState } from '../../util/text';
+import { countOf, formatCount, formatState } from '../../util/text';
 import { formatOutageTotal } from '../result/reasons';
 
 /** More rows of a kind than this are merged. */
@@ -132,7 +132,7 @@ function merged(rows: readonly Row[], max: number, noun: string, plural?: string
     const longest = members.reduce((max, { outage_ms = 0 }) => Math.max(max, outage_ms), 0);
     return {
       ...slowest,
-      name: countOf(members.length, noun, plural),
+      name: formatCount(members.length, noun, plural),
       outage_ms: slowest.outage_ms === undefined ? undefined : longest,
     };
   });
@@ -240,7 +240,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
     ),
   ];
   const [other] = others;
-  const name = countOf(others.length, others.length === roles.length && clusters.length === 0 ? 'role' : 'other');
+  const name = formatCount(others.length, others.length === roles.length && clusters.length === 0 ? 'role' : 'other');
   const rest: readonly Row[] = other ? [{ ...other, kind: 'rest', name: others.length === 1 ? other.name : name }] : [];
   const isTested = runResult(cluster, run).notTested.length === 0;
   return [

@@ -7,6 +7,7 @@ import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report
 import { singlePointsAmong, type SingleFault } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
+import { distinct } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
 import { outageSteps } from '../outage-steps';
 import { sectionTitles, type ReportSection } from '../report/document';
@@ -19,7 +20,7 @@ import {
   formatServiceNames,
   serviceNoun,
 } from '../verdict';
-import { describeStillDown } from './single-faults';
+import { describePreempted, describeStillDown } from './single-faults';
 
 /** With more nodes, their failures share a row. */
 const maxNodeRows = 8;
@@ -27,9 +28,16 @@ const maxNodeRows = 8;
 /** Maximum number of services to name in a cell. */
 const maxNames = 12;
 
+/** Checks whether the longest interruption is that of a service on another node, which was stopped to free memory. */
+function isLongestPreempted(result: SingleFault): boolean {
+  const longest = longestInterruption(result);
+  const slowest = result.interrupted.find(({ outage_ms }) => outage_ms === longest);
+  return slowest !== undefined && result.preempted.includes(slowest.service);
+}
+
 /** Returns the resiliency period if it is a part of the longest interruption, else 0. */
 function waitIn(loss: NodeLoss | undefined): number {
-  return loss && loss.waited_ms <= longestInterruption(loss) ? loss.waited_ms : 0;
+  return loss && loss.waited_ms <= longestInterruption(loss) && !isLongestPreempted(loss) ? loss.waited_ms : 0;
 }
 
 /** A repair is not enough for a group that only an administrator starts. */
@@ -57,6 +65,9 @@ function describeOneNode({ nodes }: ReportedFailures): string {
   const waited = waitIn(slowest);
   const wait = waited > 0 ? `, including ${formatRounded(waited)} in which Windows waits for the node to return` : '';
   const noun = serviceNoun(nodes.flatMap(({ interrupted }) => interrupted.map(({ service }) => service)));
+  const preempted = distinct(nodes.flatMap((one) => one.preempted));
+  if (preempted.length > 0)
+    return `${when}, all ${others}${noun}s come back, and the longest outage lasts ${formatRounded(longest)}${wait}. That can also affect the other nodes, where ${describePreempted(preempted)}.`;
   return `${when}, its ${others}${noun}s are back on the others after ${formatRounded(longest)} at most${wait}.`;
 }
 
@@ -97,16 +108,15 @@ export function describeFailures(cluster: Cluster, failures: ReportedFailures): 
 
 /** Says why services stay down after a fault, or why their outage lasts so long. */
 function describeCause(result: SingleFault, { nodes }: ReportedFailures): string {
-  const { fault, action, lost, unprotected, recovery } = result;
+  const { fault, action, lost, unprotected, preempted, recovery } = result;
   const waited_ms = waitIn(nodes.find((one) => one.fault === fault));
   const when = action.time_ms > 0 ? ` (${afterSettling})` : '';
   const steps = recovery ? `; ${describeRecoverySteps(recovery)}` : '';
   if (lost[0]) return describeReason(lost) + when + steps;
   if (unprotected.length > 0) return `not protected${steps}`;
-  return (
-    (waited_ms > 0 ? `waits ${formatRounded(waited_ms)} for the node, then starts elsewhere` : 'starts elsewhere') +
-    when
-  );
+  if (isLongestPreempted(result)) return describePreempted(preempted) + when;
+  const wait = waited_ms > 0 ? `waits ${formatRounded(waited_ms)} for the node, then ` : '';
+  return `${wait}starts elsewhere${preempted.length > 0 ? `; ${describePreempted(preempted)}` : ''}${when}`;
 }
 
 function testRow(name: string, results: readonly SingleFault[], failures: ReportedFailures): readonly string[] {
@@ -194,10 +204,13 @@ export function longestFailoverSections({ longest, nodes }: ReportedFailures): r
   if (!outage || !loss) return [];
   const rows = outageSteps(run, outage).map(({ after_ms, text }) => [formatRounded(after_ms), text]);
   const wait = 'Windows waits for the node to return, because it may only have lost its network.';
+  const late = isLongestPreempted(loss)
+    ? ` It is stopped to free memory for another role, ${formatRounded(outage.from_ms - loss.action.time_ms)} after the failure. The times count from then.`
+    : '';
   return [
     {
       title: 'Longest failover',
-      lead: `Why ${name} is out of service for ${formatRounded(outage_ms)} after the loss of ${loss.fault.name}.`,
+      lead: `Why ${name} is out of service for ${formatRounded(outage_ms)} after the loss of ${loss.fault.name}.${late}`,
       tables: [{ head: ['After', 'Event'], numbers: [], rows }],
       list: waitIn(loss) > 0 ? [wait] : [],
     },

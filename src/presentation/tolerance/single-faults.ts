@@ -90,6 +90,11 @@ export function describeStillDown({ stillDown, lost, unprotected }: SingleFault)
   return `${formatServiceNames(stillDown, 2)} ${stillDown.length === 1 ? 'stays' : 'stay'} down${too}`;
 }
 
+/** Returns `WEB is stopped to free memory`. */
+export function describePreempted(services: readonly Service[]): string {
+  return `${formatServiceNames(services, 2)} ${services.length === 1 ? 'is' : 'are'} stopped to free memory`;
+}
+
 /** Returns `; the replica on DR falls behind`; empty if none does. */
 function describeOutdated({ outdatedOn }: SingleFault): string {
   if (outdatedOn.length === 0) return '';
@@ -106,6 +111,8 @@ function describeEffects(result: SingleFault, total: number): string {
   if (interrupted.length === 0) return result.stillDown.length > 0 ? 'No further outage' : 'No outage';
   const services = interrupted.map(({ service }) => service);
   const longest = formatRounded(longestInterruption(result));
+  if (result.preempted.length > 0)
+    return `${subjectWith(services, total, ['is', 'are'])} down for up to ${longest}; ${describePreempted(result.preempted)}`;
   const isSame = interrupted.every(({ outage_ms }) => formatRounded(outage_ms) === longest);
   return `${subjectWith(services, total, ['is', 'are'])} back ${isSame ? 'after' : 'within'} ${longest}`;
 }

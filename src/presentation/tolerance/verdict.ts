@@ -4,6 +4,7 @@ import { exemptServices, type Service } from '../../analysis/failures/services';
 import { includesAll, untestedAmong, type UntestedFaults } from '../../analysis/failures/untested';
 import type { Downtimes } from '../../analysis/tolerance/downtimes';
 import { servicesDown, type EffectsPlan, type FailureEffects } from '../../analysis/tolerance/effects';
+import type { KindVerdict } from '../../analysis/tolerance/safety';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { elementKinds } from '../../model/kinds';
@@ -162,4 +163,11 @@ export function describeEffect(services: readonly Service[], tone: ToleranceTone
   const after = tone === 'restarts' ? ` after ${formatRounded(outage_ms)}` : '';
   if (only && others.length === 0) return `${only.name} ${endings[tone][0]}${after}`;
   return `${formatServiceCount(services)} ${endings[tone][1]}${after && `${after} at most`}`;
+}
+
+/** Returns `back after 5 min 41 s`. A preempted role goes down later than the others, so the time is then only a length. */
+export function describeInterruption({ outage_ms, hasPreemption }: KindVerdict): string {
+  if (outage_ms === 0) return 'no outage';
+  const time = formatRounded(outage_ms);
+  return hasPreemption ? `down for up to ${time}, with preemption` : `back after ${time}`;
 }

@@ -1,0 +1,49 @@
+import { describe, expect, it } from 'vitest';
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { reportedFailures } from '../../src/analysis/tolerance/report';
+import { simulateSingleFaults } from '../../src/presentation/overview';
+import { describeResult } from '../../src/presentation/result/headline';
+import { describeFailures, longestFailoverSections, testsSection } from '../../src/presentation/tolerance/report';
+import { runToEnd } from '../../src/util/slices';
+import { smallDesign } from '../analysis/small-design';
+import { clusterOf, designOf } from '../support/design';
+import { runOf } from '../support/result';
+
+// Without H1, V1 only fits on H2 once V2 has moved on to H3.
+const design = smallDesign(3, ['40@H1', '30@H2', '28@H3'])
+  .replace('owner = H1', 'owner = H1  priority = high')
+  .replace('owner = H3', 'owner = H3  priority = high');
+
+describe('the outage of a preempted role, which begins after the failure', () => {
+  const cluster = clusterOf(design);
+  const failures = runToEnd(reportedFailures(new FailureSimulator(cluster)));
+  const [longest] = longestFailoverSections(failures);
+
+  const { rows } = runToEnd(simulateSingleFaults(designOf(design))).overview;
+
+  it.each([
+    [
+      'If it fails',
+      rows.find(({ label }) => label === 'H1')?.text,
+      /^2 VMs are down for up to .*; V2 is stopped to free memory$/,
+    ],
+    [
+      'the summary',
+      describeFailures(cluster, failures)[0],
+      /the longest outage lasts [\w ]+\. .* V2 is stopped to free memory\.$/,
+    ],
+    ['the table of tests', testsSection(failures).tables[0]?.rows[0]?.at(-1), /^V2 is stopped to free memory$/],
+    [
+      'the longest failover',
+      [longest?.lead, ...(longest?.list ?? [])].join('|'),
+      /^Why V2 .* 4 min 20 s after the failure\. The times count from then\.$/,
+    ],
+    [
+      'the result',
+      describeResult(...runOf(design, 'at 0s fail node H1')).sentence,
+      /^V2, which took longest, .* and the last ended at \d+ min/,
+    ],
+  ])('is told apart from the wait for the node in %s', (_, text, expected) => {
+    expect(text).toMatch(expected);
+  });
+});
