@@ -110,6 +110,7 @@ import { uplinkLoop } from './rules/network/uplink-loop';
 import { storageSinglePath } from './rules/storage/single-path';
 import { domainInsideCluster } from './rules/domain/inside-cluster';
 import { replicaRoleName } from './rules/replica/role-name';
+import { replicaAddressMissing } from './rules/replica/address-missing';
 import { replicaOnClusterInstance } from './rules/replica/cluster-instance';
 import { replicaUnsupported } from './rules/replica/unsupported';
 import { limit } from './rules/version/limit';
@@ -152,6 +153,7 @@ export const allRules: readonly Rule[] = [
   storageSinglePath,
   replicaUnsupported,
   replicaRoleName,
+  replicaAddressMissing,
   replicaOnClusterInstance,
   pathNotClustered,
   unknownVolume,

@@ -90,12 +90,17 @@ function bestOfEachSide(orders: readonly ForcedQuorum[]): readonly ForcedQuorum[
   );
 }
 
-/** Returns the best target for each disk and availability group: one that loses nothing, else a synchronous one. */
-export function bestTargets(orders: readonly ForcedFailover[]): readonly ForcedFailover[] {
+/** Negative if the first of two targets has the newer data: it has kept up better or, if both are outdated, for longer. */
+function compareData(one: ForcedFailover, other: ForcedFailover): number {
   const rank = ({ risk }: ForcedFailover): number =>
     [undefined, 'unconfirmed', 'asynchronous', 'outdated'].indexOf(risk);
+  return Math.sign(rank(one) - rank(other) || (other.outdatedSince_ms ?? 0) - (one.outdatedSince_ms ?? 0));
+}
+
+/** Returns the target with the newest data for each disk and availability group. */
+export function bestTargets(orders: readonly ForcedFailover[]): readonly ForcedFailover[] {
   return [...groupBy(orders, ({ name }) => name).values()].map((all) =>
-    all.reduce((best, one) => (rank(one) < rank(best) ? one : best)),
+    all.reduce((best, one) => (compareData(one, best) < 0 ? one : best)),
   );
 }
 
@@ -113,11 +118,21 @@ interface Attempt extends Recovery {
   readonly otherSides: readonly string[];
 }
 
-/** Checks whether one attempt is better: it leaves less down, else it risks less data, else it has fewer steps. */
+/** Negative if, of the failovers that two attempts both force, more go to newer data in the first. */
+function compareTargets(one: Attempt, other: Attempt): number {
+  const failovers = ({ steps }: Attempt) => steps.filter((step) => step.kind === 'force failover');
+  const others = new Map(failovers(other).map((step) => [step.name, step]));
+  return failovers(one).reduce((sum, step) => sum + compareData(step, others.get(step.name) ?? step), 0);
+}
+
+/** Checks whether one attempt is better: it leaves less down, else it risks less data or keeps newer, else it has fewer steps. */
 function isBetter(one: Attempt, other: Attempt): boolean {
   const risks = ({ steps }: Attempt): number => steps.filter(({ mayLoseData }) => mayLoseData).length;
   const excess =
-    one.staysDown.length - other.staysDown.length || risks(one) - risks(other) || one.steps.length - other.steps.length;
+    one.staysDown.length - other.staysDown.length ||
+    risks(one) - risks(other) ||
+    compareTargets(one, other) ||
+    one.steps.length - other.steps.length;
   return excess < 0;
 }
 

@@ -4,6 +4,7 @@ import type { AvailabilityGroup } from '../../model/elements';
 import type { ForcedFailover } from '../../simulation/cluster/interventions';
 import { formatList, paragraph } from '../../util/text';
 import { inSqlServer, instruction, sqlIdentifier, sqlString, type Instruction } from './instruction';
+import { describeOutdated } from './outdated';
 
 function alter(name: string): string {
   return `ALTER AVAILABILITY GROUP ${sqlIdentifier(name)}`;
@@ -13,16 +14,29 @@ function replicaOn({ replicas }: AvailabilityGroup, node: string) {
   return replicas.find(({ key }) => key === node.toLowerCase());
 }
 
-function lossOf(group: AvailabilityGroup, { from, to, risk }: ForcedFailover): string {
+function lossOf(group: AvailabilityGroup, step: ForcedFailover): string {
+  const { from, to, risk } = step;
   if (risk === undefined && from === to) return `No data is lost: ${to} has the last primary replica.`;
   if (risk === undefined)
     return `No data is lost if is_failover_ready is 1 for each database on ${to}. Look it up first, in sys.dm_hadr_database_replica_cluster_states. Otherwise data may be lost: choose the replica with the highest end_of_log_lsn.`;
+  if (risk === 'outdated')
+    return `Data may be lost: the replica on ${to} ${describeOutdated(step)}. All transactions since then can be missing.`;
   const why = {
     asynchronous: `the replica on ${replicaOn(group, to)?.isSynchronous ? from : to} is asynchronous`,
-    outdated: `the replica on ${to} has fallen behind`,
     unconfirmed: `${to} was down when quorum was lost`,
   }[risk];
   return `Data may be lost: ${why}. Transactions that have not reached ${to} will be missing.`;
+}
+
+/** Says how to find the replica with the newest data; empty if nothing is at risk, or there is no choice. */
+function describeChoice({ to, risk, newer, alternatives }: ForcedFailover): string {
+  const unable = newer.filter((name) => !alternatives.includes(name));
+  return paragraph(
+    unable.length > 0 && `If ${formatList(unable, 'or')} can take over in time, prefer that: the data there is newer.`,
+    risk !== undefined &&
+      alternatives.length > 0 &&
+      `Compare end_of_log_lsn in sys.dm_hadr_database_replica_states on ${formatList([to, ...alternatives])} first: the highest has the newest data.`,
+  );
 }
 
 export function forceGroupInstruction(group: AvailabilityGroup, step: ForcedFailover): Instruction {
@@ -40,6 +54,7 @@ export function forceGroupInstruction(group: AvailabilityGroup, step: ForcedFail
         : paragraph(
             `Only if no client can reach the old primary on ${from}: otherwise both copies are changed.`,
             risk !== undefined && `If ${from}, or the connection to it, can be repaired in time, prefer that.`,
+            describeChoice(step),
           ),
     loss: lossOf(group, step),
     mayLoseData: risk !== undefined,
@@ -51,7 +66,7 @@ export function forceGroupInstruction(group: AvailabilityGroup, step: ForcedFail
 /** Returns the instruction that resumes the replicas which a forced failover has suspended; none if there are no others. `isRepaired`: the run has no failure left. */
 export function resumeInstructions(
   group: AvailabilityGroup,
-  { name, from, to, risk }: ForcedFailover,
+  { name, from, to, risk, newer }: ForcedFailover,
   isRepaired: boolean,
 ): readonly Instruction[] {
   const others = group.replicas.filter((one) => one !== replicaOn(group, to)).map((one) => one.name);
@@ -65,7 +80,7 @@ export function resumeInstructions(
       precondition: paragraph(
         isRepaired && 'The simulation takes this step as done, but SQL Server does not do it by itself.',
         from !== to &&
-          `To save what only ${from} has received, first create a database snapshot of each suspended database.`,
+          `To save what only ${formatList([from, ...newer])} ${newer.length > 0 ? 'have' : 'has'} received, first create a database snapshot of each suspended database.`,
       ),
       loss: `This discards every transaction that ${to} has never received.`,
       mayLoseData,

@@ -6,16 +6,18 @@ import type { Cluster } from '../../model/cluster';
 import type { Disk } from '../../model/elements';
 import { reaches } from '../../model/owners';
 import type { ForcedFailover } from '../../simulation/cluster/interventions';
-import { formatSome, paragraph } from '../../util/text';
+import { formatList, formatSome, paragraph } from '../../util/text';
 import { inPowerShell, instruction, onElement, type Instruction } from './instruction';
+import { describeOutdated } from './outdated';
 
 /** No command for this step could be confirmed. */
-export function forceDiskInstruction(cluster: Cluster, { name, from, to, risk }: ForcedFailover): Instruction {
+export function forceDiskInstruction(cluster: Cluster, step: ForcedFailover): Instruction {
+  const { name, from, to, risk } = step;
   const canBePaused =
     isAtLeast(cluster.version, '2016') &&
     cluster.virtualMachines.all.length > 0 &&
     cluster.disks.get(name.toLowerCase())?.values.shared_volume === true;
-  const why = risk === 'asynchronous' ? 'is asynchronous' : 'has fallen behind';
+  const why = risk === 'asynchronous' ? 'is asynchronous' : describeOutdated(step);
   const page = sources.stretchedClusters;
   return instruction({
     title: `Force ${name} to fail over to ${to}`,
@@ -32,6 +34,18 @@ export function forceDiskInstruction(cluster: Cluster, { name, from, to, risk }:
     mayLoseData: risk !== undefined,
     note: `Bring the replica of ${name} on ${to} online by hand, on a node that uses ${to}. No command for this is confirmed: read Microsoft’s “${page.title}”, which is written for Azure Local, and rehearse the step. Then bring the roles online that do not start by themselves.`,
     page,
+  });
+}
+
+/** Returns the reminder to copy the writes that only the old source has. All `steps` have the same one. */
+export function saveWritesInstruction(steps: readonly [ForcedFailover, ...ForcedFailover[]]): Instruction {
+  const [{ from }] = steps;
+  const disks = formatList(steps.map(({ name }) => name));
+  return instruction({
+    title: `Save the unsent writes on ${from}`,
+    loss: `The writes to ${disks} that only ${from} has are overwritten once it has contact with the cluster.`,
+    mayLoseData: true,
+    note: `If you need them, copy ${disks} there before you reconnect ${from} or its nodes.`,
   });
 }
 

@@ -3,8 +3,13 @@ import type { Loss } from '../../analysis/failures/losses';
 import type { Service } from '../../analysis/failures/services';
 import { lossesIn } from '../../analysis/recovery/recovery';
 import { runResult, type Affected } from '../../analysis/result/result';
+import { describeMissingAddress } from '../../checks/queries/addresses';
+import { connectedOwners } from '../../checks/queries/owners';
 import type { Cluster } from '../../model/cluster';
+import { lastStops, shownNodeState } from '../../run/node-stops';
+import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
+import { distinct } from '../../util/arrays';
 import { formatSome, paragraph } from '../../util/text';
 import { reasonsOfDown } from '../result/reasons';
 
@@ -30,6 +35,31 @@ export function describeGuestQuorumIn(cluster: Cluster, run: Run): string {
   return describeGuestQuorum(cluster, lossesIn(cluster, run), down);
 }
 
+/** Names the IP addresses without which the remaining nodes cannot run some roles; empty if none is missing. `failed`: keys of nodes. */
+export function describeMissingAddresses(
+  cluster: Cluster,
+  losses: readonly Loss[],
+  failed: ReadonlySet<string>,
+): string {
+  const sentences = losses.flatMap(({ service: { group }, why }) => {
+    if (!group) return [];
+    const { possible, nodes } = connectedOwners(cluster, group);
+    if (why !== 'no_network' && nodes.some(({ key }) => !failed.has(key))) return [];
+    const excluded = possible.filter((one) => !nodes.includes(one) && !failed.has(one.key));
+    return describeMissingAddress(cluster, group, excluded) || [];
+  });
+  return paragraph(...distinct(sentences).slice(0, maxReasons));
+}
+
+/** Like {@link describeMissingAddresses}, for the end of a run. */
+export function describeMissingAddressesIn(cluster: Cluster, run: Run): string {
+  const [state, stops] = [endState(run), lastStops(run, Infinity)];
+  const failed = cluster.nodes.all.filter(
+    (node) => shownNodeState(node, String(state.get('node', node.name, 'state')), stops) === 'down',
+  );
+  return describeMissingAddresses(cluster, lossesIn(cluster, run), new Set(failed.map(({ key }) => key)));
+}
+
 /** Says what stays down in a run that has the steps of a recovery, and why; empty if nothing does. */
 export function describeLeftDown(cluster: Cluster, recovered: Run): string {
   const reasons = reasonsOfDown(cluster, recovered, runResult(cluster, recovered));
@@ -41,6 +71,7 @@ export function describeLeftDown(cluster: Cluster, recovered: Run): string {
     others.length > 0 && `${stillDown(others)} for other reasons.`,
     lossesIn(cluster, recovered).some(({ why }) => why === 'memory') &&
       'Stopping less important roles can free memory.',
+    describeMissingAddressesIn(cluster, recovered),
     describeGuestQuorumIn(cluster, recovered),
   );
 }

@@ -14,12 +14,13 @@ import { replicaSubject } from '../../run/subjects';
 import type { Run } from '../../run/trace';
 import type { ForcedFailover, Intervention, StartedNode } from '../../simulation/cluster/interventions';
 import { distinct, groupBy } from '../../util/arrays';
-import { formatSome } from '../../util/text';
+import { formatSome, paragraph } from '../../util/text';
 import { withVerb } from '../result/headline';
 import { forceGroupInstruction, groupFailbackInstructions, resumeInstructions } from './availability-groups';
-import { diskFailbackInstructions, forceDiskInstruction } from './disks';
+import { diskFailbackInstructions, forceDiskInstruction, saveWritesInstruction } from './disks';
 import { inPowerShell, instruction, onElement, type Instruction } from './instruction';
 import { forceQuorumInstruction, rejoinInstructions, voteInstructions } from './quorum';
+import { describeLostWitness, witnessInstructions } from './witness';
 
 /** What restores the design after the repair. These steps are not simulated; there can be none. */
 interface WayBack {
@@ -33,8 +34,12 @@ export interface RecoveryInstructions {
   readonly wayBack: WayBack;
 }
 
+function replicaState(state: ClusterState, replicated: string, holder: string) {
+  return state.get('replica', replicaSubject(replicated, holder).name, 'state');
+}
+
 function isPrimary(state: ClusterState, replicated: string, holder: string): boolean {
-  return state.get('replica', replicaSubject(replicated, holder).name, 'state') === 'primary';
+  return replicaState(state, replicated, holder) === 'primary';
 }
 
 /** Returns the availability group of a failover; undefined for a disk. */
@@ -131,13 +136,19 @@ function wayBackSteps(cluster: Cluster, recovered: Run, steps: readonly Interven
   const lastOfEach = new Map(steps.filter((step) => step.kind === 'force failover').map((step) => [step.name, step]));
   const failovers = [...lastOfEach.values()];
   if (!quorum && failovers.length === 0) return [];
+  const now = endState(recovered);
+  const unsent = failovers.filter(
+    ({ of, name, from, risk }) => of === 'disk' && risk !== undefined && replicaState(now, name, from) === 'outdated',
+  );
   return [
-    ...(quorum ? rejoinInstructions(cluster, quorum, endState(recovered)) : []),
+    ...[...groupBy(unsent, ({ from }) => from).values()].map(saveWritesInstruction),
+    ...(quorum ? rejoinInstructions(cluster, quorum, now) : []),
     ...failovers.flatMap((step) => {
       const group = groupOf(cluster, step);
       return group ? resumeInstructions(group, step, failuresInEffect(recovered).length === 0) : [];
     }),
-    ...failbackInstructions(cluster, recovered.initial, endState(recovered)),
+    ...failbackInstructions(cluster, recovered.initial, now),
+    ...witnessInstructions(cluster, now),
     ...(quorum ? voteInstructions(cluster, quorum) : []),
   ];
 }
@@ -206,8 +217,14 @@ export function describeWayBack(cluster: Cluster, recovered: Run, steps: readonl
 /** Puts a recovery into words. `run`: the run in which services stay down, without the steps. */
 export function describeRecovery(cluster: Cluster, run: Run, recovery: Recovery): RecoveryInstructions {
   const [failed, recovered] = [endState(run), endState(recovery.run)];
+  const { steps } = recovery;
+  const quorum = steps.find(({ kind }) => kind === 'force quorum');
+  const witness = describeLostWitness(cluster, recovered, quorum !== undefined);
   return {
-    steps: recovery.steps.map((step) => stepInstruction(cluster, step, failed, recovered)),
-    wayBack: describeWayBack(cluster, recovery.run, recovery.steps),
+    steps: steps.map((step) => {
+      const one = stepInstruction(cluster, step, failed, recovered);
+      return step === (quorum ?? steps.at(-1)) ? instruction({ ...one, note: paragraph(one.note, witness) }) : one;
+    }),
+    wayBack: describeWayBack(cluster, recovery.run, steps),
   };
 }

@@ -7,6 +7,7 @@ import { obstacleOf } from '../questions/obstacles';
 import { riskOfFailover, type DataRisk } from '../questions/replicas';
 import { lostLocalDisk } from '../questions/storage';
 import type { Engine } from '../state/engine';
+import type { ReplicaRun, ReplicaSet } from '../state/infrastructure';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 import { whyNotForced } from '../storage/replicated-disks';
 
@@ -33,6 +34,14 @@ export interface ForcedFailover {
   readonly to: string;
   /** Undefined if no data is lost. */
   readonly risk: DataRisk | undefined;
+  /** Since when the target is outdated; undefined if it is not. */
+  readonly outdatedSince_ms: number | undefined;
+  /** Since when the primary does not run; undefined if it does. */
+  readonly primaryLost_ms: number | undefined;
+  /** The secondaries that kept up for longer than the target, whether they could take over or not. */
+  readonly newer: readonly string[];
+  /** The other replicas that could take over. */
+  readonly alternatives: readonly string[];
   /** The disk has no source, or the availability group does not serve, and would not if it were brought online. */
   readonly isDown: boolean;
 }
@@ -91,18 +100,30 @@ function forcedQuorums(engine: Engine): readonly ForcedQuorum[] {
   }));
 }
 
+function ageOf(
+  { replicas, primaryLost_ms }: ReplicaSet,
+  { outdatedSince_ms }: ReplicaRun,
+): Pick<ForcedFailover, 'outdatedSince_ms' | 'primaryLost_ms' | 'newer'> {
+  const newer = replicas.filter(
+    (one) => one.state !== 'primary' && (one.outdatedSince_ms ?? Infinity) > (outdatedSince_ms ?? Infinity),
+  );
+  return { outdatedSince_ms, primaryLost_ms, newer: newer.map(({ name }) => name) };
+}
+
 function diskFailovers(engine: Engine): readonly ForcedFailover[] {
   return [...engine.infrastructure.replicatedDisks.values()]
     .filter((set) => whyNotForced(engine, set) === undefined)
-    .map(({ subject, disk, source, destination }) => ({
+    .map((set) => ({
       kind: 'force failover',
       of: 'disk',
-      name: subject.name,
+      name: set.subject.name,
       role: undefined,
-      from: source.name,
-      to: destination.name,
-      risk: riskOfFailover(source, destination),
-      isDown: engine.faults.withoutSource.has(disk.key),
+      from: set.source.name,
+      to: set.destination.name,
+      risk: riskOfFailover(set.source, set.destination),
+      ...ageOf(set, set.destination),
+      alternatives: [],
+      isDown: engine.faults.withoutSource.has(set.disk.key),
     }));
 }
 
@@ -114,22 +135,22 @@ function groupFailovers(engine: Engine): readonly ForcedFailover[] {
     const onlyAwaitsOrder =
       owner !== undefined && isUp(owner) && !set.needsForcedFailover && awaitsOrder(engine, group);
     const primary = set.replicas.find(({ state }) => state === 'primary');
-    return set.replicas.flatMap((replica): readonly ForcedFailover[] => {
-      const node = engine.nodes.get(replica.key);
-      if (!node || !isUp(node) || !mayForceGroupFailover(engine, group, node)) return [];
-      return [
-        {
-          kind: 'force failover',
-          of: 'availability_group',
-          name: set.subject.name,
-          role: group.subject.name,
-          from: (primary ?? replica).name,
-          to: replica.name,
-          risk: riskOfGroupFailover(engine, group, replica),
-          isDown: (group.state !== 'online' || isCutOff) && !onlyAwaitsOrder,
-        },
-      ];
+    const targets = set.replicas.filter(({ key }) => {
+      const node = engine.nodes.get(key);
+      return node !== undefined && isUp(node) && mayForceGroupFailover(engine, group, node);
     });
+    return targets.map((replica): ForcedFailover => ({
+      kind: 'force failover',
+      of: 'availability_group',
+      name: set.subject.name,
+      role: group.subject.name,
+      from: (primary ?? replica).name,
+      to: replica.name,
+      risk: riskOfGroupFailover(engine, group, replica),
+      ...ageOf(set, replica),
+      alternatives: targets.filter((one) => one !== replica).map(({ name }) => name),
+      isDown: (group.state !== 'online' || isCutOff) && !onlyAwaitsOrder,
+    }));
   });
 }
 

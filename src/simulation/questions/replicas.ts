@@ -40,7 +40,7 @@ export function riskOfFailover(
 ): DataRisk | undefined {
   if (next === primary) return undefined;
   if (!mayLackData(primary, next)) return unconfirmed.includes(next) ? 'unconfirmed' : undefined;
-  return next.settings.isSynchronous && primary?.settings.isSynchronous !== false ? 'outdated' : 'asynchronous';
+  return next.state === 'outdated' ? 'outdated' : 'asynchronous';
 }
 
 /** Returns why the cluster does not reverse a disk of the group for a node that only has a path to its replica. */

@@ -14,7 +14,8 @@ function replicaRun(
   isPrimary: boolean,
 ): ReplicaRun {
   const state = isPrimary ? 'primary' : 'secondary';
-  return { subject: replicaSubject(replicated, name), name, key, settings, state, timer: undefined, isOverdue: false };
+  const subject = replicaSubject(replicated, name);
+  return { subject, name, key, settings, state, outdatedSince_ms: undefined, timer: undefined, isOverdue: false };
 }
 
 function replicatedDiskRun({ disks }: Structure, { disk, own, other, replica }: ReplicatedDisk): ReplicatedDiskRun {
@@ -25,6 +26,7 @@ function replicatedDiskRun({ disks }: Structure, { disk, own, other, replica }: 
   return {
     subject: subjectOf('disk', disk.name),
     replicas: [source, destination],
+    primaryLost_ms: undefined,
     disk: disks.of(disk.key),
     source,
     destination,
@@ -43,6 +45,7 @@ function availabilityGroupRun({ nodes }: Structure, group: GroupPart, owner: str
       const settings = replicas.find(({ key }) => key === node.key);
       return settings ? [replicaRun(name, node, settings, node.key === owner)] : [];
     }),
+    primaryLost_ms: undefined,
     needsForcedFailover: false,
     unconfirmed: [],
   };

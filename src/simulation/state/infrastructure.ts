@@ -20,6 +20,8 @@ export interface ReplicaRun {
   /** Both copies of a disk have the settings of its `replica` block. */
   readonly settings: Replica;
   state: ReplicaState;
+  /** While it is outdated, since when. */
+  outdatedSince_ms: number | undefined;
   /** While it is a secondary without contact, when it becomes outdated; while it is outdated, when it has caught up. */
   timer: Task | undefined;
   /** It was without contact for too long, and becomes outdated once the primary is known to have quorum. */
@@ -36,6 +38,8 @@ export interface ReplicaSet {
   /** The disk, or the resource of the availability group. */
   readonly subject: Subject;
   readonly replicas: readonly ReplicaRun[];
+  /** While the primary does not run, since when. */
+  primaryLost_ms: number | undefined;
 }
 
 /** The copies of an availability group. The primary is the one on the owner of the group. */

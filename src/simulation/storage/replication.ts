@@ -36,21 +36,22 @@ function recordReplica(
   });
 }
 
-function setState(replica: ReplicaRun, state: ReplicaState): void {
+function setState({ now }: Engine, replica: ReplicaRun, state: ReplicaState): void {
   stopTimer(replica);
   replica.isOverdue = false;
   replica.state = state;
+  replica.outdatedSince_ms = state === 'outdated' ? (replica.outdatedSince_ms ?? now) : undefined;
 }
 
 /** Makes a replica the primary. If it lacks data, all others have to catch up with it. Returns the event. */
 export function promote(engine: Engine, set: ReplicaSet, next: ReplicaRun, cause: number): number {
   const former = set.replicas.find(({ state }) => state === 'primary');
   const hasDiverged = mayLackData(former, next);
-  setState(next, 'primary');
+  setState(engine, next, 'primary');
   const event = recordReplica(engine, set, next, { cause, what: 'is now the primary' });
   for (const other of set.replicas) {
     if (other === next || (hasDiverged ? other.state === 'outdated' : other !== former)) continue;
-    setState(other, hasDiverged ? 'outdated' : 'secondary');
+    setState(engine, other, hasDiverged ? 'outdated' : 'secondary');
     const what = hasDiverged ? 'is outdated: it differs from the new primary' : 'is now a secondary';
     recordReplica(engine, set, other, { cause: event, what, ...(hasDiverged ? { rule: 'replica-outdated' } : {}) });
   }
@@ -70,7 +71,7 @@ function catchUp(engine: Engine, set: ReplicaSet, replica: ReplicaRun, cause: nu
   const what = `catches up, which takes ${formatDuration(time)}`;
   const startEvent = recordReplica(engine, set, replica, { cause, what, rule: 'replica-outdated' });
   replica.timer = schedule(engine, time, { class: 'storage' }, () => {
-    setState(replica, 'secondary');
+    setState(engine, replica, 'secondary');
     const event = recordReplica(engine, set, replica, { cause: startEvent, what: 'has caught up' });
     engine.consequences.replicaCaughtUp(engine, event);
   });
@@ -87,8 +88,9 @@ export function reviewSecondary(
   { primaryNodes, hasContact }: { readonly primaryNodes: readonly NodeRun[]; readonly hasContact: boolean },
   cause: number,
 ): void {
+  set.primaryLost_ms = primaryNodes.length === 0 ? (set.primaryLost_ms ?? engine.now) : undefined;
   if (primaryNodes.length === 0) {
-    setState(replica, replica.state);
+    setState(engine, replica, replica.state);
     return;
   }
   let last = cause;
@@ -97,7 +99,7 @@ export function reviewSecondary(
   if (replica.isOverdue) {
     // Only a primary with quorum can continue without the secondary.
     if (!primaryNodes.some((node) => keepsQuorum(engine, node))) return;
-    setState(replica, 'outdated');
+    setState(engine, replica, 'outdated');
     const what = 'is outdated: the primary has lost contact with it';
     last = recordReplica(engine, set, replica, { cause, what, rule: 'replica-outdated' });
   }

@@ -25,6 +25,10 @@ const twoSubnets = `${readFileSync('examples/sql-two-sites.hacluster', 'utf8').r
 node DR2 { site = Leeds  networks = [Leeds-LAN, Leeds-Cluster]  node_weight = 0 }`;
 
 const london = 'at 0s fail site London';
+/** DR is outdated from the start, and DB2 from 4 h, until DB1 is lost. */
+const drOlder = 'at 0s fail node DR; at 4h fail node DB2; at 5h fail node DB1; at 6h repair node DR';
+const db2Older = 'at 0s fail node DB2; at 4h fail node DR; at 5h fail node DB1; at 6h repair node DR';
+const db2Back = 'at 6h repair node DB2';
 const shutDown = 'at 0s shutdown node DB2; at 10m shutdown node DB1';
 
 /** Returns the steps, with `!` after those that may lose data, then what they restore and what stays down. */
@@ -54,6 +58,42 @@ describe('the steps of a recovery', () => {
       twoInLeeds,
       london,
       'force quorum on node DR, force failover of AG to DR2 | Sales |',
+    ],
+    [
+      'the replica that kept up for longer',
+      sales,
+      `${drOlder}; ${db2Back}`,
+      'force quorum on node DB2, force failover of AG to DB2! | Sales |',
+    ],
+    [
+      'the newer of two synchronous replicas',
+      synchronous,
+      `${db2Older}; ${db2Back}`,
+      'force quorum on node DB2, force failover of AG to DR! | Sales |',
+    ],
+    [
+      'the asynchronous replica, if it is newer',
+      sales,
+      `${db2Older}; ${db2Back}`,
+      'force quorum on node DB2, force failover of AG to DR! | Sales |',
+    ],
+    [
+      'the replica that has caught up',
+      sales,
+      `at 0s fail node DR; at 1h repair node DR; at 4h fail node DB2; at 5h fail node DB1; ${db2Back}`,
+      'force failover of AG to DR! | Sales |',
+    ],
+    [
+      'one more step for a newer replica',
+      sales,
+      drOlder.replace('fail node DB2', 'shutdown node DB2'),
+      'start node DB2, force quorum on node DB2, force failover of AG to DB2! | Sales |',
+    ],
+    [
+      'the side with the newer replica',
+      sales,
+      `${db2Older}; ${db2Back}; at 6h disconnect site London from site Leeds`,
+      'force quorum on node DR, force failover of AG to DR! | Sales |',
     ],
     [
       'quorum is forced already',

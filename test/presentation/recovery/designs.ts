@@ -40,6 +40,16 @@ disk Data { storage = NorthSAN  ${disk}  volume "${folder}"  replica SouthSAN { 
 group ERP { owner = N1  virtual_machine ERP { memory = 8GB  vhd "${folder}\erp.vhdx" } }`;
 }
 
+/** An availability group with a listener, whose sites have different subnets. `listener`: its addresses and its name. */
+export function subnetDesign(listener = 'network_name Listener { depends_on = IPA }'): string {
+  return databaseDesign()
+    .replaceAll('site = London', 'site = London  networks = [A]')
+    .replace('site = Leeds', 'site = Leeds  networks = [B]')
+    .replace('owner = DB1', `owner = DB1  ip_address IPA { network = A }  ${listener}`)
+    .replace('replica DB1', 'depends_on = Listener  replica DB1')
+    .concat('\nnetwork A\nnetwork B');
+}
+
 /** Five nodes, of which the three in the rack have the majority. */
 export function rackDesign(version = '2022', role = 'Files'): string {
   return `cluster C { version = "${version}" }

@@ -8,6 +8,13 @@ import { isInstalled, runScript, writeFiles } from '../../powershell/powershell'
 import { databaseDesign, instructionsAfter, rackDesign, replicaDesign } from './designs';
 
 const london = '0s fail site London';
+const drOlder = '0s fail node DR; 4h fail node DB2; 5h fail node DB1; 6h repair node DR';
+const southOlder = '0s fail site South; 5h fail site North; 6h repair site South';
+const witnessIn = (site: string, design: string): string =>
+  design
+    .replace('quorum { witness = "account" }', '')
+    .replace('version =', `witness_site = ${site}  quorum { witness = "\\\\FS\\W" }  version =`);
+const withWitness = witnessIn('London', databaseDesign());
 const listNodes = 'Get-ClusterNode | Format-Table Name, State, NodeWeight';
 
 /** Each title with its commands; `!` marks a possible loss of data. */
@@ -73,6 +80,55 @@ describe('the instructions of a recovery', () => {
       '0s fail node DB2; 0s fail node DR',
       /DB1 has the last primary/,
     ],
+    [
+      'the age of a replica',
+      withWitness,
+      drOlder,
+      /on DR became outdated 10 s into the run, 5 h before the primary was lost/,
+    ],
+    [
+      'the age of a disk',
+      replicaDesign(),
+      southOlder,
+      /on SouthSAN became outdated 10 s into the run, 5 h before the source was lost/,
+    ],
+    [
+      'a replica that was down from the start',
+      databaseDesign().replace('node_weight = 0', 'node_weight = 0  state = down'),
+      `${london}; 1h repair node DR`,
+      /on DR became outdated before the run began/,
+    ],
+    [
+      'a newer replica that is down',
+      withWitness,
+      drOlder,
+      /^(?![^]*end_of_log_lsn)[^]*If DB2 can take over in time, prefer that/,
+    ],
+    [
+      'how to compare replicas',
+      withWitness,
+      `${drOlder}; 6h repair node DB2`,
+      /Compare end_of_log_lsn .* on DB2 and DR first/,
+    ],
+    [
+      'a lost witness',
+      withWitness,
+      london,
+      /without its witness, so the loss or restart of DR can stop it: .* Set-ClusterQuorum[^]*\n2\. /,
+    ],
+    [
+      'a lost witness of two nodes',
+      witnessIn('North', `${replicaDesign()}\nnode S2 { site = South }`),
+      '0s fail site North',
+      /the loss or restart of S1 or S2 can stop it/,
+    ],
+    [
+      'a lost witness without forced quorum',
+      replicaDesign(),
+      '0s fail witness; 10m fail storage NorthSAN',
+      /^1\. Force Data[^]*without its witness/,
+    ],
+    ['no word about a witness that works', replicaDesign(), '0s fail site North', /^(?![^]*witness)/],
     ['the other nodes that run', rackDesign(), '0s fail rack R1', /Start-ClusterNode -Name 'E' -PreventQuorum/],
     ['the switch of 2012', rackDesign('2012'), '0s fail rack R1', /-Name 'D' -FixQuorum/],
     ['a page for 2008 R2', rackDesign('2008R2'), '0s fail rack R1', /^(?![^]*ClusterNode)[^]*forced quorum[^]*https:/],
@@ -108,6 +164,20 @@ describe('the instructions of a recovery', () => {
       /Move-ClusterGroup -Name 'ERP' -Node 'N1'/,
     ],
     ['a snapshot of a synchronous replica', databaseDesign({ mode: 'synchronous' }), london, /database snapshot/],
+    ['a snapshot of every newer replica', withWitness, drOlder, /what only DB1 and DB2 have received/],
+    [
+      'unsent writes before any contact',
+      witnessIn('North', replicaDesign()),
+      '0s fail site North',
+      /^1\. Save the unsent writes on NorthSAN[^]*copy Data there before[^]*\n2\. Let N1 join/,
+    ],
+    [
+      'no unsent writes of a synchronous disk',
+      replicaDesign({ replica: 'failover_mode = manual' }),
+      '0s fail site North',
+      /^1\. Move Data back/,
+    ],
+    ['the witness before the votes', withWitness, london, /Check the witness[^]*Restore the votes/],
     ['other roles', rackDesign(), '0s fail rack R1', /Return Files to where it ran/],
     ['a quote in SQL', databaseDesign({ dr: "D'R" }), london, /REPLICA ON N'D''R' WITH/],
     [

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { linkOfFinding } from '../../../src/analysis/rules/design/single-point-of-failure';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { formatRounded } from '../../../src/model/duration';
+import { describeMissingAddressesIn } from '../../../src/presentation/recovery/left-down';
 import { writeRunbook } from '../../../src/presentation/report/report';
 import { describeResult } from '../../../src/presentation/result/headline';
 import { recoveryView } from '../../../src/presentation/result/recovery';
@@ -10,7 +11,7 @@ import { runViewOf } from '../../../src/presentation/timeline/view';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import { runOf } from '../../support/result';
-import { databaseDesign, replicaDesign } from './designs';
+import { databaseDesign, replicaDesign, subnetDesign } from './designs';
 
 /** Two nodes in North, and in South one that is too small for the virtual machine. The witness is in South. */
 const smallSouth = replicaDesign()
@@ -116,6 +117,29 @@ group Sales {
     [northWitness, `${link}; at 5m fail storage NorthSAN`, 'forcing quorum and the failover in the other site'],
   ])('is named where no step is found (%#)', (design, statements, expected) => {
     expect(runToEnd(recoveryView(...runOf(design, statements)))?.repairs).toContain(expected);
+  });
+});
+
+describe('a listener without an address for the remaining site', () => {
+  const london = 'at 0s fail site London';
+  const both = (join: string): string =>
+    subnetDesign(`ip_address IPB { network = B }  network_name Listener { depends_on = IPA ${join} IPB }`);
+  const missing = /^Role cannot run on DR, because it has no IP address in network B: add one/;
+
+  it.each([
+    [subnetDesign(), london, missing],
+    [subnetDesign(), `${london}; at 5m force quorum on node DR`, missing],
+    [subnetDesign(), `${london}; at 0s fail node DR`, /^$/],
+    [subnetDesign(), 'at 0s offline group Role', /^$/],
+    [both('or'), london, /^$/],
+    [both('and'), london, /also needs an IP address outside/],
+  ])('is named (%#)', (design, statements, expected) => {
+    expect(describeMissingAddressesIn(...runOf(design, statements))).toMatch(expected);
+  });
+
+  it('is named beside the steps for other roles', () => {
+    const design = `${subnetDesign()}\ngroup Files { generic_service S }`;
+    expect(runToEnd(recoveryView(...runOf(design, london)))?.repairs).toContain('no IP address in network B');
   });
 });
 

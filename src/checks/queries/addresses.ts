@@ -1,0 +1,28 @@
+/** Nodes on which a role cannot run because it has no IP address for their network. */
+
+import type { Cluster } from '../../model/cluster';
+import type { Group } from '../../model/elements';
+import { carriesClients, isConnected, networkOfAddress } from '../../model/networks';
+import { formatList, formatSome } from '../../util/text';
+import type { OwnerCandidate } from './owners';
+
+/**
+ * Says which address a role lacks, and what to change. `excluded`: nodes that are not connected to the networks of its
+ * addresses. Of several sites, one is named. Empty if no such node has a network for clients.
+ */
+export function describeMissingAddress(cluster: Cluster, group: Group, excluded: readonly OwnerCandidate[]): string {
+  const nodes = excluded.flatMap(({ key }) => cluster.nodes.get(key) ?? []);
+  const usable = cluster.networks.all.filter(
+    (one) => carriesClients(one) && nodes.some((node) => isConnected(node, one)),
+  );
+  const used = usable.find((one) => group.resources.some((resource) => networkOfAddress(cluster, resource) === one));
+  const [first] = usable;
+  if (!first) return '';
+  const network = used ?? first;
+  const there = nodes.filter((node) => isConnected(node, network));
+  const names = formatSome(there.map(({ name }) => name));
+  if (used)
+    return `${group.name} cannot run on ${names}, because it also needs an IP address outside ${used.name}: join its addresses with “or” in depends_on.`;
+  const choices = usable.filter((one) => there.every((node) => isConnected(node, one))).map(({ name }) => name);
+  return `${group.name} cannot run on ${names}, because it has no IP address in network ${formatList(choices, 'or')}: add one, and join the addresses with “or” in depends_on.`;
+}
