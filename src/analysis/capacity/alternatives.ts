@@ -7,7 +7,7 @@ import { initiallyRunningMachines, servicesOf } from '../failures/services';
 import type { Progress } from '../progress';
 import { hostsNeeded, limitingFactorOf, type HostsNeeded, type SizingRequest } from './hosts-needed';
 import { protectedMb } from './node-counts';
-import { newNodesRequest, requiredProcessors, type SizingChoices } from './sizing';
+import { newNodesRequest, sharedProcessors, usualMemory, type SizingChoices } from './sizing';
 import { demandTotalsOf, type DemandTotals } from './totals';
 
 /** The sizes that the sizer of ODIN for Azure Local offers for a node, GB. */
@@ -119,7 +119,7 @@ export function* newNodesNeeded(
   const options = coresToTry(demandTotalsOf(cluster));
   const most = Math.max(...options);
   const largest = yield* hostsNeeded(cluster, requestFor(cluster, choices, memory, most));
-  const cores = options.find((one) => one * threads >= requiredProcessors(largest)) ?? most;
+  const cores = options.find((one) => one * threads >= sharedProcessors(largest)) ?? most;
   if (cores === most) return largest;
   return yield* hostsNeeded(cluster, requestFor(cluster, choices, memory, cores));
 }
@@ -170,6 +170,21 @@ class LowerBounds {
     const best = purchaseFor(this.nodes(memory, cores), memory, cores);
     return !found.some((one) => isAsGood(purchaseOf(one), best));
   }
+}
+
+/** Proposes new nodes of a usual size. No usual size with less memory is enough with as many nodes and cores. */
+export function* proposeNodes(cluster: Cluster, choices: SizingChoices): Generator<Progress, HostsNeeded, undefined> {
+  const first = yield* newNodesNeeded(cluster, choices, usualMemory(cluster, choices));
+  const { count, node, givenUp } = first;
+  if (count === undefined) return first;
+  const { cores } = node;
+  const bounds = new LowerBounds(cluster, choices);
+  for (const memory of usualMemoryGb.map((gb) => gb * sizeUnits.GB)) {
+    if (memory >= node.memory || bounds.nodes(memory, cores) > count) continue;
+    const smaller = yield* newNodesNeeded(cluster, { ...choices, cores }, memory);
+    if ((smaller.count ?? Infinity) <= count && smaller.givenUp.length <= givenUp.length) return smaller;
+  }
+  return first;
 }
 
 /**

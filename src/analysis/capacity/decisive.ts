@@ -149,7 +149,8 @@ function* decisiveResiliency(cluster: Cluster, needed: HostsNeeded): ReturnType<
 
 function* decisiveVolumes(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
   if (needed.shortage?.kind !== 'pool') return undefined;
-  const { byDisk } = demandTotalsOf(cluster);
+  const { byDisk, unsized } = demandTotalsOf(cluster);
+  if (unsized.length > 0) return undefined;
   const shrunk = withPoolVolumeValues(cluster, ({ key, values }) => ({ ...values, size: byDisk.get(key) }));
   const count = yield* fewerNodes(shrunk, needed);
   return count === undefined ? undefined : { kind: 'volumes', count };

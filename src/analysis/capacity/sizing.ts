@@ -137,9 +137,9 @@ export function usualMemory(cluster: Cluster, choices: SizingChoices): number {
   return (suitable ?? Math.max(...serverMemoryGb)) * sizeUnits.GB;
 }
 
-/** Returns the logical processors that each node of an answer needs. */
-export function requiredProcessors(needed: HostsNeeded): number {
+/** Returns the logical processors that each node of an answer needs for its share of all virtual processors. */
+export function sharedProcessors(needed: HostsNeeded): number {
   const { built, totals, ratio } = needed;
   const remaining = Math.max(1, afterWorstLoss(built, needed).nodes.length);
-  return Math.max(1, totals.maxProcessors, Math.ceil(totals.processors / ratio / remaining));
+  return Math.max(1, Math.ceil(totals.processors / ratio / remaining));
 }

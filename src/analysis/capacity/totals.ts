@@ -1,15 +1,16 @@
 /** What the virtual machines and roles of a design need in total: memory, processors and disk space, today or after growth. */
 import type { Cluster } from '../../model/cluster';
-import type { VirtualMachine } from '../../model/elements';
+import type { Disk, VirtualMachine } from '../../model/elements';
 import { bytesPerMb, machineMb } from '../../model/memory';
-import { providersOf } from '../../model/needs/storage';
+import { filePathsOf, providersOf, providersOfPath, type StorageProvider } from '../../model/needs/storage';
 import { resolvePath } from '../../model/paths';
+import { sumBy } from '../../util/arrays';
 import { initiallyRunningMachines } from '../failures/services';
 import { withMachineValues } from './variants';
 
 /** Disk space in bytes. */
 interface StorageTotals {
-  /** The sizes of all virtual hard disks, and of the disks in use that have none with a size. */
+  /** The sizes of all virtual hard disks after growth, and of the `whole` disks. */
   readonly provisioned: number;
   /** The same with `used_size` where it is declared; undefined if it is declared nowhere. */
   readonly inUse: number | undefined;
@@ -19,6 +20,12 @@ interface StorageTotals {
   readonly byDisk: ReadonlyMap<string, number>;
   /** Number of virtual hard disks that are not counted, because they have no size. */
   readonly uncounted: number;
+  /** Number of virtual machines that have no disk at all, so that their storage is unknown. */
+  readonly diskless: number;
+  /** Names of the pass-through disks and the disks of other roles. They count with their size, which does not grow. */
+  readonly whole: readonly string[];
+  /** Names of the disks that hold files of virtual machines, but none with a size. They are not counted. */
+  readonly unsized: readonly string[];
   /** Names of the disks with a size that no virtual machine or role uses. They are not counted. */
   readonly unused: readonly string[];
 }
@@ -38,12 +45,26 @@ function grow(amount: number, percent: number): number {
   return Math.ceil(amount + (amount * percent) / 100);
 }
 
-/** Returns the keys of the disks that hold files of a virtual machine or role, or are attached to one. */
-function disksInUse(cluster: Cluster): ReadonlySet<string> {
-  const users = [...cluster.resources.all, ...cluster.virtualMachines.all.filter(({ group }) => group === '')];
-  return new Set(
-    users.flatMap((user) => providersOf(cluster, user).flatMap(({ kind, key }) => (kind === 'disk' ? key : []))),
+function diskKeys(providers: readonly StorageProvider[]): ReadonlySet<string> {
+  return new Set(providers.flatMap(({ kind, key }) => (kind === 'disk' ? key : [])));
+}
+
+/** Sorts disks by their use: as a whole, for files of virtual machines, or not at all. */
+function byUse(cluster: Cluster, disks: readonly Disk[]): Record<'whole' | 'unsized' | 'unused', readonly Disk[]> {
+  if (disks.length === 0) return { whole: [], unsized: [], unused: [] };
+  const machines = cluster.virtualMachines.all;
+  const users = [...cluster.resources.all, ...machines.filter(({ group }) => group === '')];
+  const inUse = diskKeys(users.flatMap((user) => providersOf(cluster, user)));
+  const withFiles = diskKeys(
+    machines.flatMap((one) =>
+      filePathsOf(cluster, one).flatMap(({ text }) => providersOfPath(cluster, text, one.group)),
+    ),
   );
+  return {
+    whole: disks.filter(({ key }) => inUse.has(key) && !withFiles.has(key)),
+    unsized: disks.filter(({ key }) => withFiles.has(key)),
+    unused: disks.filter(({ key }) => !inUse.has(key)),
+  };
 }
 
 function storageTotals(cluster: Cluster, growth: number): StorageTotals {
@@ -64,25 +85,30 @@ function storageTotals(cluster: Cluster, growth: number): StorageTotals {
   const others = cluster.disks.all.filter(
     ({ key, values }) => !withFiles.has(key) && key !== witness && values.size !== undefined,
   );
-  const needed = others.length > 0 ? disksInUse(cluster) : new Set();
-  const whole = others
-    .filter(({ key }) => needed.has(key))
-    .map(({ key, values }) => ({ disk: key, size: values.size, used: undefined }));
+  const { whole, unsized, unused } = byUse(cluster, others);
   const byDisk = new Map<string, number>();
   let [provisioned, inUse] = [0, 0];
-  for (const { disk, used, size = used ?? 0 } of [...sized, ...whole]) {
+  for (const { disk, used, size = used ?? 0 } of sized) {
     provisioned += size;
     inUse += used ?? size;
     if (disk !== undefined) byDisk.set(disk, (byDisk.get(disk) ?? 0) + size);
   }
-  const countedWhole = new Set<string | undefined>(whole.map(({ disk }) => disk));
+  // If the size of a disk grew, no size would ever be enough.
+  const fixed = sumBy(whole, ({ values }) => values.size);
+  const namesOf = (disks: readonly Disk[]): readonly string[] => disks.map(({ name }) => name);
   return {
-    provisioned: grow(provisioned, growth),
-    inUse: sized.some(({ used }) => used !== undefined) ? grow(inUse, growth) : undefined,
-    isUsePartial: [...sized, ...whole].some(({ used }) => used === undefined),
-    byDisk: new Map([...byDisk].map(([disk, size]) => [disk, grow(size, growth)])),
-    uncounted: [...files.values()].filter(({ disk }) => !countedWhole.has(disk)).length - sized.length,
-    unused: others.filter(({ key }) => !needed.has(key)).map(({ name }) => name),
+    provisioned: grow(provisioned, growth) + fixed,
+    inUse: sized.some(({ used }) => used !== undefined) ? grow(inUse, growth) + fixed : undefined,
+    isUsePartial: whole.length > 0 || sized.some(({ used }) => used === undefined),
+    byDisk: new Map([
+      ...[...byDisk].map(([disk, size]) => [disk, grow(size, growth)] as const),
+      ...whole.map(({ key, values }) => [key, values.size ?? 0] as const),
+    ]),
+    uncounted: files.size - sized.length,
+    diskless: cluster.virtualMachines.all.filter((one) => one.vhds.length + one.passthroughDisks.length === 0).length,
+    whole: namesOf(whole),
+    unsized: namesOf(unsized),
+    unused: namesOf(unused),
   };
 }
 

@@ -12,6 +12,7 @@ import { chooseClusters } from './inventory/choice';
 import { inventoryDrafts } from './inventory/drafts';
 import type { Inventory, InventoryMachine } from './inventory/elements';
 import { readInventory } from './inventory/inventory';
+import { withProvisionedDisks } from './inventory/machines';
 import { leastTextLength } from './inventory/storage';
 import { InputReader, type InputFile } from './read/inputs';
 import { ImportError, ImportReport, type Remark } from './remark';
@@ -152,7 +153,8 @@ function convertInventory(
   report: ImportReport,
 ): Converted {
   const chosen = chooseClusters(inventory, wanted, hosts !== undefined, report);
-  const listed = withoutExcluded(chosen.machines, ({ name }) => name, exclude, report);
+  const kept = withoutExcluded(chosen.machines, ({ name }) => name, exclude, report);
+  const listed = hosts ? withProvisionedDisks(kept) : kept;
   refuseTooMany(listed.length);
   refuseTooLarge(listed.reduce((sum, machine) => sum + leastTextLength(machine), 0));
   return { drafts: inventoryDrafts({ ...chosen, machines: listed }, hosts, report), listed };

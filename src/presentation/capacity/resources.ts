@@ -6,8 +6,10 @@ import {
   type HostsNeeded,
 } from '../../analysis/capacity/hosts-needed';
 import { poolSpaces, processorSupply, volumeSize } from '../../analysis/capacity/resources';
-import { requiredProcessors } from '../../analysis/capacity/sizing';
+import { sharedProcessors } from '../../analysis/capacity/sizing';
 import { afterWorstLoss } from '../../analysis/capacity/tolerance';
+import type { DemandTotals } from '../../analysis/capacity/totals';
+import { initiallyRunningMachines } from '../../analysis/failures/services';
 import { sizeUnits } from '../../language/schema/units';
 import type { Disk } from '../../model/elements';
 import { machineOverheadMb, nodeMb, formatMemory } from '../../model/memory';
@@ -16,7 +18,7 @@ import { isPool, type Pool } from '../../model/pools';
 import { coresOf, usualPerCore, usualRatio } from '../../model/processors';
 import type { PoolSteps, ResourceRow } from '../../protocol/capacity';
 import { distinct } from '../../util/arrays';
-import { formatCount, formatNumber, formatSome, paragraph } from '../../util/text';
+import { formatCount, formatList, formatNumber, formatSome, paragraph } from '../../util/text';
 import { formatAllowedPerCore, formatLoss, formatPerCore, formatUnequalRacks } from './sentences';
 
 type Row = Omit<ResourceRow, 'isLimit'>;
@@ -43,28 +45,43 @@ function memoryRow(needed: HostsNeeded): Row {
   };
 }
 
-function processorsRow(needed: HostsNeeded): Row {
+/** Returns `SQL has 48 virtual processors`, for the running virtual machine with the most. */
+function formatLargest({ built, totals: { maxProcessors } }: HostsNeeded): string {
+  const largest = initiallyRunningMachines(built).find(({ values }) => values.processors === maxProcessors);
+  return `${largest?.name ?? 'A VM'} has ${formatCount(maxProcessors, 'virtual processor')}`;
+}
+
+/** Says how many cores each node needs, and what decides that: the largest virtual machine, or all together. */
+function describeCoresNeeded(needed: HostsNeeded): string {
   const { totals, built } = needed;
+  const isOwnRatio = built.settings?.values.processor_ratio !== undefined;
+  const ratio = isOwnRatio ? needed.ratio : Math.min(needed.ratio, usualRatio);
+  const forAll = coresOf({ processors: sharedProcessors({ ...needed, ratio }) }) ?? 1;
+  const forLargest = coresOf({ processors: totals.maxProcessors }) ?? 0;
+  const perCore = `at ${formatPerCore((ratio * usualPerCore) / usualRatio)} virtual processors for each core`;
+  return forLargest > forAll
+    ? `Each needs at least ${forLargest}, because ${formatLargest(needed)}, and a core has two logical ones. Otherwise ${forAll} would do, ${perCore}.`
+    : `Each needs at least ${forAll}, so that ${formatCount(Math.max(1, afterWorstLoss(built, needed).nodes.length), 'node')} can run all VMs ${perCore}.`;
+}
+
+function processorsRow(needed: HostsNeeded): Row {
+  const { totals, built, node } = needed;
   const supply = processorSupply(built, needed);
   const row = { name: 'Processors', needed: `${formatNumber(totals.processors)} virtual` };
-  if (!supply) {
-    const isOwnRatio = built.settings?.values.processor_ratio !== undefined;
-    const ratio = isOwnRatio ? needed.ratio : Math.min(needed.ratio, usualRatio);
-    const cores = coresOf({ processors: requiredProcessors({ ...needed, ratio }) }) ?? 1;
-    return {
-      ...row,
-      available: null,
-      share: null,
-      why: `The nodes declare no cores. Each needs at least ${cores}, at ${formatPerCore((ratio * usualPerCore) / usualRatio)} virtual processors for each.`,
-    };
-  }
+  if (!supply)
+    return { ...row, available: null, share: null, why: `The nodes declare no cores. ${describeCoresNeeded(needed)}` };
+  // In a node that is twice as large as it has to be, no virtual machine decides the size.
+  const isByLargest = totals.maxProcessors > Math.max(sharedProcessors(needed), (node.processors ?? 0) / 2);
   const perCore = totals.processors / supply.cores;
   const isUsual = perCore <= usualPerCore && supply.virtual > supply.cores * usualPerCore;
   return {
     ...row,
     available: formatNumber(supply.virtual),
     share: shareOf(totals.processors, supply.virtual),
-    why: `${formatCount(supply.cores, 'core')} with ${formatCount(supply.logical, 'logical processor')}. Virtual processors for each core: ${formatPerCore(perCore)}, of ${formatAllowedPerCore(supply)} that are allowed${isUsual ? ` and ${usualPerCore} that are usual` : ''}.`,
+    why: paragraph(
+      `${formatCount(supply.cores, 'core')} with ${formatCount(supply.logical, 'logical processor')}. Virtual processors for each core: ${formatPerCore(perCore)}, of ${formatAllowedPerCore(supply)} that are allowed${isUsual ? ` and ${usualPerCore} that are usual` : ''}.`,
+      isByLargest && `${formatLargest(needed)}, so each node needs as many logical ones.`,
+    ),
   };
 }
 
@@ -123,16 +140,30 @@ function formatStorage(provisioned: number, { available, spaces }: StorageSupply
   return looksShort ? [inGb(provisioned), inGb(available)] : [demand, supply];
 }
 
+/** Says what the storage that is needed leaves out, because the design does not state it. */
+function describeUnknownStorage(totals: DemandTotals): string | undefined {
+  const { provisioned, machines, uncounted, diskless, unused } = totals;
+  if (provisioned === 0)
+    return machines > 0
+      ? 'The design does not say how much storage its VMs have. Give each a vhd with a size.'
+      : `The design declares no size of a disk${unused.length > 0 ? ' that is in use' : ''}.`;
+  const unknown = [
+    ...(uncounted > 0 ? [`${formatCount(uncounted, 'virtual hard disk')} without a size`] : []),
+    ...(diskless > 0 ? [`${formatCount(diskless, 'VM')} without a virtual hard disk`] : []),
+  ];
+  return unknown.length > 0 ? `Not counted: ${formatList(unknown)}.` : undefined;
+}
+
 function storageRow(needed: HostsNeeded): Row {
-  const { totals, built } = needed;
-  const { provisioned, inUse, isUsePartial, uncounted, unused } = totals;
+  const { totals, built, growth } = needed;
+  const { provisioned, inUse, isUsePartial, byDisk, whole, unused } = totals;
   const storage = storageSupply(needed);
   const { available, spaces, disks, areMirrored, volumes } = storage;
   const [demand, supply] = formatStorage(provisioned, storage);
   const missing = formatMissingStorage(needed);
   const tooSmall = disks
-    .filter(({ key, values }) => (totals.byDisk.get(key) ?? 0) > (values.size ?? Infinity))
-    .map(({ name }) => name);
+    .filter(({ key, values }) => (byDisk.get(key) ?? 0) > (values.size ?? Infinity))
+    .map(({ key, name }) => `${name} to ${Math.ceil((byDisk.get(key) ?? 0) / sizeUnits.GB)}GB`);
   const isKnown = available > 0;
   const withoutDrives = built.storages.all
     .filter((one) => isPool(one) && !spaces.some(({ pool }) => pool.storage.key === one.key))
@@ -147,14 +178,17 @@ function storageRow(needed: HostsNeeded): Row {
     available: isKnown ? supply : null,
     share: isKnown ? shareOf(provisioned, available) : null,
     why: paragraph(
-      provisioned === 0 && `The design declares no size of a disk${unused.length > 0 ? ' that is in use' : ''}.`,
       provisioned > 0 && `As provisioned${isKnown ? `, against ${holders.join(' and ')}` : ''}.`,
+      describeUnknownStorage(totals),
+      growth > 0 &&
+        whole.length > 0 &&
+        `Counted without growth, because the design has only the size of the disk: ${formatSome(whole)}.`,
       missing !== undefined && `${missing} missing.`,
-      missing !== undefined && tooSmall.length > 0 && `Increase the size of ${formatSome(tooSmall)} in the design.`,
-      volumes > provisioned && `With their free space, the volumes have ${formatSpace(volumes)}.`,
+      missing !== undefined && tooSmall.length > 0 && `In the design, increase the size of ${formatSome(tooSmall)}.`,
+      volumes > provisioned &&
+        `${provisioned > 0 ? 'With their free space, the' : 'The'} volumes have ${formatSpace(volumes)}.`,
       inUse !== undefined &&
         `${formatSpace(inUse, Math.ceil)} in use${isUsePartial ? ', if disks without used_size are full' : ''}.`,
-      provisioned > 0 && uncounted > 0 && `Not counted: ${formatCount(uncounted, 'virtual hard disk')} without a size.`,
       unused.length > 0 &&
         `${formatSome(unused)} ${unused.length === 1 ? 'holds no VM and does' : 'hold no VM and do'} not count.`,
       withoutDrives.length > 0 &&

@@ -219,7 +219,8 @@ export function describeFullPools(cluster: Cluster): string | undefined {
 
 /** Says that further virtual machines have no disks; undefined if the design has no sizes that suggest otherwise. */
 export function describeUncountedSpace(cluster: Cluster): string | undefined {
-  return demandTotalsOf(cluster).provisioned > 0 ? 'Their disk space is not counted.' : undefined;
+  const { provisioned, unsized } = demandTotalsOf(cluster);
+  return provisioned > 0 || unsized.length > 0 ? 'Their disk space is not counted.' : undefined;
 }
 
 /** Says why a number of nodes is not enough. */

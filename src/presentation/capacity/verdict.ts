@@ -54,10 +54,11 @@ function formatNeed(needed: HostsNeeded): string {
     return `no number of nodes of ${size} is enough${devices.length > 0 ? ` without more devices (${formatList(devices)})` : ''}`;
   }
   const nodes = formatCount(count, 'node');
+  const atLeast = totals.uncounted + totals.diskless > 0 ? 'at least ' : '';
   const parts = [
     withoutWitness ? `${nodes} and a witness, with ${size} in each node` : `${nodes} of ${size}`,
     formatSpread(needed),
-    totals.provisioned > 0 && `and ${formatSpace(totals.provisioned, Math.ceil)} of storage`,
+    totals.provisioned > 0 && `and ${atLeast}${formatSpace(totals.provisioned, Math.ceil)} of storage`,
   ];
   return `you need ${parts.filter(Boolean).join(', ')}`;
 }

@@ -1,7 +1,7 @@
 /** The review of an import: what the files contain, what is missing, and which nodes are needed. */
-import { newNodesNeeded } from '../../analysis/capacity/alternatives';
+import { newNodesNeeded, proposeNodes } from '../../analysis/capacity/alternatives';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
-import { sizingRequest, usualMemory } from '../../analysis/capacity/sizing';
+import { sizingRequest } from '../../analysis/capacity/sizing';
 import { toleranceOf } from '../../analysis/capacity/tolerance';
 import { checkDesign } from '../../checks/check';
 import {
@@ -92,7 +92,9 @@ function completeHosts(choice: HostChoice, importWith: (hosts: NewHosts) => Impo
   const propose = (): HostsNeeded => {
     const { cluster } = designIn(writeImport(importWith({ ...placeholder, ...planning })));
     const choices = { ...choice.sizing, ...size };
-    return runToEnd(newNodesNeeded(cluster, choices, size.memory ?? usualMemory(cluster, choices)));
+    return runToEnd(
+      size.memory === undefined ? proposeNodes(cluster, choices) : newNodesNeeded(cluster, choices, size.memory),
+    );
   };
   const proposed = choice.count === null || choice.memory === null || choice.cores === null ? propose() : undefined;
   const memory = size.memory ?? proposed?.node.memory ?? placeholder.memory;

@@ -40,7 +40,14 @@ describe('the disk space of a design', () => {
       0,
     ],
     ['takes the use of a file without a size', machine('V', 'vhd "F:\\a.vhdx" { used_size = 10GB }'), 10, 10, 0],
-    ['counts the disk if no file on it has a size', machine('V', 'vhd "F:\\a.vhdx"'), 500, undefined, 0],
+    ['never takes the size of a volume for that of its files', machine('V', 'vhd "F:\\a.vhdx"'), 0, undefined, 1],
+    [
+      'nor for a configuration',
+      'virtual_machine V { host = A  memory = 1GB  configuration_path = "F:\\V" }',
+      0,
+      undefined,
+      0,
+    ],
     [
       'reports a file that it cannot count',
       machine('V', 'vhd "F:\\a.vhdx" { size = 40GB }  vhd "F:\\b.vhdx"'),

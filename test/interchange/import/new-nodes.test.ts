@@ -56,6 +56,35 @@ describe('an import onto new nodes', () => {
     expect(disks.all.map(({ values }) => values.size)).toEqual([100 * 2 ** 30, 40 * 2 ** 30]);
   });
 
+  it('gives each virtual machine of RVTools without vDisk a disk of its provisioned size', () => {
+    const rows = 'VM,Powerstate,CPUs,Memory,Provisioned MiB\nA,on,1,1024,10240\nB,off,1,1024,20480';
+    const result = imported([fileOf('RVTools_tabvInfo.csv', rows)], { hosts });
+    const { virtualMachines } = designOf(result).cluster;
+    expect(virtualMachines.all.map(({ vhds }) => vhds.map(({ values }) => values.size))).toEqual([
+      [10 * 2 ** 30],
+      [20 * 2 ** 30],
+    ]);
+    expect(result.totals.storage).toBe(30_720);
+    expect(reportOf(result)).toContain('which can include swap files and snapshots');
+  });
+
+  it.each([
+    ['FS', ['SAN', 'FS']],
+    ['san', ['SAN 2', 'san']],
+  ])('names the storage beside the file server %s', (server, names) => {
+    const vInfo = [
+      ['VM', 'Powerstate', 'CPUs', 'Memory'],
+      ['A', 'poweredOn', 1, 1024],
+    ];
+    const vDisk = [
+      ['VM', 'Capacity MiB', 'Path'],
+      ['A', 1024, '[SSD] A/a.vmdk'],
+      ['A', 1024, `\\\\${server}\\VMs\\b.vhdx`],
+    ];
+    const { storages } = designOf(importSheets({ vInfo, vDisk }, { hosts })).cluster;
+    expect(storages.all.map(({ name }) => name)).toEqual(names);
+  });
+
   it('does not put the witness on a virtual machine of the same name', () => {
     const { text } = imported([fileOf('list.csv', 'Name,RAM GB\nWitness,4')], { hosts });
     expect(text).toContain(String.raw`witness = "\\WITNESS-SERVER\Quorum"`);

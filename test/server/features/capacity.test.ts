@@ -60,11 +60,11 @@ group F { virtual_machine F { memory = 1GB  vhd "C:\\ClusterStorage\\D\\f.vhdx" 
   });
 
   it.each<readonly [more: string, detail: RegExp, storage: RegExp]>([
-    ['', /; with growth, 4 nodes are needed\.$/, /^The design declares no size/],
+    ['', /; with growth, 4 nodes are needed\.$/, /^The design does not say how much storage its VMs have/],
     [
       onDisk('100GB'),
       /; with growth, 4 nodes are needed and 50 GB of storage is missing\.$/,
-      /missing\. Increase the size of D in/,
+      /missing\. In the design, increase the size of D to 150GB\./,
     ],
   ])('names all that growth lacks, case %#', (more, detail, storage) => {
     const design = designWith([12, 12, 12], '', more);

@@ -48,6 +48,20 @@ describe('the review of an import', () => {
     expect(result).toMatchObject({ verdict: { state, title: expect.stringMatching(title) as string }, hosts: nodes });
   });
 
+  it.each<readonly [memoryGb: readonly number[], chosen: HostChoice | null, nodes: Partial<HostChoice>]>([
+    [[384, 64, 48, 48], null, { count: 2, memory: 768, cores: 16 }],
+    [[384, 64, 48, 48], hosts(null, null, { cores: 32 }), { count: 2, memory: 768, cores: 32 }],
+    [[384, 64, 48, 48], hosts(null, null, { sizing: { growth: 40 } }), { count: 2, memory: 1024 }],
+    [[384, 64, 48, 48], hosts(null, 1024), { count: 2, memory: 1024 }],
+    [[384, 8], null, { count: 2, memory: 512 }],
+  ])('proposes no more memory than as many nodes need for %j GB: %o', (sizes, chosen, nodes) => {
+    const rows = ['Name,vCPU,RAM GB', ...sizes.map((gb, index) => `VM${index},4,${gb}`)];
+    expect(review([fileOf('vms.csv', rows.join('\n'))], { hosts: chosen })).toMatchObject({
+      verdict: { title: expect.stringContaining(`ou need 2 nodes of ${nodes.memory ?? 0} GB`) as string },
+      hosts: nodes,
+    });
+  });
+
   it.each<SizingValues>([{}, { growth: 60 }, { failures: 2 }, { perCore: 1, growth: 900 }])(
     'counts as many nodes for %o as the capacity page does in the design',
     (sizing) => {

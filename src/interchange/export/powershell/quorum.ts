@@ -14,16 +14,37 @@ interface QuorumChange {
 const account = /^[a-z\d]{3,24}$/;
 
 /**
- * Whether the design says enough to set the quorum. A witness is only removed for `model = node_majority`. An import without the share or account
- * writes the name of the resource in its place, and marks it as assumed.
+ * Says why a script cannot set the witness of a design, and what to do. Undefined if it can, or if the design has none. An import marks a
+ * witness as assumed if it has made it up, or if it only has the name of its resource.
  */
+export function describeUnusableWitness(cluster: Cluster): string | undefined {
+  const { quorum, version } = cluster;
+  if (!quorum || quorum.values.model === 'node_majority') return undefined;
+  const { witness } = quorum.values;
+  const model = quorumModelOf(cluster, quorum);
+  if (isAssumed(quorum, 'witness'))
+    return 'the witness is marked as assumed. Put your own into the quorum block, remove assumed there, and export again.';
+  if (!witness) return model === 'node_majority' ? undefined : `${model} needs a witness. Add it to the quorum block.`;
+  const kind = witnessKinds[model];
+  if (kind === 'account' && !isAtLeast(version, '2016'))
+    return 'a cloud witness needs Windows Server 2016 or later. Use a file share or a disk.';
+  if (kind === 'account')
+    return account.test(witness.text)
+      ? undefined
+      : 'the witness is not the name of a storage account, which has 3 to 24 lowercase letters and digits. Correct it.';
+  if (kind === 'share')
+    return isSharePath(witness.text)
+      ? undefined
+      : String.raw`the witness is not a file share. Write it as "\\SERVER\Share".`;
+  return cluster.disks.get(witness.key)
+    ? undefined
+    : 'the witness is not a disk of the design. Declare the disk, or correct the name.';
+}
+
+/** Whether the design says enough to set the quorum. A witness is only removed for `model = node_majority`. */
 function isComplete(cluster: Cluster): boolean {
   const { model, witness } = cluster.quorum?.values ?? {};
-  if (model === 'node_majority' || !witness) return model === 'node_majority';
-  if (cluster.quorum && isAssumed(cluster.quorum, 'witness')) return false;
-  const kind = witnessKinds[quorumModelOf(cluster, cluster.quorum)];
-  if (kind === 'account') return account.test(witness.text) && isAtLeast(cluster.version, '2016');
-  return kind === 'share' ? isSharePath(witness.text) : cluster.disks.get(witness.key) !== undefined;
+  return model === 'node_majority' || (witness !== undefined && describeUnusableWitness(cluster) === undefined);
 }
 
 /** Undefined if the design does not state the quorum. `key`: the access key of a cloud witness as a secure string. */

@@ -33,7 +33,7 @@ import {
 } from './machines';
 import { withKnownNames, type ScriptPart, type ScriptContext } from './parts';
 import { firstCommands, hasHyperVCmdlets, noCmdlets, readBackFunctions } from './preamble';
-import { quorumChange } from './quorum';
+import { describeUnusableWitness, quorumChange } from './quorum';
 import { fileServerNotes, roleCreatorOf } from './roles';
 import { settingsTable } from './settings';
 import { commentText, indented, literal, scriptText, wrappedLiterals } from './text';
@@ -196,7 +196,8 @@ function quorumLines({ cluster, missing }: ScriptContext): readonly string[] {
   const change = quorumChange(cluster, '$key');
   const model = quorumModelOf(cluster, cluster.quorum);
   if (!change) {
-    if (model !== 'node_majority') missing.push(`Quorum: the design has no valid witness for ${model} in its release.`);
+    const reason = describeUnusableWitness(cluster);
+    if (reason !== undefined) missing.push(`Quorum: ${reason}`);
     return [];
   }
   // A new cluster has no witness.

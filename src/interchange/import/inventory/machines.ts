@@ -56,6 +56,11 @@ const notes = {
     (names) =>
       `Much more storage is in use than the disks have, perhaps for snapshots, in ${names}. Only the size of the disks counts for the capacity.`,
   ],
+  provisionedDisk: [
+    'assumed',
+    (names) =>
+      `The single disks of ${names} are not in the input: each virtual machine gets one disk as large as its Provisioned storage, which can include swap files and snapshots. The sheet vDisk of RVTools has the real sizes.`,
+  ],
   usedDisk: [
     'assumed',
     (names) => `The input only has the storage in use of ${names}: each virtual machine gets one disk of that size.`,
@@ -118,6 +123,21 @@ function disksInColumns(
   return storage > sizeOf(disks) * rounding
     ? [[...disks, plainDisk(storage - sizeOf(disks))], notes.restDisk]
     : [disks];
+}
+
+/** If the input has no disks at all, gives each virtual machine one as large as its provisioned storage, so that storage can be planned. */
+export function withProvisionedDisks(machines: readonly InventoryMachine[]): readonly InventoryMachine[] {
+  if (machines.some(({ disks }) => disks.length > 0)) return machines;
+  return machines.map((machine) =>
+    machine.unlistedStorage
+      ? {
+          ...machine,
+          disks: [plainDisk(machine.unlistedStorage)],
+          unlistedStorage: undefined,
+          notes: [...machine.notes, notes.provisionedDisk],
+        }
+      : machine,
+  );
 }
 
 /** Reports the rows that have a size but no name, such as further disks below a virtual machine. */
