@@ -52,6 +52,7 @@ describe('what decides the cores of each node', () => {
 
   it.each<readonly [blocks: string, node: string, why: RegExp]>([
     [large, '', /at least 24, because SAP has 48 virtual processors, .* Otherwise 17 would do, at 4 /],
+    ['', '', /no cores\. Only running VMs count here, and the design has none\.$/],
     [many, '', /at least 13, so that 1 node can run all VMs at 4 virtual processors for each core\.$/],
     [large, 'cores = 24', /SAP has 48 virtual processors, so each node needs as many logical ones\.$/],
     [large, 'cores = 64', /that are allowed\.$/],

@@ -54,6 +54,7 @@ function formatLargest({ built, totals: { maxProcessors } }: HostsNeeded): strin
 /** Says how many cores each node needs, and what decides that: the largest virtual machine, or all together. */
 function describeCoresNeeded(needed: HostsNeeded): string {
   const { totals, built } = needed;
+  if (totals.running === 0) return 'Only running VMs count here, and the design has none.';
   const isOwnRatio = built.settings?.values.processor_ratio !== undefined;
   const ratio = isOwnRatio ? needed.ratio : Math.min(needed.ratio, usualRatio);
   const forAll = coresOf({ processors: sharedProcessors({ ...needed, ratio }) }) ?? 1;
