@@ -33,6 +33,11 @@ export interface MaintenanceStepView {
   readonly when: string;
   /** `10 VMs, 152 GB` */
   readonly load: string;
+  /** What returns when the node is back: `the same roles`. */
+  readonly returning: string;
+  /** The live moves that give the drain its memory, and those that undo them; null if there are none. */
+  readonly moveFirst: string | null;
+  readonly moveBack: string | null;
   readonly drain: Explained;
   /** Updates and restart; at least as long as the host takes to start. */
   readonly update: Explained;
@@ -59,6 +64,8 @@ export interface MaintenanceStepView {
 export interface MaintenanceView extends PlanAnswer {
   readonly part: 'maintenance';
   readonly about: string;
+  /** What to do about an outage; null if the plan has none. */
+  readonly advice: string | null;
   /** Says which roles are on another node afterwards; null if none is. */
   readonly displaced: string | null;
   /** What the time after the return of a node is for: `repair` or `synchronization`. */
@@ -68,8 +75,6 @@ export interface MaintenanceView extends PlanAnswer {
   /** Of live migrations, Gbit/s. */
   readonly speed: number;
   readonly start: string;
-  /** Whether virtual machines return to their host. */
-  readonly returns: boolean;
   /** Why the hosts are in this order; null if the user has chosen it. */
   readonly order: string | null;
   /** Hosts that are not updated. */

@@ -17,3 +17,6 @@ export function smallDesign(nodes: number, machines: readonly string[], more = '
     more,
   ].join('\n');
 }
+
+/** Virtual machines for three nodes. The first fits on neither of the other nodes, until the third has moved. */
+export const splitMemory = ['40@H1', '20@H2', '10@H2', '32@H3'];

@@ -97,7 +97,10 @@ function Start-ClusterGroup {
     [CmdletBinding()] param([string] $Name)
     if (Test-Success $PSCmdlet "online $Name") { ($global:Lab.Groups | Where-Object Name -eq $Name).State = 'Online' }
 }
-function Move-ClusterVirtualMachineRole { [CmdletBinding()] param([string] $Name, [string] $Node) [void] (Test-Success $PSCmdlet "move $Name to $Node") }
+function Move-ClusterVirtualMachineRole {
+    [CmdletBinding()] param([string] $Name, [string] $Node)
+    if (Test-Success $PSCmdlet "move $Name to $Node") { ($global:Lab.Groups | Where-Object Name -eq $Name).OwnerNode = $Node }
+}
 
 function Get-VirtualDisk {
     [CmdletBinding()] param()

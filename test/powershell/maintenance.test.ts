@@ -11,6 +11,7 @@ import { literal } from '../../src/interchange/export/powershell/text';
 import { availabilityGroupType, availabilityResourcesOf } from '../../src/model/replicas';
 import { describeObstacles } from '../../src/presentation/maintenance/sentences';
 import { runToEnd } from '../../src/util/slices';
+import { smallDesign, splitMemory } from '../analysis/small-design';
 import { clusterOf } from '../support/design';
 import { isInstalled, powershell, readText, runScript, writeFiles } from './powershell';
 
@@ -113,6 +114,8 @@ const cases: readonly (readonly [name: string, design: string, lab: Lab, log: st
 
   ['does nothing unless an outage is accepted', full, { answers: ['drain', 'drain', 'drain'] }, "'drain', 'drain', 'drain'", notTold],
   ['stops other roles for a drain', full, { answers: ['accept', 'skip'] }, `'accept', 'skip', ${updated('A', 'offline Low, ')}, online Low`],
+  ['moves live what gives a drain its memory, and back', smallDesign(3, splitMemory), { answers: ['drain', 'updated', 'stop'] }, `${updated('H1', 'move V3 to H3, move V1 to H2, ')}, move V1 to H1, move V3 to H2, 'stop'`, notTold],
+  ['moves nothing that is there already', smallDesign(3, splitMemory), { states: { H1: 'Paused' }, answers: ['resume', 'stop'] }, "'resume', resume H1 Immediate, 'stop'", notTold],
   ['moves virtual machines itself in 2008 R2', machine.replace('2022', '2008R2').replace('"account"', '"\\\\F\\W"'), {}, "'drain', move VM to B, stop A, 'updated', start A, move VM to A, 'drain', stop B, 'updated', start B"],
 ];
 

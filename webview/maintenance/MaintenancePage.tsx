@@ -158,17 +158,26 @@ function Off({ label, list, why }: { label: string; list: NameList; why: string 
   );
 }
 
+function Moves({ label, text }: { label: string; text: string | null }): VNode | null {
+  if (text === null) return null;
+  return (
+    <>
+      <dt>{label}</dt>
+      <dd>{`live: ${text}`}</dd>
+    </>
+  );
+}
+
 interface StepProps {
   readonly step: MaintenanceStepView;
   readonly index: number;
   readonly order: readonly string[];
-  readonly returns: boolean;
   readonly catchUp: string;
   readonly act: Act;
   readonly change: (values: PlanValues) => void;
 }
 
-function Step({ step, index, order, returns, catchUp, act, change }: StepProps): VNode {
+function Step({ step, index, order, catchUp, act, change }: StepProps): VNode {
   const { host, when, load, drain, update, back, repair, targets, risk } = step;
   const others = order.filter((name) => name !== host);
   const isAlone = others.length === 0;
@@ -203,6 +212,7 @@ function Step({ step, index, order, returns, catchUp, act, change }: StepProps):
       </header>
       <dl>
         <Off label="Stop first" list={step.stopFirst} why="memory needed for the drain" />
+        <Moves label="Move first" text={step.moveFirst} />
         <dt>Drain</dt>
         <dd>
           {load}
@@ -232,10 +242,11 @@ function Step({ step, index, order, returns, catchUp, act, change }: StepProps):
         {back !== null && [
           <dt key="return">Return</dt>,
           <dd key="return time">
-            {returns ? 'the same roles' : 'to the cluster; the roles stay where they are'}
+            {step.returning}
             <ExplainedValue {...back} />
           </dd>,
         ]}
+        <Moves label="Move back" text={step.moveBack} />
         {repair !== null && [
           <dt key="storage">Data</dt>,
           <dd key="storage time">
@@ -284,6 +295,7 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
   const length = <Length count={order.length} isWhole={isWhole} setWhole={setWhole} />;
   return (
     <>
+      {plan.advice !== null && <p>{plan.advice}</p>}
       {plan.why && <WhyNot why={plan.why} />}
       <div class="actions">
         <Button primary onClick={() => act('stepThroughPlan')}>
@@ -320,7 +332,6 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
             order={order}
             change={change}
             act={act}
-            returns={plan.returns}
             catchUp={plan.catchUp}
           />
         ))}

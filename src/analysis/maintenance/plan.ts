@@ -11,6 +11,7 @@ import type { Run } from '../../run/trace';
 import { StepwiseRun } from '../../simulation/simulate';
 import type { Loss } from '../failures/losses';
 import { FailureSimulator, lossesOf, stateAtStart } from '../failures/simulator';
+import { placementSnapshot, type PlacementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import {
   breakdownsIn,
@@ -21,8 +22,10 @@ import {
   type InterruptionReason,
   type PlannedOutage,
 } from './interruptions';
+import { missingMb, proposeMoves } from './memory-moves';
+import { savePeriodsIn, savingBetween, type Saving } from './saving';
 import { SecondFailures, type StepRisks } from './second-failure';
-import { bringHostBack, takeHostDown, type DrainedHost, type HostUpdate } from './update-host';
+import { bringHostBack, machineNames, takeHostDown, type DrainedHost, type HostUpdate } from './update-host';
 
 interface MaintenanceRequest {
   /** Names of the hosts in their order; undefined: the suggested order. */
@@ -31,7 +34,21 @@ interface MaintenanceRequest {
   readonly update_ms: number;
 }
 
-export type MaintenanceStep = HostUpdate & StepRisks;
+/** The memory that a drain does not find. */
+interface MemoryShortage {
+  /** The groups that no node has the memory for, and their virtual machines. */
+  readonly groups: readonly string[];
+  readonly machines: readonly string[];
+  /** What the other nodes lack together; 0 if their free memory is only in the wrong places. */
+  readonly missingMb: number;
+}
+
+export interface MaintenanceStep extends HostUpdate, StepRisks {
+  readonly shortage: MemoryShortage | undefined;
+  /** What is saved and restored until the host is off, and after it is resumed. */
+  readonly savingInDrain: Saving | undefined;
+  readonly savingInReturn: Saving | undefined;
+}
 
 export interface Maintenance {
   /** Whether the run keeps quorum and pools, and no service has to wait for a host or stays down. */
@@ -106,24 +123,83 @@ function hostsInOrder(
 /** Trying a step again repeats the whole run so far, so it is only done up to this length. */
 const maxRepeatedEvents = 20_000;
 
+/** How often a step is tried with live moves before its drain. Each attempt also moves what the last one left without memory. */
+const maxAttempts = 3;
+
+/** A run in which a host is off. */
+interface Attempt {
+  readonly run: StepwiseRun;
+  readonly drained: DrainedHost;
+  readonly shortage?: MemoryShortage;
+}
+
+/** Returns a run in which live moves have given a drain the memory that it lacked; undefined if none is found. */
+function withMemoryMoves(
+  before: PlacementSnapshot,
+  repeat: () => StepwiseRun,
+  host: ClusterNode,
+  plain: DrainedHost,
+): Attempt | undefined {
+  let groups = plain.lackingMemory;
+  for (let attempt = 0; attempt < maxAttempts; attempt += 1) {
+    const moves = proposeMoves(before, host, groups);
+    if (!moves) break;
+    const run = repeat();
+    const drained = takeHostDown(before.cluster, run, host, [], moves);
+    if (drained.memoryMoves.length < moves.length) break;
+    if (drained.lackingMemory.length === 0) {
+      const isBetter = drained.preempted.length === 0 && drained.stuck.every((name) => plain.stuck.includes(name));
+      return isBetter && drained.stuck.length < plain.stuck.length ? { run, drained } : undefined;
+    }
+    groups = [...new Set([...groups, ...drained.lackingMemory])];
+  }
+  return undefined;
+}
+
 /**
- * Takes a host down. If the cluster then stops other groups for virtual machines that it had to save, the step is tried again
- * with those groups stopped first, so that the virtual machines move live. Returns the run that is continued.
+ * Takes a host down. If the drain lacks memory, the step is tried again with live moves before it. If these do not help, and the
+ * cluster stops other groups for virtual machines that it had to save, it is tried with those groups stopped first, so that the
+ * virtual machines move live. Returns the run that is continued.
  */
-function takeDownGently(cluster: Cluster, run: StepwiseRun, host: ClusterNode): readonly [StepwiseRun, DrainedHost] {
+function takeDownGently(cluster: Cluster, run: StepwiseRun, host: ClusterNode): Attempt {
   const [earlier, { now_ms }] = [[...run.actions], run];
+  const repeat = (): StepwiseRun => {
+    const again = new StepwiseRun(cluster);
+    if (earlier.length > 0) {
+      again.perform(earlier);
+      again.runUntil(now_ms);
+    }
+    return again;
+  };
+  const before = placementSnapshot(cluster, run.state);
   const plain = takeHostDown(cluster, run, host, []);
+  const mayRepeat = run.events.length <= maxRepeatedEvents;
+  const shortage = shortageOf(before, host, plain);
+  const moved =
+    shortage?.missingMb === 0 && mayRepeat && cluster.profile.drains && withMemoryMoves(before, repeat, host, plain);
+  if (moved) return moved;
+  const kept = { run, drained: plain, ...(shortage && { shortage }) };
   // Preempted groups that find another host are stopped for a short time only.
   const waiting = plain.preempted.filter(({ name }) => run.state.get('group', name, 'status') === 'queued');
-  if (waiting.length === 0 || waiting.length < plain.preempted.length || run.events.length > maxRepeatedEvents)
-    return [run, plain];
-  const again = new StepwiseRun(cluster);
-  if (earlier.length > 0) {
-    again.perform(earlier);
-    again.runUntil(now_ms);
-  }
+  if (waiting.length === 0 || waiting.length < plain.preempted.length || !mayRepeat) return kept;
+  const again = repeat();
   const prepared = takeHostDown(cluster, again, host, waiting);
-  return prepared.stuck.length < plain.stuck.length ? [again, prepared] : [run, plain];
+  return prepared.stuck.length < plain.stuck.length ? { ...kept, run: again, drained: prepared } : kept;
+}
+
+function shortageOf(
+  before: PlacementSnapshot,
+  host: ClusterNode,
+  { stuck, lackingMemory }: DrainedHost,
+): MemoryShortage | undefined {
+  if (lackingMemory.length === 0) return undefined;
+  const isStuck = (group: Group): boolean => machineNames([group]).some((name) => stuck.includes(name));
+  const staying = before.cluster.groups.all.filter((group) => isStuck(group) && !lackingMemory.includes(group));
+  return {
+    groups: lackingMemory.map(({ name }) => name),
+    machines: machineNames(lackingMemory),
+    missingMb: missingMb(before, host, staying),
+  };
 }
 
 function displacedIn({ groups }: Cluster, start: ClusterState, run: Run): Maintenance['displaced'] {
@@ -144,13 +220,13 @@ export function* planMaintenance(
   const { hosts, orderedBy } = hostsInOrder(cluster, order, start);
   const total = 2 * hosts.length;
 
-  const updates: HostUpdate[] = [];
+  const updates: (HostUpdate & Pick<MaintenanceStep, 'shortage'>)[] = [];
   let running = new StepwiseRun(cluster);
   for (const host of hosts) {
     yield { done: updates.length, total };
-    const [continued, departure] = takeDownGently(cluster, running, host);
+    const { run: continued, drained, shortage } = takeDownGently(cluster, running, host);
     running = continued;
-    updates.push(bringHostBack(cluster, running, host, departure, update_ms));
+    updates.push({ ...bringHostBack(cluster, running, host, drained, update_ms), shortage });
   }
   const run = running.finish();
   const breakdowns = breakdownsIn(cluster, run, updates);
@@ -158,6 +234,7 @@ export function* planMaintenance(
   const interrupted = interruptionsIn(cluster, simulator.evaluate(run, []), updates, reasonOf);
 
   const secondFailures = new SecondFailures(simulator, run);
+  const saves = savePeriodsIn(cluster, run);
   const steps: MaintenanceStep[] = [];
   for (const update of updates) {
     const work = secondFailures.risksOf(update, waitingFor(update, cluster, run, reasonOf));
@@ -166,7 +243,12 @@ export function* planMaintenance(
       yield { done: hosts.length + steps.length, total };
       next = work.next();
     } while (!next.done);
-    steps.push({ ...update, ...next.value });
+    steps.push({
+      ...update,
+      ...next.value,
+      savingInDrain: savingBetween(saves, update.from_ms, update.drained_ms),
+      savingInReturn: savingBetween(saves, update.resumed_ms, update.returned_ms),
+    });
   }
 
   const downAtRest = lossesOf(simulator.atRest);

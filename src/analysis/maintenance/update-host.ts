@@ -7,10 +7,13 @@ import { machinesOf } from '../../model/owners';
 import { hasAvailabilityGroup, storagesOf } from '../../model/replicas';
 import { hasDevices } from '../../model/ties';
 import type { TimedAction } from '../../run/input';
+import { candidatesOf } from '../../run/placements';
 import type { ClusterState } from '../../run/state';
 import { replicaSubject } from '../../run/subjects';
 import type { TraceEvent } from '../../run/trace';
 import type { StepwiseRun } from '../../simulation/simulate';
+import { freeMemoryIn, groupMemoryMb } from '../placement/snapshot';
+import type { MemoryMove } from './memory-moves';
 
 /** A virtual machine that leaves a host before the host is updated. */
 export interface MaintenanceMove {
@@ -51,6 +54,10 @@ export interface HostUpdate {
   readonly stuckRoles: readonly string[];
   /** The stuck virtual machines that the cluster moves when the host shuts down. */
   readonly atShutdown: readonly MaintenanceMove[];
+  /** The same for stuck roles. */
+  readonly rolesAtShutdown: readonly GroupMove[];
+  /** The groups of stuck virtual machines that a node could have taken with more free memory. */
+  readonly lackingMemory: readonly Group[];
   /** Stuck virtual machines and roles that are off until the host is back. */
   readonly off: readonly string[];
   /** Groups that the cluster stops to free memory for others. */
@@ -59,6 +66,10 @@ export interface HostUpdate {
   readonly stoppedFirst: readonly Group[];
   /** Groups that are moved live one by one, and back later, on releases that cannot drain a node. */
   readonly movedFirst: readonly GroupMove[];
+  /** Live moves before the drain, which would not find memory for all groups. */
+  readonly memoryMoves: readonly MemoryMove[];
+  /** The moves that undo them when the host is back. */
+  readonly movesBack: readonly MemoryMove[];
   /** Whether it is resumed with failback. It is not if its storage has an outdated copy of a disk. */
   readonly failsBack: boolean;
 }
@@ -100,6 +111,10 @@ function ownerOf(state: ClusterState, { name }: Group): string {
   return String(state.get('group', name, 'owner') ?? '');
 }
 
+function hasLeft(state: ClusterState, group: Group, host: ClusterNode): boolean {
+  return !['', host.name].includes(ownerOf(state, group));
+}
+
 function isOnline(state: ClusterState, machine: string): boolean {
   return state.get('resource', machine, 'state') === 'online';
 }
@@ -114,6 +129,25 @@ function moveOneByOne(run: StepwiseRun, groups: readonly Group[], target?: Clust
   });
 }
 
+/** Performs live moves one after the other, unless the load balancer has made them needless or impossible. Returns those that were made. */
+function performMoves(cluster: Cluster, run: StepwiseRun, moves: readonly MemoryMove[]): readonly MemoryMove[] {
+  return moves.filter(({ group, from, to }) => {
+    const freeMb = freeMemoryIn(cluster, run.state).find(({ node }) => node === to)?.mb ?? 0;
+    const isDue = ownerOf(run.state, group) === from.name && freeMb >= groupMemoryMb(group);
+    return isDue && moveOneByOne(run, [group], to).length > 0;
+  });
+}
+
+/** Checks whether a node was refused for a group because of its memory. */
+function lacksMemory(events: readonly TraceEvent[], { name }: Group): boolean {
+  return events.some(
+    (event) =>
+      event.kind === 'placement' &&
+      event.subject.name === name &&
+      candidatesOf(event).some(({ rejected_by }) => rejected_by === 'memory'),
+  );
+}
+
 /** Returns the groups that were preempted by others. */
 function preemptedIn({ groups }: Cluster, events: readonly TraceEvent[]): readonly Group[] {
   const preempting = new Map<number | null, string>();
@@ -125,7 +159,7 @@ function preemptedIn({ groups }: Cluster, events: readonly TraceEvent[]): readon
   return [...names].flatMap((name) => groups.get(name.toLowerCase()) ?? []);
 }
 
-/** Returns the moves of those virtual machines that now run on another host. */
+/** Returns the moves of those virtual machines that now run on another host, or are starting there. */
 function movesOf(
   { groups, virtualMachines }: Cluster,
   state: ClusterState,
@@ -146,12 +180,22 @@ function movesOf(
   return machines.flatMap((machine): readonly MaintenanceMove[] => {
     const element = virtualMachines.get(machine.toLowerCase());
     const group = groups.get(element?.group);
-    const to = group && ownerOf(state, group);
-    if (!group || !to || to === host.name || !isOnline(state, machine)) return [];
-    const ms = offline.get(machine);
+    if (!group || !hasLeft(state, group, host)) return [];
+    const isStarting = !isOnline(state, machine);
+    if (isStarting && state.get('group', group.name, 'state') !== 'pending') return [];
+    const ms = isStarting ? 0 : offline.get(machine);
     const stops = element && hasDevices(element) ? 'restarted' : 'saved';
+    const to = ownerOf(state, group);
     return [{ machine, to, mode: ms === undefined ? 'live' : stops, ms: ms ?? live.get(group.name) ?? 0 }];
   });
+}
+
+/** Returns the time from the first stop of a virtual machine until it is online again, or until the last event. */
+function firstOutage(events: readonly TraceEvent[], machine: string): number {
+  const own = events.filter(({ kind, subject }) => kind === 'resource' && subject.name === machine);
+  const from_ms = own.find(({ from }) => from === 'online')?.time_ms ?? 0;
+  const end = own.find(({ to, time_ms }) => to === 'online' && time_ms > from_ms) ?? events.at(-1);
+  return (end?.time_ms ?? from_ms) - from_ms;
 }
 
 /** Waits until none of these groups is starting or stopping. */
@@ -207,7 +251,15 @@ function drain(cluster: Cluster, run: StepwiseRun, host: ClusterNode, own: reado
 /** The state of a host when it is off. */
 export type DrainedHost = Omit<
   HostUpdate,
-  'started_ms' | 'resumed_ms' | 'returned_ms' | 'to_ms' | 'atShutdown' | 'off' | 'failsBack'
+  | 'started_ms'
+  | 'resumed_ms'
+  | 'returned_ms'
+  | 'to_ms'
+  | 'atShutdown'
+  | 'rolesAtShutdown'
+  | 'off'
+  | 'movesBack'
+  | 'failsBack'
 >;
 
 /** Drains a host and shuts it down. */
@@ -216,6 +268,7 @@ export function takeHostDown(
   run: StepwiseRun,
   host: ClusterNode,
   stoppedFirst: readonly Group[],
+  proposed: readonly MemoryMove[] = [],
 ): DrainedHost {
   const { state } = run;
   const from_ms = nextActionTime(run);
@@ -236,20 +289,26 @@ export function takeHostDown(
     .map(({ name }) => name);
 
   const failovers = failOverDatabases(run, roles);
+  const memoryMoves = performMoves(cluster, run, proposed);
   const movedFirst = drain(cluster, run, host, own);
   const moveOf = (group: Group): GroupMove => ({ group: group.name, to: ownerOf(state, group) });
-  const moves = movesOf(cluster, state, run.events.slice(firstEvent), host, machines);
+  const events = run.events.slice(firstEvent);
+  const moves = movesOf(cluster, state, events, host, machines).filter(({ machine }) => isOnline(state, machine));
   const moved = new Set(moves.map(({ machine }) => machine));
   // A virtual machine can start on the host during its drain, if it found no memory elsewhere at the start of the run.
-  const left = machineNames(cluster.groups.all.filter((group) => ownerOf(state, group) === host.name));
-  const startedMeanwhile = left.filter((name) => isOnline(state, name) && !machines.includes(name));
+  const left = cluster.groups.all.filter((group) => ownerOf(state, group) === host.name);
+  const startedMeanwhile = machineNames(left).filter((name) => isOnline(state, name) && !machines.includes(name));
   const movedRoles = roles.filter((role) => isRoleOnline(role) && ownerOf(state, role) !== host.name);
+  const stuck = [...machines.filter((name) => !moved.has(name)), ...startedMeanwhile, ...unclustered];
+  const isStuck = (group: Group): boolean => machineNames([group]).some((name) => stuck.includes(name));
   const drained = {
     moves,
+    memoryMoves,
     roleMoves: movedRoles.map(moveOf),
     failovers: failovers.map(moveOf),
     movedFirst: movedFirst.map(moveOf),
-    stuck: [...machines.filter((name) => !moved.has(name)), ...startedMeanwhile, ...unclustered],
+    stuck,
+    lackingMemory: left.filter((group) => isStuck(group) && lacksMemory(events, group)),
     stuckRoles: roles.filter((role) => !movedRoles.includes(role)).map(({ name }) => name),
   };
 
@@ -272,7 +331,7 @@ export function bringHostBack(
   departure: DrainedHost,
   update_ms: number,
 ): HostUpdate {
-  const { from_ms, drained_ms, stuck, stuckRoles, stoppedFirst, movedFirst } = departure;
+  const { from_ms, drained_ms, stuck, stuckRoles, stoppedFirst, movedFirst, memoryMoves } = departure;
   const { state } = run;
   const eventsOfStep = (): readonly TraceEvent[] =>
     run.events.slice(run.events.findLastIndex(({ time_ms }) => time_ms < from_ms) + 1);
@@ -281,10 +340,16 @@ export function bringHostBack(
   const resumed_ms = drained_ms + Math.max(roundUp(update_ms), boot_ms + 2 * second_ms);
   const started_ms = resumed_ms - boot_ms;
   run.runUntil(started_ms - 1);
-  const atShutdown = movesOf(cluster, state, eventsOfStep(), host, stuck);
+  const leaving = movesOf(cluster, state, eventsOfStep(), host, stuck);
+  const starting = leaving.filter(({ machine }) => !isOnline(state, machine));
+  const rolesAtShutdown = stuckRoles
+    .flatMap((role) => cluster.groups.get(role.toLowerCase()) ?? [])
+    .filter((role) => ['online', 'pending'].includes(String(state.get('group', role.name, 'state'))))
+    .filter((role) => hasLeft(state, role, host))
+    .map((role) => ({ group: role.name, to: ownerOf(state, role) }));
   const off = [
-    ...stuck.filter((name) => !atShutdown.some(({ machine }) => machine === name)),
-    ...stuckRoles.filter((name) => state.get('group', name, 'state') !== 'online'),
+    ...stuck.filter((name) => !leaving.some(({ machine }) => machine === name)),
+    ...stuckRoles.filter((name) => !rolesAtShutdown.some(({ group }) => group === name)),
   ];
 
   const name = writeName(host.name);
@@ -296,6 +361,11 @@ export function bringHostBack(
   run.wait();
   const returning = movedFirst.flatMap(({ group }) => cluster.groups.get(group.toLowerCase()) ?? []);
   moveOneByOne(run, returning, host);
+  const movesBack = performMoves(
+    cluster,
+    run,
+    memoryMoves.map(({ group, from, to }) => ({ group, from: to, to: from })).reverse(),
+  );
   if (stoppedFirst.length > 0) {
     perform(
       run,
@@ -308,6 +378,11 @@ export function bringHostBack(
   const lastMove = run.events.findLast((event) => !isAboutCopies(event));
   const hasRepair = run.events.at(-1) !== lastMove;
   const returned_ms = hasRepair ? Math.max(resumed_ms, roundUp(lastMove?.time_ms ?? 0)) : to_ms;
-  const preempted = preemptedIn(cluster, eventsOfStep());
-  return { ...departure, started_ms, resumed_ms, returned_ms, to_ms, atShutdown, off, preempted, failsBack };
+  const events = eventsOfStep();
+  const preempted = preemptedIn(cluster, events);
+  const atShutdown = leaving.map((move) =>
+    starting.includes(move) ? { ...move, ms: firstOutage(events, move.machine) } : move,
+  );
+  const times = { started_ms, resumed_ms, returned_ms, to_ms };
+  return { ...departure, ...times, atShutdown, rolesAtShutdown, off, preempted, failsBack, movesBack };
 }

@@ -9,7 +9,7 @@ import {
 import { machineNames, type MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { maintenanceChecklist } from '../../interchange/export/checklist';
 import { maintenanceScenario } from '../../interchange/export/maintenance';
-import { describeImpossible, describeObstacles } from '../../presentation/maintenance/sentences';
+import { describeImpossible, describeWarnings } from '../../presentation/maintenance/advice';
 import { maintenanceText } from '../../presentation/maintenance/text';
 import { printedOutcome, formatJson, type CommandOutcome, type MaintenanceCall, type OnProgress } from '../call';
 import { readSource, readToRun, refuseInputAsOutput } from '../io/read';
@@ -35,6 +35,7 @@ function stepReport(step: MaintenanceStep): object {
     moved_at_shutdown: step.atShutdown.map(moveReport),
     preempted: machineNames(step.preempted),
     stopped_first: step.stoppedFirst.map(({ name }) => name),
+    moved_first: step.memoryMoves.map(({ group, from, to }) => ({ group: group.name, from: from.name, to: to.name })),
     reserve: risk === undefined,
     risk: risk ? { host: risk.host, vms: risk.machines, groups: risk.groups, why: risk.why } : null,
   };
@@ -82,7 +83,7 @@ export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onP
     json: () => formatJson(report(plan)),
     text: () => withDesignErrors(maintenanceText(cluster, plan), design),
     scenario: () => maintenanceScenario(cluster, plan),
-    powershell: () => maintenanceChecklist(cluster, plan, describeObstacles(plan)),
+    powershell: () => maintenanceChecklist(cluster, plan, describeWarnings(plan)),
   };
   const content = texts[call.format]();
   if (call.output === undefined)

@@ -1,4 +1,5 @@
 /** A maintenance plan as a PowerShell script that does the actions of its run, and waits for the administrator between them. */
+import type { MemoryMove } from '../../analysis/maintenance/memory-moves';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import type { Version } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
@@ -37,6 +38,12 @@ function block(head: string, lines: readonly string[]): readonly string[] {
 
 function moveCommand(group: string, to: string): string {
   return `Move-ClusterVirtualMachineRole -Name ${literal(group)} -Node ${literal(to)} | Out-Host`;
+}
+
+/** The group may be there already, if the checklist is started again or the load balancer has moved it. */
+function memoryMoveCommand({ group, to }: MemoryMove): string {
+  const owner = `(Get-ClusterGroup | Where-Object Name -eq ${literal(group.name)}).OwnerNode`;
+  return `if ([string] ${owner} -ne ${literal(to.name)}) { ${moveCommand(group.name, to.name)} }`;
 }
 
 /** The planned new primaries by availability group, as an argument. */
@@ -79,6 +86,10 @@ function takeDownCommands(cluster: Cluster, step: MaintenanceStep): readonly str
     ...(stoppedFirst.length > 0 ? ['# This frees memory for the drain:'] : []),
     ...stoppedFirst.map((group) => `Stop-ClusterGroup -Name ${literal(group.name)} | Out-Host`),
     '$roles = @(Get-OnlineRole)',
+    ...(step.memoryMoves.length > 0
+      ? ['# Without these live moves, the drain does not find memory for all roles:']
+      : []),
+    ...step.memoryMoves.map(memoryMoveCommand),
     ...movedFirst.map(({ group, to }) => moveCommand(group, to)),
     ...(cluster.profile.drains ? drain : [`Stop-ClusterNode -Name ${name} | Out-Host`]),
     ...storageMode(cluster, host, 'Enable'),
@@ -102,6 +113,7 @@ function bringBackCommands(cluster: Cluster, step: MaintenanceStep): readonly st
     ...movedFirst.map(({ group }) => moveCommand(group, host)),
     ...stoppedFirst.map((group) => `Start-ClusterGroup -Name ${literal(group.name)} | Out-Host`),
     'Wait-Role $roles',
+    ...step.movesBack.map(memoryMoveCommand),
     ...(staying ? [`Read-Answer ${literal(`Check that these run again: ${staying}.`)} 'done' | Out-Null`] : []),
     'Wait-Check { Get-Problem } -Seconds 60',
   ];
@@ -119,17 +131,18 @@ function hostCommands(cluster: Cluster, step: MaintenanceStep): readonly string[
   ];
 }
 
+/** Says that a plan is not possible, without a period. Other plans than the simulated one may avoid the outage. */
+export function outageHeadline({ isCutOff }: Maintenance): string {
+  return `This plan ${isCutOff ? 'may have' : 'has'} an outage`;
+}
+
 /** The commands before the first host. They change nothing. */
-function openingCommands(
-  cluster: Cluster,
-  steps: readonly MaintenanceStep[],
-  obstacles: readonly string[],
-): readonly string[] {
-  const withoutPartner = [...new Set(steps.flatMap((step) => stuckAvailabilityGroups(cluster, step)))].join(', ');
+function openingCommands(cluster: Cluster, plan: Maintenance, obstacles: readonly string[]): readonly string[] {
+  const withoutPartner = [...new Set(plan.steps.flatMap((step) => stuckAvailabilityGroups(cluster, step)))].join(', ');
   const advice = `No synchronous replica can take over ${withoutPartner}, and this checklist never drains a primary. Make a replica on another node synchronous first.`;
   const units = scaleUnitsOf(cluster)?.split(' ')[0];
   const needed = units === undefined ? [] : [units, 'Enable-StorageMaintenanceMode', 'Disable-StorageMaintenanceMode'];
-  const outage = `This plan is not possible without an outage. ${obstacles.join('. ')}.`;
+  const outage = `${outageHeadline(plan)}. ${obstacles.join('. ')}.`;
   return [
     ...firstCommands(cluster.version),
     // Cmdlets that are written as functions, such as those for storage, do not see the preference of a script.
@@ -146,13 +159,13 @@ const stopped =
   'The checklist has stopped, and a node may still be drained. Remove the cause and start it again: skip the nodes that are done, and resume that node.';
 
 /**
- * Writes a maintenance plan as the text of a script file. `obstacles`: why the plan is not possible.
+ * Writes a maintenance plan as the text of a script file. `obstacles`: why the plan is not possible, and what to do.
  * The script is one statement: if it is pasted, no line can answer a question or run after an error.
  */
-export function maintenanceChecklist(cluster: Cluster, { steps }: Maintenance, obstacles: readonly string[]): string {
+export function maintenanceChecklist(cluster: Cluster, plan: Maintenance, obstacles: readonly string[]): string {
   const commands = [
-    ...openingCommands(cluster, steps, obstacles),
-    ...steps.flatMap((step) => hostCommands(cluster, step)),
+    ...openingCommands(cluster, plan, obstacles),
+    ...plan.steps.flatMap((step) => hostCommands(cluster, step)),
     '',
     'Wait-Synchronization',
     "Write-Host 'This is the end of the checklist.'",
@@ -160,7 +173,7 @@ export function maintenanceChecklist(cluster: Cluster, { steps }: Maintenance, o
   return scriptText([
     `# Maintenance of ${commentText(cluster.name)}. Run or paste all of this in Windows PowerShell, as administrator on a node of the cluster.`,
     '# It asks before each drain and waits for each update. It stops at the first error, and if nobody answers.',
-    ...(obstacles.length > 0 ? ['# WARNING: this plan is not possible without an outage.'] : []),
+    ...(obstacles.length > 0 ? [`# WARNING: ${outageHeadline(plan)}.`] : []),
     ...obstacles.map((obstacle) => `# ${commentText(obstacle)}.`),
     ...block('&', [
       ...block('$steps =', commands),

@@ -3,10 +3,12 @@ import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
 import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import { machineNames } from '../../analysis/maintenance/update-host';
 import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
+import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/maintenance';
 import { countOf, formatList, paragraph } from '../../util/text';
+import { describeAdvice } from './advice';
 import {
   catchUpLabel,
   describeDisplaced,
@@ -14,7 +16,9 @@ import {
   describeObstacles,
   describeOrder,
   describeMaintenanceTimes,
+  describeMoves,
   describeRisk,
+  describeSaving,
   formatInterruption,
   formatLiveRate,
   formatMoved,
@@ -55,6 +59,19 @@ function span(start: string, from_ms: number, to_ms: number): string {
   return `${day !== undefined && to.endsWith(day) ? time : from} to ${to}`;
 }
 
+/** Says which roles return to a node that is back. */
+function returningRoles({ profile }: Cluster, step: MaintenanceStep): string {
+  if (!(profile.drains && step.failsBack) && step.movedFirst.length === 0)
+    return 'to the cluster; the roles stay where they are';
+  const others = [step.stuck, step.stuckRoles, step.stoppedFirst, step.preempted].flat();
+  return others.length === 0 ? 'the same roles' : 'what was drained or is off';
+}
+
+/** Adds the time for saving and restoring to what a part of a step does. */
+function withSaving(text: string, saving: MaintenanceStep['savingInDrain']): string {
+  return saving ? `${text}; ${describeSaving(saving)}` : text;
+}
+
 /** Says what the times of a step consist of. */
 function stepTimes(
   cluster: Cluster,
@@ -82,17 +99,24 @@ function stepTimes(
     ...named('Saved and restored on another node', saved),
     ...named('Shut down and started on another node', movedAs('restarted')),
     ...named('Off until the node is back', step.off),
-    ...(saved.length > 0 ? [savedRate] : []),
+    ...(step.savingInDrain ? [savedRate] : []),
   ];
   const boot = cluster.nodes.get(host.toLowerCase())?.values.boot_time ?? 0;
   const moveBack = (cluster.profile.drains && step.failsBack) || movedFirst.length > 0;
-  const whyBack = moveBack ? `The same roles move back over ${speed}.` : 'The node joins the cluster again.';
+  const whyBack = paragraph(
+    moveBack && moves.length + step.roleMoves.length > 0
+      ? `The drained roles move back over ${speed}.`
+      : 'The node joins the cluster again.',
+    step.savingInReturn && savedRate,
+  );
   return {
     drain: {
       text: formatSeconds(drained_ms - from_ms),
       why:
         whyDrain.join(' ') ||
-        (step.roleMoves.length > 0 ? 'Its roles move to other nodes.' : 'No role has to leave the node.'),
+        (step.roleMoves.length + step.rolesAtShutdown.length > 0
+          ? 'Its roles move to other nodes.'
+          : 'No running role has to leave the node.'),
     },
     update: {
       text: formatSeconds(resumed_ms - drained_ms),
@@ -124,7 +148,8 @@ function riskOf(
 }
 
 function stepView(cluster: Cluster, plan: Maintenance, start: string, step: MaintenanceStep): MaintenanceStepView {
-  const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, roleMoves } = step;
+  const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms } = step;
+  const roleMoves = [...step.roleMoves, ...step.rolesAtShutdown];
   const moves = [...step.moves, ...step.atShutdown];
   const load = [
     ...(moves.length > 0 ? [countOf(moves.length, 'VM'), formatMoved(cluster, moves)] : []),
@@ -141,7 +166,10 @@ function stepView(cluster: Cluster, plan: Maintenance, start: string, step: Main
     preempted: namesOf(machineNames(step.preempted)),
     stuck: namesOf(step.off),
     when: span(start, from_ms, to_ms),
-    load: load.join(', ') || 'nothing moves',
+    load: withSaving(load.join(', ') || 'no running role moves', step.savingInDrain),
+    returning: withSaving(returningRoles(cluster, step), step.savingInReturn),
+    moveFirst: describeMoves(step.memoryMoves) || null,
+    moveBack: describeMoves(step.movesBack) || null,
     ...stepTimes(cluster, step),
     targets: movesByTarget(plan, moves, roleMoves).map(({ host: target, services }) => ({
       host: target,
@@ -171,7 +199,7 @@ function maintenanceVerdict(plan: Maintenance, start: string): PageVerdictView {
   if (!isPossible)
     return {
       state: 'failed',
-      title: 'Not possible without an outage',
+      title: outageHeadline(plan),
       detail: `${describeObstacles(plan)[0] ?? ''}.`,
     };
   const nodes =
@@ -214,13 +242,13 @@ export function maintenanceView(
     about: `${cluster.name}, ${countOf(steps.length, 'node')}`,
     verdict: maintenanceVerdict(plan, start),
     why: reasonOf(cluster, plan),
+    advice: plan.isPossible ? null : `${describeAdvice(plan).join('. ')}.`,
     displaced: describeDisplaced(plan) ?? null,
     catchUp: catchUpLabel(cluster, 'repair'),
     assumptions: maintenanceAssumptions(cluster, plan),
     updateMinutes,
     speed: migrationSpeed(cluster) / megabitsPerGigabit,
     start,
-    returns: cluster.profile.drains || steps.some(({ movedFirst }) => movedFirst.length > 0),
     order: describeOrder(plan) ?? null,
     left: cluster.nodes.all.map(({ name }) => name).filter((name) => !steps.some(({ host }) => host === name)),
     steps: steps.map((step) => stepView(cluster, plan, start, step)),

@@ -5,6 +5,8 @@ import type { DownReason } from '../../analysis/failures/reasons';
 import type { Service, ServiceKind } from '../../analysis/failures/services';
 import type { PlannedOutage, InterruptionReason } from '../../analysis/maintenance/interruptions';
 import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
+import type { MemoryMove } from '../../analysis/maintenance/memory-moves';
+import type { Saving } from '../../analysis/maintenance/saving';
 import type { SecondFailureRisk } from '../../analysis/maintenance/second-failure';
 import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { fabricBlocks } from '../../language/schema/fabric';
@@ -80,11 +82,6 @@ export function describeObstacles({
     ),
     ...(isCutOff ? ['The plan has too many events to be simulated to its end'] : []),
   ];
-}
-
-/** Says that a plan is not possible, and why. */
-export function describeImpossible(plan: Maintenance): string {
-  return `This plan is not possible without an outage. ${describeObstacles(plan).join('. ')}.`;
 }
 
 /** Interruptions with one explanation. */
@@ -244,6 +241,23 @@ export function formatLiveRate(cluster: Cluster): string {
 
 export const savedRate = `Saving and restoring take ${formatRate(timings.saveRate / 2)}, unless offline_action or offline_time is set.`;
 
+/** Returns `saving A and restoring B take 3 min`. */
+export function describeSaving({ saved, restored, ms }: Saving): string {
+  const isSame = saved.length === restored.length && saved.every((name) => restored.includes(name));
+  const parts = isSame
+    ? ['saving', `restoring ${formatSome(saved)}`]
+    : [
+        ...(saved.length > 0 ? [`saving ${formatSome(saved)}`] : []),
+        ...(restored.length > 0 ? [`restoring ${formatSome(restored)}`] : []),
+      ];
+  return `${formatList(parts)} ${parts.length === 1 ? 'takes' : 'take'} ${formatSeconds(ms)}`;
+}
+
+/** Returns `A from HV-02 to HV-01, then B from HV-03 to HV-02`. */
+export function describeMoves(moves: readonly MemoryMove[]): string {
+  return moves.map(({ group, from, to }) => `${group.name} from ${from.name} to ${to.name}`).join(', then ');
+}
+
 /** Lists the rates behind the times of a plan, as far as it uses them. */
 export function maintenanceAssumptions(cluster: Cluster, { steps }: Maintenance): readonly Assumption[] {
   const modes = new Set(steps.flatMap(({ moves, atShutdown }) => [...moves, ...atShutdown]).map(({ mode }) => mode));
@@ -253,7 +267,7 @@ export function maintenanceAssumptions(cluster: Cluster, { steps }: Maintenance)
     ),
     advice: 'Set speed in a network block to change this.',
   };
-  const isSaved = modes.has('saved') || steps.some(({ stuck }) => stuck.length > 0);
+  const isSaved = steps.some(({ savingInDrain, savingInReturn }) => savingInDrain ?? savingInReturn);
   return [
     ...(modes.has('live') ? [live] : []),
     ...(isSaved ? [assumed(savedRate)] : []),

@@ -1,9 +1,11 @@
 /** The text of `hacluster maintenance`: the verdict, the steps, the interruptions and the assumptions. */
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import { machineNames, type MaintenanceMove } from '../../analysis/maintenance/update-host';
+import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
 import { capitalised, formatCount, formatList } from '../../util/text';
 import { assumptionLines } from '../assumptions';
+import { describeAdvice } from './advice';
 import {
   catchUpLabel,
   describeDisplaced,
@@ -12,7 +14,9 @@ import {
   describeLeftOut,
   describeOrder,
   describeMaintenanceTimes,
+  describeMoves,
   describeRisk,
+  describeSaving,
   formatInterruption,
   formatMoved,
   formatSeconds,
@@ -47,12 +51,20 @@ function loadText(cluster: Cluster, moves: readonly MaintenanceMove[]): string {
 type Line = string | false | undefined;
 
 /** Returns what a drain moves: `2 virtual machines (8 GB live) and 1 other role`. */
-function drainText(cluster: Cluster, { moves, roleMoves, stuck }: MaintenanceStep): string {
-  const machines =
-    moves.length > 0 ? [`${formatCount(moves.length, 'virtual machine')}${loadText(cluster, moves)}`] : [];
-  const roles = roleMoves.length > 0 ? [formatCount(roleMoves.length, moves.length > 0 ? 'other role' : 'role')] : [];
-  const waits = stuck.length > 0 ? '; the node waits until its virtual machines have stopped' : '';
-  return formatList([...machines, ...roles]) || `nothing moves${waits}`;
+function drainText(cluster: Cluster, step: MaintenanceStep): string {
+  const count = (moves: readonly MaintenanceMove[], roles: MaintenanceStep['roleMoves']): string =>
+    formatList([
+      ...(moves.length > 0 ? [`${formatCount(moves.length, 'virtual machine')}${loadText(cluster, moves)}`] : []),
+      ...(roles.length > 0 ? [formatCount(roles.length, moves.length > 0 ? 'other role' : 'role')] : []),
+    ]);
+  const late = count(step.atShutdown, step.rolesAtShutdown);
+  const parts = [count(step.moves, step.roleMoves), late && `${late} only when the node shuts down`].filter(Boolean);
+  const waits = step.stuck.length > 0 ? '; the node waits until its virtual machines have stopped' : '';
+  return parts.join('; ') || `no running role moves${waits}`;
+}
+
+function savingLine(saving: MaintenanceStep['savingInDrain']): Line {
+  return saving && `    ${capitalised(describeSaving(saving))} of this time.`;
 }
 
 function stepLines(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): readonly Line[] {
@@ -65,15 +77,21 @@ function stepLines(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): 
     `  Drain, ${formatSeconds(drained_ms - from_ms)}: ${drainText(cluster, step)}`,
     stoppedFirst.length > 0 && `    Stop first, to free memory: ${formatList(stoppedFirst)}`,
     ...step.failovers.map(({ group, to }) => `    Fail over ${group} to ${to} first, in SQL Server`),
+    step.memoryMoves.length > 0 && `    Move live first, so that all find memory: ${describeMoves(step.memoryMoves)}`,
     ...movesByTarget(plan, moves, roleMoves).map((target) => targetLine(target)),
-    ...movesByTarget(plan, step.atShutdown, []).map((target) => targetLine(target, ` when ${host} shuts down`)),
-    preempted.length > 0 && `    Stopped to free memory for that: ${formatList(preempted)}`,
+    ...movesByTarget(plan, step.atShutdown, step.rolesAtShutdown).map((target) =>
+      targetLine(target, ` when ${host} shuts down`),
+    ),
+    preempted.length > 0 && `    Stopped to free memory for others: ${formatList(preempted)}`,
     off.length > 0 && `    No other node can run ${formatList(off)}: off while ${host} restarts.`,
+    savingLine(step.savingInDrain),
     `  Update and restart, ${formatSeconds(resumed_ms - drained_ms)}`,
     broken.length === 0 && riskLine(step.risk),
     ...broken.map(({ text }) => `    ${text}.`),
     returned_ms > resumed_ms &&
       `  ${returns ? 'Return of the roles' : 'Return to the cluster'}, ${formatSeconds(returned_ms - resumed_ms)}`,
+    step.movesBack.length > 0 && `    Move back live: ${describeMoves(step.movesBack)}`,
+    savingLine(step.savingInReturn),
     to_ms > returned_ms &&
       `  ${capitalised(catchUpLabel(cluster, 'storage repair'))}, ${formatSeconds(to_ms - returned_ms)}: no other node can restart before its end`,
     to_ms > returned_ms && riskLine(step.repairRisk),
@@ -96,9 +114,12 @@ function verdictLines(plan: Maintenance): readonly Line[] {
   const [obstacle = '', ...others] = describeObstacles(plan);
   if (!isPossible)
     return [
-      'This plan is not possible without an outage.',
+      `${outageHeadline(plan)}.`,
       `${obstacle}.`,
       ...(others.length > 0 ? ['', 'Also:', ...others.map((one) => `  ${one}.`)] : []),
+      '',
+      'What to do:',
+      ...describeAdvice(plan).map((one) => `  ${one}.`),
     ];
   if (steps.length === 0) return ['No node is up, so there is nothing to plan.'];
   const nodes =

@@ -9,13 +9,9 @@ import { maintenanceScenario } from '../../interchange/export/maintenance';
 import { writeSpeed } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { readDesign, type Design } from '../../model/design';
+import { describeWarnings } from '../../presentation/maintenance/advice';
 import { maintenanceView } from '../../presentation/maintenance/plan';
-import {
-  megabitsPerGigabit,
-  describeObstacles,
-  isSavedForPriority,
-  migrationSpeed,
-} from '../../presentation/maintenance/sentences';
+import { megabitsPerGigabit, isSavedForPriority, migrationSpeed } from '../../presentation/maintenance/sentences';
 import { formatAction } from '../../presentation/verdict';
 import type { MaintenanceView, MaintenanceAction, MaintenanceValues } from '../../protocol/maintenance';
 import { placedEdits } from '../lsp/edits';
@@ -118,7 +114,7 @@ export const maintenanceActions: PlanActions<MaintenanceAction, MaintenancePlann
   },
   *saveChecklist(planner, { values }) {
     const { design, plan } = yield* planner.plan(values, values.speed);
-    const text = maintenanceChecklist(design.cluster, plan, describeObstacles(plan));
+    const text = maintenanceChecklist(design.cluster, plan, describeWarnings(plan));
     return { kind: 'save', text, label: 'PowerShell', suffix: '-maintenance.ps1' };
   },
 };

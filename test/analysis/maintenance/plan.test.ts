@@ -4,7 +4,7 @@ import { describeRisk } from '../../../src/presentation/maintenance/sentences';
 import { runToEnd } from '../../../src/util/slices';
 import { headOf, machineGroup, nodeName } from '../../simulation/support';
 import { clusterOf } from '../../support/design';
-import { smallDesign } from '../small-design';
+import { smallDesign, splitMemory } from '../small-design';
 
 const update_ms = 1_200_000;
 
@@ -315,18 +315,66 @@ group VM { owner = H1  virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorag
       ['VM storage'],
     ],
     ['one does not come back', apart, false, ['V1 stuck, stays down: affinity', 'V2 stuck', 'V3 stuck']],
-    [
-      'the load balancer takes the memory for a later drain',
-      smallDesign(4, ['40@H1', '16@H1', '16@H2', '8@H3', '48@H4', '4@H4']),
-      false,
-      ['V5 stuck'],
-    ],
   ])('says whether it is possible, and why services are interrupted: %s', (_, text, isPossible, reasons) => {
     const plan = runToEnd(planMaintenance(clusterOf(text), { order: undefined, update_ms }));
     const found = plan.interrupted.map(
       ({ service, why, staysDown }) => `${service.name} ${why}${staysDown ? `, stays down: ${staysDown}` : ''}`,
     );
     expect([plan.isPossible, found]).toEqual([isPossible, reasons]);
+  });
+
+  const split = smallDesign(3, splitMemory);
+  const withSetting = (text: string, machine: string, setting: string): string =>
+    text.replace(`virtual_machine ${machine} {`, `virtual_machine ${machine} { ${setting} `);
+
+  it.each<readonly [string, string, readonly string[], readonly string[]]>([
+    ['nothing if the drain finds memory', smallDesign(3, ['20@H1', '20@H2', '20@H3']), [], []],
+    ['another one away from the target', split, ['V3 H3', 'V1 H2'], []],
+    [
+      'the same instead of stopping one of lower priority',
+      split.replace('owner = H1', 'owner = H1  priority = high'),
+      ['V3 H3', 'V1 H2'],
+      [],
+    ],
+    [
+      'the largest before those that would take its memory',
+      smallDesign(3, ['10@H1', '36@H1', '20@H2', '44@H3']).replace('owner = H1', 'owner = H1  priority = high'),
+      ['V2 H2'],
+      [],
+    ],
+    ['none that may not run elsewhere', withSetting(split, 'V3', 'possible_owners = [H2]'), ['V2 H3', 'V1 H2'], []],
+    [
+      'none to a node with a role of its anti-affinity class',
+      split.replaceAll(/group V[34] \{/g, '$& anti_affinity_class_names = ["A"] '),
+      ['V2 H3', 'V1 H2'],
+      [],
+    ],
+    [
+      'what helps, although another one stays',
+      withSetting(smallDesign(3, [...splitMemory, '4@H1']), 'V5', 'possible_owners = [H1]'),
+      ['V3 H3', 'V1 H2'],
+      ['V5'],
+    ],
+    ['nothing if no move helps', smallDesign(3, ['40@H1', '36@H2', '36@H3']), [], ['V1']],
+    [
+      'nothing if the simulation refuses the move',
+      split
+        .replace('H3 { memory', 'H3 { processor_generation = "New"  memory')
+        .replaceAll(/(H[12]) \{ memory/g, '$1 { processor_generation = "Old"  memory'),
+      [],
+      ['V1'],
+    ],
+  ])('moves live before a drain: %s', (_, text, moves, interrupted) => {
+    const plan = runToEnd(planMaintenance(clusterOf(text), { order: ['H1'], update_ms: 600_000 }));
+    expect(plan.steps[0]?.memoryMoves.map(({ group, to }) => `${group.name} ${to.name}`)).toEqual(moves);
+    expect(plan.interrupted.map(({ service }) => service.name)).toEqual(interrupted);
+    expect([plan.isPossible, plan.displaced]).toEqual([interrupted.length === 0, []]);
+  });
+
+  it('sees that the load balancer takes the memory for a later drain, and frees it', () => {
+    const text = smallDesign(4, ['40@H1', '16@H1', '16@H2', '8@H3', '48@H4', '4@H4']);
+    const { steps, isPossible } = runToEnd(planMaintenance(clusterOf(text), { order: undefined, update_ms }));
+    expect([isPossible, steps.at(-1)?.memoryMoves.at(-1)?.group.name]).toEqual([true, 'V5']);
   });
 
   it('sees that the load balancer takes the reserve while a host is off', () => {

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { smallDesign, splitMemory } from '../../analysis/small-design';
 import { edited, replicatedDesign } from '../../support/infrastructure';
 import { put, run, temporaryFolder } from '../run';
 
@@ -100,6 +101,86 @@ describe('hacluster maintenance', () => {
     expect(await run(['test', planned])).toMatchObject({ status: 0 });
   });
 
+  const high = (text: string): string => text.replace('owner = H1', 'owner = H1  priority = high');
+  const savedRate = 'Saving and restoring take 25.6 s for each GB';
+
+  it.each<readonly [string, string, number, readonly string[], readonly string[]]>([
+    [
+      'the live moves that avoid an outage',
+      high(smallDesign(3, splitMemory)),
+      0,
+      [
+        'No role is interrupted',
+        'Move live first, so that all find memory: V3 from H2 to H3, then V1 from H1 to H2\n',
+        'Move back live: V1 from H2 to H1, then V3 from H3 to H2\n',
+      ],
+      ['What to do', savedRate],
+    ],
+    [
+      'how much memory is missing',
+      smallDesign(2, ['40@H1', '40@H2']),
+      1,
+      ['While H1 is off, the other nodes lack 18.1 GB of memory.'],
+      ['Announce'],
+    ],
+    [
+      'that the free memory is on no one node',
+      smallDesign(3, ['40@H1', '36@H2', '36@H3']),
+      1,
+      ['enough free memory together, but no node that can take V1 has enough'],
+      ['lack'],
+    ],
+    [
+      'the time to save and restore what is stopped first',
+      high(smallDesign(2, ['40@H1', '40@H2'])),
+      1,
+      ['Saving V2 takes 8 min 33 s of this time.\n  Update', 'Restoring V2 takes 8 min 33 s of this time.', savedRate],
+      [],
+    ],
+    [
+      'the same for a low priority',
+      smallDesign(2, ['8@H1']).replace('owner', 'priority = low  owner'),
+      0,
+      ['Saving and restoring V1 take 3 min 27 s of this time.', savedRate],
+      [],
+    ],
+    [
+      'the same for one that is not clustered',
+      smallDesign(2, [], 'virtual_machine P { host = H1  memory = 8GB }'),
+      1,
+      ['Announce the outage of P', 'Saving P takes 1 min 43 s', 'Restoring P takes 1 min 43 s', savedRate],
+      ['While H1'],
+    ],
+    [
+      'no saving for one that is shut down',
+      smallDesign(2, ['40@H1', '40@H2']).replaceAll('40GB', '40GB  offline_action = shut_down'),
+      1,
+      ['No other node can run V1'],
+      ['Saving'],
+    ],
+    [
+      'a move at the shutdown that ends after the restart',
+      high(smallDesign(2, ['56@H1', '30@H2'], 'node H3 { memory = 40GB  processor_generation = "New" }'))
+        .replaceAll('64GB', '64GB  processor_generation = "Old"')
+        .replace('30GB', '30GB  offline_action = shut_down'),
+      1,
+      ['1 virtual machine (56 GB saved) only when the node shuts down', 'to H2 when H1 shuts down: V1 (saved)'],
+      ['No other node can run', 'role moves', 'is off while'],
+    ],
+  ])('names %s', async (_, text, status, present, absent) => {
+    const result = await run([
+      'maintenance',
+      put(folder, 'named.hacluster', text),
+      '--order',
+      'H1',
+      '--update-time',
+      '5m',
+    ]);
+    for (const words of present) expect(result.stdout).toContain(words);
+    for (const words of absent) expect(result.stdout).not.toContain(words);
+    expect(result.status).toBe(status);
+  });
+
   it('moves virtual machines live before a host stops that cannot be drained', async () => {
     const witness = '"2008R2"  quorum { witness = "\\\\\\\\FILES\\\\Witness" }';
     const old = put(folder, 'r2.hacluster', design.replace('"2022"', witness));
@@ -133,9 +214,9 @@ group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depen
       await run(['maintenance', fixed]),
       await run(['maintenance', fixed, '--format', 'powershell']),
     ];
-    expect(text.stdout.split('\n', 2)).toEqual(['This plan is not possible without an outage.', why]);
+    expect(text.stdout.split('\n', 2)).toEqual(['This plan has an outage.', why]);
     expect(text.stdout).not.toContain('priority = low');
-    expect(script.stdout).toContain(`# WARNING: this plan is not possible without an outage.\r\n# ${why}\r\n`);
+    expect(script.stdout).toContain(`# WARNING: This plan has an outage.\r\n# ${why}\r\n`);
     expect([text.status, script.status]).toEqual([1, 1]);
   });
 
@@ -154,7 +235,7 @@ group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depen
   it('says that a plan in a file is not possible', async () => {
     const fixed = put(folder, 'fixed.hacluster', design.replace('}', 'dynamic_quorum = false }'));
     const { status, stderr } = await run(['maintenance', fixed, '-o', path.join(folder, 'plan.txt')]);
-    expect([status, stderr.split('.')[0]]).toEqual([1, 'This plan is not possible without an outage']);
+    expect([status, stderr.split('.')[0]]).toEqual([1, 'This plan has an outage']);
   });
 
   it('updates asynchronous replicas, then synchronous ones, then the primary', async () => {

@@ -3,6 +3,7 @@ import type { Design } from '../../../src/model/design';
 import type { PlanValues } from '../../../src/protocol/planning';
 import { MaintenancePlanner } from '../../../src/server/features/maintenance';
 import { runToEnd } from '../../../src/util/slices';
+import { smallDesign, splitMemory } from '../../analysis/small-design';
 import { headOf, machineGroup } from '../../simulation/support';
 import { designOf } from '../../support/design';
 import { designWith } from './planning-design';
@@ -32,7 +33,7 @@ describe('the answers of Plan Maintenance', () => {
       'no other host',
       designWith([20, 20, 20]),
       {},
-      'Not possible without an outage',
+      'This plan has an outage',
       /^VM1, VM2 and VM3 are off while a node restarts\.$/,
     ],
   ])('%s', (_, design, values, title, detail) => {
@@ -53,6 +54,26 @@ describe('the answers of Plan Maintenance', () => {
       ['HV-01', ['Low'], []],
       ['HV-02', ['Low'], []],
     ]);
+  });
+
+  it.each([
+    [
+      'live moves',
+      smallDesign(3, splitMemory),
+      { moveFirst: 'V3 from H2 to H3, then V1 from H1 to H2', moveBack: 'V1 from H2 to H1, then V3 from H3 to H2' },
+      null,
+    ],
+    [
+      'saving and restoring',
+      smallDesign(2, ['40@H1', '40@H2']).replace('owner = H1', 'owner = H1  priority = high'),
+      {
+        load: '1 VM, 40 GB; saving V2 takes 8 min 33 s',
+        returning: 'what was drained or is off; restoring V2 takes 8 min 33 s',
+      },
+      expect.stringMatching(/^While H1 is off, the other nodes lack .* plan again\.$/) as string,
+    ],
+  ])('shows %s in a step', (_, text, step, advice) => {
+    expect(viewOf(designOf(text), { order: ['H1'] })).toMatchObject({ steps: [step], advice });
   });
 
   it('labels the time line with times of day, and a long one with days', () => {

@@ -1,0 +1,52 @@
+/** What to do about a maintenance plan that has an outage. */
+import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
+import { outageHeadline } from '../../interchange/export/checklist';
+import { formatMemory } from '../../model/memory';
+import { formatSome } from '../../util/text';
+import { describeObstacles } from './sentences';
+
+function memoryAdvice(steps: readonly MaintenanceStep[]): readonly string[] {
+  const shortages = steps.flatMap(({ host, shortage }) => (shortage ? [{ host, ...shortage }] : []));
+  const [worst] = shortages.toSorted((one, other) => other.missingMb - one.missingMb);
+  if (!worst) return [];
+  if (worst.missingMb > 0) {
+    return [
+      `While ${worst.host} is off, the other nodes lack ${formatMemory(worst.missingMb)} of memory`,
+      'Give them at least that much more, add a node, or stop virtual machines that you can spare, and plan again',
+    ];
+  }
+  return [
+    `While ${worst.host} is off, the other nodes have enough free memory together, but no node that can take ${formatSome(worst.groups)} has enough, and no live moves were found that free it`,
+    'Add memory or a node, or distribute the roles differently, and plan again',
+  ];
+}
+
+/** Returns the ways out of an outage, as sentences without a period; none for a possible plan. */
+export function describeAdvice({ isPossible, steps, breakdowns, downAtRest }: Maintenance): readonly string[] {
+  if (isPossible) return [];
+  const breaks = (kind: string): boolean => breakdowns.some((one) => one.kind === kind);
+  // A breakdown keeps everything from moving.
+  const working = steps.filter(({ host }) => !breakdowns.some((one) => one.host === host));
+  const staying = working.flatMap(({ stuck, stuckRoles, shortage }) =>
+    [...stuck, ...stuckRoles].filter((name) => !shortage?.machines.includes(name)),
+  );
+  const advice = [
+    downAtRest.length > 0 && 'First correct what does not run without maintenance',
+    breaks('quorum') && 'To keep quorum, the other nodes need a majority: check the witness and the votes',
+    breaks('storage') && 'Shared storage has to work without any one node: check its paths, copies and replicas',
+    ...memoryAdvice(steps),
+    staying.length > 0 &&
+      `Announce the outage of ${formatSome([...new Set(staying)])}: a drain only moves what is clustered and can run on another node`,
+  ].filter((one) => typeof one === 'string');
+  return advice.length > 0 ? advice : ['Simulate the plan to see where the outage begins, or try another order'];
+}
+
+/** Returns why a plan has an outage, and what to do, as sentences without a period. */
+export function describeWarnings(plan: Maintenance): readonly string[] {
+  return [...describeObstacles(plan), ...describeAdvice(plan)];
+}
+
+/** Says in one paragraph that a plan has an outage, why, and what to do. */
+export function describeImpossible(plan: Maintenance): string {
+  return `${[outageHeadline(plan), ...describeWarnings(plan)].join('. ')}.`;
+}
