@@ -35,6 +35,9 @@ export interface MaintenanceStepView {
   readonly load: string;
   /** What returns when the node is back: `the same roles`. */
   readonly returning: string;
+  /** `saving SQL takes 27 min`; null if nothing is saved or restored in that part. */
+  readonly savingInDrain: string | null;
+  readonly savingInReturn: string | null;
   /** The live moves that give the drain its memory, and those that undo them; null if there are none. */
   readonly moveFirst: string | null;
   readonly moveBack: string | null;

@@ -168,6 +168,16 @@ function Moves({ label, text }: { label: string; text: string | null }): VNode |
   );
 }
 
+function Saving({ text }: { text: string | null }): VNode | null {
+  if (text === null) return null;
+  return (
+    <>
+      <dt class="quiet">of which</dt>
+      <dd>{text}</dd>
+    </>
+  );
+}
+
 interface StepProps {
   readonly step: MaintenanceStepView;
   readonly index: number;
@@ -218,6 +228,7 @@ function Step({ step, index, order, catchUp, act, change }: StepProps): VNode {
           {load}
           <ExplainedValue {...drain} />
         </dd>
+        <Saving text={step.savingInDrain} />
         {targets.map((target) => [
           <dt key={target.host} class="quiet">{`to ${target.host}`}</dt>,
           <dd key={`${target.host} VMs`}>
@@ -246,6 +257,7 @@ function Step({ step, index, order, catchUp, act, change }: StepProps): VNode {
             <ExplainedValue {...back} />
           </dd>,
         ]}
+        <Saving text={step.savingInReturn} />
         <Moves label="Move back" text={step.moveBack} />
         {repair !== null && [
           <dt key="storage">Data</dt>,

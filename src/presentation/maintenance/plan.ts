@@ -67,11 +67,6 @@ function returningRoles({ profile }: Cluster, step: MaintenanceStep): string {
   return others.length === 0 ? 'the same roles' : 'what was drained or is off';
 }
 
-/** Adds the time for saving and restoring to what a part of a step does. */
-function withSaving(text: string, saving: MaintenanceStep['savingInDrain']): string {
-  return saving ? `${text}; ${describeSaving(saving)}` : text;
-}
-
 /** Says what the times of a step consist of. */
 function stepTimes(
   cluster: Cluster,
@@ -166,8 +161,10 @@ function stepView(cluster: Cluster, plan: Maintenance, start: string, step: Main
     preempted: namesOf(machineNames(step.preempted)),
     stuck: namesOf(step.off),
     when: span(start, from_ms, to_ms),
-    load: withSaving(load.join(', ') || 'no running role moves', step.savingInDrain),
-    returning: withSaving(returningRoles(cluster, step), step.savingInReturn),
+    load: load.join(', ') || 'no running role moves',
+    returning: returningRoles(cluster, step),
+    savingInDrain: step.savingInDrain ? describeSaving(step.savingInDrain) : null,
+    savingInReturn: step.savingInReturn ? describeSaving(step.savingInReturn) : null,
     moveFirst: describeMoves(step.memoryMoves) || null,
     moveBack: describeMoves(step.movesBack) || null,
     ...stepTimes(cluster, step),
@@ -217,7 +214,7 @@ function reasonOf(cluster: Cluster, plan: Maintenance): MaintenanceView['why'] {
       ? { question: 'Why not earlier?', text: describeMaintenanceTimes(cluster, plan) }
       : null;
   const [, ...others] = describeObstacles(plan);
-  return others.length > 0 ? { question: 'What else prevents it?', text: `${others.join('. ')}.` } : null;
+  return others.length > 0 ? { question: 'What else goes wrong?', text: `${others.join('. ')}.` } : null;
 }
 
 function interruptionRow(interruption: PlannedOutage): MaintenanceView['interrupted'][number]['machines'][number] {

@@ -67,8 +67,9 @@ describe('the answers of Plan Maintenance', () => {
       'saving and restoring',
       smallDesign(2, ['40@H1', '40@H2']).replace('owner = H1', 'owner = H1  priority = high'),
       {
-        load: '1 VM, 40 GB; saving V2 takes 8 min 33 s',
-        returning: 'what was drained or is off; restoring V2 takes 8 min 33 s',
+        savingInDrain: 'saving V2 takes 8 min 33 s',
+        returning: 'what was drained or is off',
+        savingInReturn: 'restoring V2 takes 8 min 33 s',
       },
       expect.stringMatching(/^While H1 is off, the other nodes lack .* plan again\.$/) as string,
     ],
