@@ -8,7 +8,7 @@ import { elementKinds, locationKinds, type FaultKind, type Namespace } from '../
 import type { Assumption } from '../protocol/assumptions';
 import type { AssumptionFix } from '../protocol/pages';
 import { distinct, groupBy } from '../util/arrays';
-import { formatCount, formatList, formatSome } from '../util/text';
+import { formatCount, formatList, formatSome, paragraph } from '../util/text';
 import { formatFault } from './verdict';
 
 interface Named {
@@ -110,7 +110,7 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
     ),
     ...about(
       kinds.includes('link') ? evenlyDividedLinks(cluster) : [],
-      (names) => `If the link ${names} fails, either site can keep quorum. The worse outcome counts.`,
+      (names) => `If the link ${names} fails, either site can keep quorum. Verdicts take the worse outcome.`,
       '',
       () => null,
     ),
@@ -185,12 +185,21 @@ export function untestedFailures(untested: readonly UntestedFaults[]): readonly 
   });
 }
 
-/** Says that the data of some of these storages and disks is in several places. */
+/** Says what a failure means for those of some storages and disks whose data is in several places. */
 export function redundantData(cluster: Cluster, faults: readonly Fault[]): readonly Assumption[] {
-  const names = formatSome(faults.filter((fault) => isRedundant(cluster, fault)).map(formatFault));
-  return names === ''
-    ? []
-    : [assumed(`The data of ${names} is in several places, so no single failure takes all of it.`)];
+  const redundant = faults.filter((fault) => isRedundant(cluster, fault));
+  if (redundant.length === 0) return [];
+  const kinds = formatList(distinct(redundant.map(({ kind }) => kind)), 'or');
+  const hasReplica = redundant.some(({ kind, key }) => kind === 'disk' && cluster.disks.get(key)?.replica);
+  return [
+    assumed(
+      paragraph(
+        `The data of ${formatSome(redundant.map(formatFault))} is in several places.`,
+        `In the simulation, the failure of such a ${kinds} takes all copies at once, so it does not count as a single point of failure.`,
+        hasReplica && 'To lose one copy of a replicated disk, fail its storage.',
+      ),
+    ),
+  ];
 }
 
 /** Says that a design has errors. The simulation runs it as it is written, even if it cannot be built. */

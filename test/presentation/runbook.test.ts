@@ -4,7 +4,7 @@ import { htmlReport, markdownReport } from '../../src/presentation/report/render
 import { simulateForReport, writeRunbook } from '../../src/presentation/report/report';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf } from '../support/design';
-import { databaseDesign, rackDesign, replicaDesign } from './recovery/designs';
+import { databaseDesign, onlyController, rackDesign, replicaDesign } from './recovery/designs';
 
 function runbookOf(design: string): string {
   return runToEnd(writeRunbook(clusterOf(design), ''));
@@ -43,6 +43,13 @@ function withNetworks(count: number): string {
 
 const rackInSite = databaseDesign().replaceAll('{ site = London }', '{ rack = R1 }') + '\nrack R1 { site = London }';
 
+/** Each site has a disk, and an asynchronous replica of the other. */
+const bothWays = String.raw`${replicaDesign()}
+disk Mail { storage = SouthSAN  shared_volume = true  volume "C:\ClusterStorage\Volume2"  replica NorthSAN { mode = asynchronous } }
+group Post { owner = S1  virtual_machine Post { memory = 8GB  vhd "C:\ClusterStorage\Volume2\post.vhdx" } }`;
+
+const automaticGroup = databaseDesign({ mode: 'synchronous' }).replace('node_weight = 0', '');
+
 describe('the runbook', () => {
   it.each<readonly [string, string, RegExp]>([
     [
@@ -59,6 +66,40 @@ describe('the runbook', () => {
       'says what stays down after the steps',
       rackDesign().replace('host = D', 'host = A'),
       /; Local even after the steps \|[^]*Local still stays down: .*not clustered.* Repair rack R1/,
+    ],
+    [
+      'names the obstacle that forced quorum leaves, and its fix',
+      onlyController,
+      /\| Site London \|.* Forcing quorum would not bring back Role: no domain controller .* add a domain controller outside London/,
+    ],
+    [
+      'has a section for each site that can keep quorum',
+      bothWays,
+      /fails, and North keeps quorum\n[^]*?shows N1 as Up\. If South keeps it, see[^]*?Force Mail to[^]*fails, and South keeps quorum\n[^]*?shows S1 as Up[^]*?Force Data to/,
+    ],
+    ['counts both outcomes of a link as one failure', bothWays, /\n7 single failures need steps/],
+    ['says if the other outcome needs no step', replicaDesign(), /If North keeps it, no role stays down/],
+    [
+      'has one section for a link if the witness decides',
+      replicaDesign().replace('version =', 'witness_site = South  version ='),
+      /^(?![^]*Either site)[^]*\n## Link North to South fails\n/,
+    ],
+    [
+      'says for which outcome of a link a repair is needed',
+      replicaDesign().replace(/replica SouthSAN \{.*?\}/, ''),
+      /link North to South \\?\(if South keeps quorum/i,
+    ],
+    [
+      'has the way back of a disk that fails over by itself',
+      replicaDesign({ replica: '' }),
+      /## The way back after an automatic failover\n[^#]*Move-ClusterSharedVolume -Name 'Data' -Node 'N1'[^#]*Return the roles/,
+    ],
+    ['has that of an availability group', automaticGroup, /automatic failover\n[^#]*Fail Sales back to DB1/],
+    ['has none if nothing changes its site by itself', databaseDesign(), /^(?![^]*automatic failover)/],
+    [
+      'says what the failure of a replicated disk means',
+      replicaDesign(),
+      /disk Data is in several places\. .*takes all copies at once.* fail its storage/,
     ],
     ['lists repairs', withDisks(1), /\| Storage SAN.* \| G0 stays down: .* \| Repair .*restore it from a backup/],
     ['names what is not protected', rackDesign(), /\| Node D \| Local is not protected/],

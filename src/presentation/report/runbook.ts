@@ -2,8 +2,15 @@
 import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
 import { describeFutileFailover, describeReason } from '../../analysis/failures/losses';
 import { longestInterruption, type FailureSimulator } from '../../analysis/failures/simulator';
+import { describeFutileQuorum, domainAdvice } from '../../analysis/obstacles';
 import type { Progress } from '../../analysis/progress';
-import { downAfter, maxSearchedFailures, sortByRecovery, type RecoverableFailure } from '../../analysis/runbook';
+import {
+  downAfter,
+  maxSearchedFailures,
+  sortByRecovery,
+  type FailureCase,
+  type RecoverableFailure,
+} from '../../analysis/runbook';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
@@ -11,7 +18,7 @@ import type { FaultKind } from '../../model/kinds';
 import { isPool } from '../../model/pools';
 import { endState } from '../../run/state';
 import type { RuleId } from '../../simulation/rules';
-import { groupBy } from '../../util/arrays';
+import { distinct, groupBy, unique } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { describeAssumption, skippedKinds, untestedFailures } from '../assumptions';
 import { describeGuestQuorum, describeLeftDown } from '../recovery/left-down';
@@ -19,6 +26,7 @@ import { describeRecovery, describeReturn, type RecoveryInstructions } from '../
 import { withVerb } from '../result/headline';
 import { afterSettling, formatFault, formatServiceNames } from '../verdict';
 import { reportSection, sectionTitles, type ReportSection } from './document';
+import { failbackSections } from './failback';
 
 /** Services or failures that are named in a sentence or cell. */
 const maxNames = 12;
@@ -26,6 +34,8 @@ const maxNames = 12;
 /** What the runbook says about one failure that steps recover. */
 interface Procedure extends RecoveryInstructions {
   readonly fault: Fault;
+  /** As {@link conditionOf} returns it. */
+  readonly condition: string;
   readonly down: string;
   readonly signs: readonly string[];
   readonly losses: readonly string[];
@@ -44,6 +54,19 @@ function describeDown({ lost, unprotected }: SingleFault): readonly string[] {
   ];
 }
 
+/** Returns `East keeps quorum` for one of the two outcomes of a lost link; otherwise nothing. */
+function conditionOf({ continuingSite, otherwise }: FailureCase): string {
+  return otherwise && continuingSite !== undefined ? `${continuingSite} keeps quorum` : '';
+}
+
+/** Says how to tell which site has kept quorum, if either can. */
+function describeWinner(failure: FailureCase, members: string): string | undefined {
+  const { otherwise } = failure;
+  if (!otherwise) return undefined;
+  const then = otherwise.keepsDown ? 'see that case in this runbook' : 'no role stays down, and no step is needed';
+  return `Either site can keep quorum. This section only applies if ${conditionOf(failure)}: Get-ClusterNode on a node there shows ${members} as Up. If ${otherwise.site} keeps it, ${then}.`;
+}
+
 function signsOf(cluster: Cluster, { failure, outcome }: RecoverableFailure): readonly string[] {
   const { fault, action, interrupted } = failure;
   const failed = elementsFailedBy(cluster, [fault]).nodes;
@@ -59,6 +82,7 @@ function signsOf(cluster: Cluster, { failure, outcome }: RecoverableFailure): re
   );
   return [
     fault.sites && `${formatList(fault.sites)} both have power, but cannot reach each other.`,
+    describeWinner(failure, formatServiceNames(members, maxNames)),
     fault.kind === 'storage' && `The nodes have lost the disks on ${fault.name}.`,
     off.length > 0 ? `${withVerb(off, 'does', 'do', maxNames)} not answer.` : 'No node has lost power.',
     off.length > 0 &&
@@ -106,6 +130,7 @@ function procedureOf(cluster: Cluster, recoverable: RecoverableFailure): Procedu
   const left = recovery.staysDown.length > 0 ? `; ${formatServiceNames(recovery.staysDown)} even after the steps` : '';
   return {
     fault: failure.fault,
+    condition: conditionOf(failure),
     down: formatServiceNames(downAfter(failure)) + left,
     signs: signsOf(cluster, recoverable),
     losses: lossesOf(cluster, recoverable),
@@ -131,7 +156,8 @@ function describeRepair(faults: readonly Fault[]): string {
 type Alike = readonly [Procedure, ...Procedure[]];
 
 function titleOf(alike: Alike): string {
-  return `${capitalised(formatFaults(alike.map(({ fault }) => fault)))} fails`;
+  const [{ condition }] = alike;
+  return `${capitalised(formatFaults(alike.map(({ fault }) => fault)))} fails${condition && `, and ${condition}`}`;
 }
 
 function procedureSection(alike: Alike): ReportSection {
@@ -159,15 +185,29 @@ function indexRow(alike: Alike): readonly string[] {
 const poolAfterRepair =
   'A pool of Storage Spaces Direct that has lost its quorum may not return by itself. Start all its nodes, bring the pool online, make it writable if it is read-only, and bring its virtual disks online.';
 
-function repairSections(cluster: Cluster, failures: readonly SingleFault[]): readonly ReportSection[] {
-  const alike = groupBy(failures, (one) =>
-    paragraph(...describeDown(one), describeFutileFailover(one.despiteFailover)),
-  );
-  const rows = [...alike].map(([down, all]) => {
-    const faults = all.map(({ fault }) => fault);
-    const guests = describeGuestQuorum(cluster, all[0].lost, downAfter(all[0]));
-    return [capitalised(formatFaults(faults)), down, paragraph(describeRepair(faults), guests)];
+function repairRow(cluster: Cluster, down: string, all: readonly [FailureCase, ...FailureCase[]]): readonly string[] {
+  const [first] = all;
+  const faults = unique(all, ({ fault }) => `${fault.kind} ${fault.key}`).map(({ fault }) => fault);
+  const cases = faults.map((fault) => {
+    const conditions = all.filter((one) => one.fault.key === fault.key && one.otherwise).map(conditionOf);
+    return conditions.length === 1 ? { ...fault, name: `${fault.name} (if ${conditions.join()})` } : fault;
   });
+  const { lost, despiteFailover = [], despiteQuorum = [] } = first;
+  const domain = domainAdvice(faults, [...lost, ...despiteFailover, ...despiteQuorum]);
+  const guests = describeGuestQuorum(cluster, lost, downAfter(first));
+  const prevention = domain && `To prevent this, ${domain.charAt(0).toLowerCase()}${domain.slice(1)}`;
+  return [capitalised(formatFaults(cases)), down, paragraph(describeRepair(faults), guests, prevention)];
+}
+
+function repairSections(cluster: Cluster, failures: readonly FailureCase[]): readonly ReportSection[] {
+  const alike = groupBy(failures, (one) =>
+    paragraph(
+      ...describeDown(one),
+      describeFutileFailover(one.despiteFailover),
+      describeFutileQuorum(one.despiteQuorum ?? []),
+    ),
+  );
+  const rows = [...alike].map(([down, all]) => repairRow(cluster, down, all));
   const lead =
     'The simulation found no step that brings these services back. After the repair, bring roles online that do not start by themselves.';
   const mayLosePool = failures.some(({ lost }) => lost.some(({ why }) => why === 'disk' || why === 'quorum'));
@@ -181,7 +221,7 @@ function gapsOf(
   notSearched: readonly SingleFault[],
 ): readonly string[] {
   const downAnyway = lostAtRest.map(({ service }) => service);
-  const faults = notSearched.map(({ fault }) => formatFault(fault));
+  const faults = distinct(notSearched.map(({ fault }) => formatFault(fault)));
   return [
     ...(downAnyway.length > 0
       ? [`${withVerb(downAnyway, 'is', 'are', maxNames)} down even without a failure. Correct the design.`]
@@ -231,13 +271,23 @@ export function* runbookSection(
   const gaps =
     simulator.services.length > 0 ? gapsOf(failures, found.notSearched) : ['The design has no role that runs.'];
   const index = { head: ['Section', 'Stays down', 'Steps', 'Data'], numbers: [2], rows: merged.map(indexRow) };
+  const failback = failbackSections(simulator, failures.results);
+  // The two cases of a link are one failure.
+  const withSteps = new Set(found.recoverable.map(({ fault }) => formatFault(fault)));
+  const withRepair = new Set(
+    found.needRepair.map(({ fault }) => formatFault(fault)).filter((one) => !withSteps.has(one)),
+  );
   return reportSection(sectionTitles.runbook, {
-    lead: describeNeeds(found.recoverable.length, found.needRepair.length, gaps.length > 0),
+    lead: paragraph(
+      describeNeeds(withSteps.size, withRepair.size, gaps.length > 0),
+      failback.length > 0 && 'The way back after an automatic failover has a section of its own.',
+    ),
     tables: merged.length > 0 ? [index] : [],
     list: merged.length > 0 ? cautions : [],
     sections: [
       ...merged.map(procedureSection),
       ...repairSections(cluster, found.needRepair),
+      ...failback,
       reportSection('Not covered', { list: [...gaps, severalFailures] }),
     ],
   });

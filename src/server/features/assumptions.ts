@@ -1,10 +1,9 @@
 /** Answers the buttons beside assumptions and single points of failure with the quick fixes of the checks, or with the place to edit. */
-import { singlePointCode } from '../../analysis/rules/design/single-point-of-failure';
+import { elementOfLinkFindings, singlePointCode } from '../../analysis/rules/design/single-point-of-failure';
 import { siteFixes } from '../../analysis/rules/design/site-missing';
 import { addFailureRates } from '../../checks/edits/failure-rates';
 import { blockHeaderOf, type Finding, type Fix, type Place } from '../../language/declaration';
 import { collectionOfKind } from '../../model/kinds';
-import { siteLinks } from '../../model/links';
 import { assumptionEditsRequest } from '../../protocol/assumptions';
 import type { AssumptionFix } from '../../protocol/pages';
 import { placedEdits, plannedFiles, rangeIn } from '../lsp/edits';
@@ -30,19 +29,16 @@ function offerOf({ design, findings }: Analysis, { action, kind, name }: Assumpt
     return edits[0] && { question: '', fixes: [{ title: 'Add mtbf', preferred: false, edits }], place: edits[0].place };
   }
   const known = kinds.find((one) => one === kind);
-  // The finding about a link is at the second of its sites.
-  const ofLink = kind === 'link' ? siteLinks(cluster).find((link) => link.name === name)?.sites[1] : undefined;
+  const ofLink = kind === 'link' ? elementOfLinkFindings(cluster) : undefined;
   const element = known ? collectionOfKind(cluster, known).get(name.toLowerCase()) : (ofLink ?? cluster.settings);
   if (!element) return undefined;
   const place = blockHeaderOf(element);
   if (action === 'acceptPoint') {
     const isHere = ({ declaration, span }: Place): boolean =>
       declaration === place.declaration && span.start === place.span.start;
-    return {
-      question: '',
-      fixes: fixesOf(findings, (one) => one.code === singlePointCode && isHere(one.place)),
-      place,
-    };
+    // The findings about all links share a place, and so their fix.
+    const fixes = fixesOf(findings, (one) => one.code === singlePointCode && isHere(one.place)).slice(0, 1);
+    return { question: '', fixes, place };
   }
   if (action === 'fixCapacity') {
     const fixes = fixesOf(findings, ({ code }) => code === 'capacity/not-tolerant');

@@ -8,6 +8,7 @@ import { formatSomeNames } from '../../../src/checks/phrases';
 import { readDesign, type Design } from '../../../src/model/design';
 import { runToEnd } from '../../../src/util/slices';
 import { designOf } from '../../support/design';
+import { databaseDesign, onlyController, rackDesign, replicaDesign } from '../../presentation/recovery/designs';
 import { headOf, machineGroup } from '../../simulation/support';
 
 const code = 'design/single-point-of-failure';
@@ -79,9 +80,9 @@ describe('single points of failure are found', () => {
     ['no pool of Storage Spaces Direct', placed('rack', ['A', 'B'], { storage: pool }), []],
     ['no storage that is mirrored across sites', placed('site', ['A', 'A', 'B', 'B']), []],
     [
-      'a storage in one of two sites, and the link at the second site, but not its own site',
+      'a storage in one of two sites, and the link at the cluster, but neither site',
       placed('site', ['A', 'A', 'B', 'B'], { storage: 'site = A' }),
-      [san, 'site B'],
+      [san, 'cluster "C"'],
     ],
     ['a site with most votes', placed('site', ['A', 'A', 'A', 'B', 'B']), ['site A']],
     [
@@ -138,6 +139,55 @@ describe('the message names what goes down and what would help', () => {
   });
 });
 
+describe('the message only promises steps that the simulation has found', () => {
+  const secondMachine = String.raw`group Big { owner = N1  virtual_machine Big { memory = 40GB  vhd "C:\ClusterStorage\Volume1\big.vhdx" } }`;
+  const withWitness = (text: string): string =>
+    text.replace('version =', 'witness_site = London  quorum { witness = "account" }  version =');
+  const smallSouth = replicaDesign()
+    .replace('version =', 'witness_site = South  version =')
+    .replace(
+      'node S1 { site = South }',
+      'node N2 { site = North }\nnode S1 { site = South  memory = 32GB }\nnode S2 { site = South  memory = 32GB }',
+    )
+    .replace('[N1]', '[N1, N2]')
+    .replace('[S1]', '[S1, S2]');
+
+  it.each<readonly [string, string, string, RegExp]>([
+    [
+      'steps help',
+      withWitness(databaseDesign()),
+      'site London',
+      /or an administrator acts.* has to force quorum.* runbook at hand/,
+    ],
+    [
+      'the only domain controller is lost too',
+      withWitness(onlyController),
+      'site London',
+      /until it is repaired, because the cluster has lost quorum\. No node outside it has a vote\. Forcing quorum would not bring back Role: no domain controller is available\. Add a domain controller outside London\.$/,
+    ],
+    [
+      'no possible owner is left',
+      rackDesign().replace('"Generic Service"', '"Generic Service"  possible_owners = [A, B]'),
+      'rack R1',
+      /until it is repaired, because .* Forcing quorum would not bring back Files: no remaining node is a possible owner\.$/,
+    ],
+    [
+      'steps help only some',
+      `${smallSouth}\n${secondMachine}`,
+      'cluster Metro',
+      /if it fails, ERP and Big stay down, because [^.]*\. An administrator can bring back ERP\. Big stays down until the repair: /,
+    ],
+    [
+      'they help all after the loss of a storage, but not of its site',
+      `${smallSouth}\n${secondMachine}`,
+      'storage NorthSAN',
+      /also fails with site North\. In that case, an administrator can bring back ERP\. Big stays down until/,
+    ],
+  ])('%s', (_, text, element, expected) => {
+    expect(pointsOf(designOf(text)).find(({ on }) => on === element)?.message).toMatch(expected);
+  });
+});
+
 describe('the single points of failure in a report', () => {
   it.each<readonly [string, string, readonly string[]]>([
     [
@@ -169,6 +219,7 @@ describe('the single points of failure in a report', () => {
 it.each([
   ['a storage', placed('site', ['East', 'East']), 'storage "SAN"'],
   ['a site', placed('site', ['East', 'East', 'East', 'West']), 'site East'],
+  ['a link', placed('site', ['A', 'A', 'B', 'B'], { storage: 'site = A' }), 'cluster "C"'],
 ])('the fix accepts %s as a single point of failure, and only this one', (_, text, header) => {
   const design = designOf(text);
   const edits = runToEnd(simulationFindings(design, []))

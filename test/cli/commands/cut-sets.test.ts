@@ -59,10 +59,12 @@ describe('hacluster cutsets', () => {
     );
   });
 
-  it('says when no single failure takes all data of a storage', async () => {
+  it('says what the failure of a storage with several copies means', async () => {
     const args = ['--of', 'DESKTOPS-01', '--order', '1', '--kinds', 'storage'];
     const { stdout } = await run(['cutsets', 'examples/hyper-converged.hacluster', ...args]);
-    expect(stdout).toMatch(/The data of storage \S+ is in several places, so no single failure takes all of it\./);
+    expect(stdout).toMatch(
+      /The data of storage \S+ is in several places\. In the simulation, .* takes all copies at once/,
+    );
   });
 
   it.each([

@@ -25,6 +25,17 @@ group Role {
 }`;
 }
 
+/** The listener of the availability group needs a domain controller, and the only one is in the main site. */
+export const onlyController = `${databaseDesign()
+  .replace('version =', 'domain_controllers = [DC]  version =')
+  .replace(
+    'owner = DB1',
+    'owner = DB1  ip_address IP { address = "10.1.0.5" }  network_name Listener { depends_on = IP }',
+  )
+  .replace('replica DB1', 'depends_on = Listener  replica DB1')}
+network LAN { subnet = "10.1.0.0/24" }
+server DC { site = London }`;
+
 /** A virtual machine on a replicated disk, and a witness that keeps quorum for either site. */
 export function replicaDesign({ disk = 'shared_volume = true', replica = 'mode = asynchronous' } = {}): string {
   const folder = disk === '' ? 'V:' : String.raw`C:\ClusterStorage\Volume1`;

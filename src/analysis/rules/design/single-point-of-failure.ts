@@ -6,16 +6,22 @@ import { shownSimulationFindings } from '../../../checks/suppressions';
 import { blockHeaderOf, type Finding, type Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
+import type { Site } from '../../../model/elements';
 import { describeLink, linkOfSites, siteLinks, type SiteLink } from '../../../model/links';
 import { allLocations } from '../../../model/locations';
 import { failsWith } from '../../../model/needs/failures';
-import { capitalised, formatList } from '../../../util/text';
+import { groupBy } from '../../../util/arrays';
+import { capitalised, formatList, paragraph } from '../../../util/text';
 import { faultKinds, type FaultKind } from '../../../model/kinds';
 import { isAssumedMirrored, type Fault } from '../../failures/faults';
 import { describeFutileFailover, describeReason, type Loss } from '../../failures/losses';
 import type { DownReason } from '../../failures/reasons';
-import type { FailureSimulator } from '../../failures/simulator';
+import type { Service } from '../../failures/services';
+import type { FailureOutcome, FailureSimulator } from '../../failures/simulator';
+import { describeFutileQuorum, domainAdvice, lossesAfterSteps, lossesDespiteQuorum } from '../../obstacles';
 import type { Progress } from '../../progress';
+import { findRecovery } from '../../recovery/recovery';
+import { onlyLackHardware } from '../../tolerance/recoverable';
 import { listSingleFaults, type SingleFault } from '../../tolerance/single-faults';
 import { isTolerant, type ToleranceFailures } from '../tolerance';
 import { advisesWitness } from './not-tolerant';
@@ -44,17 +50,72 @@ function waitsForFailover(lost: Reasons): boolean {
   return lost.every(({ why }) => why === 'no_replica');
 }
 
+/** What the steps of an administrator achieve after a failure. */
+interface AfterSteps {
+  readonly restored: readonly Service[];
+  /** What stays down, with the reason that it has then. Without steps: after forced quorum, if quorum was lost. */
+  readonly left: readonly Loss[];
+}
+
+type Point = SingleFault & AfterSteps;
+
+const withoutSteps: AfterSteps = { restored: [], left: [] };
+
+function afterSteps(simulator: FailureSimulator, outcome: FailureOutcome): AfterSteps {
+  const { cluster, atRest } = simulator;
+  const { faults, run } = outcome;
+  const downAnyway = new Set(atRest.down);
+  const down = new Set([...outcome.down, ...outcome.unprotected].filter((service) => !downAnyway.has(service)));
+  if (onlyLackHardware(cluster, faults, [...down], outcome.whyDown)) return withoutSteps;
+  const restored = findRecovery(cluster, run)?.restores.filter((service) => down.has(service)) ?? [];
+  if (restored.length > 0)
+    return { restored, left: lossesAfterSteps(cluster, run).filter(({ service }) => down.has(service)) };
+  const isPlace = faults.some(({ kind }) => ['location', 'link'].includes(findingsByKind[kind]));
+  return isPlace ? { restored, left: lossesDespiteQuorum(simulator, outcome) } : withoutSteps;
+}
+
+function helpsOnlySome({ restored, left }: Point): boolean {
+  return restored.length > 0 && left.length > 0;
+}
+
+function stayDown(losses: readonly Loss[]): string {
+  return `${formatSomeNames(losses.map(({ service }) => service))} ${losses.length === 1 ? 'stays' : 'stay'} down`;
+}
+
 /** Returns `Site East is a single point of failure: if it fails, A and B stay down until it is repaired`. */
-function describePoint({ fault, lost, recovery }: SingleFault, link?: SiteLink): string {
-  const names = formatSomeNames(lost.map(({ service }) => service));
-  const step = waitsForFailover(lost) ? 'forces a failover' : 'acts';
+function describePoint(point: Point, link?: SiteLink): string {
+  const { fault, lost, recovery } = point;
+  const step = recovery ? ` or an administrator ${waitsForFailover(lost) ? 'forces a failover' : 'acts'}` : '';
+  const until = helpsOnlySome(point) ? '' : ` until it is repaired${step}`;
   // An import names its storage "Storage".
   const subject = fault.key === fault.kind ? fault.name : `${capitalised(fault.kind)} ${fault.name}`;
-  return `${link ? capitalised(describeLink(link)) : subject} is a single point of failure: if it fails, ${names} ${lost.length === 1 ? 'stays' : 'stay'} down until it is repaired${recovery ? ` or an administrator ${step}${recovery.stillDown > 0 ? ', which only helps some' : ''}` : ''}`;
+  return `${link ? capitalised(describeLink(link)) : subject} is a single point of failure: if it fails, ${stayDown(lost)}${until}`;
+}
+
+/** Returns `, because the cluster has lost quorum`; empty if the sentence about the steps gives the same reason. */
+function describeCause(point: Point): string {
+  const { lost, left } = point;
+  const isSaidLater = helpsOnlySome(point) && left.some(({ why }) => lost.some((loss) => loss.why === why));
+  return isSaidLater ? '' : `, because ${describeReason(lost)}`;
+}
+
+/** Returns `An administrator can bring back A. B stays down until the repair: no node has enough free memory.` */
+function describePartialHelp({ restored, left }: Point): string {
+  return paragraph(
+    `An administrator can bring back ${formatSomeNames(restored)}.`,
+    ...[...groupBy(left, ({ why }) => why).values()].map(
+      (some) => `${stayDown(some)} until the repair: ${describeReason(some)}.`,
+    ),
+  );
 }
 
 function linkOfFault(cluster: Cluster, { sites }: Fault): SiteLink | undefined {
   return linkOfSites(cluster, sites?.[0].toLowerCase(), sites?.[1].toLowerCase());
+}
+
+/** A link has no declaration, and either of its sites may be harmless, so its finding is at the cluster if that is declared. */
+export function elementOfLinkFindings({ settings, sites }: Cluster): Cluster['settings'] | Site {
+  return settings ?? sites.all[0];
 }
 
 export const singlePointCode = 'design/single-point-of-failure';
@@ -75,7 +136,7 @@ export function isAcceptedPoint(design: Design, fault: Fault): boolean {
     storage: () => cluster.storages.get(fault.key),
     device: () => failsWith(cluster, fault).devices[0],
     location: () => allLocations(cluster).find(({ kind, key }) => kind === fault.kind && key === fault.key),
-    link: () => linkOfFault(cluster, fault)?.sites[1],
+    link: () => elementOfLinkFindings(cluster),
     'own rules': () => undefined,
   };
   const element = elements[findingsByKind[fault.kind]]();
@@ -105,12 +166,13 @@ export function singlePointAdvice(cluster: Cluster, fault: Fault, lost: Reasons)
         ? 'Connect its networks to a second switch.'
         : 'Provide what it serves on a second server.';
     case 'location':
-      if (lost[0]?.why === 'quorum' && hasAllVotes(cluster, fault))
-        return 'No node outside it has a vote, so an administrator has to force quorum. If that is intended, keep the runbook at hand.';
+      if (lost[0]?.why === 'quorum' && hasAllVotes(cluster, fault)) return 'No node outside it has a vote.';
       if (lost[0]?.why === 'quorum') return 'Distribute the nodes and the witness so that most votes remain.';
+      if (lost[0]?.why === 'no_domain') return domainAdvice([fault], lost);
       return lost[0]?.why === 'no_replica' ? automaticReplicas : `Provide what they need outside ${name}.`;
     case 'link':
       if (lost[0]?.why === 'quorum') return 'Distribute the nodes and the witness so that one site keeps most votes.';
+      if (lost[0]?.why === 'no_domain') return domainAdvice([fault], lost);
       return lost[0]?.why === 'no_replica'
         ? automaticReplicas
         : 'Provide what they need in the site that keeps quorum.';
@@ -119,52 +181,70 @@ export function singlePointAdvice(cluster: Cluster, fault: Fault, lost: Reasons)
   }
 }
 
-function adviceOn(cluster: Cluster, { fault, lost, recovery, despiteFailover }: SingleFault): string {
-  const futile = describeFutileFailover(despiteFailover);
-  const advice = `${futile} ${singlePointAdvice(cluster, fault, lost) ?? ''}`.trim();
-  return lost[0]?.why === 'quorum' && recovery?.mayLoseData ? `${advice} ${automaticReplicas}` : advice;
+function adviceOn(cluster: Cluster, point: Point): string {
+  const { fault, lost, recovery, despiteFailover, left } = point;
+  const lacksQuorum = lost[0]?.why === 'quorum';
+  const isForManualRecovery = lacksQuorum && findingsByKind[fault.kind] === 'location' && hasAllVotes(cluster, fault);
+  const advice = singlePointAdvice(cluster, fault, lost);
+  const domain = domainAdvice([fault], [...left, ...(despiteFailover ?? [])]);
+  return paragraph(
+    helpsOnlySome(point) ? describePartialHelp(point) : describeFutileFailover(despiteFailover),
+    isForManualRecovery && recovery
+      ? 'No node outside it has a vote, so an administrator has to force quorum. If that is intended, keep the runbook at hand.'
+      : advice,
+    lacksQuorum && recovery?.mayLoseData && automaticReplicas,
+    !recovery && describeFutileQuorum(left),
+    domain !== advice && domain,
+  );
 }
 
 function isInside(cluster: Cluster, storage: SingleFault, location: SingleFault): boolean {
   return failsWith(cluster, location.fault).storages.some(({ key }) => key === storage.fault.key);
 }
 
+/** Says which services of a storage the steps do not bring back if its site or rack has failed with it; empty if none. */
+function describeLimits(storage: Point, location: Point): string {
+  const isLeft = location.left.some(({ service }) => storage.lost.some((loss) => loss.service === service));
+  return isLeft && helpsOnlySome(location)
+    ? describePartialHelp(location)
+    : describeFutileFailover(location.despiteFailover);
+}
+
 /** It also names the sites and racks of the storage, which have no finding for the same services. */
-function storageFinding(cluster: Cluster, point: SingleFault, locations: readonly SingleFault[]): readonly Finding[] {
+function storageFinding(cluster: Cluster, point: Point, locations: readonly Point[]): readonly Finding[] {
   const storage = cluster.storages.get(point.fault.key);
   // `storage/site-missing` asks about a storage that counts as mirrored.
   if (!storage || point.lost.length === 0 || isAssumedMirrored(cluster, storage)) return [];
   const around = locations.filter((one) => one.lost.length > 0 && isInside(cluster, point, one));
   const names = around.map(({ fault }) => `${fault.kind} ${fault.name}`);
-  const futile = point.recovery ? describeFutileFailover(around[0]?.despiteFailover) : '';
+  const futile = point.recovery && around[0] ? describeLimits(point, around[0]) : '';
   const then = futile === '' ? '' : ` In that case, ${futile.replace(/^A/, 'a')}`;
   const more = around.length === 0 ? '' : ` It also fails with ${formatList(names, 'or')}.${then}`;
   const message = `${describePoint(point)}.${more} ${adviceOn(cluster, point)}`;
   return [singlePointFinding(message, blockHeaderOf(storage))];
 }
 
-function deviceFinding(cluster: Cluster, point: SingleFault): readonly Finding[] {
+function deviceFinding(cluster: Cluster, point: Point): readonly Finding[] {
   const [device] = failsWith(cluster, point.fault).devices;
   if (!device || point.lost.length === 0) return [];
-  const message = `${describePoint(point)}, because ${describeReason(point.lost)}. ${adviceOn(cluster, point)}`;
+  const message = `${describePoint(point)}${describeCause(point)}. ${adviceOn(cluster, point)}`;
   return [singlePointFinding(message, blockHeaderOf(device))];
 }
 
-/** A link has no declaration, so its finding is at the second of its sites. */
-function linkFinding(cluster: Cluster, point: SingleFault): readonly Finding[] {
-  const link = linkOfFault(cluster, point.fault);
-  if (!link || point.lost.length === 0) return [];
-  const message = `${describePoint(point, link)}, because ${describeReason(point.lost)}. ${adviceOn(cluster, point)}`;
-  return [singlePointFinding(message, blockHeaderOf(link.sites[1]))];
+function linkFinding(cluster: Cluster, point: Point): readonly Finding[] {
+  const [link, element] = [linkOfFault(cluster, point.fault), elementOfLinkFindings(cluster)];
+  if (!link || !element || point.lost.length === 0) return [];
+  const message = `${describePoint(point, link)}${describeCause(point)}. ${adviceOn(cluster, point)}`;
+  return [singlePointFinding(message, blockHeaderOf(element))];
 }
 
-/** Returns the link that a finding of this rule is about. Its place cannot tell it from a finding about a site. */
+/** Returns the link that a finding of this rule is about. Its place does not tell. */
 export function linkOfFinding(cluster: Cluster, { message }: Finding): SiteLink | undefined {
   return siteLinks(cluster).find((link) => message.startsWith(`${capitalised(describeLink(link))} is a single point`));
 }
 
 /** `withStorage`: what stays down for another reason than `lost`, and is explained at a storage of the site or rack. */
-type LocationPoint = SingleFault & { readonly withStorage: readonly Loss[] };
+type LocationPoint = Point & { readonly withStorage: readonly Loss[] };
 
 /** Sites and racks that fail for the same reason are one finding, at the worst of them. */
 function locationFinding(cluster: Cluster, points: readonly LocationPoint[]): readonly Finding[] {
@@ -174,7 +254,7 @@ function locationFinding(cluster: Cluster, points: readonly LocationPoint[]): re
   const more = others.length === 0 ? '' : ` The same applies to ${formatList(others.map(({ fault }) => fault.name))}.`;
   const names = formatSomeNames(worst.withStorage.map(({ service }) => service));
   const also = worst.withStorage.length === 0 ? '' : ` The loss of its storage also keeps ${names} down.`;
-  const message = `${describePoint(worst)}, because ${describeReason(worst.lost)}.${also} ${adviceOn(cluster, worst)}${more}`;
+  const message = `${describePoint(worst)}${describeCause(worst)}.${also} ${adviceOn(cluster, worst)}${more}`;
   return [singlePointFinding(message, blockHeaderOf(element))];
 }
 
@@ -190,7 +270,12 @@ export function* singlePointsOfFailure(
   const kinds = kindsWithSinglePointFindings.filter(
     (kind) => hasLocations || !['location', 'link'].includes(findingsByKind[kind]),
   );
-  const { results } = yield* listSingleFaults(simulator, kinds, { withRecovery: true });
+  const steps = new Map<Fault | undefined, AfterSteps>();
+  const single = yield* listSingleFaults(simulator, kinds, {
+    withRecovery: true,
+    onOutcome: (outcome) => steps.set(outcome.faults[0], afterSteps(simulator, outcome)),
+  });
+  const results = single.results.map((one): Point => ({ ...one, ...(steps.get(one.fault) ?? withoutSteps) }));
   const devices = results.filter(({ fault }) => findingsByKind[fault.kind] === 'device');
   const storages = results.filter(({ fault }) => findingsByKind[fault.kind] === 'storage');
   const locations = results.filter(({ fault }) => findingsByKind[fault.kind] === 'location');
