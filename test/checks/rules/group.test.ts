@@ -1,4 +1,5 @@
 import { base, testPlaces, vm1, vm2, type Row } from './places';
+import { subnetDesign } from '../../presentation/recovery/designs';
 import { fabric } from '../support';
 
 const group = (attributes: string, resources = 'generic_service S'): string =>
@@ -26,6 +27,28 @@ node B { memory = 1GB  networks = [Ring, Spare, West] }
 group G { ${resources} }\n`;
 
 const rows: readonly Row[] = [
+  {
+    code: 'replica/address-missing',
+    what: 'a replica in another subnet',
+    text: subnetDesign().replace('"Sales"', '«"Sales"»'),
+    says: ['cannot run on DR, because it has no IP address in network B'],
+  },
+  {
+    code: 'replica/address-missing',
+    what: 'not with an address in each subnet',
+    text: subnetDesign('ip_address IPB { network = B }  network_name Listener { depends_on = IPA or IPB }'),
+  },
+  {
+    code: 'replica/address-missing',
+    what: 'not for a node without a replica',
+    text: subnetDesign().replace(/replica "DR".*/, ''),
+  },
+  {
+    code: 'replica/address-missing',
+    what: 'not if only one node is left',
+    text: subnetDesign().replace('replica DB2', ''),
+  },
+
   {
     code: 'group/no-possible-owner',
     what: 'not if one of several addresses is enough',

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { subnetDesign } from '../../presentation/recovery/designs';
 import { cabledDesign, edited, replicatedDesign, switchlessDesign } from '../../support/infrastructure';
 import { errorsOf, findingOf, findingsOf, fixed, unmark } from '../support';
 import { testPlaces, type Row } from './places';
@@ -289,27 +288,6 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     fixes: 'Add server DC2 as a domain controller outside the cluster',
   },
   { code: 'domain/inside-cluster', what: 'not with a server beside it', text: cabled(['[DC1]', '[DC1, APP]']) },
-  {
-    code: 'replica/address-missing',
-    what: 'a replica in another subnet',
-    text: subnetDesign().replace('"Sales"', '«"Sales"»'),
-    says: ['cannot run on DR, because it has no IP address in network B'],
-  },
-  {
-    code: 'replica/address-missing',
-    what: 'not with an address in each subnet',
-    text: subnetDesign('ip_address IPB { network = B }  network_name Listener { depends_on = IPA or IPB }'),
-  },
-  {
-    code: 'replica/address-missing',
-    what: 'not for a node without a replica',
-    text: subnetDesign().replace(/replica "DR".*/, ''),
-  },
-  {
-    code: 'replica/address-missing',
-    what: 'not if only one node is left',
-    text: subnetDesign().replace('replica DB2', ''),
-  },
   {
     code: 'replica/cluster-instance',
     what: 'on a possible owner of an instance',
