@@ -213,6 +213,7 @@ function addMaintenance(program: Command, onCall: OnCall): void {
         .argParser(parseDuration)
         .default(usualUpdateTime, '20m'),
     )
+    .option('--move-first', 'if a drain lacks memory, free it with live moves first')
     .option('-o, --output <file>', 'write to a file instead of standard output')
     .action((file: string, options: Omit<MaintenanceCall, 'command' | 'file'>) => {
       onCall({ command: 'maintenance', file, ...options });

@@ -132,6 +132,7 @@ export interface MaintenanceCall {
   readonly order: readonly string[] | undefined;
   /** Installing updates and restarting one host, ms. */
   readonly updateTime: number;
+  readonly moveFirst?: boolean;
   readonly output: string | undefined;
 }
 

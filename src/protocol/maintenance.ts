@@ -11,6 +11,8 @@ export interface MaintenanceValues {
   readonly updateMinutes?: number;
   /** Speed of the networks for live migrations, Gbit/s. */
   readonly speed?: number;
+  /** Whether live moves free the memory that a drain lacks. */
+  readonly moveFirst?: boolean;
   /** Time of day at which the maintenance starts: `22:00`. */
   readonly start?: string;
 }
@@ -69,6 +71,8 @@ export interface MaintenanceView extends PlanAnswer {
   readonly about: string;
   /** What to do about an outage; null if the plan has none. */
   readonly advice: string | null;
+  /** Whether a drain would find its memory with `moveFirst`. */
+  readonly movesHelp: boolean;
   /** Says which roles are on another node afterwards; null if none is. */
   readonly displaced: string | null;
   /** What the time after the return of a node is for: `repair` or `synchronization`. */

@@ -121,7 +121,7 @@ const cases: readonly (readonly [name: string, design: string, lab: Lab, log: st
 
 function filesOf(name: string, design: string, lab: Lab): Readonly<Record<string, string>> {
   const cluster = clusterOf(design);
-  const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 1_200_000 }));
+  const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 1_200_000, moveFirst: true }));
   const groups = cluster.groups.all.map((group) => {
     const [database] = availabilityResourcesOf(group);
     const type = database ? availabilityGroupType : 'Other';

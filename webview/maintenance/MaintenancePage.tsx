@@ -308,6 +308,17 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
   return (
     <>
       {plan.advice !== null && <p>{plan.advice}</p>}
+      {plan.movesHelp && (
+        <p>
+          <LinkButton onClick={() => change({ moveFirst: true })}>Plan With Live Moves</LinkButton>
+        </p>
+      )}
+      {plan.steps.some(({ moveFirst }) => moveFirst !== null) && (
+        <p>
+          This plan needs the live moves in its steps. A drain alone does not make them.{' '}
+          <LinkButton onClick={() => change({ moveFirst: false })}>Plan Without Them</LinkButton>
+        </p>
+      )}
       {plan.why && <WhyNot why={plan.why} />}
       <div class="actions">
         <Button primary onClick={() => act('stepThroughPlan')}>

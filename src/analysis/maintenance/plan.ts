@@ -27,11 +27,13 @@ import { savePeriodsIn, savingBetween, type Saving } from './saving';
 import { SecondFailures, type StepRisks } from './second-failure';
 import { bringHostBack, machineNames, takeHostDown, type DrainedHost, type HostUpdate } from './update-host';
 
-interface MaintenanceRequest {
+export interface MaintenanceRequest {
   /** Names of the hosts in their order; undefined: the suggested order. */
   readonly order: readonly string[] | undefined;
   /** Installing updates and restarting one host, ms. */
   readonly update_ms: number;
+  /** Whether to make live moves before a drain that lacks memory. A plain drain, as in Cluster-Aware Updating, makes none. */
+  readonly moveFirst?: boolean;
 }
 
 /** The memory that a drain does not find. */
@@ -41,6 +43,8 @@ interface MemoryShortage {
   readonly machines: readonly string[];
   /** What the other nodes lack together; 0 if their free memory is only in the wrong places. */
   readonly missingMb: number;
+  /** Whether the simulation has shown that live moves before the drain free the memory. */
+  readonly movesHelp?: boolean;
 }
 
 export interface MaintenanceStep extends HostUpdate, StepRisks {
@@ -157,11 +161,11 @@ function withMemoryMoves(
 }
 
 /**
- * Takes a host down. If the drain lacks memory, the step is tried again with live moves before it. If these do not help, and the
- * cluster stops other groups for virtual machines that it had to save, it is tried with those groups stopped first, so that the
- * virtual machines move live. Returns the run that is continued.
+ * Takes a host down. If the drain lacks memory, the step is tried again with live moves before it, which are kept on request.
+ * Otherwise, if the cluster stops other groups for virtual machines that it had to save, it is tried with those groups stopped
+ * first, so that the virtual machines move live. Returns the run that is continued.
  */
-function takeDownGently(cluster: Cluster, run: StepwiseRun, host: ClusterNode): Attempt {
+function takeDownGently(cluster: Cluster, run: StepwiseRun, host: ClusterNode, moveFirst: boolean): Attempt {
   const [earlier, { now_ms }] = [[...run.actions], run];
   const repeat = (): StepwiseRun => {
     const again = new StepwiseRun(cluster);
@@ -177,8 +181,8 @@ function takeDownGently(cluster: Cluster, run: StepwiseRun, host: ClusterNode): 
   const shortage = shortageOf(before, host, plain);
   const moved =
     shortage?.missingMb === 0 && mayRepeat && cluster.profile.drains && withMemoryMoves(before, repeat, host, plain);
-  if (moved) return moved;
-  const kept = { run, drained: plain, ...(shortage && { shortage }) };
+  if (moved && moveFirst) return moved;
+  const kept = { run, drained: plain, ...(shortage && { shortage: { ...shortage, movesHelp: Boolean(moved) } }) };
   // Preempted groups that find another host are stopped for a short time only.
   const waiting = plain.preempted.filter(({ name }) => run.state.get('group', name, 'status') === 'queued');
   if (waiting.length === 0 || waiting.length < plain.preempted.length || !mayRepeat) return kept;
@@ -213,7 +217,7 @@ function displacedIn({ groups }: Cluster, start: ClusterState, run: Run): Mainte
 /** Plans the maintenance of hosts. The progress counts each host twice: for its step, and for second failures during it. */
 export function* planMaintenance(
   cluster: Cluster,
-  { order, update_ms }: MaintenanceRequest,
+  { order, update_ms, moveFirst = false }: MaintenanceRequest,
 ): Generator<Progress, Maintenance, undefined> {
   const simulator = new FailureSimulator(cluster);
   const start = stateAtStart(simulator.atRest.run);
@@ -224,7 +228,7 @@ export function* planMaintenance(
   let running = new StepwiseRun(cluster);
   for (const host of hosts) {
     yield { done: updates.length, total };
-    const { run: continued, drained, shortage } = takeDownGently(cluster, running, host);
+    const { run: continued, drained, shortage } = takeDownGently(cluster, running, host, moveFirst);
     running = continued;
     updates.push({ ...bringHostBack(cluster, running, host, drained, update_ms), shortage });
   }

@@ -77,7 +77,11 @@ export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onP
   const format = call.format === 'json' ? 'json' : 'text';
   if (errors.length > 0) return notRunOutcome(format, documents[0]?.file ?? call.file, errors);
   for (const name of call.order ?? []) hostNamed(cluster, name);
-  const work = planMaintenance(cluster, { order: call.order, update_ms: call.updateTime });
+  const work = planMaintenance(cluster, {
+    order: call.order,
+    update_ms: call.updateTime,
+    moveFirst: call.moveFirst === true,
+  });
   const plan = runWithProgress(work, 'steps planned and checked', onProgress);
   const texts = {
     json: () => formatJson(report(plan)),

@@ -13,10 +13,11 @@ export const maintenancePlan: PlanPageOptions = {
   parts: ['maintenance'],
   actions: ['stepThroughPlan', 'raisePriority', 'addScenario', 'saveChecklist'],
   parseValues: (values): MaintenanceValues => {
-    const { order, start } = values;
+    const { order, start, moveFirst } = values;
     return {
       ...numbersWithin(values, limits),
       ...(isStringList(order) && { order }),
+      ...(moveFirst === true && { moveFirst }),
       ...(typeof start === 'string' && timeOfDay.test(start) && { start }),
     };
   },

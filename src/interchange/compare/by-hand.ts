@@ -11,7 +11,8 @@ const hardware = 'This is the hardware of the node. Change it, or correct the de
 const adapters = 'The cluster takes this from the network adapters of the nodes. Change them, or correct the design.';
 const storage = 'This is a setting of the storage system. Change it there, or correct the design.';
 const drives = 'These are the drives of the nodes. Change them, or correct the design.';
-const witness = 'The design has no valid witness. Add it there, or write model = node_majority to have none.';
+const witness =
+  'The witness of the design is missing, invalid or only assumed. State your own there, or write model = node_majority to have none.';
 const moved = 'A disk cannot change this. Create another one as designed, and move the files there.';
 
 /**

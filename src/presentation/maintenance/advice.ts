@@ -7,8 +7,17 @@ import { describeObstacles } from './sentences';
 
 function memoryAdvice(steps: readonly MaintenanceStep[]): readonly string[] {
   const shortages = steps.flatMap(({ host, shortage }) => (shortage ? [{ host, ...shortage }] : []));
-  const [worst] = shortages.toSorted((one, other) => other.missingMb - one.missingMb);
-  if (!worst) return [];
+  const helped = shortages.filter(({ movesHelp }) => movesHelp).map(({ host }) => host);
+  const [worst] = shortages
+    .filter(({ movesHelp }) => !movesHelp)
+    .toSorted((one, other) => other.missingMb - one.missingMb);
+  const moves = `Live moves before the drain of ${formatSome(helped)} free the memory that it lacks: plan with them (--move-first on the command line)`;
+  return [...(helped.length > 0 ? [moves] : []), ...(worst ? describeShortage(worst) : [])];
+}
+
+function describeShortage(
+  worst: NonNullable<MaintenanceStep['shortage']> & { readonly host: string },
+): readonly string[] {
   if (worst.missingMb > 0) {
     return [
       `While ${worst.host} is off, the other nodes lack ${formatMemory(worst.missingMb)} of memory`,

@@ -240,6 +240,7 @@ export function maintenanceView(
     verdict: maintenanceVerdict(plan, start),
     why: reasonOf(cluster, plan),
     advice: plan.isPossible ? null : `${describeAdvice(plan).join('. ')}.`,
+    movesHelp: steps.some(({ shortage }) => shortage?.movesHelp),
     displaced: describeDisplaced(plan) ?? null,
     catchUp: catchUpLabel(cluster, 'repair'),
     assumptions: maintenanceAssumptions(cluster, plan),

@@ -1,5 +1,5 @@
 /** Runs the plan behind the page *Plan Maintenance*. */
-import { planMaintenance, type Maintenance } from '../../analysis/maintenance/plan';
+import { planMaintenance, type Maintenance, type MaintenanceRequest } from '../../analysis/maintenance/plan';
 import { addBlocks } from '../../checks/edits/new-blocks';
 import { setAttribute } from '../../checks/edits/text';
 import { UnusedValues } from '../../checks/edits/unused-values';
@@ -39,8 +39,8 @@ function withSpeed(design: Design, speed: number | undefined): Design {
   return readDesign(design.documents.map((document) => editedDocument(document, edits)));
 }
 
-function* planFor(design: Design, order: MaintenanceValues['order'], minutes: number): PlanWork<PlannedDesign> {
-  return { design, plan: yield* planMaintenance(design.cluster, { order, update_ms: minutes * 60_000 }) };
+function* planFor(design: Design, request: MaintenanceRequest): PlanWork<PlannedDesign> {
+  return { design, plan: yield* planMaintenance(design.cluster, request) };
 }
 
 /** The plans for one version of a design. Each is made once for the same values. */
@@ -51,11 +51,11 @@ export class MaintenancePlanner {
 
   /** `speed` in Gbit/s; undefined: as in the design. */
   plan(
-    { order, updateMinutes = defaults.updateMinutes }: MaintenanceValues,
+    { order, updateMinutes = defaults.updateMinutes, moveFirst = false }: MaintenanceValues,
     speed: number | undefined,
   ): PlanWork<PlannedDesign> {
-    return this.#plans([order, updateMinutes, speed], () =>
-      planFor(withSpeed(this.design, speed), order, updateMinutes),
+    return this.#plans([order, updateMinutes, moveFirst, speed], () =>
+      planFor(withSpeed(this.design, speed), { order, update_ms: updateMinutes * 60_000, moveFirst }),
     );
   }
 

@@ -175,10 +175,16 @@ describe('hacluster maintenance', () => {
       'H1',
       '--update-time',
       '5m',
+      '--move-first',
     ]);
     for (const words of present) expect(result.stdout).toContain(words);
     for (const words of absent) expect(result.stdout).not.toContain(words);
     expect(result.status).toBe(status);
+  });
+
+  it('judges plain drains unless live moves are asked for, and names the option', async () => {
+    const { status, stdout } = await run(['maintenance', put(folder, 'split.hacluster', smallDesign(3, splitMemory))]);
+    expect([status, stdout]).toEqual([1, expect.stringMatching(/Live moves before the drain of H1.*--move-first/)]);
   });
 
   it('moves virtual machines live before a host stops that cannot be drained', async () => {

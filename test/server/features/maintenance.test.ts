@@ -74,7 +74,15 @@ describe('the answers of Plan Maintenance', () => {
       expect.stringMatching(/^While H1 is off, the other nodes lack .* plan again\.$/) as string,
     ],
   ])('shows %s in a step', (_, text, step, advice) => {
-    expect(viewOf(designOf(text), { order: ['H1'] })).toMatchObject({ steps: [step], advice });
+    expect(viewOf(designOf(text), { order: ['H1'], moveFirst: true })).toMatchObject({ steps: [step], advice });
+  });
+
+  it.each([
+    [splitMemory, true],
+    [['40@H1', '36@H2', '36@H3'], false],
+  ])('only offers live moves that help, and plans none unasked: %j', (machines, movesHelp) => {
+    const view = viewOf(designOf(smallDesign(3, machines)), { order: ['H1'] });
+    expect(view).toMatchObject({ verdict: { state: 'failed' }, steps: [{ moveFirst: null }], movesHelp });
   });
 
   it('labels the time line with times of day, and a long one with days', () => {
