@@ -1,6 +1,7 @@
 /** The runbook of a design: what an administrator does after each single failure that keeps services down. */
 import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
-import { describeFutileFailover, describeReason } from '../../analysis/failures/losses';
+import { describeFutileFailover, describeReason, type Loss } from '../../analysis/failures/losses';
+import type { Service } from '../../analysis/failures/services';
 import { longestInterruption, type FailureSimulator } from '../../analysis/failures/simulator';
 import { describeFutileQuorum, domainAdvice } from '../../analysis/obstacles';
 import type { Progress } from '../../analysis/progress';
@@ -16,12 +17,13 @@ import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { FaultKind } from '../../model/kinds';
 import { isPool } from '../../model/pools';
+import { availabilityGroupOf } from '../../model/replicas';
 import { endState } from '../../run/state';
 import type { RuleId } from '../../simulation/rules';
 import { distinct, groupBy, unique } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { describeAssumption, skippedKinds, untestedFailures } from '../assumptions';
-import { describeGuestQuorum, describeLeftDown } from '../recovery/left-down';
+import { describeGuestQuorum, describeLeftDown, describeMissingAddresses } from '../recovery/left-down';
 import { describeRecovery, describeReturn, type RecoveryInstructions } from '../recovery/recovery';
 import { withVerb } from '../result/headline';
 import { afterSettling, formatFault, formatServiceNames } from '../verdict';
@@ -118,7 +120,7 @@ function lossesOf(cluster: Cluster, { failure, outcome, recovery }: RecoverableF
           paragraph(
             describeLeftDown(cluster, recovery.run),
             describeFutileFailover(failure.despiteFailover),
-            describeRepair([failure.fault]),
+            describeRepair(cluster, [failure.fault], staysDown, failure.lost),
           ),
         ]
       : []),
@@ -146,8 +148,26 @@ function formatFaults(faults: readonly Fault[]): string {
 
 const kindsWithData: ReadonlySet<FaultKind> = new Set(['disk', 'storage', 'server', 'site', 'rack']);
 
-function describeRepair(faults: readonly Fault[]): string {
-  const hasData = faults.some(({ kind }) => kindsWithData.has(kind));
+/** Checks whether a replica that has outlasted a failure has the data, and only lacks an IP address. */
+function onlyLacksAddress(cluster: Cluster, fault: Fault, loss: Loss): boolean {
+  const { group } = loss.service;
+  if (!group || !availabilityGroupOf(group)) return false;
+  return describeMissingAddresses(cluster, [loss], elementsFailedBy(cluster, [fault]).nodes) !== '';
+}
+
+function describeRepair(
+  cluster: Cluster,
+  faults: readonly Fault[],
+  down: readonly Service[],
+  lost: readonly Loss[],
+): string {
+  const hasData = faults.some((fault) => {
+    if (!kindsWithData.has(fault.kind)) return false;
+    const withCopy = new Set(
+      lost.filter((loss) => onlyLacksAddress(cluster, fault, loss)).map(({ service }) => service),
+    );
+    return down.some((service) => !withCopy.has(service));
+  });
   const what = faults.length === 1 ? formatFaults(faults) : 'the one that has failed';
   return `Repair ${what}.${hasData ? ' If data is destroyed, restore it from a backup.' : ''}`;
 }
@@ -196,7 +216,9 @@ function repairRow(cluster: Cluster, down: string, all: readonly [FailureCase, .
   const domain = domainAdvice(faults, [...lost, ...despiteFailover, ...despiteQuorum]);
   const guests = describeGuestQuorum(cluster, lost, downAfter(first));
   const prevention = domain && `To prevent this, ${domain.charAt(0).toLowerCase()}${domain.slice(1)}`;
-  return [capitalised(formatFaults(cases)), down, paragraph(describeRepair(faults), guests, prevention)];
+  const addresses = describeMissingAddresses(cluster, lost, elementsFailedBy(cluster, [first.fault]).nodes);
+  const repair = describeRepair(cluster, faults, downAfter(first), lost);
+  return [capitalised(formatFaults(cases)), down, paragraph(repair, addresses, guests, prevention)];
 }
 
 function repairSections(cluster: Cluster, failures: readonly FailureCase[]): readonly ReportSection[] {

@@ -16,7 +16,7 @@ import type { TimedAction } from '../../run/input';
 import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { formatList, formatSome, paragraph } from '../../util/text';
-import { describeGuestQuorumIn, describeLeftDown } from '../recovery/left-down';
+import { describeGuestQuorumIn, describeLeftDown, describeMissingAddressesIn } from '../recovery/left-down';
 import { describeRecovery, describeReturn, describeWayBack } from '../recovery/recovery';
 import { describeResult } from './headline';
 
@@ -67,7 +67,14 @@ function describeWhatIsLeft(cluster: Cluster, run: Run, recovery?: Recovery, rep
   const futile = describeFutileFailover(lossesDespiteFailover(cluster, run));
   if (recovery) return paragraph(describeLeftDown(cluster, recovery.run), futile, what);
   const notTried = what && paragraph(noStep, futile === '' && describeOtherSide(cluster, run));
-  return paragraph(futile, describeNoPartner(cluster, run), describeGuestQuorumIn(cluster, run) || notTried, what);
+  const addresses = describeMissingAddressesIn(cluster, run);
+  return paragraph(
+    futile,
+    addresses,
+    describeNoPartner(cluster, run),
+    describeGuestQuorumIn(cluster, run) || notTried,
+    what,
+  );
 }
 
 /** Finds and describes the way out of a run, in slices. Returns null if there is nothing to say. */

@@ -137,10 +137,16 @@ describe('a listener without an address for the remaining site', () => {
     expect(describeMissingAddressesIn(...runOf(design, statements))).toMatch(expected);
   });
 
-  it('is named beside the steps for other roles', () => {
-    const design = `${subnetDesign()}\ngroup Files { generic_service S }`;
-    expect(runToEnd(recoveryView(...runOf(design, london)))?.repairs).toContain('no IP address in network B');
-  });
+  it.each(['', 'group Files { generic_service S }'])(
+    'is in the result and the runbook, without a backup (%#)',
+    (other) => {
+      const design = `${subnetDesign()}\n${other}`;
+      const runbook = runToEnd(writeRunbook(clusterOf(design), ''));
+      expect(runbook).toContain('no IP address in network B');
+      expect(runbook).not.toContain('backup');
+      expect(runToEnd(recoveryView(...runOf(design, london)))?.repairs).toContain('no IP address in network B');
+    },
+  );
 });
 
 describe('the words about a lost storage', () => {
