@@ -137,9 +137,15 @@ function endsEarly(cluster: Cluster, { input, events, bounded }: Run): boolean {
 
 const simulators = new WeakMap<Cluster, FailureSimulator>();
 
-function computeResult(cluster: Cluster, run: Run): RunResult {
+/** Returns the simulator that all results of a cluster share. */
+export function simulatorOf(cluster: Cluster): FailureSimulator {
   const simulator = simulators.get(cluster) ?? new FailureSimulator(cluster);
   simulators.set(cluster, simulator);
+  return simulator;
+}
+
+function computeResult(cluster: Cluster, run: Run): RunResult {
+  const simulator = simulatorOf(cluster);
   const outcome = simulator.evaluate(run, [...nodesLostIn(cluster, run), ...storageLostIn(cluster, run)]);
   const outages = groupBy(run.outages, ({ subject }) => subjectKey(subject));
   const ofService = (service: Service, outage_ms: number, isUnprotected = false): Affected => {

@@ -1,6 +1,7 @@
 /** What to do about a run in which services stay down: the steps of an administrator, and what has to be repaired. */
 
 import { describeFutileFailover } from '../../analysis/failures/losses';
+import { describeFutileQuorum, lossesDespiteQuorum } from '../../analysis/obstacles';
 import {
   findRecoveryInSlices,
   lossesDespiteFailover,
@@ -9,6 +10,7 @@ import {
   type Recovery,
 } from '../../analysis/recovery/recovery';
 import { failuresInEffect, findRepairs, type Repairs, forcedSteps } from '../../analysis/recovery/repairs';
+import { simulatorOf } from '../../analysis/result/result';
 import { writeDuration } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import type { RecoveryView } from '../../protocol/result';
@@ -68,8 +70,9 @@ function describeWhatIsLeft(cluster: Cluster, run: Run, recovery?: Recovery, rep
   if (recovery) return paragraph(describeLeftDown(cluster, recovery.run), futile, what);
   const notTried = what && paragraph(noStep, futile === '' && describeOtherSide(cluster, run));
   const addresses = describeMissingAddressesIn(cluster, run);
+  const simulator = simulatorOf(cluster);
   return paragraph(
-    futile,
+    futile || describeFutileQuorum(lossesDespiteQuorum(simulator, simulator.evaluate(run))),
     addresses,
     describeNoPartner(cluster, run),
     describeGuestQuorumIn(cluster, run) || notTried,
