@@ -11,7 +11,7 @@ import { runViewOf } from '../../../src/presentation/timeline/view';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import { runOf } from '../../support/result';
-import { databaseDesign, replicaDesign, subnetDesign } from './designs';
+import { databaseDesign, onlyController, replicaDesign, subnetDesign } from './designs';
 
 /** Two nodes in North, and in South one that is too small for the virtual machine. The witness is in South. */
 const smallSouth = replicaDesign()
@@ -114,6 +114,7 @@ group Sales {
 
   it.each([
     [subnets, 'at 0s fail network A', 'A forced failover to DR is assumed not to help'],
+    [onlyController, 'at 0s fail site London', 'Forcing quorum would not bring back Role: no domain controller'],
     [northWitness, `${link}; at 5m fail storage NorthSAN`, 'forcing quorum and the failover in the other site'],
   ])('is named where no step is found (%#)', (design, statements, expected) => {
     expect(runToEnd(recoveryView(...runOf(design, statements)))?.repairs).toContain(expected);
