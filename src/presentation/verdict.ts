@@ -52,7 +52,9 @@ export function formatServiceNames(services: readonly Pick<Service, 'name'>[], m
 
 /** Returns `node HV-01`, or `the witness`. */
 export function formatFault({ kind, name }: Pick<Fault, 'kind' | 'name'>): string {
-  return kind === 'witness' ? 'the witness' : `${kind} ${name}`;
+  if (kind === 'witness') return 'the witness';
+  // An import calls its storage "Storage" or "Storage Spaces Direct".
+  return kind === 'storage' && /^storage(?: |$)/i.test(name) ? name : `${kind} ${name}`;
 }
 
 /** Returns the name of a failed element. That of a link alone would read like two sites. */

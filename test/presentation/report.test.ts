@@ -37,6 +37,14 @@ function rowsOf({ sections }: ReportDocument, title: string): readonly (readonly
 }
 
 describe('the report of a design', () => {
+  it.each([
+    ['Storage', 'Storage is a single point'],
+    ['Storage1', 'Storage Storage1 is a single point'],
+  ])('does not repeat the kind in the name %s', (name, expected) => {
+    const text = JSON.stringify(reported(designOf(3, ['4GB']).replaceAll('SAN', name)));
+    expect(text).toContain(`"${expected}`);
+  });
+
   it.each<readonly [string, string, string, ReportDocument['mark']]>([
     ['enough memory', designOf(3, ['4GB', '4GB']), 'C survives any one node, but not the loss of SAN', 'amber'],
     [

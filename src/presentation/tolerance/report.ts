@@ -175,7 +175,9 @@ export function testsSection(failures: ReportedFailures): ReportSection {
     const isFew = own.length <= maxNodeRows && (kind === 'node' || kind === 'switch' || kind === 'server');
     const isSplit = own.length === 1 || isFew || own.some(({ untested }) => untested);
     return isSplit
-      ? own.map((one) => testRow(`${kind} ${one.fault.name}`, [one], failures))
+      ? own.map((one) =>
+          testRow(kind === 'storage' ? formatFault(one.fault) : `${kind} ${one.fault.name}`, [one], failures),
+        )
       : [testRow(`any one ${kind} (${own.length} tested)`, own, failures)];
   });
   const starts = isBalanced ? ' and from the one that the load balancer settles on' : '';

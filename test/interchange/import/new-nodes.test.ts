@@ -68,23 +68,6 @@ describe('an import onto new nodes', () => {
     expect(reportOf(result)).toContain('which can include swap files and snapshots');
   });
 
-  it.each([
-    ['FS', ['SAN', 'FS']],
-    ['san', ['SAN 2', 'san']],
-  ])('names the storage beside the file server %s', (server, names) => {
-    const vInfo = [
-      ['VM', 'Powerstate', 'CPUs', 'Memory'],
-      ['A', 'poweredOn', 1, 1024],
-    ];
-    const vDisk = [
-      ['VM', 'Capacity MiB', 'Path'],
-      ['A', 1024, '[SSD] A/a.vmdk'],
-      ['A', 1024, `\\\\${server}\\VMs\\b.vhdx`],
-    ];
-    const { storages } = designOf(importSheets({ vInfo, vDisk }, { hosts })).cluster;
-    expect(storages.all.map(({ name }) => name)).toEqual(names);
-  });
-
   it('does not put the witness on a virtual machine of the same name', () => {
     const { text } = imported([fileOf('list.csv', 'Name,RAM GB\nWitness,4')], { hosts });
     expect(text).toContain(String.raw`witness = "\\WITNESS-SERVER\Quorum"`);

@@ -70,14 +70,14 @@ cluster "PROD" {
 node "esx1" { memory = 128GB  processors = 32  cores = 16 }
 node "esx2" { memory = 128GB  processors = 32  cores = 16 }
 
-storage "SAN" {
+storage "Storage" {
   # kind: not in the input
 }
 
-disk "SSD" { storage = SAN  size = 1TB  shared_volume = true  volume "C:\ClusterStorage\SSD" { } }
+disk "SSD" { storage = Storage  size = 1TB  shared_volume = true  volume "C:\ClusterStorage\SSD" { } }
 disk "SAS" {
   # size: not in the input
-  storage       = SAN
+  storage       = Storage
   shared_volume = true
   volume "C:\ClusterStorage\SAS" { }
 }

@@ -1,6 +1,6 @@
 /** Writes the storage of a real cluster: clustered disks, Cluster Shared Volumes and file shares. */
 
-import { UniqueNames, type Draft } from '../draft';
+import type { Draft } from '../draft';
 import {
   entryOf,
   flagProperty,
@@ -60,8 +60,10 @@ const storageOfBus: Readonly<Record<string, readonly [kind: string, name: string
   iscsi: ['iscsi', 'iSCSI'],
   'fibre channel': ['fibre_channel', 'Fibre Channel'],
   sas: ['sas', 'SAS'],
-  s2d: ['storage_spaces_direct', 'S2D'],
+  s2d: ['storage_spaces_direct', 'Storage Spaces Direct'],
 };
+
+const unknownStorage = 'Storage';
 
 function withoutEnd(path: string): string {
   return path.replace(/\\+$/, '');
@@ -269,11 +271,6 @@ export function shareBlocks(used: readonly string[], report: ImportReport): read
   ];
 }
 
-/** Returns the name for a storage of an unknown kind. It differs from those of the file servers in the `used` paths. */
-export function unknownStorageName(used: readonly string[]): string {
-  return new UniqueNames(used.flatMap((path) => shareOfPath.exec(path)?.[1] ?? [])).take('SAN');
-}
-
 /** Returns the blocks for storage systems and disks. */
 export function diskBlocks(records: ClusterRecords, report: ImportReport): ClusterDisks {
   const used = pathsInUse(records);
@@ -281,7 +278,6 @@ export function diskBlocks(records: ClusterRecords, report: ImportReport): Clust
   const guidsInUse = new Set(used.flatMap((path) => volumeGuid.exec(path)?.[1]?.toLowerCase() ?? []));
   const areSharedKnown =
     records.has('SharedVolumes') || isFullyListed(records, 'SharedVolumes', 'Get-ClusterSharedVolume');
-  const unknownStorage = unknownStorageName(used);
   const storages = new Map<string, Draft>();
   const blocks = disks.map((disk) => {
     const [kind, label] = entryOf(storageOfBus, disk.bus) ?? [undefined, unknownStorage];

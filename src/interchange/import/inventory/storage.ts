@@ -1,7 +1,7 @@
 /** Turns the disks and datastores of an inventory into virtual hard disks and Cluster Shared Volumes. */
 import { groupBy } from '../../../util/arrays';
 import { formatList, formatNumber } from '../../../util/text';
-import { shareBlocks, unknownStorageName } from '../cluster/disks';
+import { shareBlocks } from '../cluster/disks';
 import type { Draft } from '../draft';
 import type { ImportReport } from '../remark';
 import { hostFinder } from './choice';
@@ -9,6 +9,7 @@ import type { Datastore, Inventory, InventoryDisk, InventoryMachine } from './el
 
 const megabyte = 1024 ** 2;
 const gigabyte = 1024 ** 3;
+const storage = 'Storage';
 
 /** The Cluster Shared Volume for disks whose datastore is unknown. */
 export const defaultVolume = 'Volume1';
@@ -75,17 +76,12 @@ export class InventoryStorage {
   readonly #rawDisks: Draft[] = [];
   /** The bytes of the files on each volume, by its name in lower case; NaN if a file has no size. */
   readonly #stored = new Map<string, number>();
-  readonly #paths: readonly string[];
-  readonly #storage: string;
   #hasDisks: boolean | undefined;
 
   constructor(
     private readonly inventory: Inventory,
     private readonly report: ImportReport,
-  ) {
-    this.#paths = inventory.machines.flatMap((machine) => machine.disks.flatMap(({ path }) => path ?? []));
-    this.#storage = unknownStorageName(this.#paths);
-  }
+  ) {}
 
   /** Returns the `vhd` and `passthrough_disk` blocks of a virtual machine. `name` and `folder` are unique in the design. */
   disksOf(machine: InventoryMachine, name: string, folder: string): readonly Draft[] {
@@ -103,7 +99,7 @@ export class InventoryStorage {
         this.#rawDisks.push({
           keyword: 'disk',
           label: raw,
-          values: { storage: this.#storage, size, shared_volume: shared === undefined ? undefined : true },
+          values: { storage, size, shared_volume: shared === undefined ? undefined : true },
           blocks,
         });
       }
@@ -140,8 +136,9 @@ export class InventoryStorage {
   blocks(isNew: boolean): readonly Draft[] {
     this.#reportPaths();
     const disks = [...this.#volumes(isNew), ...this.#rawDisks];
-    const system: Draft = { keyword: 'storage', label: this.#storage, notes: ['kind: not in the input'] };
-    return [...(disks.length > 0 ? [system, ...disks] : []), ...shareBlocks(this.#paths, this.report)];
+    const paths = this.inventory.machines.flatMap((machine) => machine.disks.flatMap(({ path }) => path ?? []));
+    const system: Draft = { keyword: 'storage', label: storage, notes: ['kind: not in the input'] };
+    return [...(disks.length > 0 ? [system, ...disks] : []), ...shareBlocks(paths, this.report)];
   }
 
   /** A Cluster Shared Volume for each datastore that the virtual machines use. A new one is as large as its files. */
@@ -185,7 +182,7 @@ export class InventoryStorage {
       keyword: 'disk',
       label: name,
       notes: size === undefined ? ['size: not in the input'] : [],
-      values: { storage: this.#storage, size, shared_volume: true },
+      values: { storage, size, shared_volume: true },
       blocks: [{ keyword: 'volume', label: volumePath(name) }],
     }));
   }
