@@ -61,7 +61,8 @@ function rankOf({ fault }: SingleFault): number {
 function casesOf(simulator: FailureSimulator, single: SingleFault): readonly FailureCase[] {
   if (single.continuingSite === undefined) return [single];
   const { cluster, atRest } = simulator;
-  const isNew = (service: Service): boolean => !atRest.down.includes(service);
+  const downAnyway = new Set(atRest.down);
+  const isNew = (service: Service): boolean => !downAnyway.has(service);
   const [one, other] = waysOf(single.fault).flatMap((fault) => {
     const [outcome] = simulator.outcomesAt([fault], single.action.time_ms);
     const state = endState(outcome.run);

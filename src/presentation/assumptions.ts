@@ -74,6 +74,18 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
       'Set witness_site in the cluster.',
       setSite,
     ),
+    ...about(
+      found.siteOfUncabledWitness === undefined ? [] : [{ kind: 'site', name: found.siteOfUncabledWitness }],
+      (name) => `The other sites count as reaching the witness, even if the networks or switches of ${name} fail.`,
+      'Declare its computer as a server, with its site and switch.',
+      () => goTo(settings),
+    ),
+    ...about(
+      found.losingData,
+      (names, choose) =>
+        `The asynchronous ${choose('replica', 'replicas')} of ${names} can take over without an administrator. That counts as survived, although the last writes may be lost.`,
+      'Make the replica synchronous, or set failover_mode = manual.',
+    ),
     ...about(sites.devices, outside('site'), 'Set site.', setSite),
     ...about(found.withoutRack, outside('rack'), 'Set rack.'),
     ...about(

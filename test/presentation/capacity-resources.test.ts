@@ -54,7 +54,11 @@ describe('what decides the cores of each node', () => {
     [large, '', /at least 24, because SAP has 48 virtual processors, .* Otherwise 17 would do, at 4 /],
     ['', '', /no cores\. Only running VMs count here, and the design has none\.$/],
     [many, '', /at least 13, so that 1 node can run all VMs at 4 virtual processors for each core\.$/],
-    [large, 'cores = 24', /SAP has 48 virtual processors, so each node needs as many logical ones\.$/],
+    [
+      large,
+      'cores = 24',
+      /SAP has 48 virtual processors, so each node needs as many logical ones\. Growth does not add/,
+    ],
     [large, 'cores = 64', /that are allowed\.$/],
     [many, 'cores = 16', /that are allowed\.$/],
   ])('case %#', (blocks, node, why) => {

@@ -172,7 +172,7 @@ describe('the result of a run', () => {
       `${sales}\ngroup Lab { owner = DB1  availability_group LabAG { replica DB1  replica DB2 } }`,
       forced,
       'red',
-      'Lab stays down, and data of Sales may be lost',
+      'Lab stays down, and data may be lost in Sales',
       'No remaining node is a possible owner.',
       'Sales was forced to fail over to a replica that may lack data.',
       'An administrator forced quorum and the failover.',
@@ -213,7 +213,7 @@ describe('the result of a run', () => {
       'at 0s fail node HV-01; at 30m repair node HV-01',
       {
         FILE: 'was preempted by ERP and was down until “repair node HV-01”, then moved to HV-01',
-        ERP: 'moved to HV-02 and waited there for a preempted role to stop',
+        ERP: 'moved to HV-02 and preempted another role there',
       },
     ],
     [

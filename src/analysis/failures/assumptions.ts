@@ -1,7 +1,7 @@
 /** What a verdict has to assume because the design leaves it out: where elements are and how they are connected, and who owns the witness. */
 import { switchesCarrying, switchesOfStorage } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import type { ClusterNode, Server, Storage, Switch, VirtualMachine } from '../../model/elements';
+import type { ClusterNode, Disk, Server, Storage, Switch, VirtualMachine } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import { collectionOfKind, locationKinds, type FaultKind } from '../../model/kinds';
 import {
@@ -82,6 +82,10 @@ export interface Assumptions {
   readonly takingDomain: readonly NeededElement[];
   /** The node that dynamic quorum takes the vote from only because it is declared last, if the faults can split the cluster. */
   readonly nodeWithoutVote: string | undefined;
+  /** Disks whose asynchronous replica takes over by itself. That counts as survived, although data may be lost. */
+  readonly losingData: readonly Disk[];
+  /** The site of a witness whose computer is not declared, so that no failure of a network there cuts it off. */
+  readonly siteOfUncabledWitness: string | undefined;
 }
 
 /** A storage can hang on one of several switches, or on the switch above them. */
@@ -128,6 +132,12 @@ function takingDomain(cluster: Cluster, kinds: readonly FaultKind[]): readonly N
   return [...needsBehind(cluster, needs).keys()].filter(
     (element) => kinds.some((kind) => kind === element.kind) && !areNeedsMet(cluster, needs, (one) => one === element),
   );
+}
+
+function siteOfUncabledWitness(cluster: Cluster, kinds: readonly FaultKind[]): string | undefined {
+  const isUncabled = witnessShareOf(cluster) !== undefined && providersOfWitness(cluster, cluster.quorum).length === 0;
+  const matters = isUncabled && kinds.some((kind) => kind === 'network' || kind === 'switch');
+  return matters ? cluster.sites.get(cluster.settings?.values.witness_site?.key)?.name : undefined;
 }
 
 /** Whether one fault of a kind can take half of the votes away from the other half. One node can only in a cluster of two. */
@@ -192,6 +202,8 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): As
     withoutFiles: kinds.includes('storage') || kinds.includes('disk') ? machinesWithoutFiles(cluster) : [],
     withoutSwitches: kinds.includes('switch') ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],
     nodeWithoutVote: nodeWithoutVote(cluster, kinds),
+    losingData: cluster.disks.all.filter(({ replica }) => replica?.isAutomatic === true && !replica.isSynchronous),
+    siteOfUncabledWitness: siteOfUncabledWitness(cluster, kinds),
     takingDomain: takingDomain(cluster, kinds),
     dependingOnWitnessOwner: needingDomain.length > 0 && canLoseDomain() ? needingDomain : [],
   };

@@ -293,7 +293,10 @@ export function createExplainer(
         return 'disk';
       // A device has become free since the last placement.
       if (why === 'no_device') return whyNeverPlaced(cluster, state, group) ?? why;
-      return why === 'not_possible_owner' && hasIdleReplica(cluster, state, group) ? 'no_replica' : why;
+      // An availability group that has lost its network would run elsewhere if a replica could take over.
+      const isRefused =
+        why === 'no_network' && history && availabilityGroupOf(group) && rejectionIn(history) === 'not_possible_owner';
+      return (why === 'not_possible_owner' || isRefused) && hasIdleReplica(cluster, state, group) ? 'no_replica' : why;
     }
     if (!machine) return whyGuestIsDown(cluster, state, name, (histories ??= groupHistories(cluster, run)));
     const host = cluster.nodes.get(machine.values.host?.key);

@@ -6,7 +6,7 @@ import type { Cluster } from '../../model/cluster';
 import type { TimedAction } from '../../run/input';
 import { isAvailable } from '../../run/outages';
 import { endState, type ClusterState } from '../../run/state';
-import type { Outage, Run } from '../../run/trace';
+import type { Outage, Run, TraceEvent } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
 import { elementsFailedBy, faultAction, possibleFaults, waysOf, type FailedElements, type Fault } from './faults';
@@ -47,6 +47,11 @@ export function longestInterruption({ interrupted }: Pick<FailureOutcome, 'inter
   return interrupted.reduce((longest, { outage_ms }) => Math.max(longest, outage_ms), 0);
 }
 
+/** Returns the failovers of a run to a replica that may lack data. */
+export function dataLossIn({ events }: Run): readonly TraceEvent[] {
+  return events.filter(({ details }) => details?.['may_lose_data'] === true);
+}
+
 /** Returns the outcome that keeps the most services down, or else has the longest interruption; of equal ones the first. */
 export function worstOutcome<T extends Pick<FailureOutcome, 'down' | 'interrupted'>>(first: T, ...others: T[]): T {
   const excess = (one: T, other: T): number =>
@@ -59,9 +64,16 @@ export function worstWay(outcomes: readonly [FailureOutcome, ...FailureOutcome[]
   if (outcomes.length === 1) return outcomes[0];
   const withoutReplica = ({ down, whyDown }: FailureOutcome): number =>
     down.filter((service) => whyDown(service) !== 'no_replica').length;
+  const measures: readonly ((outcome: FailureOutcome) => number)[] = [
+    withoutReplica,
+    ({ down }) => down.length,
+    ({ run }) => dataLossIn(run).length,
+    longestInterruption,
+    ({ interrupted }) => interrupted.length,
+  ];
   return outcomes.reduce((worst, one) => {
-    const excess = withoutReplica(one) - withoutReplica(worst);
-    return excess === 0 ? worstOutcome(worst, one) : excess > 0 ? one : worst;
+    const excess = measures.map((measure) => measure(one) - measure(worst)).find((value) => value !== 0) ?? 0;
+    return excess > 0 ? one : worst;
   });
 }
 

@@ -43,7 +43,7 @@ interface MemoryShortage {
   readonly machines: readonly string[];
   /** What the other nodes lack together; 0 if their free memory is only in the wrong places. */
   readonly missingMb: number;
-  /** Whether the simulation has shown that live moves before the drain free the memory. */
+  /** Whether live moves before the drain free the memory; undefined if they were not tried. */
   readonly movesHelp?: boolean;
 }
 
@@ -179,10 +179,14 @@ function takeDownGently(cluster: Cluster, run: StepwiseRun, host: ClusterNode, m
   const plain = takeHostDown(cluster, run, host, []);
   const mayRepeat = run.events.length <= maxRepeatedEvents;
   const shortage = shortageOf(before, host, plain);
-  const moved =
-    shortage?.missingMb === 0 && mayRepeat && cluster.profile.drains && withMemoryMoves(before, repeat, host, plain);
+  const triesMoves = shortage?.missingMb === 0 && mayRepeat && cluster.profile.drains;
+  const moved = triesMoves ? withMemoryMoves(before, repeat, host, plain) : undefined;
   if (moved && moveFirst) return moved;
-  const kept = { run, drained: plain, ...(shortage && { shortage: { ...shortage, movesHelp: Boolean(moved) } }) };
+  const kept = {
+    run,
+    drained: plain,
+    ...(shortage && { shortage: { ...shortage, ...(triesMoves && { movesHelp: moved !== undefined }) } }),
+  };
   // Preempted groups that find another host are stopped for a short time only.
   const waiting = plain.preempted.filter(({ name }) => run.state.get('group', name, 'status') === 'queued');
   if (waiting.length === 0 || waiting.length < plain.preempted.length || !mayRepeat) return kept;

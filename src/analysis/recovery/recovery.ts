@@ -94,7 +94,11 @@ function bestOfEachSide(orders: readonly ForcedQuorum[]): readonly ForcedQuorum[
 function compareData(one: ForcedFailover, other: ForcedFailover): number {
   const rank = ({ risk }: ForcedFailover): number =>
     [undefined, 'unconfirmed', 'asynchronous', 'outdated'].indexOf(risk);
-  return Math.sign(rank(one) - rank(other) || (other.outdatedSince_ms ?? 0) - (one.outdatedSince_ms ?? 0));
+  return Math.sign(
+    rank(one) - rank(other) ||
+      (other.outdatedSince_ms ?? 0) - (one.outdatedSince_ms ?? 0) ||
+      one.newer.length - other.newer.length,
+  );
 }
 
 /** Returns the target with the newest data for each disk and availability group. */

@@ -12,7 +12,7 @@ import { simulate } from '../../simulation/simulate';
 import { groupBy } from '../../util/arrays';
 import { possibleFaults, type Fault } from '../failures/faults';
 import type { Service } from '../failures/services';
-import { FailureSimulator, nodesLostIn } from '../failures/simulator';
+import { dataLossIn, FailureSimulator, nodesLostIn } from '../failures/simulator';
 import { servicesLeftOpen, untestedAmong, type UntestedFaults } from '../failures/untested';
 import { createReasonFinder, formOf, startingForms, type OutageReason } from './reasons';
 
@@ -49,7 +49,7 @@ export interface RunResult {
   readonly down: readonly Affected[];
   readonly reasonOf: (affected: Affected) => OutageReason;
   readonly isClusterRunning: boolean;
-  /** The forced failovers to a replica that may lack data. */
+  /** The failovers to a replica that may lack data. */
   readonly dataLoss: readonly TraceEvent[];
   /** The actions by which an administrator brought back what the cluster did not. */
   readonly recoverySteps: readonly TraceEvent[];
@@ -176,7 +176,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
       !refused.some(({ action }) => action === event) &&
       isRecoveryStep(run, event, reasons.endsOutageOfFailure),
   );
-  const dataLoss = run.events.filter(({ details }) => details?.['may_lose_data'] === true);
+  const dataLoss = dataLossIn(run);
   const failedExpectations = run.verdicts.filter(({ passed }) => !passed).length;
   const untested = untestedIn(cluster, endState(run));
   const { isClusterRunning } = outcome;

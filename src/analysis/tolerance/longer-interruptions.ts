@@ -1,6 +1,6 @@
 /**
  * Finds the services that are built to outlast the loss of a member, and that one of two designs interrupts much longer.
- * Other roles only wait in another order when they are placed elsewhere, which does not count.
+ * Other roles only wait in another order when they are placed elsewhere, which does not count, unless they are preempted.
  */
 import { availabilityGroupOf } from '../../model/replicas';
 import type { Service } from '../failures/services';
@@ -38,9 +38,23 @@ function counterpartsOf(service: Service, own: readonly Service[], others: reado
   return others.filter((one) => one.kind === service.kind && !ownKeys.has(serviceKey(one)));
 }
 
+/** Returns the preempted service with the longest interruption; none if no failure preempts any. */
+function slowestPreempted({ onceStarted }: Safety): readonly Service[] {
+  const all = onceStarted.flatMap(({ interrupted, preempted }) => {
+    const stopped = new Set(preempted);
+    return interrupted.filter(({ service }) => stopped.has(service) && !hasMembers(service));
+  });
+  const [slowest] = all.toSorted((one, other) => other.outage_ms - one.outage_ms);
+  return slowest ? [slowest.service] : [];
+}
+
 /** Returns the interruptions that are much longer in `own`, the largest difference first. */
 export function longerInterruptions(own: Safety, other: Safety): readonly LongerInterruption[] {
-  const [services, otherServices] = [own.services.filter(hasMembers), other.services.filter(hasMembers)];
+  const preempted = slowestPreempted(own);
+  const isPreempted = (service: Service): boolean => preempted.some((one) => serviceKey(one) === serviceKey(service));
+  const comparedIn = ({ services }: Safety): readonly Service[] =>
+    services.filter((one) => hasMembers(one) || isPreempted(one));
+  const [services, otherServices] = [comparedIn(own), comparedIn(other)];
   const found = [...new Set(own.single.results.map(({ fault }) => fault.kind))].flatMap((kind) => {
     const ofKind = ({ onceStarted }: Safety): readonly SingleFault[] =>
       onceStarted.filter(({ fault }) => fault.kind === kind);

@@ -10,7 +10,13 @@ import { evenlyDividedLinks } from '../failures/assumptions';
 import { elementsFailedBy, possibleFaults, isCabledNetwork, isRedundant, type Fault } from '../failures/faults';
 import type { Loss } from '../failures/losses';
 import type { Service } from '../failures/services';
-import { lossesOf, type FailureOutcome, type FailureSimulator, type Interruption } from '../failures/simulator';
+import {
+  dataLossIn,
+  lossesOf,
+  type FailureOutcome,
+  type FailureSimulator,
+  type Interruption,
+} from '../failures/simulator';
 import { servicesLeftOpen, untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
 import { preemptorIn } from '../result/reasons';
@@ -31,6 +37,8 @@ export interface SingleFault {
   readonly interrupted: readonly Interruption[];
   /** The interrupted services that were stopped to free memory for others. Their outages begin after the fault. */
   readonly preempted: readonly Service[];
+  /** Whether an asynchronous replica takes over by itself. */
+  readonly mayLoseData: boolean;
   /** Services that are down even without a fault, and still are after this one. */
   readonly stillDown: readonly Service[];
   /** After a fault without an outage, or a link that keeps nothing down: for each replica that falls behind, the node or storage that has it. */
@@ -138,6 +146,7 @@ export function* listSingleFaults(
         unprotected,
         interrupted,
         preempted: preemptedAmong(outcome),
+        mayLoseData: dataLossIn(outcome.run).length > 0,
         stillDown,
         outdatedOn,
         continuingSite,

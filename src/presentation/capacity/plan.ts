@@ -128,7 +128,12 @@ export function moreMachinesView(cluster: Cluster, answer: MoreAnswer): Capacity
     more,
     tooMany: tooManyOf(found),
     placement: describePlacement(found) ?? null,
-    stopped: started ? describeAllStarted(started, 'VM', more) : null,
+    stopped: started
+      ? paragraph(
+          describeAllStarted(started, 'VM', more),
+          !started.limit && found.processors && 'That does not check the limit for virtual processors.',
+        )
+      : null,
     canStepThrough,
     like: sizesIn(cluster),
     title: `Memory ${more === 0 ? 'of the nodes' : `with ${formatCount(more, 'more VM')},`} ${when}`,

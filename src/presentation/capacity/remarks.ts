@@ -66,7 +66,7 @@ function describeMachines(
         `With fewer nodes, that leaves too little for ${down}.`,
       `Without ${them}, ${formatInstead(needed, count)}.`,
       countWithPriority !== undefined &&
-        `With priority = high in ${isOne ? 'its role' : 'their roles'}, ${countWithPriority} would do.`,
+        `With priority = high in ${isOne ? 'its role' : 'their roles'}, ${countWithPriority} would do, but a failover can then stop roles on other nodes to free memory, and take much longer.`,
     ),
   };
 }
@@ -154,7 +154,7 @@ function describeDecisive(needed: HostsNeeded, one: Decisive, isFurther: boolean
     case 'kept':
       return remark(
         `What runs after the loss of a ${formatList(keptKinds(needed), 'or')} today`,
-        `Without that, ${instead}. ${describeGivenUp(one.givenUp)}`,
+        `Without that, ${instead}. With so few: ${describeGivenUp(one.givenUp).replace(/^A/, 'a')}`,
       );
     case 'administrator':
       return {

@@ -82,6 +82,7 @@ function processorsRow(needed: HostsNeeded): Row {
     why: paragraph(
       `${formatCount(supply.cores, 'core')} with ${formatCount(supply.logical, 'logical processor')}. Virtual processors for each core: ${formatPerCore(perCore)}, of ${formatAllowedPerCore(supply)} that are allowed${isUsual ? ` and ${usualPerCore} that are usual` : ''}.`,
       isByLargest && `${formatLargest(needed)}, so each node needs as many logical ones.`,
+      isByLargest && needed.growth > 0 && 'Growth does not add processors to a single VM.',
     ),
   };
 }

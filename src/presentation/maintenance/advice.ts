@@ -12,7 +12,9 @@ function memoryAdvice(steps: readonly MaintenanceStep[]): readonly string[] {
     .filter(({ movesHelp }) => !movesHelp)
     .toSorted((one, other) => other.missingMb - one.missingMb);
   const moves = `Live moves before the drain of ${formatSome(helped)} free the memory that it lacks: plan with them (--move-first on the command line)`;
-  return [...(helped.length > 0 ? [moves] : []), ...(worst ? describeShortage(worst) : [])];
+  // The moves change where the roles are in the later steps, which can end their shortage too.
+  const isReal = worst && (worst.missingMb > 0 || helped.length === 0);
+  return [...(helped.length > 0 ? [moves] : []), ...(isReal ? describeShortage(worst) : [])];
 }
 
 function describeShortage(
@@ -25,8 +27,10 @@ function describeShortage(
     ];
   }
   return [
-    `While ${worst.host} is off, the other nodes have enough free memory together, but no node that can take ${formatSome(worst.groups)} has enough, and no live moves were found that free it`,
-    'Add memory or a node, or distribute the roles differently, and plan again',
+    `While ${worst.host} is off, the other nodes have enough free memory together, but no node that can take ${formatSome(worst.groups)} has enough`,
+    worst.movesHelp === undefined
+      ? 'Live moves that free it were not tried: move roles yourself, or put this node earlier in the order, and plan again'
+      : 'No live moves were found that free it: add memory or a node, or distribute the roles differently, and plan again',
   ];
 }
 
@@ -45,7 +49,7 @@ export function describeAdvice({ isPossible, steps, breakdowns, downAtRest }: Ma
     breaks('storage') && 'Shared storage has to work without any one node: check its paths, copies and replicas',
     ...memoryAdvice(steps),
     staying.length > 0 &&
-      `Announce the outage of ${formatSome([...new Set(staying)])}: a drain only moves what is clustered and can run on another node`,
+      `Announce the outage of ${formatSome([...new Set(staying)])}: only what is clustered, may run on another node and finds memory there can move`,
   ].filter((one) => typeof one === 'string');
   return advice.length > 0 ? advice : ['Simulate the plan to see where the outage begins, or try another order'];
 }

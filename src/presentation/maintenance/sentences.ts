@@ -336,7 +336,10 @@ export function describeDisplaced({ displaced, isBalanced, steps }: Maintenance)
   const warning = displaced.some(({ group }) => failedOver.has(group))
     ? ' Move availability groups only in SQL Server.'
     : '';
-  return `Afterwards ${formatList(all)}: ${isBalanced ? 'the load balancer moves virtual machines too' : advice}.${warning}`;
+  // A role that could not be drained, or was preempted, does not return with the failback.
+  const isOnlyBalanced =
+    isBalanced && steps.every(({ atShutdown, preempted }) => atShutdown.length + preempted.length === 0);
+  return `Afterwards ${formatList(all)}: ${isOnlyBalanced ? 'the load balancer moves virtual machines too' : advice}.${warning}`;
 }
 
 /** Says which nodes are not in a plan, and why; undefined if all are. */

@@ -35,7 +35,7 @@ function describeChoice({ to, risk, newer, alternatives }: ForcedFailover): stri
     unable.length > 0 && `If ${formatList(unable, 'or')} can take over in time, prefer that: the data there is newer.`,
     risk !== undefined &&
       alternatives.length > 0 &&
-      `Compare end_of_log_lsn in sys.dm_hadr_database_replica_states on ${formatList([to, ...alternatives])} first: the highest has the newest data.`,
+      `Compare end_of_log_lsn in sys.dm_hadr_database_replica_states on ${formatList([to, ...alternatives])} first: the highest has the newest data. Only choose a node that clients can reach.`,
   );
 }
 

@@ -136,7 +136,7 @@ export function cautionsIn(run: Run, result: RunResult, first = 1, last = Infini
       : [
           {
             brief: 'data may be lost',
-            text: `${formatSome(losses)} ${losses.length === 1 ? 'was' : 'were'} forced to fail over to a replica that may lack data.`,
+            text: `${formatSome(losses)} ${steps.length === 0 ? 'failed' : `${losses.length === 1 ? 'was' : 'were'} forced to fail`} over to a replica that may lack data.`,
           },
         ]),
     ...refused.slice(0, maxNotes).map((one) => ({
@@ -296,7 +296,7 @@ function describeRed(
 /** Ends a headline about what stays down. The data that may be lost is named, because it can be that of another role. */
 function describeAlsoLost({ dataLoss }: RunResult): string {
   const names = distinct(dataLoss.map(({ subject }) => subject.name));
-  return names.length > 0 ? `, and data of ${formatSome(names, 2)} may be lost` : '';
+  return names.length > 0 ? `, and data may be lost in ${formatSome(names, 2)}` : '';
 }
 
 /** Returns `Sales is back on DR`, or `All roles are back`. */

@@ -92,7 +92,7 @@ function howItEnded(reason: Reason<'interrupted'>): string {
   const waited = until ? `${before ?? 'was down'} until ${until}` : before;
   const first = preemptedBy ? `was preempted by ${preemptedBy}${waited ? ` and ${waited}` : ''}` : waited;
   if (movedTo === undefined) return first ?? 'came back without moving';
-  const moved = `moved to ${movedTo}${hasPreempted ? ' and waited there for a preempted role to stop' : ''}`;
+  const moved = `moved to ${movedTo}${hasPreempted ? ' and preempted another role there' : ''}`;
   return first ? `${first}, then ${moved}` : moved;
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { runResult, type RunResult } from '../../analysis/result/result';
-import { stateLook } from '../../diagram/paint/states';
+import { stateLook, worstState } from '../../diagram/paint/states';
 import type { Cluster } from '../../model/cluster';
 import { isVirtualMachine, type ClusterNode, type Group } from '../../model/elements';
 import { allGroups, findGroup } from '../../model/guest-clusters';
@@ -15,6 +15,7 @@ import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { subjectKey, subjectOf, type Run, type Subject } from '../../run/trace';
+import { groupBy } from '../../util/arrays';
 import { countOf, formatCount, formatState } from '../../util/text';
 import { formatOutageTotal } from '../result/reasons';
 
@@ -115,7 +116,33 @@ function quorumRow(cluster: Cluster, history: History): Row {
   return { kind: 'quorum', name: 'Quorum', bars, outage_ms: undefined };
 }
 
-/** If there are too many rows, merges those that end alike. A merged row shows the one that changed last. */
+/**
+ * Returns the bars of merged rows. Roles show the one that changed last, unless it is online while another is not. Nodes and
+ * devices show the worst state, and say if only some have it.
+ */
+function mergedBars(members: readonly Row[], slowest: Row): readonly TimelineBar[] {
+  const changes = members.flatMap((row) => row.bars.map((bar) => ({ row, bar })));
+  const current = new Map<Row, TimelineBar>();
+  const byState = new Map<string, Set<Row>>();
+  const hasOutages = slowest.outage_ms !== undefined;
+  const bars: TimelineBar[] = [];
+  for (const [step, some] of [...groupBy(changes, ({ bar }) => bar.step)].sort(([one], [other]) => one - other)) {
+    for (const { row, bar } of some) {
+      byState.get(current.get(row)?.state ?? '')?.delete(row);
+      byState.set(bar.state, (byState.get(bar.state) ?? new Set()).add(row));
+      current.set(row, bar);
+    }
+    const worst = worstState([...byState].flatMap(([state, rows]) => (rows.size > 0 ? state : [])));
+    const rows = byState.get(worst ?? '') ?? new Set<Row>();
+    const [row = slowest] = hasOutages && current.get(slowest)?.state !== 'online' ? [] : rows;
+    const { state = '', text: word = '' } = current.get(row) ?? {};
+    const text = hasOutages || rows.size === members.length ? word : `${rows.size === 1 ? row.name : 'some'} ${word}`;
+    if (state !== bars.at(-1)?.state || text !== bars.at(-1)?.text) bars.push({ step, state, text });
+  }
+  return bars;
+}
+
+/** If there are too many rows, merges those that end alike. */
 function merged(rows: readonly Row[], max: number, noun: string, plural?: string): readonly Row[] {
   if (rows.length <= max) return rows;
   const alike = new Map<string, Row[]>();
@@ -132,6 +159,7 @@ function merged(rows: readonly Row[], max: number, noun: string, plural?: string
     const longest = members.reduce((max, { outage_ms = 0 }) => Math.max(max, outage_ms), 0);
     return {
       ...slowest,
+      bars: mergedBars(members, slowest),
       name: formatCount(members.length, noun, plural),
       outage_ms: slowest.outage_ms === undefined ? undefined : longest,
     };

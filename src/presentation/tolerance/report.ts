@@ -20,7 +20,7 @@ import {
   formatServiceNames,
   serviceNoun,
 } from '../verdict';
-import { describePreempted, describeStillDown } from './single-faults';
+import { describeDataLoss, describePreempted, describeStillDown } from './single-faults';
 
 /** With more nodes, their failures share a row. */
 const maxNodeRows = 8;
@@ -115,6 +115,7 @@ function describeCause(result: SingleFault, { nodes }: ReportedFailures): string
   if (lost[0]) return describeReason(lost) + when + steps;
   if (unprotected.length > 0) return `not protected${steps}`;
   if (isLongestPreempted(result)) return describePreempted(preempted) + when;
+  if (fault.kind === 'storage' || fault.kind === 'disk') return `waits for its storage, then comes back${when}`;
   const wait = waited_ms > 0 ? `waits ${formatRounded(waited_ms)} for the node, then ` : '';
   return `${wait}starts elsewhere${preempted.length > 0 ? `; ${describePreempted(preempted)}` : ''}${when}`;
 }
@@ -123,6 +124,7 @@ function testRow(name: string, results: readonly SingleFault[], failures: Report
   const severityOf = (one: SingleFault): readonly number[] => [
     one.lost.length,
     one.unprotected.length,
+    Number(one.mayLoseData),
     longestInterruption(one),
   ];
   const compare = (one: SingleFault, other: SingleFault): number =>
@@ -147,7 +149,7 @@ function testRow(name: string, results: readonly SingleFault[], failures: Report
     name,
     affected,
     down.length > 0 ? formatUntil(down, worst) : `up to ${formatRounded(longestInterruption(worst))}`,
-    why + andStillDown,
+    why + describeDataLoss(worst) + andStillDown,
   ];
 }
 

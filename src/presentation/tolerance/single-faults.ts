@@ -95,6 +95,11 @@ export function describePreempted(services: readonly Service[]): string {
   return `${formatServiceNames(services, 2)} ${services.length === 1 ? 'is' : 'are'} stopped to free memory`;
 }
 
+/** Returns `; data may be lost`, unless there is no such risk or the steps of the recovery name it. */
+export function describeDataLoss({ mayLoseData, recovery }: SingleFault): string {
+  return mayLoseData && !recovery?.mayLoseData ? '; data may be lost' : '';
+}
+
 /** Returns `; the replica on DR falls behind`; empty if none does. */
 function describeOutdated({ outdatedOn }: SingleFault): string {
   if (outdatedOn.length === 0) return '';
@@ -128,7 +133,7 @@ function describePlacement({ action, lostAsWritten = [] }: SingleFault, total: n
 function describeResult(result: SingleFault, total: number): string {
   const stillDown = describeStillDown(result);
   const condition = result.continuingSite === undefined ? '' : ` (if ${result.continuingSite} keeps quorum)`;
-  return `${describePlacement(result, total)}${describeEffects(result, total)}${describeOutdated(result)}${stillDown && `; ${stillDown}`}${condition}`;
+  return `${describePlacement(result, total)}${describeEffects(result, total)}${describeDataLoss(result)}${describeOutdated(result)}${stillDown && `; ${stillDown}`}${condition}`;
 }
 
 function rowOf(cluster: Cluster, alike: readonly SingleFault[], total: number): SingleFaultRow {
@@ -169,7 +174,7 @@ export function singleFaultRows(cluster: Cluster, found: SingleFaults): readonly
   const parts = partsOfPoints(cluster, found.results);
   const alike = new Map<string, SingleFault[]>();
   for (const result of found.results) {
-    const key = `${result.fault.kind} ${outcomeOf(result)} ${result.lost.length > 0 ? 'fails' : ''} ${result.recovery?.mayLoseData ?? ''}`;
+    const key = `${result.fault.kind} ${outcomeOf(result)} ${result.lost.length > 0 ? 'fails' : ''} ${result.recovery?.mayLoseData ?? ''} ${result.mayLoseData}`;
     alike.set(key, [...(alike.get(key) ?? []), result]);
   }
   const merged = new Map([...alike.values()].flatMap((all) => (isMerged(all) ? all.map((one) => [one, all]) : [])));

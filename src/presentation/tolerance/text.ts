@@ -171,6 +171,9 @@ export function verificationText(
       ? ['', 'What stays down:', ...shown, ...describeRest(counterexamples, 'counterexample'), '']
       : []),
     ...(isChecked ? [sum] : []),
+    ...(isChecked && counterexamples.some(({ faults }) => faults.length < failures)
+      ? ['Combinations that contain a listed one are not listed. They can keep more down.']
+      : []),
     ...(isChecked && counterexamples.length === 0 && verification.unprotected.length > 0
       ? [
           'What is not protected stays down if its node fails. That counts as survived, and leaves the exit status at 0.',

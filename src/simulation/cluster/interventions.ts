@@ -38,7 +38,7 @@ export interface ForcedFailover {
   readonly outdatedSince_ms: number | undefined;
   /** Since when the primary does not run; undefined if it does. */
   readonly primaryLost_ms: number | undefined;
-  /** The secondaries that kept up for longer than the target, whether they could take over or not. */
+  /** The secondaries that kept up for longer than the target, or as long and synchronously, whether they could take over or not. */
   readonly newer: readonly string[];
   /** The other replicas that could take over. */
   readonly alternatives: readonly string[];
@@ -102,11 +102,13 @@ function forcedQuorums(engine: Engine): readonly ForcedQuorum[] {
 
 function ageOf(
   { replicas, primaryLost_ms }: ReplicaSet,
-  { outdatedSince_ms }: ReplicaRun,
+  { outdatedSince_ms, settings }: ReplicaRun,
 ): Pick<ForcedFailover, 'outdatedSince_ms' | 'primaryLost_ms' | 'newer'> {
-  const newer = replicas.filter(
-    (one) => one.state !== 'primary' && (one.outdatedSince_ms ?? Infinity) > (outdatedSince_ms ?? Infinity),
-  );
+  const isNewer = (other: ReplicaRun): boolean =>
+    other.outdatedSince_ms === outdatedSince_ms
+      ? other.settings.isSynchronous && !settings.isSynchronous
+      : (other.outdatedSince_ms ?? Infinity) > (outdatedSince_ms ?? Infinity);
+  const newer = replicas.filter((one) => one.state !== 'primary' && isNewer(one));
   return { outdatedSince_ms, primaryLost_ms, newer: newer.map(({ name }) => name) };
 }
 

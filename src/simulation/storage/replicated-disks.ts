@@ -89,7 +89,10 @@ function reviewTakeover(engine: Engine, set: ReplicatedDiskRun, cause: number): 
   if (obstacle !== undefined || hasPendingMembershipChange(engine) || engine.witnessArbitration) return;
   if (isDue) {
     const why = isLost ? `its source ${source.name} is lost` : 'its role has moved there';
-    beginTakeover(engine, set, recordDisk(engine, set, cause, `${takeoverText(set)}: ${why}`), false);
+    const mayLoseData = mayLackData(source, set.destination);
+    const text = `${takeoverText(set)}: ${why}${mayLoseData ? ', and data may be lost' : ''}`;
+    const details = { ...(mayLoseData && { may_lose_data: true }), ...ruleDetails['replica-takeover'] };
+    beginTakeover(engine, set, record(engine, { kind: 'storage', subject, cause, text, details }), false);
   } else if (isLost && !set.isWaitReported) {
     set.isWaitReported = true;
     const text = `Disk ${subject.name} waits for ${source.name} or a forced failover: ${whyNotAutomatic(set) ?? ''}`;

@@ -29,7 +29,7 @@ describe('what the loss of a site leaves running today', () => {
       mixed,
       {},
       4,
-      /^What runs after .* 3 nodes would do instead of 4\. After the loss of site Leeds, V0 would stay down/,
+      /^What runs after .* 3 nodes would do instead of 4\. With so few: after the loss of site Leeds, V0 would stay down/,
     ],
     ['is kept on larger nodes', mixed, { memory: 512 * sizeUnits.GB, reserve: 0 }, 4, /^What runs after/],
     [

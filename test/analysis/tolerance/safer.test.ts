@@ -47,6 +47,7 @@ describe('a much longer interruption', () => {
   it.each<readonly [what: string, a: string, b: string, title: string, detail: RegExp]>([
     ['a guest cluster on one node', spread, together(spread), 'B interrupts ERP much longer', /^If node N1 fails, ERP is interrupted for 5 min \d+ s in B, (for at most \d+ s|not at all) in A\.$/],
     ['an NLB cluster on one node', together(farm), farm, 'A interrupts Shop much longer', /^If node N1 fails, Shop is interrupted for 5 min \d+ s in A, not at all in B\.$/],
+    ['a preempted virtual machine', large, base.replace('30GB', '40GB').replace('owner = N1', 'owner = N1  priority = high'), 'B interrupts V2 much longer', /^If node N1 fails, V2 is/],
     ['a renamed NLB cluster', farm, together(farm).replace('Shop', 'Web'), 'B interrupts Web much longer', /^If node N1 fails, Web is/],
   ])('of %s is the headline, but neither design is safer', (_, a, b, title, detail) => {
     const comparison = compare(a, b);

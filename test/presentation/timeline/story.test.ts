@@ -180,6 +180,14 @@ describe('the rows of the time line', () => {
     const rows = runToEnd(timelineRows(campus, runOf(campus, actions)));
     expect(rows.map(({ name }) => name)).toEqual(['7 nodes', '7 roles', '9 others']);
   });
+
+  it('show each outage in a merged row', () => {
+    const nodes = campus.nodes.all.slice(0, 4).map(({ name }) => name);
+    const actions = nodes.flatMap((name, at) => [`${2 * at}h fail node ${name}`, `${2 * at + 1}h repair node ${name}`]);
+    const [row] = runToEnd(timelineRows(campus, runOf(campus, actions)));
+    const down = row?.bars.filter(({ state }) => state === 'down').map(({ text }) => text);
+    expect([row?.name, down]).toEqual(['4 nodes', nodes.map((name) => `${name} down`)]);
+  });
 });
 
 const node = fc.constantFrom('LAB-01', 'LAB-02', 'LAB-03');

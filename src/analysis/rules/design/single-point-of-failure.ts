@@ -95,7 +95,8 @@ function describePoint(point: Point, link?: SiteLink): string {
 /** Returns `, because the cluster has lost quorum`; empty if the sentence about the steps gives the same reason. */
 function describeCause(point: Point): string {
   const { lost, left } = point;
-  const isSaidLater = helpsOnlySome(point) && left.some(({ why }) => lost.some((loss) => loss.why === why));
+  const reasons = new Set(lost.map(({ why }) => why));
+  const isSaidLater = helpsOnlySome(point) && left.some(({ why }) => reasons.has(why));
   return isSaidLater ? '' : `, because ${describeReason(lost)}`;
 }
 
@@ -204,7 +205,8 @@ function isInside(cluster: Cluster, storage: SingleFault, location: SingleFault)
 
 /** Says which services of a storage the steps do not bring back if its site or rack has failed with it; empty if none. */
 function describeLimits(storage: Point, location: Point): string {
-  const isLeft = location.left.some(({ service }) => storage.lost.some((loss) => loss.service === service));
+  const lost = new Set(storage.lost.map(({ service }) => service));
+  const isLeft = location.left.some(({ service }) => lost.has(service));
   return isLeft && helpsOnlySome(location)
     ? describePartialHelp(location)
     : describeFutileFailover(location.despiteFailover);
