@@ -36,7 +36,7 @@ export function SingleFaultList({
         If it fails <span>{isCurrent ? hint : 'simulating…'}</span>
       </h2>
       <ul class={isCurrent ? 'rows' : 'rows outdated'}>
-        {rows.map(({ label, faults, outcome, text, detail, action, needsAdministrator }) => (
+        {rows.map(({ label, faults, outcome, text, detail, action, needsAdministrator, mayLoseData }) => (
           <li key={action}>
             <button type="button" title={detail} onClick={() => send({ type: 'simulate', action })}>
               <span class="with-icon name">
@@ -44,7 +44,7 @@ export function SingleFaultList({
                 {label}
               </span>
               <span class="with-icon">
-                <Icon name={needsAdministrator ? 'administrator' : outcomeIcons[outcome]} />
+                <Icon name={needsAdministrator ? 'administrator' : mayLoseData ? 'warning' : outcomeIcons[outcome]} />
                 {text}
               </span>
               <Icon name="play" size={14} />

@@ -11,7 +11,7 @@ function memoryAdvice(steps: readonly MaintenanceStep[]): readonly string[] {
   const [worst] = shortages
     .filter(({ movesHelp }) => !movesHelp)
     .toSorted((one, other) => other.missingMb - one.missingMb);
-  const moves = `Live moves before the drain of ${formatSome(helped)} free the memory that it lacks: plan with them (--move-first on the command line)`;
+  const moves = `Live moves before the drain of ${formatSome(helped)} free the memory that it lacks`;
   // The moves change where the roles are in the later steps, which can end their shortage too.
   const isReal = worst && (worst.missingMb > 0 || helped.length === 0);
   return [...(helped.length > 0 ? [moves] : []), ...(isReal ? describeShortage(worst) : [])];

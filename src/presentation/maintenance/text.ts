@@ -120,6 +120,7 @@ function verdictLines(plan: Maintenance): readonly Line[] {
       '',
       'What to do:',
       ...describeAdvice(plan).map((one) => `  ${one}.`),
+      steps.some(({ shortage }) => shortage?.movesHelp) && '  To plan these moves, add --move-first.',
     ];
   if (steps.length === 0) return ['No node is up, so there is nothing to plan.'];
   const nodes =

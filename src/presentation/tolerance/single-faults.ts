@@ -153,6 +153,7 @@ function rowOf(cluster: Cluster, alike: readonly SingleFault[], total: number): 
     outcome: alike.some(({ stillDown }) => stillDown.length > 0) ? 'staysDown' : outcomeOf(worst),
     text: isSame ? text : `${text} (worst: ${fault.name})`,
     needsAdministrator: worst.recovery !== undefined,
+    ...(worst.mayLoseData && outcomeOf(worst) !== 'staysDown' && { mayLoseData: true }),
     detail: untested
       ? describeWhyUntested(untested)
       : action.time_ms > 0

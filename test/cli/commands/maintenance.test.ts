@@ -184,7 +184,7 @@ describe('hacluster maintenance', () => {
 
   it('judges plain drains unless live moves are asked for, and names the option', async () => {
     const { status, stdout } = await run(['maintenance', put(folder, 'split.hacluster', smallDesign(3, splitMemory))]);
-    expect([status, stdout]).toEqual([1, expect.stringMatching(/Live moves before the drain of H1.*--move-first/)]);
+    expect([status, stdout]).toEqual([1, expect.stringMatching(/Live moves before the drain of H1.*--move-first/s)]);
   });
 
   it('moves virtual machines live before a host stops that cannot be drained', async () => {

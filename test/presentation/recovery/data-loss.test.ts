@@ -16,9 +16,11 @@ describe('a replica of a disk that takes over by itself', () => {
     const design = replicaDesign({ replica });
     const { mark, headline } = describeResult(...runOf(design, 'at 0s fail site North'));
     const { rows } = runToEnd(simulateSingleFaults(designOf(design))).overview;
+    const row = rows.find(({ faults }) => faults[0]?.name === 'North');
+    expect(row?.mayLoseData === true).toBe(mayLoseData);
     const warnings = [
       headline,
-      rows.find(({ faults }) => faults[0]?.name === 'North')?.text ?? '',
+      row?.text ?? '',
       designAssumptions(clusterOf(design), ['site'])
         .map(({ text }) => text)
         .join(),
