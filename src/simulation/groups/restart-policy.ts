@@ -36,14 +36,17 @@ function forgetBefore(restarts: number[], time_ms: number): boolean {
   return count > 0;
 }
 
-/** Plans to restart a failed resource on its node, if its threshold allows it. Returns whether it does. */
-function restartInPlace(engine: Engine, resource: ResourceRun, cause: number): boolean {
+/**
+ * Plans to restart a failed resource on its node, if its threshold allows it. Returns whether it does. `isRepeated`: nothing
+ * outside the group has changed since its last failure.
+ */
+function restartInPlace(engine: Engine, resource: ResourceRun, cause: number, isRepeated: boolean): boolean {
   const { group, part } = resource;
   const { restart_threshold, restart_period, restart_delay } = part.resource.values;
   const { restarts } = resource;
   const wasRestarted = restarts.length > 0;
-  // Restarts that leave the period as fast as new ones come never reach the threshold.
-  const hasOutlastedPeriod = forgetBefore(restarts, engine.now - restart_period);
+  // Restarts that leave the period as fast as new ones come never reach the threshold. A wait for a repair is no such case.
+  const hasOutlastedPeriod = forgetBefore(restarts, engine.now - restart_period) && isRepeated;
   if (restarts.length >= restart_threshold) return false;
   // Endless restarts need some time, or the run would never leave this instant.
   const shortest = Math.max(restart_delay, 1);
@@ -182,8 +185,9 @@ function applyRestartPolicy(engine: Engine, { resource, cause }: Failure): void 
     leaveFailed(engine, resource, cause);
     return;
   }
+  const isRepeated = group.failedOnAsOf === engine.outsideChanges;
   noteFailure(engine, resource);
-  if (restartInPlace(engine, resource, cause)) return;
+  if (restartInPlace(engine, resource, cause, isRepeated)) return;
   if (!resource.lacksMemory || !engine.cluster.profile.queuesGroups) {
     failOverOrRetry(engine, resource, cause);
     return;

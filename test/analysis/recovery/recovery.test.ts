@@ -183,3 +183,17 @@ describe('what has to be repaired', () => {
     expect(failures.map(({ text }) => text).join(any === true ? ' or ' : ' and ')).toBe(expected);
   });
 });
+
+describe('a forced failover later than the restart period of the disk', () => {
+  it.each(['10m', '20m', '2h'])('at %s moves the role to the node of the replica', (time) => {
+    const design = String.raw`cluster C { version = "2019"  quorum { witness = "account" } }
+node A { memory = 32GB }
+node B { memory = 32GB }
+storage Source { nodes = [A] }
+storage Copy { nodes = [B] }
+disk D { storage = Source  volume "V:"  replica Copy { mode = asynchronous } }
+group V { owner = A  virtual_machine V { memory = 1GB  vhd "V:\v.vhdx" } }`;
+    const [, run] = runOf(design, `at 0s fail storage Source; at ${time} force failover of D to Copy`);
+    expect(run.outages.filter(({ to_ms }) => to_ms === null)).toEqual([]);
+  });
+});
