@@ -125,11 +125,13 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
       /until “(.+)”/,
       (text) => timesOf(text).some((ms) => outages.some(({ from_ms, to_ms }) => from_ms < ms && ms <= (to_ms ?? 0))),
     ],
+    [/which ended .+ after “(.+)”/, (text) => timesOf(text).some((ms) => ms < (outages.at(-1)?.to_ms ?? -1))],
     [
-      /after “(.+)”/,
+      /^(?!.*which ended).*after “(.+)”/,
       (text) =>
         isLastOrder(text) ||
         isOrderForMember(text) ||
+        (!service.group && text === `crash virtual_machine "${service.name}"` && timesOf(text).length > 0) ||
         timesOf(text).some((ms) => ms <= (outages.at(-1)?.from_ms ?? -1)),
     ],
   ];

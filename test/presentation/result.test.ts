@@ -33,6 +33,8 @@ const database = (quorum: string): string =>
   `guest_cluster SQL { members = [A, B]  ${quorum}  group DB { owner = A  generic_service Engine } }`;
 const witness = 'quorum { witness = "\\\\DC\\SQL" }';
 
+const onLan = (machine: string): string =>
+  `${headOf({ nodes: 2 })}\nnetwork LAN { virtual_switches = [External] }\nnetwork HB { role = cluster }\n${machine}`;
 const resilient = `${headOf({ nodes: 3, version: '2022' })}\n${machineGroup({ name: 'VM1', group: 'owner = HV-01' })}`;
 const siteLost = 'at 0s fail site London';
 const forced = `${siteLost}; at 5m force quorum on node DR; at 10m force failover of AG to DR`;
@@ -159,6 +161,13 @@ describe('the result of a run', () => {
       'App stays down',
       'Nothing is started again after “fail workload App”.',
     ],
+    [
+      onLan('virtual_machine V { host = HV-01  memory = 2GB  virtual_switches = [External] }'),
+      'at 0s fail network LAN; at 0s crash virtual_machine V',
+      'red',
+      'V stays down',
+      'Nothing is started again after “crash virtual_machine V”.',
+    ],
     [pair(''), 'at 0s fail disk "B disk"', 'red', 'B stays down', 'Disk B disk is unavailable.'],
     [one, 'at 0s offline group VM1', 'red', 'VM1 stays down', 'Nothing is started again after “offline group VM1”.'],
     [
@@ -251,6 +260,11 @@ describe('the result of a run', () => {
   it.each([
     [one, 'at 0s fail node HV-01', ['expect outage of VM1 below 2m']],
     [one, 'at 0s offline group VM1', ['expect VM1 offline']],
+    [
+      onLan(machineGroup({ name: 'VM1', machine: 'virtual_switches = [External]' })),
+      'at 0s fail network LAN',
+      ['expect outage of VM1 below 1h  # fails until the design prevents this outage'],
+    ],
     [
       crowded,
       'at 0s fail node HV-01',

@@ -32,6 +32,7 @@ function recovery(cluster: Cluster): readonly string[] {
   return [
     ...possibleFaults(cluster, faultKinds).map((fault) => `3h ${repairAction(fault, 0).text}`),
     '4h force quorum on node H1',
+    ...cluster.nodes.all.filter(({ values }) => values.state === 'paused').map(({ name }) => `6h resume node ${name}`),
     ...cluster.groups.all.map(({ name }) => `8h online group ${name}`),
   ];
 }

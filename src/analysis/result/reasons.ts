@@ -170,8 +170,10 @@ export function createReasonFinder({ run, lossOf }: FailureOutcome, isCutShort: 
     );
     if (order && stoppingForms.has(formOf(run, order)) && (order === cause || isVague))
       return { kind: 'stopped', action: order };
-    const hasFailedInside = cause && failingForms.has(formOf(run, cause));
-    if (hasFailedInside && isVague) return { kind: 'stopped', action: cause };
+    // A virtual machine that is not clustered can also have crashed while it was cut off already.
+    const later = actions.filter((one) => one.time_ms >= outage.from_ms && one.subject.name === outage.subject.name);
+    const failure = [cause, ...(service?.group ? [] : later)].find((one) => one && failingForms.has(formOf(run, one)));
+    if (failure && isVague) return { kind: 'stopped', action: failure };
     return { kind: 'down', loss, preemptedBy: why === 'memory' ? preemptorOf(service, outage) : undefined };
   };
 

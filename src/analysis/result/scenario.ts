@@ -51,6 +51,8 @@ function expectationsOf(cluster: Cluster, run: Run, affected: Affected): readonl
   if (outage_ms === Infinity) {
     const reason = runResult(cluster, run).reasonOf(affected);
     const isOrdered = reason.kind === 'stopped' && stoppingForms.has(formOf(run, reason.action));
+    // The cluster reports a role as online even if clients cannot reach it, so only its outage shows that.
+    if (!isOrdered && isAvailable(state)) return [`expect outage of ${name} below 1h${notYet}`];
     if (!isOrdered) return [`expect ${name} online${notYet}`];
     return !isAvailable(state) && expectedStates.includes(String(state)) ? [`expect ${name} ${String(state)}`] : [];
   }
