@@ -23,7 +23,7 @@ import {
   type PlannedOutage,
 } from './interruptions';
 import { missingMb, proposeMoves } from './memory-moves';
-import { savePeriodsIn, savingBetween, type Saving } from './saving';
+import { savePeriodsIn, saveTimeBetween, type SaveTime } from './save-time';
 import { SecondFailures, type StepRisks } from './second-failure';
 import { bringHostBack, machineNames, takeHostDown, type DrainedHost, type HostUpdate } from './update-host';
 
@@ -50,8 +50,8 @@ interface MemoryShortage {
 export interface MaintenanceStep extends HostUpdate, StepRisks {
   readonly shortage: MemoryShortage | undefined;
   /** What is saved and restored until the host is off, and after it is resumed. */
-  readonly savingInDrain: Saving | undefined;
-  readonly savingInReturn: Saving | undefined;
+  readonly savingInDrain: SaveTime | undefined;
+  readonly savingInReturn: SaveTime | undefined;
 }
 
 export interface Maintenance {
@@ -254,8 +254,8 @@ export function* planMaintenance(
     steps.push({
       ...update,
       ...next.value,
-      savingInDrain: savingBetween(saves, update.from_ms, update.drained_ms),
-      savingInReturn: savingBetween(saves, update.resumed_ms, update.returned_ms),
+      savingInDrain: saveTimeBetween(saves, update.from_ms, update.drained_ms),
+      savingInReturn: saveTimeBetween(saves, update.resumed_ms, update.returned_ms),
     });
   }
 

@@ -6,7 +6,7 @@ import type { Service, ServiceKind } from '../../analysis/failures/services';
 import type { PlannedOutage, InterruptionReason } from '../../analysis/maintenance/interruptions';
 import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import type { MemoryMove } from '../../analysis/maintenance/memory-moves';
-import type { Saving } from '../../analysis/maintenance/saving';
+import type { SaveTime } from '../../analysis/maintenance/save-time';
 import type { SecondFailureRisk } from '../../analysis/maintenance/second-failure';
 import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { fabricBlocks } from '../../language/schema/fabric';
@@ -242,7 +242,7 @@ export function formatLiveRate(cluster: Cluster): string {
 export const savedRate = `Saving and restoring take ${formatRate(timings.saveRate / 2)}, unless offline_action or offline_time is set.`;
 
 /** Returns `saving A and restoring B take 3 min`. */
-export function describeSaving({ saved, restored, ms }: Saving): string {
+export function describeSaving({ saved, restored, ms }: SaveTime): string {
   const isSame = saved.length === restored.length && saved.every((name) => restored.includes(name));
   const parts = isSame
     ? ['saving', `restoring ${formatSome(saved)}`]

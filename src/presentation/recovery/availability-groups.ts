@@ -3,8 +3,7 @@ import { sources } from '../../language/sources';
 import type { AvailabilityGroup } from '../../model/elements';
 import type { ForcedFailover } from '../../simulation/cluster/interventions';
 import { formatList, paragraph } from '../../util/text';
-import { inSqlServer, instruction, sqlIdentifier, sqlString, type Instruction } from './instruction';
-import { describeOutdated } from './outdated';
+import { describeOutdated, inSqlServer, instruction, sqlIdentifier, sqlString, type Instruction } from './instruction';
 
 function alter(name: string): string {
   return `ALTER AVAILABILITY GROUP ${sqlIdentifier(name)}`;

@@ -7,8 +7,7 @@ import type { Disk } from '../../model/elements';
 import { reaches } from '../../model/owners';
 import type { ForcedFailover } from '../../simulation/cluster/interventions';
 import { formatList, formatSome, paragraph } from '../../util/text';
-import { inPowerShell, instruction, onElement, type Instruction } from './instruction';
-import { describeOutdated } from './outdated';
+import { describeOutdated, inPowerShell, instruction, onElement, type Instruction } from './instruction';
 
 /** No command for this step could be confirmed. */
 export function forceDiskInstruction(cluster: Cluster, step: ForcedFailover): Instruction {

@@ -3,6 +3,8 @@ import { findByName } from '../../interchange/compare/command';
 import { commentText, literal } from '../../interchange/export/powershell/text';
 import type { Version } from '../../language/schema/version';
 import type { Source } from '../../language/sources';
+import { formatRounded } from '../../model/duration';
+import type { ForcedFailover } from '../../simulation/cluster/interventions';
 
 /** All texts are plain text on one line. Those that are empty have nothing to say. */
 export interface Instruction {
@@ -96,4 +98,14 @@ export function sqlIdentifier(name: string): string {
 /** Writes a text as a Unicode string of Transact-SQL. */
 export function sqlString(text: string): string {
   return `N'${withoutControls(text).replaceAll("'", "''")}'`;
+}
+
+/** Returns `became outdated 10 s into the run, 5 h before the primary was lost`. */
+export function describeOutdated({ of, outdatedSince_ms = 0, primaryLost_ms = 0 }: ForcedFailover): string {
+  if (outdatedSince_ms === 0) return 'became outdated before the run began';
+  const since = `became outdated ${formatRounded(outdatedSince_ms)} into the run`;
+  const gap_ms = primaryLost_ms - outdatedSince_ms;
+  return gap_ms > 0
+    ? `${since}, ${formatRounded(gap_ms)} before the ${of === 'disk' ? 'source' : 'primary'} was lost`
+    : since;
 }

@@ -45,7 +45,7 @@ function restartInPlace(engine: Engine, resource: ResourceRun, cause: number, is
   const { restart_threshold, restart_period, restart_delay } = part.resource.values;
   const { restarts } = resource;
   const wasRestarted = restarts.length > 0;
-  // Restarts that leave the period as fast as new ones come never reach the threshold. A wait for a repair is no such case.
+  // Restarts that leave the period as fast as new ones come never reach the threshold. A wait for a repair does not count.
   const hasOutlastedPeriod = forgetBefore(restarts, engine.now - restart_period) && isRepeated;
   if (restarts.length >= restart_threshold) return false;
   // Endless restarts need some time, or the run would never leave this instant.

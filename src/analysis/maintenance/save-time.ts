@@ -12,7 +12,7 @@ interface SavePeriod {
 }
 
 /** The virtual machines that are saved and restored in a part of a step. */
-export interface Saving {
+export interface SaveTime {
   readonly saved: readonly string[];
   readonly restored: readonly string[];
   /** How long at least one of them is being saved or restored. */
@@ -45,7 +45,7 @@ export function savePeriodsIn({ virtualMachines }: Cluster, { events }: Run): re
 }
 
 /** Returns what is saved and restored between two times; undefined if that takes less than a second. */
-export function savingBetween(periods: readonly SavePeriod[], from_ms: number, to_ms: number): Saving | undefined {
+export function saveTimeBetween(periods: readonly SavePeriod[], from_ms: number, to_ms: number): SaveTime | undefined {
   const within = periods.filter((one) => Math.min(one.to_ms, to_ms) - Math.max(one.from_ms, from_ms) >= 1000);
   if (within.length === 0) return undefined;
   let [ms, counted_ms] = [0, from_ms];
