@@ -48,6 +48,11 @@ export interface Place {
   readonly span: Span;
 }
 
+/** Checks whether two places begin at the same character. */
+export function isSamePlace(one: Place | undefined, other: Place): boolean {
+  return one?.declaration === other.declaration && one.span.start === other.span.start;
+}
+
 /** Returns the place of a block's header. Missing attributes are reported there. */
 export function blockHeaderOf({
   block,
@@ -85,12 +90,30 @@ export interface Related {
   readonly canHide?: true;
 }
 
+/** An element of the design, as plain data that can be sent to another thread. */
+export interface FindingSubject {
+  readonly kind: string;
+  readonly key: string;
+}
+
+/** Returns an element as the subject of a finding. */
+export function findingSubject({ kind, key }: FindingSubject): FindingSubject {
+  return { kind, key };
+}
+
+/** Checks whether an element is a subject of a finding. */
+export function isAbout({ subjects }: Finding, element: FindingSubject): boolean {
+  return subjects?.some(({ kind, key }) => kind === element.kind && key === element.key) === true;
+}
+
 /** A problem found by a check. `code` is public and must not change. `faded`: displayed as unused code. */
 export interface Finding {
   readonly code: string;
   readonly severity: Severity;
   readonly message: string;
   readonly place: Place;
+  /** The elements that it is about. A rule lists them if other code has to know, and the place does not tell. */
+  readonly subjects?: readonly FindingSubject[];
   readonly related: readonly Related[];
   readonly fixes: readonly Fix[];
   readonly faded?: true;

@@ -1,6 +1,6 @@
 /** What a breakpoint can watch: the element or statement in a line, a property, or a kind of problem. */
 
-import { blockHeaderOf, type Place } from '../../language/declaration';
+import { blockHeaderOf, isSamePlace, type Place } from '../../language/declaration';
 import { spanTouches } from '../../language/span';
 import type { Cluster } from '../../model/cluster';
 import { allGroups } from '../../model/guest-clusters';
@@ -185,10 +185,6 @@ export type WatchTarget =
   /** The start of a scenario. */
   | { readonly kind: 'scenario'; readonly name: string };
 
-function samePlace(one: Place | undefined, other: Place): boolean {
-  return one?.declaration === other.declaration && one.span.start === other.span.start;
-}
-
 /** Returns the number of events up to a simulated time, in ms. */
 function stepAtTime(events: readonly TraceEvent[], time_ms: number): number {
   return countWhile(events.length, (place) => (events[place]?.time_ms ?? 0) <= time_ms);
@@ -200,11 +196,11 @@ function steps({ run, history, actionPlace }: Recording, watched: WatchTarget): 
       return history.changesOf(watched.subject, watched.property);
     case 'action':
       return run.events
-        .filter((event) => event.kind === 'action' && samePlace(actionPlace(event), watched.at))
+        .filter((event) => event.kind === 'action' && isSamePlace(actionPlace(event), watched.at))
         .map(({ id }) => id);
     case 'expectation':
       return run.verdicts
-        .filter(({ place }) => samePlace(place, watched.at))
+        .filter(({ place }) => isSamePlace(place, watched.at))
         .map(({ settled_ms }) => stepAtTime(run.events, settled_ms));
     case 'scenario':
       return run.input.scenario === watched.name ? [1] : [];

@@ -11,7 +11,7 @@ import type { ViewName } from '../../diagram/diagram';
 import { drawDiagram } from '../../diagram/draw';
 import { imageOf } from '../../diagram/paint/paint';
 import { diagnosticsOf, type FileDiagnostics } from '../../interchange/diagnostics';
-import type { Finding } from '../../language/declaration';
+import { isSamePlace, type Finding } from '../../language/declaration';
 import { hasAdapters } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
@@ -63,8 +63,8 @@ export function* simulateForReport(
   const sizing = cluster.nodes.all.length > 0 ? yield* sizeForReport(cluster, growth) : undefined;
   const scenarios = yield* reportedScenarios(cluster);
   const simulated = yield* simulationFindings(design, found);
-  const isKnown = ({ code, message }: Finding): boolean =>
-    hidden.has(code) || found.some((one) => one.code === code && one.message === message);
+  const isKnown = ({ code, place }: Finding): boolean =>
+    hidden.has(code) || found.some((one) => one.code === code && isSamePlace(one.place, place));
   const further = simulated.filter((finding) => !isKnown(finding));
   return {
     cluster,

@@ -260,6 +260,25 @@ group VM2 { owner = A  virtual_machine VM2 { memory = 4GB  vhd "C:\ClusterStorag
     expect(codes(text)).toEqual(found);
   });
 
+  it.each(['VM20', 'DATA'])('report a loss although a warning is about a disk named %s', (name) => {
+    const overfull = pool
+      .replace('disk CSV {', `disk ${name} { size = 1GB `)
+      .replace('.vhdx"', '.vhdx" { size = 2GB }');
+    expect(codes(`${small('')}\n${overfull}`)).toEqual(['design/not-tolerant warning']);
+  });
+
+  it.each<readonly [string, string, readonly string[]]>([
+    ['its own TPM', 'virtual_machine VM2 { memory = 4GB  virtual_tpm = local }', []],
+    ['its own failover threshold', 'failover_threshold = 0  virtual_machine VM2 { memory = 4GB }', []],
+  ])('leave a loss to the warning about %s', (_, contents, found) => {
+    expect(codes(`${small('')}\ngroup VM2 { owner = A  ${contents} }`)).toEqual(found);
+  });
+
+  it('report a loss that a warning about the same role does not explain', () => {
+    const idle = pool.replace('owner = A', 'owner = B  failover_threshold = 0  auto_failback = true');
+    expect(codes(`${small('')}\n${idle}`)).toEqual(['design/not-tolerant warning']);
+  });
+
   it('name every cause if nothing can fail over', () => {
     const tied = small('').replace('= 4GB', '= 4GB  possible_owners = [A]');
     expect(lateOf(`${tied}\nvirtual_machine DC { memory = 4GB  host = A }`).late[0]?.message).toContain(

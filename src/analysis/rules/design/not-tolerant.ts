@@ -3,7 +3,7 @@ import { analysisFinding } from '../../../checks/codes';
 import { formatSomeNames } from '../../../checks/phrases';
 import { quorumsIn } from '../../../checks/queries/quorum';
 import { quorumAdviceOf } from '../../../checks/rules/quorum/advice';
-import type { Finding } from '../../../language/declaration';
+import { isAbout, type Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
 import { isShareHost, providersOfWitness } from '../../../model/needs/storage';
@@ -22,23 +22,17 @@ import {
   type ToleranceFailures,
 } from '../tolerance';
 
-/** The areas of rules whose warnings can explain a reason, if they name the service. */
-const areasOf: Partial<Record<DownReason, readonly string[]>> = {
-  quorum: ['quorum'],
-  guest_quorum: [],
-  too_few_hosts: [],
-  disk: ['storage', 'configuration'],
-  no_path: ['storage'],
-  no_network: ['network'],
-  too_few_processors: ['vm'],
-  local_tpm: ['vm'],
-  tied_by_device: ['vm'],
-  no_device: ['vm'],
-  cut_off: ['network'],
-  affinity: ['affinity'],
-  memory: ['capacity'],
+/** The rules whose warnings explain a reason, for the virtual machine or role that they are about. */
+const explainingRules: Partial<Record<DownReason, readonly string[]>> = {
+  too_few_processors: ['vm/too-many-processors'],
+  local_tpm: ['vm/tpm-local'],
+  tied_by_device: ['vm/device-tied'],
+  no_device: ['vm/device-tied', 'vm/device-missing'],
+  threshold: ['group/never-fails-over'],
+  down: ['group/single-possible-owner'],
+  not_possible_owner: ['group/single-possible-owner'],
+  no_network: ['group/single-possible-owner'],
 };
-const otherAreas = ['group', 'dependency', 'resource', 'configuration', 'storage', 'network'];
 
 /** Checks whether quorum/model-unsuitable asks for a witness, even if the design hides that finding. */
 export function advisesWitness({ bound, cluster }: Design): boolean {
@@ -119,12 +113,12 @@ export function unexplainedFailures(
   const findings = earlier();
   if (findings.some(({ severity }) => severity === 'error')) return [];
   const warnings = findings.filter(({ severity }) => severity === 'warning');
-  const isExplained = ({ service, why }: Loss): boolean => {
-    const related = warnings.filter(({ code }) => (areasOf[why] ?? otherAreas).includes(code.split('/')[0] ?? ''));
-    if (why === 'quorum') return related.length > 0 || advisesWitness(design);
-    return related.some(
-      ({ message }) => message.includes(service.name) || message.includes(service.group?.name ?? service.name),
-    );
+  const isExplained = ({ service: { machine, group }, why }: Loss): boolean => {
+    if (why === 'quorum') return warnings.some(({ code }) => code.startsWith('quorum/')) || advisesWitness(design);
+    const rules = explainingRules[why] ?? [];
+    // A virtual machine that cannot start on a node keeps its whole role away.
+    const elements = group ? [group, ...group.resources] : machine ? [machine] : [];
+    return warnings.some((one) => rules.includes(one.code) && elements.some((element) => isAbout(one, element)));
   };
   const open = others
     .map((one): Unexplained => ({ ...one, allLost: one.lost }))

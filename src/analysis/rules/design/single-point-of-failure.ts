@@ -3,7 +3,7 @@ import { analysisFinding } from '../../../checks/codes';
 import { indentationOf, insertion, lineBreakOf, lineStartAt } from '../../../checks/edits/text';
 import { formatSomeNames } from '../../../checks/phrases';
 import { shownSimulationFindings } from '../../../checks/suppressions';
-import { blockHeaderOf, type Finding, type Place } from '../../../language/declaration';
+import { blockHeaderOf, findingSubject, isAbout, type Finding, type Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
 import type { Site } from '../../../model/elements';
@@ -237,12 +237,12 @@ function linkFinding(cluster: Cluster, point: Point): readonly Finding[] {
   const [link, element] = [linkOfFault(cluster, point.fault), elementOfLinkFindings(cluster)];
   if (!link || !element || point.lost.length === 0) return [];
   const message = `${describePoint(point, link)}${describeCause(point)}. ${adviceOn(cluster, point)}`;
-  return [singlePointFinding(message, blockHeaderOf(element))];
+  return [{ ...singlePointFinding(message, blockHeaderOf(element)), subjects: [findingSubject(link)] }];
 }
 
 /** Returns the link that a finding of this rule is about. Its place does not tell. */
-export function linkOfFinding(cluster: Cluster, { message }: Finding): SiteLink | undefined {
-  return siteLinks(cluster).find((link) => message.startsWith(`${capitalised(describeLink(link))} is a single point`));
+export function linkOfFinding(cluster: Cluster, finding: Finding): SiteLink | undefined {
+  return siteLinks(cluster).find((link) => isAbout(finding, link));
 }
 
 /** `withStorage`: what stays down for another reason than `lost`, and is explained at a storage of the site or rack. */

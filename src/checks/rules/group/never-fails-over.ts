@@ -1,5 +1,6 @@
 /** The rule `group/never-fails-over`, explained in docs/rules/group/never-fails-over.md. */
 
+import { findingSubject } from '../../../language/declaration';
 import { formatList } from '../../../util/text';
 import { allGroupsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
@@ -18,6 +19,7 @@ export const neverFailsOver: DeclarationRule = {
         return {
           message: `Role ${group.name} has a failover threshold of 0: if its owner or one of its resources fails, ${resources === '' ? 'nothing in it' : `none of ${resources}`} is started on another node. Allow at least one failover.`,
           place: writtenValueOf(group, 'failover_threshold'),
+          subjects: [findingSubject(group)],
         };
       }),
 };

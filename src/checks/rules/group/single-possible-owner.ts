@@ -1,6 +1,6 @@
 /** The rule `group/single-possible-owner`, explained in docs/rules/group/single-possible-owner.md. */
 
-import { blockHeaderOf, type Fix } from '../../../language/declaration';
+import { blockHeaderOf, findingSubject, type Fix } from '../../../language/declaration';
 import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { Group, Resource } from '../../../model/elements';
@@ -32,6 +32,7 @@ function tiedByNetwork(cluster: Cluster, group: Group): readonly Found[] {
     {
       message: `Only ${only.name} is connected to the network of ${names}: if ${only.name} fails, role ${group.name} stays offline until it is back. Connect another node to it, or add an address in a network of the others.`,
       place: first ? blockHeaderOf(first) : blockHeaderOf(group),
+      subjects: [findingSubject(group)],
     },
   ];
 }
@@ -51,6 +52,7 @@ function tied(cluster: Cluster, group: Group): readonly Found[] {
     {
       message: `Only ${only.name} can own role ${group.name}: if ${only.name} fails, ${resources} ${group.resources.length > 1 ? 'stay' : 'stays'} offline until it is back.`,
       place: resource ? writtenValueOf(resource, 'possible_owners') : blockHeaderOf(group),
+      subjects: [findingSubject(group)],
       related: relatedLists(lists.filter((list) => list !== alone)),
       fixes: resource && lists.length === 1 ? allowAllNodes(resource) : [],
     },

@@ -1,5 +1,6 @@
 /** The rule `vm/device-missing`, explained in docs/rules/vm/device-missing.md. */
 
+import { findingSubject } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
@@ -36,6 +37,7 @@ function withoutItsDevices(cluster: Cluster, machine: VirtualMachine): readonly 
       message: `${needs}, but ${where} that in its devices: it cannot start${isElsewhere ? ' there' : ''}. ${advice}`,
       ...(movesAway && { severity: 'warning' }),
       place: writtenValueOf(machine, 'assigned_devices'),
+      subjects: [findingSubject(machine)],
       fixes: addDevices(node, machine),
     },
   ];

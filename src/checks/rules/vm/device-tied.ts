@@ -1,5 +1,6 @@
 /** The rule `vm/device-tied`, explained in docs/rules/vm/device-tied.md. */
 
+import { findingSubject } from '../../../language/declaration';
 import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine, type Group, type VirtualMachine } from '../../../model/elements';
@@ -29,14 +30,17 @@ function tied(cluster: Cluster, machine: VirtualMachine, group: Group): readonly
   // Other rules report a device that no node has, and a single possible owner.
   if (!only || owners.length < 2) return [];
   const place = writtenValueOf(machine, 'assigned_devices');
+  const subjects = [findingSubject(machine)];
   const hasPools = isAtLeast(cluster.version, firstWithDevicePools);
   if (hasPools && others.length > 0) return [];
   const devices = formatList(devicesOf([machine]));
   if (hasPools) {
     const message = `Only ${only.name} has ${devices} for ${machine.name}, which therefore stays down with that node. Add the device to another node.`;
-    return [{ message, place, fixes: addDevices(owners.find((node) => node !== only) ?? only, machine) }];
+    return [{ message, place, subjects, fixes: addDevices(owners.find((node) => node !== only) ?? only, machine) }];
   }
   const message = `On ${releaseName(cluster.version)}, ${devices} ties ${machine.name} to its node: it neither migrates nor fails over. From ${releaseName(firstWithDevicePools)} on, it starts on another node with a free device.`;
   // With one such node, the later release would not untie it.
-  return [{ message, place, fixes: others.length > 0 ? raiseRelease(cluster.settings, firstWithDevicePools) : [] }];
+  return [
+    { message, place, subjects, fixes: others.length > 0 ? raiseRelease(cluster.settings, firstWithDevicePools) : [] },
+  ];
 }

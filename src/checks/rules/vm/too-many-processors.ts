@@ -1,5 +1,6 @@
 /** The rule `vm/too-many-processors`, explained in docs/rules/vm/too-many-processors.md. */
 
+import { findingSubject } from '../../../language/declaration';
 import { isVirtualMachine, type ClusterNode, type VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
 import { hasFewerProcessorsThanCores, lacksProcessors, logicalProcessorsOf } from '../../../model/processors';
@@ -45,6 +46,7 @@ function onNodes(machine: VirtualMachine, nodes: readonly ClusterNode[]): readon
       message: `${machine.name} has ${machine.values.processors} virtual processors, more than the logical processors of ${shortListOf(names, maxShown)}: it cannot start there. ${advice}`,
       ...(tooSmall.length === nodes.length && machine.values.state === 'running' && { severity: 'error' }),
       place: writtenValueOf(machine, 'processors'),
+      subjects: [findingSubject(machine)],
       related: tooSmall.slice(0, maxShown).map((node) => ({
         place: writtenValueOf(node, node.values.processors === undefined ? 'cores' : 'processors'),
         message: `The processors of ${node.name} are declared here.`,

@@ -1,5 +1,6 @@
 /** The rule `vm/tpm-local`, explained in docs/rules/vm/tpm-local.md. */
 
+import { findingSubject } from '../../../language/declaration';
 import { isVirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
 import { setAttribute } from '../../edits/text';
@@ -23,6 +24,7 @@ export const tpmLocal: DeclarationRule = {
         {
           message: `${who} starts only on ${owner ?? 'its first owner'}, which has the certificates of its virtual TPM: it neither migrates nor fails over. Copy both certificates with their private keys to every node, then set virtual_tpm to shared.`,
           place: writtenValueOf(source, 'virtual_tpm'),
+          subjects: source === machine ? [findingSubject(machine)] : [],
           // Not preferred: it is only true after somebody has copied the certificates.
           fixes: [
             {
