@@ -12,24 +12,29 @@ export const machineOverheadMb = 64;
 /** Dynamic memory gives a virtual machine this much more than its guest uses. It is the default buffer of Hyper-V. */
 const bufferPercent = 20;
 
-function startupMb({ values }: VirtualMachine): number {
-  return Math.ceil((values.memory ?? 0) / bytesPerMb);
+/**
+ * Returns the memory in bytes that a virtual machine has while it runs: its startup memory or, if more, its demand with the buffer.
+ * That much is placed, migrated and saved.
+ */
+export function runningMemory({ values }: VirtualMachine): number {
+  const { memory = 0, memory_demand: demand, maximum_memory: maximum = Infinity } = values;
+  if (demand === undefined) return memory;
+  return Math.max(memory, Math.min((demand * (100 + bufferPercent)) / 100, maximum));
 }
 
-function demandMb({ values: { memory_demand: demand, maximum_memory: maximum } }: VirtualMachine): number {
-  return demand === undefined
-    ? 0
-    : Math.ceil(Math.min((demand * (100 + bufferPercent)) / 100, maximum ?? Infinity) / bytesPerMb);
+/** Returns the memory in MB that virtual machines have together while they run. */
+export function runningMb(machines: readonly VirtualMachine[]): number {
+  return machines.reduce((sum, machine) => sum + runningMemory(machine), 0) / bytesPerMb;
 }
 
-/** Returns the memory in MB that a virtual machine needs on its host: its startup memory or, if more, its demand with the buffer; plus the overhead. */
+/** Returns the memory in MB that a virtual machine needs on its host, with the overhead. */
 export function machineMb(machine: VirtualMachine): number {
-  return Math.max(startupMb(machine), demandMb(machine)) + machineOverheadMb;
+  return Math.ceil(runningMemory(machine) / bytesPerMb) + machineOverheadMb;
 }
 
 /** Returns the attribute that decides how much memory a virtual machine needs. */
 export function memoryAttribute(machine: VirtualMachine): 'memory' | 'memory_demand' {
-  return demandMb(machine) > startupMb(machine) ? 'memory_demand' : 'memory';
+  return runningMemory(machine) > (machine.values.memory ?? 0) ? 'memory_demand' : 'memory';
 }
 
 /** Returns the memory of a node in MB that is available for virtual machines: all except its `memory_reserve` and that of its cache. */

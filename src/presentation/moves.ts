@@ -5,7 +5,7 @@ import { writeName } from '../language/tokens';
 import type { Cluster } from '../model/cluster';
 import { formatRounded } from '../model/duration';
 import type { ClusterNode, Group, Resource } from '../model/elements';
-import { bytesPerMb, formatMemory } from '../model/memory';
+import { formatMemory, runningMb } from '../model/memory';
 import { possibleOwners, startingMachines } from '../model/owners';
 import type { MoveDetails, MoveProgress, MoveTable, MoveTableRow, MoveVerdict } from '../protocol/moves';
 import { verdictLetter } from '../protocol/pages';
@@ -165,7 +165,7 @@ const maxNames = 3;
 function rowOf(group: Group): MoveTableRow {
   const machines = startingMachines(group);
   if (machines.length === 0) return { group: group.name, detail: 'no VMs' };
-  const memory = formatMemory(machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0) / bytesPerMb);
+  const memory = formatMemory(runningMb(machines));
   const names = machines.map(({ name }) => name).filter((name) => name.toLowerCase() !== group.key);
   const machineText = names.length > maxNames ? `${machines.length} VMs` : names.join(', ');
   return { group: group.name, detail: machineText === '' ? memory : `${machineText}, ${memory}` };

@@ -4,9 +4,10 @@ import type { Cluster } from '../../model/cluster';
 import { collectionOf } from '../../model/collection';
 import type { Group, VirtualMachine } from '../../model/elements';
 import { locationKinds } from '../../model/kinds';
-import { bytesPerMb, machineMb, recommendedReserve } from '../../model/memory';
+import { bytesPerMb, machineMb, recommendedReserve, runningMb } from '../../model/memory';
 import { isPool, type Resiliency } from '../../model/pools';
 import { ratioFor, usualPerCore } from '../../model/processors';
+import { present } from '../../util/arrays';
 import { initiallyRunningMachines } from '../failures/services';
 import type { Progress } from '../progress';
 import { fewerNodes, hostsNeeded, limitingDevices, limitingFactorOf, type HostsNeeded } from './hosts-needed';
@@ -97,9 +98,7 @@ function* decisiveMachines(cluster: Cluster, needed: HostsNeeded): ReturnType<Fi
     kind: 'machines',
     names: machines.map(({ name }) => name),
     needs,
-    memoryMb: Math.max(
-      ...machines.map(({ key }) => (needed.built.virtualMachines.get(key)?.values.memory ?? 0) / bytesPerMb),
-    ),
+    memoryMb: Math.max(...machines.map(({ key }) => runningMb(present(needed.built.virtualMachines.get(key))))),
     count,
     countWithPriority: needs === 'memory' ? yield* countWithPriority(cluster, needed, machines) : undefined,
   };

@@ -2,6 +2,7 @@
 
 import type { Cluster } from '../../model/cluster';
 import { isDiskResource, isVirtualMachine, type Group, type Resource, type VirtualMachine } from '../../model/elements';
+import { runningMemory } from '../../model/memory';
 import type { Dependency } from '../../model/values';
 import { formatSome } from '../../util/text';
 import { uniqueById, ids, machineId, resourceId } from '../ids';
@@ -38,7 +39,7 @@ export function impliedNeed(element: UnitElement): VertexNeed {
 
 function resourceDetail(resource: Resource, cluster: Cluster): string {
   if (isVirtualMachine(resource))
-    return joinDetails('VM', resource.values.memory === undefined ? undefined : formatBytes(resource.values.memory));
+    return joinDetails('VM', resource.values.memory === undefined ? undefined : formatBytes(runningMemory(resource)));
   if (resource.kind === 'ip_address') return resource.values.address ?? resourceTypeName(resource);
   if (resource.kind === 'availability_group')
     return `Replicas on ${formatSome(resource.replicas.map(({ name }) => name))}`;

@@ -8,7 +8,7 @@ import {
   type Resource,
   type VirtualMachine,
 } from '../../model/elements';
-import { machineMb } from '../../model/memory';
+import { machineMb, runningMemory } from '../../model/memory';
 import { providersOf } from '../../model/needs/storage';
 import { machinesOf, possibleOwners, shouldRun } from '../../model/owners';
 import { observedState } from '../../run/observed';
@@ -264,7 +264,7 @@ export function stateDetail(
 }
 
 function formatRoleDetail({ group, machines, kind }: RoleInfo, cluster: Cluster): string {
-  const bytes = machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0);
+  const bytes = machines.reduce((sum, machine) => sum + runningMemory(machine), 0);
   if (machines.some((machine) => isDomainController(cluster, machine))) return 'domain controller';
   if (kind === 'availability_group') return 'primary replica';
   if (group && isScaleOut(group)) return 'scale-out';

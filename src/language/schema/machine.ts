@@ -22,7 +22,7 @@ export const machineBlocks = {
         required: true,
         min: 1,
         property: 'MemoryStartup',
-        doc: 'Startup memory of the virtual machine. Placement uses this value.',
+        doc: 'Startup memory of the virtual machine. Placement, migrations and saving use this value, unless its memory_demand takes more.',
       },
       minimum_memory: {
         label: 'Minimum',

@@ -12,7 +12,7 @@ import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { fabricBlocks } from '../../language/schema/fabric';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
-import { bytesPerMb, mbPerGb, formatMemory } from '../../model/memory';
+import { formatMemory, mbPerGb, runningMb } from '../../model/memory';
 import { carriesHeartbeats } from '../../model/networks';
 import { startingMachines } from '../../model/owners';
 import { isPool } from '../../model/pools';
@@ -286,7 +286,7 @@ function placesLeftOut(cluster: Cluster): readonly Assumption[] {
 /** Returns how much memory these moves transfer. */
 export function formatMoved({ virtualMachines }: Cluster, moves: readonly MaintenanceMove[]): string {
   const machines = moves.flatMap(({ machine }) => virtualMachines.get(machine.toLowerCase()) ?? []);
-  return formatMemory(machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0) / bytesPerMb);
+  return formatMemory(runningMb(machines));
 }
 
 /** The services that move from a node to one target node. */

@@ -6,6 +6,7 @@ import type { Diagnostic } from '../../interchange/diagnostics';
 import { adaptersOf, hasAdapters } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { isOtherRole, type Adapter, type Server, type Switch } from '../../model/elements';
+import { runningMemory } from '../../model/memory';
 import { isConnected } from '../../model/networks';
 import { disksOfMachine } from '../../model/owners';
 import { logicalProcessorsOf } from '../../model/processors';
@@ -149,7 +150,7 @@ function inventorySection(cluster: Cluster, { hosts }: ReportedFailures): Report
       numbers: [1],
       rows: virtualMachines.all.map((machine) => [
         machine.name,
-        formatSize(machine.values.memory),
+        formatSize(runningMemory(machine)),
         nodes.get(hosts.get(machine))?.name ?? '',
         names(disksOfMachine(cluster, machine)),
         groups.get(machine.group)?.values.priority ?? '',

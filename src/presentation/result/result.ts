@@ -5,7 +5,7 @@ import { runResult, type Affected, type RunResult } from '../../analysis/result/
 import type { Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
-import { bytesPerMb, formatMemory } from '../../model/memory';
+import { formatMemory, runningMb } from '../../model/memory';
 import type { ExpectationRow } from '../../protocol/common';
 import type { RecoveryView, RemedyRow, ReportOptions, ResultView } from '../../protocol/result';
 import { candidatesOf } from '../../run/placements';
@@ -164,10 +164,10 @@ function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]):
   const { expectations, wait, assumptions } = resultView(cluster, run, { run: '', session: '' }, () => null);
   const assumed = assumptions.map(({ text, page }) => `${text} (manual: ${page})`);
   const outages = affected.slice(0, maxRows).map((one) => {
-    const memory = one.service?.machine?.values.memory;
+    const machine = one.service?.machine;
     return [
       one.subject.name,
-      memory === undefined ? '' : formatMemory(memory / bytesPerMb),
+      machine ? formatMemory(runningMb([machine])) : '',
       formatOutageTotal(one.outage_ms),
       describeOutageReason(cluster, run, one, reasonOf(one)),
     ];

@@ -4,7 +4,7 @@ import type { Service } from '../../analysis/failures/services';
 import { includesAll } from '../../analysis/failures/untested';
 import { servicesDown, type Effect, type EffectsPlan, type FailureEffects } from '../../analysis/tolerance/effects';
 import { formatRounded } from '../../model/duration';
-import { bytesPerMb, formatMemory } from '../../model/memory';
+import { formatMemory, runningMb } from '../../model/memory';
 import type {
   ToleranceCell,
   ToleranceColumn,
@@ -140,7 +140,7 @@ function columnOf(plan: EffectsPlan, positions: readonly number[]): ToleranceCol
   return {
     ...column,
     name,
-    detail: machine ? formatMemory((machine.values.memory ?? 0) / bytesPerMb) : serviceNouns[kind],
+    detail: machine ? formatMemory(runningMb([machine])) : serviceNouns[kind],
   };
 }
 

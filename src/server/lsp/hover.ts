@@ -20,6 +20,7 @@ import type { AtStatement, NumberValue, Value } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import { labelOfKind } from '../../model/kinds';
+import { runningMemory } from '../../model/memory';
 import { isPlacedByLoad, groupOfDisk, machinesOf } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
 import { countOf, formatList } from '../../util/text';
@@ -209,9 +210,9 @@ const ofMachine: ElementFacts = (cluster, key) => {
   const machine = cluster.virtualMachines.get(key);
   if (!machine) return [];
   const group = cluster.groups.get(machine.group);
-  const { host, memory, processors } = machine.values;
+  const { host, processors } = machine.values;
   return [
-    withSize(memory, 'memory'),
+    withSize(runningMemory(machine) || undefined, 'memory'),
     countOf(processors, 'processor'),
     group ? `in role ${group.name}` : host ? `on ${host.name}, not clustered` : 'not clustered',
   ];

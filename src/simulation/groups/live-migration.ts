@@ -1,7 +1,7 @@
 /** Live migrations: when they are possible, how long they take, and which network they need. */
 import { formatDuration } from '../../model/duration';
 import type { Network, VirtualMachine } from '../../model/elements';
-import { bytesPerMb } from '../../model/memory';
+import { bytesPerMb, runningMemory } from '../../model/memory';
 import { updateReservation } from '../placement/reservations';
 import { isActive, untilFailbackWindow } from '../questions/groups';
 import { inContact, linkBetween } from '../questions/networks';
@@ -150,7 +150,7 @@ export function shareBandwidth(engine: Engine): void {
 
 /** Returns the time in ms that a live migration of the virtual machine takes at a speed in Mbit/s. */
 function liveMigrationTime(machine: VirtualMachine, speed: number): number {
-  const mb = (machine.values.memory ?? 0) / bytesPerMb;
+  const mb = runningMemory(machine) / bytesPerMb;
   return Math.round((mb / (timings.liveRate * speed)) * 1_000_000 * (1 + timings.liveRecopyShare));
 }
 

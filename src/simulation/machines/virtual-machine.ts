@@ -2,7 +2,7 @@
 import { isAtLeast } from '../../language/schema/version';
 import { formatDuration } from '../../model/duration';
 import type { VirtualMachine } from '../../model/elements';
-import { bytesPerMb } from '../../model/memory';
+import { bytesPerMb, runningMemory } from '../../model/memory';
 import { effectiveOfflineAction } from '../../model/ties';
 import { noWord } from '../../run/current-state';
 import type { Wording } from '../../run/event-log';
@@ -275,7 +275,7 @@ export function machineOf(engine: Engine, resource: ResourceRun): MachineRun | u
 
 /** Returns the time in ms to write the memory of a virtual machine to disk, or to read it back. */
 export function saveTime(machine: VirtualMachine): number {
-  const mb = (machine.values.memory ?? 0) / bytesPerMb;
+  const mb = runningMemory(machine) / bytesPerMb;
   return Math.round(timings.saveBase + (mb / timings.saveRate) * 1000);
 }
 
