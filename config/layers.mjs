@@ -58,6 +58,7 @@ export const simulationLayers = [
   'storage',
   'machines',
   'placement',
+  'waits',
   'questions',
   'state',
   'structure',

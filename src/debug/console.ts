@@ -3,7 +3,7 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { formatDuration, formatTime } from '../model/duration';
 import { labelOfKind } from '../model/kinds';
-import type { TimedAction } from '../run/input';
+import { isSameAction, type TimedAction } from '../run/input';
 import { outageReasons } from '../run/outages';
 import type { Outage, Run, TraceEvent } from '../run/trace';
 import { assumptionsIn } from '../simulation/rules';
@@ -115,7 +115,7 @@ function closingLines(run: Run): readonly ConsoleLine[] {
     ...(run.verdicts.length > 0
       ? [{ text: `${passed} of ${run.verdicts.length} expectations passed.`, category: 'stdout' } as const]
       : []),
-    ...assumptionsIn(run.events).map(({ text, page }): ConsoleLine => ({
+    ...assumptionsIn(run.events, run.choices).map(({ text, page }): ConsoleLine => ({
       text: `Assumption: ${text} (manual: ${page})`,
       category: 'stdout',
     })),
@@ -146,8 +146,8 @@ function eventConsequences({ events }: Run, id: number): readonly TraceEvent[] {
 }
 
 /** Returns the event of an injected action. If there are equal actions at the same time, the last one. */
-export function injectedEvent({ events }: Run, { time_ms, text }: TimedAction): TraceEvent | undefined {
-  return events.findLast((event) => event.kind === 'action' && event.time_ms === time_ms && event.text === text);
+export function injectedEvent({ events }: Run, injected: TimedAction): TraceEvent | undefined {
+  return events.findLast(({ action }) => isSameAction(action, injected));
 }
 
 /**

@@ -168,14 +168,16 @@ export interface ExpectationResult {
   readonly note?: string;
 }
 
+type EventJson = Omit<TraceEvent, 'changes' | 'placement' | 'action'>;
+
 /** The output of `simulate --format json`. */
 interface RunReport {
   readonly version: 1;
   readonly scenario: string;
   readonly seed: number;
-  readonly events: readonly Omit<TraceEvent, 'changes' | 'placement'>[];
+  readonly events: readonly EventJson[];
   readonly final: FinalState;
-  readonly outages: readonly Outage[];
+  readonly outages: readonly Omit<Outage, 'began' | 'ended' | 'waits'>[];
   readonly expectations: readonly ExpectationResult[];
 }
 
@@ -208,13 +210,14 @@ function judged({ text, place, passed, detail, lapsed, note }: ExpectationVerdic
 }
 
 /** Converts an event to the JSON printed by `simulate`: without changes, with the candidates of decisions. */
-export function eventToJson(event: TraceEvent): Omit<TraceEvent, 'changes' | 'placement'> {
-  const { id, time_ms, kind, subject, from, to, node, cause, text } = event;
+export function eventToJson(event: TraceEvent): EventJson {
+  const { id, time_ms, kind, code, subject, from, to, node, cause, text } = event;
   const details = placementDetailsOf(event);
   return {
     id,
     time_ms,
     kind,
+    code,
     subject,
     ...(from === undefined ? {} : { from }),
     ...(to === undefined ? {} : { to }),
@@ -233,7 +236,12 @@ export function runToJson(cluster: Cluster, run: Run, locate: Locate): RunReport
     seed: run.input.seed,
     events: run.events.map(eventToJson),
     final: finalStateToJson(cluster, run),
-    outages: run.outages,
+    outages: run.outages.map(({ subject, from_ms, to_ms, reason }) => ({
+      subject,
+      from_ms,
+      to_ms,
+      ...(reason && { reason }),
+    })),
     expectations: run.verdicts.map((verdict) => judged(verdict, locate)),
   };
 }

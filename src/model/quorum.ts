@@ -89,7 +89,7 @@ function weights(cluster: Cluster, { model, weighted }: QuorumSetup): ReadonlyMa
 }
 
 /** Returns the node that an administrator has selected to lose its vote first. */
-function selectedToLoseVote(cluster: Cluster): string | undefined {
+export function selectedToLoseVote(cluster: Cluster): string | undefined {
   return cluster.settings?.values.lower_quorum_priority_node?.key;
 }
 

@@ -2,11 +2,13 @@
 
 import { countWhile, NumberTable, ObjectList, InternTable, rowsInBlock } from './columns';
 import type { CurrentState } from './current-state';
+import { eventCodes, type EventCode } from './event-codes';
+import type { TimedAction } from './input';
 import type { PlacementRecord } from './placements';
 import { RecordedEvent } from './recorded-event';
 import { propertyIndex, propertyNames, type ClusterState } from './state';
 import type { SubjectNumbers } from './subject-table';
-import type { Change, DetailValue, EventKind, StateValue, Subject, TraceEvent } from './trace';
+import type { Change, Choice, DetailValue, EventKind, StateValue, Subject, TraceEvent } from './trace';
 
 /** The text of events of one sort, created from the event when it is read, which most never are. */
 export type Wording = (event: Pick<TraceEvent, 'subject' | 'node' | 'to'>) => string;
@@ -54,7 +56,17 @@ const kindsInFrom = 2 * kindPlaces;
  * The columns of an event. Numbers are small, so that two bytes are enough: a cause is stored as the distance to it,
  * and the first change is counted from the beginning of the block.
  */
-const field = { instant: 0, subjectNumber: 1, from: 2, to: 3, node: 4, text: 5, cause: 6, firstChange: 7 } as const;
+const field = {
+  instant: 0,
+  subjectNumber: 1,
+  from: 2,
+  to: 3,
+  node: 4,
+  text: 5,
+  cause: 6,
+  firstChange: 7,
+  code: 8,
+} as const;
 
 /** The columns of a change. */
 const part = { subjectNumber: 0, property: 1, before: 2, after: 3 } as const;
@@ -83,6 +95,9 @@ export class EventLog {
   readonly #noted = new NumberTable(1);
   readonly #details = new ObjectList<Notes['details']>();
   readonly #placements = new ObjectList<Notes['placement']>();
+  /** The actions, by the ids of their events. */
+  readonly actions = new Map<number, TimedAction>();
+  readonly choices: Choice[] = [];
   readonly #all: TraceEvent[] = [];
   #isFull = true;
 
@@ -125,6 +140,7 @@ export class EventLog {
   add(
     time_ms: number,
     kind: EventKind,
+    code: EventCode,
     subjectNumber: number,
     from: number,
     to: number,
@@ -155,6 +171,7 @@ export class EventLog {
     events.put(field.text, words);
     events.put(field.cause, back);
     events.put(field.firstChange, firstChange);
+    events.put(field.code, eventCodes.indexOf(code));
     return id;
   }
 
@@ -183,6 +200,10 @@ export class EventLog {
 
   kindOf(id: number): EventKind {
     return kinds[(this.#events.at(id - 1, field.from) ?? 0) % kindPlaces] ?? 'node';
+  }
+
+  codeOf(id: number): EventCode {
+    return eventCodes[this.#events.at(id - 1, field.code) ?? 0] ?? 'unknown';
   }
 
   subjectOf(id: number): Subject {
@@ -245,7 +266,7 @@ export class EventLog {
   /** Visits all changes of two properties, by their positions, without creating objects for them. */
   eachChangeOf(
     [one, other]: readonly [number, number],
-    call: (time_ms: number, subjectNumber: number, property: number, before: StateValue, after: StateValue) => void,
+    call: (id: number, subjectNumber: number, property: number, before: StateValue, after: StateValue) => void,
   ): void {
     const changes = this.#changes;
     let id = 0;
@@ -259,7 +280,7 @@ export class EventLog {
       if (property !== one && property !== other) continue;
       const before = this.#words.valueOf(changes.at(index, part.before)) ?? null;
       const after = this.#words.valueOf(changes.at(index, part.after)) ?? null;
-      call(this.timeOf(id), changes.at(index, part.subjectNumber) ?? 0, property, before, after);
+      call(id, changes.at(index, part.subjectNumber) ?? 0, property, before, after);
     }
   }
 

@@ -1,6 +1,7 @@
 /** The history of a run: looks up the state at any step without replaying its events. */
 
 import { countWhile } from './columns';
+import { isSameAction } from './input';
 import type { ClusterState } from './state';
 import type { Run, StateProperty, StateValue, Subject, SubjectKind, TraceEvent } from './trace';
 
@@ -162,10 +163,7 @@ export function historyOf(run: Indexed): History {
   }
 }
 
-/**
- * Checks whether two events are equal. It compares the data from which their texts are created, because creating texts
- * is slow. Only actions are compared by text.
- */
+/** Checks whether two events are equal, whatever their wording. */
 function isSame(one: TraceEvent | undefined, other: TraceEvent | undefined): boolean {
   if (one === other) return true;
   if (!one || !other) return false;
@@ -177,7 +175,7 @@ function isSame(one: TraceEvent | undefined, other: TraceEvent | undefined): boo
     one.to === other.to &&
     one.node === other.node &&
     one.cause === other.cause &&
-    (one.kind !== 'action' || one.text === other.text)
+    isSameAction(one.action, other.action)
   );
 }
 

@@ -106,6 +106,13 @@ export function nameInSlot(phrase: ActionPhrase, slot: string): string {
   return phrase.arguments.find((argument) => argument.slot === slot)?.words[0]?.text ?? '';
 }
 
+/** Checks whether two actions do the same at the same time, however they are spelled. */
+export function isSameAction(one: TimedAction | undefined, other: TimedAction | undefined): boolean {
+  const keyOf = ({ time_ms, phrase: { form, options, arguments: slots } }: TimedAction): string =>
+    JSON.stringify([time_ms, form, options, slots.map(({ words }) => words.map(({ text }) => text.toLowerCase()))]);
+  return one === other || (one !== undefined && other !== undefined && keyOf(one) === keyOf(other));
+}
+
 /** Returns the link between the two sites that an action names; undefined for any other action. */
 export function linkOfAction(cluster: Cluster, phrase: ActionPhrase): SiteLink | undefined {
   const [one, other] = sitesIn(phrase);

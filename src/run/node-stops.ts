@@ -11,20 +11,16 @@ export interface NodeStop {
   readonly lacksQuorum: boolean;
 }
 
-/** Only the text after the name of the node tells the two apart. */
-const withoutQuorum =
-  /^ (stops its cluster service:|starts its cluster service again|was isolated for too long|waits to |cannot form the cluster)/;
-
 const known = new WeakMap<Run, readonly NodeStop[]>();
 
 export function nodeStops(run: Run): readonly NodeStop[] {
   const stops =
     known.get(run) ??
     run.events.flatMap((event) => {
-      const { id, kind, time_ms, subject, to } = event;
+      const { id, kind, code, time_ms, subject, to } = event;
       if (kind !== 'node' || subject.kind !== 'node' || subject.cluster !== undefined) return [];
-      const lacksQuorum = withoutQuorum.test(event.text.slice(subject.name.length));
-      const isOrdered = event.details?.['refused'] !== true && eventOf(run.events, event.cause ?? 0)?.kind === 'action';
+      const lacksQuorum = code === 'no_quorum';
+      const isOrdered = code !== 'refused' && eventOf(run.events, event.cause ?? 0)?.kind === 'action';
       const isStop = to === 'down' || (to === undefined && (lacksQuorum || isOrdered));
       return isStop ? [{ node: subject.name, step: id, time_ms, lacksQuorum }] : [];
     });

@@ -7,6 +7,7 @@ import { propertyIndex, type ClusterState } from './state';
 import { createTable } from './subject-table';
 import { roleState } from './subjects';
 import { subjectOf, type Outage, type StateValue, type Subject, type SubjectKind } from './trace';
+import type { Wait, WaitLog } from './waits';
 
 /** A period in which requests waited and failed in the end. An outage that begins in it counts from its start. */
 export interface Stall {
@@ -21,6 +22,7 @@ export interface RunRecord {
   readonly log: EventLog;
   readonly initial: ClusterState;
   readonly stalls: readonly Stall[];
+  readonly waits: WaitLog;
   readonly end_ms: number;
 }
 
@@ -60,7 +62,7 @@ export const kindsWithOutages: ReadonlySet<SubjectKind> = new Set<SubjectKind>([
 const knownGaps = new WeakMap<ClusterState, readonly Subject[]>();
 
 /** Returns the subjects that should be available at the start and are not; computed once for each initial state. */
-function gapsAtStart(cluster: Cluster, initial: ClusterState): readonly Subject[] {
+export function gapsAtStart(cluster: Cluster, initial: ClusterState): readonly Subject[] {
   const known = knownGaps.get(initial);
   if (known) return known;
   const gaps: Subject[] = [];
@@ -85,6 +87,8 @@ interface Period {
   readonly subject: Subject;
   readonly from_ms: number;
   to_ms: number | null;
+  readonly began: number | null;
+  ended: number | null;
   readonly order: number;
   /** Whether it kept running during the whole outage, and was only unreachable for clients. */
   isCutOff: boolean;
@@ -109,72 +113,72 @@ function hasOutages(cluster: Cluster, { kind, name }: Subject): boolean {
  * in the order in which they began. A subject that need not run at the start has no outage until it has been available
  * once.
  */
-export function outagesOf({ cluster, log, initial, stalls }: RunRecord): readonly Outage[] {
+export function outagesOf(run: RunRecord): readonly Outage[] {
+  const { cluster, log, initial, stalls } = run;
   const bySubject = createTable((subject): Watched => ({ subject, state: null, reachable: null, latest: undefined }));
   const backdate = createBackdater(stalls);
   const all: Period[] = [];
-  const begin = (watched: Watched, from_ms: number, isCutOff: boolean): void => {
-    watched.latest = { subject: watched.subject, from_ms, to_ms: null, order: all.length, isCutOff };
+  const begin = (watched: Watched, began: number | null, from_ms: number, isCutOff: boolean): void => {
+    watched.latest = {
+      subject: watched.subject,
+      from_ms,
+      to_ms: null,
+      began,
+      ended: null,
+      order: all.length,
+      isCutOff,
+    };
     all.push(watched.latest);
   };
-  for (const subject of gapsAtStart(cluster, initial)) begin(bySubject.of(subject), 0, false);
+  for (const subject of gapsAtStart(cluster, initial)) begin(bySubject.of(subject), null, 0, false);
   // Subjects that change often keep their number, which is faster to look up than a name.
   const known = new Map<number, Watched | null>();
   const watchedAt = (subjectNumber: number): Watched | null => {
     const subject = log.subjectAt(subjectNumber);
     return subject && hasOutages(cluster, subject) ? bySubject.of(subject) : null;
   };
-  log.eachChangeOf(
-    [propertyIndex.state, propertyIndex.reachable],
-    (time_ms, subjectNumber, property, recorded, value) => {
-      const isState = property === propertyIndex.state;
-      if (isState && !isAvailable(recorded) && !isAvailable(value) && recorded !== 'cut_off') return;
-      let watched = known.get(subjectNumber);
-      if (watched === undefined) known.set(subjectNumber, (watched = watchedAt(subjectNumber)));
-      if (!watched) return;
-      watched.state = isState ? recorded : (watched.state ?? initial.get('group', watched.subject.name, 'state'));
-      const before = roleState(watched.state, watched.reachable);
-      if (isState) watched.state = value;
-      else watched.reachable = value;
-      const after = roleState(watched.state, watched.reachable);
-      const { latest } = watched;
-      if (isAvailable(after)) {
-        if (latest?.to_ms === null) latest.to_ms = time_ms;
-      } else if (!isAvailable(before)) {
-        // Clients could not reach it, and then it stopped.
-        if (latest?.to_ms === null && before === 'cut_off') latest.isCutOff = false;
-      } else if (!isState && latest?.to_ms === time_ms) {
-        // A role has come online where clients cannot use it.
-        latest.to_ms = null;
-      } else begin(watched, Math.max(backdate(watched.subject, time_ms), latest?.to_ms ?? 0), after === 'cut_off');
-    },
-  );
-  const withoutDisk = periodsWithoutDisk(log, all);
+  log.eachChangeOf([propertyIndex.state, propertyIndex.reachable], (id, subjectNumber, property, recorded, value) => {
+    const isState = property === propertyIndex.state;
+    if (isState && !isAvailable(recorded) && !isAvailable(value) && recorded !== 'cut_off') return;
+    let watched = known.get(subjectNumber);
+    if (watched === undefined) known.set(subjectNumber, (watched = watchedAt(subjectNumber)));
+    if (!watched) return;
+    watched.state = isState ? recorded : (watched.state ?? initial.get('group', watched.subject.name, 'state'));
+    const before = roleState(watched.state, watched.reachable);
+    if (isState) watched.state = value;
+    else watched.reachable = value;
+    const after = roleState(watched.state, watched.reachable);
+    const { latest } = watched;
+    const time_ms = log.timeOf(id);
+    if (isAvailable(after)) {
+      if (latest?.to_ms === null) [latest.to_ms, latest.ended] = [time_ms, id];
+    } else if (!isAvailable(before)) {
+      // Clients could not reach it, and then it stopped.
+      if (latest?.to_ms === null && before === 'cut_off') latest.isCutOff = false;
+    } else if (!isState && latest?.to_ms === time_ms) {
+      // A role has come online where clients cannot use it.
+      latest.to_ms = latest.ended = null;
+    } else begin(watched, id, Math.max(backdate(watched.subject, time_ms), latest?.to_ms ?? 0), after === 'cut_off');
+  });
   return all
     .filter(({ from_ms, to_ms }) => to_ms !== from_ms)
     .sort((one, other) => one.from_ms - other.from_ms || one.order - other.order)
     .map((period): Outage => {
-      const { subject, from_ms, to_ms, isCutOff } = period;
-      if (!isCutOff) return { subject, from_ms, to_ms };
-      return { subject, from_ms, to_ms, reason: withoutDisk.has(period) ? 'disk' : 'cut_off' };
+      const { subject, from_ms, to_ms, began, ended, isCutOff } = period;
+      const waits = waitsIn(run, period);
+      if (!isCutOff) return { subject, from_ms, to_ms, began, ended, waits };
+      const lacksDisk = subject.kind === 'group' && waits.some(({ why }) => storageReasons.has(why));
+      return { subject, from_ms, to_ms, reason: lacksDisk ? 'disk' : 'cut_off', began, ended, waits };
     });
 }
 
-/** Returns the outages in which a role stayed online without the disk of its shares. */
-function periodsWithoutDisk(log: EventLog, all: readonly Period[]): ReadonlySet<Period> {
-  const ofRoles = all.filter(({ subject, isCutOff }) => isCutOff && subject.kind === 'group');
-  const found = new Set<Period>();
-  if (ofRoles.length === 0) return found;
-  log.eachChangeOf(
-    [propertyIndex.reason, propertyIndex.reason],
-    (time_ms, subjectNumber, _property, _before, after) => {
-      const role = after === 'disk' ? log.subjectAt(subjectNumber) : undefined;
-      if (role?.kind !== 'group') return;
-      const period = ofRoles.findLast(({ subject, from_ms }) => subject.name === role.name && from_ms <= time_ms);
-      if (period && time_ms <= (period.to_ms ?? Infinity)) found.add(period);
-    },
-  );
-  return found;
+const storageReasons: ReadonlySet<Wait['why']> = new Set<Wait['why']>(['disk', 'takeover', 'no_replica']);
+
+/** An outage that counts from the start of a stall has waited for an answer until its first event. */
+function waitsIn({ log, waits }: RunRecord, { subject, from_ms, to_ms, began }: Period): readonly Wait[] {
+  const began_ms = began === null ? 0 : log.timeOf(began);
+  const recorded = waits.between(subject, began_ms, to_ms);
+  return from_ms < began_ms ? [{ why: 'held_io', from_ms }, ...recorded] : recorded;
 }
 
 /** Each reason of an outage in words, to follow "is" or a name. */

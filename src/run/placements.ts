@@ -91,6 +91,8 @@ export interface PlacementRecord extends Decision {
   readonly number: number;
   /** Memory in MB that the group itself had reserved, by node. */
   readonly reserved: readonly ForNode<number>[];
+  /** For a failover that counts for the threshold: how many the period has with this one. Otherwise 0. */
+  readonly failovers: number;
 }
 
 interface Verdict {

@@ -1,6 +1,8 @@
 /** An event of the log as an object. */
 
+import type { EventCode } from './event-codes';
 import type { EventLog } from './event-log';
+import type { TimedAction } from './input';
 import type { PlacementRecord } from './placements';
 import type { Change, DetailValue, EventKind, Subject, TraceEvent } from './trace';
 
@@ -23,6 +25,14 @@ export class RecordedEvent implements TraceEvent {
 
   get kind(): EventKind {
     return this.#log.kindOf(this.id);
+  }
+
+  get code(): EventCode {
+    return this.#log.codeOf(this.id);
+  }
+
+  get action(): TimedAction | undefined {
+    return this.#log.actions.get(this.id);
   }
 
   get subject(): Subject {

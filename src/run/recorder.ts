@@ -1,6 +1,7 @@
 /** Records events. Every change of the visible state belongs to one. */
 
 import type { CurrentState } from './current-state';
+import type { EventCode } from './event-codes';
 import { EventLog, type Wording } from './event-log';
 import type { PlacementRecord } from './placements';
 import { propertyIndex, type ClusterState, type MutableClusterState } from './state';
@@ -18,6 +19,7 @@ export interface PropertyUpdate {
 
 export interface EventDraft {
   readonly kind: EventKind;
+  readonly code: EventCode;
   readonly subject: Subject;
   readonly from?: string | undefined;
   readonly to?: string | undefined;
@@ -48,6 +50,7 @@ export interface Recorder {
   add(
     time_ms: number,
     kind: EventKind,
+    code: EventCode,
     subjectNumber: number,
     from: number,
     to: number,
@@ -85,7 +88,7 @@ class RunRecorder implements Recorder {
     const subjectNumber = this.log.numberOf(subject);
     const { words } = this.state;
     const [from, to, node] = [words.numberOf(draft.from), words.numberOf(draft.to), words.numberOf(draft.node)];
-    const id = this.log.add(time_ms, draft.kind, subjectNumber, from, to, node, draft.cause, draft.text);
+    const id = this.log.add(time_ms, draft.kind, draft.code, subjectNumber, from, to, node, draft.cause, draft.text);
     if (details || placement) this.log.addDetails(details, placement);
     if (sets) this.#change(sets);
     return id;
@@ -94,6 +97,7 @@ class RunRecorder implements Recorder {
   add(
     time_ms: number,
     kind: EventKind,
+    code: EventCode,
     subjectNumber: number,
     from: number,
     to: number,
@@ -102,7 +106,7 @@ class RunRecorder implements Recorder {
     text: string | Wording,
   ): number {
     if (this.#followerOf) this.#tell(subjectNumber, this.#followerOf);
-    return this.log.add(time_ms, kind, subjectNumber, from, to, node, cause, text);
+    return this.log.add(time_ms, kind, code, subjectNumber, from, to, node, cause, text);
   }
 
   addDetails(details: Details | undefined, placement: PlacementRecord | undefined): void {
@@ -216,7 +220,7 @@ class GuestRecorder implements Recorder {
   }
 
   record(time_ms: number, draft: EventDraft): number {
-    const { kind, to, node, cause, details, placement, sets } = draft;
+    const { sets } = draft;
     const subject = inGuest(this.#guest, draft.subject);
     const from = this.#leftBy(subject, draft.from);
     const text = this.#prefixed(draft.text);
@@ -225,12 +229,13 @@ class GuestRecorder implements Recorder {
       property,
       value,
     }));
-    return this.#whole.record(time_ms, { kind, subject, from, to, node, cause, text, details, placement, sets: own });
+    return this.#whole.record(time_ms, { ...draft, subject, from, text, sets: own });
   }
 
   add(
     time_ms: number,
     kind: EventKind,
+    code: EventCode,
     subjectNumber: number,
     from: number,
     to: number,
@@ -238,7 +243,17 @@ class GuestRecorder implements Recorder {
     cause: number | null,
     text: string | Wording,
   ): number {
-    return this.#whole.add(time_ms, kind, this.#inWhole(subjectNumber), from, to, node, cause, this.#prefixed(text));
+    return this.#whole.add(
+      time_ms,
+      kind,
+      code,
+      this.#inWhole(subjectNumber),
+      from,
+      to,
+      node,
+      cause,
+      this.#prefixed(text),
+    );
   }
 
   addDetails(details: EventDraft['details'], placement: EventDraft['placement']): void {

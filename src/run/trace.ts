@@ -1,10 +1,12 @@
 /** A run and its events, as everyone outside the simulation reads them. */
 
 import type { kindsWithState } from '../model/kinds';
-import type { RunInput } from './input';
+import type { EventCode } from './event-codes';
+import type { RunInput, TimedAction } from './input';
 import type { ExpectationVerdict } from './outcome';
 import type { PlacementRecord } from './placements';
 import type { ClusterState } from './state';
+import type { Wait } from './waits';
 
 /** The states in the trace. */
 export type NodeState = 'up' | 'down' | 'paused' | 'joining' | 'isolated' | 'quarantined';
@@ -120,6 +122,7 @@ export interface TraceEvent {
   readonly id: number;
   readonly time_ms: number;
   readonly kind: EventKind;
+  readonly code: EventCode;
   readonly subject: Subject;
   readonly from?: string | undefined;
   readonly to?: string | undefined;
@@ -129,6 +132,8 @@ export interface TraceEvent {
   readonly details?: Readonly<Record<string, DetailValue>> | undefined;
   /** Data of a decision, from which its candidates are computed (candidatesOf, detailsOf). */
   readonly placement?: PlacementRecord | undefined;
+  /** The action that an event of this kind records. */
+  readonly action?: TimedAction | undefined;
   readonly changes: readonly Change[];
 }
 
@@ -139,6 +144,17 @@ export interface Outage {
   readonly to_ms: number | null;
   /** It was running all the time, but clients could not reach it; `disk`: a scale-out file server lacked its storage. */
   readonly reason?: 'cut_off' | 'disk' | undefined;
+  /** The events in which it began and ended; null if it is there from the start, or lasts until the end. */
+  readonly began: number | null;
+  readonly ended: number | null;
+  /** What it waited for, in order. Only empty in a saved simulation of an earlier release. */
+  readonly waits: readonly Wait[];
+}
+
+/** A choice that Windows could make either way, and on which a run depends. `node` is the one that the engine took. */
+export interface Choice {
+  readonly rule: 'witness-owner' | 'vote-highest-number';
+  readonly node: string;
 }
 
 /** Returns the event with an id. Ids count from 1 in the order of the run. */
@@ -156,6 +172,17 @@ export function causesOf(events: readonly TraceEvent[], event: TraceEvent): read
   return chain;
 }
 
+/** Returns the action from which an event follows; undefined if it follows from none. */
+export function actionBehind(events: readonly TraceEvent[], id: number | null | undefined): TraceEvent | undefined {
+  const event = eventOf(events, id ?? 0);
+  return event && causesOf(events, event).find(({ kind }) => kind === 'action');
+}
+
+/** Returns the id of the action that an event records, such as `fail node`; empty for other events. */
+export function formOf({ action }: TraceEvent): string {
+  return action?.phrase.form ?? '';
+}
+
 /** Returns the last placement decision in a chain of causes, which has the latest event first. */
 export function decisionIn(chain: readonly TraceEvent[]): TraceEvent | undefined {
   return chain.find(({ placement }) => placement !== undefined);
@@ -169,6 +196,7 @@ export interface Run {
   /** The state after the last event; undefined for a saved run, where `endState` computes it from the events. */
   readonly final: ClusterState | undefined;
   readonly outages: readonly Outage[];
+  readonly choices: readonly Choice[];
   readonly verdicts: readonly ExpectationVerdict[];
   /** Time of the end, ms. */
   readonly end_ms: number;

@@ -313,9 +313,12 @@ function perform(all: readonly Action[]): void {
 
 /** Records the actions of one instant, then carries them out by their `Timing`, otherwise as they are written. */
 function performTogether(engine: Engine, timed: readonly TimedAction[]): void {
-  const all = timed.map(({ phrase, text }): Action => {
+  const all = timed.map((action): Action => {
+    const { phrase, text } = action;
     const subject = actionSubject(engine.cluster, phrase);
-    return { engine, phrase, cause: record(engine, { kind: 'action', subject, cause: null, text }) };
+    const cause = record(engine, { kind: 'action', code: 'action', subject, cause: null, text });
+    engine.recorder.log.actions.set(cause, action);
+    return { engine, phrase, cause };
   });
   engine.outsideChanges += 1;
   const faults = all.filter((action) => timingOf(action) !== 'order');

@@ -65,9 +65,14 @@ export const assumptionRules = {
     text: 'If both sides of a partition reach the witness, the side that owned it keeps it if that side has at least half of the node votes; otherwise the other side gets it. If a link between sites with equal votes fails, the site that the action names first gets it.',
     source: sources.clusterProperties,
   },
+  'witness-owner': {
+    section: 'Quorum',
+    text: 'Any node can own the witness. The simulation gives it to the first node, unless the witness needs the domain.',
+    source: sources.clusterProperties,
+  },
   'witness-arbitration': {
     section: 'Quorum',
-    text: 'Nodes that need the vote of the witness and have lost its owner wait 6 s for it before anything fails over. The first node owns the witness at the start, unless the witness needs the domain. Assumed from 2012 on, for every kind of witness.',
+    text: 'Nodes that need the vote of the witness and have lost its owner wait 6 s for it before anything fails over. Assumed from 2012 on, for every kind of witness.',
     source: sources.clusterProperties,
   },
   'failed-witness-keeps-vote': {

@@ -78,6 +78,7 @@ import { noteContactChange, noteMembershipChange, type Consequences } from './st
 import { moveUngroupedDisks, planUngroupedDiskMoves, recordDisks } from './storage/disks';
 import { reviewPool } from './storage/pools';
 import { reviewReplicatedDisks, updateSources } from './storage/replicated-disks';
+import { recordWaitOfGuest, recordWaitOfNlb, recordWaits, recordWaitsOfGroup } from './waits';
 
 export const consequences: Consequences = {
   /** A disk, a storage, a path or the witness has failed, or is available again. */
@@ -248,8 +249,12 @@ export function reactToTask(engine: Engine): void {
   reviewDomain(engine);
   reviewRoleAccess(engine);
   for (const guest of engine.guests.takeAffected()) reactInGuest(engine, guest);
-  for (const nlb of engine.nlbClusters.takeAffected()) followNlbCluster(engine, nlb);
+  for (const nlb of engine.nlbClusters.takeAffected()) {
+    followNlbCluster(engine, nlb);
+    recordWaitOfNlb(engine, nlb);
+  }
   reviewShareHosts(engine);
+  recordWaits(engine);
 }
 
 /** Lets everything in one cluster react, in this order, until nothing more happens at this instant. */
@@ -278,7 +283,10 @@ function react(engine: Engine): void {
   const affected = reportGroupStates(engine);
   startDependentGroups(engine);
   retryWaitingGroups(engine);
-  for (const group of affected) if (group.failbackDueAfter !== undefined) failBackIfDue(engine, group);
+  for (const group of affected) {
+    if (group.failbackDueAfter !== undefined) failBackIfDue(engine, group);
+    recordWaitsOfGroup(engine, group);
+  }
   if (engine.failures.length > 0 || engine.affectedGroups.size > 0) react(engine);
 }
 
@@ -367,4 +375,5 @@ function reactInGuest(engine: Engine, guest: GuestRun): void {
   react(guest.engine);
   reviewRoleAccess(guest.engine);
   reportAvailability(engine, guest);
+  recordWaitOfGuest(engine, guest);
 }

@@ -1,5 +1,5 @@
 /** The times and limits of the simulation, and how events name its assumptions. */
-import type { TraceEvent } from '../run/trace';
+import type { Choice, TraceEvent } from '../run/trace';
 import { assumptionRules } from './assumptions';
 
 /**
@@ -117,9 +117,12 @@ export interface Assumption {
   readonly page: string;
 }
 
-/** Returns the assumptions that events name, each once, in the order of the manual. Time: linear in the events. */
-export function assumptionsIn(events: readonly Pick<TraceEvent, 'details'>[]): readonly Assumption[] {
-  const named = new Set(events.map(({ details }) => details?.['rule']));
+/** Returns the assumptions that events and choices name, each once, in the order of the manual. Time: linear in the events. */
+export function assumptionsIn(
+  events: readonly Pick<TraceEvent, 'details'>[],
+  choices: readonly Choice[] = [],
+): readonly Assumption[] {
+  const named = new Set([...events.map(({ details }) => details?.['rule']), ...choices.map(({ rule }) => rule)]);
   return Object.entries(assumptionRules)
     .filter(([id]) => named.has(id))
     .map(([, { text, section }]) => ({

@@ -85,7 +85,7 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
     .flatMap(({ repetition, time_ms }) => (repetition?.text === undefined ? [] : [{ time_ms, text: repetition.text }]))
     .toSorted((left, right) => left.time_ms - right.time_ms)
     .map(({ text }) => text);
-  const recorded = { cluster, log, initial, stalls: engine.infrastructure.stalls, end_ms };
+  const recorded = { cluster, log, initial, stalls: engine.infrastructure.stalls, waits: engine.waits, end_ms };
   let final: ClusterState | undefined;
   let outages: readonly Outage[] | undefined;
   end();
@@ -103,6 +103,7 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
     get outages() {
       return (outages ??= outagesOf(recorded));
     },
+    choices: log.choices,
     verdicts,
     end_ms,
     waiting,

@@ -11,10 +11,8 @@ import type { Cluster } from '../../src/model/cluster';
 import { readDesign } from '../../src/model/design';
 import { inputOfScenario } from '../../src/run/input';
 import { candidatesOf } from '../../src/run/placements';
-import { emptyState } from '../../src/run/state';
 import type { Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
-import { startRun } from '../../src/simulation/start/run';
 import { createTimeline } from '../support/timeline';
 
 const examples = path.resolve(import.meta.dirname, '../../examples');
@@ -61,7 +59,7 @@ describe('a saved trace', () => {
     const { cluster, run, trace } = saved(text);
     const read = reread(trace);
     expect(JSON.stringify(read)).toBe(JSON.stringify(trace));
-    const replayed = replayedRun(read, cluster, startRun(cluster).initial);
+    const replayed = replayedRun(read, cluster, true);
     expect(ownersAt(cluster, replayed)).toEqual(ownersAt(cluster, run));
     expect(replayed.verdicts).toEqual(run.verdicts);
     expect(replayed.outages).toEqual(run.outages);
@@ -104,7 +102,7 @@ describe('a saved trace', () => {
 node "HostC" { memory = 8GB }
 `,
     );
-    const replayed = replayedRun(reread(trace), others, startRun(others).initial);
+    const replayed = replayedRun(reread(trace), others, true);
     expect(replayed.initial.get('group', 'VM1', 'owner')).toBe('HostA');
     expect(replayed.initial.get('node', 'HostC', 'state')).toBe('up');
     expect(replayed.input.actions.map(({ text, place }) => [text, place])).toEqual(
@@ -117,7 +115,7 @@ node "HostC" { memory = 8GB }
   it('is shown with a design that no longer declares its elements', () => {
     const { trace } = saved(twoNodes);
     const nothing = clusterOf('');
-    const replayed = replayedRun(reread(trace), nothing, emptyState());
+    const replayed = replayedRun(reread(trace), nothing, false);
     expect(replayed.events).toHaveLength(trace.events.length);
     expect(replayed.verdicts).toEqual([]);
     expect(replayed.initial.get('node', 'HostA', 'state')).toBe('up');
@@ -295,7 +293,7 @@ describe('the position of a JSON error in a trace', () => {
 describe('the state of a replayed run', () => {
   it('returns to the initial state when all events are undone', () => {
     const { cluster, trace } = saved(twoNodes);
-    const { events, initial } = replayedRun(trace, cluster, startRun(cluster).initial);
+    const { events, initial } = replayedRun(trace, cluster, true);
     const timeline = createTimeline({ events, initial } as Run);
     timeline.goTo(events.length);
     timeline.goTo(0);

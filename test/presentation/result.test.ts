@@ -222,7 +222,7 @@ describe('the result of a run', () => {
       'at 0s fail node HV-01; at 30m repair node HV-01',
       {
         FILE: 'was preempted by ERP and was down until “repair node HV-01”, then moved to HV-01',
-        ERP: 'moved to HV-02 and preempted another role there',
+        ERP: 'moved to HV-02, where another role was preempted',
       },
     ],
     [

@@ -55,7 +55,14 @@ describe('the log of a run', () => {
     const recorder = createRecorder(new CurrentState(emptyState(), new SubjectNumbers()));
     for (let id = 1; id <= length; id += 1) {
       const sets = id % 3 === 0 ? [{ subject, property: 'state', value: `state ${id % 2}` } as const] : [];
-      recorder.record(id, { kind: 'group', subject, cause: causeOf(id), text: `text ${id % 3000}`, sets });
+      recorder.record(id, {
+        kind: 'group',
+        code: 'state_changed',
+        subject,
+        cause: causeOf(id),
+        text: `text ${id % 3000}`,
+        sets,
+      });
     }
     return recorder.log;
   }

@@ -18,7 +18,8 @@ const locate: Locate = ({ span }) => ({
 });
 
 function ruleIds(run: Run): readonly unknown[] {
-  return run.events.map(({ details }) => details?.['rule']).filter((rule) => rule !== undefined);
+  const ofEvents = run.events.map(({ details }) => details?.['rule']).filter((rule) => rule !== undefined);
+  return [...ofEvents, ...run.choices.map(({ rule }) => rule)];
 }
 
 describe('the problems of an input', () => {
@@ -76,6 +77,7 @@ describe('the output of simulate and test', () => {
       id: 1,
       time_ms: 1000,
       kind: 'action',
+      code: 'action',
       subject: { kind: 'node', name: 'HV-01' },
       cause: null,
       text: 'fail node HV-01',
@@ -84,6 +86,7 @@ describe('the output of simulate and test', () => {
       id: 3,
       time_ms: 1000,
       kind: 'resource',
+      code: 'state_changed',
       subject: { kind: 'resource', name: 'S' },
       from: 'online',
       to: 'offline',
@@ -254,6 +257,7 @@ describe('rules of our own', () => {
       [four, v, w, 'affinity_rule R { kind = same_node  groups = [V, W] }'].join('\n'),
       ['0s fail node HV-01'],
     ],
+    ['witness-owner', headOf({ nodes: 2, version: '2022' }), ['0s fail node HV-02']],
     ['load-balancing', full, ['0s fail disk Witness']],
     ['next-by-number', [headOf({ nodes: 3 }), s].join('\n'), ['0s fail node HV-01']],
     ['fewest-groups-tie', [headOf({ nodes: 3, version: '2008R2' }), s].join('\n'), ['0s fail node HV-01']],

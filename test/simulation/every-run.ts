@@ -1,7 +1,8 @@
 import fc from 'fast-check';
-import { beforeAll, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import type { Cluster } from '../../src/model/cluster';
-import type { Run } from '../../src/run/trace';
+import type { Outage, Run } from '../../src/run/trace';
+import { isTemporary } from '../../src/run/waits';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
 import { propertyRuns } from '../support/property-runs';
@@ -15,6 +16,14 @@ export interface RandomRun {
   readonly lines: readonly string[];
 }
 
+/** Returns the outages without a reason from their first moment on, and those that never end although their reason would. */
+export function unexplainedOutages({ outages, bounded }: Run): readonly Outage[] {
+  return outages.filter(({ from_ms, to_ms, waits }) => {
+    const last = waits.at(-1);
+    return !last || waits[0]?.from_ms !== from_ms || (to_ms === null && !bounded && isTemporary(last.why));
+  });
+}
+
 /** Even 10,000 runs end within this time, ms. */
 const longest = 86_400_000;
 
@@ -26,8 +35,12 @@ export function itHoldsInEveryRun(
   designs: fc.Arbitrary<string>,
   actions: fc.Arbitrary<readonly string[]>,
   usual: number,
-  properties: Readonly<Record<string, (random: RandomRun) => void>>,
+  own: Readonly<Record<string, (random: RandomRun) => void>>,
 ): void {
+  const properties: typeof own = {
+    ...own,
+    'every outage has a reason': ({ run }) => expect(unexplainedOutages(run)).toEqual([]),
+  };
   let failed: string | undefined;
   let failure: Error | undefined;
   const checkAll = (text: string, lines: readonly string[]): void => {

@@ -232,7 +232,7 @@ describe('the final state of guest clusters', () => {
 
   it('has an outage where it does not serve', () => {
     const { outages } = runOf(clusterOf(three), ['0s crash virtual_machine A']);
-    expect(outages.find(({ subject }) => subject.kind === 'guest_cluster')).toEqual({
+    expect(outages.find(({ subject }) => subject.kind === 'guest_cluster')).toMatchObject({
       subject: { kind: 'guest_cluster', name: 'FC' },
       from_ms: 0,
       to_ms: 7000,

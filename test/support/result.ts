@@ -26,7 +26,5 @@ export function runOf(design: string, statements: string, name = 'S'): readonly 
 /** Returns the reason of each outage of a run in words, by the name of what was down. */
 export function reasonsIn(cluster: Cluster, run: Run): Readonly<Record<string, string>> {
   const { affected, reasonOf } = runResult(cluster, run);
-  return Object.fromEntries(
-    affected.map((one) => [one.subject.name, describeOutageReason(cluster, run, one, reasonOf(one))]),
-  );
+  return Object.fromEntries(affected.map((one) => [one.subject.name, describeOutageReason(run, one, reasonOf(one))]));
 }

@@ -1,37 +1,42 @@
-/** A service that stays down: the storage that it lacks, and its reason in words. */
-import type { Cluster } from '../../model/cluster';
-import { filePathsOf, isShareHost, providerKey, providersBehind } from '../../model/needs/storage';
-import { resolvePath } from '../../model/paths';
+/** A service that stays down, with the last reason that the engine has recorded for it. */
+import { subjectKey, type Outage, type Run } from '../../run/trace';
+import type { WaitReason } from '../../run/waits';
 import { distinct, groupBy } from '../../util/arrays';
 import { shortListOf } from '../../util/text';
-import { downReasonTexts, type DownReason } from './reasons';
-import { storageUserOf, type Service } from './services';
+import { downReasonOf, downReasonTexts, type DownReason } from './reasons';
+import type { Service } from './services';
 
 /** A service that stays down, and why. */
 export interface Loss {
   readonly service: Service;
   readonly why: DownReason;
+  /** The reason as the engine has it, which can be more exact. */
+  readonly exactly?: WaitReason | undefined;
   /** With the reason `disk`: what it lacks, such as `disk LUN1`. */
   readonly missing?: readonly string[] | undefined;
 }
 
-/** Returns what a service lacks: its storage among the `lost` providers, or else its file shares and files on local drives. */
-export function missingStorageOf(cluster: Cluster, service: Service, lost: ReadonlySet<string>): readonly string[] {
-  const user = storageUserOf(cluster, service);
-  const providers = [...(user ? providersBehind(cluster, user) : [])];
-  const failed = providers.filter((one) => lost.has(providerKey(one)));
-  if (failed.length > 0)
-    return failed.map((one) => (isShareHost(one) ? `the file share of ${one.name}` : `${one.kind} ${one.name}`));
-  const resources = service.group?.resources ?? (service.machine ? [service.machine] : []);
-  const elsewhere = resources
-    .flatMap((resource) => filePathsOf(cluster, resource))
-    .flatMap(({ text }) => {
-      const found = resolvePath(cluster, text);
-      if (found.kind === 'share') return [`file share \\\\${found.server}\\${found.share}`];
-      return found.kind === 'local' ? [`file ${text}`] : [];
-    });
-  // Of several, it is not known which one it lacks.
-  return new Set(elsewhere).size === 1 ? elsewhere.slice(0, 1) : [];
+const knownOutages = new WeakMap<Run, ReadonlyMap<string, Outage>>();
+
+/** Returns the outage of a service that lasts until the end of a run. */
+function openOutageOf(run: Run, { kind, name }: Service): Outage | undefined {
+  const open =
+    knownOutages.get(run) ??
+    new Map(run.outages.filter(({ to_ms }) => to_ms === null).map((one) => [subjectKey(one.subject), one]));
+  knownOutages.set(run, open);
+  return open.get(subjectKey({ kind, name }));
+}
+
+/** Returns the loss of a service that is down at the end of a run of the engine. */
+export function lossIn(run: Run, service: Service): Loss {
+  const wait = openOutageOf(run, service)?.waits.at(-1);
+  if (!wait) throw new Error(`The simulation has recorded no reason why ${service.name} is down.`);
+  return {
+    service,
+    why: downReasonOf(wait.why),
+    exactly: wait.why,
+    missing: wait.why === 'disk' ? wait.names : undefined,
+  };
 }
 
 /** The texts of {@link downReasonTexts} that differ for several services. */
@@ -54,12 +59,21 @@ const pluralTexts: Readonly<Partial<Record<DownReason, string>>> = {
   too_few_hosts: 'too few of their virtual machines are available',
 };
 
+/** The texts for reasons that the JSON output has no word for. They fit one service and several. */
+const exactTexts: Readonly<Partial<Record<WaitReason, string>>> = {
+  other_processors: 'a saved state cannot be restored on other processors',
+  failed: 'a resource has failed and does not start again',
+  timeout: 'a resource needs longer to start than its pending timeout',
+};
+
 /** Returns the reason of the first loss, to follow the names of all: `disk LUN1 is unavailable`, `clients cannot reach them`. */
 export function describeReason(losses: readonly Omit<Loss, 'service'>[]): string {
   const why = losses[0]?.why;
   if (!why) return '';
   const missing = why === 'disk' ? distinct(losses.flatMap((loss) => loss.missing ?? [])) : [];
   if (missing.length > 0) return `${shortListOf(missing, 3)} ${missing.length === 1 ? 'is' : 'are'} unavailable`;
+  const exactly = distinct(losses.map((loss) => loss.exactly && exactTexts[loss.exactly]));
+  if (exactly.length === 1 && exactly[0]) return exactly[0];
   return (losses.length > 1 ? pluralTexts[why] : undefined) ?? downReasonTexts[why];
 }
 

@@ -10,8 +10,8 @@ import type { Outage, Run, TraceEvent } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
 import { elementsFailedBy, faultAction, possibleFaults, waysOf, type FailedElements, type Fault } from './faults';
-import { missingStorageOf, type Loss } from './losses';
-import { createExplainer, disksLostInRun, needsAnyDisk, type DownReason } from './reasons';
+import { lossIn, type Loss } from './losses';
+import { disksLostInRun, needsAnyDisk, type DownReason } from './reasons';
 import { exemptServices, findService, servicesOf, type Service } from './services';
 
 /** A service with outages that all end without a repair and without an administrator. */
@@ -31,7 +31,7 @@ export interface FailureOutcome {
   readonly unprotected: readonly Service[];
   readonly interrupted: readonly Interruption[];
   readonly isClusterRunning: boolean;
-  /** Returns why a service of `down` or `unprotected` stays down. The first call reads all events. */
+  /** Returns why a service of `down` or `unprotected` stays down. */
   readonly whyDown: (service: Service) => DownReason;
   /** Returns the same with the storage that the service lacks. */
   readonly lossOf: (service: Service) => Loss;
@@ -205,10 +205,6 @@ export class FailureSimulator {
     const stopped = affected.filter(({ outage_ms }) => outage_ms === Infinity).map(({ service }) => service);
     const failed = elementsFailedBy(cluster, faults);
     const unprotected = new Set(this.#downWithTheirNodes(stopped, run, failed));
-    let explain: FailureOutcome['whyDown'] | undefined;
-    let lostDisks: ReadonlySet<string> | undefined;
-    const whyDown = (service: Service): DownReason =>
-      (explain ??= createExplainer(cluster, run, failed.disks))(service);
     return {
       faults,
       run,
@@ -218,13 +214,8 @@ export class FailureSimulator {
       get isClusterRunning() {
         return isRunning(cluster, run);
       },
-      whyDown,
-      lossOf: (service) => {
-        const why = whyDown(service);
-        if (why !== 'disk') return { service, why };
-        lostDisks ??= new Set([...failed.disks, ...disksLostInRun(cluster, run)]);
-        return { service, why, missing: missingStorageOf(cluster, service, lostDisks) };
-      },
+      whyDown: (service) => lossIn(run, service).why,
+      lossOf: (service) => lossIn(run, service),
     };
   }
 

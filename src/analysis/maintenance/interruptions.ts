@@ -1,16 +1,16 @@
-/** Finds the outages of services in the run of a maintenance plan, and their reasons. */
+/** The outages of services in the run of a maintenance plan. */
 import type { Cluster } from '../../model/cluster';
 import { startingMachines } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { storagesOf } from '../../model/replicas';
 import { hasDevices } from '../../model/ties';
-import { isAvailable } from '../../run/outages';
 import { replicaSubject } from '../../run/subjects';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
+import type { WaitReason } from '../../run/waits';
+import { lossIn } from '../failures/losses';
 import type { DownReason } from '../failures/reasons';
 import { findService, type Service } from '../failures/services';
-import type { FailureOutcome } from '../failures/simulator';
-import { machineNames, type HostUpdate } from './update-host';
+import type { HostUpdate } from './update-host';
 
 /**
  * Why a service is interrupted, the gravest first. These words are part of the JSON output.
@@ -137,88 +137,56 @@ export function breakdownsIn(cluster: Cluster, run: Run, steps: readonly HostUpd
   return all;
 }
 
-/** Returns the times of the events that pass a test, by the key of the group that they are about. */
-function timesByGroup(
-  { resources }: Cluster,
-  { events }: Run,
-  test: (event: TraceEvent) => boolean,
-): ReadonlyMap<string, readonly number[]> {
-  const times = new Map<string, number[]>();
-  for (const { subject, time_ms } of events.filter(test)) {
-    const key = subject.name.toLowerCase();
-    const group = subject.kind === 'group' ? key : (resources.get(key)?.group ?? '');
-    times.set(group, [...(times.get(group) ?? []), time_ms]);
-  }
-  return times;
-}
+/** The reasons of the engine that are more than the time which a move takes. */
+const reasonsOfWaits: Readonly<Partial<Record<WaitReason, InterruptionReason>>> = {
+  quorum: 'quorum',
+  preempted: 'preempted',
+  // The plan stops roles only to free their memory.
+  stopped: 'preempted',
+  takeover: 'replica',
+};
 
-/** Checks whether a virtual machine of a guest cluster or NLB cluster is down at some time of the cluster's outage. */
-function isMemberDown(
-  { guestClusters, nlbClusters }: Cluster,
-  { outages }: Run,
-  { subject, from_ms, to_ms }: Outage,
-): boolean {
-  const guest = (subject.kind === 'nlb_cluster' ? nlbClusters : guestClusters).get(subject.name.toLowerCase());
-  const members = new Set(guest?.values.members?.map(({ key }) => key));
-  return outages.some(
-    (one) =>
-      one.subject.kind === 'virtual_machine' &&
-      members.has(one.subject.name.toLowerCase()) &&
-      one.from_ms <= (to_ms ?? Infinity) &&
-      (one.to_ms ?? Infinity) >= from_ms,
-  );
-}
+/** What a service waits for in a move in which nothing goes wrong. */
+const stepsOfMove: ReadonlySet<WaitReason> = new Set<WaitReason>(['moving', 'preempting', 'start_order', 'starting']);
 
-/** Returns the reason for an outage of a service. */
-type ReasonFinder = (service: Service, outage: Outage) => InterruptionReason;
-
-export function createReasonFinder(
-  cluster: Cluster,
-  run: Run,
+/** Returns the gravest of the reasons that the engine has recorded for an outage, in the words of a plan. */
+function reasonInPlan(
+  { name, group, machine }: Service,
+  { from_ms, to_ms, began, waits }: Outage,
   steps: readonly HostUpdate[],
   breakdowns: readonly Breakdown[],
-): ReasonFinder {
-  const moves = timesByGroup(cluster, run, ({ kind, node }) => kind === 'placement' && node !== undefined);
-  const failures = timesByGroup(cluster, run, ({ kind, to }) => kind === 'resource' && to === 'failed');
-  const takeovers = takeoversIn(cluster, run, steps);
-  return ({ kind, name, group, machine }, outage) => {
-    const { from_ms, to_ms } = outage;
-    const end_ms = to_ms ?? Infinity;
-    const step = stepAt(steps, from_ms);
-    const isStuck = step !== undefined && [...step.stuck, ...step.stuckRoles].includes(name);
-    // A virtual machine that starts late can be shut down with its host before it has booted.
-    const isProlonged = group !== undefined && isStuck && end_ms > step.drained_ms;
-    if (from_ms === 0 && !isProlonged && !isAvailable(run.initial.get(kind, name, 'state'))) return 'not_running';
-    if (!group && !machine) return isMemberDown(cluster, run, outage) ? 'member' : 'other';
-    if (!group && isStuck) return 'stuck';
-    // An outage that ends earlier has another cause.
-    const outlasted = breakdowns.filter((one) => from_ms <= one.to_ms && end_ms >= one.to_ms);
-    const breakdown = outlasted.find((one) => one.kind === 'quorum') ?? outlasted[0];
-    if (breakdown) return breakdown.kind;
-    if (isStuck) return 'stuck';
-    if (step && machineNames([...step.stoppedFirst, ...step.preempted]).includes(name)) return 'preempted';
-    if (to_ms !== null && takeovers.some((one) => from_ms === one.from_ms && to_ms >= one.to_ms)) return 'replica';
-    const happens = (times: typeof moves, since_ms: number): boolean =>
-      times.get(group?.key ?? '')?.some((time_ms) => time_ms >= since_ms && time_ms <= end_ms) === true;
-    if (to_ms === null || !happens(moves, step?.from_ms ?? 0) || happens(failures, from_ms)) return 'other';
-    if (group && startingMachines(group).some(hasDevices)) return 'device';
-    return machine ? 'saved' : 'moved';
-  };
+): InterruptionReason {
+  const step = stepAt(steps, from_ms);
+  const isStuck = step !== undefined && [...step.stuck, ...step.stuckRoles].includes(name);
+  // A virtual machine that starts late can be shut down with its host before it has booted.
+  if (began === null && !(group && isStuck && (to_ms ?? Infinity) > step.drained_ms)) return 'not_running';
+  if (!group && !machine) return waits.some(({ members }) => members?.length) ? 'member' : 'other';
+  if (!group && isStuck) return 'stuck';
+  const moves = group && startingMachines(group).some(hasDevices) ? 'device' : machine ? 'saved' : 'moved';
+  const reasons = waits.map(({ why, from_ms: time_ms }) => {
+    const during = breakdowns.filter((one) => one.from_ms <= time_ms && time_ms <= one.to_ms);
+    const isOfBreakdown = why === 'disk' || why === 'no_replica' || why === 'no_domain';
+    const ofBreakdown = isOfBreakdown ? (during.find(({ kind }) => kind === 'quorum') ?? during[0])?.kind : undefined;
+    return ofBreakdown ?? reasonsOfWaits[why] ?? (stepsOfMove.has(why) ? undefined : 'other');
+  });
+  if (isStuck) reasons.push('stuck');
+  const gravest = interruptionReasons.find((reason) => reasons.includes(reason));
+  return gravest ?? (waits.some(({ why }) => why === 'moving') ? moves : 'other');
 }
 
 /** Returns the interruptions in a run, in the order of the services. A service has an entry for each reason. */
 export function interruptionsIn(
   cluster: Cluster,
-  { run, whyDown }: FailureOutcome,
+  run: Run,
   steps: readonly HostUpdate[],
-  reasonOf: ReasonFinder,
+  breakdowns: readonly Breakdown[],
 ): readonly PlannedOutage[] {
   const found = new Map<string, PlannedOutage>();
   const end_ms = Math.max(run.end_ms, steps.at(-1)?.to_ms ?? 0);
   for (const outage of run.outages) {
     const service = findService(cluster, outage.subject);
     if (!service) continue;
-    const why = reasonOf(service, outage);
+    const why = reasonInPlan(service, outage, steps, breakdowns);
     const key = `${service.position} ${why}`;
     const before = found.get(key);
     const host = stepAt(steps, outage.from_ms)?.host ?? '';
@@ -233,7 +201,7 @@ export function interruptionsIn(
       ms: (before?.ms ?? 0) + ms,
       during: [...during, { host, ms: (earlier?.ms ?? 0) + ms }],
       waitsForHost: before?.waitsForHost === true || steps.some(spans),
-      staysDown: outage.to_ms === null ? whyDown(service) : undefined,
+      staysDown: outage.to_ms === null ? lossIn(run, service).why : undefined,
     });
   }
   const rank = ({ why }: PlannedOutage): number => interruptionReasons.indexOf(why);
@@ -244,14 +212,18 @@ export function interruptionsIn(
 
 /** Returns the services that are down until a host starts again although the cluster and its pools work. */
 export function waitingFor(
-  { started_ms }: HostUpdate,
+  step: HostUpdate,
   cluster: Cluster,
   { outages }: Run,
-  reasonOf: ReasonFinder,
+  steps: readonly HostUpdate[],
+  breakdowns: readonly Breakdown[],
 ): readonly Service[] {
+  const { started_ms } = step;
   return outages.flatMap((outage) => {
     const isOpen = outage.from_ms < started_ms && (outage.to_ms ?? Infinity) >= started_ms;
     const service = isOpen ? findService(cluster, outage.subject) : undefined;
-    return service && !['quorum', 'storage'].includes(reasonOf(service, outage)) ? [service] : [];
+    return service && !['quorum', 'storage'].includes(reasonInPlan(service, outage, steps, breakdowns))
+      ? [service]
+      : [];
   });
 }

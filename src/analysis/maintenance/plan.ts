@@ -15,7 +15,6 @@ import { placementSnapshot, type PlacementSnapshot } from '../placement/snapshot
 import type { Progress } from '../progress';
 import {
   breakdownsIn,
-  createReasonFinder,
   interruptionsIn,
   waitingFor,
   type Breakdown,
@@ -238,14 +237,13 @@ export function* planMaintenance(
   }
   const run = running.finish();
   const breakdowns = breakdownsIn(cluster, run, updates);
-  const reasonOf = createReasonFinder(cluster, run, updates, breakdowns);
-  const interrupted = interruptionsIn(cluster, simulator.evaluate(run, []), updates, reasonOf);
+  const interrupted = interruptionsIn(cluster, run, updates, breakdowns);
 
   const secondFailures = new SecondFailures(simulator, run);
   const saves = savePeriodsIn(cluster, run);
   const steps: MaintenanceStep[] = [];
   for (const update of updates) {
-    const work = secondFailures.risksOf(update, waitingFor(update, cluster, run, reasonOf));
+    const work = secondFailures.risksOf(update, waitingFor(update, cluster, run, updates, breakdowns));
     let next: ReturnType<typeof work.next>;
     do {
       yield { done: hosts.length + steps.length, total };
@@ -269,7 +267,7 @@ export function* planMaintenance(
     breakdowns,
     downAtRest,
     displaced: displacedIn(cluster, start, run),
-    isBalanced: run.events.some(({ kind, details }) => kind === 'node' && details?.['rule'] === 'load-balancing'),
+    isBalanced: run.events.some(({ code }) => code === 'load_balancing'),
     isCutOff: run.bounded,
     actions: run.input.actions,
   };

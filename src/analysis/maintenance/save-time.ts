@@ -19,12 +19,11 @@ export interface SaveTime {
   readonly ms: number;
 }
 
-/** Returns all periods of a run, by their start. Only the text of an event tells a save from a shutdown. */
+/** Returns all periods of a run, by their start. */
 export function savePeriodsIn({ virtualMachines }: Cluster, { events }: Run): readonly SavePeriod[] {
   const periods: SavePeriod[] = [];
   const open = new Map<string, Omit<SavePeriod, 'to_ms'>>();
-  for (const event of events) {
-    const { kind, subject, time_ms, to } = event;
+  for (const { kind, code, subject, time_ms, to } of events) {
     if ((kind !== 'resource' && kind !== 'workload') || to === undefined || subject.cluster !== undefined) continue;
     const element = virtualMachines.get(subject.name.toLowerCase());
     if (!element || (kind === 'resource') === (element.group === '')) continue;
@@ -32,8 +31,8 @@ export function savePeriodsIn({ virtualMachines }: Cluster, { events }: Run): re
     const begun = open.get(machine);
     if (begun) periods.push({ ...begun, to_ms: time_ms });
     open.delete(machine);
-    const isRestore = event.text.startsWith(`${machine} is restored`);
-    if (!isRestore && !event.text.startsWith(`${machine} is saved`)) continue;
+    const isRestore = code === 'restoring' || code === 'restored';
+    if (!isRestore && code !== 'saving') continue;
     if (kind === 'resource') open.set(machine, { machine, isRestore, from_ms: time_ms });
     else {
       // One that is not clustered has an event at the start of a save, and at the end of a restore.

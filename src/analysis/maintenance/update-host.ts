@@ -150,12 +150,7 @@ function lacksMemory(events: readonly TraceEvent[], { name }: Group): boolean {
 
 /** Returns the groups that were preempted by others. */
 function preemptedIn({ groups }: Cluster, events: readonly TraceEvent[]): readonly Group[] {
-  const preempting = new Map<number | null, string>();
-  const names = new Set<string>();
-  for (const { id, kind, subject, cause, details } of events) {
-    if (kind === 'placement' && details?.['rule'] === 'preempt-lowest-first') preempting.set(id, subject.name);
-    else if (kind === 'group' && (preempting.get(cause) ?? subject.name) !== subject.name) names.add(subject.name);
-  }
+  const names = new Set(events.filter(({ code }) => code === 'preempted').map(({ subject }) => subject.name));
   return [...names].flatMap((name) => groups.get(name.toLowerCase()) ?? []);
 }
 

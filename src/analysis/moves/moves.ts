@@ -2,24 +2,26 @@
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { antiAffinityClassesOf, machinesOf, possibleOwners, shouldRun, startingMachines } from '../../model/owners';
-import { processorDifference } from '../../model/processors';
 import { availabilityGroupOf } from '../../model/replicas';
 import { hasTies } from '../../model/ties';
 import type { TimedAction } from '../../run/input';
 import { candidatesOf } from '../../run/placements';
 import { endState, type ClusterState } from '../../run/state';
 import type { Run } from '../../run/trace';
+import { isTemporary, type WaitReason } from '../../run/waits';
 import { simulate } from '../../simulation/simulate';
 import { actionPhrase } from '../failures/faults';
-import { groupHistories, whyAfterFailure, whyOffline, type OfflineReason } from '../failures/reasons';
+import { downReasonOf, type DownReason } from '../failures/reasons';
 import { stateAtStart } from '../failures/simulator';
 import { disksWithForeignFiles, ungroupedDisksInUse } from '../placement/disks';
 import { groupMemoryMb, isMachineRunning, ownerIn, placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { nodeShape, groupShapes } from './shapes';
 
+type NotOfRole = 'not_clustered' | 'guest_quorum' | 'too_few_hosts';
+
 /** Why a move fails. `refused`: the cluster does not begin it, for a reason that only its event names. */
-export type MoveFailure = OfflineReason | 'other_processors' | 'refused';
+export type MoveFailure = Exclude<DownReason, NotOfRole> | 'other_processors' | 'refused';
 
 /** A planned move of a group to a node that may own it, and whether it starts there. */
 export interface MoveTest {
@@ -92,28 +94,19 @@ function homesIn(cluster: Cluster, state: ClusterState): ReadonlyMap<string, str
   );
 }
 
-/** Why the cluster refuses a move: why it rejects the named node, or the file that is not available there. */
-function refusalIn(run: Run, { group, to }: Pick<Move, 'group' | 'to'>): MoveFailure | undefined {
-  const lacking = run.events.map(({ details }) => details?.['lacks_file']).find((name) => typeof name === 'string');
-  if (lacking !== undefined) return whyAfterFailure(group, { resource: lacking, why: 'disk' });
-  if (availabilityGroupOf(group) && run.events.some(({ details }) => details?.['refused'])) return 'no_replica';
-  const decisions = run.events.filter(({ kind, subject }) => kind === 'placement' && subject.name === group.name);
-  return decisions.flatMap((event) => candidatesOf(event)).find(({ node, chosen }) => node === to.name && !chosen)
-    ?.rejected_by;
+/** Returns the word of the JSON output for a reason of the engine. */
+function failureOf(why: WaitReason): MoveFailure {
+  return why === 'other_processors' ? why : (downReasonOf(why) as MoveFailure);
 }
 
-/** Returns why a live migration is refused although the node could take the group. */
-function whyNotLive(
-  cluster: Cluster,
-  { initial, events }: Run,
-  { group, to }: Pick<Move, 'group' | 'to'>,
-): MoveFailure | undefined {
-  if (!events.some(({ details }) => details?.['refused'])) return undefined;
-  const from = cluster.nodes.get(ownerIn(initial, group));
-  const difference = from && processorDifference(from, to);
-  const areCompatible = startingMachines(group).every(({ values }) => values.processor_compatibility);
-  if (difference === 'manufacturer' || (difference && !areCompatible)) return 'other_processors';
-  return groupRuns(endState({ initial, events }), group) ? 'refused' : undefined;
+/** Returns why the cluster refuses a move; undefined if it begins it. */
+function refusalIn({ events }: Run, { group, to }: Pick<Move, 'group' | 'to'>): MoveFailure | undefined {
+  const order = events.find(({ kind }) => kind === 'action');
+  const answer = events.find(({ cause, subject }) => cause === order?.id && subject.name === group.name);
+  if (answer?.code === 'not_placed') return candidatesOf(answer).find(({ node }) => node === to.name)?.rejected_by;
+  if (answer?.code !== 'refused') return undefined;
+  const reason = answer.details?.['reason'] as WaitReason | undefined;
+  return reason ? failureOf(reason) : 'refused';
 }
 
 /** The question is whether the group starts on its target. The load balancer might move it away again, which is not a fault. */
@@ -132,23 +125,21 @@ function runMove(cluster: Cluster, { group, to }: Pick<Move, 'group' | 'to'>): R
 }
 
 /** Returns why a group does not run on its target node at the end of the run; undefined if it does. */
-function outcomeIn(cluster: Cluster, run: Run, move: Pick<Move, 'group' | 'to'>): MoveFailure | undefined {
+function outcomeIn(run: Run, move: Pick<Move, 'group' | 'to'>): MoveFailure | undefined {
   const { group, to } = move;
   const state = endState(run);
   const isThere = state.get('group', group.name, 'owner') === to.name;
   if (isThere && groupRuns(state, group)) return undefined;
-  if (run.events.some(({ node, details }) => node === to.name && details?.['reason'] === 'processor'))
-    return 'other_processors';
-  const history = groupHistories(cluster, run).get(group.key);
-  return history?.failure
-    ? whyOffline(state, group, { ...history, placement: undefined })
-    : (refusalIn(run, move) ?? whyNotLive(cluster, run, move) ?? whyOffline(state, group, history));
+  const names = [group, ...startingMachines(group)].map(({ name }) => name);
+  const waits = run.outages.filter(({ subject }) => names.includes(subject.name)).flatMap((outage) => outage.waits);
+  const [obstacle] = waits.filter(({ why }) => !isTemporary(why));
+  return (isThere ? undefined : refusalIn(run, move)) ?? (obstacle ? failureOf(obstacle.why) : 'refused');
 }
 
 /** Tries one move from the start of a run; returns the run and its result. */
 export function tryMove(cluster: Cluster, group: Group, to: ClusterNode): { readonly run: Run } & MoveTest {
   const run = runMove(cluster, { group, to });
-  return { group, to, run, why: outcomeIn(cluster, run, { group, to }) };
+  return { group, to, run, why: outcomeIn(run, { group, to }) };
 }
 
 /**
@@ -207,7 +198,7 @@ export function planMoves(cluster: Cluster, reuseEquivalent = true): MovePlan {
       for (const [position, move] of moves.entries()) {
         const signature = reuseEquivalent ? signatureOf(move) : String(position);
         const before = known.get(signature);
-        const outcome = before ?? { why: outcomeIn(cluster, runMove(cluster, move), move) };
+        const outcome = before ?? { why: outcomeIn(runMove(cluster, move), move) };
         known.set(signature, outcome);
         yield { group: move.group, to: move.to, why: outcome.why, isRun: before === undefined };
       }

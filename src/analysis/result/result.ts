@@ -7,14 +7,14 @@ import type { Cluster } from '../../model/cluster';
 import { historyOf } from '../../run/history';
 import { candidatesOf } from '../../run/placements';
 import { endState, type ClusterState } from '../../run/state';
-import { eventOf, subjectKey, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { eventOf, formOf, subjectKey, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { groupBy } from '../../util/arrays';
 import { possibleFaults, type Fault } from '../failures/faults';
 import type { Service } from '../failures/services';
 import { dataLossIn, FailureSimulator, nodesLostIn } from '../failures/simulator';
 import { servicesLeftOpen, untestedAmong, type UntestedFaults } from '../failures/untested';
-import { createReasonFinder, formOf, startingForms, type OutageReason } from './reasons';
+import { endsOutageOfFailure, outageReason, type OutageReason } from './reasons';
 
 /**
  * `red`: something stays down. `amber`: everything runs, but data may be lost, an administrator had to step in, an action
@@ -73,12 +73,12 @@ function refusedActions(run: Run): readonly RefusedAction[] {
   const actionOf = (event: TraceEvent): TraceEvent | undefined => {
     const { kind, cause, subject, details } = event;
     if (details?.['drain'] === 'failed') {
-      const isDrain = (one: TraceEvent) => formOf(run, one) === 'drain node' && one.subject.name === subject.name;
+      const isDrain = (one: TraceEvent) => formOf(one) === 'drain node' && one.subject.name === subject.name;
       return events.slice(0, event.id).findLast(isDrain);
     }
     const action = eventOf(events, cause ?? 0);
     if (action?.kind !== 'action') return undefined;
-    const isOrderedMove = kind === 'placement' && ['move group', 'force failover'].includes(formOf(run, action) ?? '');
+    const isOrderedMove = kind === 'placement' && ['move group', 'force failover'].includes(formOf(action));
     const isRefused = isOrderedMove ? !candidatesOf(event).some(({ chosen }) => chosen) : details?.['refused'] === true;
     return isRefused ? action : undefined;
   };
@@ -88,11 +88,13 @@ function refusedActions(run: Run): readonly RefusedAction[] {
   });
 }
 
+const startingForms = ['online group', 'online resource', 'start virtual_machine'];
+
 /** Checks whether an action forces quorum or a failover, ends a quarantine, or starts what a failure has stopped. */
-function isRecoveryStep(run: Run, action: TraceEvent, wasStoppedByFailure: (action: TraceEvent) => boolean): boolean {
-  const form = formOf(run, action);
+function isRecoveryStep(run: Run, action: TraceEvent): boolean {
+  const form = formOf(action);
   if (form === 'force quorum' || form === 'force failover') return true;
-  if (form !== 'start node') return startingForms.has(form) && wasStoppedByFailure(action);
+  if (form !== 'start node') return startingForms.includes(form) && endsOutageOfFailure(run, action);
   return historyOf(run).at(action.id).get('node', action.subject.name, 'state') === 'quarantined';
 }
 
@@ -106,7 +108,8 @@ function untestedIn(cluster: Cluster, state: ClusterState): UntestedFaults | und
 /** Returns failures of a run whose effect the design does not describe, even if they are repaired before its end. */
 export function untestedDuring(cluster: Cluster, run: Run): UntestedFaults | undefined {
   for (const event of run.events) {
-    const isRepair = event.kind === 'action' && /^repair (?:network|switch|adapter)/.test(formOf(run, event) ?? '');
+    const isRepair =
+      event.kind === 'action' && ['repair network', 'repair switch', 'repair adapter'].includes(formOf(event));
     const untested = isRepair ? untestedIn(cluster, historyOf(run).at(event.id)) : undefined;
     if (untested) return untested;
   }
@@ -120,7 +123,7 @@ function storageLostIn(cluster: Cluster, run: Run): readonly Fault[] {
     const last = run.events.findLast(
       ({ kind, subject }) => kind === 'action' && subject.kind === 'disk' && subject.name === name,
     );
-    return last !== undefined && formOf(run, last) === 'fail disk';
+    return last !== undefined && formOf(last) === 'fail disk';
   };
   return possibleFaults(cluster, ['storage', 'server', 'disk']).filter(
     ({ kind, name, key }) =>
@@ -168,13 +171,9 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
   ].sort((one, other) => (one.outage_ms === other.outage_ms ? 0 : other.outage_ms - one.outage_ms));
   const down = affected.filter(({ outage_ms }) => outage_ms === Infinity);
   const isCutShort = endsEarly(cluster, run);
-  const reasons = createReasonFinder(outcome, isCutShort);
   const refused = refusedActions(run);
   const recoverySteps = run.events.filter(
-    (event) =>
-      event.kind === 'action' &&
-      !refused.some(({ action }) => action === event) &&
-      isRecoveryStep(run, event, reasons.endsOutageOfFailure),
+    (event) => event.kind === 'action' && !refused.some(({ action }) => action === event) && isRecoveryStep(run, event),
   );
   const dataLoss = dataLossIn(run);
   const failedExpectations = run.verdicts.filter(({ passed }) => !passed).length;
@@ -187,7 +186,13 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     services: simulator.services,
     affected,
     down,
-    reasonOf: reasons.reasonOf,
+    reasonOf: ({ service, outages: own }) =>
+      outageReason(
+        run,
+        service,
+        own.reduce((_, later) => later),
+        isCutShort,
+      ),
     isClusterRunning,
     dataLoss,
     recoverySteps,

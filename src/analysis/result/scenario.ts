@@ -11,9 +11,8 @@ import type { TimedAction } from '../../run/input';
 import { isAvailable } from '../../run/outages';
 import { endState } from '../../run/state';
 import { declaredSubject, locationOfSubject, stateOf } from '../../run/subjects';
-import { subjectKey, type Run, type Subject } from '../../run/trace';
+import { formOf, subjectKey, type Run, type Subject } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
-import { formOf, stoppingForms } from './reasons';
 import { runResult, totalDuration, type Affected } from './result';
 
 /** Maximum number of services with an outage that get an expectation, and of those without. */
@@ -38,9 +37,7 @@ function boundAbove(outage_ms: number): number {
 /** Checks whether an action has chosen the node of a role. Otherwise, any node will do. */
 function isMovedByOrder(run: Run, { service }: Affected): boolean {
   return run.events.some(
-    (event) =>
-      event.subject.name === service?.group?.name &&
-      ['move group', 'force failover'].includes(formOf(run, event) ?? ''),
+    (event) => event.subject.name === service?.group?.name && ['move group', 'force failover'].includes(formOf(event)),
   );
 }
 
@@ -50,7 +47,7 @@ function expectationsOf(cluster: Cluster, run: Run, affected: Affected): readonl
   const state = stateOf(cluster, endState(run), subject);
   if (outage_ms === Infinity) {
     const reason = runResult(cluster, run).reasonOf(affected);
-    const isOrdered = reason.kind === 'stopped' && stoppingForms.has(formOf(run, reason.action));
+    const isOrdered = reason.kind === 'stopped' && reason.isOrdered;
     // The cluster reports a role as online even if clients cannot reach it, so only its outage shows that.
     if (!isOrdered && isAvailable(state)) return [`expect outage of ${name} below 1h${notYet}`];
     if (!isOrdered) return [`expect ${name} online${notYet}`];

@@ -19,7 +19,6 @@ import {
 } from '../failures/simulator';
 import { servicesLeftOpen, untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
-import { preemptorIn } from '../result/reasons';
 import { lossesDespiteFailover } from '../recovery/recovery';
 import { checkNodeFailures } from './node-failures';
 import { summarizeRecovery, type RecoverySummary } from './recoverable';
@@ -94,7 +93,7 @@ function otherLossesAsWritten(simulator: FailureSimulator, { faults, run, down }
 }
 
 function preemptedAmong({ run, interrupted }: FailureOutcome): readonly Service[] {
-  const groups = new Set(run.events.filter((event) => preemptorIn(run, event)).map(({ subject }) => subject.name));
+  const groups = new Set(run.events.filter(({ code }) => code === 'preempted').map(({ subject }) => subject.name));
   return interrupted.map(({ service }) => service).filter(({ group }) => group && groups.has(group.name));
 }
 

@@ -140,7 +140,7 @@ function runText(cluster: Cluster, run: Run): string {
     ),
     ...section(
       'Outages:',
-      affected.map((one) => outageLine(one, describeOutageReason(cluster, run, one, reasonOf(one)))),
+      affected.map((one) => outageLine(one, describeOutageReason(run, one, reasonOf(one)))),
     ),
     ...recoveryLines(cluster, run),
     ...section(
@@ -150,7 +150,7 @@ function runText(cluster: Cluster, run: Run): string {
     ...section('Expected:', verdictLines),
     ...section(
       'Assumptions:',
-      assumptionsIn(events).map(({ text, page }) => `  ${text} See docs/${page}`),
+      assumptionsIn(events, run.choices).map(({ text, page }) => `  ${text} See docs/${page}`),
     ),
     '',
   ].join('\n');

@@ -1,6 +1,6 @@
 /** The format of a saved trace (`.hatrace`), and the digest by which it recognizes its design. */
 
-import type { Outage, TraceEvent } from '../../run/trace';
+import type { Choice, Outage, TraceEvent } from '../../run/trace';
 
 /**
  * A saved run, which can be stepped through again. It has the events and their changes, but not the design: only its
@@ -21,7 +21,9 @@ export interface SavedTrace {
   readonly until_ms: number | null;
   readonly actions: readonly SavedAction[];
   readonly events: readonly SavedEvent[];
-  readonly outages: readonly Outage[];
+  readonly outages: readonly SavedOutage[];
+  /** From 0.5.0 on. */
+  readonly choices?: readonly Choice[];
   readonly expectations: readonly SavedVerdict[];
   readonly end_ms: number;
   readonly waiting: readonly string[];
@@ -52,8 +54,13 @@ export interface SavedAction {
   readonly apart?: true;
 }
 
+/** Makes some fields optional: files from before 0.5.0 lack them. */
+type Since<T, Added extends keyof T> = Omit<T, Added> & Partial<Pick<T, Added>>;
+
 /** An event as `simulate` prints it, and what it changed. */
-export type SavedEvent = Omit<TraceEvent, 'placement'>;
+export type SavedEvent = Since<Omit<TraceEvent, 'placement' | 'action'>, 'code'>;
+
+export type SavedOutage = Since<Outage, 'began' | 'ended' | 'waits'>;
 
 export interface SavedVerdict {
   readonly text: string;

@@ -1,18 +1,20 @@
 /** Reads a saved trace, and validates every value in it. */
 
 import type { Position } from '../../language/span';
+import { eventCodes } from '../../run/event-codes';
 import type {
   Candidate,
   Change,
+  Choice,
   DetailValue,
   EventKind,
-  Outage,
   Rejection,
   StateProperty,
   StateValue,
   Subject,
   SubjectKind,
 } from '../../run/trace';
+import { waitReasons, type Wait } from '../../run/waits';
 import {
   traceFormat,
   traceVersion,
@@ -20,6 +22,7 @@ import {
   type SavedDesign,
   type SavedEvent,
   type SavedFile,
+  type SavedOutage,
   type SavedTrace,
   type SavedVerdict,
 } from './format';
@@ -229,6 +232,8 @@ const event = object<SavedEvent>({
   id: whole,
   time_ms: time,
   kind: eventKind,
+  // A later release can have more codes.
+  code: optional((value, path) => eventCodes.find((code) => code === text(value, path)) ?? 'unknown'),
   subject,
   from: optional(text),
   to: optional(text),
@@ -253,6 +258,25 @@ const events: Reader<readonly SavedEvent[]> = (value, path) => {
   return read;
 };
 
+const wait = object<Wait>({
+  why: exactly(...waitReasons),
+  names: optional(list(text)),
+  event: optional(whole),
+  detail: optional(text),
+  members: optional(list(text)),
+  from_ms: time,
+});
+
+const outage = object<SavedOutage>({
+  subject,
+  from_ms: time,
+  to_ms: orNull(time),
+  reason: optional(exactly('cut_off', 'disk')),
+  began: optional(orNull(whole)),
+  ended: optional(orNull(whole)),
+  waits: optional(list(wait)),
+});
+
 const trace = object<SavedTrace>({
   format: exactly(traceFormat),
   version: exactly(traceVersion),
@@ -268,9 +292,8 @@ const trace = object<SavedTrace>({
   until_ms: orNull(time),
   actions: list(object<SavedAction>({ time_ms: time, text, apart: optional(exactly(true)) })),
   events,
-  outages: list(
-    object<Outage>({ subject, from_ms: time, to_ms: orNull(time), reason: optional(exactly('cut_off', 'disk')) }),
-  ),
+  outages: list(outage),
+  choices: optional(list(object<Choice>({ rule: exactly('witness-owner', 'vote-highest-number'), node: text }))),
   expectations: list(object<SavedVerdict>({ text, passed: flag, detail: text, settled_ms: time })),
   end_ms: time,
   waiting: list(text),

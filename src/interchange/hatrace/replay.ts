@@ -3,9 +3,13 @@
 import type { Place } from '../../language/declaration';
 import { parseAction } from '../../language/parser/parse';
 import type { Cluster } from '../../model/cluster';
-import { inputOfScenario, type RunInput, type TimedAction } from '../../run/input';
-import { overlay, type ClusterState } from '../../run/state';
-import type { Run } from '../../run/trace';
+import { sharedSteps } from '../../run/history';
+import { inputOfScenario, isSameAction, type RunInput, type TimedAction } from '../../run/input';
+import { emptyState, overlay, type ClusterState } from '../../run/state';
+import type { Outage, Run, TraceEvent } from '../../run/trace';
+import { simulate } from '../../simulation/simulate';
+import { startRun } from '../../simulation/start/run';
+import { codeOfEarlierEvent, completeEarlierOutage } from './earlier-releases';
 import type { SavedAction, SavedTrace } from './format';
 import { savedFiles } from './write';
 
@@ -37,9 +41,32 @@ function currentInput({ scenario, written }: SavedTrace, cluster: Cluster): RunI
 
 /** An action with its place in the current text, if it is still there. Actions that the language no longer has are left out. */
 function actionOf({ time_ms, text, apart }: SavedAction, present: RunInput | undefined): TimedAction[] {
-  const written = present?.actions.find((one) => one.time_ms === time_ms && one.text === text);
-  const phrase = written?.phrase ?? parseAction(text).statement.action;
-  return phrase ? [{ time_ms, phrase, text, place: written?.place, ...(apart && { apart }) }] : [];
+  const phrase = parseAction(text).statement.action;
+  if (!phrase) return [];
+  const saved = { time_ms, phrase, text, place: undefined };
+  return [{ ...(present?.actions.find((one) => isSameAction(one, saved)) ?? saved), text, ...(apart && { apart }) }];
+}
+
+/** Returns the events with their codes and actions. At one time, actions that were added afterwards come last. */
+function eventsOf({ events }: SavedTrace, actions: readonly TimedAction[]): readonly TraceEvent[] {
+  const open = actions.toSorted(
+    (one, other) => one.time_ms - other.time_ms || (one.apart ? 1 : 0) - (other.apart ? 1 : 0),
+  );
+  return events.map((event) => ({
+    ...event,
+    code: event.code ?? codeOfEarlierEvent(event),
+    ...(event.kind === 'action' && open[0]?.time_ms === event.time_ms && { action: open.shift() }),
+  }));
+}
+
+function outagesOf(trace: SavedTrace, cluster: Cluster, run: Run, canSimulate: boolean): readonly Outage[] {
+  const isEarlier = trace.outages.some(({ waits }) => !waits);
+  const again = isEarlier && canSimulate ? simulate(cluster, run.input) : undefined;
+  const known = again && sharedSteps(run, again) === run.events.length ? again.outages : [];
+  return trace.outages.map((outage) => {
+    const { began = null, ended = null, waits } = outage;
+    return waits ? { ...outage, began, ended, waits } : completeEarlierOutage(outage, run.events, known);
+  });
 }
 
 /**
@@ -51,22 +78,24 @@ function fallbackPlace({ scenario }: SavedTrace, cluster: Cluster): Place | unde
   return found && { declaration: found.declaration, span: found.block.header };
 }
 
-/** Returns the run of a trace, to be shown with the current design. `start` is the state in which the current design begins. */
-export function replayedRun(trace: SavedTrace, cluster: Cluster, start: ClusterState): Run {
+/** Returns the run of a trace, to be shown with the current design. One with errors that prevent a run has no initial state. */
+export function replayedRun(trace: SavedTrace, cluster: Cluster, canSimulate: boolean): Run {
   const present = currentInput(trace, cluster);
   const instead = fallbackPlace(trace, cluster);
-  return {
+  const actions = trace.actions.flatMap((action) => actionOf(action, present));
+  const run: Run = {
     input: {
       scenario: trace.scenario,
       seed: trace.seed,
-      actions: trace.actions.flatMap((action) => actionOf(action, present)),
+      actions,
       expectations: [],
       until_ms: trace.until_ms ?? undefined,
     },
-    events: trace.events,
-    initial: initialOf(trace, start),
+    events: eventsOf(trace, actions),
+    initial: initialOf(trace, canSimulate ? startRun(cluster).initial : emptyState()),
     final: undefined,
-    outages: trace.outages,
+    outages: [],
+    choices: trace.choices ?? [],
     verdicts: trace.expectations.flatMap((verdict) => {
       const place = present?.expectations.find(({ text }) => text === verdict.text)?.place ?? instead;
       return place ? [{ ...verdict, place }] : [];
@@ -75,4 +104,5 @@ export function replayedRun(trace: SavedTrace, cluster: Cluster, start: ClusterS
     waiting: trace.waiting,
     bounded: trace.bounded,
   };
+  return { ...run, outages: outagesOf(trace, cluster, run, canSimulate) };
 }

@@ -62,7 +62,7 @@ export function describeMissingAddressesIn(cluster: Cluster, run: Run): string {
 
 /** Says what stays down in a run that has the steps of a recovery, and why; empty if nothing does. */
 export function describeLeftDown(cluster: Cluster, recovered: Run): string {
-  const reasons = reasonsOfDown(cluster, recovered, runResult(cluster, recovered));
+  const reasons = reasonsOfDown(recovered, runResult(cluster, recovered));
   const others = reasons.slice(maxReasons).flatMap(([, down]) => down);
   const stillDown = (down: readonly Affected[]): string =>
     `${formatSome(down.map(({ subject }) => subject.name))} still ${down.length === 1 ? 'stays' : 'stay'} down`;

@@ -172,9 +172,7 @@ const maxReturns = 3;
 
 /** Returns the virtual machines that are turned off in a run because their storage was away for too long. */
 function turnedOffIn({ events }: Run): ReadonlySet<string> {
-  return new Set(
-    events.filter(({ text }) => text.includes(' is turned off: it was paused for ')).map(({ subject }) => subject.name),
-  );
+  return new Set(events.filter(({ code }) => code === 'turned_off').map(({ subject }) => subject.name));
 }
 
 /** Says which virtual machines only return that fast while they are paused; none if no later step would take longer. */

@@ -3,7 +3,6 @@
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { ServiceKind } from '../../analysis/failures/services';
 import type { Recovery } from '../../analysis/recovery/recovery';
-import { formOf, preemptorIn } from '../../analysis/result/reasons';
 import { runResult, type Affected, type Mark, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
@@ -12,7 +11,7 @@ import { historyOf } from '../../run/history';
 import { lastStops, shownNodeState } from '../../run/node-stops';
 import { endState } from '../../run/state';
 import { locationOfSubject } from '../../run/subjects';
-import type { Run, Subject, TraceEvent } from '../../run/trace';
+import { formOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
 import { distinct } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
@@ -128,7 +127,7 @@ export function cautionsIn(run: Run, result: RunResult, first = 1, last = Infini
   const losses = [...new Set(result.dataLoss.filter(isIn).map(({ subject }) => subject.name))];
   const refused = result.refused.filter(({ action }) => isIn(action));
   const steps = result.recoverySteps.filter(isIn);
-  const isForced = steps.some((step) => formOf(run, step) === 'force quorum');
+  const isForced = steps.some((step) => formOf(step) === 'force quorum');
   const otherSteps = isPlannedFailover(run, steps) ? 'a failover was forced' : 'an administrator had to step in';
   return [
     ...(losses.length === 0
@@ -175,8 +174,8 @@ function cautionsOfRun(run: Run, result: RunResult): readonly Caution[] {
 }
 
 /** Says why services stay down: one sentence for each reason. */
-function whyDown(cluster: Cluster, run: Run, result: RunResult): readonly string[] {
-  const byReason = reasonsOfDown(cluster, run, result);
+function whyDown(run: Run, result: RunResult): readonly string[] {
+  const byReason = reasonsOfDown(run, result);
   const isNamed = byReason.length === 1 && result.down.length <= 2;
   return byReason.map(([why, some]) => (isNamed ? `${capitalised(why)}.` : `${namesOf(some)}: ${why}.`));
 }
@@ -190,7 +189,7 @@ export function describeBack(names: readonly string[], longest_ms: number, isRep
 }
 
 /** Explains outages that have all ended: the resiliency period if that is most of the longest, or else how it ended. */
-function whyInterrupted(cluster: Cluster, run: Run, { affected, reasonOf }: RunResult): string {
+function whyInterrupted(run: Run, { affected, reasonOf }: RunResult): string {
   const [longest] = affected;
   if (!longest) return 'Every role kept running.';
   const reason = reasonOf(longest);
@@ -205,20 +204,24 @@ function whyInterrupted(cluster: Cluster, run: Run, { affected, reasonOf }: RunR
   if (
     period &&
     reason.kind === 'interrupted' &&
-    reason.wasUnmonitored &&
+    reason.waitFor('unmonitored') &&
     longest.outages.length === 1 &&
     2 * waited_ms > longest.outage_ms
   )
     return `For ${formatRounded(waited_ms)} of that, the cluster waited in case ${period.subject.name} came back.`;
   const who = affected.length === 1 ? 'It' : `${longest.subject.name}, which took longest,`;
-  return `${who} ${describeOutageReason(cluster, run, longest, reason)}.`;
+  return `${who} ${describeOutageReason(run, longest, reason)}.`;
 }
 
 /** Names the guest clusters that had lost quorum, unless the sentence before is about one of them. Begins with a space. */
 function describeLostGuestQuorum({ affected, reasonOf }: RunResult): string {
   const guests = affected.filter((one) => {
     const reason = reasonOf(one);
-    return one.subject.kind === 'guest_cluster' && reason.kind === 'interrupted' && reason.lostQuorum;
+    return (
+      one.subject.kind === 'guest_cluster' &&
+      reason.kind === 'interrupted' &&
+      reason.waitFor('guest_quorum') !== undefined
+    );
   });
   const others = guests.filter((one) => one !== affected[0]);
   if (others.length === 0) return '';
@@ -228,7 +231,7 @@ function describeLostGuestQuorum({ affected, reasonOf }: RunResult): string {
 /** Says when the last outage ended, if a later action or a preemption makes that later than the headline suggests. Begins with a space. */
 function describeLastEnd(run: Run, { affected }: RunResult): string {
   const hasLaterAction = new Set(run.input.actions.map(({ time_ms }) => time_ms)).size > 1;
-  if (affected.length < 2 || !(hasLaterAction || run.events.some((event) => preemptorIn(run, event)))) return '';
+  if (affected.length < 2 || !(hasLaterAction || run.events.some(({ code }) => code === 'preempted'))) return '';
   const outages = affected.flatMap((one) => one.outages);
   const first_ms = outages.reduce((first, { from_ms }) => Math.min(first, from_ms), Infinity);
   const last_ms = outages.reduce((last, { to_ms }) => Math.max(last, to_ms ?? 0), 0);
@@ -283,7 +286,7 @@ function describeRed(
     const sentence = `${capitalised(downReasonTexts.quorum)}.`;
     return { label: 'Stops', headline: 'The cluster is not running', sentence, more: [] };
   }
-  const reasons = whyDown(cluster, run, result);
+  const reasons = whyDown(run, result);
   const [sentence, others] = [reasons.slice(0, 2).join(' '), reasons.slice(2)];
   const unprotected = down.filter(({ isUnprotected }) => isUnprotected);
   const more = [
@@ -330,8 +333,7 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
   );
   const label = affected.length > 0 ? 'Available' : 'No outage';
   if (!first) {
-    const sentence =
-      whyInterrupted(cluster, run, result) + describeLostGuestQuorum(result) + describeLastEnd(run, result);
+    const sentence = whyInterrupted(run, result) + describeLostGuestQuorum(result) + describeLastEnd(run, result);
     const outdated = describeOutdatedReplicas(cluster, run).slice(0, maxNotes);
     return { mark, label, headline: back, sentence, notes: notesOf(outdated.map((text) => ({ text }))) };
   }

@@ -1,7 +1,6 @@
 /** The words for a run in which an administrator has stepped in, and for the replicas that a run leaves at risk. */
 
 import { stepInterval_ms } from '../../analysis/recovery/recovery';
-import { formOf } from '../../analysis/result/reasons';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { isAvailabilityGroup, type AvailabilityGroup, type Disk } from '../../model/elements';
@@ -9,7 +8,7 @@ import { failoverTargetsOf, replicatedElements } from '../../model/replicas';
 import { observedState } from '../../run/observed';
 import { endState, type ClusterState } from '../../run/state';
 import { replicaSubject } from '../../run/subjects';
-import { causesOf, type Run, type TraceEvent } from '../../run/trace';
+import { causesOf, formOf, type Run, type TraceEvent } from '../../run/trace';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome } from '../../util/text';
 
@@ -22,14 +21,14 @@ export function isPlannedFailover(run: Run, steps: readonly TraceEvent[]): boole
     const isAnyDown = run.outages.some(
       ({ from_ms, to_ms }) => from_ms < step.time_ms && step.time_ms < (to_ms ?? Infinity),
     );
-    return formOf(run, step) === 'force failover' && !isWithFailure && !isAnyDown;
+    return formOf(step) === 'force failover' && !isWithFailure && !isAnyDown;
   });
 }
 
 /** Says what some steps did: `An administrator forced quorum and the failover.` */
 export function describeSteps(run: Run, steps: readonly TraceEvent[]): string {
   const namesOf = (...forms: readonly string[]): readonly string[] =>
-    distinct(steps.filter((step) => forms.includes(formOf(run, step) ?? '')).map(({ subject }) => subject.name));
+    distinct(steps.filter((step) => forms.includes(formOf(step))).map(({ subject }) => subject.name));
   const failovers = namesOf('force failover');
   const forced = [
     ...(namesOf('force quorum').length > 0 ? ['quorum'] : []),
@@ -115,8 +114,7 @@ export function describeResumed({ events }: Run, losses: readonly TraceEvent[]):
   if (losses.length === 0) return [];
   const resumed = events.filter(
     (event) =>
-      event.text.startsWith(`${event.subject.name} resumes: `) &&
-      causesOf(events, event).some(({ id }) => losses.some((loss) => loss.id === id)),
+      event.code === 'resumed' && causesOf(events, event).some(({ id }) => losses.some((loss) => loss.id === id)),
   );
   const names = distinct(resumed.map(({ subject }) => subject.name));
   if (names.length === 0) return [];

@@ -48,7 +48,7 @@ function reactionFigure({ events }: Run, { affected: [longest] }: RunResult): Re
   return { value: formatRounded(first.time_ms - action.time_ms), label, why: `${first.text}.` };
 }
 
-function figuresOf(cluster: Cluster, run: Run, result: RunResult): readonly ReportFigure[] {
+function figuresOf(run: Run, result: RunResult): readonly ReportFigure[] {
   const { services, affected, down, reasonOf } = result;
   const [longest] = affected;
   const servicesIn = (some: readonly Affected[]) => some.flatMap(({ service }) => service ?? []);
@@ -64,7 +64,7 @@ function figuresOf(cluster: Cluster, run: Run, result: RunResult): readonly Repo
       value: formatOutageTotal(longest?.outage_ms ?? 0),
       label: longest ? `longest outage, ${longest.subject.name}` : 'longest outage',
       why: longest
-        ? `${longest.subject.name}: ${describeOutageReason(cluster, run, longest, reasonOf(longest))}.`
+        ? `${longest.subject.name}: ${describeOutageReason(run, longest, reasonOf(longest))}.`
         : 'Nothing was interrupted.',
     },
     reactionFigure(run, result),
@@ -109,7 +109,7 @@ export function resultView(
     isRecovered: runResult(cluster, run).recoverySteps.length > 0,
     expectations: expectationsAt(run, run.events.length, where),
     wait: rejectedNodes(cluster, run, runResult(cluster, run)),
-    assumptions: assumptionsIn(run.events),
+    assumptions: assumptionsIn(run.events, run.choices),
   };
 }
 
@@ -169,7 +169,7 @@ function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]):
       one.subject.name,
       machine ? formatMemory(runningMb([machine])) : '',
       formatOutageTotal(one.outage_ms),
-      describeOutageReason(cluster, run, one, reasonOf(one)),
+      describeOutageReason(run, one, reasonOf(one)),
     ];
   });
   const unlisted = affected.length - outages.length;
@@ -220,7 +220,7 @@ export function resultReport(
     mark,
     verdict: headline,
     sentences: [sentence, ...notes.map(({ text }) => text)],
-    figures: figuresOf(cluster, run, runResult(cluster, run)),
+    figures: figuresOf(run, runResult(cluster, run)),
     sections: [...(recovery ? recoverySections(recovery) : []), ...sectionsOf(cluster, run, remedies)],
   };
   return format === 'markdown' ? markdownReport(report, origin) : htmlReport(report, [], origin);

@@ -26,7 +26,7 @@ import {
 import { assumptionsIn, timings } from '../../simulation/rules';
 import { runToEnd } from '../../util/slices';
 import { countOf, formatList, formatSome, formatState } from '../../util/text';
-import { linksInSlices, settledTime, type EventLinks } from './events';
+import { linksInSlices, settledTime } from './events';
 
 /** Maximum number of consequences to list. The rest is only counted. */
 const maxConsequences = 5;
@@ -81,7 +81,7 @@ export function eventDetails(
     step,
     question: questionOf(chain),
     candidates: decision ? candidateRows(cluster, run, decision) : [],
-    checks: decision ? metRequirements(cluster, decision, links) : [],
+    checks: decision ? metRequirements(cluster, run, decision) : [],
     assumed: assumedIn(chain),
     facts: factsOf(event),
     chain: chain.map(link),
@@ -139,12 +139,15 @@ function isHeldByReplica(cluster: Cluster, { subject }: TraceEvent, { node, reje
 }
 
 /** Returns ` after preempting Lab`; empty if the decision preempts nothing. */
-function afterPreempting({ text }: TraceEvent): string {
-  const names = / and preempts ([^:]+)/.exec(text)?.[1];
-  return names === undefined ? '' : ` after preempting ${formatSome(names.split(', '))}`;
+function afterPreempting({ events }: Run, { id }: TraceEvent): string {
+  const names: string[] = [];
+  // What a decision does to other roles follows it at once.
+  for (let next = events[id]; next && (next.cause ?? 0) >= id && next.kind !== 'placement'; next = events[next.id])
+    if (next.code === 'preempted' && next.cause === id) names.push(next.subject.name);
+  return names.length === 0 ? '' : ` after preempting ${formatSome(names)}`;
 }
 
-function rowOf(cluster: Cluster, event: TraceEvent, candidate: Candidate): CandidateRow {
+function rowOf(cluster: Cluster, run: Run, event: TraceEvent, candidate: Candidate): CandidateRow {
   const { node, chosen, free_mb, needed_mb } = candidate;
   const rank = preference(cluster, event, node);
   const taken = rank > 0 ? `chosen, ${ordinal(rank)} preferred` : 'chosen';
@@ -152,7 +155,7 @@ function rowOf(cluster: Cluster, event: TraceEvent, candidate: Candidate): Candi
     node,
     chosen,
     rule: chosen
-      ? taken + afterPreempting(event)
+      ? taken + afterPreempting(run, event)
       : isHeldByReplica(cluster, event, candidate)
         ? 'rejected: its replica cannot take over'
         : whyNot(candidate),
@@ -177,7 +180,7 @@ export function candidateRows(cluster: Cluster, run: Run, event: TraceEvent): re
   return candidatesOf(event)
     .toSorted((one, other) => rankOf(one) - rankOf(other))
     .map((one) => ({
-      ...rowOf(cluster, event, one),
+      ...rowOf(cluster, run, event, one),
       ...(lacksQuorum(one) && { rule: 'rejected: up, but no quorum' }),
     }));
 }
@@ -220,9 +223,6 @@ export function describeChanges(changes: readonly Change[]): Pick<EventDetails, 
   return { changes: all.slice(0, maxChanges), changeCount: all.length };
 }
 
-/** Reasons of decisions that count as a failover. */
-const failovers: ReadonlySet<string> = new Set(['node failure', 'resource failure']);
-
 function pathCheck(cluster: Cluster, group: Group): readonly string[] {
   const disks = group.resources.filter(isDiskResource).map(({ disk }) => cluster.disks.get(disk.key));
   const known = disks.filter((disk) => disk !== undefined);
@@ -231,20 +231,12 @@ function pathCheck(cluster: Cluster, group: Group): readonly string[] {
   return [`Path to ${formatList(storages)}, which holds ${formatList(known.map(({ name }) => name))}`];
 }
 
-/** Counts the failovers of the group in the current period, including this one. */
-function failoverCheck(cluster: Cluster, group: Group, decision: TraceEvent, links: EventLinks): readonly string[] {
-  if (!failovers.has(decision.placement?.trigger ?? '')) return [];
+function failoverCheck(cluster: Cluster, group: Group, { placement }: TraceEvent): readonly string[] {
+  if (!placement?.failovers) return [];
   const { failover_threshold, failover_period } = group.values;
   const unset = failover_threshold === undefined || failover_threshold >= timings.never;
   const allowed = unset ? Math.max(0, cluster.nodes.all.length - 1) : failover_threshold;
-  const since = decision.time_ms - failover_period;
-  const counted = links
-    .decisionsOf(decision.subject.name)
-    .filter(
-      ({ id, node, placement, time_ms }) =>
-        id <= decision.id && node !== undefined && time_ms > since && failovers.has(placement?.trigger ?? ''),
-    ).length;
-  return [`Failover ${counted} of ${allowed} allowed within ${formatDuration(failover_period)}`];
+  return [`Failover ${placement.failovers} of ${allowed} allowed within ${formatDuration(failover_period)}`];
 }
 
 function ownedWords(resources: number): string {
@@ -253,12 +245,12 @@ function ownedWords(resources: number): string {
 }
 
 /** Returns the requirements that the chosen node meets; empty if no node was chosen. */
-function metRequirements(cluster: Cluster, decision: TraceEvent, links: EventLinks): readonly string[] {
+function metRequirements(cluster: Cluster, run: Run, decision: TraceEvent): readonly string[] {
   const chosen = candidatesOf(decision).find((candidate) => candidate.chosen);
   const group = findGroup(cluster, decision.subject.name.toLowerCase());
   if (!chosen || !group) return [];
   const { needed_mb, free_mb } = chosen;
-  const preempting = afterPreempting(decision);
+  const preempting = afterPreempting(run, decision);
   const owner = `Possible owner of ${ownedWords(group.resources.length)}`;
   const memory =
     needed_mb === undefined || free_mb === undefined
@@ -267,7 +259,7 @@ function metRequirements(cluster: Cluster, decision: TraceEvent, links: EventLin
           `${formatMemory(free_mb)} free, ${formatMemory(needed_mb)} needed${preempting === '' ? '' : `: fits${preempting}`}`,
         ];
   const path = group.guestCluster === undefined ? pathCheck(cluster, group) : [];
-  return [owner, ...path, 'Up, not paused', ...memory, ...failoverCheck(cluster, group, decision, links)];
+  return [owner, ...path, 'Up, not paused', ...memory, ...failoverCheck(cluster, group, decision)];
 }
 
 type Where = (place: Place) => ExpectationRow['place'];

@@ -64,12 +64,10 @@ export function eventPage(
   return { words, first, total: events.length, rows: events.slice(first, first + count).map(rowOf) };
 }
 
-/** The consequences of each event, and the placement decisions for each group. */
+/** The consequences of each event. */
 export interface EventLinks {
   /** Returns the number of direct consequences of an event, and the first `max` of them in order. */
   consequencesOf(id: number, max: number): { readonly count: number; readonly first: readonly TraceEvent[] };
-  /** Returns the placement decisions for a group, in order. */
-  decisionsOf(group: string): readonly TraceEvent[];
 }
 
 /** Number of events to process before other requests can run; takes a few milliseconds. */
@@ -93,14 +91,8 @@ function* computeLinks(run: Run): Generator<undefined, EventLinks, undefined> {
   // The ids of all consequences are in one array, grouped by cause. `places` contains the index at which each group
   // begins.
   const places = new Int32Array(events.length + 2);
-  const decisions = new Map<string, TraceEvent[]>();
-  yield* eventsInSlices(run, (event) => {
-    const { cause, subject, placement } = event;
+  yield* eventsInSlices(run, ({ cause }) => {
     if (cause !== null) places[cause + 1] = (places[cause + 1] ?? 0) + 1;
-    if (!placement) return;
-    const own = decisions.get(subject.name) ?? [];
-    decisions.set(subject.name, own);
-    own.push(event);
   });
   for (let id = 1; id < places.length; id += 1) places[id] = (places[id] ?? 0) + (places[id - 1] ?? 0);
   const row = new Int32Array(events.length);
@@ -118,7 +110,6 @@ function* computeLinks(run: Run): Generator<undefined, EventLinks, undefined> {
       const ids = [...row.subarray(from, Math.min(to, from + max))];
       return { count: to - from, first: ids.flatMap((one) => events[one - 1] ?? []) };
     },
-    decisionsOf: (group) => decisions.get(group) ?? [],
   };
 }
 

@@ -29,18 +29,13 @@ export function describeGuestStops(run: Run, events: readonly TraceEvent[]): str
 /** Returns the events up to a step, and at its time, that pause a virtual machine without its storage. */
 export function pausesAt({ events }: Run, step: number): readonly TraceEvent[] {
   const now_ms = events[step - 1]?.time_ms;
-  return events.filter(
-    ({ id, time_ms, kind, subject, text }) =>
-      time_ms === now_ms && id <= step && kind === 'workload' && text.startsWith(`${subject.name} is paused:`),
-  );
+  return events.filter(({ id, time_ms, code }) => time_ms === now_ms && id <= step && code === 'paused');
 }
 
 /** Says that virtual machines are paused, and when the first is turned off if the run gets there. */
 export function describePauses({ events }: Run, pauses: readonly TraceEvent[]): string {
   const ids = new Set<number | null>(pauses.map(({ id }) => id));
-  const end = events.find(
-    ({ cause, subject, text }) => ids.has(cause) && text.startsWith(`${subject.name} is turned off:`),
-  );
+  const end = events.find(({ cause, code }) => ids.has(cause) && code === 'turned_off');
   const limit = end ? ` within ${formatRounded(end.time_ms - (pauses[0]?.time_ms ?? 0))}` : '';
   const machines = pauses.map(({ subject }) => subject);
   return `${withVerb(machines, 'is', 'are')} paused, and can resume if the storage returns${limit}.`;

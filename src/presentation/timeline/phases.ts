@@ -43,12 +43,11 @@ export function isRebalancing({ events }: Pick<Run, 'events'>, event: TraceEvent
  * Actions at the same time belong together, unless the user has added one later. Events before the first action belong
  * to it, unless the cluster has rebalanced.
  */
-function episodesOf({ events, input }: Run): readonly Range[] {
-  const added = new Set(input.actions.filter(({ apart }) => apart).map(({ time_ms, text }) => `${time_ms} ${text}`));
+function episodesOf({ events }: Run): readonly Range[] {
   const starts: number[] = [];
   let time_ms: number | undefined;
   for (const event of events) {
-    if (event.kind !== 'action' || (event.time_ms === time_ms && !added.has(`${time_ms} ${event.text}`))) continue;
+    if (event.kind !== 'action' || (event.time_ms === time_ms && !event.action?.apart)) continue;
     if (time_ms !== undefined) starts.push(event.id);
     else starts.push(1, ...(events.slice(0, event.id).some((one) => isRebalancing({ events }, one)) ? [event.id] : []));
     time_ms = event.time_ms;
@@ -109,6 +108,8 @@ function stopOfMove(events: readonly TraceEvent[]): number | undefined {
   return events.findLast((event) => event.time_ms === time_ms)?.id;
 }
 
+const failingVerbs: ReadonlySet<unknown> = new Set(['fail', 'crash', 'isolate', 'disconnect']);
+
 function phasesOfEpisode(run: Run, episode: Range): readonly Phase[] {
   const events = run.events.slice(episode.first - 1, episode.last);
   const action = events.findLast(({ kind }) => kind === 'action');
@@ -132,7 +133,7 @@ function phasesOfEpisode(run: Run, episode: Range): readonly Phase[] {
     parts[rank]?.push(event);
   });
   // An action such as a move has no effect of its own: the next phase begins with it. A further failure keeps its phase.
-  const isFurtherFailure = episode.first > 1 && /^(?:fail|crash|isolate|disconnect)\s/i.test(action?.text ?? '');
+  const isFurtherFailure = episode.first > 1 && failingVerbs.has(action?.action?.phrase.verb);
   if (!isFurtherFailure && parts[0]?.every(({ kind }) => kind === 'action')) {
     parts.find((part, index) => index > 0 && part.length > 0)?.unshift(...parts[0].splice(0));
   }

@@ -1,13 +1,12 @@
 /** Puts the phases of a run into words: a label for the stepper, a headline and one sentence. */
 
-import { preemptorIn } from '../../analysis/result/reasons';
 import { runResult, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outages';
-import { subjectKey, subjectOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { formOf, subjectKey, subjectOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatList, formatSome } from '../../util/text';
 import { withVerb } from '../result/headline';
@@ -42,9 +41,8 @@ const verbs: Readonly<Record<string, readonly [words: string, state: string]>> =
   move: ['is moved', 'pending'],
 };
 
-function verbOf({ text }: TraceEvent): (typeof verbs)[string] | undefined {
-  const word = text.split(' ', 1)[0]?.toLowerCase() ?? '';
-  return Object.hasOwn(verbs, word) ? verbs[word] : undefined;
+function verbOf({ action }: TraceEvent): (typeof verbs)[string] | undefined {
+  return verbs[action?.phrase.verb ?? ''];
 }
 
 function subjectName({ kind, name }: Subject): string {
@@ -56,11 +54,12 @@ function describeAction(action: TraceEvent): string {
   const { subject, text } = action;
   const verb = verbOf(action);
   if (subject.kind === 'link') return `The link ${subject.name} ${verb === verbs['connect'] ? 'is repaired' : 'fails'}`;
-  const [, joint, other] = /^(?:dis)?connect\s.+\s(from|to)\s+\w+\s+"?(.+?)"?$/i.exec(text) ?? [];
-  if (verb) return `${subjectName(subject)} ${verb[0]}${joint ? ` ${joint} ${other ?? ''}` : ''}`;
-  if (/^force\s+quorum\b/i.test(text)) return `Quorum is forced on ${subject.name}`;
-  if (/^force\s+failover\b/i.test(text)) return `${subject.name} is forced to fail over`;
-  return /^partition\b/i.test(text) ? 'The cluster is partitioned' : capitalised(text);
+  const other = action.action?.phrase.arguments[1]?.words[0]?.text ?? '';
+  const target = verb === verbs['connect'] ? ` to ${other}` : verb === verbs['disconnect'] ? ` from ${other}` : '';
+  if (verb) return `${subjectName(subject)} ${verb[0]}${target}`;
+  if (formOf(action) === 'force quorum') return `Quorum is forced on ${subject.name}`;
+  if (formOf(action) === 'force failover') return `${subject.name} is forced to fail over`;
+  return formOf(action) === 'partition' ? 'The cluster is partitioned' : capitalised(text);
 }
 
 function describeRefused({ text }: TraceEvent): string {
@@ -146,7 +145,7 @@ function describeLosses({ cluster, run, phase }: Context): string | undefined {
 /** Returns the first effect of an action, or all nodes that lose power with a site or rack. */
 function describeEffect(action: TraceEvent, events: readonly TraceEvent[]): string | undefined {
   const effects = events.filter(({ cause }) => cause === action.id);
-  const off = effects.filter(({ subject, text }) => text === `${subject.name} loses power`);
+  const off = effects.filter(({ code }) => code === 'lost_power');
   if (off.length > 1) return `${formatSome(off.map(({ subject }) => subject.name))} lose power.`;
   return effects[0] && `${effects[0].text}.`;
 }
@@ -289,7 +288,7 @@ function describeLateMoves(run: Run, events: readonly TraceEvent[]): string | un
 function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
   const isBalancer = events.every((event) => isRebalancing(run, event));
   const all = rest.filter((event) => isOwnerChange(event) && isRebalancing(run, event) === isBalancer);
-  const preempted = new Set(rest.filter((event) => preemptorIn(run, event)).map(({ subject }) => subject.name));
+  const preempted = new Set(rest.filter(({ code }) => code === 'preempted').map(({ subject }) => subject.name));
   // The headline is about the roles of the host cluster that the action itself displaces.
   const direct = all.filter(({ subject }) => subject.cluster === undefined && !preempted.has(subject.name));
   const moves = direct.length > 0 ? direct : all;

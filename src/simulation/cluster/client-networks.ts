@@ -114,7 +114,15 @@ function reconnect(engine: Engine, group: GroupRun, owner: NodeRun): void {
   const text = `Clients can reach ${namesOf(back)} again: ${owner.subject.name} has the network`;
   const cause = latestEventOf(group, engine.networksChanged);
   const { subject } = group;
-  engine.clientAccessChanged = record(engine, { kind: 'group', subject, node: owner.subject.name, cause, text, sets });
+  engine.clientAccessChanged = record(engine, {
+    kind: 'group',
+    code: 'reachable',
+    subject,
+    node: owner.subject.name,
+    cause,
+    text,
+    sets,
+  });
 }
 
 /**
@@ -141,7 +149,15 @@ function reportStay(engine: Engine, group: GroupRun, network: Network, cause: nu
   const { subject } = group;
   const node = group.owner?.subject.name ?? '';
   const text = `Role ${subject.name} stays on ${node} without network ${network.name}: ${why}`;
-  record(engine, { kind: 'group', subject, node, cause, text, details: ruleDetails['leaves-lost-network'] });
+  record(engine, {
+    kind: 'group',
+    code: 'not_placed',
+    subject,
+    node,
+    cause,
+    text,
+    details: ruleDetails['leaves-lost-network'],
+  });
 }
 
 /** Says that clients cannot reach these virtual machines, if it is new. */
@@ -160,6 +176,7 @@ function reportCutOff(
   const [node, names] = [owner.subject.name, namesOf(found)];
   engine.clientAccessChanged = record(engine, {
     kind: 'group',
+    code: 'cut_off',
     subject: group.subject,
     node,
     cause,

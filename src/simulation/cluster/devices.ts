@@ -31,6 +31,7 @@ function recordDevice(engine: Engine, device: DeviceElement, to: DeviceState, ca
   const isAssumed = isNew && to === 'down' && device.kind !== 'server';
   engine.infrastructure.devicesChanged = record(engine, {
     kind: 'network',
+    code: 'state_changed',
     subject,
     ...(isNew ? { from: to === 'up' ? 'down' : 'up', to } : {}),
     cause,

@@ -31,6 +31,7 @@ function recordDomain(engine: Engine, nodes: readonly NodeRun[], isLost: boolean
   }
   infrastructure.domainChanged = record(engine, {
     kind: 'network',
+    code: isLost ? 'domain_lost' : 'domain_available',
     subject: subjectOf('cluster', cluster.name),
     cause: cause(),
     text: isLost ? `No domain controller is available${whom}` : `A domain controller is available${whom} again`,

@@ -34,7 +34,8 @@ export function drainNode(engine: Engine, node: NodeRun, cause: number): void {
 export function beginDrain(engine: Engine, node: NodeRun, cause: number, text: string): void {
   engine.outsideChanges += 1;
   const state = node.paused ? 'paused' : 'up';
-  const event = setNodeState(engine, node, state, cause, text, { details: { drain: 'in progress', rule: drainRule } });
+  const details = { drain: 'in progress', rule: drainRule };
+  const event = setNodeState(engine, node, state, cause, text, { code: 'draining', details });
   node.drain = { cause: event, stuck: new Map() };
   engine.drainingNodes.add(node);
   cancelIncomingMoves(engine, node, event);
@@ -92,6 +93,7 @@ function completeDrain(engine: Engine, node: NodeRun, { cause, stuck }: Drain): 
   endDrain(engine, node);
   const event = record(engine, {
     kind: 'node',
+    code: left.length === 0 ? 'drained' : 'drain_failed',
     subject: node.subject,
     node: node.subject.name,
     cause: Math.max(cause, engine.retryWaitingAfter ?? 0, ...stuck.values()),
@@ -167,7 +169,7 @@ export function resumeNode(engine: Engine, node: NodeRun, failback: boolean, cau
   if (failback) for (const group of node.drainedGroups) engine.returningGroups.set(group, { node, cause });
   if (!isUp(node)) {
     const text = `${node.subject.name} accepts roles again when it rejoins the cluster`;
-    record(engine, { kind: 'node', subject: node.subject, node: node.subject.name, cause, text });
+    record(engine, { kind: 'node', code: 'postponed', subject: node.subject, node: node.subject.name, cause, text });
     return;
   }
   engine.outsideChanges += 1;

@@ -149,6 +149,7 @@ function recordFullHost(engine: Engine, host: Host, cause: number | null): numbe
   const percent = (mb: number): string => `${Math.round((100 * mb) / host.totalMb)} %`;
   return record(engine, {
     kind: 'node',
+    code: 'load_balancing',
     subject,
     node: subject.name,
     cause,

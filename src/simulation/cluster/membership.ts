@@ -18,9 +18,17 @@ import {
   pairKey,
   waitsToJoin,
 } from '../questions/nodes';
-import { arbitrate, divideIntoSides, mayBeMember, voters, withAllConnected, witnessOwner } from '../questions/quorum';
+import {
+  arbitrate,
+  divideIntoSides,
+  mayBeMember,
+  nodeWithoutVote,
+  voters,
+  withAllConnected,
+  witnessOwner,
+} from '../questions/quorum';
 import type { RuleId } from '../rules';
-import { record, type Engine } from '../state/engine';
+import { noteChoice, record, type Engine } from '../state/engine';
 import { noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
 import {
@@ -86,7 +94,14 @@ export function joinCluster(engine: Engine, node: NodeRun, cause: number): void 
   }
   if (!reachesCluster(engine, node)) {
     const text = `${node.subject.name} waits to join: it cannot ${whatPreventsJoining(engine, node)}`;
-    const event = record(engine, { kind: 'node', subject: node.subject, node: node.subject.name, cause, text });
+    const event = record(engine, {
+      kind: 'node',
+      code: 'no_quorum',
+      subject: node.subject,
+      node: node.subject.name,
+      cause,
+      text,
+    });
     terminateRunningGroups(engine, node, event);
     noteMembershipChange(engine, event);
     // The members of a guest cluster may all be paused with their virtual machines: waiting nodes can then replace them.
@@ -192,6 +207,7 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
   const { winner: majority, tallies, race } = arbitrate(engine, sides);
   const forced = engine.forcedQuorum ? sides.find((side) => side.some((node) => node === engine.coreOwner)) : undefined;
   const winner = majority ?? forced;
+  if (race) noteChoice(engine, 'witness-owner', witnessOwner(engine));
   if (!winner) {
     stopCluster(engine, cause, [...tallies.values()]);
     return 'stopped';
@@ -233,14 +249,16 @@ function regroup(engine: Engine, since: number, heartbeat: Heartbeat, cause: num
   if (isWitnessDue) engine.witnessLostAt = undefined;
   const members = voters(engine);
   const owner = witnessOwner(engine);
+  const voteless = nodeWithoutVote(engine, members);
   const dead = removeFailedMembers(engine, since, heartbeat);
   const cut = detectContacts(engine, since) ? resolvePartition(engine, heartbeat, cause) : undefined;
   const last = cut ?? dead;
+  if (last !== undefined) noteChoice(engine, 'vote-highest-number', voteless);
   if (last === 'stopped') return cause;
   if (last !== undefined || isWitnessDue) noteVoteChange(engine, last ?? cause);
   if (last === undefined) return cause;
   const removed = members.filter(({ member }) => !member);
-  if (owner && removed.includes(owner)) arbitrateWitness(engine, owner, last);
+  if (owner) arbitrateWitness(engine, owner, last);
   planQuarantines(engine, removed, last);
   noteMembershipChange(engine, last);
   return last;

@@ -3,6 +3,7 @@
  * the membership or joins it.
  */
 import { formatDuration } from '../../model/duration';
+import type { EventCode } from '../../run/event-codes';
 import type { PropertyUpdate } from '../../run/recorder';
 import type { DetailValue, NodeState } from '../../run/trace';
 import { cancelIncomingMoves } from '../groups/live-migration';
@@ -22,6 +23,7 @@ function recordedState(engine: Engine, node: NodeRun): string {
 
 /** Details and settings that belong to an event of a node. */
 interface NodeNote {
+  readonly code?: EventCode;
   readonly details?: Readonly<Record<string, DetailValue>>;
   readonly sets?: readonly PropertyUpdate[];
 }
@@ -33,11 +35,12 @@ export function setNodeState(
   to: NodeState,
   cause: number | null,
   text: string,
-  { details, sets = [] }: NodeNote = {},
+  { code = 'state_changed', details, sets = [] }: NodeNote = {},
 ): number {
   const from = recordedState(engine, node);
   const id = record(engine, {
     kind: 'node',
+    code,
     subject: node.subject,
     ...(from === to ? {} : { from, to }),
     node: node.subject.name,
@@ -100,6 +103,7 @@ export function removeMember(
   countDeparture(engine, node);
   const id = record(engine, {
     kind: 'membership',
+    code: 'removed',
     subject: node.subject,
     node: node.subject.name,
     cause,
@@ -157,7 +161,7 @@ export function goDown(engine: Engine, node: NodeRun, cause: number, text: strin
 export function stopWithoutQuorum(engine: Engine, node: NodeRun, cause: number, text: string, note?: NodeNote): number {
   clearServiceRestart(node);
   if (node.service === 'waiting') node.restartsAt = engine.now + timings.serviceRestart;
-  return goDown(engine, node, cause, text, note);
+  return goDown(engine, node, cause, text, { ...note, code: 'no_quorum' });
 }
 
 /** Plans the restart of the cluster service, which is all that keeps the node from joining or forming the cluster. */
@@ -167,7 +171,7 @@ export function planServiceRestart(engine: Engine, node: NodeRun, cause: number)
   const delay = node.restartsAt - engine.now;
   const text = `${subject.name} starts its cluster service again in ${formatDuration(delay)}`;
   const details = ruleDetails['service-restart'];
-  const event = record(engine, { kind: 'node', subject, node: subject.name, cause, text, details });
+  const event = record(engine, { kind: 'node', code: 'no_quorum', subject, node: subject.name, cause, text, details });
   node.serviceRestart = schedule(engine, delay, { class: 'membership' }, () => {
     node.serviceRestart = undefined;
     engine.outsideChanges += 1;

@@ -94,6 +94,7 @@ export function recount(engine: Engine, cause: number, before: Tally): void {
   const rule = ruleOfCount(engine, counted);
   record(engine, {
     kind: 'quorum',
+    code: 'votes_counted',
     subject: subjectOf('cluster', engine.cluster.name),
     cause,
     text: recountText(engine, before, tally),
@@ -137,6 +138,7 @@ export function stopCluster(engine: Engine, cause: number, tallies: readonly Tal
   const subject = subjectOf('cluster', engine.cluster.name);
   const event = record(engine, {
     kind: 'quorum',
+    code: 'state_changed',
     subject,
     from: 'running',
     to: 'stopped',
@@ -145,6 +147,7 @@ export function stopCluster(engine: Engine, cause: number, tallies: readonly Tal
     details: { ...tally, ...(mayOnlyPause && ruleDetails['machines-stop-with-cluster']) },
     sets: [{ subject, property: 'state', value: 'stopped' }, ...tallySettings(engine, tally)],
   });
+  engine.stoppedIn = event;
   noteQuorumLoss(engine);
   for (const node of engine.nodeList) {
     dropMember(engine, node);
@@ -229,7 +232,7 @@ function sideToFormNow(engine: Engine, cause: number, forced: NodeRun | undefine
 export function reportWaiting(engine: Engine, node: NodeRun, cause: number): void {
   schedule(engine, 0, { class: 'timer' }, () => {
     if (engine.running) return;
-    const about = { kind: 'node', subject: node.subject, node: node.subject.name, cause } as const;
+    const about = { kind: 'node', code: 'no_quorum', subject: node.subject, node: node.subject.name, cause } as const;
     if (waitsToJoin(node) && cannotAuthenticate(engine, node))
       record(engine, {
         ...about,
@@ -268,11 +271,13 @@ export function formCluster(engine: Engine, cause: number, forced?: NodeRun): vo
   const { nodes, tally } = forming;
   engine.running = true;
   engine.formedAt = engine.now;
+  engine.stoppedIn = undefined;
   engine.forcedQuorum = tally.present < tally.needed;
   for (const set of engine.infrastructure.availabilityGroups.values()) set.needsForcedFailover = engine.forcedQuorum;
   const subject = subjectOf('cluster', engine.cluster.name);
   const event = record(engine, {
     kind: 'quorum',
+    code: 'state_changed',
     subject,
     from: 'stopped',
     to: 'running',

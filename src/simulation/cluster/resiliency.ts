@@ -68,6 +68,7 @@ function namesOf(groups: readonly GroupRun[]): string {
 function endResiliencyPeriod(engine: Engine, node: NodeRun, groups: readonly GroupRun[], cause: number): void {
   const event = record(engine, {
     kind: 'node',
+    code: 'resiliency_ended',
     subject: node.subject,
     node: node.subject.name,
     cause,
@@ -94,6 +95,7 @@ export function keepUnmonitored(engine: Engine, node: NodeRun, groups: readonly 
     const isOne = together.length === 1;
     const event = record(engine, {
       kind: 'node',
+      code: 'unmonitored',
       subject: node.subject,
       node: node.subject.name,
       cause,
@@ -180,6 +182,7 @@ function monitorAgain(engine: Engine, group: GroupRun, cause: number): number {
   if (engine.recorder.state.get('group', group.subject.name, 'status') !== 'unmonitored') return cause;
   return record(engine, {
     kind: 'group',
+    code: 'monitored',
     subject: group.subject,
     node: group.owner?.subject.name,
     cause,

@@ -27,7 +27,7 @@ interface Note {
   readonly text: string;
   readonly cause: number;
   readonly rule?: RuleId;
-  readonly reason?: 'cut_off' | 'no_domain' | 'disk';
+  readonly reason?: NonNullable<RoleAccess['problem']>;
 }
 
 /** Why clients cannot use a role. `text` ends a sentence. */
@@ -37,6 +37,7 @@ function accessOf(engine: Engine, { part }: GroupRun): RoleAccess {
   const { roleAccess } = engine.infrastructure;
   const access = roleAccess.get(part) ?? {
     reachable: null,
+    problem: undefined,
     isNameUnregistered: false,
     hasClients: false,
     sessionTimeout: undefined,
@@ -52,9 +53,11 @@ function latestCause({ networksChanged, infrastructure }: Engine, group: GroupRu
 
 function recordAccess(engine: Engine, group: GroupRun, reachable: boolean | null, note: Note): void {
   const { subject } = group;
-  accessOf(engine, group).reachable = reachable;
+  const access = accessOf(engine, group);
+  [access.reachable, access.problem] = [reachable, note.reason];
   record(engine, {
     kind: 'group',
+    code: reachable === false ? 'cut_off' : 'reachable',
     subject,
     cause: note.cause,
     text: note.text,
@@ -74,8 +77,8 @@ function reportProblem(engine: Engine, group: GroupRun, problem: Problem | undef
   if (problem && isOnline && reachable !== false)
     recordAccess(engine, group, false, { ...problem, text: `Clients cannot use ${name}: ${problem.text}` });
   else if (!problem && isOnline && reachable === false) {
-    const { state, log } = engine.recorder;
-    const lackedDisk = state.get('group', name, 'reason') === 'disk';
+    const { log } = engine.recorder;
+    const lackedDisk = accessOf(engine, group).problem === 'disk';
     const disk = lackedDisk ? log.lastAbout(({ kind }) => kind === 'disk' || kind === 'storage') : null;
     recordAccess(engine, group, null, {
       cause: disk ?? latestCause(engine, group),

@@ -66,6 +66,7 @@ function lastEventOf(engine: Engine, host: ShareHost): number | null {
 function reportShares(engine: Engine, host: ShareHost, cause: number | null, what: string, isLost: boolean): void {
   const event = record(engine, {
     kind: 'storage',
+    code: 'shares_changed',
     subject: subjectOf(host.kind, host.name),
     cause,
     text: `The file shares of ${host.name} are ${what}`,

@@ -39,7 +39,7 @@ export function failNode(engine: Engine, node: NodeRun, cause: number, how = 'lo
   node.service = 'stopped';
   engine.outsideChanges += 1;
   if (wasUp) node.groupsAtPowerLoss = resilientGroups(engine, node);
-  const event = goDown(engine, node, cause, `${node.subject.name} ${how}`);
+  const event = goDown(engine, node, cause, `${node.subject.name} ${how}`, { code: 'lost_power' });
   if (!wasUp) {
     noteMembershipChange(engine, event);
     return;
@@ -166,6 +166,7 @@ function postponeStop(engine: Engine, node: NodeRun, cause: number): void {
   }
   const event = record(engine, {
     kind: 'node',
+    code: 'postponed',
     subject: node.subject,
     node: node.subject.name,
     cause,
@@ -286,6 +287,7 @@ export function switchOffHosts(engine: Engine): void {
     const { subject } = node;
     const event = record(engine, {
       kind: 'node',
+      code: 'shut_down',
       subject,
       node: subject.name,
       cause: Math.max(cause, node.lastEvent ?? 0),

@@ -68,7 +68,14 @@ function followVolume(engine: Engine, { disk, subject }: ReplicatedDiskRun, site
   for (const group of inPlacementOrder(engine, groupsLeftBehind(engine, disk))) {
     const order = moveToSite(engine, group, site);
     if (!order) continue;
-    event ??= record(engine, { kind: 'storage', subject, cause, text, details: ruleDetails['follows-volume'] });
+    event ??= record(engine, {
+      kind: 'storage',
+      code: 'follows_volume',
+      subject,
+      cause,
+      text,
+      details: ruleDetails['follows-volume'],
+    });
     moveGroup(engine, group, order, event);
   }
 }

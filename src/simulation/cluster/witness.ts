@@ -6,7 +6,7 @@ import { lacksDomainForWitness } from '../questions/domain';
 import { areAllMembersFrozen, membersUp } from '../questions/nodes';
 import { canAccessWitness, reachesWitness, tallyOf, voters } from '../questions/quorum';
 import { ruleDetails, type RuleId } from '../rules';
-import { record, recordState, type Engine } from '../state/engine';
+import { noteChoice, record, recordState, type Engine } from '../state/engine';
 import { cancel, noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
 
@@ -33,11 +33,14 @@ export function arbitrateWitness(engine: Engine, owner: NodeRun, cause: number):
   const delay = engine.cluster.profile.witnessArbitrationDelay;
   const { present, needed } = tallyOf(engine, voters(engine), false);
   if (witness === undefined || delay === 0 || present >= needed || engine.forcedQuorum) return;
+  noteChoice(engine, 'witness-owner', owner);
+  if (owner.member) return;
   cancel(engine.witnessArbitration);
   engine.witnessArbitration = schedule(engine, delay, { class: 'quorum' }, () => {
     engine.witnessArbitration = undefined;
     const event = record(engine, {
       kind: 'quorum',
+      code: 'witness_arbitrated',
       subject: subjectOf('witness', witness),
       cause,
       text: `The cluster has waited ${formatDuration(delay)} to take over the witness ${witness} from ${owner.subject.name}`,
@@ -56,7 +59,8 @@ function planWitnessRestart(engine: Engine, witness: string, cause: number): voi
   const text = `The witness ${witness} can be accessed again, but only votes after its resource is restarted in ${formatDuration(delay)}`;
   const details = ruleDetails['witness-restart'];
   const subject = subjectOf('witness', witness);
-  const event = delay === 0 ? cause : record(engine, { kind: 'quorum', subject, cause, text, details });
+  const event =
+    delay === 0 ? cause : record(engine, { kind: 'quorum', code: 'postponed', subject, cause, text, details });
   engine.witnessRestart = schedule(engine, delay, { class: 'quorum' }, () => {
     engine.witnessRestart = undefined;
     if (!canAccessWitness(engine, membersUp(engine))) return;

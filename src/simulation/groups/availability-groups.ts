@@ -65,6 +65,7 @@ export function forceGroupFailover(engine: Engine, group: GroupRun, target: Node
   const stays = target === group.owner;
   const event = record(engine, {
     kind: 'group',
+    code: 'forced_failover',
     subject: group.subject,
     node: next.name,
     cause,

@@ -5,62 +5,87 @@
 import { formatDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
 import type { PlacementTrigger } from '../../run/placements';
-import { beyondThreshold, recordPlacement, rejectionOf, whyNoOtherNode, type Placement } from '../placement/placement';
+import type { Reason } from '../../run/waits';
+import {
+  beyondThreshold,
+  decisiveTie,
+  recordPlacement,
+  rejectionOf,
+  whyNoOtherNode,
+  type Placement,
+} from '../placement/placement';
 import { describePreemption, placeOrPreempt } from '../placement/preemption';
 import { updateReservation } from '../placement/reservations';
+import { setUnplaced, whyUnplaced } from '../placement/unplaced';
 import { hasReachedFailoverThreshold, startsByItself } from '../questions/groups';
 import { withNode } from '../questions/nodes';
-import { whyNoPartner } from '../questions/replicas';
+import { needsForcedFailover, whyNoPartner } from '../questions/replicas';
 import type { RuleId } from '../rules';
 import type { Engine } from '../state/engine';
-import type { GroupRun, NodeRun } from '../state/records';
+import type { GroupRun, NodeRun, StayReason } from '../state/records';
 import { beginMove } from './ownership';
 import { preemptGroups } from './waiting';
 
 const nodeLossRule: RuleId = 'node-loss-not-counted';
 
-function staysText(group: GroupRun, why: string): string {
-  const owner = group.owner ? ` on ${group.owner.subject.name}` : '';
-  return `Role ${group.subject.name} stays${owner}: ${why}`;
-}
-
-/**
- * Records that a group stays on its node. If the node is gone, this is checked after each event, and only reported when
- * the reason changes; otherwise it is reported once at an instant, whichever resource has failed.
- */
-function recordStay(engine: Engine, group: GroupRun, placement: Placement, cause: number, text: string): number {
-  const { lastStay, stranded } = group;
-  if (lastStay?.text === text && ((stranded && lastStay.stranded) || lastStay.time_ms === engine.now))
-    return lastStay.event;
-  const event = recordPlacement(engine, group, placement, { cause, text });
-  group.lastStay = { text, event, stranded, time_ms: engine.now };
-  return event;
-}
-
 /** The result of an attempt to move a group after a failure. */
 export interface Failover {
-  readonly moves: boolean;
+  /** Why the group stays; undefined if it moves. */
+  readonly reason: Reason | undefined;
   /** The event of the decision. */
   readonly event: number;
   readonly placement: Placement;
   readonly thresholdReached: boolean;
 }
 
-function thresholdText(count: number, period: string): string {
-  if (count === 0) return 'its failover threshold is 0';
-  return count === 1
-    ? `it has reached its failover threshold (1 failover within ${period})`
-    : `it has reached its failover threshold (${count} failovers within ${period})`;
+/**
+ * Lets a group stay on its node; `text` says why. If the node is gone, this is checked after each event, and only
+ * reported when `why` changes; otherwise it is reported once at an instant, whichever resource has failed.
+ */
+function stay(
+  engine: Engine,
+  group: GroupRun,
+  placement: Placement,
+  cause: number,
+  why: StayReason,
+  text: string,
+): Failover {
+  const { subject, owner, lastStay, stranded } = group;
+  const reason = whyUnplaced(engine, group, placement);
+  setUnplaced(engine, group, reason);
+  const thresholdReached = why === 'threshold';
+  const isSame = lastStay?.why === why && lastStay.owner === owner;
+  if (isSame && ((stranded && lastStay.stranded) || lastStay.time_ms === engine.now))
+    return { reason, thresholdReached, placement, event: lastStay.event };
+  const where = owner ? ` on ${owner.subject.name}` : '';
+  const event = recordPlacement(engine, group, placement, {
+    cause,
+    text: `Role ${subject.name} stays${where}: ${text}`,
+  });
+  group.lastStay = { owner, why, event, stranded, time_ms: engine.now };
+  return { reason, thresholdReached, placement, event };
 }
 
-/** Reports that a group stays because it has reached its failover threshold. */
-function stayAtThreshold(engine: Engine, group: GroupRun, trigger: PlacementTrigger, cause: number): Failover {
-  const count = group.part.failoverThreshold;
-  const period = formatDuration(group.part.failoverPeriod);
-  const text = staysText(group, thresholdText(count, period));
-  const rule = trigger === 'node failure' ? nodeLossRule : undefined;
-  const placement = { ...beyondThreshold(engine, group, trigger), rule };
-  return { moves: false, thresholdReached: true, placement, event: recordStay(engine, group, placement, cause, text) };
+function thresholdText({ part: { failoverThreshold, failoverPeriod } }: GroupRun): string {
+  if (failoverThreshold === 0) return 'its failover threshold is 0';
+  const count = `${failoverThreshold} failover${failoverThreshold === 1 ? '' : 's'}`;
+  return `it has reached its failover threshold (${count} within ${formatDuration(failoverPeriod)})`;
+}
+
+function stayWithoutNode(engine: Engine, group: GroupRun, placement: Placement, cause: number): Failover {
+  const isOfOwners = engine.nodeList.some((node) => rejectionOf(group, placement, node) === 'not_possible_owner');
+  const named = isOfOwners ? ({ ...placement, rule: 'possible-owners-only' } as const) : placement;
+  const noPartner = whyNoPartner(engine, group);
+  if (noPartner === undefined)
+    return stay(engine, group, named, cause, decisiveTie(placement) ?? 'no_node', whyNoOtherNode(placement));
+  return stay(
+    engine,
+    group,
+    named,
+    cause,
+    needsForcedFailover(engine, group) ? 'forced_quorum' : 'no_replica',
+    noPartner,
+  );
 }
 
 /** Leaves a group offline until it is ordered online, if it does not start automatically. */
@@ -94,17 +119,13 @@ export function failOver(engine: Engine, group: GroupRun, trigger: PlacementTrig
   if (group.owner && trigger === 'resource failure') markTried(group, group.owner);
   const hasLostNode = trigger === 'node failure';
   const isAtThreshold = !(hasLostNode && group.startsWithCluster) && hasReachedFailoverThreshold(engine, group);
-  if (isAtThreshold && (!hasLostNode || group.part.failoverThreshold === 0))
-    return stayAtThreshold(engine, group, trigger, cause);
+  if (isAtThreshold && (!hasLostNode || group.part.failoverThreshold === 0)) {
+    const placement = { ...beyondThreshold(engine, group, trigger), rule: hasLostNode ? nodeLossRule : undefined };
+    return stay(engine, group, placement, cause, 'threshold', thresholdText(group));
+  }
   const placement = placeOrPreempt(engine, group, { trigger });
   const { target, preempted } = placement;
-  if (!target) {
-    const text = staysText(group, whyNoPartner(engine, group) ?? whyNoOtherNode(placement));
-    const all = engine.nodeList.map((node) => rejectionOf(group, placement, node));
-    const rule = all.includes('not_possible_owner') ? ('possible-owners-only' as const) : placement.rule;
-    const event = recordStay(engine, group, { ...placement, rule }, cause, text);
-    return { moves: false, thresholdReached: false, placement, event };
-  }
+  if (!target) return stayWithoutNode(engine, group, placement, cause);
   group.lastStay = undefined;
   // After a node failure this is decided already, and an administrator may have ordered the group online since.
   if (!hasLostNode) applyNoAutoStart(engine, group);
@@ -117,7 +138,7 @@ export function failOver(engine: Engine, group: GroupRun, trigger: PlacementTrig
   if (group.failedOnAsOf === engine.outsideChanges && group.failedOn.includes(target)) group.returnsToFailed = true;
   markTried(group, target);
   beginMove(engine, group, target, event, hasLostNode ? 'placement' : 'failure');
-  return { moves: true, thresholdReached: false, placement, event };
+  return { reason: undefined, thresholdReached: false, placement, event };
 }
 
 /** Remembers that the group has tried a node in this chain of attempts. */

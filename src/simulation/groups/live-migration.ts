@@ -78,6 +78,7 @@ function completeMigration(engine: Engine, group: GroupRun, target: NodeRun, cau
   for (const resource of runningMachines(group)) {
     resource.lastEvent = record(engine, {
       kind: 'resource',
+      code: 'migrated',
       subject: resource.subject,
       node: target.subject.name,
       cause: moved,
@@ -173,6 +174,7 @@ function startCopying(engine: Engine, group: GroupRun, source: NodeRun, live: Li
   const condition = maxAtOnce(engine) > 1 ? ' if no other shares its network' : '';
   live.started = record(engine, {
     kind: 'group',
+    code: 'migration_started',
     subject: group.subject,
     node: source.subject.name,
     cause: live.cause,
@@ -190,6 +192,7 @@ function queueMigration(engine: Engine, group: GroupRun, target: NodeRun, cause:
   engine.queuedMigrations.add(group);
   record(engine, {
     kind: 'group',
+    code: 'migration_queued',
     subject: group.subject,
     node: group.owner?.subject.name,
     cause,
@@ -242,6 +245,7 @@ export function cancelLiveMigration(engine: Engine, group: GroupRun, cause: numb
   engine.affectedGroups.add(group);
   const event = record(engine, {
     kind: 'group',
+    code: 'migration_canceled',
     subject: group.subject,
     node: owner?.subject.name,
     cause,

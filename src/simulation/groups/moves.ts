@@ -5,6 +5,7 @@
 import { isConnected } from '../../model/networks';
 import { missingSwitch } from '../../model/virtual-switches';
 import type { Rejection } from '../../run/trace';
+import type { WaitReason } from '../../run/waits';
 import { newRivalOn } from '../placement/affinity';
 import { placeGroup, recordPlacement, rejectionOf, whyNoOtherNode, type Placement } from '../placement/placement';
 import { drawbackOf, inContact } from '../questions/networks';
@@ -52,10 +53,11 @@ const reasons: Readonly<Record<Rejection, string>> = {
   ranked_lower: 'another node ranks higher',
 };
 
-/** Why a group cannot be moved: with the decision if nodes were considered, and the resource that lacks a file. */
+/** Why a group cannot be moved: with the decision if nodes were considered, or with what its target lacks. */
 interface Refusal {
   readonly why: string;
   readonly placement?: Placement;
+  readonly reason?: WaitReason;
   readonly lacksFile?: string | undefined;
 }
 
@@ -68,7 +70,7 @@ interface Plan {
 
 function refuseMove(engine: Engine, group: GroupRun, order: MoveOrder, refusal: Refusal, cause: number): void {
   const { subject, owner } = group;
-  const { why, placement, lacksFile } = refusal;
+  const { why, placement, reason, lacksFile } = refusal;
   const what = order.isFailback ? `Role ${subject.name} does not fail back` : `Role ${subject.name} cannot be moved`;
   const text = `${what}: ${why}`;
   if (placement) {
@@ -77,11 +79,12 @@ function refuseMove(engine: Engine, group: GroupRun, order: MoveOrder, refusal: 
   }
   record(engine, {
     kind: 'group',
+    code: 'refused',
     subject,
     node: owner?.subject.name,
     cause,
     text,
-    details: { refused: true, ...(lacksFile === undefined ? {} : { lacks_file: lacksFile }) },
+    details: { refused: true, ...(reason && { reason }), ...(lacksFile && { lacks_file: lacksFile }) },
   });
 }
 
@@ -145,7 +148,7 @@ function obstacleToLiveMigration(
   const obstacle = liveObstacle(engine, group, owner, target);
   if (obstacle) {
     const why = `live migration to ${target.subject.name} is not possible because ${obstacle.text}`;
-    return { why, lacksFile: obstacle.resource };
+    return { why, reason: obstacle.why, lacksFile: obstacle.resource };
   }
   if (waits || engine.cluster.profile.queuesLiveMigrations || hasFreeMigrationSlot(engine, owner, target))
     return undefined;
@@ -170,9 +173,9 @@ function obstacleToFailback(engine: Engine, group: GroupRun, { isFailback, targe
 /** Returns the move that the request leads to, or why there is none. */
 function planMove(engine: Engine, group: GroupRun, order: MoveOrder): Plan | Refusal {
   const why = obstacleOnOwner(engine, group) ?? obstacleToFailback(engine, group, order);
-  if (why !== undefined) return { why };
+  if (why !== undefined) return engine.running ? { why } : { why, reason: 'quorum' };
   const replicaProblem = order.target && whyNotPrimary(engine, group, order.target, order.failoverMode);
-  if (replicaProblem !== undefined) return { why: replicaProblem };
+  if (replicaProblem !== undefined) return { why: replicaProblem, reason: 'no_replica' };
   const live = order.mode !== 'quick' && canMoveLive(engine, group);
   if (order.mode === 'live' && !live)
     return { why: `live migration is not possible because ${whyNotLive(engine, group)}` };

@@ -17,6 +17,7 @@ import { stopWaiting } from './waiting';
 /** Sets whether the resource should be online, and clears its attempts. */
 function setWanted(engine: Engine, resource: ResourceRun, wanted: boolean, cause: number): void {
   resource.wanted = wanted;
+  resource.stoppedBy = wanted ? undefined : cause;
   resource.offlineWith = undefined;
   resource.awaitsStorage = false;
   cancel(resource.retry);
@@ -34,6 +35,7 @@ function cancelWaiting(engine: Engine, group: GroupRun, cause: number): void {
   if (sets.length === 0) return;
   record(engine, {
     kind: 'group',
+    code: 'wait_ended',
     subject: group.subject,
     cause,
     text: `Role ${group.subject.name} no longer waits for a node`,
@@ -154,7 +156,7 @@ export function orderResource(engine: Engine, resource: ResourceRun, online: boo
 
 /** Lets the health check of the resource fail: once, or at each attempt until it is repaired. */
 export function injectResourceFault(engine: Engine, resource: ResourceRun, permanently: boolean, cause: number): void {
-  if (permanently) resource.broken = true;
+  if (permanently) resource.brokenBy = cause;
   engine.outsideChanges += 1;
   if (resource.state === 'online' || resource.state === 'online_pending') {
     failResource(engine, resource, cause, 'its health check fails');
@@ -162,17 +164,23 @@ export function injectResourceFault(engine: Engine, resource: ResourceRun, perma
   }
   const { subject, group } = resource;
   const event = { kind: 'resource', subject, node: group.owner?.subject.name, cause } as const;
-  if (permanently) record(engine, { ...event, text: `${subject.name} is not running: it will fail at its next start` });
+  if (permanently)
+    record(engine, {
+      ...event,
+      code: 'postponed',
+      text: `${subject.name} is not running: it will fail at its next start`,
+    });
   else recordRefusal(engine, { ...event, text: `${subject.name} is not running, so its health check cannot fail` });
 }
 
 /** Repairs the resource. If it has failed, it comes online at its next retry or when it is ordered online. */
 export function repairResource(engine: Engine, resource: ResourceRun, cause: number): void {
-  const isWell = !resource.broken && resource.state !== 'failed';
-  resource.broken = false;
+  const isWell = resource.brokenBy === undefined && resource.state !== 'failed';
+  resource.brokenBy = undefined;
   engine.outsideChanges += 1;
   record(engine, {
     kind: 'resource',
+    code: isWell ? 'refused' : 'repaired',
     subject: resource.subject,
     node: resource.group.owner?.subject.name,
     cause,
@@ -220,7 +228,7 @@ export function stopMachine(engine: Engine, resource: ResourceRun, cause: number
   const isPaused = resource.machine?.paused ?? false;
   const text = `${resource.subject.name} is ${isPaused ? 'turned off' : 'shut down'} outside the cluster`;
   const fails = resource.part.machine?.values.shutdown_action === 'failed';
-  if (!fails) resource.wanted = false;
+  if (!fails) [resource.wanted, resource.stoppedBy] = [false, cause];
   updateReservation(resource.group);
   startOffline(engine, resource, {
     cause,
@@ -252,7 +260,7 @@ export function saveMachine(engine: Engine, resource: ResourceRun, cause: number
     refuseMachineOrder(engine, resource, cause, 'is paused because its storage is unavailable, so it cannot be saved');
     return;
   }
-  resource.wanted = false;
+  [resource.wanted, resource.stoppedBy] = [false, cause];
   updateReservation(resource.group);
   const text = `${resource.subject.name} is saved`;
   startOffline(engine, resource, { cause, text, time: saveTime(machine), saves: true });

@@ -113,6 +113,7 @@ export function notifyPreemptingGroups(engine: Engine, group: GroupRun): void {
 
 /** Clears restarts and failures, which do not follow a group to another node. */
 export function forgetAttempts(group: GroupRun): void {
+  group.unplaced = undefined;
   for (const resource of group.resources) {
     if (resource.restarts.length > 0) resource.restarts.length = 0;
     resource.retries = 0;
@@ -135,7 +136,7 @@ export function setOwner(engine: Engine, group: GroupRun, owner: NodeRun, cause:
   forgetAttempts(group);
   const { recorder, now } = engine;
   const { subjectNumber } = group.part;
-  const id = recorder.add(now, 'group', subjectNumber, noWord, noWord, owner.word, cause, isOwnedBy);
+  const id = recorder.add(now, 'group', 'owner_changed', subjectNumber, noWord, noWord, owner.word, cause, isOwnedBy);
   recorder.addDetails({ previous_owner: previous?.subject.name ?? null, owner: owner.subject.name }, undefined);
   recorder.set(subjectNumber, propertyIndex.owner, owner.word);
   for (const resource of group.resources) {

@@ -154,12 +154,12 @@ function failOverOrRetry(engine: Engine, resource: ResourceRun, cause: number): 
   }
   const failover = failOver(engine, group, 'resource failure', cause);
   const { target } = failover.placement;
-  if (failover.moves && target) noteIgnoredNodes(engine, group, target);
-  if (failover.moves) return;
+  if (target) noteIgnoredNodes(engine, group, target);
+  if (!failover.reason) return;
   if (failover.placement.decision.rejected.some(({ value }) => value === 'isolated'))
     engine.failedWithoutContact.add(resource);
   if (mustWaitForNode(engine, group, failover))
-    queueGroup(engine, group, failover.event, failover.placement.affinityConflict);
+    queueGroup(engine, group, failover.event, failover.reason, failover.placement.affinityConflict);
   else retryLater(engine, resource, failover.event);
 }
 

@@ -89,6 +89,7 @@ function waitForGroups(engine: Engine, group: GroupRun): boolean {
   const names = formatList(missing.map(({ subject }) => subject.name));
   const event = record(engine, {
     kind: 'group',
+    code: 'waits_for_roles',
     subject: group.subject,
     node: group.owner?.subject.name,
     cause: group.cause,
@@ -108,6 +109,7 @@ function waitForGroups(engine: Engine, group: GroupRun): boolean {
       const still = formatList(missingPredecessors(engine, group).map(({ subject }) => subject.name));
       group.cause = record(engine, {
         kind: 'group',
+        code: 'wait_ended',
         subject: group.subject,
         node: group.owner?.subject.name,
         cause: event,
@@ -210,16 +212,8 @@ function reportState(engine: Engine, group: GroupRun): void {
   const { subjectNumber } = group.part;
   const after = recorder.wordOf(to);
   const node = group.owner?.word ?? noWord;
-  recorder.add(
-    now,
-    'group',
-    subjectNumber,
-    recorder.wordAt(subjectNumber, propertyIndex.state),
-    after,
-    node,
-    cause,
-    groupIs,
-  );
+  const before = recorder.wordAt(subjectNumber, propertyIndex.state);
+  recorder.add(now, 'group', 'state_changed', subjectNumber, before, after, node, cause, groupIs);
   recorder.set(subjectNumber, propertyIndex.state, after);
 }
 
@@ -239,6 +233,7 @@ export function reportGroupStates(engine: Engine): readonly GroupRun[] {
     reportState(engine, group);
     if (!isFullyOnline(group)) continue;
     group.tried = noNodes;
+    if (!group.queued && !group.stranded && !group.stopsWithNode) group.unplaced = undefined;
     group.startOrderTimeout = undefined;
   }
   return touched;

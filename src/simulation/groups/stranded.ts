@@ -18,7 +18,7 @@ import { leaveFailed, keepFailed, terminate } from '../resources/resource';
 import { record, type Engine } from '../state/engine';
 import { cancel, noteMembershipChange, schedule } from '../state/planning';
 import { noNodes, type GroupRun, type NodeRun, type ResourceRun } from '../state/records';
-import { applyNoAutoStart, failOver, type Failover } from './failover';
+import { applyNoAutoStart, failOver } from './failover';
 import { cancelLiveMigration } from './live-migration';
 import { beginMove, endMove, forgetAttempts, markStranded } from './ownership';
 import { retryLater } from './restart-policy';
@@ -64,14 +64,16 @@ function terminateReady(engine: Engine, { resources }: GroupRun, cause: number):
   return toTerminate.length < active;
 }
 
-/**
- * Handles a group whose node is gone and that no other node can take: from 2012 on it waits, in earlier versions it
- * fails.
- */
-function queueOrFail(engine: Engine, group: GroupRun, { event, placement, thresholdReached }: Failover): void {
+/** Fails over a group whose node is gone. If no other node can take it, it waits from 2012 on, and fails before. */
+function failOverOrQueue(engine: Engine, group: GroupRun, cause: number): void {
+  const { event, placement, thresholdReached, reason } = failOver(engine, group, 'node failure', cause);
+  if (!reason) {
+    cancel(group.nextPlacement);
+    return;
+  }
   if (!group.resources.some(({ wanted }) => wanted)) return;
   if (engine.cluster.profile.queuesGroups && !thresholdReached) {
-    queueGroup(engine, group, event, placement.affinityConflict);
+    queueGroup(engine, group, event, reason, placement.affinityConflict);
     return;
   }
   for (const resource of group.resources) {
@@ -123,6 +125,7 @@ function waitForOwner(engine: Engine, group: GroupRun, cause: number): boolean {
   group.ownerWaitStart = engine.formedAt;
   const event = record(engine, {
     kind: 'group',
+    code: 'waits_for_owner',
     subject: group.subject,
     cause,
     text: `Role ${group.subject.name} waits up to ${formatDuration(left)} for ${node.subject.name}`,
@@ -157,7 +160,7 @@ export function placeStrandedGroups(engine: Engine, event?: number): void {
     // It is placed when the pool is back (`membershipChanged`).
     if (group.startsWithCluster && lacksPool(engine, group)) continue;
     if (needsForcedFailover(engine, group)) {
-      queueOrFail(engine, group, failOver(engine, group, 'node failure', cause));
+      failOverOrQueue(engine, group, cause);
       continue;
     }
     if (waitForOwner(engine, group, cause)) continue;
@@ -171,9 +174,7 @@ export function placeStrandedGroups(engine: Engine, event?: number): void {
       continue;
     }
     if (group.owner?.member || engine.witnessArbitration) continue;
-    const failover = failOver(engine, group, 'node failure', cause);
-    if (failover.moves) cancel(group.nextPlacement);
-    else queueOrFail(engine, group, failover);
+    failOverOrQueue(engine, group, cause);
   }
 }
 
@@ -232,7 +233,7 @@ export function redirectMove(engine: Engine, group: GroupRun): void {
   } else if (next) beginMove(engine, group, next, event, reason);
   else if (group.owner?.stopping) stopWithNode(engine, group, placement, event);
   else if (group.owner && isUp(group.owner) && placement.lackingMemory.includes(group.owner))
-    queueGroup(engine, group, event);
+    queueGroup(engine, group, event, { why: 'memory' });
   else retryFailed(engine, group, event);
 }
 

@@ -4,11 +4,13 @@
  */
 import type { PropertyUpdate } from '../../run/recorder';
 import type { Status } from '../../run/trace';
+import type { Reason } from '../../run/waits';
 import { formatList } from '../../util/text';
 import { newRivalOn, violatesAntiAffinity } from '../placement/affinity';
 import { bestNodeOf, couldEverHost, placeGroup, recordPlacement, type Placement } from '../placement/placement';
 import { groupsStillLeaving, isPromised, placeOrPreempt } from '../placement/preemption';
 import { updateReservation } from '../placement/reservations';
+import { setUnplaced, whyUnplaced } from '../placement/unplaced';
 import {
   claimedMb,
   givenUpResources,
@@ -26,6 +28,7 @@ import { terminate, tryAgain } from '../resources/resource';
 import { record, type Engine } from '../state/engine';
 import { cancel } from '../state/planning';
 import { noNodes, type GroupRun, type NodeRun, type ResourceRun } from '../state/records';
+import { recordWaitsOfGroup } from '../waits';
 import { beginMove, endMove, forgetAttempts } from './ownership';
 
 function statusSettings(group: GroupRun, status: Status | null): readonly PropertyUpdate[] {
@@ -45,7 +48,9 @@ export function waitingSettings(group: GroupRun): readonly PropertyUpdate[] {
   return statusSettings(group, group.hasAffinityConflict ? 'anti_affinity_conflict' : 'queued');
 }
 
-function waitText({ subject }: GroupRun, affinityConflict: boolean): string {
+function waitText({ subject }: GroupRun, { why, names = [] }: Reason, affinityConflict: boolean): string {
+  if (why === 'preempted')
+    return `Role ${subject.name} is preempted by role ${formatList(names)} and waits for a node with enough memory`;
   const until = affinityConflict
     ? 'a node that can run it has no role of its anti-affinity class'
     : 'a node can run it';
@@ -60,9 +65,10 @@ export function queueGroup(
   engine: Engine,
   group: GroupRun,
   cause: number,
+  reason: Reason,
   affinityConflict = false,
-  text?: string,
 ): void {
+  setUnplaced(engine, group, reason);
   if (group.queued && group.hasAffinityConflict === affinityConflict) return;
   const before = group.queued ? statusSettings(group, null) : [];
   group.queued = true;
@@ -73,9 +79,10 @@ export function queueGroup(
   engine.affectedGroups.add(group);
   const event = record(engine, {
     kind: 'group',
+    code: reason.why === 'preempted' ? 'preempted' : 'queued',
     subject: group.subject,
     cause,
-    text: text ?? waitText(group, affinityConflict),
+    text: waitText(group, reason, affinityConflict),
     sets: [...before.filter(({ subject }) => subject !== group.subject), ...waitingSettings(group)],
   });
   // A waiting group is offline: failed resources are started from scratch later.
@@ -87,12 +94,14 @@ export function queueGroup(
 }
 
 /** Takes a group offline with its node if no other node can take it; from 2012 on it waits for a node. */
-export function stopWithNode(engine: Engine, group: GroupRun, { affinityConflict }: Placement, cause: number): void {
+export function stopWithNode(engine: Engine, group: GroupRun, placement: Placement, cause: number): void {
+  const reason = whyUnplaced(engine, group, placement);
   group.cause = cause;
   if (engine.cluster.profile.queuesGroups && group.resources.some(isActive)) {
-    queueGroup(engine, group, cause, affinityConflict);
+    queueGroup(engine, group, cause, reason, placement.affinityConflict);
     return;
   }
+  setUnplaced(engine, group, reason);
   group.stopsWithNode = true;
   engine.affectedGroups.add(group);
 }
@@ -115,8 +124,9 @@ export function preemptGroups(engine: Engine, preempted: readonly GroupRun[], to
   for (const one of preempted) {
     if (one.move) endMove(one);
     if (one.owner && one.part.group.values.auto_failback) engine.blockedFailbacks.set(one, [one.owner]);
-    const text = `Role ${one.subject.name} is preempted by role ${to.subject.name} and waits for a node with enough memory`;
-    queueGroup(engine, one, cause, false, text);
+    queueGroup(engine, one, cause, { why: 'preempted', names: [to.subject.name] });
+    // It may find another node before the task ends.
+    recordWaitsOfGroup(engine, one);
   }
 }
 
@@ -170,7 +180,8 @@ function placeOrQueue(engine: Engine, group: GroupRun, cause: number, fullNode?:
   const { target, preempted } = placement;
   const stillFull = target !== undefined && target === fullNode && preempted.length === 0;
   if (!target || stillFull) {
-    queueGroup(engine, group, cause, placement.affinityConflict && !stillFull);
+    const reason: Reason = stillFull ? { why: 'memory' } : whyUnplaced(engine, group, placement);
+    queueGroup(engine, group, cause, reason, placement.affinityConflict && !stillFull);
     return;
   }
   const text = placeText(group, target, preempted);
@@ -274,7 +285,11 @@ export function placeWaitingGroups(engine: Engine, cause?: number, stuck = noStu
     if (stuck.groups.has(group)) stuck.tryToMove(group);
     if (groupsLackingMemory.has(group)) startWithFreeMemory(engine, group, why);
     if (stuck.groups.has(group) || groupsLackingMemory.has(group)) continue;
-    if (turnedDown.some((other) => needsAtLeastAsMuch(engine, group, other))) continue;
+    const unplaced = turnedDown.find((other) => needsAtLeastAsMuch(engine, group, other))?.unplaced;
+    if (unplaced) {
+      setUnplaced(engine, group, unplaced.why === 'preempted' ? { why: 'memory' } : unplaced);
+      continue;
+    }
     placeOrQueue(engine, group, why);
     if (!group.queued) turnedDown = [];
     else if (needsOnlyMemory(engine, group)) turnedDown.push(group);

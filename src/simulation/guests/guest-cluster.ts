@@ -7,9 +7,8 @@
  * all members are paused, none detects anything: the first that resumes catches up, unless nodes that wait to join have
  * formed the cluster without them.
  */
-import type { GuestCluster, Storage } from '../../model/elements';
+import type { GuestCluster } from '../../model/elements';
 import { detectionTime, heartbeatBetween } from '../../model/heartbeats';
-import { wholeStoragesOf } from '../../model/needs/storage';
 import { shouldRun } from '../../model/owners';
 import { quorumSetup } from '../../model/quorum';
 import type { ClusterState } from '../../run/state';
@@ -23,7 +22,8 @@ import { resumeRetry } from '../groups/restart-policy';
 import { startsByItself } from '../questions/groups';
 import { areAllMembersFrozen, hasPendingMembershipChange, isFailedMember, isUp } from '../questions/nodes';
 import { tallyOf, wouldBreakQuorum } from '../questions/quorum';
-import { canUse, hasDiskFaults, isDiskWorking } from '../questions/storage';
+import { describeDisk, isDiskWorking } from '../questions/storage';
+import { lostStorageOf } from '../questions/waits';
 import { atNextHealthCheck } from '../resources/health';
 import { failResource, resumeResource } from '../resources/resource';
 import { checkResource } from '../resources/storage-loss';
@@ -158,9 +158,9 @@ function checkAfterPause(engine: Engine, resource: ResourceRun, cause: number): 
   const isLost = disk !== undefined && !isDiskWorking(engine, disk);
   const loss = isLost ? lastEventOfDisk(engine, disk.subject?.name) : null;
   checkResource(engine, resource, loss ?? cause);
-  if (!resource.broken) return;
+  if (resource.brokenBy === undefined) return;
   atNextHealthCheck(engine, resource, () => {
-    if (resource.broken) failResource(engine, resource, cause, 'its health check fails');
+    if (resource.brokenBy !== undefined) failResource(engine, resource, cause, 'its health check fails');
   });
 }
 
@@ -193,6 +193,7 @@ function recordRejoin(engine: Engine, node: NodeRun, cause: number): number {
   const rule: RuleId = 'frozen-node';
   return record(engine, {
     kind: 'membership',
+    code: 'removed',
     subject: node.subject,
     node: node.subject.name,
     cause,
@@ -288,14 +289,6 @@ function isAbout({ kind, name, cluster }: Subject, guest: string): boolean {
   return cluster === guest || (kind === 'guest_cluster' && name === guest);
 }
 
-/** Returns a storage that the whole guest cluster needs and that none of its members can use. */
-function lostStorageOf(host: Engine, guest: GuestCluster, engine: Engine): Storage | undefined {
-  if (!hasDiskFaults(engine) && engine.faults.paths.size === 0) return undefined;
-  return wholeStoragesOf(host.cluster, guest).find(
-    (storage) => !engine.nodeList.some((node) => canUse(engine, node, engine.structure.disks.ofProvider(storage))),
-  );
-}
-
 /** Reports whether a guest cluster is available, if that has changed. */
 export function reportAvailability(host: Engine, { guest, subject, members, engine }: GuestRun): void {
   const { state, log } = host.recorder;
@@ -312,7 +305,7 @@ export function reportAvailability(host: Engine, { guest, subject, members, engi
   const isOfMember = ({ kind, name, cluster }: Subject): boolean =>
     cluster === undefined && kind === 'group' && groups.includes(name);
   const why = storage
-    ? `it cannot use its storage ${storage.name}`
+    ? `it cannot use its ${describeDisk(storage)}`
     : `${missing.join(', ')} ${missing.length === 1 ? 'is' : 'are'} not ${isOnline ? 'within reach of clients' : 'online'}`;
   const isCause = (about: Subject): boolean =>
     isAbout(about, guest.name) || (isReachNew && isOfMember(about)) || (about.kind === 'storage' && to !== byGroups);
@@ -322,6 +315,7 @@ export function reportAvailability(host: Engine, { guest, subject, members, engi
       : `Guest cluster ${guest.name} is unavailable: ${why}`;
   record(host, {
     kind: 'workload',
+    code: 'state_changed',
     subject,
     ...(typeof from === 'string' ? { from } : {}),
     to,

@@ -193,6 +193,7 @@ export function followHostNetworks(host: Engine, guest: GuestRun): void {
   const haveNetworks = ({ left, right }: Partition): boolean => ![...left, ...right].some((key) => alone.has(key));
   const event = record(guest.engine, {
     kind: 'network',
+    code: 'networks_changed',
     subject: subjectOf('cluster', guest.guest.name),
     cause: lastMoveAfter(host, guest, host.networksChanged),
     text: describeNetworkChange(guest, lost, splits.filter(haveNetworks), wereParted),
@@ -358,6 +359,7 @@ export function followHostPaths(host: Engine, guest: GuestRun): void {
   for (const path of lost) paths.add(path);
   const event = record(engine, {
     kind: 'storage',
+    code: 'paths_changed',
     subject: subjectOf('cluster', guest.guest.name),
     cause: causeOf(host, guest, changed),
     text: changed.map(describePath).join('; '),

@@ -74,7 +74,14 @@ function recordHostEvent(
   text: string,
 ): number {
   const { subject } = run;
-  run.lastEvent = record(engine, { kind: 'membership', subject, node: machine.subject.name, cause, text });
+  run.lastEvent = record(engine, {
+    kind: 'membership',
+    code: 'converging',
+    subject,
+    node: machine.subject.name,
+    cause,
+    text,
+  });
   return run.lastEvent;
 }
 
@@ -100,6 +107,7 @@ function finishConvergence(engine: Engine, run: NlbRun, cause: number): void {
   const on = names.length === 0 ? 'no member is available' : `requests are distributed to ${names.join(', ')}`;
   run.lastEvent = record(engine, {
     kind: 'membership',
+    code: 'converged',
     subject: run.subject,
     cause,
     text: `NLB cluster ${run.nlb.name} has converged: ${on}`,
@@ -215,6 +223,7 @@ function reportAvailability(engine: Engine, run: NlbRun): void {
       : `is unavailable (${formatState(String(to))})`;
   record(engine, {
     kind: 'workload',
+    code: 'state_changed',
     subject,
     ...(from === to ? {} : { from: String(from), to: String(to) }),
     cause: Math.max(...hosts.map(({ machine }) => lastEventOf(engine, machine)), run.lastEvent),

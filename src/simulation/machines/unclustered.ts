@@ -2,10 +2,12 @@
 import { machineMb } from '../../model/memory';
 import { hasDevices } from '../../model/ties';
 import { networksBySwitch } from '../../model/virtual-switches';
+import type { EventCode } from '../../run/event-codes';
 import { describeMissingNetwork, mayLackClients, missingClientNetwork } from '../questions/networks';
 import { freeMb, isUp, uncommittedMb } from '../questions/nodes';
 import { deviceObstacle, memoryObstacle, processorsObstacle } from '../questions/obstacles';
 import { lostLocalDisk } from '../questions/storage';
+import { reasonOfObstacle } from '../questions/waits';
 import { timings } from '../rules';
 import { record, recordRefusal, type Engine } from '../state/engine';
 import { cancel, schedule } from '../state/planning';
@@ -32,7 +34,7 @@ export function followLocalStorage(engine: Engine, local: LocalMachine, cause: n
   const lost = lostLocalDisk(engine, local);
   const reason = { cause, why: lost ?? 'its storage is available again' };
   setPaused(engine, run, host, lost !== undefined, reason, (paused, why) => {
-    turnOff(engine, local, paused, why);
+    turnOff(engine, local, paused, why, 'turned_off');
     local.lacksDisk = true;
   });
 }
@@ -65,6 +67,7 @@ function followLocalNetwork(engine: Engine, { run, host, active, starting }: Loc
   const { subject } = run;
   engine.clientAccessChanged = record(engine, {
     kind: 'workload',
+    code: network ? 'cut_off' : 'reachable',
     subject,
     node: host.subject.name,
     cause,
@@ -78,12 +81,20 @@ export function followLocalNetworks(engine: Engine, cause: number): void {
   for (const local of engine.localMachines) followLocalNetwork(engine, local, cause);
 }
 
+/** The event of a stop; `text` follows the name of the virtual machine. */
+interface Stop {
+  readonly code: EventCode;
+  readonly cause: number;
+  readonly text: string;
+}
+
 /** Stops what runs in the virtual machine. Returns the event. */
-function stopGuest(engine: Engine, { run, host }: LocalMachine, cause: number, text: string, how: MachineStop): number {
+function stopGuest(engine: Engine, { run, host }: LocalMachine, { code, cause, text }: Stop, how: MachineStop): number {
   run.paused = false;
   const from = engine.recorder.state.get('virtual_machine', run.subject.name, 'state');
   const id = record(engine, {
     kind: 'workload',
+    code,
     subject: run.subject,
     ...(typeof from === 'string' && from !== 'stopped' ? { from, to: 'stopped' } : {}),
     node: host.subject.name,
@@ -96,20 +107,27 @@ function stopGuest(engine: Engine, { run, host }: LocalMachine, cause: number, t
 }
 
 /** Turns the virtual machine off at once. */
-function turnOff(engine: Engine, local: LocalMachine, cause: number, text: string): void {
+function turnOff(
+  engine: Engine,
+  local: LocalMachine,
+  cause: number,
+  text: string,
+  code: EventCode = 'state_changed',
+): void {
   cancel(local.starting);
   local.starting = undefined;
   cancel(local.stopping);
   local.stopping = undefined;
   if (!local.active) return;
   local.active = false;
-  engine.retryWaitingAfter = stopGuest(engine, local, cause, text, 'dies');
+  engine.retryWaitingAfter = stopGuest(engine, local, { code, cause, text }, 'dies');
 }
 
 /** Shuts the virtual machine down, or saves its state. Until that is done it uses memory of its host. */
 function shutDownOrSave(engine: Engine, local: LocalMachine, cause: number, text: string, saves: boolean): void {
   const { run, host } = local;
-  const stopEvent = stopGuest(engine, local, cause, text, saves ? 'freezes' : 'shuts_down');
+  const code = saves ? 'saving' : 'state_changed';
+  const stopEvent = stopGuest(engine, local, { code, cause, text }, saves ? 'freezes' : 'shuts_down');
   local.stopping = schedule(engine, saves ? saveTime(run.machine) : timings.shutDown, { class: 'resource' }, () => {
     local.stopping = undefined;
     local.active = false;
@@ -117,6 +135,7 @@ function shutDownOrSave(engine: Engine, local: LocalMachine, cause: number, text
     if (!saves) run.condition = 'shut_down';
     const id = record(engine, {
       kind: 'workload',
+      code: 'memory_released',
       subject: run.subject,
       node: host.subject.name,
       cause: stopEvent,
@@ -149,16 +168,19 @@ export function stopLocalMachine(engine: Engine, local: LocalMachine, cause: num
  * Reports if the host lacks processors for the virtual machine, or devices or memory beside those that run there or will. Returns
  * whether it has enough.
  */
-function checkCapacity(engine: Engine, { run, host }: LocalMachine, cause: number | null): boolean {
+function checkCapacity(engine: Engine, local: LocalMachine, cause: number | null): boolean {
+  const { run, host } = local;
   const free = isUp(host) ? Math.min(freeMb(host), uncommittedMb(host)) : freeMb(host);
   const obstacle =
     processorsObstacle(run.machine, host) ??
     deviceObstacle(engine, run.machine, host, isUp(host) ? 'reserved' : 'used') ??
     memoryObstacle(host, machineMb(run.machine), Math.max(free, 0));
+  local.obstacle = obstacle && { why: reasonOfObstacle[obstacle.reason] };
   if (!obstacle) return true;
   const { reason, text, details } = obstacle;
   record(engine, {
     kind: 'workload',
+    code: 'cannot_start',
     subject: run.subject,
     node: host.subject.name,
     cause,
@@ -181,6 +203,7 @@ export function startLocalMachine(engine: Engine, local: LocalMachine, cause: nu
   if (local.lacksDisk || !checkCapacity(engine, local, cause)) return;
   local.active = true;
   const { run, saved } = local;
+  engine.changedSubjects.push(run.subject);
   local.saved = false;
   const time = saved ? saveTime(run.machine) : run.machine.values.online_time;
   local.starting = schedule(engine, time, { class: 'resource' }, () => {
@@ -188,6 +211,7 @@ export function startLocalMachine(engine: Engine, local: LocalMachine, cause: nu
     const sets = startedSettings(engine, run, saved);
     const id = record(engine, {
       kind: 'workload',
+      code: saved ? 'restored' : 'state_changed',
       subject: run.subject,
       from: 'stopped',
       to: String(sets[0]?.value ?? 'starting'),
@@ -223,7 +247,7 @@ function whyRefused({ active, starting, stopping, run }: LocalMachine, order: Lo
 /** Carries out an order for a virtual machine outside any group; nothing monitors it. */
 export function orderLocalMachine(engine: Engine, local: LocalMachine, order: LocalOrder, cause: number): void {
   if (order === 'start') {
-    local.wanted = true;
+    [local.wanted, local.stoppedBy] = [true, undefined];
     if (!local.host.powered) return;
     startLocalMachine(engine, local, cause);
     const lost = local.lacksDisk ? lostLocalDisk(engine, local) : undefined;
@@ -235,7 +259,7 @@ export function orderLocalMachine(engine: Engine, local: LocalMachine, order: Lo
     refuseOrder(engine, local, cause, why);
     return;
   }
-  local.wanted = false;
+  [local.wanted, local.stoppedBy] = [false, cause];
   // A virtual machine that is still starting, or paused without its storage, is turned off.
   const isOrderly = order !== 'crash' && !local.starting && !local.run.paused;
   const saves = order === 'save';

@@ -24,6 +24,14 @@ interface WorkloadNote {
   readonly details?: Readonly<Record<string, DetailValue>>;
 }
 
+/** The state of an application says why it is down. */
+const workloadReasons = { serving: undefined, cut_off: 'cut_off', starting: 'starting', stopped: 'machine' } as const;
+
+function recordWorkloadWait({ waits, now }: Engine, { subject }: WorkloadRun, to: WorkloadState, event?: number): void {
+  const why = to === 'failed' ? to : workloadReasons[to];
+  waits.add(subject, now, why && { why, event: why === 'failed' ? event : undefined });
+}
+
 /** Records a new state of an application; returns the event. */
 function setWorkloadState(
   engine: Engine,
@@ -35,9 +43,10 @@ function setWorkloadState(
   const { subjectNumber } = run;
   const before = recorder.wordAt(subjectNumber, propertyIndex.state);
   const after = recorder.wordOf(to);
-  const id = recorder.add(now, 'workload', subjectNumber, before, after, noWord, cause, text);
+  const id = recorder.add(now, 'workload', 'state_changed', subjectNumber, before, after, noWord, cause, text);
   if (details) recorder.addDetails(details, undefined);
   recorder.set(subjectNumber, propertyIndex.state, after);
+  recordWorkloadWait(engine, run, to, id);
   run.lastEvent = id;
   return id;
 }
@@ -63,7 +72,9 @@ export function setCutOff(engine: Engine, run: MachineRun, cutOff: boolean): rea
   if (cutOff) engine.cutOffMachines.add(run);
   else engine.cutOffMachines.delete(run);
   const after = runningState(engine, run);
-  return [run, ...run.workloads].filter((one) => hasState(engine, one, before)).map((one) => stateSetting(one, after));
+  const workloads = run.workloads.filter((one) => hasState(engine, one, before));
+  for (const one of workloads) recordWorkloadWait(engine, one, after);
+  return [...(hasState(engine, run, before) ? [run] : []), ...workloads].map((one) => stateSetting(one, after));
 }
 
 function hasState(engine: Engine, run: Pick<WorkloadRun, 'subjectNumber'>, state: WorkloadState): boolean {
@@ -186,11 +197,13 @@ export function machineStarts(engine: Engine, run: MachineRun, restored: boolean
     run.booting = undefined;
     const { recorder, now } = engine;
     const after = recorder.wordOf(runningState(engine, run));
+    const before = recorder.wordOf('starting');
     const id = recorder.add(
       now,
       'workload',
+      'state_changed',
       run.subjectNumber,
-      recorder.wordOf('starting'),
+      before,
       after,
       noWord,
       cause,
@@ -229,6 +242,7 @@ export function setPaused(
   const sets = pause ? stoppedSettings(run) : startedSettings(engine, run, true);
   const id = record(engine, {
     kind: 'workload',
+    code: pause ? 'paused' : 'resumed',
     subject: run.subject,
     ...(typeof from === 'string' ? { from } : {}),
     to: pause ? 'stopped' : startedState(engine, run, true),

@@ -17,7 +17,7 @@ import {
 import type { PropertyUpdate } from '../../run/recorder';
 import { propertyIndex } from '../../run/state';
 import type { Rejection } from '../../run/trace';
-import { isAntiAffinityEnforced, neededMb } from '../questions/groups';
+import { isAntiAffinityEnforced, neededMb, recentFailovers } from '../questions/groups';
 import { avoidedNodes } from '../questions/networks';
 import { availableMb, exclusionOf, nodesAfter, reservedMb, takesGroups, uncommittedMb } from '../questions/nodes';
 import { candidatesFor, canOwnAndAccess, reachingShares, restoresOn } from '../questions/obstacles';
@@ -150,9 +150,14 @@ function tieAmong(rejected: Decision['rejected']): TieRejection | undefined {
   return rejected.map(({ value }) => value).find((value): value is TieRejection => value in tieTexts);
 }
 
+/** Returns the TPM or device for which a placement has found no node, unless memory or anti-affinity has rejected one, too. */
+export function decisiveTie({ decision, lackingMemory, affinityConflict }: Placement): TieRejection | undefined {
+  return lackingMemory.length > 0 || affinityConflict ? undefined : tieAmong(decision.rejected);
+}
+
 /** Returns why a placement has found no other node, as the end of a sentence. */
-export function whyNoOtherNode({ decision, lackingMemory, affinityConflict }: Placement): string {
-  const tie = lackingMemory.length > 0 || affinityConflict ? undefined : tieAmong(decision.rejected);
+export function whyNoOtherNode(placement: Placement): string {
+  const tie = decisiveTie(placement);
   return tie ? tieTexts[tie] : 'no other node can run it';
 }
 
@@ -343,6 +348,7 @@ function recordOf(engine: Engine, group: GroupRun, decision: Decision): Placemen
     history: engine.placementHistory,
     number: addToHistory(engine),
     reserved: reservationsOf(group),
+    failovers: decision.trigger === 'resource failure' ? recentFailovers(engine, group) + 1 : 0,
     trigger: decision.trigger,
     chosen: decision.chosen,
     owners: decision.owners,
@@ -369,7 +375,17 @@ export function recordPlacement(
 ): number {
   const { recorder, now } = engine;
   const node = target?.word ?? noWord;
-  const id = recorder.add(now, 'placement', group.part.subjectNumber, noWord, noWord, node, event.cause, event.text);
+  const id = recorder.add(
+    now,
+    'placement',
+    target ? 'placed' : 'not_placed',
+    group.part.subjectNumber,
+    noWord,
+    noWord,
+    node,
+    event.cause,
+    event.text,
+  );
   if (recorder.log.isFull) recorder.addDetails(rule && ruleDetails[rule], recordOf(engine, group, decision));
   for (const { subject, property, value } of event.sets ?? [])
     recorder.set(recorder.subjectNumberOf(subject), propertyIndex[property], recorder.wordOf(value));

@@ -105,15 +105,14 @@ export function startsByItself({ cluster }: Engine, { part }: GroupRun): boolean
   return !cluster.profile.priorities || part.priority !== priorities.no_auto_start;
 }
 
-/**
- * Checks whether the group has reached its failover threshold, counting failovers within its period and since the
- * cluster formed.
- */
-export function hasReachedFailoverThreshold({ now, formedAt = 0 }: Engine, { part, failovers }: GroupRun): boolean {
-  const { failoverThreshold, failoverPeriod } = part;
-  if (failoverThreshold === 0) return true;
-  const oldest = failovers.at(-failoverThreshold);
-  return oldest !== undefined && oldest >= Math.max(now - failoverPeriod, formedAt);
+/** Counts the failovers of the group within its period and since the cluster formed. */
+export function recentFailovers({ now, formedAt = 0 }: Engine, { part, failovers }: GroupRun): number {
+  const since = Math.max(now - part.failoverPeriod, formedAt);
+  return failovers.length - 1 - failovers.findLastIndex((time) => time < since);
+}
+
+export function hasReachedFailoverThreshold(engine: Engine, group: GroupRun): boolean {
+  return recentFailovers(engine, group) >= group.part.failoverThreshold;
 }
 
 /**

@@ -2,13 +2,14 @@
  * Questions about starts and moves: what prevents a node from taking a group, a resource from coming online there, or
  * a virtual machine from moving there live.
  */
-import type { VirtualMachine } from '../../model/elements';
+import { isConfiguration, type VirtualMachine } from '../../model/elements';
 import { isOnShare } from '../../model/needs/storage';
 import { lacksProcessors, logicalProcessorsOf, processorDifference } from '../../model/processors';
 import { hasDevices, missingDevice } from '../../model/ties';
 import { countOf } from '../../util/text';
 import type { ForNode } from '../../run/placements';
 import type { DetailValue, Rejection } from '../../run/trace';
+import type { WaitReason } from '../../run/waits';
 import { ruleDetails } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
@@ -289,7 +290,7 @@ export function memoryObstacle(node: NodeRun, needed: number, free: number): Obs
 
 /** Returns what prevents an offline resource from coming online on the node; undefined if nothing does. */
 export function obstacleOf(engine: Engine, resource: ResourceRun, node: NodeRun): Obstacle | undefined {
-  if (resource.broken) return { reason: 'health', text: 'its health check fails until it is repaired' };
+  if (resource.brokenBy !== undefined) return { reason: 'health', text: 'its health check fails until it is repaired' };
   return (
     ownerObstacle(resource, node) ??
     diskObstacle(engine, resource, node) ??
@@ -306,16 +307,17 @@ export function obstacleOf(engine: Engine, resource: ResourceRun, node: NodeRun)
 /** Why a group cannot move live to a node; `resource` is the one that lacks a file there. */
 interface LiveObstacle {
   readonly text: string;
+  readonly why: WaitReason;
   readonly resource?: string;
 }
 
 /** Returns why a TPM or device keeps a group from moving live. Its virtual machine can have started during the migration. */
-function tieToSource(engine: Engine, group: GroupRun, to: NodeRun): string | undefined {
+function tieToSource(engine: Engine, group: GroupRun, to: NodeRun): LiveObstacle | undefined {
   const withDevices = machineWithDevices(group);
-  if (withDevices) return `${withDevices.name} has an assigned device`;
+  if (withDevices) return { why: 'tied_by_device', text: `${withDevices.name} has an assigned device` };
   const running = group.machines.filter(isActive).flatMap(({ part }) => part.machine ?? []);
   const tie = tieAwayFrom(engine, group, running, to);
-  return tie && tieTexts[tie];
+  return tie && { why: tie, text: tieTexts[tie] };
 }
 
 /**
@@ -330,22 +332,24 @@ export function obstacleBesidesMemory(
 ): LiveObstacle | undefined {
   const withoutDomain = lacksDomain(engine, from) ? from : lacksDomain(engine, to) && to;
   // A migration in progress has authenticated already.
-  if (withoutDomain && !group.live?.task) return { text: `${withoutDomain.subject.name} reaches no domain controller` };
+  if (withoutDomain && !group.live?.task)
+    return { why: 'no_domain', text: `${withoutDomain.subject.name} reaches no domain controller` };
   const tie = group.part.hasTies ? tieToSource(engine, group, to) : undefined;
-  if (tie !== undefined) return { text: tie };
+  if (tie) return tie;
   for (const { part } of group.machines) {
     const difference = unsuitableProcessors(part, from, to);
     if (difference !== undefined)
-      return { text: `its processors are ${difference} than those in ${from.subject.name}` };
+      return { why: 'other_processors', text: `its processors are ${difference} than those in ${from.subject.name}` };
   }
   for (const { state, part } of group.resources) {
     if (state !== 'online') continue;
     const tooFew = processorsObstacle(part.machine, to);
-    if (tooFew) return { text: tooFew.text };
+    if (tooFew) return { why: 'too_few_processors', text: tooFew.text };
     if (part.disk && !hasPathToDisk(engine, to, part.disk))
-      return { text: `${to.subject.name} has no path to disk ${part.subject.name}` };
+      return { why: 'no_path', text: `${to.subject.name} has no path to disk ${part.subject.name}` };
     const file = missingFile(engine, part, to);
-    if (file !== undefined) return { text: file, resource: part.subject.name };
+    if (file !== undefined)
+      return { why: isConfiguration(part.resource) ? 'dependency' : 'disk', text: file, resource: part.subject.name };
   }
   return undefined;
 }
@@ -354,6 +358,6 @@ export function obstacleBesidesMemory(
 export function liveObstacle(engine: Engine, group: GroupRun, from: NodeRun, to: NodeRun): LiveObstacle | undefined {
   const needed = usedMb(group);
   const free = freeMb(to);
-  if (needed > free) return { text: `it has ${free} MB of free memory, but ${needed} MB are needed` };
+  if (needed > free) return { why: 'memory', text: `it has ${free} MB of free memory, but ${needed} MB are needed` };
   return obstacleBesidesMemory(engine, group, from, to);
 }

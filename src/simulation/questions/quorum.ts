@@ -1,5 +1,12 @@
 /** Questions about quorum: how nodes divide into sides, which votes a side has, and whether that is a majority. */
-import { countVotes, majorityOf, quorumSetup, type QuorumSetup, type Votes } from '../../model/quorum';
+import {
+  countVotes,
+  majorityOf,
+  quorumSetup,
+  selectedToLoseVote,
+  type QuorumSetup,
+  type Votes,
+} from '../../model/quorum';
 import { siteOf } from '../../model/sites';
 import type { PropertyUpdate } from '../../run/recorder';
 import { propertyIndex } from '../../run/state';
@@ -140,7 +147,7 @@ export function reachesWitness(engine: Engine, nodes: readonly NodeRun[]): boole
  * configuration: with another one, a node that has missed a change of the votes cannot form the cluster (*Event ID
  * 1561, Cluster Service Startup*).
  */
-export function canAccessWitness(engine: Engine, nodes: readonly NodeRun[]): boolean {
+export function canAccessWitness(engine: Engine, nodes: readonly NodeRun[], needsDomain = true): boolean {
   const { witness, disk, dynamic } = quorumSetup(engine.cluster);
   if (witness === undefined || engine.faults.witness) return false;
   // I/O that is held for a failed link wins no vote.
@@ -157,7 +164,7 @@ export function canAccessWitness(engine: Engine, nodes: readonly NodeRun[]): boo
     if (server) return reachesServer(engine, node, server);
     return node === host || (reachesOutside(engine, node) && (!host || inContact(engine, node, host)));
   };
-  return nodes.some((node) => node.powered && reaches(node) && !lacksDomainForWitness(engine, node));
+  return nodes.some((node) => node.powered && reaches(node) && !(needsDomain && lacksDomainForWitness(engine, node)));
 }
 
 /**
@@ -196,6 +203,13 @@ export function tallyOf(engine: Engine, nodes: readonly NodeRun[], withWitness =
 /** Returns the nodes whose votes are present: the members, including failed ones that are not removed yet. */
 export function voters(engine: Engine): readonly NodeRun[] {
   return engine.nodeList.filter(({ member }) => member);
+}
+
+/** Returns the member from which dynamic quorum has taken the vote by chance. */
+export function nodeWithoutVote(engine: Engine, members: readonly NodeRun[]): NodeRun | undefined {
+  if (!quorumSetup(engine.cluster).dynamic) return undefined;
+  const voteless = members.find((one) => one.node.values.node_weight !== 0 && nodeVotes(engine, [one]) === 0);
+  return voteless?.node.key === selectedToLoseVote(engine.cluster) ? undefined : voteless;
 }
 
 /** A new count: the vote of each node and the witness, and their sums. */

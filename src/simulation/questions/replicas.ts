@@ -43,6 +43,13 @@ export function riskOfFailover(
   return next.state === 'outdated' ? 'outdated' : 'asynchronous';
 }
 
+/** Returns why the destination of a disk does not take over by itself; undefined if it does. */
+export function whyNotAutomatic({ destination: { name, state, settings } }: ReplicatedDiskRun): string | undefined {
+  if (state === 'outdated') return `the replica on ${name} is outdated`;
+  if (settings.isAutomatic) return undefined;
+  return `the replica on ${name} ${settings.isSynchronous ? 'only fails over manually' : 'is asynchronous'}`;
+}
+
 /** Returns why the cluster does not reverse a disk of the group for a node that only has a path to its replica. */
 function whyNotReversed(engine: Engine, { part }: GroupRun, node: NodeRun): string | undefined {
   for (const disk of part.disks) {

@@ -199,21 +199,25 @@ function isOnlineOn(engine: Engine, node: NodeRun, { key, isCsv }: DiskPart): bo
   return owner === node && resources[part.position]?.state === 'online';
 }
 
-/**
- * Returns which disk of a virtual machine outside any group is unavailable to its host, as the end of a sentence;
- * undefined if there is none.
- */
-export function lostLocalDisk(engine: Engine, { run, host }: LocalMachine): string | undefined {
-  for (const provider of providersOf(engine.cluster, run.machine)) {
-    const disk = engine.structure.disks.ofProvider(provider);
-    const { name } = provider;
-    // A host whose cluster service is down loses the CSV, too: the next test gives that reason.
-    if (!(disk.isCsv ? isAccessible(engine, disk) || !isUp(host) : canUse(engine, host, disk)))
-      return `${provider.kind === 'disk' ? 'its ' : ''}${describeDisk(disk)} is unavailable`;
-    if (!disk.isShare && !isOnlineOn(engine, host, disk))
-      return `its disk ${name} is not online on ${host.subject.name}`;
-  }
-  return undefined;
+/** A host whose cluster service is down loses a Cluster Shared Volume too, but the volume itself is available. */
+function isUnavailableTo(engine: Engine, host: NodeRun, disk: DiskPart): boolean {
+  return !(disk.isCsv ? isAccessible(engine, disk) || !isUp(host) : canUse(engine, host, disk));
+}
+
+/** Returns a disk of a virtual machine outside any group that its host cannot use. */
+export function lostDiskOfLocal(engine: Engine, { run, host }: LocalMachine): DiskPart | undefined {
+  return providersOf(engine.cluster, run.machine)
+    .map((provider) => engine.structure.disks.ofProvider(provider))
+    .find((disk) => isUnavailableTo(engine, host, disk) || (!disk.isShare && !isOnlineOn(engine, host, disk)));
+}
+
+/** Says which disk that is, as the end of a sentence; undefined if there is none. */
+export function lostLocalDisk(engine: Engine, local: LocalMachine): string | undefined {
+  const disk = lostDiskOfLocal(engine, local);
+  if (!disk) return undefined;
+  return isUnavailableTo(engine, local.host, disk)
+    ? `${disk.provider?.kind === 'disk' ? 'its ' : ''}${describeDisk(disk)} is unavailable`
+    : `its disk ${nameOf(disk)} is not online on ${local.host.subject.name}`;
 }
 
 type Test = (resource: ResourceRun) => boolean;
@@ -289,6 +293,11 @@ function missingAt(engine: Engine, place: FilePlace, part: ResourcePart, node: N
   return engine.structure.diskResource(disk.key)?.group === part.group
     ? `disk ${nameOf(disk)}${where}${where && ','} is not online`
     : `${name} does not have disk ${nameOf(disk)}${where}`;
+}
+
+/** Returns the first file or pass-through disk of a resource that the node cannot use. */
+export function missingPlace(engine: Engine, part: ResourcePart, node: NodeRun): FilePlace | undefined {
+  return part.files(engine.cluster).find((place) => missingAt(engine, place, part, node) !== undefined);
 }
 
 /** Returns why a virtual machine cannot access its configuration, if it does not depend on it. */

@@ -2,6 +2,7 @@
 import { formatDuration } from '../../model/duration';
 import { effectiveOfflineAction } from '../../model/ties';
 import { noValue, noWord } from '../../run/current-state';
+import type { EventCode } from '../../run/event-codes';
 import type { Wording } from '../../run/event-log';
 import { propertyIndex } from '../../run/state';
 import type { DetailValue, ResourceState, WorkloadState } from '../../run/trace';
@@ -35,6 +36,7 @@ import type { GroupRun, MachineRun, ResourceRun } from '../state/records';
 /** A new state of a resource, and the reason. */
 interface Transition {
   readonly to: ResourceState;
+  readonly code?: EventCode | undefined;
   readonly cause: number | null;
   readonly text: string | Wording;
   readonly details?: Details | undefined;
@@ -55,7 +57,7 @@ function setDiskState(engine: Engine, resource: ResourceRun, to: number): void {
 function setState(
   engine: Engine,
   resource: ResourceRun,
-  { to, cause, text, details }: Transition,
+  { to, code, cause, text, details }: Transition,
   machine?: MachineRun,
   machineState?: WorkloadState,
 ): number {
@@ -72,16 +74,8 @@ function setState(
   const { subjectNumber } = resource.part;
   const node = group.owner?.word ?? noWord;
   const after = recorder.wordOf(to);
-  const id = recorder.add(
-    now,
-    'resource',
-    subjectNumber,
-    recorder.wordAt(subjectNumber, propertyIndex.state),
-    after,
-    node,
-    cause,
-    text,
-  );
+  const before = recorder.wordAt(subjectNumber, propertyIndex.state);
+  const id = recorder.add(now, 'resource', code ?? 'state_changed', subjectNumber, before, after, node, cause, text);
   if (details) recorder.addDetails(details, undefined);
   recorder.set(subjectNumber, propertyIndex.state, after);
   recorder.set(subjectNumber, propertyIndex.on, isActive(resource) && node !== noWord ? node : noValue);
@@ -229,7 +223,8 @@ export function startOnline(engine: Engine, resource: ResourceRun, reason?: numb
   resource.lacksMemory = obstacle?.reason === 'memory';
   const rule = startRule(engine, resource);
   const text = startText(resource);
-  const id = setState(engine, resource, { to: 'online_pending', cause, text, details: rule && ruleDetails[rule] });
+  const [code, details] = [resource.saved ? ('restoring' as const) : undefined, rule && ruleDetails[rule]];
+  const id = setState(engine, resource, { to: 'online_pending', code, cause, text, details });
   if (obstacle) {
     const { saved } = resource;
     failResource(engine, resource, id, obstacle.text, { reason: obstacle.reason, ...obstacle.details });
@@ -292,7 +287,12 @@ export function startOffline(engine: Engine, resource: ResourceRun, options: Sto
   const text = options.text ?? stopText(resource);
   const staysSaved = isBeingRestored(resource);
   const saves = options.saves ?? (staysSaved || action === 'save');
-  const transition: Transition = { to: 'offline_pending', cause, text };
+  const transition: Transition = {
+    to: 'offline_pending',
+    code: saves && !staysSaved ? 'saving' : undefined,
+    cause,
+    text,
+  };
   // Nothing runs yet in a virtual machine that is being restored: it resumes later from its saved state.
   const id = staysSaved
     ? setState(engine, resource, transition)
@@ -347,7 +347,9 @@ export function terminate(engine: Engine, resource: ResourceRun, cause: number, 
  * Turns off a virtual machine that was paused without its storage for too long: it starts again when that is available.
  */
 export function turnOffWithoutStorage(engine: Engine, resource: ResourceRun, cause: number, why: string): void {
-  terminate(engine, resource, cause, `${resource.subject.name} ${why}`);
+  resource.saved = false;
+  const text = `${resource.subject.name} ${why}`;
+  setStateAndStopGuest(engine, resource, { to: 'offline', code: 'turned_off', cause, text });
   resource.awaitsStorage = true;
   stopDependents(engine, resource, 'is turned off');
 }

@@ -91,7 +91,14 @@ function keysOf(nodes: readonly NodeRun[]): readonly string[] {
 
 function recordPaths(engine: Engine, { name }: Storage, cause: number, text: string, rule: RuleId = 'held-io'): number {
   const details = ruleDetails[rule];
-  return record(engine, { kind: 'storage', subject: subjectOf('storage', name), cause, text, details });
+  return record(engine, {
+    kind: 'storage',
+    code: 'paths_changed',
+    subject: subjectOf('storage', name),
+    cause,
+    text,
+    details,
+  });
 }
 
 /** Lets nodes hold their I/O; those with the same timeout are reported together. */

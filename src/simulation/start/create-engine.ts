@@ -147,6 +147,7 @@ function groupRun(part: GroupPart, start: GroupStart, owner: NodeRun | undefined
     returnsToFailed: false,
     failedOnAsOf: 0,
     lastStay: undefined,
+    unplaced: undefined,
     unmonitored: undefined,
     startOrderTimeout: undefined,
   };
@@ -181,7 +182,8 @@ function resourceRun(part: ResourcePart, group: GroupRun, state: ResourceState):
     wasOnline: false,
     seriesFailedOn: noNodes,
     failedSeries: 0,
-    broken: false,
+    brokenBy: undefined,
+    stoppedBy: undefined,
     // The first test only saves reading the virtual machine.
     saved: !part.startsOnline && part.machine?.values.state === 'saved' && !hasDevices(part.machine),
     savedOn: group.owner,
@@ -264,6 +266,8 @@ function localMachines(
         active: wanted && host.powered && !lacksProcessors(host.node, machine) && hasCapacity(host, machine),
         saved,
         lacksDisk: false,
+        stoppedBy: undefined,
+        obstacle: undefined,
         starting: undefined,
         stopping: undefined,
       },

@@ -51,7 +51,7 @@ export interface Start extends Omit<InitialContents, 'serves'> {
   /** Positions of the nodes that have power and are not members. */
   readonly waiting: ReadonlySet<number>;
   /** Why these nodes are not members, and which pools have no quorum: events at 0 ms. */
-  readonly initialEvents: readonly Pick<EventDraft, 'kind' | 'subject' | 'text'>[];
+  readonly initialEvents: readonly Pick<EventDraft, 'kind' | 'code' | 'subject' | 'text'>[];
   /** Groups whose owner is not up, in the order of the file. */
   readonly stranded: readonly GroupPart[];
   /** Keys of the virtual machines outside any group that run. */

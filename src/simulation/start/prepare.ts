@@ -99,7 +99,7 @@ function membershipEvents(engine: Engine, { tally }: StartVotes, waiting: Start[
   const { cluster, nodeList } = engine;
   if (!engine.running) {
     const text = `The cluster is not running: ${tally.present} of ${tally.votes} votes are present, but ${countWithVerb(tally.needed)} needed`;
-    return [{ kind: 'quorum', subject: subjectOf('cluster', cluster.name), text }];
+    return [{ kind: 'quorum', code: 'votes_counted', subject: subjectOf('cluster', cluster.name), text }];
   }
   const disk = quorumSetup(cluster).witness ?? '';
   return nodeList
@@ -107,6 +107,7 @@ function membershipEvents(engine: Engine, { tally }: StartVotes, waiting: Start[
     .map(({ subject }) => {
       return {
         kind: 'node',
+        code: 'no_quorum',
         subject,
         text: `${subject.name} is not a cluster member: it cannot access disk witness ${disk}, which has the only vote`,
       };

@@ -6,6 +6,7 @@ import type { Cluster } from '../../model/cluster';
 import type { VirtualMachine } from '../../model/elements';
 import { CurrentState } from '../../run/current-state';
 import { recordGuest, type EventDraft, type OnEvent, type PropertyUpdate } from '../../run/recorder';
+import { gapsAtStart } from '../../run/outages';
 import { propertyIndex, type ClusterState } from '../../run/state';
 import { subjectOf, type Subject } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
@@ -24,6 +25,7 @@ import type { Engine, GuestRun } from '../state/engine';
 import { schedule, type TaskQueue } from '../state/planning';
 import type { GroupRun } from '../state/records';
 import { structureOf } from '../structure/structure';
+import { recordWaitsAtStart } from '../waits';
 import { buildEngine, createShared, type SharedByClusters } from './create-engine';
 import type { InitialContents, Start, StartProblem } from './initial-state';
 import { computeDesignStart, type DesignStart, type GuestStart } from './prepare';
@@ -54,7 +56,14 @@ function applyStart(engine: Engine, start: Start): void {
 
 function problemEvent(group: GroupRun, { failed, text }: StartProblem): EventDraft {
   const { subject, state: from } = group;
-  const draft = { kind: 'group', subject, node: group.owner?.subject.name, cause: null, text } as const;
+  const draft = {
+    kind: 'group',
+    code: 'cannot_start',
+    subject,
+    node: group.owner?.subject.name,
+    cause: null,
+    text,
+  } as const;
   if (failed.length === 0) return { ...draft, sets: waitingSettings(group) };
   const settings = group.resources
     .filter(({ part }) => failed.includes(part.position))
@@ -273,7 +282,9 @@ function* prepareOnce(cluster: Cluster): Generator<undefined, Prepared> {
  * NLB clusters in its virtual machines. What all runs of a design share is computed once.
  */
 export function* startInSlices(cluster: Cluster): Generator<undefined, StartedRun> {
-  return createRun(yield* prepareOnce(cluster), cluster);
+  const started = createRun(yield* prepareOnce(cluster), cluster);
+  recordWaitsAtStart(started.engine, gapsAtStart(cluster, started.initial));
+  return started;
 }
 
 /** Starts a run at once. */

@@ -9,7 +9,8 @@ import type { Cluster } from '../../model/cluster';
 import type { GuestCluster, NlbCluster } from '../../model/elements';
 import { PlacementHistory } from '../../run/placements';
 import type { EventDraft, Recorder } from '../../run/recorder';
-import type { EventKind, Subject } from '../../run/trace';
+import type { Choice, EventKind, Subject } from '../../run/trace';
+import { WaitLog, type Reason } from '../../run/waits';
 import type { GroupPart } from '../structure/groups';
 import type { DiskPart, MachinePart, Structure, WorkloadPart } from '../structure/structure';
 import { AffectedGroups, createNestedClusters, type NestedClusters, type OnDemand } from './collections';
@@ -67,6 +68,15 @@ export class Engine {
   poolsChanged: number | undefined = undefined;
   /** Event that may have moved disks of virtual machines outside any group; 0 at the start. For `followLocalDisks`. */
   localDisksMoved: number | undefined = undefined;
+  /** The subjects of the events that were added with `record`. For `recordWaits`. */
+  readonly changedSubjects: Subject[] = [];
+
+  // Why services are down (waits.ts).
+  readonly waits = new WaitLog();
+  readonly groupsDown = new Set<GroupRun>();
+  /** Why the cluster does not run, and the event in which it last stopped. */
+  stopReason: Reason = { why: 'quorum' };
+  stoppedIn: number | undefined = undefined;
 
   // Membership and quorum.
   /** The cluster has quorum, or was forced to start. */
@@ -204,7 +214,15 @@ type WorkList = { readonly size: number } | unknown[];
 
 /** Adds an event at the current time; returns its id. `draft.sets` (settings) are the changes that users see. */
 export function record(engine: Engine, draft: EventDraft): number {
+  engine.changedSubjects.push(draft.subject);
   return engine.recorder.record(engine.now, draft);
+}
+
+/** Notes that the run depends on a choice that Windows could make either way. */
+export function noteChoice({ recorder }: Engine, rule: Choice['rule'], node: NodeRun | undefined): void {
+  const { choices } = recorder.log;
+  if (node && !choices.some((one) => one.rule === rule && one.node === node.subject.name))
+    choices.push({ rule, node: node.subject.name });
 }
 
 /** Records an action that has no effect, and the reason. */
@@ -212,7 +230,7 @@ export function recordRefusal(
   engine: Engine,
   draft: Pick<EventDraft, 'kind' | 'subject' | 'node' | 'cause' | 'text'>,
 ): void {
-  record(engine, { ...draft, details: { refused: true } });
+  record(engine, { ...draft, code: 'refused', details: { refused: true } });
 }
 
 /** Records that a subject has a new state. Returns the event, or `cause` if it has that state already. */
@@ -228,6 +246,7 @@ export function recordState(
   if (from === to) return cause;
   return record(engine, {
     kind,
+    code: 'state_changed',
     subject,
     ...(typeof from === 'string' ? { from } : {}),
     to,

@@ -68,6 +68,8 @@ export interface ReplicatedDiskRun extends ReplicaSet {
 export interface RoleAccess {
   /** The recorded value of its property `reachable`. */
   reachable: boolean | null;
+  /** Why they cannot, as it was reported. */
+  problem: 'cut_off' | 'no_domain' | 'disk' | undefined;
   /** Its network name came online without a domain controller, and none has been available since. */
   isNameUnregistered: boolean;
   /** A scale-out file server has clients that are served, or that still wait for an answer. */

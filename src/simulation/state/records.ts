@@ -7,6 +7,7 @@
  */
 import type { ClusterNode, Network, VirtualMachine, Workload } from '../../model/elements';
 import type { GroupState, Rejection, ResourceState, Subject } from '../../run/trace';
+import type { Reason } from '../../run/waits';
 import type { GroupPart, ResourcePart } from '../structure/groups';
 import type { GroupList, OwnedGroups, WaitingStarts } from './collections';
 import type { Task } from './planning';
@@ -151,6 +152,8 @@ export interface GroupRun {
   stranded: boolean;
   /** It waits until a node can take it. It can be stranded, too. */
   queued: boolean;
+  /** Why the last search found no node for it. */
+  unplaced: Reason | undefined;
   /** It is queued because of its anti-affinity class (*Cluster affinity*). */
   hasAffinityConflict: boolean;
   /** It goes offline with its owner, which is being stopped, because no other node can take it. */
@@ -200,9 +203,12 @@ export interface GroupRun {
   hasLeftFirstOwner: boolean;
 }
 
+export type StayReason = Rejection | 'no_replica' | 'forced_quorum' | 'no_node';
+
 /** An event that said why a group stays on its node. */
 interface Stay {
-  readonly text: string;
+  readonly owner: NodeRun | undefined;
+  readonly why: StayReason;
   readonly event: number;
   readonly stranded: boolean;
   readonly time_ms: number;
@@ -283,6 +289,8 @@ export interface ResourceRun {
   state: ResourceState;
   /** Whether it should be online, by the last order of an administrator. */
   wanted: boolean;
+  /** That order, if it was to stop. */
+  stoppedBy: number | undefined;
   /**
    * Why a failed resource is not started now. `restarts`: it waits for its restart or the failover of its group;
    * `given_up`: it waits for the end of its retry period, or stays failed.
@@ -308,8 +316,8 @@ export interface ResourceRun {
   seriesFailedOn: readonly NodeRun[];
   /** How many series of attempts have failed on any node since then. */
   failedSeries: number;
-  /** It cannot come online until it is repaired. */
-  broken: boolean;
+  /** The event since which it cannot come online until it is repaired. */
+  brokenBy: number | undefined;
   /** A virtual machine with a saved state: it is restored, not booted. */
   saved: boolean;
   /** The node on which its state was saved: only processors of the same manufacturer can restore it. */
@@ -372,6 +380,10 @@ export interface LocalMachine {
   readonly host: NodeRun;
   /** It should run, by the last order. */
   wanted: boolean;
+  /** That order, if it was to stop or crash. */
+  stoppedBy: number | undefined;
+  /** What its host lacked when it last tried to start. */
+  obstacle: Reason | undefined;
   /** It starts, runs or stops, and uses memory of its host. */
   active: boolean;
   /** Its state was saved: it is restored, not booted. */

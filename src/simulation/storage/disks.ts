@@ -143,7 +143,7 @@ export function recordDiskOwner(
   cause: number,
   rule?: RuleId,
 ): void {
-  recorder.add(now, 'disk', disk, noWord, noWord, word, cause, ownsDisk);
+  recorder.add(now, 'disk', 'owner_changed', disk, noWord, noWord, word, cause, ownsDisk);
   if (rule) recorder.addDetails(ruleDetails[rule], undefined);
   recorder.set(disk, propertyIndex.owner, word);
 }

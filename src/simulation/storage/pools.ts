@@ -2,7 +2,8 @@
 import { formatDuration } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
 import { neededInPool, racksOfVolume, volumeSurvives, type Pool } from '../../model/pools';
-import { subjectOf, type Subject } from '../../run/trace';
+import type { EventDraft } from '../../run/recorder';
+import { subjectOf } from '../../run/trace';
 import { countWithVerb, formatList } from '../../util/text';
 import { isUp, membersUp } from '../questions/nodes';
 import { reachesWitness } from '../questions/quorum';
@@ -39,7 +40,7 @@ interface StartLoss {
   readonly pool?: string;
   /** Keys of the volumes without all their data. */
   readonly volumes: readonly string[];
-  readonly event: { readonly kind: 'storage'; readonly subject: Subject; readonly text: string };
+  readonly event: Pick<EventDraft, 'kind' | 'code' | 'subject' | 'text'>;
 }
 
 /** Returns what the pools lack at the start of a run. */
@@ -50,12 +51,14 @@ export function poolLossesAtStart(engine: Engine): readonly StartLoss[] {
     const tally = poolTally(engine, pool);
     if (tally.present < tally.needed) {
       const text = `Pool ${name} has no quorum: ${describeTally(pool, tally)}`;
-      return [{ pool: key, volumes: [], event: { kind: 'storage', subject, text } }];
+      return [{ pool: key, volumes: [], event: { kind: 'storage', code: 'votes_counted', subject, text } }];
     }
     const lost = pool.volumes.filter((volume) => !hasAllData(engine, pool, volume));
     if (lost.length === 0) return [];
     const text = lossText(engine, pool, lost);
-    return [{ volumes: lost.map(({ disk }) => disk.key), event: { kind: 'storage', subject, text } }];
+    return [
+      { volumes: lost.map(({ disk }) => disk.key), event: { kind: 'storage', code: 'volumes_changed', subject, text } },
+    ];
   });
 }
 
@@ -84,6 +87,7 @@ function reviewQuorum(engine: Engine, pool: Pool, cause: number): number | undef
   const subject = subjectOf('storage', name);
   return record(engine, {
     kind: 'storage',
+    code: 'votes_counted',
     subject,
     ...(from === to ? {} : { from, to }),
     cause,
@@ -155,7 +159,7 @@ function reviewVolumes(engine: Engine, pool: Pool, cause: number): number | unde
   const isByRacks =
     lost.some(({ resiliency }) => racksOfVolume(resiliency, pool)) && outdatedServers(engine, pool, lost).length === 0;
   const details = ruleDetails[isByRacks ? 'pool-racks' : 'repair-first'];
-  return record(engine, { kind: 'storage', subject, cause, text, details });
+  return record(engine, { kind: 'storage', code: 'volumes_changed', subject, cause, text, details });
 }
 
 /**
@@ -177,13 +181,14 @@ function repair(engine: Engine, pool: Pool, server: ClusterNode, copies: readonl
   const time = Math.max(...copies.map((copy) => engine.outdatedCopies.get(copy) ?? 0));
   const verb = time < storage.values.repair_time ? 'continues to repair' : 'repairs';
   const text = `Pool ${storage.name} ${verb} the data on ${server.name}, which takes ${formatDuration(time)}`;
-  const startEvent = record(engine, { kind: 'storage', subject, node: server.name, cause, text });
+  const startEvent = record(engine, { kind: 'storage', code: 'repairing', subject, node: server.name, cause, text });
   const end = (): void => {
     engine.poolRepairs.delete(key);
     for (const copy of copies) engine.outdatedCopies.delete(copy);
     const done = `The data on ${server.name} in pool ${storage.name} is up to date${exceptionText(engine, pool, server)}`;
     engine.poolsChanged = record(engine, {
       kind: 'storage',
+      code: 'repaired',
       subject,
       node: server.name,
       cause: startEvent,

@@ -7,7 +7,7 @@ import { formatDuration } from '../../model/duration';
 import { lackSiteLink } from '../questions/links';
 import { inContact } from '../questions/networks';
 import { hasPendingMembershipChange, isUp } from '../questions/nodes';
-import { isCopyWorking, nodesOfCopy, reachesCopy } from '../questions/replicas';
+import { isCopyWorking, nodesOfCopy, reachesCopy, whyNotAutomatic } from '../questions/replicas';
 import { ruleDetails, timings } from '../rules';
 import { record, recordRefusal, type Engine } from '../state/engine';
 import { mayLackData, type ReplicatedDiskRun } from '../state/infrastructure';
@@ -29,7 +29,14 @@ export function updateSources(engine: Engine): boolean {
 }
 
 function recordDisk(engine: Engine, { subject }: ReplicatedDiskRun, cause: number, text: string): number {
-  return record(engine, { kind: 'storage', subject, cause, text, details: ruleDetails['replica-takeover'] });
+  return record(engine, {
+    kind: 'storage',
+    code: 'takeover_canceled',
+    subject,
+    cause,
+    text,
+    details: ruleDetails['replica-takeover'],
+  });
 }
 
 /** Lets the destination become the source after the time that a reversal takes. */
@@ -55,13 +62,6 @@ function whyUnavailable(engine: Engine, set: ReplicatedDiskRun): string | undefi
   if (engine.faults.disks.has(set.disk.key)) return 'the disk itself has failed';
   const { destination } = set;
   return nodesOfCopy(engine, set, destination).length > 0 ? undefined : `no running node can use ${destination.name}`;
-}
-
-/** Returns why the destination does not take over by itself; undefined if it does. */
-function whyNotAutomatic({ destination: { name, state, settings } }: ReplicatedDiskRun): string | undefined {
-  if (state === 'outdated') return `the replica on ${name} is outdated`;
-  if (settings.isAutomatic) return undefined;
-  return `the replica on ${name} ${settings.isSynchronous ? 'only fails over manually' : 'is asynchronous'}`;
 }
 
 /** Checks whether the group of the disk has moved to a node of the destination, which reverses the direction. */
@@ -92,12 +92,17 @@ function reviewTakeover(engine: Engine, set: ReplicatedDiskRun, cause: number): 
     const mayLoseData = mayLackData(source, set.destination);
     const text = `${takeoverText(set)}: ${why}${mayLoseData ? ', and data may be lost' : ''}`;
     const details = { ...(mayLoseData && { may_lose_data: true }), ...ruleDetails['replica-takeover'] };
-    beginTakeover(engine, set, record(engine, { kind: 'storage', subject, cause, text, details }), false);
+    beginTakeover(
+      engine,
+      set,
+      record(engine, { kind: 'storage', code: 'takeover', subject, cause, text, details }),
+      false,
+    );
   } else if (isLost && !set.isWaitReported) {
     set.isWaitReported = true;
     const text = `Disk ${subject.name} waits for ${source.name} or a forced failover: ${whyNotAutomatic(set) ?? ''}`;
     const details = { waits_for_failover: true, ...ruleDetails['replica-takeover'] };
-    record(engine, { kind: 'storage', subject, cause, text, details });
+    record(engine, { kind: 'storage', code: 'waits_for_failover', subject, cause, text, details });
   }
 }
 
@@ -134,6 +139,7 @@ export function forceDiskFailover(engine: Engine, set: ReplicatedDiskRun, storag
   const mayLoseData = mayLackData(source, destination);
   const event = record(engine, {
     kind: 'storage',
+    code: 'forced_failover',
     subject,
     cause,
     text: `${takeoverText(set)} by a forced failover: ${mayLoseData ? 'data may be' : 'no data is'} lost`,

@@ -27,6 +27,7 @@ function recordReplica(
   const from = String(engine.recorder.state.get('replica', subject.name, 'state'));
   return record(engine, {
     kind: set.subject.kind === 'disk' ? 'storage' : 'group',
+    code: from === state ? 'catching_up' : 'state_changed',
     subject,
     ...(from === state ? {} : { from, to: state }),
     cause,

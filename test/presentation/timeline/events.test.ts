@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { eventDetails } from '../../../src/presentation/timeline/event-details';
 import { eventPage } from '../../../src/presentation/timeline/events';
+import { runOf } from '../../simulation/support';
 import { example, ran } from './support';
 
 const twoNodes = ran(example('two-nodes-2008'), 'HostA loses power');
@@ -83,8 +84,15 @@ describe('the details of an event', () => {
       'Possible owner of all 3 resources',
       'Path to SAN1, which holds LUN2',
       'Up, not paused',
-      'Failover 1 of 2 allowed within 6 h',
     ]);
+  });
+
+  it('counts a failover for the threshold after the failure of a resource, as the engine does', () => {
+    const run = runOf(twoNodes.cluster, ['0s fail node HostA', '10m repair node HostA', '1h fail disk LUN2']);
+    const decisions = run.events.filter(({ placement, code }) => code === 'placed' && placement?.failovers);
+    expect(eventDetails(twoNodes.cluster, run, decisions[0]?.id ?? 0, nowhere).checks.at(-1)).toBe(
+      'Failover 1 of 2 allowed within 6 h',
+    );
   });
 
   it('names the assumption that decided it, with its section of the manual', () => {

@@ -25,15 +25,6 @@ describe('the links of a run', () => {
       expect(links.consequencesOf(id, most)).toEqual({ count: 0, first: [] });
   });
 
-  it('hold the decisions of each group in their order', () => {
-    const decided = run.events.filter(({ placement }) => placement !== undefined);
-    expect(decided.length).toBeGreaterThan(0);
-    for (const name of new Set(decided.map(({ subject }) => subject.name))) {
-      expect(links.decisionsOf(name)).toEqual(decided.filter(({ subject }) => subject.name === name));
-    }
-    expect(links.decisionsOf('Nobody')).toEqual([]);
-  });
-
   it('are computed once', () => {
     expect(runToEnd(linksInSlices(run))).toBe(links);
   });

@@ -7,9 +7,7 @@ import { isStale, replayedRun } from '../../../interchange/hatrace/replay';
 import { savedTrace, writeTrace } from '../../../interchange/hatrace/write';
 import { writeDuration } from '../../../language/schema/units';
 import type { OpenTraceParams, OpenTraceResult, SaveTraceParams, SaveTraceResult } from '../../../protocol/simulation';
-import { emptyState } from '../../../run/state';
 import type { Run } from '../../../run/trace';
-import { startRun } from '../../../simulation/start/run';
 import { fileKeyOf, isSameFile } from '../../../util/file-key';
 import type { FileReader } from '../../workspace/files';
 import { includedUriOf } from '../../workspace/includes';
@@ -78,8 +76,7 @@ export function createTraces(workspace: Workspace, files: FileReader): Traces {
     },
     runOf: (uri, { cluster, blockingErrors }) => {
       const trace = opened.get(fileKeyOf(uri));
-      // A design with errors has no initial state.
-      return trace && replayedRun(trace, cluster, blockingErrors.length > 0 ? emptyState() : startRun(cluster).initial);
+      return trace && replayedRun(trace, cluster, blockingErrors.length === 0);
     },
   };
 }

@@ -1,0 +1,151 @@
+/** What a service waits for while it is down. The engine records each change of it. */
+import type { Subject } from './trace';
+
+/** Reasons that end by themselves. A service only has one of them at the end of a run that was cut short. */
+const temporaryReasons = [
+  /** Its node is gone, and the cluster has yet to notice that, get the witness, or look for another node. */
+  'detection',
+  'unmonitored',
+  'preferred_owner',
+  /** Its role goes offline to move, or waits until preempted roles have left its next node. */
+  'moving',
+  'preempting',
+  /** It waits for the roles in `starts_after`. */
+  'start_order',
+  /** Its resources stop or start, or its guest boots. */
+  'starting',
+  /** A resource could start again, but waits for the end of its retry period. */
+  'retry',
+  /** The replica of its disk is taking over. */
+  'takeover',
+  /** It waits for an answer of its storage, which fails in the end. */
+  'held_io',
+] as const;
+
+export type TemporaryReason = (typeof temporaryReasons)[number];
+
+/** Why no node takes a role, beginning with the reason of a node that came closest to it. */
+export const placementReasons = [
+  'threshold',
+  'memory',
+  'affinity',
+  'no_replica',
+  'no_path',
+  'no_device',
+  'local_tpm',
+  'tied_by_device',
+  'no_network',
+  'too_few_processors',
+  'isolated',
+  'quarantined',
+  'paused',
+  'not_possible_owner',
+  'already_tried',
+  'down',
+] as const;
+
+export type PlacementReason = (typeof placementReasons)[number];
+
+/** All reasons. Saved simulations contain these words. */
+export const waitReasons = [
+  ...temporaryReasons,
+  ...placementReasons,
+  'preempted',
+  'quorum',
+  'disk',
+  'no_domain',
+  'cut_off',
+  /** A resource that it needs is offline by design, cannot run on its node, or does not find its files there. */
+  'dependency',
+  /** An action has stopped it. */
+  'stopped',
+  /** A resource or an application has failed, and is not restarted or fails each time. */
+  'failed',
+  /** A resource needs longer to start than its pending timeout. */
+  'timeout',
+  /** Its state was saved on other processors. */
+  'other_processors',
+  'no_auto_start',
+  'not_clustered',
+  'guest_quorum',
+  'too_few_hosts',
+  /** It is an application, and its virtual machine is down. */
+  'machine',
+] as const;
+
+export type WaitReason = (typeof waitReasons)[number];
+
+/** Why a service is down at one time. */
+export interface Reason {
+  readonly why: WaitReason;
+  /** The storage that it lacks, the role that has preempted it, or the resource that has failed. */
+  readonly names?: readonly string[] | undefined;
+  /** The members of a guest cluster or NLB cluster that are down. */
+  readonly members?: readonly string[] | undefined;
+  /** The event that has stopped it or made it fail, or in which its guest cluster has lost quorum. */
+  readonly event?: number | undefined;
+  /** Why a replica does not take over, as the end of a sentence. */
+  readonly detail?: string | undefined;
+}
+
+/** A reason, from a time until the next one or the end of the outage. */
+export interface Wait extends Reason {
+  readonly from_ms: number;
+}
+
+const temporary: ReadonlySet<WaitReason> = new Set(temporaryReasons);
+
+export function isTemporary(why: WaitReason): why is TemporaryReason {
+  return temporary.has(why);
+}
+
+export function isPlacementReason(why: WaitReason): why is PlacementReason {
+  return placementReasons.some((one) => one === why);
+}
+
+function areEqual(one: readonly string[] = [], other: readonly string[] = []): boolean {
+  return one.length === other.length && one.every((name, index) => name === other[index]);
+}
+
+function isSameReason(one: Reason | undefined, other: Reason | undefined): boolean {
+  if (one === other || !one || !other) return one === other;
+  return (
+    one.why === other.why &&
+    one.event === other.event &&
+    areEqual(one.names, other.names) &&
+    areEqual(one.members, other.members)
+  );
+}
+
+/** A change of the reason; without one, nothing keeps the service down. */
+interface Entry {
+  readonly from_ms: number;
+  readonly reason: Reason | undefined;
+}
+
+/** The reasons of all services in a run. */
+export class WaitLog {
+  readonly #entries = new Map<string, Map<string, Entry[]>>();
+
+  add({ kind, name }: Subject, from_ms: number, reason: Reason | undefined): void {
+    const ofKind = this.#entries.get(kind) ?? new Map<string, Entry[]>();
+    const entries = ofKind.get(name);
+    const last = entries?.at(-1);
+    if (isSameReason(last?.reason, reason)) return;
+    // Only the last reason of an instant counts, but a role can be preempted and find another node in the same one.
+    if (last?.from_ms === from_ms && last.reason?.why !== 'preempted') entries?.pop();
+    if (entries) entries.push({ from_ms, reason });
+    else this.#entries.set(kind, ofKind.set(name, [{ from_ms, reason }]));
+  }
+
+  /** Returns the reasons of a service in a period, beginning with the one that it has at the start. */
+  between({ kind, name }: Subject, from_ms: number, to_ms: number | null): readonly Wait[] {
+    const entries = this.#entries.get(kind)?.get(name) ?? [];
+    return entries.flatMap(({ from_ms: time_ms, reason }, index) => {
+      const isOver = time_ms < from_ms && (entries[index + 1]?.from_ms ?? Infinity) <= from_ms;
+      return !reason || isOver || time_ms >= (to_ms ?? Infinity)
+        ? []
+        : { ...reason, from_ms: Math.max(time_ms, from_ms) };
+    });
+  }
+}

@@ -1,0 +1,241 @@
+/** Why a role, a virtual machine or a guest cluster is down now. If several things keep it down, the most basic one counts. */
+import { isConfiguration, type GuestCluster } from '../../model/elements';
+import { wholeStoragesOf } from '../../model/needs/storage';
+import { shouldRun } from '../../model/owners';
+import type { Reason, WaitReason } from '../../run/waits';
+import type { Engine, GuestRun } from '../state/engine';
+import type { GroupRun, LocalMachine, MachineRun, NodeRun, ResourceRun } from '../state/records';
+import type { DiskPart } from '../structure/structure';
+import { cannotAuthenticate, lacksDomainForWitness } from './domain';
+import {
+  allProvidersOf,
+  canStartNow,
+  hasProvidersOnline,
+  isActive,
+  isPending,
+  startsByItself,
+  staysOffline,
+} from './groups';
+import { inContact } from './networks';
+import { areAllMembersFrozen, isBooting, isFailedMember, isUp, waitsToJoin } from './nodes';
+import { obstacleOf, type Obstacle } from './obstacles';
+import { canAccessWitness, divideIntoSides, tallyOf } from './quorum';
+import { awaitsReplica, isCopyWorking, whyNotAutomatic } from './replicas';
+import {
+  canUse,
+  describeDisk,
+  hasDiskFaults,
+  isAccessible,
+  isDiskWorking,
+  lostDiskOfLocal,
+  lostSharedDisk,
+  missingPlace,
+} from './storage';
+
+/** The reason for each obstacle to a start. */
+export const reasonOfObstacle: Readonly<Record<Obstacle['reason'], WaitReason>> = {
+  health: 'failed',
+  network: 'no_network',
+  domain: 'no_domain',
+  not_possible_owner: 'not_possible_owner',
+  no_path: 'no_path',
+  disk: 'disk',
+  file: 'disk',
+  processor: 'other_processors',
+  too_few_processors: 'too_few_processors',
+  local_tpm: 'local_tpm',
+  tied_by_device: 'tied_by_device',
+  no_device: 'no_device',
+  memory: 'memory',
+};
+
+const starting: Reason = { why: 'starting' };
+
+/** Returns why the cluster does not run. Nodes that have a majority can still lack a domain controller. */
+export function whyStopped(engine: Engine): Reason {
+  if (engine.nodeList.length === 0) return { why: 'not_possible_owner' };
+  const waiting = engine.nodeList.filter(waitsToJoin);
+  const lacksDomain = (node: NodeRun): boolean =>
+    lacksDomainForWitness(engine, node) || cannotAuthenticate(engine, node);
+  if (!waiting.some(lacksDomain)) return { why: 'quorum' };
+  const { sides } = divideIntoSides(engine, waiting, (left, right) => inContact(engine, left, right));
+  const tallies = sides.map((side) => tallyOf(engine, side, canAccessWitness(engine, side, false)));
+  return { why: tallies.some(({ present, needed }) => present >= needed) ? 'no_domain' : 'quorum' };
+}
+
+/** Returns the reason for disks that are lost: their replicas are taking over, wait for an administrator, or cannot help. */
+function whyLost(host: Engine, lost: readonly DiskPart[]): Reason {
+  const sets = lost.flatMap(({ key }) => {
+    const set = host.faults.disks.has(key) ? undefined : host.infrastructure.replicatedDisks.get(key);
+    return set && host.faults.withoutSource.has(key) && isCopyWorking(host, set, set.destination) ? set : [];
+  });
+  const gone = lost.filter(({ key }) => !sets.some(({ disk }) => disk.key === key));
+  if (gone.length > 0) return { why: 'disk', names: [...new Set(gone.map(describeDisk))] };
+  const names = [...new Set(lost.map(describeDisk))];
+  const idle = sets.filter(({ takeover }) => !takeover);
+  if (idle.length === 0) return { why: 'takeover', names };
+  const detail = idle.map(whyNotAutomatic).find((why) => why !== undefined);
+  return detail === undefined ? { why: 'disk', names } : { why: 'no_replica', names, detail };
+}
+
+/** Returns a reason if some resources need storage that no node can use. */
+function whyNoStorage(host: Engine, engine: Engine, resources: readonly ResourceRun[]): Reason | undefined {
+  if (!hasDiskFaults(engine) && engine.unavailableDisks.size === 0) return undefined;
+  const lost: DiskPart[] = [];
+  for (const { part } of resources) {
+    for (const disks of [part.disk ? [part.disk] : [], part.sharedDisks(engine.cluster), part.undeclaredNeeds.disks])
+      for (const disk of disks)
+        if (!isDiskWorking(engine, disk) || (disk.isCsv && engine.unavailableDisks.has(disk.key))) lost.push(disk);
+  }
+  return lost.length > 0 ? whyLost(host, lost) : undefined;
+}
+
+/** Returns what a resource lacks on its node, although other nodes may have it. */
+function missingOn(engine: Engine, resource: ResourceRun, node: NodeRun): readonly string[] | undefined {
+  const disk = lostSharedDisk(engine, resource, node);
+  const place = disk ? undefined : missingPlace(engine, resource.part, node);
+  if (!place) return disk && [describeDisk(disk)];
+  if (place.kind === 'passthrough') return [describeDisk(place.disk)];
+  return [
+    place.kind === 'share' || (place.kind === 'volume' && !canUse(engine, node, place.disk))
+      ? describeDisk(place.disk)
+      : `file ${place.path}`,
+  ];
+}
+
+/** Reasons why a role does not fail over that say more than the failure on its own node. */
+const decisive: ReadonlySet<WaitReason> = new Set<WaitReason>(['threshold', 'memory', 'affinity', 'no_replica']);
+
+function whyFailed(engine: Engine, resource: ResourceRun, owner: NodeRun): Reason {
+  const { subject, part, group, halted, retry, lastEvent } = resource;
+  const names = [subject.name];
+  if (part.onlineTime > part.pendingLimit) return { why: 'timeout', names };
+  const obstacle = obstacleOf(engine, resource, owner);
+  if (!obstacle) {
+    if (halted !== 'given_up') return starting;
+    return retry && !retry.cancelled
+      ? { why: 'retry', names }
+      : { why: 'failed', names, event: lastEvent ?? undefined };
+  }
+  const why = reasonOfObstacle[obstacle.reason];
+  const elsewhere = halted === 'given_up' && why !== 'no_domain' ? group.unplaced : undefined;
+  if (elsewhere && decisive.has(elsewhere.why)) return elsewhere;
+  if (why !== 'disk') return { why, names };
+  const missing = missingOn(engine, resource, owner);
+  const isFileOfProvider = isConfiguration(part.resource) && !lostSharedDisk(engine, resource, owner);
+  return isFileOfProvider || !missing ? { why: 'dependency', names } : { why, names: missing };
+}
+
+/** Returns why a group is not on a node that could start it; undefined if it is. */
+function whyWithoutNode(engine: Engine, group: GroupRun): Reason | undefined {
+  const { owner, move, nextPlacement } = group;
+  if (group.unmonitored) return { why: 'unmonitored' };
+  if (move) return { why: move.preempts.some(({ resources }) => resources.some(isActive)) ? 'preempting' : 'moving' };
+  if (group.unplaced && (group.queued || group.stopsWithNode)) return group.unplaced;
+  if (owner && isUp(owner)) return undefined;
+  if (nextPlacement && !nextPlacement.cancelled) return { why: 'preferred_owner' };
+  const isUndecided = (owner && isFailedMember(owner)) ?? false;
+  return isUndecided || engine.witnessArbitration || !group.unplaced ? { why: 'detection' } : group.unplaced;
+}
+
+/** Returns why some resources of a group are not online on its running owner; undefined if they are. */
+function whyOffline(
+  engine: Engine,
+  group: GroupRun,
+  owner: NodeRun,
+  needed: readonly ResourceRun[],
+): Reason | undefined {
+  if (awaitsReplica(engine, group)) return { why: 'moving' };
+  if (engine.groupsAwaitingOthers.has(group)) return { why: 'start_order' };
+  for (const resource of needed) {
+    if (resource.awaitsStorage || resource.machine?.paused)
+      return { why: 'disk', names: missingOn(engine, resource, owner) };
+    if (resource.state === 'failed' && resource.wanted) return whyFailed(engine, resource, owner);
+  }
+  if (needed.some((one) => isPending(one) || canStartNow(one))) return starting;
+  const offline = needed.filter((one) => !isActive(one));
+  if (!startsByItself(engine, group) && offline.some(({ wanted, part }) => !wanted && part.startsOnline))
+    return { why: 'no_auto_start' };
+  const blocked = offline.findLast((one) => !one.wanted || staysOffline(one) || !hasProvidersOnline(one));
+  return blocked && { why: 'dependency', names: [blocked.subject.name] };
+}
+
+/** Returns why some resources of a group do not run; undefined if they do. `host` is the engine of the host cluster. */
+function whyDown(host: Engine, engine: Engine, group: GroupRun, needed: readonly ResourceRun[]): Reason | undefined {
+  const stopped = needed.find(({ stoppedBy }) => stoppedBy !== undefined);
+  if (stopped) return { why: 'stopped', event: stopped.stoppedBy };
+  const broken = needed.find(({ brokenBy }) => brokenBy !== undefined);
+  if (broken) return { why: 'failed', names: [broken.subject.name], event: broken.brokenBy };
+  if (!engine.running) return engine.stopReason;
+  const { owner } = group;
+  return (
+    whyNoStorage(host, engine, needed) ??
+    whyWithoutNode(engine, group) ??
+    (owner && isUp(owner) ? whyOffline(engine, group, owner, needed) : undefined)
+  );
+}
+
+/** Returns why clients cannot use a virtual machine that runs; undefined if they can. */
+function whyNotServing(engine: Engine, machine: MachineRun | undefined): Reason | undefined {
+  if (machine && engine.cutOffMachines.has(machine)) return { why: 'cut_off' };
+  return machine?.condition === 'starting' ? starting : undefined;
+}
+
+export function whyMachineIsDown(engine: Engine, resource: ResourceRun): Reason | undefined {
+  const { state, machine, group } = resource;
+  if (state !== 'online' || machine?.paused || group.queued)
+    return whyDown(engine, engine, group, [resource, ...allProvidersOf(resource)]);
+  const reason = whyNotServing(engine, machine);
+  return reason && group.unmonitored ? { why: 'unmonitored' } : reason;
+}
+
+/** Returns why clients cannot use a role without virtual machines; undefined if they can. */
+export function whyRoleIsDown(host: Engine, engine: Engine, group: GroupRun): Reason | undefined {
+  const { owner, resources, part } = group;
+  const needed = resources.filter((one) => !staysOffline(one));
+  const access = engine.infrastructure.roleAccess.get(part)?.problem;
+  if (group.state === 'online' && owner && access) {
+    const volumes = engine.structure.infrastructure.scaleOutRoles.find((role) => role.part === part)?.volumes ?? [];
+    const lost = access === 'disk' ? volumes.filter((disk) => !isAccessible(engine, disk)) : [];
+    return lost.length > 0 ? whyLost(host, lost) : { why: access };
+  }
+  return group.state === 'online' ? undefined : whyDown(host, engine, group, needed.length > 0 ? needed : resources);
+}
+
+/** Returns why a virtual machine outside any group is down; undefined if it is not. */
+export function whyLocalIsDown(engine: Engine, local: LocalMachine): Reason | undefined {
+  const { run, host, active, stoppedBy } = local;
+  if (stoppedBy !== undefined) return { why: 'stopped', event: stoppedBy };
+  if (active && !local.starting && !local.stopping && !run.paused) return whyNotServing(engine, run);
+  if (!host.powered || host.shuttingDown || isBooting(host)) return { why: 'not_clustered' };
+  const disk = lostDiskOfLocal(engine, local);
+  if (disk) return whyLost(engine, [disk]);
+  return active ? starting : local.obstacle;
+}
+
+/** Returns a storage that the whole guest cluster needs and that none of its members can use. */
+export function lostStorageOf(host: Engine, guest: GuestCluster, engine: Engine): DiskPart | undefined {
+  if (!hasDiskFaults(engine) && engine.faults.paths.size === 0) return undefined;
+  return wholeStoragesOf(host.cluster, guest)
+    .map((storage) => engine.structure.disks.ofProvider(storage))
+    .find((part) => !engine.nodeList.some((node) => canUse(engine, node, part)));
+}
+
+/** Returns why a guest cluster is unavailable: its storage, its quorum, or the reason of each role that is down. */
+export function whyGuestIsDown(host: Engine, { guest, engine, members }: GuestRun): readonly Reason[] {
+  const roles = guest.groups.filter(shouldRun).flatMap(({ key }) => engine.groups.get(key) ?? []);
+  const storage = lostStorageOf(host, guest, engine);
+  const noStorage = storage
+    ? whyLost(host, [storage])
+    : whyNoStorage(
+        host,
+        engine,
+        roles.flatMap(({ resources }) => resources),
+      );
+  if (noStorage) return [noStorage];
+  if (!engine.running) return [{ why: 'guest_quorum', event: engine.stoppedIn }];
+  if (areAllMembersFrozen(engine)) return [{ why: 'too_few_hosts' }];
+  const isCutOff = ({ owner }: GroupRun): boolean =>
+    members.some(({ node, machine }) => node === owner && host.cutOffMachines.has(machine));
+  return roles.flatMap((role) => whyRoleIsDown(host, engine, role) ?? (isCutOff(role) ? { why: 'cut_off' } : []));
+}
