@@ -33,6 +33,8 @@ export interface StopInfo {
   readonly description: string;
   /** Text of the current event. */
   readonly text: string | undefined;
+  /** Set at an exception breakpoint. */
+  readonly problem?: { readonly label: string; readonly text: string } | undefined;
   readonly breakpoints: readonly number[];
 }
 

@@ -264,7 +264,8 @@ function stopInfoAt(playback: Playback, hit: BreakpointHit | undefined): StopInf
   if (hit && first) {
     const [reason, description] = stopReasons[first.kind];
     const breakpoints = hit.bounds.map(({ id }) => id);
-    return { reason, description, text: first.describe(step) ?? text, breakpoints };
+    const problem = first.problemAt?.(step);
+    return { reason, description, text: problem ? `${problem.label}: ${problem.text}` : text, problem, breakpoints };
   }
   if (step === 0) return { reason: 'entry', description: 'Before the first event', text, breakpoints: [] };
   return { reason: 'step', description: atEnd(playback) ?? 'Paused', text, breakpoints: [] };

@@ -75,16 +75,12 @@ interface FindingProps {
   readonly send: SendFromPanel;
 }
 
-/** A short first sentence, with more after it, is the title of a finding. */
-const titlePattern = /^(.{1,80}?)\. (?=[A-Z])/;
-
 /** What a button calls the kinds of elements whose name would not be understood. */
 const unnamed: Readonly<Record<string, string>> = { witness: 'the Witness', link: 'the Link' };
 
 /** A finding with its fixes and links. */
 export function FindingItem({ finding, fails, send }: FindingProps): VNode {
   const { severity, code, message, fixes, uri, range } = finding;
-  const [start = '', title] = titlePattern.exec(message) ?? [];
   const action = typeof fails === 'string' ? faultOf(fails) : undefined;
   const [kind = '', ...rest] = fails?.split(':') ?? [];
   const name = unnamed[kind] ?? rest.join(':');
@@ -94,8 +90,7 @@ export function FindingItem({ finding, fails, send }: FindingProps): VNode {
       <div>
         <p>
           <span class="unseen">{`${severity}: `}</span>
-          {title !== undefined && <b>{title}</b>}
-          {message.slice(start.length)}
+          {message}
         </p>
         <div class="actions">
           {fixes.map((fix) => (

@@ -62,7 +62,8 @@ export function importCommand(call: ImportCall, stdin: Uint8Array): CommandOutco
   const importWith = (hosts: ImportCall['hosts']): ImportedDesign =>
     readAndImport(importFiles, files, { cluster: call.cluster, hosts, exclude: call.exclude ?? [] });
   const imported = importWith(call.hosts);
-  const stdout = call.format === 'json' ? formatJson({ version: 1, ...imported }) : imported.text;
+  const report = imported.report.map(({ kind, subject, text }) => ({ kind, subject, text }));
+  const stdout = call.format === 'json' ? formatJson({ version: 1, ...imported, report }) : imported.text;
   const stderr = call.format === 'json' ? '' : reportText(imported) + totalsText(imported);
   if (call.output === undefined)
     return { ...printedOutcome(stdout, true), stderr, ...(call.format === 'text' && { isFileText: true }) };

@@ -114,15 +114,15 @@ export interface BoundBreakpoint {
   readonly steps: readonly number[];
   /** For a logpoint: the message to write instead of stopping. */
   readonly log: LogMessage | undefined;
-  /** Describes a stop at this breakpoint. */
-  readonly describe: (step: number) => string | undefined;
+  /** For a filter: the problem at a step. */
+  readonly problemAt?: Aim['problemAt'];
 }
 
 interface Aim {
   readonly watched: WatchTarget | undefined;
   readonly line: number | undefined;
   readonly steps: readonly number[];
-  readonly describe?: (step: number) => string | undefined;
+  readonly problemAt?: (step: number) => { readonly label: string; readonly text: string };
 }
 
 type Aimed = Aim | { readonly problem: string };
@@ -156,11 +156,11 @@ function aimOf(recording: Recording, request: BreakpointRequest): Aimed {
       if (!filter) return { problem: `“${request.filter}” is not a known breakpoint filter.` };
       const troubles = filter.find(recording).filter(({ step }) => step > 0);
       const steps = [...new Set(troubles.map(({ step }) => step))].sort((one, other) => one - other);
-      const describe = (at: number): string | undefined => {
-        const text = troubles.filter(({ step }) => step === at).map((trouble) => trouble.text);
-        return text.length > 0 ? `${filter.label}: ${text.join('; ')}` : undefined;
-      };
-      return { watched: undefined, line: undefined, steps, describe };
+      const problemAt: Aim['problemAt'] = (at) => ({
+        label: filter.label,
+        text: troubles.flatMap(({ step, text }) => (step === at ? text : [])).join('; '),
+      });
+      return { watched: undefined, line: undefined, steps, problemAt };
     }
   }
 }
@@ -192,7 +192,6 @@ export function bind(recording: Recording, request: BreakpointRequest, id: numbe
     message,
     steps: [],
     log: undefined,
-    describe: () => undefined,
   });
   const aim = aimOf(recording, request);
   if ('problem' in aim) return unbound(aim.problem);
@@ -215,7 +214,7 @@ export function bind(recording: Recording, request: BreakpointRequest, id: numbe
     message: remark(request, aim, steps),
     steps,
     log: logMessage === undefined ? undefined : logMessageOf(recording, logMessage, subject),
-    describe: aim.describe ?? ((): undefined => undefined),
+    problemAt: aim.problemAt,
   };
 }
 

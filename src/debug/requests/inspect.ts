@@ -223,13 +223,11 @@ export function breakpointHandlers(context: RequestContext): Handlers {
         return { body };
       },
       exceptionInfo: () => {
-        const { stopInfo } = player;
-        if (stopInfo?.reason !== 'exception') throw new DebugUserError('The simulation is not paused at a problem.');
-        const text = stopInfo.text ?? '';
-        const [exceptionId = ''] = text.split(': ');
+        const problem = player.stopInfo?.problem;
+        if (!problem) throw new DebugUserError('The simulation is not paused at a problem.');
         const body: DebugProtocol.ExceptionInfoResponse['body'] = {
-          exceptionId,
-          description: text.slice(exceptionId.length + 2),
+          exceptionId: problem.label,
+          description: problem.text,
           breakMode: 'always',
         };
         return { body };

@@ -298,10 +298,9 @@ export function roleCard({ id, members, toggle }: MergedEntry<Role>, cluster: Cl
   const problem = first.problem === undefined ? undefined : ({ detail: first.problem, detailColor: 'failed' } as const);
   const isCutOff = state === 'stays_down' && shown.every(({ observed }) => observed === 'cut_off');
   const trouble = stateDetail(state);
+  const word = state === 'stays_down' && shown.length > 1 ? 'stay down' : trouble?.detail;
   const change =
-    problem ??
-    moved ??
-    (trouble && { ...trouble, detail: joinDetails(trouble.detail, isCutOff ? 'cut off' : undefined) });
+    problem ?? moved ?? (trouble && { ...trouble, detail: joinDetails(word, isCutOff ? 'cut off' : undefined) });
   const common = { id, state, style: hasMoved ? 'moved' : 'card' } as const;
   if (!toggle) {
     const { kind, name } = first.info;
@@ -317,14 +316,13 @@ export function roleCard({ id, members, toggle }: MergedEntry<Role>, cluster: Cl
   }
   const noun = roleNoun(members);
   const off = members.length - shown.length;
-  const ofSeveral = change && shown.length > 1 ? { ...change, detail: change.detail.replace('stays', 'stay') } : change;
   return {
     ...common,
     members,
     toggle,
     kind: noun === 'VM' ? 'virtual_machine' : 'group',
     name: formatCount(shown.length, noun),
-    ...(ofSeveral ?? { detail: off > 0 ? `+ ${formatNumber(off)} off` : undefined }),
+    ...(change ?? { detail: off > 0 ? `+ ${formatNumber(off)} off` : undefined }),
   };
 }
 

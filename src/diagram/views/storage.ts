@@ -53,16 +53,18 @@ interface Matrix {
   readonly mountPoints: ReturnType<typeof mountPointsOf>;
 }
 
-function describeDisk({ disk, kind, owner }: OwnedDisk, usedBytes: number, { input, columns }: Matrix): string {
+/** Checks whether the columns do not show the owner of a disk, so that its row has to name it. */
+function namesOwner({ disk, owner }: OwnedDisk, { input, columns }: Matrix): boolean {
+  return input.stateView.guestClusterOf(disk) !== undefined || (columns?.hasNames === false && owner !== undefined);
+}
+
+function describeDisk(owned: OwnedDisk, usedBytes: number, matrix: Matrix): string {
+  const [{ disk, kind, owner = 'none' }, { input }] = [owned, matrix];
   const { size: bytes, clustered } = disk.values;
   const guest = input.stateView.guestClusterOf(disk);
   const paths = disk.volumes.flatMap(({ path }) => path?.text ?? []).join(', ');
   return joinDetails(
-    guest
-      ? `owner ${owner ?? 'none'} in ${guest.name}`
-      : columns?.hasNames === false && owner !== undefined
-        ? `owner ${owner}`
-        : paths,
+    namesOwner(owned, matrix) ? `owner ${owner}${guest ? ` in ${guest.name}` : ''}` : paths,
     bytes === undefined ? undefined : usedBytes > 0 ? formatUsage(usedBytes, bytes) : formatBytes(bytes),
     kind === 'witness' ? (votesOf(input).hasWitnessVote ? 'has a vote' : 'has no vote now') : undefined,
     clustered || guest ? undefined : 'not clustered',
@@ -185,8 +187,7 @@ function diskRow(
   const title = {
     ...elementCard(id, isPassthrough ? 'passthrough' : kind, name, state),
     detail: joinDetails(trouble?.detail, detail),
-    description:
-      first.owner === undefined || detail.includes(`owner ${first.owner}`) ? undefined : `owner ${first.owner}`,
+    description: first.owner === undefined || namesOwner(first, matrix) ? undefined : `owner ${first.owner}`,
   };
   return rowBlock(title, row, contents, width, matrix);
 }

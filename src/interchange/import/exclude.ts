@@ -6,6 +6,8 @@ import type { ImportReport } from './remark';
 /** The usual names of vCenter, of the controllers of Nutanix, and of the parents of Horizon's instant clones. */
 const platformMachine = /vcenter|(?:^|[^a-z])vcsa|^NTNX-.*-[CP]C?VM|^cp-(?:parent|replica|template)-/i;
 
+export const excludeAdvice = 'To leave one out, add --exclude with its name.';
+
 /** Checks whether a whole name matches a pattern, in which `*` is any text and `?` one character. Case does not matter. */
 function matches(name: string, pattern: string): boolean {
   const [first = '', ...others] = pattern
@@ -38,18 +40,14 @@ export function withoutExcluded<T>(
       report.collect(
         'assumed',
         name,
-        (names) =>
-          `These seem to belong to the old platform, but are imported: ${names}. To leave one out, add --exclude with its name.`,
+        (names) => `These seem to belong to the old platform, but are imported: ${names}.`,
+        { option: excludeAdvice },
       );
     return found.length === 0;
   });
-  for (const pattern of unused) report.collect('missing', pattern, describeUnmatched);
+  const unmatched = (names: string): string => `No virtual machine matches ${names}, so that leaves nothing out.`;
+  for (const pattern of unused) report.collect('missing', pattern, unmatched, { isUnmatched: true });
   return kept;
-}
-
-/** The remark on patterns that match nothing. */
-export function describeUnmatched(patterns: string): string {
-  return `No virtual machine matches ${patterns}, so that leaves nothing out.`;
 }
 
 const isMachine = ({ keyword }: Draft): boolean => keyword === 'virtual_machine';

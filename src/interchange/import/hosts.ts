@@ -80,7 +80,8 @@ export function withNewHosts(
     report.add(
       'assumed',
       'memory_reserve',
-      `Each new node keeps ${formatMemory(reserve / bytesPerMb)} of memory for itself (memory_reserve). For another amount, add --host-reserve.`,
+      `Each new node keeps ${formatMemory(reserve / bytesPerMb)} of memory for itself (memory_reserve).`,
+      { option: 'For another amount, add --host-reserve.' },
     );
   const nodes = Array.from({ length: count }, (_, index): Draft => ({
     keyword: 'node',
@@ -98,11 +99,9 @@ export function withNewHosts(
       `${countOf(replaced, 'host')} of the input ${replaced === 1 ? 'is' : 'are'} replaced by ${countOf(count, 'new node')}. Owners of roles are left out, because the virtual machines are placed again.`,
     );
   if (hosts.memory === undefined)
-    report.add(
-      'missing',
-      'nodes',
-      'The memory of the new nodes is missing. Add --host-memory, for example --host-memory 768GB.',
-    );
+    report.add('missing', 'nodes', 'The memory of the new nodes is missing.', {
+      option: 'Add --host-memory, for example --host-memory 768GB.',
+    });
   return cluster
     ? withInfrastructure(withPlanning(cluster, hosts, report), [...nodes, ...others], version, report)
     : [];

@@ -1,5 +1,5 @@
 /** The report of an import, and the error for an input that cannot be imported. */
-import { countOf, formatList } from '../../util/text';
+import { countOf, formatList, paragraph } from '../../util/text';
 import { plainText } from './draft';
 
 /** A line of the import report. */
@@ -7,6 +7,17 @@ export interface Remark {
   readonly kind: 'missing' | 'left_out' | 'assumed';
   readonly subject: string;
   readonly text: string;
+  /** For the review page, which has fields instead of options. */
+  readonly details: RemarkDetails & { readonly withoutOption: string };
+}
+
+interface RemarkDetails {
+  /** The first of several names in the subject. */
+  readonly firstName?: string | undefined;
+  /** A last sentence that names an option of the command line. */
+  readonly option?: string | undefined;
+  /** It is about patterns of `--exclude` that match nothing. */
+  readonly isUnmatched?: true;
 }
 
 /** An input that cannot be imported. The message names the cause, the place and what to do. */
@@ -23,7 +34,8 @@ export class ImportError extends Error {
 /** Names that are written out in one remark. */
 const maxNames = 5;
 
-interface Collected extends Omit<Remark, 'subject' | 'text'> {
+interface Collected extends RemarkDetails {
+  readonly kind: Remark['kind'];
   readonly subjects: string[];
   readonly sentence: (subjects: string) => string;
 }
@@ -33,19 +45,19 @@ export class ImportReport {
   #entries: Collected[] = [];
   readonly #collected = new Map<string, Collected>();
 
-  add(kind: Remark['kind'], subject: string, text: string): void {
-    this.#entries.push({ kind, subjects: [subject], sentence: () => text });
+  add(kind: Remark['kind'], subject: string, text: string, details?: RemarkDetails): void {
+    this.#entries.push({ ...details, kind, subjects: [subject], sentence: () => text });
   }
 
   /** Adds a subject to the remark with this sentence, so that thousands of virtual machines with one gap make one line. */
-  collect(kind: Remark['kind'], subject: string, sentence: Collected['sentence']): void {
+  collect(kind: Remark['kind'], subject: string, sentence: Collected['sentence'], details?: RemarkDetails): void {
     const key = sentence('');
     const known = this.#collected.get(key);
     if (known) {
       known.subjects.push(subject);
       return;
     }
-    const entry: Collected = { kind, subjects: [subject], sentence };
+    const entry: Collected = { ...details, kind, subjects: [subject], sentence };
     this.#collected.set(key, entry);
     this.#entries.push(entry);
   }
@@ -56,11 +68,17 @@ export class ImportReport {
   }
 
   remarks(): readonly Remark[] {
-    return this.#entries.map(({ kind, subjects, sentence }) => {
+    return this.#entries.map(({ kind, subjects, sentence, ...details }) => {
       const rest = subjects.length - maxNames;
       const names = rest > 1 ? [...subjects.slice(0, maxNames), countOf(rest, 'other')] : subjects;
       const subject = formatList(names);
-      return { kind, subject: plainText(subject), text: plainText(sentence(subject)) };
+      const withoutOption = plainText(sentence(subject));
+      return {
+        kind,
+        subject: plainText(subject),
+        text: paragraph(withoutOption, details.option),
+        details: { firstName: subjects[0], ...details, withoutOption },
+      };
     });
   }
 }

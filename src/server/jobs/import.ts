@@ -15,7 +15,6 @@ import {
   type NewHosts,
   type Remark,
 } from '../../interchange/import';
-import { describeUnmatched } from '../../interchange/import/exclude';
 import { createDocument } from '../../language/document';
 import { isVersion, versions } from '../../language/schema/version';
 import { writeString } from '../../language/tokens';
@@ -40,9 +39,9 @@ import { formatCount } from '../../util/text';
 const gigabyte = 1024 ** 3;
 
 /** Returns the line of the comment about a remark's subject, or of the block with its name. */
-function lineAbout({ subject }: Remark, lines: readonly string[]): number | null {
+function lineAbout({ subject, details }: Remark, lines: readonly string[]): number | null {
   const comment = lines.findIndex((line) => line.trimStart().startsWith(`# ${subject}: `));
-  const name = writeString(subject.split(/, | and /)[0] ?? '');
+  const name = writeString(details.firstName ?? subject);
   const line =
     comment >= 0 ? comment : lines.findIndex((one) => /^\s*[a-z_]+ "/.test(one) && one.includes(` ${name} {`));
   return line < 0 ? null : line;
@@ -51,12 +50,11 @@ function lineAbout({ subject }: Remark, lines: readonly string[]): number | null
 /** Returns the remarks without advice on options of the command line, because the page has fields for them. */
 function remarksOf(report: readonly Remark[], text: string): ImportReview['remarks'] {
   const lines = text.split('\n');
-  return report.flatMap((remark) => {
-    const sentences = remark.text.split(/(?<=\.) (?=[A-Z])/).filter((sentence) => !sentence.includes(' --'));
-    if (sentences.length === 0) return [];
-    const line = remark.kind === 'missing' ? lineAbout(remark, lines) : null;
-    return [{ kind: remark.kind, text: sentences.join(' '), line }];
-  });
+  return report.map((remark) => ({
+    kind: remark.kind,
+    text: remark.details.withoutOption,
+    line: remark.kind === 'missing' ? lineAbout(remark, lines) : null,
+  }));
 }
 
 function designIn(text: string): Design {
@@ -170,7 +168,7 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
     const newNodes = count === null ? 'proposed' : 'chosen';
     const { verdict, reasons } = runToEnd(reviewVerdict(cluster, sizing, hosts ? newNodes : 'kept'));
     const { report } = imported;
-    const unmatched = report.find((one) => one.text === describeUnmatched(one.subject));
+    const unmatched = report.find(({ details }) => details.isUnmatched);
     return {
       cluster: chosen ?? cluster.name,
       clusters,

@@ -208,6 +208,6 @@ export function reportSharedFiles(machines: readonly MachineBlock[], report: Imp
   for (const [file, names] of users) {
     if (names.length < 2) continue;
     const text = `${names.join(' and ')} share the disk ${file.split('\\').at(-1) ?? file}: they may be a guest cluster. If so, add a guest_cluster block with them as members.`;
-    report.add('missing', names.join(', '), text);
+    report.add('missing', names.join(', '), text, { firstName: names[0] });
   }
 }

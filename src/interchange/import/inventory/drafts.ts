@@ -1,5 +1,6 @@
 /** Turns one cluster of an inventory into the blocks of a design. */
 import { UniqueNames, plainText, writeDraftName, type Draft } from '../draft';
+import { excludeAdvice } from '../exclude';
 import type { NewHosts } from '../hosts';
 import { demandFor } from '../cluster/machines';
 import { entryOf } from '../read/record';
@@ -29,11 +30,7 @@ const notes = {
     'missing',
     (names) => `The hosts of ${names} are not among those in the input: these virtual machines have no owner.`,
   ],
-  noMemory: [
-    'missing',
-    (names) =>
-      `The memory of ${names} is not in the input. Add it to the design. To leave one out, add --exclude with its name.`,
-  ],
+  noMemory: ['missing', (names) => `The memory of ${names} is not in the input. Add it to the design.`, excludeAdvice],
   noProcessors: ['missing', (names) => `The processors of ${names} are not in the input: 1 applies.`],
   stopped: [
     'assumed',
@@ -63,7 +60,7 @@ const notes = {
 } as const satisfies Readonly<Record<string, InventoryNote>>;
 
 function reportNotes(name: string, all: readonly (InventoryNote | false)[], report: ImportReport): void {
-  for (const note of all) if (note) report.collect(note[0], name, note[1]);
+  for (const note of all) if (note) report.collect(note[0], name, note[1], { option: note[2] });
 }
 
 /** Returns the names of the nodes: those of the hosts without their domain, unless two would be the same. */
@@ -197,10 +194,12 @@ function reportNewCluster(
   needsWitness: boolean,
   report: ImportReport,
 ): void {
-  const how = 'To plan with new nodes, state their number and memory, for example: --hosts 6 --host-memory 768GB';
+  const option = 'To plan with new nodes, state their number and memory, for example: --hosts 6 --host-memory 768GB';
   const named = machines.some(({ host }) => host !== undefined) ? ', only their names, which are not used' : '';
-  if (!newHosts && hosts.length === 0) report.add('missing', 'hosts', `The hosts are not in the input${named}. ${how}`);
-  else if (!newHosts) report.add('assumed', 'hosts', `The nodes are the hosts of the input (${hosts.length}). ${how}`);
+  if (!newHosts && hosts.length === 0)
+    report.add('missing', 'hosts', `The hosts are not in the input${named}.`, { option });
+  else if (!newHosts)
+    report.add('assumed', 'hosts', `The nodes are the hosts of the input (${hosts.length}).`, { option });
   if (!newHosts)
     report.add('missing', 'networks', 'Networks and quorum belong to the new cluster: add them to the design.');
   if (needsWitness)

@@ -2,7 +2,7 @@
 import type { Remark } from '../remark';
 
 /** A remark about a host or virtual machine. It only reaches the report if its cluster is imported. */
-export type InventoryNote = readonly [kind: Remark['kind'], sentence: (names: string) => string];
+export type InventoryNote = readonly [kind: Remark['kind'], sentence: (names: string) => string, option?: string];
 
 /** The location of a host or virtual machine in an inventory. */
 export interface InventoryLocation {

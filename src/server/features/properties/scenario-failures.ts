@@ -13,28 +13,28 @@ import { inSlices } from '../../jobs/scheduling';
 import type { ServerContext } from '../../requests';
 import type { Analysis } from '../../workspace/workspace';
 
-const failed = 'Failed: ';
+/** A line of a scenario that fails, as the form shows it. */
+interface ScenarioFailure extends Finding {
+  readonly reason: string;
+}
 
-function failuresOf(attempt: ScenarioAttempt): readonly Finding[] {
-  const failure = (message: string, place: Place): Finding => ({
-    code: '',
-    severity: 'error',
-    message,
-    place,
-    related: [],
-    fixes: [],
-  });
-  if ('refused' in attempt) return [failure(attempt.refused, attempt.place)];
-  return attempt.run.verdicts.flatMap(({ passed, detail, place }) => (passed ? [] : failure(failed + detail, place)));
+function failureAt(place: Place, reason: string, message = reason): ScenarioFailure {
+  return { code: '', severity: 'error', message, reason, place, related: [], fixes: [] };
+}
+
+function failuresOf(attempt: ScenarioAttempt): readonly ScenarioFailure[] {
+  if ('refused' in attempt) return [failureAt(attempt.place, attempt.refused)];
+  const failed = attempt.run.verdicts.filter(({ passed }) => !passed);
+  return failed.map(({ detail, place }) => failureAt(place, detail, `Failed: ${detail}`));
 }
 
 /** Returns the verdict for the top of the form, where the failing lines can be out of sight. None without failures. */
-export function verdictOf([first, ...others]: readonly Finding[]): readonly FormFinding[] {
+export function verdictOf([first, ...others]: readonly ScenarioFailure[]): readonly FormFinding[] {
   if (!first) return [];
   const { declaration, span } = first.place;
   const [line = ''] = declaration.text.slice(span.start, span.end).split(/[\r\n]/);
   const more = others.length === 0 ? '' : ` and ${formatCount(others.length, 'more line')}`;
-  const message = `This scenario fails at “${line}”${more}: ${first.message.replace(failed, '')}`;
+  const message = `This scenario fails at “${line}”${more}: ${first.reason}`;
   return [{ severity: 'error', message, fixes: [] }];
 }
 
@@ -42,15 +42,16 @@ export function verdictOf([first, ...others]: readonly Finding[]): readonly Form
 export function scenarioFailures({
   requests,
   log,
-}: ServerContext): (analysis: Analysis, target: FormTarget) => readonly Finding[] {
-  let last: { readonly cluster: Cluster; readonly scenario: Scenario; failures: readonly Finding[] } | undefined;
+}: ServerContext): (analysis: Analysis, target: FormTarget) => readonly ScenarioFailure[] {
+  let last:
+    { readonly cluster: Cluster; readonly scenario: Scenario; failures: readonly ScenarioFailure[] } | undefined;
   return ({ design: { cluster }, findings }, { uri, elements }) => {
     const { kind, key } = parseId(elements[0] ?? '');
     const scenario = kind === 'scenario' && elements.length === 1 ? cluster.scenarios.get(key) : undefined;
     if (last?.cluster === cluster && last.scenario === scenario) return last.failures;
     last = undefined;
     if (!scenario || !cluster.settings || findings.some((finding) => blocksScenario(finding, scenario.name))) return [];
-    const own = (last = { cluster, scenario, failures: [] as readonly Finding[] });
+    const own = (last = { cluster, scenario, failures: [] as readonly ScenarioFailure[] });
     inSlices(
       () => runScenarioInSlices(cluster, scenario),
       () => last === own,
