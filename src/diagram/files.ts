@@ -3,6 +3,7 @@
 import type { Place } from '../language/declaration';
 import type { Cluster } from '../model/cluster';
 import type { VirtualMachine } from '../model/elements';
+import { disksUsedBy } from '../model/needs/storage';
 import { resolveInGroup, type Resolution } from '../model/paths';
 import { shareOfPath } from '../model/shares';
 import type { PathValue } from '../model/values';
@@ -105,7 +106,7 @@ export function locationsOfMachine(cluster: Cluster, machine: VirtualMachine): r
   const cached = known.get(machine);
   if (cached?.paths === cluster.paths) return cached.locations;
   const files = locatedFilesOf(cluster, machine).map(({ location }) => location);
-  const locations = distinctLocations([...files, ...machine.passthroughDisks.map(({ disk }) => disk.key)]);
+  const locations = distinctLocations([...files, ...disksUsedBy(cluster, machine).map(({ key }) => key)]);
   known.set(machine, { paths: cluster.paths, locations });
   return locations;
 }

@@ -14,7 +14,6 @@ import {
   type VirtualMachine,
 } from './elements';
 import { isConnected, pathNetworksOf } from './networks';
-import { resolveInGroup } from './paths';
 import { lacksProcessors } from './processors';
 import type { PlacementPolicy } from './profile';
 import { storagesOf } from './replicas';
@@ -140,23 +139,6 @@ export function machineFilePaths(
     { path: vhd.path.text, role: 'vhd' as const },
     ...(vhd.values.parent ? [{ path: vhd.values.parent.text, role: 'parent' as const }] : []),
   ]);
-}
-
-/**
- * Returns the declared disks that contain a file of the machine or are attached to it as pass-through disks, in order
- * and without duplicates. Includes Cluster Shared Volumes.
- */
-export function disksOfMachine(cluster: Cluster, machine: VirtualMachine): readonly Disk[] {
-  const found = new Set<Disk>();
-  for (const { path } of machineFilePaths(machine)) {
-    const resolution = resolveInGroup(cluster, path, machine.group);
-    if (resolution.kind === 'volume') found.add(resolution.disk);
-  }
-  for (const passthrough of machine.passthroughDisks) {
-    const disk = cluster.disks.get(passthrough.disk.key);
-    if (disk) found.add(disk);
-  }
-  return [...found];
 }
 
 /** Virtual machines of a group, in order. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { disksOfMachine, groupOfDisk, nodesWithPath, possibleOwners, shouldRun } from '../../src/model/owners';
+import { disksUsedBy } from '../../src/model/needs/storage';
+import { groupOfDisk, nodesWithPath, possibleOwners, shouldRun } from '../../src/model/owners';
 import { clusterOf } from '../support/design';
 
 const cluster = clusterOf(`cluster C { }
@@ -143,7 +144,7 @@ it.each([
 
 it('finds the disks of a machine, each once: files, parents and pass-through disks', () => {
   const machine = cluster.virtualMachines.get('v');
-  expect(machine && namesOf(disksOfMachine(cluster, machine))).toBe('D1 D2 D3');
+  expect(machine && namesOf(disksUsedBy(cluster, machine))).toBe('D1 D2 D3');
 });
 
 it.each([
@@ -160,5 +161,5 @@ it('of two disks with the same drive letter, a virtual machine uses that of its 
 disk Spare { volume "G:" }
 disk Own { volume "G:" }
 group G { physical_disk Own  virtual_machine V { vhd "G:\\v.vhdx" } }`);
-  expect(cluster.virtualMachines.all.map((machine) => namesOf(disksOfMachine(cluster, machine)))).toEqual(['Own']);
+  expect(cluster.virtualMachines.all.map((machine) => namesOf(disksUsedBy(cluster, machine)))).toEqual(['Own']);
 });

@@ -8,6 +8,7 @@ import { blocksIn } from '../../model/bind/element';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { isAvailabilityGroup, type ClusterNode, type Group, type Resource, type Scenario } from '../../model/elements';
+import { filePathsOf, providersOfPath } from '../../model/needs/storage';
 import { networkOfAddress } from '../../model/networks';
 import { affinityRulesOf, nodesThatCanTake } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
@@ -18,7 +19,7 @@ import { groupMbAtStart } from '../queries/load';
 import { nameIndexOf, referencesOf, resolveReference } from '../queries/names';
 import { classKeysOf } from './anti-affinity';
 import { nodesByFreeMemory, type DesignEdit } from './change-element';
-import { resourcesAndMachines, writtenPathsOf } from './machine-folder';
+import { resourcesAndMachines } from './machine-folder';
 import {
   declarationBefore,
   isBlank,
@@ -109,20 +110,29 @@ function removeBlock({ documents }: Design, { block, declaration }: BlockAt): Ed
 /** Returns those who need a deleted element without naming it: by a path, or by an address in its subnet. */
 function unnamedUsers(cluster: Cluster, isDeleted: (place: Place) => boolean): readonly string[] {
   const isGone = (element: BlockAt | undefined): boolean => element !== undefined && isDeleted(placeOf(element));
-  const { servers, virtualMachines, resources, volumes, quorum } = cluster;
-  const losesVolumes = volumes.some(isGone);
-  const isLost = (path: string): boolean => {
-    const found = losesVolumes ? resolvePath(cluster, path) : undefined;
-    if (found?.kind === 'volume') return isGone(found.volume);
-    const computers = path.startsWith('\\\\') ? computerKeysIn(path) : [];
-    return computers.some((key) => [servers.get(key), virtualMachines.get(key), resources.get(key)].some(isGone));
+  const isLost = (path: string, group: string): boolean => {
+    const found = resolvePath(cluster, path);
+    // The volume or the network name can go while its disk or role stays.
+    const names = found.kind === 'share' ? computerKeysIn(path).map((key) => cluster.resources.get(key)) : [];
+    return [
+      ...providersOfPath(cluster, path, group),
+      ...names,
+      found.kind === 'volume' ? found.volume : undefined,
+    ].some(isGone);
   };
   const needsOne = (one: Resource): boolean =>
-    writtenPathsOf(one).some(({ text }) => isLost(text)) || isGone(networkOfAddress(cluster, one));
-  const users = resourcesAndMachines(cluster)
-    .filter((one) => needsOne(one) && !isGone(one))
-    .map(({ name }) => name);
-  return !isGone(quorum) && isLost(quorum?.values.witness?.text ?? '') ? [...users, 'the witness'] : users;
+    filePathsOf(cluster, one).some(({ text }) => isLost(text, one.group)) || isGone(networkOfAddress(cluster, one));
+  const ofGuests = cluster.guestClusters.all.flatMap(({ groups }) => groups.flatMap(({ resources }) => resources));
+  const users = [...resourcesAndMachines(cluster), ...ofGuests].filter(
+    (one) => !one.isImplied && !isGone(one) && needsOne(one),
+  );
+  const witnesses = [cluster, ...cluster.guestClusters.all].filter(
+    ({ quorum }) => !isGone(quorum) && isLost(quorum?.values.witness?.text ?? '', ''),
+  );
+  return [
+    ...users.map(({ name }) => name),
+    ...witnesses.map((one) => (one === cluster ? 'the witness' : `the witness of ${one.name}`)),
+  ];
 }
 
 /**

@@ -2,15 +2,11 @@
 
 import { lostBytes } from '../../language/tokens';
 import type { BoundDeclaration } from '../../model/bind/declaration';
-import type { Cluster } from '../../model/cluster';
-import { isConfiguration, isVirtualMachine } from '../../model/elements';
 import type { Namespace } from '../../model/kinds';
-import { filePathsOf } from '../../model/needs/storage';
-import { hostVolumeOf, resolvePath, type Resolution } from '../../model/paths';
-import { shareOfPath } from '../../model/shares';
-import { ofEach, concatenated } from '../../util/arrays';
+import { disksUsedBy } from '../../model/needs/storage';
+import { hostVolumeOf } from '../../model/paths';
+import { concatenated, ofEach, present } from '../../util/arrays';
 import { elementsIn, standaloneMachinesIn, resourcesIn } from '../queries/elements';
-import { filesIn } from '../queries/files';
 import { danglingIn, referencesIn, type Reference } from '../queries/names';
 import { brokenTextIn, unknownKeywordsIn, unknownLabelsIn, unreadWitnessesIn } from '../queries/unparsed';
 import { underAnyKey, noFacts, type FactTable } from './fact';
@@ -25,7 +21,7 @@ export function danglingKey({ namespaces }: Pick<Reference, 'namespaces'>): stri
 const exclusive: ReadonlySet<string> = new Set(['configuration', 'physical_disk', 'storage_class', 'passthrough_disk']);
 
 export const nameFacts: FactTable<NameFacts> = {
-  diskUses: { collect: (bound, design) => concatenated(usesIn(bound, design, 'disk'), disksOfPathsIn(bound, design)) },
+  diskUses: { collect: diskUsesIn },
   networkUses: { collect: (bound, design) => usesIn(bound, design, 'network') },
   resourceUses: { collect: (bound, design) => usesIn(bound, design, 'resource') },
   storageUses: {
@@ -65,25 +61,14 @@ function usesIn(bound: BoundDeclaration, design: Checked, namespace: Namespace):
     .map(({ ref }) => [ref.key, true]);
 }
 
-/** Disks are also used by files on them, and by volumes mounted in their folders. */
-function disksOfPathsIn(bound: BoundDeclaration, design: Checked): Uses {
+/** A disk is used by what needs it, by what names it, such as a scenario, and by a volume that is mounted in one of its folders. */
+function diskUsesIn(bound: BoundDeclaration, design: Checked): Uses {
   const { cluster } = design;
-  const use = (key: string | undefined): Uses => (key === undefined ? noFacts : [[key, true]]);
-  const useDisk = (path: string, resolution: Resolution): Uses => {
-    if (resolution.kind === 'volume') return use(resolution.disk.key);
-    return resolution.kind === 'share' ? use(shareOfPath(cluster, path)?.key) : noFacts;
-  };
+  const quorums = ofEach([...elementsIn(bound, 'cluster'), ...bound.parts.guestClusters], (one) => present(one.quorum));
+  const users = [...resourcesIn(bound), ...standaloneMachinesIn(bound), ...quorums];
   return concatenated(
-    ofEach(filesIn(bound, design), ({ path, resolution }) => useDisk(path.text, resolution)),
-    ofEach(otherPathsIn(cluster, bound), (path) => useDisk(path, resolvePath(cluster, path))),
-    ofEach(bound.parts.volumes, (volume) => use(hostVolumeOf(cluster, volume)?.disk)),
-  );
-}
-
-/** Returns the paths of virtual machines that are not clustered, and of other resources. */
-function otherPathsIn(cluster: Cluster, bound: BoundDeclaration): readonly string[] {
-  const others = resourcesIn(bound).filter((one) => !isVirtualMachine(one) && !isConfiguration(one));
-  return ofEach([...standaloneMachinesIn(bound), ...others], (one) =>
-    filePathsOf(cluster, one).map(({ text }) => text),
+    usesIn(bound, design, 'disk'),
+    ofEach(users, (user) => disksUsedBy(cluster, user).map(({ key }) => [key, true] as const)),
+    ofEach(bound.parts.volumes, (one) => present(hostVolumeOf(cluster, one)).map(({ disk }) => [disk, true] as const)),
   );
 }

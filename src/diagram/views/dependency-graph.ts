@@ -8,23 +8,20 @@ import {
   isConfiguration,
   isDiskResource,
   isVirtualMachine,
-  type ClusterNode,
   type Disk,
   type Group,
   type Network,
   type Resource,
-  type Server,
   type Storage,
   type VirtualMachine,
 } from '../../model/elements';
 import { findGroup, membersOf } from '../../model/guest-clusters';
-import { providersOf, providersOfPath, type StorageProvider } from '../../model/needs/storage';
+import { elementsIn, needsOf, type NeededElement } from '../../model/needs/needs';
+import { providersOfPath } from '../../model/needs/storage';
 import { storagesOf } from '../../model/replicas';
-import { networkOfAddress } from '../../model/networks';
 import { majorityOf } from '../../model/quorum';
 import type { Dependency } from '../../model/values';
-import { networksBySwitch, ofClients } from '../../model/virtual-switches';
-import { present } from '../../util/arrays';
+import { ofEach, present } from '../../util/arrays';
 import { frameOrCardId, isOneCard } from '../anchors';
 import { locationsOfMachine, type PathRoot } from '../files';
 import { ids, machineId, machineClusterId, machineClustersOf, type MachineCluster } from '../ids';
@@ -83,16 +80,18 @@ function storageOf(disk: Disk | undefined, sources: Sources): readonly Storage[]
   return present(disk && sources.sourceStorageOf(disk));
 }
 
-/** A server or node has no card here, so its share is a root. */
-function isDrawn(provider: StorageProvider): provider is Exclude<StorageProvider, Server | ClusterNode> {
-  return provider.kind !== 'server' && provider.kind !== 'node';
+/** Returns the unit that shows an element; none for one that has no card, such as a server or node. */
+function unitsOf(cluster: Cluster, element: NeededElement): readonly UnitElement[] {
+  const { kind } = element;
+  if (kind === 'virtual_machine') return [cluster.groups.get(element.group) ?? element];
+  return kind === 'disk' || kind === 'storage' || kind === 'network' || kind === 'group' ? [element] : [];
 }
 
 /**
  * Returns the disks of a virtual machine if they are all its providers: none is a share or mounted in a folder. Its locations
  * are kept between edits, which saves resolving thousands of paths after each keystroke.
  */
-function plainDisksOf(cluster: Cluster, machine: VirtualMachine): readonly StorageProvider[] | undefined {
+function plainDisksOf(cluster: Cluster, machine: VirtualMachine): readonly Disk[] | undefined {
   const disks: Disk[] = [];
   for (const location of locationsOfMachine(cluster, machine)) {
     const disk = typeof location === 'string' ? cluster.disks.get(location) : undefined;
@@ -106,10 +105,22 @@ function plainDisksOf(cluster: Cluster, machine: VirtualMachine): readonly Stora
 /** Returns the drives, shares and volumes of a virtual machine that lead to nothing with a card. */
 function rootsOf(cluster: Cluster, machine: VirtualMachine): readonly Shared[] {
   return locationsOfMachine(cluster, machine).flatMap((location) =>
-    typeof location === 'string' || providersOfPath(cluster, location.name, machine.group).some(isDrawn)
+    typeof location === 'string' ||
+    providersOfPath(cluster, location.name, machine.group).some((one) => unitsOf(cluster, one).length > 0)
       ? []
       : { ...location, kind: 'root' as const },
   );
+}
+
+/** Dependencies are drawn as they are written, and the nodes on which a role can run are not drawn. */
+const notImplied = ['depends_on', 'possible_owners'];
+
+/** Returns the units that show the needs of a resource; of alternatives, the first. */
+function neededUnits(cluster: Cluster, resource: Resource): readonly UnitElement[] {
+  return ofEach(needsOf(cluster, resource, notImplied), (need) => {
+    const [first] = need.kind === 'some' ? elementsIn(need.of.slice(0, 1)) : [need];
+    return first ? unitsOf(cluster, first) : [];
+  });
 }
 
 /**
@@ -120,18 +131,19 @@ export function impliedNeedsOf(cluster: Cluster, resource: Resource, sources: So
   if (isDiskResource(resource)) return storageOf(cluster.disks.get(resource.disk.key), sources);
   // The virtual machine shows where its configuration is.
   if (isConfiguration(resource)) return [];
-  const storage = (
-    (isVirtualMachine(resource) ? plainDisksOf(cluster, resource) : undefined) ?? providersOf(cluster, resource)
-  )
-    .filter(isDrawn)
-    .filter(({ kind, key }) => kind !== 'disk' || cluster.diskResources.get(key)?.group !== resource.group)
-    .map((one) => (one.kind === 'virtual_machine' ? (cluster.groups.get(one.group) ?? one) : one))
-    .filter((one) => one !== resource && !(one.kind === 'group' && one.key === resource.group));
-  if (!isVirtualMachine(resource)) return [...storage, ...present(networkOfAddress(cluster, resource))];
-  const networks = resource.values.virtual_switches
-    ? new Set(ofClients(networksBySwitch(cluster, resource)).flatMap(([network]) => network ?? []))
-    : [];
-  return [...storage, ...rootsOf(cluster, resource), ...deviceNeedsOf(cluster, resource), ...networks];
+  const isOwn = (one: UnitElement): boolean =>
+    one === resource ||
+    (one.kind === 'group' && one.key === resource.group) ||
+    (one.kind === 'disk' && cluster.diskResources.get(one.key)?.group === resource.group);
+  if (!isVirtualMachine(resource)) return neededUnits(cluster, resource).filter((one) => !isOwn(one));
+  const disks = plainDisksOf(cluster, resource);
+  const needed = disks && !resource.values.virtual_switches ? [] : neededUnits(cluster, resource);
+  return [
+    ...(disks ?? needed).filter((one) => one.kind !== 'network' && !isOwn(one)),
+    ...rootsOf(cluster, resource),
+    ...deviceNeedsOf(cluster, resource),
+    ...new Set(needed.filter(({ kind }) => kind === 'network')),
+  ];
 }
 
 /** Returns the groups that a group starts after, and its guest cluster. */
@@ -142,31 +154,30 @@ export function neededByGroup(cluster: Cluster, { values, guestCluster }: Group)
 
 /** Returns the role that serves the file share witness of a guest cluster, unless that is a member or a guest role. */
 function witnessRoleOf(cluster: Cluster, service: MachineCluster): UnitElement | undefined {
-  const path = service.kind === 'guest_cluster' ? service.quorum?.values.witness?.text : undefined;
-  if (!path?.startsWith('\\\\')) return undefined;
-  const members = membersOf(cluster, service);
-  for (const one of providersOfPath(cluster, path, '')) {
-    if (one.kind === 'virtual_machine')
-      return members.includes(one) ? undefined : (cluster.groups.get(one.group) ?? one);
-    if (one.kind === 'group') return one.guestCluster === undefined ? one : undefined;
-  }
-  return undefined;
+  if (service.kind !== 'guest_cluster' || !service.quorum) return undefined;
+  const host = elementsIn(needsOf(cluster, service.quorum)).find(
+    ({ kind }) => kind === 'virtual_machine' || kind === 'group',
+  );
+  const isOwn =
+    host?.kind === 'group' ? host.guestCluster !== undefined : membersOf(cluster, service).some((one) => one === host);
+  return host && !isOwn ? unitsOf(cluster, host)[0] : undefined;
 }
 
 function neededBy(cluster: Cluster, element: UnitElement, sources: Sources): readonly UnitElement[] {
   switch (element.kind) {
-    case 'group': {
-      const found = [...neededByGroup(cluster, element)];
-      for (const resource of element.resources)
-        for (const one of impliedNeedsOf(cluster, resource, sources)) found.push(one);
-      return found;
-    }
+    case 'group':
+      return [
+        ...neededByGroup(cluster, element),
+        ...ofEach(element.resources, (one) => impliedNeedsOf(cluster, one, sources)),
+      ];
     case 'virtual_machine':
       return impliedNeedsOf(cluster, element, sources);
     case 'guest_cluster':
     case 'nlb_cluster':
       return [
-        ...membersOf(cluster, element).map((machine) => cluster.groups.get(machine.group) ?? machine),
+        ...elementsIn(needsOf(cluster, element)).flatMap((one) =>
+          one.kind === 'virtual_machine' ? unitsOf(cluster, one) : [],
+        ),
         ...present(witnessRoleOf(cluster, element)),
       ];
     case 'disk':

@@ -1,7 +1,8 @@
 /** The contents of a disk in the Storage view: the roles that use it, and the files that unfold under it. */
 
 import type { Cluster } from '../../model/cluster';
-import { isDiskResource, type Disk, type VirtualMachine } from '../../model/elements';
+import { isConfiguration, isVirtualMachine, type Disk, type VirtualMachine } from '../../model/elements';
+import { disksUsedBy } from '../../model/needs/storage';
 import { hostVolumeOf } from '../../model/paths';
 import { formatCount } from '../../util/text';
 import {
@@ -27,7 +28,8 @@ import type { Role, RoleInfo } from './roles';
 export function locationsOf(cluster: Cluster, { group, machines }: RoleInfo): readonly FileLocation[] {
   const found: FileLocation[] = [];
   for (const resource of group?.resources ?? []) {
-    if (isDiskResource(resource)) found.push(resource.disk.key);
+    if (isVirtualMachine(resource) || isConfiguration(resource)) continue;
+    found.push(...disksUsedBy(cluster, resource).map(({ key }) => key));
     if (resource.kind === 'file_share' && resource.values.path)
       found.push(fileLocationOf(cluster, resource.values.path.text, resource.group));
   }

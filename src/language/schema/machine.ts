@@ -22,7 +22,7 @@ export const machineBlocks = {
         required: true,
         min: 1,
         property: 'MemoryStartup',
-        doc: 'Startup memory of the virtual machine. Placement, migrations and saving use this value, unless its memory_demand takes more.',
+        doc: 'Startup memory of the virtual machine. Placement uses this value.',
       },
       minimum_memory: {
         label: 'Minimum',
@@ -49,7 +49,7 @@ export const machineBlocks = {
         min: 1,
         since: '2008R2',
         property: 'MemoryDemand',
-        doc: 'Memory that the guest uses, with dynamic memory. After its start, the virtual machine takes 120 % of this, within its minimum and maximum.',
+        doc: 'Memory that the guest uses, with dynamic memory. After its start, the virtual machine takes 120 % of this, within its minimum and maximum. That much is then placed, migrated and saved.',
         source: sources.dynamicMemory,
       },
       processors: {

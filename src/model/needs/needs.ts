@@ -64,6 +64,9 @@ function needOfReferences(
   element: Parameters<typeof referencesIn>[0],
   attribute: MarkedAttribute,
 ): readonly Need[] {
+  // The schema determines the type of each value (values.ts).
+  if (attribute.type === 'dependency')
+    return needOfDependency(cluster, element.values[attribute.name] as Dependency | undefined);
   if (attribute.type !== 'reference' && attribute.type !== 'references') return none;
   const kinds = attribute.type === 'references' && attribute.orTo ? [attribute.to, attribute.orTo] : [attribute.to];
   const found = referencesIn(element, attribute).flatMap(({ key }) =>
@@ -89,11 +92,7 @@ interface KindNeeds<E> {
   readonly needs?: (cluster: Cluster, element: E) => readonly Need[];
 }
 
-function resourceNeeds(cluster: Cluster, resource: Elements.Resource): readonly Need[] {
-  return [...needOfDependency(cluster, resource.values.depends_on), ...providersOf(cluster, resource)];
-}
-
-const resource: KindNeeds<Elements.Resource> = { needs: resourceNeeds };
+const resource: KindNeeds<Elements.Resource> = { needs: providersOf };
 
 /** A role needs the resources that no other one depends on: `or` can let it do without some of the rest. */
 function groupNeeds(cluster: Cluster, group: Elements.Group): readonly Need[] {
@@ -128,7 +127,7 @@ const kinds: {
   group: { needs: groupNeeds },
   virtual_machine: {
     needs: (cluster, machine) => [
-      ...resourceNeeds(cluster, machine),
+      ...providersOf(cluster, machine),
       ...someOf(machine.group === '' ? none : nodesAllowedByTies(cluster, machine)),
       ...ofClients(networksBySwitch(cluster, machine)).flatMap((networks) => someOf(networks)),
     ],
@@ -136,7 +135,7 @@ const kinds: {
   ip_address: {
     reads: ['network'],
     needs: (cluster, address) => [
-      ...resourceNeeds(cluster, address),
+      ...providersOf(cluster, address),
       ...[networkOfAddress(cluster, address) ?? none].flat(),
     ],
   },
@@ -169,11 +168,11 @@ const kinds: {
   include: 'no element',
 };
 
-/** Returns what an element needs directly. All of these needs have to be met. */
-export function needsOf(cluster: Cluster, element: NeededElement): readonly Need[] {
+/** Returns what an element needs directly. All of these needs have to be met. `except`: attributes to leave out. */
+export function needsOf(cluster: Cluster, element: NeededElement, except: readonly string[] = none): readonly Need[] {
   // The type of the table ensures that each row takes the elements of its own kind.
   const { reads, needs } = kinds[element.kind] as KindNeeds<NeededElement>;
-  const marked = markedAttributes(element.kind).filter(({ name }) => !reads?.includes(name));
+  const marked = markedAttributes(element.kind).filter(({ name }) => !reads?.includes(name) && !except.includes(name));
   return [
     ...marked.flatMap((attribute) => needOfReferences(cluster, element, attribute)),
     ...(needs?.(cluster, element) ?? none),

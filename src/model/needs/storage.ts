@@ -1,5 +1,5 @@
 /** The storage that resources and witnesses need: where their paths lead, and what they use without naming a path. */
-import { distinct, ofEach } from '../../util/arrays';
+import { distinct, ofEach, present } from '../../util/arrays';
 import type { Cluster } from '../cluster';
 import {
   isConfiguration,
@@ -18,7 +18,7 @@ import { findGroup, guestDisks, guestOf } from '../guest-clusters';
 import { disksAbove, resolveInGroup, resolvePath } from '../paths';
 import { isSharePath } from '../quorum';
 import { storagesOf } from '../replicas';
-import { providersOfShare, type ShareHost } from '../shares';
+import { providersOfShare, shareOfPath, type ShareHost } from '../shares';
 import type { PathValue } from '../values';
 import { markedAttributes, pathIn } from './marks';
 
@@ -78,15 +78,21 @@ export function isOnShare(cluster: Cluster, resource: Resource): boolean {
 }
 
 /** Returns what the design declares for a path in a resource of a group. */
-export function providersOfPath(cluster: Cluster, path: string, group: string): readonly StorageProvider[] {
+export function providersOfPath(
+  cluster: Cluster,
+  path: string,
+  group: string,
+  ofShare = providersOfShare,
+): readonly StorageProvider[] {
   const found = resolveInGroup(cluster, path, group);
   if (found.kind === 'volume') return [found.disk, ...disksAbove(cluster, found)];
-  return found.kind === 'share' ? providersOfShare(cluster, path) : none;
+  return found.kind === 'share' ? ofShare(cluster, path) : none;
 }
 
 /** Returns the providers that a resource names: by its label, its pass-through disks or a path. */
-function namedProviders(cluster: Cluster, resource: Resource): readonly StorageProvider[] {
-  const ofFiles = ofEach(filePathsOf(cluster, resource), ({ text }) => providersOfPath(cluster, text, resource.group));
+function namedProviders(cluster: Cluster, resource: Resource, ofShare = providersOfShare): readonly StorageProvider[] {
+  const paths = filePathsOf(cluster, resource);
+  const ofFiles = ofEach(paths, ({ text }) => providersOfPath(cluster, text, resource.group, ofShare));
   const attached = isDiskResource(resource)
     ? [resource]
     : isVirtualMachine(resource)
@@ -139,18 +145,36 @@ function unnamedProvidersOf(cluster: Cluster, resource: Resource): readonly Stor
 }
 
 /** Returns all storage that a resource needs, each provider once. */
-export function providersOf(cluster: Cluster, resource: Resource): readonly StorageProvider[] {
-  const [named, unnamed] = [namedProviders(cluster, resource), unnamedProvidersOf(cluster, resource)];
+export function providersOf(
+  cluster: Cluster,
+  resource: Resource,
+  ofShare = providersOfShare,
+): readonly StorageProvider[] {
+  const [named, unnamed] = [namedProviders(cluster, resource, ofShare), unnamedProvidersOf(cluster, resource)];
   return distinct(unnamed.length === 0 ? named : [...named, ...unnamed]);
 }
 
 /** Returns what the witness of the cluster or of a guest cluster needs: its disk, or the providers of its share. */
-export function providersOfWitness(cluster: Cluster, quorum: Quorum | undefined): readonly StorageProvider[] {
+export function providersOfWitness(
+  cluster: Cluster,
+  quorum: Quorum | undefined,
+  ofShare = providersOfShare,
+): readonly StorageProvider[] {
   const witness = quorum?.values.model === 'node_majority' ? undefined : quorum?.values.witness;
   if (!witness) return none;
   const disk = cluster.disks.get(witness.key);
   if (disk) return [disk];
-  return isSharePath(witness.text) ? providersOfShare(cluster, witness.text) : none;
+  return isSharePath(witness.text) ? ofShare(cluster, witness.text) : none;
+}
+
+/** Finding the host of a share reads every role, which would make a check depend on all of them. */
+const diskOfShare: typeof providersOfShare = (cluster, path) => present(shareOfPath(cluster, path));
+
+/** Returns the disks that a resource or witness uses. Whatever asks who uses a disk asks this. */
+export function disksUsedBy(cluster: Cluster, user: Resource | Quorum): readonly Disk[] {
+  const providers =
+    user.kind === 'quorum' ? providersOfWitness(cluster, user, diskOfShare) : providersOf(cluster, user, diskOfShare);
+  return providers.filter((one) => one.kind === 'disk');
 }
 
 /** Something that runs, and needs storage for that. */

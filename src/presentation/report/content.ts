@@ -7,8 +7,8 @@ import { adaptersOf, hasAdapters } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { isOtherRole, type Adapter, type Server, type Switch } from '../../model/elements';
 import { runningMemory } from '../../model/memory';
+import { disksUsedBy } from '../../model/needs/storage';
 import { isConnected } from '../../model/networks';
-import { disksOfMachine } from '../../model/owners';
 import { logicalProcessorsOf } from '../../model/processors';
 import { availabilityGroupOf } from '../../model/replicas';
 import { countOf, formatList, formatNumber } from '../../util/text';
@@ -152,7 +152,7 @@ function inventorySection(cluster: Cluster, { hosts }: ReportedFailures): Report
         machine.name,
         formatSize(runningMemory(machine)),
         nodes.get(hosts.get(machine))?.name ?? '',
-        names(disksOfMachine(cluster, machine)),
+        names(disksUsedBy(cluster, machine)),
         groups.get(machine.group)?.values.priority ?? '',
       ]),
     },

@@ -30,7 +30,6 @@ function faded(message: string, place: Place): Found {
   return { message, place, faded: true };
 }
 
-/** Disks are used by resources, files, pass-through disks, witnesses, scenarios, and volumes mounted on them. */
 function unusedDisks(bound: BoundDeclaration, { cluster, facts }: Checked): readonly Found[] {
   // The list of all uses takes long to collect, so the usual ones come first.
   const isUsed = (disk: Disk): boolean =>

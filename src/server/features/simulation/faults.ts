@@ -3,20 +3,16 @@ import { stateViewOf, type StateView } from '../../../diagram/state-view';
 import { writeName } from '../../../language/tokens';
 import type { ActionPhrase } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
-import {
-  isVirtualMachine,
-  type ClusterNode,
-  type Disk,
-  type Group,
-  type VirtualMachine,
-} from '../../../model/elements';
+import { type ClusterNode, type Group } from '../../../model/elements';
 import { describeLink, siteLinks } from '../../../model/links';
 import { failsWith } from '../../../model/needs/failures';
+import { disksUsedBy } from '../../../model/needs/storage';
 import { possibleOwners } from '../../../model/owners';
 import { availabilityGroupOf } from '../../../model/replicas';
 import type { FaultChoice } from '../../../protocol/simulation';
 import type { ClusterState } from '../../../run/state';
 import type { Intervention } from '../../../simulation/cluster/interventions';
+import { groupBy } from '../../../util/arrays';
 import { capitalised, countOf } from '../../../util/text';
 import {
   actionsOn,
@@ -95,17 +91,15 @@ function ofWitness({ stateOf }: PickerContext, { witness }: FaultScope): readonl
   return described(actionsOn('witness', witness, stateOf('witness', witness)), 'witness', witness);
 }
 
-/** Returns the virtual machines in the same group as a disk. */
-function machinesOn(cluster: Cluster, disk: Disk): readonly VirtualMachine[] {
-  const group = cluster.groups.get(cluster.diskResources.get(disk.key)?.group);
-  return group?.resources.filter(isVirtualMachine) ?? [];
-}
-
 function ofDisks({ cluster, view, stateOf }: PickerContext, { disks }: FaultScope): readonly FaultChoice[] {
+  const uses = cluster.virtualMachines.all.flatMap((one) =>
+    disksUsedBy(cluster, one).map((disk) => ({ disk, name: one.name })),
+  );
+  const machinesOn = groupBy(uses, ({ disk }) => disk);
   const choices = disks
     .filter((disk) => disk.values.clustered || view.guestClusterOf(disk) !== undefined)
     .filter(({ key }) => key !== cluster.quorum?.values.witness?.key)
-    .map((disk) => ({ disk, machines: machinesOn(cluster, disk) }));
+    .map((disk) => ({ disk, machines: machinesOn.get(disk) ?? [] }));
   const used = choices.filter(({ machines }) => machines.length > 0);
   const unused = choices.filter(({ machines }) => machines.length === 0);
   return [...used, ...unused].flatMap(({ disk: { name }, machines }) => {
