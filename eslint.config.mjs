@@ -3,6 +3,7 @@ import prettier from 'eslint-config-prettier';
 import globals from 'globals';
 import tseslint from 'typescript-eslint';
 import { pureFiles, pureRules, layersPlugin } from './scripts/lib/layers-rule.mjs';
+import { sentencesPlugin } from './scripts/lib/sentences-rule.mjs';
 
 export default tseslint.config(
   { ignores: ['dist/', 'out/', '**/node_modules/', '.vscode-test/', 'coverage/'] },
@@ -36,6 +37,11 @@ export default tseslint.config(
       // A figure in a message needs no ceremony.
       '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
     },
+  },
+  {
+    files: ['src/**/*.ts', 'webview/**/*.{ts,tsx}'],
+    plugins: { sentences: sentencesPlugin },
+    rules: { 'sentences/unread': 'error' },
   },
   { files: pureFiles, rules: pureRules },
   {

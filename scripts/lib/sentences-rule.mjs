@@ -1,0 +1,98 @@
+// ESLint rule: code decides by data, and never by reading or cutting a sentence that it shows to users. It needs types.
+
+/** Properties that hold a sentence in every type of the project. */
+const sentenceNames = new Set(['message', 'headline', 'sentence', 'lead']);
+
+/** The types whose `text` is a sentence. That of a word or document is input. */
+const typesWithText = new Set(['TraceEvent', 'TimedAction']);
+
+// prettier-ignore
+const readingMethods = new Set([
+  'at', 'charAt', 'endsWith', 'exec', 'includes', 'indexOf', 'lastIndexOf', 'match', 'matchAll', 'replace', 'replaceAll', 'search',
+  'slice', 'split', 'startsWith', 'substring', 'test',
+]);
+
+/** Methods that look for their first argument, or in it. */
+const searchingMethods = new Set(['endsWith', 'exec', 'includes', 'indexOf', 'lastIndexOf', 'startsWith', 'test']);
+
+/** Methods whose result is still the sentence. */
+const keepingMethods = new Set(['toLowerCase', 'toUpperCase', 'trim', 'trimEnd', 'trimStart']);
+
+const methodOf = ({ callee }) => (callee.type === 'MemberExpression' ? callee.property.name : undefined);
+
+/** Asking whether there is a sentence does not read it. */
+const isNothing = (node) => node.name === 'undefined' || node.raw === 'null' || node.value === '';
+
+/** @returns {(node: object) => boolean} a test for expressions whose value is a sentence */
+function sentenceTest(sourceCode) {
+  const { program, getTypeAtLocation } = sourceCode.parserServices;
+  const checker = program.getTypeChecker();
+
+  const isSentenceProperty = (owner, name) => {
+    if (name !== 'text' && !sentenceNames.has(name)) return false;
+    const type = checker.getApparentType(getTypeAtLocation(owner).getNonNullableType());
+    const property = type.getProperty(name);
+    if (!property || checker.getTypeOfSymbol(property).getNonNullableType() !== checker.getStringType()) return false;
+    return (property.declarations ?? []).some((one) =>
+      name === 'text' ? typesWithText.has(one.parent.name?.text) : !one.getSourceFile().isDeclarationFile,
+    );
+  };
+
+  const isSentenceVariable = (node) => {
+    const reference = sourceCode.getScope(node).references.find(({ identifier }) => identifier === node);
+    const name = reference?.resolved?.defs[0]?.name;
+    const holder = name?.parent.type === 'AssignmentPattern' ? name.parent.parent : name?.parent;
+    if (holder?.type === 'Property') return isSentenceProperty(holder.parent, holder.key.name);
+    return holder?.type === 'VariableDeclarator' && holder.parent.kind === 'const' && isSentence(holder.init);
+  };
+
+  const isSentence = (node) => {
+    switch (node?.type) {
+      case 'Identifier':
+        return isSentenceVariable(node);
+      case 'MemberExpression':
+        return isSentenceProperty(node.object, node.computed ? node.property.value : node.property.name);
+      case 'ChainExpression':
+        return isSentence(node.expression);
+      case 'LogicalExpression':
+        return isSentence(node.left) || isSentence(node.right);
+      case 'ConditionalExpression':
+        return isSentence(node.consequent) || isSentence(node.alternate);
+      case 'CallExpression':
+        return keepingMethods.has(methodOf(node)) && isSentence(node.callee.object);
+      default:
+        return false;
+    }
+  };
+  return isSentence;
+}
+
+/** @type {import('eslint').Rule.RuleModule} */
+const unread = {
+  meta: {
+    type: 'problem',
+    docs: { description: 'No code matches, compares or cuts the sentence of an event, action, finding or result' },
+    messages: { read: 'Do not match, compare or cut a sentence. Decide by the data that it was made from.' },
+    schema: [],
+  },
+  create(context) {
+    const isSentence = sentenceTest(context.sourceCode);
+    const check = (node, ...operands) => {
+      if (operands.some(isSentence)) context.report({ node, messageId: 'read' });
+    };
+    return {
+      CallExpression(node) {
+        const method = methodOf(node);
+        if (readingMethods.has(method))
+          check(node, node.callee.object, searchingMethods.has(method) ? node.arguments[0] : undefined);
+      },
+      'BinaryExpression[operator=/^[!=]==$/]'(node) {
+        if (!isNothing(node.left) && !isNothing(node.right)) check(node, node.left, node.right);
+      },
+      SwitchStatement: (node) => check(node.discriminant, node.discriminant),
+    };
+  },
+};
+
+/** @type {import('eslint').ESLint.Plugin} */
+export const sentencesPlugin = { rules: { unread } };
