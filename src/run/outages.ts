@@ -177,7 +177,7 @@ const storageReasons: ReadonlySet<Wait['why']> = new Set<Wait['why']>(['disk', '
 /** An outage that counts from the start of a stall has waited for an answer until its first event. */
 function waitsIn({ log, waits }: RunRecord, { subject, from_ms, to_ms, began }: Period): readonly Wait[] {
   const began_ms = began === null ? 0 : log.timeOf(began);
-  const recorded = waits.between(subject, began_ms, to_ms);
+  const recorded = waits.between(log.numberOf(subject), began_ms, to_ms);
   return from_ms < began_ms ? [{ why: 'held_io', from_ms }, ...recorded] : recorded;
 }
 

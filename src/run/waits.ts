@@ -1,5 +1,4 @@
 /** What a service waits for while it is down. The engine records each change of it. */
-import type { Subject } from './trace';
 
 /** Reasons that end by themselves. A service only has one of them at the end of a run that was cut short. */
 const temporaryReasons = [
@@ -103,49 +102,46 @@ export function isPlacementReason(why: WaitReason): why is PlacementReason {
   return placementReasons.some((one) => one === why);
 }
 
-function areEqual(one: readonly string[] = [], other: readonly string[] = []): boolean {
-  return one.length === other.length && one.every((name, index) => name === other[index]);
+const none: readonly never[] = [];
+
+function areEqual(one: readonly string[] = none, other: readonly string[] = none): boolean {
+  return one === other || (one.length === other.length && one.every((name, index) => name === other[index]));
 }
 
-function isSameReason(one: Reason | undefined, other: Reason | undefined): boolean {
-  if (one === other || !one || !other) return one === other;
-  return (
-    one.why === other.why &&
-    one.event === other.event &&
-    areEqual(one.names, other.names) &&
-    areEqual(one.members, other.members)
-  );
+function isSameReason(one: Reason, { why, event, names, members }: Reason): boolean {
+  return one.why === why && one.event === event && areEqual(one.names, names) && areEqual(one.members, members);
 }
 
-/** A change of the reason; without one, nothing keeps the service down. */
-interface Entry {
-  readonly from_ms: number;
-  readonly reason: Reason | undefined;
-}
-
-/** The reasons of all services in a run. */
+/** The reasons of all services in a run, by the numbers of their subjects. */
 export class WaitLog {
-  readonly #entries = new Map<string, Map<string, Entry[]>>();
+  /** A time instead of a wait says that nothing keeps the service down from then on. */
+  readonly #entries = new Map<number, (Wait | number)[]>();
 
-  add({ kind, name }: Subject, from_ms: number, reason: Reason | undefined): void {
-    const ofKind = this.#entries.get(kind) ?? new Map<string, Entry[]>();
-    const entries = ofKind.get(name);
+  add(subjectNumber: number, from_ms: number, reason: Reason | undefined): void {
+    const entries = this.#entries.get(subjectNumber);
     const last = entries?.at(-1);
-    if (isSameReason(last?.reason, reason)) return;
+    if (typeof last !== 'object' ? !reason : reason && isSameReason(last, reason)) return;
     // Only the last reason of an instant counts, but a role can be preempted and find another node in the same one.
-    if (last?.from_ms === from_ms && last.reason?.why !== 'preempted') entries?.pop();
-    if (entries) entries.push({ from_ms, reason });
-    else this.#entries.set(kind, ofKind.set(name, [{ from_ms, reason }]));
+    if (typeof last === 'object' && last.from_ms === from_ms && last.why !== 'preempted') entries?.pop();
+    const entry = reason ? waitFrom(reason, from_ms) : from_ms;
+    if (entries) entries.push(entry);
+    else this.#entries.set(subjectNumber, [entry]);
   }
 
   /** Returns the reasons of a service in a period, beginning with the one that it has at the start. */
-  between({ kind, name }: Subject, from_ms: number, to_ms: number | null): readonly Wait[] {
-    const entries = this.#entries.get(kind)?.get(name) ?? [];
-    return entries.flatMap(({ from_ms: time_ms, reason }, index) => {
-      const isOver = time_ms < from_ms && (entries[index + 1]?.from_ms ?? Infinity) <= from_ms;
-      return !reason || isOver || time_ms >= (to_ms ?? Infinity)
-        ? []
-        : { ...reason, from_ms: Math.max(time_ms, from_ms) };
-    });
+  between(subjectNumber: number, from_ms: number, to_ms: number | null): readonly Wait[] {
+    let waits: Wait[] = [];
+    for (const entry of this.#entries.get(subjectNumber) ?? none) {
+      const time_ms = typeof entry === 'number' ? entry : entry.from_ms;
+      if (to_ms !== null && time_ms >= to_ms) break;
+      if (time_ms <= from_ms && waits[0] && waits[0].from_ms < from_ms) waits = [];
+      if (typeof entry !== 'number') waits.push(entry);
+    }
+    if (waits[0] && waits[0].from_ms < from_ms) waits[0] = waitFrom(waits[0], from_ms);
+    return waits;
   }
+}
+
+function waitFrom({ why, names, members, event, detail }: Reason, from_ms: number): Wait {
+  return { why, names, event, detail, members, from_ms };
 }

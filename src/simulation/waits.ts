@@ -1,71 +1,83 @@
 /** Records why services are down, after each task. Only those that the task can have affected are looked at. */
 import { isOtherRole } from '../model/elements';
-import type { Subject } from '../run/trace';
-import { isTemporary, type Reason } from '../run/waits';
+import { propertyIndex } from '../run/state';
+import type { Subject, SubjectKind } from '../run/trace';
+import type { Reason } from '../run/waits';
 import { whyGuestIsDown, whyLocalIsDown, whyMachineIsDown, whyRoleIsDown, whyStopped } from './questions/waits';
 import type { Engine, GuestRun, NlbRun } from './state/engine';
 import type { GroupRun, MachineRun } from './state/records';
 
 /** Records a reason; returns whether there is one. */
-function recordWait({ waits, now }: Engine, subject: Subject, reason: Reason | undefined): boolean {
-  waits.add(subject, now, reason);
+function recordWait({ waits, now }: Engine, subjectNumber: number, reason: Reason | undefined): boolean {
+  waits.add(subjectNumber, now, reason);
   return reason !== undefined;
 }
 
 /** Records the reasons of a role of the host cluster, or of its virtual machines. */
 export function recordWaitsOfGroup(engine: Engine, group: GroupRun): void {
   if (engine.cluster.host) return;
-  let isDown = isOtherRole(group.part.group) && recordWait(engine, group.subject, whyRoleIsDown(engine, engine, group));
-  for (const resource of group.machines) {
-    const subject = resource.part.machinePart?.subject;
-    if (subject && recordWait(engine, subject, whyMachineIsDown(engine, resource))) isDown = true;
+  const { machines, part } = group;
+  const isRole = machines.length === 0 && isOtherRole(part.group);
+  let isDown = isRole && recordWait(engine, part.subjectNumber, whyRoleIsDown(engine, engine, group));
+  for (const resource of machines) {
+    const machine = resource.part.machinePart;
+    if (machine && recordWait(engine, machine.subjectNumber, whyMachineIsDown(engine, resource))) isDown = true;
   }
   if (isDown) engine.groupsDown.add(group);
   else engine.groupsDown.delete(group);
 }
 
-function namesOfDown(machines: readonly MachineRun[]): readonly string[] {
-  return machines.filter(({ condition }) => condition !== 'serving').map(({ subject }) => subject.name);
+/** Records the reason of a guest cluster or NLB cluster, with its members that are down. */
+function recordWaitOfNested(
+  host: Engine,
+  subject: Subject,
+  members: readonly { readonly machine: MachineRun }[],
+  why: () => Reason | undefined,
+): void {
+  const subjectNumber = host.recorder.subjectNumberOf(subject);
+  const reason = host.recorder.valueOf(subjectNumber, propertyIndex.state) === 'serving' ? undefined : why();
+  const down = reason && members.filter(({ machine }) => machine.condition !== 'serving');
+  recordWait(host, subjectNumber, reason && { ...reason, members: down?.map(({ machine }) => machine.subject.name) });
 }
 
-/** Records the reason of a guest cluster. Of the reasons of its roles, one that lasts comes first. */
 export function recordWaitOfGuest(host: Engine, guest: GuestRun): void {
   guest.engine.changedSubjects.length = 0;
-  const reasons = whyGuestIsDown(host, guest);
-  const reason = reasons.find(({ why }) => !isTemporary(why)) ?? reasons[0];
-  const members = namesOfDown(guest.members.map(({ machine }) => machine));
-  recordWait(host, guest.subject, reason && { ...reason, members });
+  recordWaitOfNested(host, guest.subject, guest.members, () => whyGuestIsDown(host, guest));
 }
 
 export function recordWaitOfNlb(engine: Engine, { subject, hosts }: NlbRun): void {
-  recordWait(engine, subject, { why: 'too_few_hosts', members: namesOfDown(hosts.map(({ machine }) => machine)) });
+  recordWaitOfNested(engine, subject, hosts, () => ({ why: 'too_few_hosts' }));
 }
 
-/** Records the reasons after the events about `changedSubjects`. Any event that is not about a role can change them all. */
+/** Events about these change no reason of a role of the host cluster. */
+const nestedKinds: ReadonlySet<SubjectKind> = new Set<SubjectKind>(['workload', 'guest_cluster', 'nlb_cluster']);
+
+/** Records the reasons after the events about `changedSubjects`. A change outside the roles can affect them all. */
 export function recordWaits(engine: Engine): void {
-  const { changedSubjects, groups, resources } = engine;
+  const { changedSubjects, groups, resources, outsideChanges } = engine;
   if (changedSubjects.length === 0) return;
-  const changed = new Set<GroupRun>();
-  let [concernsAll, concernsLocal] = [false, false];
+  const changed: GroupRun[] = [];
+  let [concernsAll, concernsLocal] = [engine.waitsAsOf !== outsideChanges, false];
   for (const { kind, name } of changedSubjects.splice(0)) {
     const key = name.toLowerCase();
     const isOfRole = kind === 'resource' || kind === 'virtual_machine';
     const group = kind === 'group' ? groups.get(key) : isOfRole ? resources.get(key)?.group : undefined;
-    if (group) changed.add(group);
+    if (group) changed.push(group);
     else if (kind === 'virtual_machine') concernsLocal = true;
-    else concernsAll = true;
+    else if (!nestedKinds.has(kind)) concernsAll = true;
   }
-  if (!engine.running) engine.stopReason = whyStopped(engine);
-  for (const group of concernsAll ? new Set([...changed, ...engine.groupsDown]) : changed)
-    recordWaitsOfGroup(engine, group);
+  engine.waitsAsOf = outsideChanges;
+  if (concernsAll && !engine.running) engine.stopReason = whyStopped(engine);
+  if (concernsAll) for (const group of changed) engine.groupsDown.add(group);
+  for (const group of concernsAll ? engine.groupsDown : changed) recordWaitsOfGroup(engine, group);
   if (!concernsAll && !concernsLocal) return;
-  for (const local of engine.localMachines) recordWait(engine, local.run.subject, whyLocalIsDown(engine, local));
+  for (const local of engine.localMachines) recordWait(engine, local.run.subjectNumber, whyLocalIsDown(engine, local));
 }
 
 /** Records the reasons of the services that are down before the first task. */
 export function recordWaitsAtStart(engine: Engine, down: readonly Subject[]): void {
   for (const subject of down) {
-    if (subject.kind === 'workload') recordWait(engine, subject, { why: 'machine' });
+    if (subject.kind === 'workload') recordWait(engine, engine.recorder.subjectNumberOf(subject), { why: 'machine' });
     else engine.changedSubjects.push(subject);
   }
   recordWaits(engine);

@@ -27,9 +27,14 @@ interface WorkloadNote {
 /** The state of an application says why it is down. */
 const workloadReasons = { serving: undefined, cut_off: 'cut_off', starting: 'starting', stopped: 'machine' } as const;
 
-function recordWorkloadWait({ waits, now }: Engine, { subject }: WorkloadRun, to: WorkloadState, event?: number): void {
+function recordWorkloadWait(
+  { waits, now }: Engine,
+  { subjectNumber }: WorkloadRun,
+  to: WorkloadState,
+  event?: number,
+): void {
   const why = to === 'failed' ? to : workloadReasons[to];
-  waits.add(subject, now, why && { why, event: why === 'failed' ? event : undefined });
+  waits.add(subjectNumber, now, why && { why, event: why === 'failed' ? event : undefined });
 }
 
 /** Records a new state of an application; returns the event. */

@@ -2,7 +2,7 @@
 import { isConfiguration, type GuestCluster } from '../../model/elements';
 import { wholeStoragesOf } from '../../model/needs/storage';
 import { shouldRun } from '../../model/owners';
-import type { Reason, WaitReason } from '../../run/waits';
+import { isTemporary, type Reason, type WaitReason } from '../../run/waits';
 import type { Engine, GuestRun } from '../state/engine';
 import type { GroupRun, LocalMachine, MachineRun, NodeRun, ResourceRun } from '../state/records';
 import type { DiskPart } from '../structure/structure';
@@ -63,8 +63,20 @@ export function whyStopped(engine: Engine): Reason {
   return { why: tallies.some(({ present, needed }) => present >= needed) ? 'no_domain' : 'quorum' };
 }
 
+const knownNames = new WeakMap<DiskPart, readonly string[]>();
+
+function namesOfDisk(disk: DiskPart): readonly string[] {
+  const names = knownNames.get(disk) ?? [describeDisk(disk)];
+  knownNames.set(disk, names);
+  return names;
+}
+
 /** Returns the reason for disks that are lost: their replicas are taking over, wait for an administrator, or cannot help. */
 function whyLost(host: Engine, lost: readonly DiskPart[]): Reason {
+  const [first] = lost;
+  // A failed storage keeps thousands of virtual machines down, each for one disk.
+  if (first && !first.replica && lost.every((disk) => disk === first))
+    return { why: 'disk', names: namesOfDisk(first) };
   const sets = lost.flatMap(({ key }) => {
     const set = host.faults.disks.has(key) ? undefined : host.infrastructure.replicatedDisks.get(key);
     return set && host.faults.withoutSource.has(key) && isCopyWorking(host, set, set.destination) ? set : [];
@@ -81,13 +93,13 @@ function whyLost(host: Engine, lost: readonly DiskPart[]): Reason {
 /** Returns a reason if some resources need storage that no node can use. */
 function whyNoStorage(host: Engine, engine: Engine, resources: readonly ResourceRun[]): Reason | undefined {
   if (!hasDiskFaults(engine) && engine.unavailableDisks.size === 0) return undefined;
-  const lost: DiskPart[] = [];
+  let lost: DiskPart[] | undefined;
   for (const { part } of resources) {
-    for (const disks of [part.disk ? [part.disk] : [], part.sharedDisks(engine.cluster), part.undeclaredNeeds.disks])
-      for (const disk of disks)
-        if (!isDiskWorking(engine, disk) || (disk.isCsv && engine.unavailableDisks.has(disk.key))) lost.push(disk);
+    for (const disk of part.allDisks(engine.cluster))
+      if (!isDiskWorking(engine, disk) || (disk.isCsv && engine.unavailableDisks.has(disk.key)))
+        (lost ??= []).push(disk);
   }
-  return lost.length > 0 ? whyLost(host, lost) : undefined;
+  return lost && whyLost(host, lost);
 }
 
 /** Returns what a resource lacks on its node, although other nodes may have it. */
@@ -162,10 +174,10 @@ function whyOffline(
 
 /** Returns why some resources of a group do not run; undefined if they do. `host` is the engine of the host cluster. */
 function whyDown(host: Engine, engine: Engine, group: GroupRun, needed: readonly ResourceRun[]): Reason | undefined {
-  const stopped = needed.find(({ stoppedBy }) => stoppedBy !== undefined);
-  if (stopped) return { why: 'stopped', event: stopped.stoppedBy };
-  const broken = needed.find(({ brokenBy }) => brokenBy !== undefined);
-  if (broken) return { why: 'failed', names: [broken.subject.name], event: broken.brokenBy };
+  for (const { stoppedBy, brokenBy, subject } of needed) {
+    if (stoppedBy !== undefined) return { why: 'stopped', event: stoppedBy };
+    if (brokenBy !== undefined) return { why: 'failed', names: [subject.name], event: brokenBy };
+  }
   if (!engine.running) return engine.stopReason;
   const { owner } = group;
   return (
@@ -181,10 +193,15 @@ function whyNotServing(engine: Engine, machine: MachineRun | undefined): Reason 
   return machine?.condition === 'starting' ? starting : undefined;
 }
 
+/** Returns a resource and all that it depends on, which is nearly always its whole group. */
+function needsOf(resource: ResourceRun): readonly ResourceRun[] {
+  const { resources } = resource.group;
+  return resource.part.providers.length === resources.length - 1 ? resources : [resource, ...allProvidersOf(resource)];
+}
+
 export function whyMachineIsDown(engine: Engine, resource: ResourceRun): Reason | undefined {
   const { state, machine, group } = resource;
-  if (state !== 'online' || machine?.paused || group.queued)
-    return whyDown(engine, engine, group, [resource, ...allProvidersOf(resource)]);
+  if (state !== 'online' || machine?.paused || group.queued) return whyDown(engine, engine, group, needsOf(resource));
   const reason = whyNotServing(engine, machine);
   return reason && group.unmonitored ? { why: 'unmonitored' } : reason;
 }
@@ -221,8 +238,8 @@ export function lostStorageOf(host: Engine, guest: GuestCluster, engine: Engine)
     .find((part) => !engine.nodeList.some((node) => canUse(engine, node, part)));
 }
 
-/** Returns why a guest cluster is unavailable: its storage, its quorum, or the reason of each role that is down. */
-export function whyGuestIsDown(host: Engine, { guest, engine, members }: GuestRun): readonly Reason[] {
+/** Returns why a guest cluster is unavailable: its storage, its quorum, or the reason of a role. One that lasts comes first. */
+export function whyGuestIsDown(host: Engine, { guest, engine, members }: GuestRun): Reason | undefined {
   const roles = guest.groups.filter(shouldRun).flatMap(({ key }) => engine.groups.get(key) ?? []);
   const storage = lostStorageOf(host, guest, engine);
   const noStorage = storage
@@ -232,10 +249,13 @@ export function whyGuestIsDown(host: Engine, { guest, engine, members }: GuestRu
         engine,
         roles.flatMap(({ resources }) => resources),
       );
-  if (noStorage) return [noStorage];
-  if (!engine.running) return [{ why: 'guest_quorum', event: engine.stoppedIn }];
-  if (areAllMembersFrozen(engine)) return [{ why: 'too_few_hosts' }];
+  if (noStorage) return noStorage;
+  if (!engine.running) return { why: 'guest_quorum', event: engine.stoppedIn };
+  if (areAllMembersFrozen(engine)) return { why: 'too_few_hosts' };
   const isCutOff = ({ owner }: GroupRun): boolean =>
     members.some(({ node, machine }) => node === owner && host.cutOffMachines.has(machine));
-  return roles.flatMap((role) => whyRoleIsDown(host, engine, role) ?? (isCutOff(role) ? { why: 'cut_off' } : []));
+  const reasons = roles.flatMap<Reason>(
+    (role) => whyRoleIsDown(host, engine, role) ?? (isCutOff(role) ? { why: 'cut_off' } : []),
+  );
+  return reasons.find(({ why }) => !isTemporary(why)) ?? reasons[0];
 }

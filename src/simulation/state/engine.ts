@@ -74,6 +74,8 @@ export class Engine {
   // Why services are down (waits.ts).
   readonly waits = new WaitLog();
   readonly groupsDown = new Set<GroupRun>();
+  /** `outsideChanges` when the reasons of all of them were last recorded. */
+  waitsAsOf = -1;
   /** Why the cluster does not run, and the event in which it last stopped. */
   stopReason: Reason = { why: 'quorum' };
   stoppedIn: number | undefined = undefined;

@@ -181,6 +181,7 @@ export class ResourcePart {
   readonly startsOnline: boolean;
   readonly #disks: DiskParts;
   #sharedDisks: readonly DiskPart[] | undefined;
+  #allDisks: readonly DiskPart[] | undefined;
   #networks: readonly (readonly Network[])[] | undefined;
 
   constructor(
@@ -224,8 +225,13 @@ export class ResourcePart {
 
   /** Returns the storage that it needs and that does not move with its group, such as a Cluster Shared Volume or file share. */
   sharedDisks(cluster: Cluster): readonly DiskPart[] {
-    this.#sharedDisks ??= sharedDisksOf(cluster, this, this.#disks);
-    return this.#sharedDisks;
+    return (this.#sharedDisks ??= sharedDisksOf(cluster, this, this.#disks));
+  }
+
+  /** Returns every disk that it needs by itself. */
+  allDisks(cluster: Cluster): readonly DiskPart[] {
+    this.#allDisks ??= [...(this.disk ? [this.disk] : []), ...this.sharedDisks(cluster), ...this.undeclaredNeeds.disks];
+    return this.#allDisks;
   }
 
   /** Returns the networks of each virtual switch of the virtual machine. */
