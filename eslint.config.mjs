@@ -40,6 +40,7 @@ export default tseslint.config(
   },
   {
     files: ['src/**/*.ts', 'webview/**/*.{ts,tsx}'],
+    ignores: ['src/interchange/hatrace/earlier-releases.ts'],
     plugins: { sentences: sentencesPlugin },
     rules: { 'sentences/unread': 'error' },
   },

@@ -70,8 +70,10 @@ function toleranceRow(cluster: Cluster, { lostAtRest }: SingleFaults, verdict: D
     return row(`${formatServiceCount(services, 'VM')} cannot run`, formatSome(services.map(({ name }) => name)));
   }
   const label = mark === 'red' || survived === undefined ? 'Does not survive' : `Survives ${survived}`;
+  /* eslint-disable sentences/unread -- a verdict has no wording of the length of a row */
   if (!headline.startsWith(label)) return row(headline);
   const rest = headline.slice(label.length).replace(/^[,.]? /, '');
+  /* eslint-enable sentences/unread */
   return row(
     label,
     rest.replace('but not the loss of', 'not').replace('The loss of ', '').replaceAll(' or of ', ' or '),

@@ -3,7 +3,7 @@ import { stateViewOf, type StateView } from '../../../diagram/state-view';
 import { writeName } from '../../../language/tokens';
 import type { ActionPhrase } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
-import { type ClusterNode, type Group } from '../../../model/elements';
+import type { ClusterNode, Group } from '../../../model/elements';
 import { describeLink, siteLinks } from '../../../model/links';
 import { failsWith } from '../../../model/needs/failures';
 import { disksUsedBy } from '../../../model/needs/storage';
