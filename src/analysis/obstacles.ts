@@ -1,13 +1,13 @@
 /** What still keeps services down after a failure, once an administrator has done all that can be done without a repair. */
 import type { Cluster } from '../model/cluster';
 import type { Run } from '../run/trace';
-import { groupBy } from '../util/arrays';
 import { runToEnd } from '../util/slices';
-import { formatSome, paragraph } from '../util/text';
+import { paragraph } from '../util/text';
 import type { Fault } from './failures/faults';
-import { describeReason, type Loss } from './failures/losses';
+import type { Loss } from './failures/losses';
 import type { DownReason } from './failures/reasons';
 import { timeAfter, type FailureOutcome, type FailureSimulator } from './failures/simulator';
+import { describeByReason, formatServiceNames } from './failures/wording';
 import { findRecovery, lossesDespiteFailover, lossesIn } from './recovery/recovery';
 import { interventionAction, interventionsAt } from './recovery/steps';
 
@@ -19,7 +19,7 @@ export function lossesAfterSteps(cluster: Cluster, run: Run): readonly Loss[] {
 
 /** For an outcome that no step recovers: returns what forced quorum would leave down, with the reason that it has then. */
 export function lossesDespiteQuorum(simulator: FailureSimulator, outcome: FailureOutcome): readonly Loss[] {
-  const { cluster, atRest } = simulator;
+  const { cluster, runsAtRest } = simulator;
   const { run } = outcome;
   if (outcome.isClusterRunning || run.bounded) return [];
   const time_ms = timeAfter(run);
@@ -27,8 +27,7 @@ export function lossesDespiteQuorum(simulator: FailureSimulator, outcome: Failur
   const order = orders.find(({ hasPrimary }) => hasPrimary) ?? orders[0];
   if (!order) return [];
   const forced = simulator.run([...run.input.actions, interventionAction(order, time_ms)]);
-  const downAnyway = new Set(atRest.down);
-  const down = new Set(outcome.down.filter((service) => !downAnyway.has(service)));
+  const down = new Set(outcome.down.filter(runsAtRest));
   // These two reasons would only ask for the steps again.
   return lossesAfterSteps(cluster, forced).filter(
     ({ service, why }) => down.has(service) && why !== 'quorum' && why !== 'no_replica',
@@ -51,9 +50,9 @@ export function domainAdvice(
 /** Says why forced quorum does not bring some services back; empty without any. */
 export function describeFutileQuorum(losses: readonly Loss[]): string {
   return paragraph(
-    ...[...groupBy(losses, ({ why }) => why).values()].map((some) => {
-      const names = formatSome(some.map(({ service }) => service.name));
-      return `Forcing quorum would not bring back ${names}: ${describeReason(some)}.`;
-    }),
+    ...describeByReason(
+      losses,
+      (some, why) => `Forcing quorum would not bring back ${formatServiceNames(some)}: ${why}.`,
+    ),
   );
 }

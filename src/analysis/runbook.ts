@@ -5,8 +5,8 @@ import { failsWith } from '../model/needs/failures';
 import { endState } from '../run/state';
 import { waysOf } from './failures/faults';
 import type { Loss } from './failures/losses';
-import type { Service } from './failures/services';
-import { lossesOf, type FailureOutcome, type FailureSimulator } from './failures/simulator';
+import { allDown, narrowOutcome } from './failures/outcome';
+import type { FailureOutcome, FailureSimulator } from './failures/simulator';
 import { lossesDespiteQuorum } from './obstacles';
 import type { Progress } from './progress';
 import { findRecovery, lossesDespiteFailover, type Recovery } from './recovery/recovery';
@@ -21,6 +21,8 @@ const firstKinds: readonly FaultKind[] = ['site', 'link', 'rack', 'storage', 'no
 
 /** One outcome of a single failure. A link that either site can survive has one for each, with its `continuingSite`. */
 export interface FailureCase extends SingleFault {
+  /** What a forced failover would not bring back, and why. */
+  readonly despiteFailover?: readonly Loss[];
   /** What forced quorum would not bring back, and why. Only set if no step helps. */
   readonly despiteQuorum?: readonly Loss[];
   /** The site that can keep quorum in place of `continuingSite`, and whether services stay down then. */
@@ -43,14 +45,9 @@ interface FailuresByRecovery<T> {
   readonly notSearched: readonly FailureCase[];
 }
 
-/** Returns the services that a failure keeps down. */
-export function downAfter({ lost, unprotected }: SingleFault): readonly Service[] {
-  return [...lost.map(({ service }) => service), ...unprotected];
-}
-
 function lacksHardware(cluster: Cluster, failure: SingleFault): boolean {
   const reasons = new Map(failure.lost.map(({ service, why }) => [service, why]));
-  return onlyLackHardware(cluster, [failure.fault], downAfter(failure), (service) => reasons.get(service));
+  return onlyLackHardware(cluster, [failure.fault], allDown(failure), (service) => reasons.get(service));
 }
 
 function rankOf({ fault }: SingleFault): number {
@@ -60,11 +57,9 @@ function rankOf({ fault }: SingleFault): number {
 /** Returns a case for each site that can keep quorum after the loss of a link; for any other failure, just that. */
 function casesOf(simulator: FailureSimulator, single: SingleFault): readonly FailureCase[] {
   if (single.continuingSite === undefined) return [single];
-  const { cluster, atRest } = simulator;
-  const downAnyway = new Set(atRest.down);
-  const isNew = (service: Service): boolean => !downAnyway.has(service);
+  const { cluster, runsAtRest } = simulator;
   const [one, other] = waysOf(single.fault).flatMap((fault) => {
-    const [outcome] = simulator.outcomesAt([fault], single.action.time_ms);
+    const [outcome] = simulator.outcomesAt([fault], single.actions[0]?.time_ms ?? 0);
     const state = endState(outcome.run);
     const [site, ...further] = cluster.sites.all.filter(
       (end) =>
@@ -72,19 +67,13 @@ function casesOf(simulator: FailureSimulator, single: SingleFault): readonly Fai
         failsWith(cluster, end).nodes.some(({ name }) => state.get('node', name, 'state') === 'up'),
     );
     if (!site || further.length > 0) return [];
-    const lost = lossesOf(outcome).filter(({ service }) => isNew(service));
-    const { interrupted, unprotected } = outcome;
-    return { ...single, fault, lost, unprotected: unprotected.filter(isNew), interrupted, continuingSite: site.name };
+    return { ...single, ...narrowOutcome(outcome, runsAtRest), fault, continuingSite: site.name };
   });
   if (!one || !other || one.continuingSite === other.continuingSite) return [single];
   return [
-    { ...one, otherwise: { site: other.continuingSite, keepsDown: downAfter(other).length > 0 } },
-    { ...other, otherwise: { site: one.continuingSite, keepsDown: downAfter(one).length > 0 } },
+    { ...one, otherwise: { site: other.continuingSite, keepsDown: allDown(other).length > 0 } },
+    { ...other, otherwise: { site: one.continuingSite, keepsDown: allDown(one).length > 0 } },
   ];
-}
-
-function outcomeOf(simulator: FailureSimulator, { fault, action, otherwise }: FailureCase): FailureOutcome {
-  return otherwise ? simulator.outcomesAt([fault], action.time_ms)[0] : simulator.failAt([fault], action.time_ms);
 }
 
 /** Searches the steps for each failure. `read` takes what is needed from the runs of a recoverable one. */
@@ -93,22 +82,21 @@ export function* sortByRecovery<T>(
   failures: readonly SingleFault[],
   read: (recoverable: RecoverableFailure) => T,
 ): Generator<Progress, FailuresByRecovery<T>, undefined> {
-  const { cluster, atRest } = simulator;
+  const { cluster, runsAtRest } = simulator;
   const fatal = failures
     .flatMap((failure) => casesOf(simulator, failure))
-    .filter((failure) => downAfter(failure).length > 0)
+    .filter((failure) => allDown(failure).length > 0)
     .toSorted((one, other) => rankOf(one) - rankOf(other));
   const withoutHardware = new Set(fatal.filter((failure) => lacksHardware(cluster, failure)));
   const open = fatal.filter((one) => !withoutHardware.has(one));
   const searched = open.slice(0, maxSearchedFailures);
-  const downAnyway = new Set(atRest.down);
   const [recoverable, withoutSteps, cutShort]: [T[], FailureCase[], FailureCase[]] = [[], [], []];
   for (const [done, single] of searched.entries()) {
     yield { done, total: searched.length };
-    const outcome = outcomeOf(simulator, single);
+    const outcome = simulator.evaluate(simulator.run(single.actions), single.faults);
     const failure = { ...single, despiteFailover: lossesDespiteFailover(cluster, outcome.run) };
     const recovery = findRecovery(cluster, outcome.run);
-    if (recovery?.restores.some((one) => !downAnyway.has(one))) recoverable.push(read({ failure, outcome, recovery }));
+    if (recovery?.restores.some(runsAtRest)) recoverable.push(read({ failure, outcome, recovery }));
     else if (outcome.run.bounded) cutShort.push(failure);
     else withoutSteps.push({ ...failure, despiteQuorum: lossesDespiteQuorum(simulator, outcome) });
   }

@@ -7,6 +7,8 @@ import {
 } from '../analysis/availability/availability';
 import type { CutSets } from '../analysis/availability/cut-sets';
 import { possibleFaults, type Fault } from '../analysis/failures/faults';
+import { noOutage } from '../analysis/failures/outcome';
+import { describeState } from '../analysis/failures/wording';
 import type { Cluster } from '../model/cluster';
 import { formatDuration, formatRounded } from '../model/duration';
 import { elementKinds, type FaultKind } from '../model/kinds';
@@ -130,10 +132,10 @@ export function cutSetsText(
   { of, order, sets, checked, untested }: CutSets,
   kinds: readonly FaultKind[],
 ): string {
-  if (sets[0]?.length === 0) return `${of.name} does not run even without a failure.\n`;
+  if (sets[0]?.length === 0) return `${describeState('atRest', of.name, 1)}.\n`;
   const faults = possibleFaults(cluster, kinds);
   if (faults.length === 0) return `The design has no ${formatList(kinds, 'or')} that can fail.\n`;
-  const fatal = sets.map((set) => ({ faults: set, lost: [], isAfterSettling: false }));
+  const fatal = sets.map((set) => ({ ...noOutage, faults: set }));
   const { predicate } = designVerdict(cluster, { faults, failures: order, fatal, untested, unprotected: [] });
   const lines = sets.map((set) => `  ${formatList(set.map(({ kind, name }) => `${kind} ${name}`))}`);
   const alone = sets.flatMap((set): readonly Fault[] => (set.length === 1 ? set : []));

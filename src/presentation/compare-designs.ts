@@ -1,21 +1,34 @@
 /** The comparison of two designs in words: the headline, the verdicts side by side, and the failures that end differently. */
 import { licensedCores } from '../analysis/capacity/alternatives';
 import { machinesWithoutFiles } from '../analysis/failures/assumptions';
-import type { Service } from '../analysis/failures/services';
+import { isFatal, worstOutcome, type Outcome } from '../analysis/failures/outcome';
 import {
-  everDown,
-  mostDown,
+  describeServices,
+  describeState,
+  formatAny,
+  formatFailed,
+  formatServiceCount,
+  formatServiceNames,
+  formatServices,
+  outcomeCell,
+} from '../analysis/failures/wording';
+import {
+  doesHarm,
+  harmedInAny,
   otherSide,
   type DifferentFailure,
   type DifferentInterruption,
+  type Excess,
   type SafetyComparison,
   type Side,
   type Weakness,
 } from '../analysis/tolerance/safer';
 import { mainKinds, type KindVerdict, type Safety } from '../analysis/tolerance/safety';
+import { singlePointsAmong } from '../analysis/tolerance/single-faults';
 import { formatRounded } from '../model/duration';
 import { bytesPerMb, formatMemory } from '../model/memory';
 import { coresOf } from '../model/processors';
+import { replicatedElements } from '../model/replicas';
 import type { Assumption } from '../protocol/assumptions';
 import type {
   ComparedCell,
@@ -25,117 +38,107 @@ import type {
   PageVerdictView,
 } from '../protocol/interchange';
 import { distinct, groupBy, sumBy } from '../util/arrays';
-import { capitalised, formatCount, formatList, formatNumber, withArticle } from '../util/text';
+import { capitalised, formatCount, formatList, formatNumber, formatSome, withArticle } from '../util/text';
 import { assumed, designAssumptions, untestedFailures, wholeNetworks } from './assumptions';
-import { formatAnyNodes } from './capacity/sentences';
 import type { SideNames } from './compare';
-import { describeInterruption, pluralOfKind } from './tolerance/verdict';
-import {
-  describeDownAtRest,
-  describeStayingDown,
-  describeUnprotected,
-  formatAction,
-  faultName,
-  formatFault,
-  formatServiceCount,
-  formatServiceNames,
-} from './verdict';
+import { describeLoss } from './tolerance/design-verdict';
+import { pluralOfKind } from './tolerance/verdict';
+import { describeUnprotected, formatAction, faultName, formatFault } from './verdict';
+
+/** What designs are called whose names are equal. */
+export const unnamedDesigns = {
+  inCommand: { a: 'the first', b: 'the second' },
+  inEditor: { a: 'this design', b: 'the other design' },
+} as const;
 
 /** Returns what two designs are called: as their clusters, or else by the first pair of `others` that tells them apart. */
 export function designNames(clusters: SideNames, ...others: readonly SideNames[]): SideNames {
   const all = [clusters, ...others];
-  return all.find(({ a, b }) => a.toLowerCase() !== b.toLowerCase()) ?? { a: 'the first', b: 'the second' };
+  return all.find(({ a, b }) => a.toLowerCase() !== b.toLowerCase()) ?? unnamedDesigns.inCommand;
 }
 
-/** A name keeps its spelling at the start of a sentence. */
-export function asSentence(text: string): string {
-  return text.replace(/^(?:in|the|this) /, capitalised);
-}
-
-function areUnprotected(services: readonly Service[]): string {
-  return `${formatServiceCount(services, 'VM')} ${services.length === 1 ? 'is' : 'are'} not protected`;
-}
-
-/** Names one or two services that stay down, and counts more. */
-function describeDown(services: readonly Service[]): string {
-  if (services.length === 0 || services.length > 2) return describeStayingDown(services, 'VM');
-  return `${formatServiceNames(services)} ${services.length === 1 ? 'stays' : 'stay'} down`;
+/** Returns what a design is called at the start of a sentence. A name keeps its spelling. */
+export function atStart(name: string): string {
+  return Object.values(unnamedDesigns).some(({ a, b }) => a === name || b === name) ? capitalised(name) : name;
 }
 
 /** Returns `any one node`, `any two nodes` or `the loss of the witness`. */
-function formatAny({ kind, count }: KindVerdict): string {
-  if (kind === 'witness') return 'the loss of the witness';
-  return kind === 'node' ? formatAnyNodes(count) : `any one ${kind}`;
+function formatKind({ kind, count }: KindVerdict): string {
+  return kind === 'witness' ? 'the loss of the witness' : formatAny([kind], count);
 }
 
-/** Returns what is not survived: `the loss of HV-01`, or `the loss of 3 of its 5 nodes`. */
-function describeNotSurvived({ kind, count, failures }: KindVerdict): string {
-  const fatal = failures.filter(({ result }) => result === 'not_survived');
-  const names = fatal.map(({ faults }) => formatList(faults.map(faultName)));
-  if (kind === 'witness') return 'does not survive the loss of the witness';
-  if (count > 1) return `does not survive the loss of ${names[0] ?? `${count} nodes`} at once`;
-  if (fatal.length > 1 && fatal.length === failures.length) return `survives no ${kind} failure`;
-  return `does not survive the loss of ${fatal.length > 2 ? `${fatal.length} of its ${failures.length} ${pluralOfKind(kind)}` : formatList(names, 'or')}`;
+/** Returns the verdict on a kind as `verify` words it, to follow the name of the design. */
+function describeKind(verdict: KindVerdict): string {
+  const { kind, count, result, failures } = verdict;
+  if (result === 'none') return `needs no ${kind}`;
+  if (result === 'undeclared') return `declares no ${pluralOfKind(kind)}`;
+  if (result === 'not_tested') return `has ${pluralOfKind(kind)} whose failure is not tested`;
+  if (result === 'survived')
+    return `survives ${formatKind(verdict)}${describeUnprotected(harmedInAny('unprotected', failures), 'VM')}`;
+  const fatal = failures.filter(isFatal);
+  const loss =
+    fatal.length > 0
+      ? describeLoss(
+          fatal,
+          failures.flatMap(({ faults }) => faults),
+        )
+      : `the loss of ${count} nodes`;
+  return `does not survive ${loss}`;
 }
 
-/** Returns two clauses: about the design with the weakness, which is called `it`, and about the other one. */
-function describeWeakness(
-  weakness: Weakness,
-  comparison: SafetyComparison,
-  it: string,
-  other: string,
-): readonly [string, string] {
+/** Returns `SQL needs a repair`; undefined if nothing suffers the harm. */
+function describeHarm({ harm }: Excess, outcomes: readonly Outcome[]): string | undefined {
+  const { length } = harmedInAny(harm, outcomes);
+  const who = harm === 'data' ? formatSome(harmedInAny(harm, outcomes)) : formatServices(harmedInAny(harm, outcomes));
+  return length > 0 ? describeState(harm, who, length) : undefined;
+}
+
+/** A clause about one design: what the design does, or what happens in it. */
+type Clause = { readonly does: string } | { readonly within: string };
+
+function formatClause(clause: Clause, name: string, isFirst = false): string {
+  if ('does' in clause) return `${isFirst ? atStart(name) : name} ${clause.does}`;
+  return `${isFirst ? 'In' : 'in'} ${name}, ${clause.within}`;
+}
+
+/** Returns a clause about the design with the weakness, and one about the other design. */
+function describeWeakness(weakness: Weakness, comparison: SafetyComparison): readonly [Clause, Clause] {
   const [mine, theirs] = [comparison[weakness.side], comparison[otherSide[weakness.side]]];
-  switch (weakness.about) {
-    case 'at_rest':
-      return [
-        `in ${it}, ${describeDownAtRest(mine.downAtRest)}`,
-        `in ${other}, ${theirs.downAtRest.length > 0 ? `only ${describeStayingDown(theirs.downAtRest, 'VM')}` : 'everything runs'}`,
-      ];
-    case 'unprotected':
-      return [
-        `in ${it}, ${areUnprotected(mine.unprotected)}`,
-        `in ${other}, ${theirs.unprotected.length > 0 ? `only ${areUnprotected(theirs.unprotected)}` : 'all are'}`,
-      ];
-    case 'replicas':
-      return [
-        `in ${it}, a forced failover to an asynchronous replica can lose data`,
-        `${other} has more synchronous ones`,
-      ];
-    case 'failure': {
-      const { own, other: counterpart, weight } = weakness;
-      const plural = pluralOfKind(own.kind);
-      const except = describeUnprotected(everDown(counterpart), 'VM');
-      const survives = `${other} ${counterpart.result === 'none' ? `needs no ${own.kind}` : `survives ${formatAny(counterpart)}${except}`}`;
-      if (own.result === 'undeclared') return [`${it} declares no ${plural}`, survives];
-      if (own.result === 'not_tested') return [`in ${it}, not every failure of its ${plural} is tested`, survives];
-      if (weight === 'verdict') return [`${it} ${describeNotSurvived(own)}`, survives];
-      const [most, otherMost] = [mostDown(own), mostDown(counterpart)];
-      return most.length > otherMost.length
-        ? [
-            `in ${it}, up to ${describeStayingDown(most, 'VM')} after the loss of one ${own.kind}`,
-            counterpart.failures.some(({ isPartlyTested }) => isPartlyTested)
-              ? `in ${other}, at least ${formatNumber(otherMost.length)}, and more are not tested`
-              : `in ${other}, up to ${formatNumber(otherMost.length)}`,
-          ]
-        : [
-            `in ${it}, the loss of one ${own.kind} or another keeps ${formatServiceCount(everDown(own), 'VM')} down`,
-            `in ${other}, ${formatNumber(everDown(counterpart).length)}`,
-          ];
-    }
+  if (weakness.about !== 'failure') {
+    const [state, otherwise] =
+      weakness.about === 'at_rest' ? (['atRest', 'everything runs'] as const) : (['unprotected', 'all are'] as const);
+    const servicesIn = ({ single, unprotected }: Safety) => (state === 'atRest' ? single.atRest.down : unprotected);
+    const there = servicesIn(theirs).length > 0 ? `only ${describeServices(state, servicesIn(theirs))}` : otherwise;
+    return [{ within: describeServices(state, servicesIn(mine)) }, { within: there }];
   }
+  const { own, other, excess } = weakness;
+  if (own.result === 'undeclared' && other.result === 'not_survived')
+    return [
+      { does: describeKind(own) },
+      { within: `an administrator can recover from the loss of ${formatKind(other)}` },
+    ];
+  if (!excess) return [{ does: describeKind(own) }, { does: describeKind(other) }];
+  const [only, second] = excess.own;
+  const loss = only && !second ? formatList(only.faults.map(formatFailed)) : `one ${own.kind} or another`;
+  const there = describeHarm(excess, excess.other);
+  const open = excess.other.some(({ notTested }) => notTested.length > 0) ? ', maybe more' : '';
+  return [
+    { within: `${describeHarm(excess, excess.own) ?? ''} after the loss of ${loss}` },
+    { within: there === undefined ? 'nothing does' : `at worst ${there}${open}` },
+  ];
 }
 
-/** Two designs that are equally bad are not green. */
+/** Two designs that are equally bad are not green. The detail has no full stop. */
 function equalVerdict({ a, b, differsOnlyInPlacement, failures }: SafetyComparison): PageVerdictView {
-  if (a.downAtRest.length > 0)
+  const { down } = a.single.atRest;
+  if (down.length > 0)
     return {
       state: 'failed',
       title: 'Neither design runs even without a failure',
-      detail: `In each, ${describeStayingDown(a.downAtRest, 'VM')}.`,
+      detail: `In each, ${describeState('down', formatServiceCount(down, 'VM'), down.length)}`,
     };
   const most = Math.max(...a.verdicts.map(({ count }) => count));
-  const title = `Neither design is safer against single failures${most > 1 ? ` or the loss of ${formatAnyNodes(most)}` : ''}`;
+  const title = `Neither design is safer against single failures${most > 1 ? ` or the loss of ${formatAny(['node'], most)}` : ''}`;
   const lostByBoth = a.verdicts.filter(
     ({ result }, index) => result === 'not_survived' && b.verdicts[index]?.result === result,
   );
@@ -144,11 +147,11 @@ function equalVerdict({ a, b, differsOnlyInPlacement, failures }: SafetyComparis
     return {
       state: 'failed',
       title,
-      detail: `Neither survives ${formatAny(nodes)}${differsOnlyInPlacement && failures.length > 0 ? ', and they differ only in where the roles are placed' : ''}.`,
+      detail: `Neither survives ${formatKind(nodes)}${differsOnlyInPlacement && failures.length > 0 ? ', and they differ only in where the roles are placed' : ''}`,
     };
   const [node] = a.verdicts;
   if (node?.result !== 'survived' || b.verdicts[0]?.result !== 'survived')
-    return { state: 'pending', title, detail: 'Node failures are not tested in both.' };
+    return { state: 'pending', title, detail: 'Node failures are not tested in both' };
   const isProtected = a.unprotected.length + b.unprotected.length === 0;
   const both = `Both survive any one node${isProtected ? '' : ', except for what is not protected'}`;
   // A disk fails with its storage, which is the better name for it.
@@ -157,13 +160,14 @@ function equalVerdict({ a, b, differsOnlyInPlacement, failures }: SafetyComparis
     return {
       state: 'pending',
       title,
-      detail: `${both}, but in each, ${withArticle(lost.kind)} is a single point of failure.`,
+      detail: `${both}, but in each, ${withArticle(lost.kind)} is a single point of failure`,
     };
   const all = [...a.verdicts, ...b.verdicts];
   const open = all.find(({ result }) => result === 'not_survived' || result === 'not_tested');
   if (open)
-    return { state: 'pending', title, detail: `${both}, but their ${pluralOfKind(open.kind)} are not tested in both.` };
-  return { state: isProtected ? 'online' : 'pending', title, detail: `${both}.` };
+    return { state: 'pending', title, detail: `${both}, but their ${pluralOfKind(open.kind)} are not tested in both` };
+  const isClean = isProtected && !all.some((one) => one.failures.some(doesHarm));
+  return { state: isClean ? 'online' : 'pending', title, detail: both };
 }
 
 /** Returns `ERP is interrupted for 5 min 54 s in B, for at most 39 s in A`. */
@@ -177,7 +181,7 @@ function verdictWithoutWeakness(comparison: SafetyComparison, names: SideNames):
   const equal = equalVerdict(comparison);
   const { interruptions } = comparison;
   const [first] = interruptions;
-  if (!first) return equal;
+  if (!first) return { ...equal, detail: `${equal.detail}.` };
   const opposite = interruptions.find(({ side }) => side !== first.side);
   const services = distinct(interruptions.map(({ service }) => service));
   const isFailed = equal.state === 'failed';
@@ -188,10 +192,8 @@ function verdictWithoutWeakness(comparison: SafetyComparison, names: SideNames):
     state: isFailed ? 'failed' : 'pending',
     title: opposite
       ? 'Each design interrupts something much longer'
-      : asSentence(`${names[first.side]} interrupts ${formatServiceNames(services, 2)} much longer`),
-    detail: isFailed
-      ? equal.detail.replace(/\.$/, () => `; ${clauses.join('; ')}.`)
-      : `${capitalised(clauses.join('; '))}.`,
+      : `${atStart(names[first.side])} interrupts ${formatServiceNames(services, 2)} much longer`,
+    detail: `${capitalised([...(isFailed ? [equal.detail] : []), ...clauses].join('; '))}.`,
   };
 }
 
@@ -202,18 +204,18 @@ export function designsVerdict(comparison: SafetyComparison, names: SideNames): 
   if (!first) return verdictWithoutWeakness(comparison, names);
   const [worse, better] = [names[first.side], names[otherSide[first.side]]];
   if (safer) {
-    const isKnown = first.weight !== 'unknown';
+    const [own, other] = describeWeakness(first, comparison);
     return {
-      state: isKnown ? 'failed' : 'pending',
-      title: asSentence(`${worse} ${isKnown ? 'is' : 'may be'} less safe than ${better}`),
-      detail: `${capitalised(describeWeakness(first, comparison, 'it', better).join('; '))}.`,
+      state: first.isKnown ? 'failed' : 'pending',
+      title: `${atStart(worse)} ${first.isKnown ? 'is' : 'may be'} less safe than ${better}`,
+      detail: `${capitalised(formatClause(own, 'it'))}; ${formatClause(other, better)}.`,
     };
   }
   const clauses = (['a', 'b'] as const).flatMap((side) => {
     const weakness = weaknesses.find((one) => one.side === side);
-    return weakness ? describeWeakness(weakness, comparison, names[side], '')[0] : [];
+    return weakness ? formatClause(describeWeakness(weakness, comparison)[0], names[side], side === 'a') : [];
   });
-  return { state: 'pending', title: 'Each design is safer in something', detail: `${asSentence(clauses.join('; '))}.` };
+  return { state: 'pending', title: 'Each design is safer in something', detail: `${clauses.join('; ')}.` };
 }
 
 function plainCell(text: string): ComparedCell {
@@ -221,37 +223,36 @@ function plainCell(text: string): ComparedCell {
 }
 
 function verdictCell(verdict: KindVerdict): ComparedCell {
-  const { result, count } = verdict;
+  const { result, count, failures } = verdict;
   if (result === 'none') return plainCell('needs none');
   if (result === 'undeclared') return { state: 'unknown', text: 'none declared' };
   if (result === 'cabled') return plainCell('see switches and adapters');
   if (result === 'not_tested') return { state: 'unknown', text: 'not tested' };
   if (count > 1)
     return result === 'survived' ? { state: 'online', text: 'survived' } : { state: 'failed', text: 'not survived' };
-  if (result === 'not_survived') {
-    const most = mostDown(verdict);
-    if (verdict.failures.some(({ isPartlyTested }) => isPartlyTested))
-      return { state: 'failed', text: `${describeDown(most)}, maybe more` };
-    const isAlways = verdict.failures.every(({ down }) => down.length === most.length);
-    if (everDown(verdict).length === most.length && isAlways) return { state: 'failed', text: describeDown(most) };
-    return { state: 'failed', text: `${isAlways ? '' : 'up to '}${describeStayingDown(most, 'VM')}` };
+  const worst = worstOutcome(failures);
+  if (!worst) return { state: 'online', text: 'no outage' };
+  if (result === 'survived') {
+    const text = outcomeCell({ ...worst, unprotected: harmedInAny('unprotected', failures) });
+    return { state: doesHarm(worst) ? 'pending' : 'online', text };
   }
-  const unprotected = everDown(verdict);
-  if (unprotected.length > 0) return { state: 'pending', text: `survived, but ${areUnprotected(unprotected)}` };
-  return { state: 'online', text: describeInterruption(verdict) };
+  const isAlways = failures.every((one) => outcomeCell(one) === outcomeCell(worst));
+  return { state: 'failed', text: `${isAlways ? '' : 'at worst '}${outcomeCell(worst)}` };
 }
 
-function atRestCell({ downAtRest, lateAtRest }: Safety): ComparedCell {
-  if (downAtRest.length > 0) return { state: 'failed', text: describeDown(downAtRest) };
-  if (lateAtRest.length === 0) return { state: 'online', text: 'everything runs' };
+function atRestCell({ single: { atRest } }: Safety): ComparedCell {
+  if (atRest.down.length > 0) return { state: 'failed', text: outcomeCell(atRest) };
+  const late = atRest.interrupted.map(({ service }) => service);
+  if (late.length === 0) return { state: 'online', text: 'everything runs' };
   return {
     state: 'pending',
-    text: `${formatServiceNames(lateAtRest, 2)} ${lateAtRest.length === 1 ? 'has' : 'have'} to start first`,
+    text: `${formatServiceNames(late, 2)} ${late.length === 1 ? 'has' : 'have'} to start first`,
   };
 }
 
 /** Returns `6: SAN, 5 nodes`. */
-function singlePointsCell({ cluster, singlePoints, verdicts }: Safety): ComparedCell {
+function singlePointsCell({ cluster, single, verdicts }: Safety): ComparedCell {
+  const singlePoints = singlePointsAmong(cluster, single.results).map(({ fault }) => fault);
   const isComplete =
     machinesWithoutFiles(cluster).length === 0 &&
     verdicts.every(({ result }) => result !== 'not_tested') &&
@@ -294,25 +295,27 @@ function memoryCell({ freeMb, single }: Safety): ComparedCell {
   return plainCell(`${formatMemory(freeMb)} free${isScattered ? ', but not where it is needed' : ''}`);
 }
 
-function replicasCell({ replicas: { synchronous, asynchronous } }: Safety): ComparedCell {
-  return plainCell(
-    Object.entries({ synchronous, asynchronous })
-      .flatMap(([mode, count]) => (count > 0 ? `${count} ${mode}` : []))
-      .join(', ') || 'none',
+function replicasCell({ cluster }: Safety): ComparedCell {
+  const replicas = replicatedElements(cluster).flatMap((one) =>
+    one.kind === 'disk' ? (one.replica ?? []) : one.replicas,
   );
+  const modes = replicas.map(({ isSynchronous }) => (isSynchronous ? 'synchronous' : 'asynchronous'));
+  const counts = [...groupBy(modes.sort().reverse(), (mode) => mode)].map(([mode, { length }]) => `${length} ${mode}`);
+  return plainCell(counts.join(', ') || 'none');
 }
 
 /** A main kind has a row if either design declares it, any other only if it differs or is not tested. */
 function verdictRows({ a, b, weaknesses }: SafetyComparison): readonly ComparedRow[] {
+  const mostDown = ({ failures }: KindVerdict): number => worstOutcome(failures)?.down.length ?? 0;
   return a.verdicts.flatMap((own, index) => {
     const other = b.verdicts[index] ?? own;
     const results = [own.result, other.result];
     const isDeclared = own.failures.length + other.failures.length > 0 || own.count > 1;
     const isDecisive = weaknesses.some((one) => one.about === 'failure' && [own, other].includes(one.own));
-    const differs = results.includes('not_survived') && mostDown(own).length !== mostDown(other).length;
+    const differs = mostDown(own) !== mostDown(other);
     const isShown =
       (isDeclared && mainKinds.includes(own.kind)) || isDecisive || differs || results.includes('not_tested');
-    return isShown ? { label: capitalised(formatAny(own)), a: verdictCell(own), b: verdictCell(other) } : [];
+    return isShown ? { label: capitalised(formatKind(own)), a: verdictCell(own), b: verdictCell(other) } : [];
   });
 }
 
@@ -320,10 +323,14 @@ function rowsOf(comparison: SafetyComparison): readonly ComparedRow[] {
   const { a, b } = comparison;
   const row = (label: string, cell: (design: Safety) => ComparedCell, isShown = true): readonly ComparedRow[] =>
     isShown ? [{ label, a: cell(a), b: cell(b) }] : [];
-  if (a.downAtRest.length + b.downAtRest.length > 0)
+  if ([a, b].some(({ single }) => single.atRest.down.length > 0))
     return [...row('Without a failure', atRestCell), ...row('Nodes', nodesCell)];
   return [
-    ...row('Without a failure', atRestCell, a.lateAtRest.length + b.lateAtRest.length > 0),
+    ...row(
+      'Without a failure',
+      atRestCell,
+      [a, b].some(({ single }) => single.atRest.interrupted.length > 0),
+    ),
     ...verdictRows(comparison),
     ...row('Single points of failure', singlePointsCell),
     ...row('Replicas', replicasCell, replicasCell(a).text !== replicasCell(b).text),
@@ -344,24 +351,23 @@ function failureView({ side, own, other }: DifferentFailure, names: SideNames): 
   const example = own.faults.length > 1 ? ' (the search stopped at this set of nodes)' : '';
   const describeOther = (): string => {
     if (!other) return `; ${there} has no such ${own.faults[0]?.kind ?? ''}`;
-    if (other.result === 'not_tested') return `; not tested in ${there}`;
-    if (other.down.length === 0) return ' only';
-    return `, ${other.down.length > 2 ? formatServiceCount(other.down, 'VM') : formatServiceNames(other.down)} in ${there}${other.isPartlyTested ? ', where more are not tested' : ''}`;
+    if (other === 'survived' || !(other.untested ?? doesHarm(other))) return ' only';
+    return `; ${outcomeCell(other)} in ${there}`;
   };
   return {
     kind: own.faults[0]?.kind ?? 'node',
     name: formatList(own.faults.map(({ name }) => name)),
-    state: own.result === 'not_survived' ? 'failed' : 'pending',
-    text: `${describeDown(own.down)} in ${names[side]}${describeOther()}${example}`,
+    state: own.down.length > 0 ? 'failed' : 'pending',
+    text: `${outcomeCell(own)} in ${names[side]}${describeOther()}${example}`,
     side,
     actions: own.actions.map(formatAction),
   };
 }
 
 function interruptionView(interruption: DifferentInterruption, names: SideNames): DifferentFailureView {
-  const { fault, side, action } = interruption;
+  const { fault, side, actions } = interruption;
   const text = describeLonger(interruption, names);
-  return { kind: fault.kind, name: fault.name, state: 'pending', text, side, actions: [formatAction(action)] };
+  return { kind: fault.kind, name: fault.name, state: 'pending', text, side, actions: actions.map(formatAction) };
 }
 
 /** What only one design assumes begins with its name. */
@@ -375,7 +381,9 @@ function assumptionsOf(comparison: SafetyComparison, names: SideNames): readonly
       cluster,
       single.results.flatMap(({ fault, lost }) => (lost.length > 0 ? fault : [])),
     ),
-    ...untestedFailures(single.results.flatMap(({ untested, partlyUntested }) => untested ?? partlyUntested ?? [])),
+    ...untestedFailures(
+      single.results.flatMap(({ untested, notTested }) => (untested && notTested.length > 0 ? untested : [])),
+    ),
     ...single.skipped.map((kind) => assumed(`The ${pluralOfKind(kind)} are not tested: there are too many.`)),
   ];
   const [a, b] = [of(comparison.a), of(comparison.b)];

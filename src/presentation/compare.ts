@@ -1,5 +1,7 @@
 /** Describes in a sentence how the failure of a node ends differently in two clusters. */
-import type { Consequence, ServiceOutage } from '../analysis/tolerance/compare';
+import type { Interruption } from '../analysis/failures/outcome';
+import { describeState } from '../analysis/failures/wording';
+import { staysDown, type Consequence } from '../analysis/tolerance/compare';
 import { capitalised, shortListOf } from '../util/text';
 
 /** What the two clusters are called: `as designed`, or `in old.hacluster`. */
@@ -24,40 +26,39 @@ export function kindText(kind: string): string {
 /** Services that are named in a sentence. */
 const maxNames = 3;
 
-function formatNames(outages: readonly ServiceOutage[]): string {
+function formatNames(outages: readonly Interruption[]): string {
   return shortListOf(
     outages.map(({ service }) => service.name),
     maxNames,
   );
 }
 
-function describeEffect(outages: readonly ServiceOutage[]): string {
-  const stopped = outages.filter(({ duration_ms }) => duration_ms === undefined);
-  const interrupted = outages.filter(({ duration_ms }) => duration_ms !== undefined);
-  return stopped.length > 0 ? `stops ${formatNames(stopped)}` : `interrupts ${formatNames(interrupted)}`;
+function describeEffect(outages: readonly Interruption[]): string {
+  const stopped = outages.filter(staysDown);
+  return stopped.length > 0 ? `stops ${formatNames(stopped)}` : `interrupts ${formatNames(outages)}`;
 }
 
-function describeMissing(outages: readonly ServiceOutage[]): string {
+function describeMissing(outages: readonly Interruption[]): string {
   return `${formatNames(outages)} ${outages.length === 1 ? 'does' : 'do'} not exist`;
 }
 
 /** Names the services that do not run in one of the clusters even without a failure. */
-function describeDown({ a, b, isNew }: Consequence, names: SideNames): string {
-  const describe = (where: string, outages: readonly ServiceOutage[]): string =>
-    `${where}, ${formatNames(outages)} ${outages.length === 1 ? 'does' : 'do'} not run even without a failure`;
-  if (a.length > 0 && b.length > 0) return `${capitalised(describe(names.b, b))}; ${describe(names.a, a)}.`;
+function describeDown({ a, b, isNew }: Consequence, names: SideNames): readonly [string, string] {
+  const describe = (where: string, outages: readonly Interruption[]): string =>
+    `${where}, ${describeState('atRest', formatNames(outages), outages.length)}`;
+  if (a.length > 0 && b.length > 0) return [capitalised(describe(names.b, b)), describe(names.a, a)];
   const [worse, better, outages] = b.length > 0 ? [names.b, names.a, b] : [names.a, names.b, a];
   const there = isNew ? describeMissing(outages) : outages.length === 1 ? 'it does' : 'they do';
-  return `${capitalised(describe(worse, outages))}; ${better}, ${there}.`;
+  return [capitalised(describe(worse, outages)), `${better}, ${there}`];
 }
 
-/** States a consequence, as in: As built, the failure of HV-02 stops SQL-01; as designed, it does not. */
-export function describeConsequence(consequence: Consequence, names: SideNames): string {
+/** States a consequence in two clauses: `As built, the failure of HV-02 stops SQL-01` and `as designed, it does not`. */
+export function describeConsequence(consequence: Consequence, names: SideNames): readonly [string, string] {
   const { node, a, b, isNew, isOneSided } = consequence;
   if (node === '') return describeDown(consequence, names);
   if (a.length > 0 && b.length > 0)
-    return `The failure of ${node} ${describeEffect(b)} ${names.b}; ${names.a}, it ${describeEffect(a)}.`;
+    return [`The failure of ${node} ${describeEffect(b)} ${names.b}`, `${names.a}, it ${describeEffect(a)}`];
   const [worse, better, outages] = b.length > 0 ? [names.b, names.a, b] : [names.a, names.b, a];
   const there = isOneSided ? `${node} does not exist` : isNew ? describeMissing(outages) : 'it does not';
-  return `${capitalised(worse)}, the failure of ${node} ${describeEffect(outages)}; ${better}, ${there}.`;
+  return [`${capitalised(worse)}, the failure of ${node} ${describeEffect(outages)}`, `${better}, ${there}`];
 }

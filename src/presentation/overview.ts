@@ -25,12 +25,8 @@ export function* simulateSingleFaults(design: Design): Generator<unknown, Single
   );
   // A failure that is not tested has its own row.
   const notes = assumptionsOfFailures(cluster, found).flatMap(({ text, untested }) => (untested > 0 ? [] : [text]));
-  const results = found.results.map((one) => ({
-    ...one,
-    isAccepted: one.lost.length > 0 && isAcceptedPoint(design, one.fault),
-  }));
   return {
     overview: { verdict: `The cluster ${verdict.predicate}.`, rows, notes },
-    sideBar: failureVerdicts(cluster, { ...found, results }, verdict),
+    sideBar: failureVerdicts(cluster, found, verdict, (fault) => isAcceptedPoint(design, fault)),
   };
 }

@@ -1,54 +1,14 @@
-/** Phrases that every verdict shares: how services are named and counted, and what a verdict leaves out or assumes. */
+/** Phrases that every verdict shares: how faults are named, and what a verdict leaves out or assumes. */
 import type { Fault } from '../analysis/failures/faults';
-import {
-  initiallyRunningMachines,
-  stoppedMachines,
-  type Service,
-  type ServiceKind,
-} from '../analysis/failures/services';
+import { initiallyRunningMachines, stoppedMachines, type Service } from '../analysis/failures/services';
 import type { UntestedFaults } from '../analysis/failures/untested';
-import type { RecoverySummary } from '../analysis/tolerance/recoverable';
+import { formatServiceCount, formatServiceNames } from '../analysis/failures/wording';
 import { writeDuration } from '../language/schema/units';
 import type { Cluster } from '../model/cluster';
 import type { VirtualMachine } from '../model/elements';
 import { bytesPerMb, formatMemory, machineMb } from '../model/memory';
 import type { TimedAction } from '../run/input';
 import { formatCount, formatNumber, formatSome } from '../util/text';
-
-/** What each kind of service is called. */
-export const serviceNouns: Readonly<Record<ServiceKind, string>> = {
-  virtual_machine: 'virtual machine',
-  group: 'role',
-  guest_cluster: 'guest cluster',
-  nlb_cluster: 'NLB cluster',
-};
-
-type Kinded = Pick<Service, 'kind'>;
-
-/** Returns one noun for some services: that of their kind, or `service` if their kinds differ: a guest cluster is not a role. */
-export function serviceNoun(services: readonly Kinded[], machineNoun = serviceNouns.virtual_machine): string {
-  const [kind, ...others] = new Set(services.map((service) => service.kind));
-  if (kind && others.length === 0) return kind === 'virtual_machine' ? machineNoun : serviceNouns[kind];
-  return kind ? 'service' : 'role';
-}
-
-/** Returns `3 virtual machines` or `2 roles`. */
-export function formatServiceCount(services: readonly Kinded[], machineNoun?: string): string {
-  return formatCount(services.length, serviceNoun(services, machineNoun));
-}
-
-/** Returns `3 virtual machines stay down`. */
-export function describeStayingDown(services: readonly Kinded[], machineNoun?: string): string {
-  return `${formatServiceCount(services, machineNoun)} ${services.length === 1 ? 'stays' : 'stay'} down`;
-}
-
-/** Returns the names of a few services, and counts the others: `A, B, C and 9 more`. */
-export function formatServiceNames(services: readonly Pick<Service, 'name'>[], max?: number): string {
-  return formatSome(
-    services.map(({ name }) => name),
-    max,
-  );
-}
 
 /** Returns `node HV-01`, or `the witness`. */
 export function formatFault({ kind, name }: Pick<Fault, 'kind' | 'name'>): string {
@@ -73,25 +33,11 @@ export function formatAction({ time_ms, text }: TimedAction): string {
   return `${writeDuration(time_ms)} ${text}`;
 }
 
-/** Returns `2 steps recover it, data may be lost`, to follow the services that stay down. */
-export function describeRecoverySteps({ steps, restored, stillDown, mayLoseData }: RecoverySummary): string {
-  const what = stillDown > 0 ? `${formatNumber(restored)} of them` : restored === 1 ? 'it' : 'them';
-  return `${formatCount(steps, 'step')} ${steps === 1 ? 'recovers' : 'recover'} ${what}${mayLoseData ? ', data may be lost' : ''}`;
-}
-
-/** The phrase after a fault that is only a problem once the load balancer has changed the placement. */
-export const afterSettling = 'after the cluster has redistributed its roles';
-
 /** Returns `, except 2 virtual machines that are not protected: A and B`, to end a verdict; empty if there are none. */
 export function describeUnprotected(services: readonly Service[], machineNoun?: string): string {
   if (services.length === 0) return '';
   const verb = services.length === 1 ? 'is' : 'are';
   return `, except ${formatServiceCount(services, machineNoun)} that ${verb} not protected: ${formatServiceNames(services)}`;
-}
-
-/** Returns `SQL does not run even without a failure`. */
-export function describeDownAtRest(services: readonly Pick<Service, 'name'>[]): string {
-  return `${formatServiceNames(services)} ${services.length === 1 ? 'does' : 'do'} not run even without a failure`;
 }
 
 const whyUntested: Readonly<Record<UntestedFaults['missing'], (names: string, isOne: boolean) => string>> = {

@@ -26,9 +26,8 @@ export interface ToleranceCell {
   /** Position of its column. */
   readonly column: number;
   readonly tone: ToleranceTone;
-  /** The number of services with this tone, and their longest interruption, also as text. */
+  /** The number of services with this tone, and their longest interruption. */
   readonly services: number;
-  readonly outage_ms: number;
   readonly outage: string;
   /** The first few of these services, unless they come back. */
   readonly names: readonly string[];
@@ -57,7 +56,7 @@ export interface ToleranceRow {
   readonly down: number | null;
   /** `Sales stays down: 2 steps recover it`; empty if no step of an administrator helps, and for combinations. */
   readonly recovery: string;
-  /** Only of the services that it affects. */
+  /** Only of the services that it affects, the worst first. */
   readonly cells: readonly ToleranceCell[];
 }
 

@@ -93,11 +93,12 @@ it('the safer of two designs is the one that verify finds safer', () => {
         ? own.survives.some((one, at) => one === true && other.survives[at] === false)
         : own.down < other.down;
       if (isBetter) expect(safer).not.toBe(otherSide[side]);
-      // Only protection, or a kind that one design lacks, can outweigh that.
+      // Only protection, a kind that one design lacks, or more harm from another failure can outweigh that.
       const hasNoOtherGap =
         a.unprotected.length === b.unprotected.length &&
         own.survives.every((one, at) => one === true || one === other.survives[at] || other.survives[at] === false);
-      if (isBetter && (!runs || hasNoOtherGap)) expect(safer).toBe(side);
+      const losesMore = comparison.weaknesses.some((one) => one.side === side && one.about === 'failure' && one.excess);
+      if (isBetter && (!runs || (hasNoOtherGap && !losesMore))) expect(safer).toBe(side);
     }
     if (!runs && found.a.down === found.b.down) expect(safer).toBeUndefined();
 

@@ -8,7 +8,7 @@ import { faultKinds, type FaultKind } from '../../src/model/kinds';
 import { isCabledNetwork, isRedundant, possibleFaults, type Fault } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../src/analysis/rules/rules';
-import { nodeFailures } from '../../src/analysis/tolerance/compare';
+import { nodeOutcomes, outagesAfter, staysDown } from '../../src/analysis/tolerance/compare';
 import { failureEffects, servicesDown } from '../../src/analysis/tolerance/effects';
 import { reportedFailures } from '../../src/analysis/tolerance/report';
 import { verifyTolerance } from '../../src/analysis/tolerance/verify';
@@ -82,7 +82,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
       (fault) => !isCabledNetwork(simulator.cluster, fault) && !isRedundant(simulator.cluster, fault),
     );
     const failing = [...failureEffects(simulator, request)].flatMap(({ found }) =>
-      found && servicesDown(found).length > 0 ? [found.faults.flatMap((position) => inTable[position] ?? [])] : [],
+      found && servicesDown(found).length > 0 ? [found.faults] : [],
     );
     expect(minimal(failing, () => true)).toEqual(minimal(upToTwo(inTable), (set) => !oracle.survives(set)));
   },
@@ -168,10 +168,10 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     const isSaid = report.sentences.some((sentence) => sentence.startsWith('Any two nodes'));
     expect(isSaid).toBe(tolerates(2) && cluster.nodes.all.length > 2 && simulator.services.length > 0);
 
-    const [, ...failures] = runToEnd(nodeFailures(cluster));
-    for (const [at, fault] of possibleFaults(cluster, ['node']).entries()) {
-      const outages = [...(failures[at]?.outages.values() ?? [])];
-      const down = outages.filter(({ duration_ms }) => duration_ms === undefined).map(({ service }) => service.name);
+    const outcomes = runToEnd(nodeOutcomes(cluster));
+    for (const fault of possibleFaults(cluster, ['node'])) {
+      const outages = [...(outagesAfter(outcomes, fault.name)?.values() ?? [])];
+      const down = outages.filter(staysDown).map(({ service }) => service.name);
       expect(down.sort()).toEqual([...oracle.down([fault])].filter((name) => !oracle.down([]).has(name)).sort());
     }
   },

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { possibleFaults } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
-import { failureEffects, planEffects } from '../../src/analysis/tolerance/effects';
+import { planEffects } from '../../src/analysis/tolerance/effects';
 import { designFailures } from '../../src/analysis/tolerance/single-faults';
 import { verifyTolerance } from '../../src/analysis/tolerance/verify';
 import { faultKinds } from '../../src/model/kinds';
@@ -13,6 +13,7 @@ import { toleranceTable } from '../../src/presentation/tolerance/table';
 import { runToEnd } from '../../src/util/slices';
 import { visibleCell, visibleColumns } from '../../webview/tolerance/visible';
 import { clusterOf } from '../support/design';
+import { tableOutcomes } from '../support/tolerance';
 
 interface Parts {
   readonly settings?: string;
@@ -59,7 +60,7 @@ function verdictsOf(design: string) {
   const verdict = verdictOnFailures(cluster, failures);
   const request = { failures: 1, kinds: faultKinds };
   const plan = planEffects(cluster, request);
-  const found = [...failureEffects(new FailureSimulator(cluster), request)].flatMap((one) => one.found ?? []);
+  const found = tableOutcomes(cluster, request);
   const results = {
     cluster,
     failures: 1,
@@ -71,7 +72,7 @@ function verdictsOf(design: string) {
     isAccepted: () => false,
   };
   const { table } = toleranceTable(1, { ...results, downtimes: 'no mtbf', state: 'done' });
-  return { verdict, table, sideBar: failureVerdicts(cluster, failures, verdict) };
+  return { verdict, table, sideBar: failureVerdicts(cluster, failures, verdict, () => false) };
 }
 
 const examples = readdirSync('examples')
@@ -93,14 +94,14 @@ describe('the verdict on a design', () => {
 
   it('counts all disks of a storage, also those whose loss is survived', () => {
     const [, points] = verdictsOf(designWith({ rest: `${onArray}\ndisk Spare { storage = SAN }` })).sideBar;
-    expect(points?.rows).toMatchObject([{ description: 'with its 2 disks · 1 VM down' }]);
+    expect(points?.rows).toMatchObject([{ description: 'with its 2 disks · D stays down' }]);
   });
 
   it('is short in the side bar, where a storage stands for its disks', () => {
     const [verdict, points] = verdictsOf(designWith({ rest: onArray })).sideBar;
     expect(verdict).toMatchObject({ label: 'Survives any one node', description: 'not SAN' });
     expect(verdict?.detail).toContain('but not the loss of SAN');
-    expect(points?.rows).toMatchObject([{ label: 'SAN', description: 'with its disk CSV · 1 VM down' }]);
+    expect(points?.rows).toMatchObject([{ label: 'SAN', description: 'with its disk CSV · D stays down' }]);
   });
 
   it.each([

@@ -82,12 +82,14 @@ describe('the report of a design', () => {
     [
       'how many stay down',
       designOf(2, ['29GB', '4GB']),
-      ['When one of the 2 nodes fails, 1 virtual machine stays down.'],
+      ['If HV-01 fails, VM1 stays down because no node has enough free memory.'],
     ],
     [
       'what two nodes take down, with what only one can run',
       `${designOf(3, ['15GB', '15GB'])}\n${localMachine}`,
-      ['Two nodes at once are too many: if HV-01 and HV-02 fail, 2 virtual machines stay down.'],
+      [
+        'Two nodes at once are too many. If HV-01 and HV-02 fail at once, 2 VMs stay down because the cluster has lost quorum.',
+      ],
     ],
     [
       'that a node is paused',
@@ -163,7 +165,7 @@ describe('the report of a design', () => {
       'too little',
       designOf(2, ['20GB', '20GB']),
       2,
-      'Worst case: without HV-01, VM1 stays down: no node has enough free memory.',
+      'If HV-01 fails, VM1 stays down because no node has enough free memory.',
       'What was tested',
     ],
     ['no findings', designOf(2, ['4GB']), 3, 'No rule found a problem.', 'Findings'],
@@ -201,7 +203,7 @@ describe('the report of a design', () => {
   });
 
   it.each<readonly [string, readonly string[], string, string]>([
-    ['are too many', ['20GB', '4GB', '20GB', '20GB'], 'two nodes at once, such as HV-01 and HV-03', 'until repair'],
+    ['are too many', ['20GB', '4GB', '20GB', '20GB'], 'two nodes at once, such as HV-01 and HV-03', 'VM3 stays down'],
     ['can fail', ['4GB', '4GB', '4GB', '4GB'], 'any two nodes at once', 'no lasting outage'],
   ])('says whether two nodes %s', (_, memory, failure, outage) => {
     const [what, , out] = rowsOf(reported(designOf(memory.length, memory)), 'What was tested').at(-1) ?? [];
@@ -217,7 +219,7 @@ describe('the report of a design', () => {
     const listed = rowsOf(report, 'Single points of failure').map(([element = '', kind = '']) => `${kind} ${element}`);
     expect(listed.toSorted()).toEqual(points);
     const down = rowsOf(report, 'What was tested').filter(
-      ([what = '', , out]) => /^(?:storage|any one network)/.test(what) && out === 'until repair',
+      ([what = '', , out]) => /^(?:storage|any one network)/.test(what) && /stays? down/.test(out ?? ''),
     );
     const named = down.map(([what = '', , , why = '']) =>
       what.startsWith('storage') ? what : `network ${/^worst is (\w+)/.exec(why)?.[1] ?? ''}`,
@@ -240,8 +242,8 @@ group Files { owner = HV-01  physical_disk Data { possible_owners = [HV-01] }  g
     expect(rowsOf(report, 'What was tested')).toContainEqual([
       'node HV-01',
       '2',
-      'until repair',
-      '1 role stays down: not protected',
+      'Files is not protected',
+      'stays down with its own node',
     ]);
     expect(rowsOf(report, 'Single points of failure')).toEqual([['SAN', 'storage', '2', 'VM1 and Files', noDisk]]);
     expect(rowsOf(report, 'Inventory')).toContainEqual(['Files', 'HV-01', 'medium']);
@@ -275,7 +277,7 @@ group Files { owner = HV-01  physical_disk Data { possible_owners = [HV-01] }  g
     ],
   ])('gives only reasons that it knows: %s', (_, text, failure, why) => {
     const rows = rowsOf(reported(`${designOf(3, [])}\n${text}`), 'What was tested');
-    expect(rows).toContainEqual([failure, expect.any(String), 'until repair', why]);
+    expect(rows).toContainEqual([failure, expect.any(String), expect.stringMatching(/ stays down$/), why]);
   });
 
   it('counts a virtual machine whose node in the design has no path to its storage', () => {
@@ -292,7 +294,12 @@ ${machines.join('\n')}`);
     expect(report.sentences).toContain(
       'VM1 cannot start at once on its node in the design; the cluster starts it later.',
     );
-    expect(rowsOf(report, 'What was tested')).toContainEqual(['node N4', '1', 'up to 1 min 41 s', 'starts elsewhere']);
+    expect(rowsOf(report, 'What was tested')).toContainEqual([
+      'node N4',
+      '1',
+      'back after 1 min 41 s',
+      'starts elsewhere',
+    ]);
   });
 
   it('says what was interrupted and for how long', () => {
@@ -301,10 +308,10 @@ ${machines.join('\n')}`);
     expect(rows).toContainEqual([
       'node HV-01',
       '1',
-      expect.stringMatching(/^up to \d/),
+      expect.stringMatching(/^back after \d/),
       expect.stringMatching(/^waits 4 min for/),
     ]);
-    expect(rows).toContainEqual(['storage SAN', '2', 'until repair', noDisk]);
+    expect(rows).toContainEqual(['storage SAN', '2', '2 VMs stay down', noDisk]);
   });
 
   it('collapses long tables', () => {

@@ -77,7 +77,7 @@ describe('the runbook', () => {
       bothWays,
       /fails, and North keeps quorum\n[^]*?shows N1 as Up\. If South keeps it, see[^]*?Force Mail to[^]*fails, and South keeps quorum\n[^]*?shows S1 as Up[^]*?Force Data to/,
     ],
-    ['counts both outcomes of a link as one failure', bothWays, /\n7 single failures need steps/],
+    ['counts both outcomes of a link as one failure', bothWays, /\n7 single failures need an administrator/],
     ['says if the other outcome needs no step', replicaDesign(), /If North keeps it, no role stays down/],
     [
       'has one section for a link if the witness decides',
@@ -102,7 +102,7 @@ describe('the runbook', () => {
       /disk Data is in several places\. .*takes all copies at once.* fail its storage/,
     ],
     ['lists repairs', withDisks(1), /\| Storage SAN.* \| G0 stays down: .* \| Repair .*restore it from a backup/],
-    ['names what is not protected', rackDesign(), /\| Node D \| Local is not protected/],
+    ['names what is not protected', rackDesign(), /\| Node D \| Local stays down \(not protected\)/],
     ['lists any number of lost disks', withDisks(101), /\| Disk D100 \| G100 stays down/],
     ['states its limit', withNetworks(101), /failure of network N100\. No steps were searched for these/],
     ['names its assumptions', `${databaseDesign()}\nstorage SAN`, /## Assumptions\n[^]*SAN[^\n]* mirrored/],
@@ -111,7 +111,7 @@ describe('the runbook', () => {
     [
       'does not say so if a role never starts',
       `${sound}\ngroup Big { virtual_machine Big { memory = 1TB } }`,
-      /this runbook is incomplete[^]*Big is down even without a failure/,
+      /this runbook is incomplete[^]*Big does not run even without a failure/,
     ],
   ])('%s', (_, design, expected) => {
     expect(runbookOf(design)).toMatch(expected);

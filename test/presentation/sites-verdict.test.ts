@@ -5,7 +5,7 @@ import { SurvivalProof } from '../../src/analysis/failures/proof';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { planMaintenance } from '../../src/analysis/maintenance/plan';
 import { simulationFindings } from '../../src/analysis/rules/rules';
-import { failureEffects, planEffects } from '../../src/analysis/tolerance/effects';
+import { planEffects } from '../../src/analysis/tolerance/effects';
 import { designFailures, listSingleFaults } from '../../src/analysis/tolerance/single-faults';
 import { verifyTolerance } from '../../src/analysis/tolerance/verify';
 import { faultKinds, type FaultKind } from '../../src/model/kinds';
@@ -18,6 +18,7 @@ import { verificationText } from '../../src/presentation/tolerance/text';
 import { runToEnd } from '../../src/util/slices';
 import { machineOn, stretched } from '../simulation/infrastructure-designs';
 import { clusterOf, designOf } from '../support/design';
+import { tableOutcomes } from '../support/tolerance';
 
 const sql = `cluster SQL { version = "2025"  quorum { witness = "account" } }
 site London
@@ -56,7 +57,7 @@ function answersOf(design: string) {
   const verdict = verdictOnFailures(cluster, failures);
   const request = { failures: 1, kinds: faultKinds };
   const plan = planEffects(cluster, request);
-  const found = [...failureEffects(simulator, request)].flatMap((one) => one.found ?? []);
+  const found = tableOutcomes(cluster, request);
   const results = {
     cluster,
     failures: 1,
@@ -72,7 +73,7 @@ function answersOf(design: string) {
     verdict,
     table,
     rows: singleFaultRows(cluster, failures),
-    sideBar: failureVerdicts(cluster, failures, verdict),
+    sideBar: failureVerdicts(cluster, failures, verdict, () => false),
   };
 }
 
@@ -163,7 +164,11 @@ describe('a link after whose loss either site can keep quorum', () => {
       expect(counterexamples[0]?.actions).toMatchObject([{ text }]);
     }
     const { results } = runToEnd(listSingleFaults(simulator, ['link']));
-    expect(results[0]).toMatchObject({ action: { text }, continuingSite: other, lost: [{ service: { name: 'APP' } }] });
+    expect(results[0]).toMatchObject({
+      actions: [{ text }],
+      continuingSite: other,
+      lost: [{ service: { name: 'APP' } }],
+    });
   });
 
   it('is a cut set of the services in both sites', () => {

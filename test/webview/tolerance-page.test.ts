@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultKind } from '../../src/model/kinds';
-import { FailureSimulator } from '../../src/analysis/failures/simulator';
-import { failureEffects, planEffects } from '../../src/analysis/tolerance/effects';
+import { planEffects } from '../../src/analysis/tolerance/effects';
 import type { Cluster } from '../../src/model/cluster';
 import { toleranceDetails } from '../../src/presentation/tolerance/details';
 import { toleranceTable } from '../../src/presentation/tolerance/table';
@@ -10,6 +9,7 @@ import type { FromTolerancePage, ToTolerancePage, ToleranceTable } from '../../s
 import { headOf, machineGroup, nodeName } from '../simulation/support';
 import { stretched } from '../simulation/infrastructure-designs';
 import { clusterOf } from '../support/design';
+import { tableOutcomes } from '../support/tolerance';
 import { hasBrowser, type Page } from './harness/browser.mjs';
 import { allThemes, accessibilityProblems } from './accessibility';
 import { overflowOf, screenshots, sendToTab, sentByTab, usePlanningPage } from './planning-tab';
@@ -32,7 +32,7 @@ function clusterWith(nodes: number, sizes: readonly number[]): Cluster {
 function resultsOf(cluster: Cluster, failing = kinds): ToleranceResults {
   const request = { failures: 1, kinds: failing };
   const plan = planEffects(cluster, request);
-  const found = [...failureEffects(new FailureSimulator(cluster), request)].flatMap((one) => one.found ?? []);
+  const found = tableOutcomes(cluster, request);
   return {
     cluster,
     isAccepted: () => false,

@@ -1,5 +1,5 @@
 /** The part of the table of failures that is shown: as many columns as fit, and the failures that matter most. */
-import type { ToleranceCell, ToleranceColumn, ToleranceRow, ToleranceTone } from '../../src/protocol/tolerance';
+import type { ToleranceCell, ToleranceColumn, ToleranceRow } from '../../src/protocol/tolerance';
 import { formatCount, formatNumber, shortListOf } from '../../src/util/text';
 
 /** A column on the page. The last one stands for all columns of the table that do not fit. */
@@ -19,8 +19,6 @@ export function visibleColumns(columns: readonly ToleranceColumn[], max: number)
   return [...visible, { name: formatCount(services, 'other'), first: own.length, last: columns.length - 1, services }];
 }
 
-const severity: Readonly<Record<ToleranceTone, number>> = { restarts: 0, unprotected: 1, down: 2 };
-
 /** The worst of the cells that a column stands for, its text and its tooltip. */
 export interface VisibleCell {
   readonly worst: ToleranceCell;
@@ -37,9 +35,7 @@ export function visibleCell(
   { first, last, services }: VisibleColumn,
 ): VisibleCell | undefined {
   const own = cells.filter(({ column }) => first <= column && column <= last);
-  const [worst] = own.toSorted(
-    (one, other) => severity[other.tone] - severity[one.tone] || other.outage_ms - one.outage_ms,
-  );
+  const [worst] = own;
   if (!worst) return undefined;
   const title = worst.sentence;
   if (worst.tone === 'restarts') return { worst, text: worst.outage, title };

@@ -7,12 +7,13 @@ import { createMissingSwitchFinder } from '../../model/virtual-switches';
 import type { TimedAction } from '../../run/input';
 import { endState } from '../../run/state';
 import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
+import type { Outcome } from '../failures/outcome';
 import type { DownReason } from '../failures/reasons';
 import type { Service } from '../failures/services';
 import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
 import { freeMemoryIn, groupMemoryMb, type FreeMemory } from '../placement/snapshot';
 import type { Progress } from '../progress';
-import { findCounterexample, verifyTolerance, type Counterexample } from '../tolerance/verify';
+import { findCounterexample, verifyTolerance } from '../tolerance/verify';
 import { compareLoss, type WorseLoss } from './location-losses';
 import { otherKinds, type Tolerance } from './tolerance';
 
@@ -74,7 +75,7 @@ export type LimitFinder = (cluster: Cluster) => Generator<Progress, CapacityLimi
 function* firstCounterexample(
   simulator: FailureSimulator,
   tolerance: Tolerance,
-): Generator<Progress, Counterexample | undefined, undefined> {
+): Generator<Progress, Outcome | undefined, undefined> {
   const kinds = otherKinds(tolerance);
   const others = yield* verifyTolerance(simulator, { failures: 1, kinds, ordered: false }, true);
   return others.counterexamples[0] ?? (yield* findCounterexample(simulator, tolerance.failures));

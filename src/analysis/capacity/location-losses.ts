@@ -2,11 +2,12 @@
 import type { Cluster } from '../../model/cluster';
 import type { FaultKind } from '../../model/kinds';
 import { possibleFaults, type Fault } from '../failures/faults';
+import { type Outcome, allDown, narrowOutcome } from '../failures/outcome';
 import { servicesOf, type Service } from '../failures/services';
 import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { findRecovery } from '../recovery/recovery';
-import { summarizeRecovery } from '../tolerance/recoverable';
+import { withRecovery } from '../tolerance/recoverable';
 
 /** The services that run after the loss of one site or rack, by keys that are the same in all variants of a design. */
 export interface LocationLoss {
@@ -34,7 +35,7 @@ function* afterRecovery(
   outcome: FailureOutcome,
   progress: Progress,
 ): Generator<Progress, FailureOutcome, undefined> {
-  const helps = yield* summarizeRecovery(simulator, outcome, progress);
+  const { recovery: helps } = yield* withRecovery(simulator, outcome, progress);
   const recovery = helps && findRecovery(simulator.cluster, outcome.run);
   return recovery ? simulator.evaluate(recovery.run, outcome.faults) : outcome;
 }
@@ -50,8 +51,8 @@ export function* lossesToday(
   lossesByCluster.set(cluster, known);
   for (const kind of kinds.filter((one) => !known.has(one))) {
     const simulator = new FailureSimulator(cluster);
-    const upIn = ({ down, unprotected }: FailureOutcome): readonly Service[] => {
-      const stopped = new Set([...down, ...unprotected]);
+    const upIn = (outcome: Outcome): readonly Service[] => {
+      const stopped = new Set(allDown(outcome));
       return simulator.services.filter((service) => !stopped.has(service));
     };
     const losses: LocationLoss[] = [];
@@ -88,8 +89,8 @@ export function* compareLoss(
   progress = unknownProgress,
 ): Generator<Progress, WorseLoss | undefined, undefined> {
   const among = (outcome: FailureOutcome, keys: ReadonlySet<string>): FailureOutcome | undefined => {
-    const down = outcome.down.filter((service) => keys.has(keyOf(service)));
-    return down.length > 0 ? { ...outcome, down } : undefined;
+    const isAmong = (service: Service): boolean => keys.has(keyOf(service));
+    return outcome.down.some(isAmong) ? { ...outcome, ...narrowOutcome(outcome, isAmong) } : undefined;
   };
   yield progress;
   const outcome = simulator.fail([fault]);

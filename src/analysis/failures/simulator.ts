@@ -3,33 +3,24 @@
  * outages of a run show. Every command, finding, page and report gets its verdict here.
  */
 import type { Cluster } from '../../model/cluster';
+import { replicatedElements } from '../../model/replicas';
 import type { TimedAction } from '../../run/input';
 import { isAvailable } from '../../run/outages';
 import { endState, type ClusterState } from '../../run/state';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
+import { distinct } from '../../util/arrays';
 import { elementsFailedBy, faultAction, possibleFaults, waysOf, type FailedElements, type Fault } from './faults';
 import { lossIn, type Loss } from './losses';
+import { worstOutcome, type Outcome } from './outcome';
 import { disksLostInRun, needsAnyDisk, type DownReason } from './reasons';
 import { exemptServices, findService, servicesOf, type Service } from './services';
+import { servicesLeftOpen, untestedAmong } from './untested';
 
-/** A service with outages that all end without a repair and without an administrator. */
-export interface Interruption {
-  readonly service: Service;
-  /** Their total length. */
-  readonly outage_ms: number;
-}
-
-/** What a run does to the services. Those that are in none of the lists keep running. Each list is in the order of the services. */
-export interface FailureOutcome {
-  readonly faults: readonly Fault[];
+/** An outcome with its run. The reasons are only found when they are read. */
+export interface FailureOutcome extends Outcome {
   readonly run: Run;
-  /** The design survives the faults if this is empty. */
-  readonly down: readonly Service[];
-  /** Unprotected services that stay down with their own node. That alone does not fail the design, but every verdict names them. */
-  readonly unprotected: readonly Service[];
-  readonly interrupted: readonly Interruption[];
   readonly isClusterRunning: boolean;
   /** Returns why a service of `down` or `unprotected` stays down. */
   readonly whyDown: (service: Service) => DownReason;
@@ -37,44 +28,9 @@ export interface FailureOutcome {
   readonly lossOf: (service: Service) => Loss;
 }
 
-/** Returns the services that stay down with their reasons, as data that does not keep the run in memory. */
-export function lossesOf({ down, lossOf }: FailureOutcome): readonly Loss[] {
-  return down.map(lossOf);
-}
-
-/** Returns the longest interruption of an outcome in ms; 0 if there is none. */
-export function longestInterruption({ interrupted }: Pick<FailureOutcome, 'interrupted'>): number {
-  return interrupted.reduce((longest, { outage_ms }) => Math.max(longest, outage_ms), 0);
-}
-
 /** Returns the failovers of a run to a replica that may lack data. */
 export function dataLossIn({ events }: Run): readonly TraceEvent[] {
   return events.filter(({ details }) => details?.['may_lose_data'] === true);
-}
-
-/** Returns the outcome that keeps the most services down, or else has the longest interruption; of equal ones the first. */
-export function worstOutcome<T extends Pick<FailureOutcome, 'down' | 'interrupted'>>(first: T, ...others: T[]): T {
-  const excess = (one: T, other: T): number =>
-    one.down.length - other.down.length || longestInterruption(one) - longestInterruption(other);
-  return others.reduce((worst, one) => (excess(one, worst) > 0 ? one : worst), first);
-}
-
-/** Returns the worst outcome of the ways in which the same faults can happen. What no forced failover brings back counts first. */
-export function worstWay(outcomes: readonly [FailureOutcome, ...FailureOutcome[]]): FailureOutcome {
-  if (outcomes.length === 1) return outcomes[0];
-  const withoutReplica = ({ down, whyDown }: FailureOutcome): number =>
-    down.filter((service) => whyDown(service) !== 'no_replica').length;
-  const measures: readonly ((outcome: FailureOutcome) => number)[] = [
-    withoutReplica,
-    ({ down }) => down.length,
-    ({ run }) => dataLossIn(run).length,
-    longestInterruption,
-    ({ interrupted }) => interrupted.length,
-  ];
-  return outcomes.reduce((worst, one) => {
-    const excess = measures.map((measure) => measure(one) - measure(worst)).find((value) => value !== 0) ?? 0;
-    return excess > 0 ? one : worst;
-  });
 }
 
 const minute_ms = 60_000;
@@ -132,14 +88,18 @@ export class FailureSimulator {
    */
   readonly starts: readonly [0] | readonly [0, number];
   readonly #exempt: ReadonlySet<Service>;
+  readonly #downAtRest: ReadonlySet<Service>;
+  readonly #mayHaveReplicas: boolean;
   /** Outages that end and that no fault causes, such as the wait of a virtual machine that starts late. */
   readonly #outagesAtRest: ReadonlySet<string> = new Set();
 
   constructor(readonly cluster: Cluster) {
     this.services = servicesOf(cluster);
     this.#exempt = new Set(exemptServices(cluster));
+    this.#mayHaveReplicas = replicatedElements(cluster).length + cluster.guestClusters.all.length > 0;
     const run = this.run([]);
     this.atRest = this.evaluate(run, []);
+    this.#downAtRest = new Set(this.atRest.down);
     this.#outagesAtRest = new Set(run.outages.filter(({ to_ms }) => to_ms !== null).map(outageKey));
     const settled_ms = (Math.floor(run.end_ms / timings.hour) + 1) * timings.hour;
     this.starts = run.end_ms > 0 && this.atRest.down.length === 0 ? [0, settled_ms] : [0];
@@ -152,7 +112,7 @@ export class FailureSimulator {
 
   /** Fails elements at the same time, one of {@link starts}, and returns the worst outcome. */
   failAt(faults: readonly Fault[], time_ms: number): FailureOutcome {
-    return worstWay(this.outcomesAt(faults, time_ms));
+    return worstOutcome(this.outcomesAt(faults, time_ms));
   }
 
   /** Returns the outcome of each way in which elements can fail at the same time. Only links have more than one. */
@@ -176,11 +136,19 @@ export class FailureSimulator {
     return this.evaluate(this.run(actions), faults);
   }
 
-  /** Fails elements at the same time from each start, and returns the worst outcome. */
-  fail(faults: readonly Fault[]): FailureOutcome {
+  /** Returns the outcomes of simultaneous faults from each start and in each way. */
+  outcomes(faults: readonly Fault[]): readonly [FailureOutcome, ...FailureOutcome[]] {
     const [first, ...others] = this.starts;
-    return worstOutcome(this.failAt(faults, first), ...others.map((time_ms) => this.failAt(faults, time_ms)));
+    return [...this.outcomesAt(faults, first), ...others.flatMap((time_ms) => this.outcomesAt(faults, time_ms))];
   }
+
+  /** Returns the worst of {@link outcomes}. */
+  fail(faults: readonly Fault[]): FailureOutcome {
+    return worstOutcome(this.outcomes(faults));
+  }
+
+  /** Checks whether a service runs without a fault, so that a fault is to blame if it stays down. */
+  readonly runsAtRest = (service: Service): boolean => !this.#downAtRest.has(service);
 
   /** Whether the load balancer moves virtual machines even without a fault. */
   get isBalanced(): boolean {
@@ -205,17 +173,34 @@ export class FailureSimulator {
     const stopped = affected.filter(({ outage_ms }) => outage_ms === Infinity).map(({ service }) => service);
     const failed = elementsFailedBy(cluster, faults);
     const unprotected = new Set(this.#downWithTheirNodes(stopped, run, failed));
+    const lossOf = (service: Service): Loss => lossIn(run, service);
+    const { actions } = run.input;
+    const down = stopped.filter((service) => !unprotected.has(service));
+    const [untested] = untestedAmong(cluster, faults);
+    const mayHaveReplicas = this.#mayHaveReplicas;
+    let lost: readonly Loss[] | undefined;
+    let dataAtRisk: readonly string[] | undefined;
     return {
       faults,
-      run,
-      down: stopped.filter((service) => !unprotected.has(service)),
-      unprotected: [...unprotected],
+      actions,
+      isAfterSettling: actions[0] !== undefined && actions[0].time_ms === this.starts[1],
       interrupted: affected.filter(({ outage_ms }) => outage_ms < Infinity),
+      down,
+      get lost() {
+        return (lost ??= down.map(lossOf));
+      },
+      unprotected: [...unprotected],
+      get dataAtRisk() {
+        return (dataAtRisk ??= mayHaveReplicas ? distinct(dataLossIn(run).map(({ subject }) => subject.name)) : []);
+      },
+      untested,
+      notTested: servicesLeftOpen(untested, stopped),
+      run,
       get isClusterRunning() {
         return isRunning(cluster, run);
       },
-      whyDown: (service) => lossIn(run, service).why,
-      lossOf: (service) => lossIn(run, service),
+      whyDown: (service) => lossOf(service).why,
+      lossOf,
     };
   }
 

@@ -10,7 +10,7 @@ import { endState, type ClusterState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { StepwiseRun } from '../../simulation/simulate';
 import type { Loss } from '../failures/losses';
-import { FailureSimulator, lossesOf, stateAtStart } from '../failures/simulator';
+import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { placementSnapshot, type PlacementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import {
@@ -257,7 +257,7 @@ export function* planMaintenance(
     });
   }
 
-  const downAtRest = lossesOf(simulator.atRest);
+  const downAtRest = simulator.atRest.lost;
   const hasObstacle = breakdowns.length + downAtRest.length > 0 || run.bounded || interrupted.some(preventsPlan);
   return {
     isPossible: !hasObstacle && steps.every(({ stuck, stuckRoles }) => stuck.length + stuckRoles.length === 0),

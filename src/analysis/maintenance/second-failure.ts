@@ -4,34 +4,20 @@ import { applyChanges, overlay, type ClusterState } from '../../run/state';
 import type { Run, Subject } from '../../run/trace';
 import { balancing } from '../../simulation/rules';
 import { faultAction, possibleFaults, type Fault } from '../failures/faults';
+import { type Outcome, allDown, narrowOutcome, worstFirst } from '../failures/outcome';
 import { SurvivalProof } from '../failures/proof';
-import type { DownReason } from '../failures/reasons';
-import type { Service, ServiceKind } from '../failures/services';
+import type { Service } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
 import { ownerIn } from '../placement/snapshot';
 import { withOwners } from '../placement/with-owners';
 import type { HostUpdate } from './update-host';
 
-/** The services that stay down for one reason. */
-interface LossByReason {
-  /** The kind of each. */
-  readonly kinds: readonly ServiceKind[];
-  readonly why: DownReason;
-}
-
-/** The loss if a second node fails during the maintenance of the first. */
-export interface SecondFailureRisk {
+/** The outcome if a second node fails during the maintenance of the first. */
+export interface SecondFailureRisk extends Outcome {
   /** The worst of the first few nodes whose failure is not survived. */
   readonly host: string;
   /** The other nodes that were found. */
   readonly others: readonly string[];
-  readonly machines: number;
-  /** Roles without virtual machines, guest clusters and NLB clusters. */
-  readonly groups: number;
-  /** Why the first of them stays down. */
-  readonly why: DownReason;
-  /** All of them, counted by reason. */
-  readonly reasons: readonly LossByReason[];
   /** Whether other services are down too, because they wait for the host anyway. They are not counted. */
   readonly isAdditional: boolean;
   /** Whether the loss of the witness keeps services down too while the host is off. */
@@ -98,11 +84,6 @@ interface StepSearch {
 
 /** A node that must not fail. */
 type Critical = Omit<SecondFailureRisk, 'others' | 'needsWitness' | 'until_ms'>;
-
-function countByKind(services: readonly Service[]): Pick<SecondFailureRisk, 'machines' | 'groups'> {
-  const machines = services.filter(({ machine }) => machine).length;
-  return { machines, groups: services.length - machines };
-}
 
 /** The load balancer can move groups until a failover begins, so the groups of the node have to find memory in any placement. */
 function isProved(proof: SurvivalProof, fault: Fault): boolean {
@@ -211,19 +192,15 @@ export class SecondFailures {
       yield;
       const { simulator } = replay();
       const run = runWithFault(replay(), fault, at_ms);
-      const { down, unprotected } = simulator.evaluate(run, [...away, fault]);
-      const lost = down.filter(({ position }) => !excused.has(position));
-      if (!lost[0]) continue;
-      // Until the storage is repaired, the copies on the host count as missing.
-      const { whyDown } = simulator.evaluate(run, [...own, fault]);
-      const whys = lost.map(whyDown);
-      const reasons = [...new Set(whys)].map((why) => ({
-        kinds: lost.filter((_, index) => whys[index] === why).map(({ kind }) => kind),
-        why,
-      }));
-      const isAdditional = [...down, ...unprotected].some(({ position }) => excused.has(position));
-      found.push({ host: fault.name, ...countByKind(lost), why: whyDown(lost[0]), reasons, isAdditional });
+      const outcome = simulator.evaluate(run, [...away, fault]);
+      const isCounted = ({ position }: Service): boolean => !excused.has(position);
+      if (!outcome.down.some(isCounted)) continue;
+      found.push({
+        ...narrowOutcome(outcome, isCounted),
+        host: fault.name,
+        isAdditional: !allDown(outcome).every(isCounted),
+      });
     }
-    return found.sort((one, other) => other.machines + other.groups - one.machines - one.groups);
+    return found.sort(worstFirst);
   }
 }

@@ -86,7 +86,7 @@ function hasDrawback(before: RunResult, after: RunResult): boolean {
     after.refused.length > before.refused.length ||
     after.dataLoss.length > before.dataLoss.length ||
     (before.isClusterRunning && !after.isClusterRunning) ||
-    (after.untested !== undefined && before.untested === undefined)
+    (after.outcome.untested !== undefined && before.outcome.untested === undefined)
   );
 }
 

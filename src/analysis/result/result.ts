@@ -11,9 +11,10 @@ import { eventOf, formOf, subjectKey, type Outage, type Run, type Subject, type 
 import { simulate } from '../../simulation/simulate';
 import { groupBy } from '../../util/arrays';
 import { possibleFaults, type Fault } from '../failures/faults';
+import type { Outcome } from '../failures/outcome';
 import type { Service } from '../failures/services';
 import { dataLossIn, FailureSimulator, nodesLostIn } from '../failures/simulator';
-import { servicesLeftOpen, untestedAmong, type UntestedFaults } from '../failures/untested';
+import { untestedAmong, type UntestedFaults } from '../failures/untested';
 import { endsOutageOfFailure, outageReason, type OutageReason } from './reasons';
 
 /**
@@ -40,7 +41,9 @@ interface RefusedAction {
   readonly refusal: TraceEvent;
 }
 
+/** The outcome of a run, with what only a scenario has: applications, repeated outages, actions and expectations. */
 export interface RunResult {
+  readonly outcome: Outcome;
   readonly mark: Mark;
   readonly services: readonly Service[];
   /** The longest outage first. */
@@ -55,10 +58,6 @@ export interface RunResult {
   readonly recoverySteps: readonly TraceEvent[];
   readonly refused: readonly RefusedAction[];
   readonly failedExpectations: number;
-  /** Failures whose effect the design does not describe. */
-  readonly untested: UntestedFaults | undefined;
-  /** The services that these failures may keep down, too. */
-  readonly notTested: readonly Service[];
   /** More would have happened after its end. */
   readonly isCutShort: boolean;
 }
@@ -98,11 +97,10 @@ function isRecoveryStep(run: Run, action: TraceEvent): boolean {
   return historyOf(run).at(action.id).get('node', action.subject.name, 'state') === 'quarantined';
 }
 
-function untestedIn(cluster: Cluster, state: ClusterState): UntestedFaults | undefined {
-  const failed = possibleFaults(cluster, ['network', 'switch', 'adapter']).filter(
+function cablingLostIn(cluster: Cluster, state: ClusterState): readonly Fault[] {
+  return possibleFaults(cluster, ['network', 'switch', 'adapter']).filter(
     ({ kind, name }) => state.get(kind, name, 'state') === 'down',
   );
-  return untestedAmong(cluster, failed)[0];
 }
 
 /** Returns failures of a run whose effect the design does not describe, even if they are repaired before its end. */
@@ -110,10 +108,10 @@ export function untestedDuring(cluster: Cluster, run: Run): UntestedFaults | und
   for (const event of run.events) {
     const isRepair =
       event.kind === 'action' && ['repair network', 'repair switch', 'repair adapter'].includes(formOf(event));
-    const untested = isRepair ? untestedIn(cluster, historyOf(run).at(event.id)) : undefined;
+    const [untested] = isRepair ? untestedAmong(cluster, cablingLostIn(cluster, historyOf(run).at(event.id))) : [];
     if (untested) return untested;
   }
-  return runResult(cluster, run).untested;
+  return runResult(cluster, run).outcome.untested;
 }
 
 /** Returns the storages, servers and disks that are unavailable at the end of a run. A disk that waits for its replica has not failed itself. */
@@ -149,7 +147,12 @@ export function simulatorOf(cluster: Cluster): FailureSimulator {
 
 function computeResult(cluster: Cluster, run: Run): RunResult {
   const simulator = simulatorOf(cluster);
-  const outcome = simulator.evaluate(run, [...nodesLostIn(cluster, run), ...storageLostIn(cluster, run)]);
+  const faults = [
+    ...nodesLostIn(cluster, run),
+    ...storageLostIn(cluster, run),
+    ...cablingLostIn(cluster, endState(run)),
+  ];
+  const outcome = simulator.evaluate(run, faults);
   const outages = groupBy(run.outages, ({ subject }) => subjectKey(subject));
   const ofService = (service: Service, outage_ms: number, isUnprotected = false): Affected => {
     const subject = { kind: service.kind, name: service.name };
@@ -177,11 +180,11 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
   );
   const dataLoss = dataLossIn(run);
   const failedExpectations = run.verdicts.filter(({ passed }) => !passed).length;
-  const untested = untestedIn(cluster, endState(run));
-  const { isClusterRunning } = outcome;
+  const { isClusterRunning, untested } = outcome;
   const isClean = dataLoss.length + recoverySteps.length + refused.length + failedExpectations === 0;
   const isComplete = !untested && !isCutShort;
   return {
+    outcome,
     mark: down.length > 0 || !isClusterRunning ? 'red' : isClean && isComplete ? 'green' : 'amber',
     services: simulator.services,
     affected,
@@ -198,8 +201,6 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     recoverySteps,
     refused,
     failedExpectations,
-    untested,
-    notTested: servicesLeftOpen(untested, [...outcome.down, ...outcome.unprotected]),
     isCutShort,
   };
 }

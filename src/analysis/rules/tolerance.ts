@@ -4,18 +4,19 @@ import { writtenValueOf } from '../../checks/queries/syntax';
 import { blockHeaderOf, type Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
-import { countOf, formatList } from '../../util/text';
+import { countOf } from '../../util/text';
+import type { Loss } from '../failures/losses';
+import { isFatal, narrowOutcome, type Outcome } from '../failures/outcome';
 import type { FailureSimulator } from '../failures/simulator';
 import { pack } from '../placement/packing';
 import { placementProblem, placementSnapshot, type PlacementProblem } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { checkNodeFailures } from '../tolerance/node-failures';
 import { snapshotBefore, waitingGroups } from '../tolerance/shortage';
-import { counterexampleAtRest, type Counterexample } from '../tolerance/verify';
 
 /** After these faults the groups do not fit, however they are placed. */
 export interface MemoryShortfall {
-  readonly counterexample: Counterexample;
+  readonly counterexample: Outcome;
   /** Groups that find no node. */
   readonly left: readonly Group[];
   /** Memory that is needed, that is free on all nodes, and on the one with the most, MB. */
@@ -30,7 +31,7 @@ export interface MemoryShortfall {
 
 /** After these faults there is memory for every group, but enforced anti-affinity keeps some offline. */
 interface AntiAffinityConflict {
-  readonly counterexample: Counterexample;
+  readonly counterexample: Outcome;
   readonly keptApart: readonly Group[];
 }
 
@@ -39,9 +40,9 @@ export interface ToleranceFailures {
   readonly shortfalls: MemoryShortfall[];
   readonly conflicts: AntiAffinityConflict[];
   /** Failures after which the groups would fit, but the placement policy does not find a placement. */
-  readonly misses: Counterexample[];
+  readonly misses: Outcome[];
   /** Failures with another cause than missing memory. */
-  readonly others: Counterexample[];
+  readonly others: Outcome[];
   /** False if some combinations were skipped. */
   readonly isComplete: boolean;
   /** A node has too little memory for the groups that start on it, so no failure was simulated. */
@@ -49,7 +50,7 @@ export interface ToleranceFailures {
 }
 
 function shortfallOf(
-  counterexample: Counterexample,
+  counterexample: Outcome,
   { unplaced, places }: PlacementProblem,
   left: readonly Group[],
 ): MemoryShortfall {
@@ -68,7 +69,7 @@ function shortfallOf(
   };
 }
 
-function classify(simulator: FailureSimulator, counterexample: Counterexample, found: ToleranceFailures): void {
+function classify(simulator: FailureSimulator, counterexample: Outcome, found: ToleranceFailures): void {
   const { cluster } = simulator;
   const { faults, lost } = counterexample;
   const snapshot = snapshotBefore(simulator, counterexample);
@@ -89,27 +90,26 @@ function classify(simulator: FailureSimulator, counterexample: Counterexample, f
   const groups = left.map(({ group }) => group);
   const bare = fits === false ? problemWith(false) : undefined;
   const fitsWithoutAffinity = bare && pack(bare.unplaced, bare.places).fits;
-  const missed = lost.filter(
-    ({ service: { group, machine }, why }) =>
-      (why === 'memory' || why === 'threshold') && group && machine && isConcerned(group),
-  );
+  const isMissed = ({ service: { group, machine }, why }: Loss) =>
+    (why === 'memory' || why === 'threshold') && group && machine && isConcerned(group);
+  const missed = new Set(lost.filter(isMissed).map(({ service }) => service));
   if (fitsWithoutAffinity === false) found.shortfalls.push(shortfallOf(counterexample, problem, groups));
   else if (fitsWithoutAffinity === true) found.conflicts.push({ counterexample, keptApart: groups });
-  else if (fits === true && missed.length > 0) found.misses.push({ ...counterexample, lost: missed });
+  else if (fits === true && missed.size > 0)
+    found.misses.push(narrowOutcome(counterexample, (service) => missed.has(service)));
   else found.others.push(counterexample);
 }
 
 /** Checks the claim of `tolerates`. */
 export function* checkTolerance(simulator: FailureSimulator): Generator<Progress, ToleranceFailures, undefined> {
-  const { cluster, services } = simulator;
-  const atRest = counterexampleAtRest(simulator);
+  const { cluster, services, atRest } = simulator;
   // capacity/node-overcommitted comes first: its fix changes the placement.
-  const isOvercommitted = placementSnapshot(cluster, simulator.atRest.run.initial).nodes.some(
+  const isOvercommitted = placementSnapshot(cluster, atRest.run.initial).nodes.some(
     ({ node, groups, freeMb }) => freeMb < 0 && groups.length > 0 && node.values.state !== 'down',
   );
   const { counterexamples, isComplete } =
-    atRest || services.length === 0 || cluster.tolerates < 1 || isOvercommitted
-      ? { counterexamples: atRest ? [atRest] : [], isComplete: true }
+    isFatal(atRest) || services.length === 0 || cluster.tolerates < 1 || isOvercommitted
+      ? { counterexamples: [atRest].filter(isFatal), isComplete: true }
       : yield* checkNodeFailures(simulator, cluster.tolerates);
   const found: ToleranceFailures = {
     shortfalls: [],
@@ -135,13 +135,6 @@ export function isTolerant({ shortfalls, conflicts, misses, others }: ToleranceF
 export function toleratesPlace({ settings }: Cluster): Place | undefined {
   if (!settings) return undefined;
   return attributeIn(settings.block, 'tolerates') ? writtenValueOf(settings, 'tolerates') : blockHeaderOf(settings);
-}
-
-/** Returns `If HV-01 and HV-02 fail at once` or `Even if no node fails`. */
-export function formatFailureCondition({ faults, isAfterSettling }: Counterexample, word: 'If' | 'if' = 'If'): string {
-  if (faults.length === 0) return `${word === 'If' ? 'Even' : 'even'} if no node fails`;
-  const when = isAfterSettling ? ' after the cluster has redistributed its roles' : '';
-  return `${word} ${formatList(faults.map(({ name }) => name))} ${faults.length === 1 ? 'fails' : 'fail at once'}${when}`;
 }
 
 /** Returns ` 2 other combinations of node failures … would …`, or an empty text if there are none. */

@@ -1,41 +1,62 @@
-/** The table of failure tolerance: what each fault, and each combination, does to each service. All is numbered, so that a thread can send it. */
+/** The table of failure tolerance: what each fault, and each combination, does to each service. */
 import type { Cluster } from '../../model/cluster';
 import { countOfSets, faultCombinations, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../../model/kinds';
-import { possibleFaults, isCabledNetwork, isRedundant, type Fault } from '../failures/faults';
-import type { Loss } from '../failures/losses';
+import { faultsKey, isCabledNetwork, isRedundant, possibleFaults, type Fault } from '../failures/faults';
+import { narrowOutcome, worstEffects, worstOutcome, type Effect, type Outcome } from '../failures/outcome';
 import { SurvivalProof } from '../failures/proof';
-import type { DownReason } from '../failures/reasons';
 import { servicesOf, type Service } from '../failures/services';
-import { worstOutcome, worstWay, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
-import { summarizeRecovery, type RecoverySummary } from './recoverable';
+import type { FailureSimulator } from '../failures/simulator';
+import { servicesLeftOpen, untestedAmong } from '../failures/untested';
+import { worstWithRecovery } from './recoverable';
 import { findNotTolerated } from './single-faults';
 
-/** What some faults do to one service, from the start that is worse for it. */
-export interface Effect {
-  /** Position in {@link EffectsPlan.services}. */
-  readonly service: number;
-  /** An `unprotected` service stays down with its own node, which does not fail the design. */
-  readonly outcome: 'interrupted' | 'unprotected' | 'down';
-  /** Why it stays down. */
-  readonly why: DownReason | undefined;
-  /** The storage that it lacks. */
-  readonly missing: Loss['missing'];
-  /** How long it is interrupted. */
-  readonly outage_ms: number;
-  /** When the faults happen: one of the starts of the simulator. */
-  readonly start_ms: number;
+/** The worst outcome of simultaneous faults, as a row of the table. Steps are only searched for a single fault. */
+export interface TableOutcome extends Outcome {
+  readonly id: string;
+  /** The worst for each service, which can be from another start than this outcome. */
+  readonly effects: readonly Effect[];
 }
 
-/** Simultaneous faults and the services that they affect. */
-export interface FailureEffects {
-  /** Positions in {@link EffectsPlan.faults}; none for the design without a fault. */
-  readonly faults: readonly number[];
-  readonly effects: readonly Effect[];
-  /** With a link, `effects` covers either site keeping quorum. These services stay down in the worse of the two cases. */
-  readonly downTogether?: readonly number[];
-  /** What an administrator can do. Only searched for a single fault. */
-  readonly recovery?: RecoverySummary | undefined;
+type Numbered<T> = T extends Service ? number : T extends object ? { readonly [K in keyof T]: Numbered<T[K]> } : T;
+
+/** A row with positions in place of its services, so that a thread can send it. */
+type SentOutcome = Numbered<Pick<Outcome, 'interrupted' | 'lost' | 'unprotected' | 'recovery'>> &
+  Pick<TableOutcome, 'id' | 'effects' | 'faults' | 'actions' | 'isAfterSettling' | 'dataAtRisk'>;
+
+function toSent(id: string, outcome: Outcome, effects: readonly Effect[]): SentOutcome {
+  const { faults, actions, isAfterSettling, dataAtRisk, interrupted, lost, unprotected, recovery } = outcome;
+  return {
+    id,
+    effects,
+    faults,
+    actions,
+    isAfterSettling,
+    dataAtRisk,
+    interrupted: interrupted.map((one) => ({ ...one, service: one.service.position })),
+    lost: lost.map((one) => ({ ...one, service: one.service.position })),
+    unprotected: unprotected.map(({ position }) => position),
+    recovery: recovery && { ...recovery, restores: recovery.restores.map(({ position }) => position) },
+  };
+}
+
+/** Returns a row that a thread has sent, with the services of this copy of the design. */
+export function receiveOutcome(cluster: Cluster, sent: SentOutcome): TableOutcome {
+  const all = servicesOf(cluster);
+  const at = (positions: readonly number[]): readonly Service[] => positions.flatMap((one) => all[one] ?? []);
+  const lost = sent.lost.flatMap((one) => at([one.service]).map((service) => ({ ...one, service })));
+  const [down, unprotected] = [lost.map(({ service }) => service), at(sent.unprotected)];
+  const [untested] = untestedAmong(cluster, sent.faults);
+  return {
+    ...sent,
+    down,
+    lost,
+    unprotected,
+    untested,
+    interrupted: sent.interrupted.flatMap((one) => at([one.service]).map((service) => ({ ...one, service }))),
+    recovery: sent.recovery && { ...sent.recovery, restores: at(sent.recovery.restores) },
+    notTested: servicesLeftOpen(untested, [...down, ...unprotected]),
+  };
 }
 
 /** The faults to simulate: every combination of up to `failures` elements of these kinds. */
@@ -57,7 +78,7 @@ export interface EffectsPlan {
 /** One step of the work, with the effects of its combination if they are new. */
 export interface EffectsStep {
   readonly done: number;
-  readonly found: FailureEffects | undefined;
+  readonly found: SentOutcome | undefined;
 }
 
 /** Maximum number of combinations of two or more faults: enough for all triples of 64 nodes. */
@@ -89,29 +110,9 @@ export function planEffects(cluster: Cluster, { failures, kinds }: EffectsReques
   return { faults, services: servicesOf(cluster), alone, total: faults.length + combinations() };
 }
 
-const severity: Readonly<Record<Effect['outcome'], number>> = { interrupted: 0, unprotected: 1, down: 2 };
-
-/** Returns the worst effect on each service among the outcomes of the same faults from each start. */
-function effectsOf(outcomes: readonly FailureOutcome[]): readonly Effect[] {
-  const worst = new Map<Service, Effect>();
-  for (const { run, interrupted, unprotected, down, lossOf } of outcomes) {
-    const start_ms = run.input.actions[0]?.time_ms ?? 0;
-    const add = (service: Service, outcome: Effect['outcome'], outage_ms = 0): void => {
-      const known = worst.get(service);
-      if (known && (severity[outcome] - severity[known.outcome] || outage_ms - known.outage_ms) <= 0) return;
-      const { why, missing } = outcome === 'interrupted' ? { why: undefined, missing: undefined } : lossOf(service);
-      worst.set(service, { service: service.position, outcome, why, missing, outage_ms, start_ms });
-    };
-    for (const { service, outage_ms } of interrupted) add(service, 'interrupted', outage_ms);
-    for (const service of unprotected) add(service, 'unprotected');
-    for (const service of down) add(service, 'down');
-  }
-  return [...worst.values()].sort((one, other) => one.service - other.service);
-}
-
 /** Returns the positions of the services that stay down and thereby fail the design. */
-export function servicesDown({ effects }: Pick<FailureEffects, 'effects'>): readonly number[] {
-  return effects.filter(({ outcome }) => outcome === 'down').map(({ service }) => service);
+export function servicesDown({ effects }: Pick<TableOutcome, 'effects'>): readonly number[] {
+  return effects.filter(({ level }) => level === 'down').map(({ service }) => service);
 }
 
 /**
@@ -123,30 +124,29 @@ export function* failureEffects(
   request: EffectsRequest,
 ): Generator<EffectsStep, void, undefined> {
   const { faults, services, alone } = planEffects(simulator.cluster, request);
-  const atRest = effectsOf([simulator.atRest]).filter(({ outcome }) => outcome === 'down');
-  if (atRest.length > 0) yield { done: 0, found: { faults: [], effects: atRest } };
+  const atRest = narrowOutcome(simulator.atRest, (service) => !simulator.runsAtRest(service));
+  if (atRest.down.length > 0) yield { done: 0, found: toSent('', atRest, worstEffects([atRest])) };
   /** The services that each reported set keeps down, by the positions of its faults. */
-  const downBy = new Map([['', new Set(servicesDown({ effects: atRest }))]]);
+  const downBy = new Map([['', new Set(atRest.down.map(({ position }) => position))]]);
   const proofs = request.failures > 1 ? SurvivalProof.fromStarts(simulator) : undefined;
   let done = 0;
-  function* report(positions: readonly number[]): Generator<EffectsStep, FailureEffects | undefined, undefined> {
+  function* report(positions: readonly number[]): Generator<EffectsStep, SentOutcome | undefined, undefined> {
     const set = positions.flatMap((one) => faults[one] ?? []);
     const isFatal = (position: number): boolean => downBy.get(`${position}`)?.size === services.length;
     if (set.length > 1 && (positions.some(isFatal) || proofs?.every((proof) => proof.addsNoLoss(set))))
       return undefined;
-    const [first_ms, ...later] = simulator.starts;
-    const [first, others] = [simulator.outcomesAt(set, first_ms), later.map((ms) => simulator.outcomesAt(set, ms))];
-    const effects = effectsOf([...first, ...others.flat()]);
+    const outcomes = simulator.outcomes(set);
+    const effects = worstEffects(outcomes);
     const down = servicesDown({ effects });
     const isNew = (service: number): boolean =>
       !someSubset(positions, (part) => downBy.get(part.join(' '))?.has(service) === true);
     if (set.length > 1 && !down.some(isNew)) return undefined;
     downBy.set(positions.join(' '), new Set(down));
-    const worst = worstOutcome(worstWay(first), ...others.map(worstWay));
-    const downTogether = first.length > 1 && { downTogether: worst.down.map(({ position }) => position) };
-    if (set.length > 1) return { faults: positions, effects, ...downTogether };
-    const recovery = yield* summarizeRecovery(simulator, worst, { done, found: undefined });
-    return { faults: positions, effects, ...downTogether, ...(recovery && { recovery }) };
+    const [worst] =
+      set.length > 1
+        ? [worstOutcome(outcomes)]
+        : yield* worstWithRecovery(simulator, outcomes, { done, found: undefined });
+    return toSent(positions.join('+'), worst, effects);
   }
   const combined = [...faults.entries()].filter(([, { kind }]) => !alone.includes(kind)).map(([position]) => position);
   for (let size = 1; size <= request.failures; size += 1)
@@ -164,10 +164,10 @@ export function* failureEffects(
 }
 
 /** Returns the smallest combinations that keep a service down, those with the fewest faults first. */
-export function smallestSetsOf(found: readonly FailureEffects[], service: number): readonly (readonly number[])[] {
+export function smallestSetsOf(found: readonly TableOutcome[], service: number): readonly (readonly Fault[])[] {
   const sets = found
-    .filter(({ effects }) => effects.some((effect) => effect.service === service && effect.outcome !== 'interrupted'))
+    .filter(({ effects }) => effects.some((effect) => effect.service === service && effect.level !== 'interrupted'))
     .map(({ faults }) => faults);
-  const keys = new Set(sets.map((set) => set.join(' ')));
-  return sets.filter((set) => !someSubset(set, (part) => part.length < set.length && keys.has(part.join(' '))));
+  const keys = new Set(sets.map(faultsKey));
+  return sets.filter((set) => !someSubset(set, (part) => part.length < set.length && keys.has(faultsKey(part))));
 }

@@ -3,13 +3,14 @@
  * Other roles only wait in another order when they are placed elsewhere, which does not count, unless they are preempted.
  */
 import { availabilityGroupOf } from '../../model/replicas';
+import { isUntested, outageOf } from '../failures/outcome';
 import type { Service } from '../failures/services';
 import { serviceKey } from './compare';
 import type { Safety } from './safety';
 import type { SingleFault } from './single-faults';
 
 /** An interruption of a service that is much longer than any by this kind of failure in the other design. */
-export interface LongerInterruption extends Pick<SingleFault, 'fault' | 'action'> {
+export interface LongerInterruption extends Pick<SingleFault, 'fault' | 'actions'> {
   readonly service: Service;
   readonly outage_ms: number;
   /** The longest in the other design; 0 if the service keeps running there. */
@@ -22,12 +23,6 @@ const muchLonger = { times: 1.5, by_ms: 60_000 } as const;
 function hasMembers({ kind, group }: Service): boolean {
   if (kind === 'group') return group !== undefined && availabilityGroupOf(group) !== undefined;
   return kind !== 'virtual_machine';
-}
-
-/** Returns Infinity if the service stays down. */
-function outageOf({ lost, unprotected, interrupted }: SingleFault, service: Service): number {
-  if (unprotected.includes(service) || lost.some((one) => one.service === service)) return Infinity;
-  return interrupted.find((one) => one.service === service)?.outage_ms ?? 0;
 }
 
 /** Returns the service of the same name or, as if it were renamed, those of its kind that only `others` has. */
@@ -59,7 +54,7 @@ export function longerInterruptions(own: Safety, other: Safety): readonly Longer
     const ofKind = ({ onceStarted }: Safety): readonly SingleFault[] =>
       onceStarted.filter(({ fault }) => fault.kind === kind);
     const [results, otherResults] = [ofKind(own), ofKind(other)];
-    if (otherResults.length === 0 || otherResults.some(({ untested }) => untested)) return [];
+    if (otherResults.length === 0 || otherResults.some(isUntested)) return [];
     return services.flatMap((service): readonly LongerInterruption[] => {
       const counterparts = counterpartsOf(service, services, otherServices);
       if (counterparts.length === 0) return [];
@@ -68,7 +63,13 @@ export function longerInterruptions(own: Safety, other: Safety): readonly Longer
         .reduce((longest, ms) => Math.max(longest, ms));
       const least_ms = Math.max(other_ms * muchLonger.times, other_ms + muchLonger.by_ms);
       return results
-        .map((one) => ({ fault: one.fault, action: one.action, service, outage_ms: outageOf(one, service), other_ms }))
+        .map((one) => ({
+          fault: one.fault,
+          actions: one.actions,
+          service,
+          outage_ms: outageOf(one, service),
+          other_ms,
+        }))
         .filter(({ outage_ms }) => outage_ms >= least_ms && outage_ms < Infinity);
     });
   });

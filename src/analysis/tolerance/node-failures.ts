@@ -1,15 +1,16 @@
 /** Checks simultaneous node failures with a limit on the work, for findings and reports that must not take minutes. */
 import { possibleFaults, type Fault } from '../failures/faults';
+import type { Outcome } from '../failures/outcome';
 import type { FailureSimulator } from '../failures/simulator';
 import { groupMemoryMb } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { snapshotBefore } from './shortage';
-import { checkSets, counterexampleOf, type Counterexample } from './verify';
+import { checkSets, counterexampleOf } from './verify';
 
 /** The result of a search within the limits. */
 export interface NodeTolerance {
   /** The smallest first, then in the order of the nodes. */
-  readonly counterexamples: readonly Counterexample[];
+  readonly counterexamples: readonly Outcome[];
   /** Whether every combination was decided. Single nodes always are. */
   readonly isComplete: boolean;
 }
@@ -36,7 +37,7 @@ export function* checkNodeFailures(
   const { nodes, groups } = simulator.cluster;
   const faults = heaviestFirst(simulator);
   const maxRuns = Math.min(limits.runs, (limits.movedGroups * nodes.all.length) / (failures * groups.all.length));
-  const found: Counterexample[] = [];
+  const found: Outcome[] = [];
   let [done, isComplete] = [0, true];
   for (const { result } of checkSets(simulator, faults, failures, maxRuns)) {
     if (typeof result === 'object') found.push(result);
@@ -50,7 +51,7 @@ export function* checkNodeFailures(
   if (typeof last === 'object') found.push(last);
   const positionOf = ({ key }: Fault): number => nodes.all.findIndex((node) => node.key === key);
   const byPosition = (one: Fault, other: Fault): number => positionOf(one) - positionOf(other);
-  const compare = ({ faults: one }: Counterexample, { faults: other }: Counterexample): number =>
+  const compare = ({ faults: one }: Outcome, { faults: other }: Outcome): number =>
     one.length - other.length ||
     (one.map((fault, at) => byPosition(fault, other[at] ?? fault)).find((order) => order !== 0) ?? 0);
   const counterexamples = found.map((one) => ({ ...one, faults: one.faults.toSorted(byPosition) })).sort(compare);

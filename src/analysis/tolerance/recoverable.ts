@@ -1,37 +1,50 @@
-/** What an administrator can do about a failure that keeps services down, in the few numbers that verdicts show. */
+/** What an administrator can do about a failure that keeps services down. */
 import type { Cluster } from '../../model/cluster';
+import { distinct } from '../../util/arrays';
 import { elementsFailedBy, type Fault } from '../failures/faults';
+import { type Outcome, allDown, narrowOutcome, worstFirst, worstOutcome } from '../failures/outcome';
 import { needsAnyDisk, type DownReason } from '../failures/reasons';
 import type { Service } from '../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import { findRecoveryInSlices } from '../recovery/recovery';
 
-export interface RecoverySummary {
-  readonly steps: number;
-  /** How many of the services that the failure keeps down run after the steps, and how many do not. */
-  readonly restored: number;
-  readonly stillDown: number;
-  readonly mayLoseData: boolean;
-}
-
-/** Searches for the steps of an administrator; undefined if none helps. */
-export function* summarizeRecovery<Progress>(
-  { cluster, atRest }: FailureSimulator,
-  outcome: FailureOutcome,
+/** Returns what a failure adds to the outcome at rest, with the steps of an administrator if any help. */
+export function* withRecovery<Progress>(
+  { cluster, runsAtRest }: FailureSimulator,
+  simulated: FailureOutcome,
   progress: Progress,
-): Generator<Progress, RecoverySummary | undefined, undefined> {
-  const downAnyway = new Set(atRest.down);
-  const down = [...outcome.down, ...outcome.unprotected].filter((service) => !downAnyway.has(service));
-  if (down.length === 0) return undefined;
-  if (onlyLackHardware(cluster, outcome.faults, down, (service) => outcome.whyDown(service))) return undefined;
-  const search = findRecoveryInSlices(cluster, outcome.run);
+): Generator<Progress, Outcome, undefined> {
+  const outcome = narrowOutcome(simulated, runsAtRest);
+  const down = allDown(outcome);
+  if (down.length === 0 || onlyLackHardware(cluster, outcome.faults, down, simulated.whyDown)) return outcome;
+  const search = findRecoveryInSlices(cluster, simulated.run);
   let step = search.next();
   for (; !step.done; step = search.next()) yield progress;
-  const restores = new Set(step.value?.restores);
-  const restored = down.filter((service) => restores.has(service)).length;
-  if (!step.value || restored === 0) return undefined;
-  const { steps, mayLoseData } = step.value;
-  return { steps: steps.length, restored, stillDown: down.length - restored, mayLoseData };
+  const { steps = [], restores: all = [] } = step.value ?? {};
+  const restores = all.filter(runsAtRest);
+  if (restores.length === 0) return outcome;
+  const forced = steps.flatMap((one) => (one.kind === 'force failover' && one.mayLoseData ? [one.name] : []));
+  const dataAtRisk = distinct([...outcome.dataAtRisk, ...forced]);
+  return { ...outcome, recovery: { steps: steps.length, restores }, dataAtRisk };
+}
+
+/**
+ * Returns the worst of the outcomes of some faults with its steps, and its run. The steps decide between the ways of a
+ * link that keep as many services down.
+ */
+export function* worstWithRecovery<Progress>(
+  simulator: FailureSimulator,
+  outcomes: readonly [FailureOutcome, ...FailureOutcome[]],
+  progress: Progress,
+): Generator<Progress, readonly [Outcome, FailureOutcome], undefined> {
+  const first = worstOutcome(outcomes);
+  let worst = [yield* withRecovery(simulator, first, progress), first] as const;
+  for (const way of outcomes) {
+    if (way === first || way.isAfterSettling !== first.isAfterSettling || way.down.length < first.down.length) continue;
+    const other = yield* withRecovery(simulator, way, progress);
+    if (worstFirst(other, worst[0]) < 0) worst = [other, way];
+  }
+  return worst;
 }
 
 /**

@@ -3,13 +3,8 @@ import type { VirtualMachine } from '../../model/elements';
 import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { assumptionsIn, type Assumption } from '../../simulation/rules';
-import type { Fault } from '../failures/faults';
-import {
-  hasLoadBalancing,
-  longestInterruption,
-  type FailureOutcome,
-  type FailureSimulator,
-} from '../failures/simulator';
+import { longestInterruption } from '../failures/outcome';
+import { hasLoadBalancing, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
 import { stateAfterStart } from '../placement/after-start';
 import { freeMemoryIn, machineHostKey, isMachineRunning, type FreeMemory } from '../placement/snapshot';
 import type { Progress } from '../progress';
@@ -54,25 +49,19 @@ function longestResiliencyPeriod({ events }: Run): number {
 export function* reportedFailures(simulator: FailureSimulator): Generator<Progress, ReportedFailures, undefined> {
   const { cluster, atRest, services, isBalanced } = simulator;
   const assumptions = new Map(assumptionsIn(atRest.run.events).map((one) => [one.text, one]));
-  const details = new Map<Fault, Pick<NodeLoss, 'waited_ms' | 'free' | 'isRebalanced'>>();
+  const nodes: NodeLoss[] = [];
   let longest: FailureOutcome | undefined;
-  const single = yield* designFailures(simulator, (outcome) => {
-    const {
-      run,
-      faults: [fault],
-    } = outcome;
+  const single = yield* designFailures(simulator, (result, outcome) => {
+    const { run } = outcome;
     for (const one of assumptionsIn(run.events)) assumptions.set(one.text, one);
-    if (fault?.kind !== 'node') return;
-    details.set(fault, {
+    if (result.fault.kind !== 'node') return;
+    nodes.push({
+      ...result,
       waited_ms: longestResiliencyPeriod(run),
       free: freeMemoryIn(cluster, endState(run)),
       isRebalanced: hasLoadBalancing(run),
     });
     if (longestInterruption(outcome) > (longest ? longestInterruption(longest) : 0)) longest = outcome;
-  });
-  const nodes = single.results.flatMap((result) => {
-    const more = details.get(result.fault);
-    return more ? [{ ...result, ...more }] : [];
   });
   const survivesOne = atRest.down.length === 0 && nodes.every(({ lost }) => lost.length === 0);
   const pairs =
@@ -80,9 +69,10 @@ export function* reportedFailures(simulator: FailureSimulator): Generator<Progre
   const state = stateAfterStart(cluster);
   const running = cluster.virtualMachines.all.filter(({ name }) => isMachineRunning(state, name));
   const hosts = new Map(running.map((machine) => [machine, machineHostKey(state, machine) ?? '']));
-  const down = new Set(atRest.down);
   const delayedMachines = services.flatMap((one) =>
-    one.machine && !isMachineRunning(atRest.run.initial, one.machine.name) && !down.has(one) ? [one.machine] : [],
+    one.machine && !isMachineRunning(atRest.run.initial, one.machine.name) && simulator.runsAtRest(one)
+      ? [one.machine]
+      : [],
   );
   const free = freeMemoryIn(cluster, state);
   return {

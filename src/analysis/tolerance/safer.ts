@@ -1,39 +1,41 @@
 /**
- * Decides which of two designs is safer. It compares verdicts and numbers of services, never names, so that renamed
- * elements and roles on other nodes make no difference.
+ * Decides which of two designs is safer: by their verdicts and, where these are equal, by the order of outcomes without
+ * the interruptions. Renamed elements, further services and roles on other nodes make no difference.
  */
 import type { Cluster } from '../../model/cluster';
 import type { FaultKind } from '../../model/kinds';
+import { replicatedElements } from '../../model/replicas';
+import { distinct } from '../../util/arrays';
 import { faultsKey } from '../failures/faults';
-import type { Service } from '../failures/services';
+import { type Harm, type Outcome, allDown, harmedBy, harms, narrowOutcome, worstFirst } from '../failures/outcome';
 import type { Progress } from '../progress';
+import { serviceKey } from './compare';
 import { longerInterruptions, type LongerInterruption } from './longer-interruptions';
-import { assessSafety, type KindVerdict, type Safety, type SimulatedFailure } from './safety';
+import { assessSafety, type KindVerdict, type Safety } from './safety';
 
 export type Side = 'a' | 'b';
 
 export const otherSide: Readonly<Record<Side, Side>> = { a: 'b', b: 'a' };
 
-/**
- * How much a weakness counts, the most first. `verdict`: the other design survives something that this one does not.
- * `extent`: neither survives it, and this one loses more. `unknown`: the other survives what is not tested in this one.
- */
-const weights = ['verdict', 'extent', 'unknown'] as const;
+/** A harm that a kind of failure does to more in one design: at its worst, or by one failure or another. */
+export interface Excess {
+  readonly harm: Harm;
+  readonly own: readonly Outcome[];
+  readonly other: readonly Outcome[];
+}
 
-type Weight = (typeof weights)[number];
-
-/** Something in which one design is worse than the other. */
-export type Weakness = { readonly side: Side; readonly weight: Weight } & (
-  | { readonly about: 'at_rest' | 'unprotected' | 'replicas' }
-  | { readonly about: 'failure'; readonly own: KindVerdict; readonly other: KindVerdict }
+/** Something in which one design is worse than the other. It is not `isKnown` if the other survives what is not tested in this one. */
+export type Weakness = { readonly side: Side; readonly isKnown: boolean } & (
+  | { readonly about: 'at_rest' | 'unprotected' }
+  | { readonly about: 'failure'; readonly own: KindVerdict; readonly other: KindVerdict; readonly excess?: Excess }
 );
 
-/** A failure that keeps more services down in one design. */
+/** A failure that does more harm in one design. */
 export interface DifferentFailure {
   readonly side: Side;
-  readonly own: SimulatedFailure;
+  readonly own: Outcome;
   /** The same failure in the other design; `survived` for nodes of which it survives any. Undefined if it has no such element. */
-  readonly other: Pick<SimulatedFailure, 'down' | 'result' | 'isPartlyTested'> | undefined;
+  readonly other: Outcome | 'survived' | undefined;
 }
 
 /** An interruption that is much longer in one design. It does not make that design less safe. */
@@ -44,57 +46,94 @@ export interface DifferentInterruption extends LongerInterruption {
 export interface SafetyComparison extends Readonly<Record<Side, Safety>> {
   /** Undefined if they are equal, or each is better in something. */
   readonly safer: Side | undefined;
-  /** Those that count the most; they decide. */
+  /** The known ones if there are any, different verdicts first. */
   readonly weaknesses: readonly Weakness[];
-  /** Those of the less safe design first, then by kind, then those that keep the most down. */
+  /** Those of the less safe design first, then by kind, then the worst. */
   readonly failures: readonly DifferentFailure[];
   readonly interruptions: readonly DifferentInterruption[];
   readonly differsOnlyInPlacement: boolean;
 }
 
-/** A part of a whole: the services that stay down of all services. */
-type Share = readonly [part: number, whole: number];
-
-/** The rest has to be smaller, too: a design is not less safe just because it has one more virtual machine on its only storage. */
-function isLarger([part, whole]: Share, [otherPart, otherWhole]: Share): boolean {
-  return part > otherPart && whole - part < otherWhole - otherPart;
+/** Returns what suffers a harm in one outcome or another. */
+export function harmedInAny<H extends Harm>(harm: H, outcomes: readonly Outcome[]): ReturnType<(typeof harmedBy)[H]> {
+  return distinct(outcomes.flatMap<unknown>(harmedBy[harm])) as ReturnType<(typeof harmedBy)[H]>;
 }
 
-function notSurvived({ failures }: KindVerdict): readonly SimulatedFailure[] {
-  return failures.filter(({ result }) => result === 'not_survived');
+/** The part of a design that is compared with another one. */
+interface Scope {
+  readonly narrow: (outcome: Outcome) => Outcome;
+  /** How many can suffer a harm. */
+  readonly sizeFor: (harm: Harm) => number;
 }
 
-/** Returns the services of the failure that keeps the most down, of those that are not survived. */
-export function mostDown(verdict: KindVerdict): readonly Service[] {
-  return notSurvived(verdict).reduce<readonly Service[]>(
-    (most, { down }) => (down.length > most.length ? down : most),
-    [],
-  );
+/** Returns the keys that both lists have if one has all of the other. Otherwise some may be renamed, and all count. */
+function comparedKeys(own: readonly string[], other: readonly string[]): ReadonlySet<string> {
+  const all = new Set(own);
+  return other.every((key) => all.has(key)) ? new Set(other) : all;
 }
 
-/** Returns the services that one failure or another keeps down. */
-export function everDown({ failures }: KindVerdict): readonly Service[] {
-  return [...new Set(failures.flatMap(({ down }) => down))];
+function scopeOf(own: Safety, other: Safety): Scope {
+  const replicated = ({ cluster }: Safety): readonly string[] => replicatedElements(cluster).map(({ key }) => key);
+  const services = comparedKeys(own.services.map(serviceKey), other.services.map(serviceKey));
+  const data = comparedKeys(replicated(own), replicated(other));
+  const further = new Set(replicated(own).filter((key) => !data.has(key)));
+  const kept = new Set(own.services.filter((service) => services.has(serviceKey(service))));
+  return {
+    narrow: (outcome) => ({
+      ...narrowOutcome(outcome, (service) => kept.has(service)),
+      dataAtRisk: outcome.dataAtRisk.filter((name) => !further.has(name.toLowerCase())),
+    }),
+    sizeFor: (harm) => (harm === 'data' ? data : services).size,
+  };
 }
 
-/** What it means that the other design survives a kind of which this one declares nothing. Without sites, all nodes are in one. */
-const weightIfUndeclared: Readonly<Partial<Record<FaultKind, Weight>>> = {
-  site: 'verdict',
-  rack: 'verdict',
-  switch: 'unknown',
-  adapter: 'unknown',
-};
+type Scopes = readonly [own: Scope, other: Scope];
 
-function weightOf(own: KindVerdict, other: KindVerdict, wholes: readonly [number, number]): Weight | undefined {
-  if (own.result === 'undeclared') return other.result === 'survived' ? weightIfUndeclared[own.kind] : undefined;
-  if (own.result === 'not_tested') return other.result === 'survived' ? 'unknown' : undefined;
-  if (own.result !== 'not_survived') return undefined;
-  if (other.result === 'survived' || other.result === 'none') return 'verdict';
-  if (other.result !== 'not_survived' || own.count > 1) return undefined;
-  const losesMore = (count: typeof mostDown): boolean =>
-    isLarger([count(own).length, wholes[0]], [count(other).length, wholes[1]]);
-  const isWorstEqual = mostDown(own).length === mostDown(other).length;
-  return losesMore(mostDown) || (isWorstEqual && losesMore(everDown)) ? 'extent' : undefined;
+/**
+ * Returns the gravest harm that differs between two sets of outcomes, and whether `own` has more of it. It only has more if
+ * less is unharmed, too: a design is not less safe because it has one more virtual machine on its only storage.
+ */
+function firstDifference(
+  own: readonly Outcome[],
+  other: readonly Outcome[],
+  [ownScope, otherScope]: Scopes,
+): (Excess & { readonly isWorse: boolean }) | undefined {
+  for (const harm of harms) {
+    const more = harmedInAny(harm, own).length - harmedInAny(harm, other).length;
+    const lessUnharmed = more - (ownScope.sizeFor(harm) - otherScope.sizeFor(harm));
+    if (more * lessUnharmed > 0) return { harm, own, other, isWorse: more > 0 };
+  }
+  return undefined;
+}
+
+/** Compares the worst failures of a kind and, if these are equal, all of them together. */
+function excessOf(own: KindVerdict, other: KindVerdict, scopes: Scopes): Excess | undefined {
+  // Which node has the unprotected services is a matter of placement.
+  const comparable = ({ failures, result }: KindVerdict, { narrow }: Scope): readonly Outcome[] =>
+    failures.map((one) => narrow(result === 'survived' ? { ...one, unprotected: [] } : one)).sort(worstFirst);
+  const [mine, theirs] = [comparable(own, scopes[0]), comparable(other, scopes[1])];
+  const found = firstDifference(mine.slice(0, 1), theirs.slice(0, 1), scopes) ?? firstDifference(mine, theirs, scopes);
+  return found?.isWorse ? found : undefined;
+}
+
+/** Says whether `own` is worse than `other` in one kind of failure. */
+function weaknessIn(
+  own: KindVerdict,
+  other: KindVerdict,
+  scopes: Scopes,
+): { isKnown: boolean; excess?: Excess } | undefined {
+  const isSurvived = other.result === 'survived';
+  if (own.result === 'undeclared' && (own.kind === 'site' || own.kind === 'rack')) {
+    // All its nodes are in one, whose loss needs a repair.
+    const isRecovered = other.result === 'not_survived' && harmedInAny('repair', other.failures).length === 0;
+    return isSurvived || isRecovered ? { isKnown: true } : undefined;
+  }
+  const isCabling = own.kind === 'switch' || own.kind === 'adapter';
+  if (own.result === 'not_tested' || (own.result === 'undeclared' && isCabling))
+    return isSurvived ? { isKnown: false } : undefined;
+  if (own.result === 'not_survived' && (isSurvived || other.result === 'none')) return { isKnown: true };
+  const excess = own.result === other.result && own.count === 1 ? excessOf(own, other, scopes) : undefined;
+  return excess && { isKnown: true, excess };
 }
 
 function verdictPairs(own: Safety, other: Safety): readonly (readonly [KindVerdict, KindVerdict])[] {
@@ -104,47 +143,48 @@ function verdictPairs(own: Safety, other: Safety): readonly (readonly [KindVerdi
   });
 }
 
-function weaknessesOf(side: Side, own: Safety, other: Safety): readonly Weakness[] {
-  if (own.downAtRest.length + other.downAtRest.length > 0)
-    return own.downAtRest.length > other.downAtRest.length ? [{ side, weight: 'verdict', about: 'at_rest' }] : [];
+function weaknessesOf(side: Side, own: Safety, other: Safety, scopes: Scopes): readonly Weakness[] {
+  const [ownAtRest, otherAtRest] = [own.single.atRest.down.length, other.single.atRest.down.length];
+  if (ownAtRest + otherAtRest > 0) return ownAtRest > otherAtRest ? [{ side, isKnown: true, about: 'at_rest' }] : [];
   const pairs = verdictPairs(own, other);
   const found = pairs.flatMap(([mine, theirs]): readonly Weakness[] => {
-    const weight = weightOf(mine, theirs, [own.services.length, other.services.length]);
-    return weight ? [{ side, weight, about: 'failure', own: mine, other: theirs }] : [];
+    const weakness = weaknessIn(mine, theirs, scopes);
+    return weakness ? [{ ...weakness, side, about: 'failure', own: mine, other: theirs }] : [];
   });
   // Protection is worth nothing where the failure of a node keeps the services down all the same.
-  const [ownLost = 0, otherLost = 0] = pairs[0]?.map((nodes) => everDown(nodes).length) ?? [];
+  const [ownLost = 0, otherLost = 0] =
+    pairs[0]?.map(({ failures }) => distinct(failures.flatMap(allDown)).length) ?? [];
   if (own.unprotected.length > other.unprotected.length && ownLost > otherLost)
-    found.push({ side, weight: 'verdict', about: 'unprotected' });
-  const asynchronous = ({ replicas }: Safety): Share => [
-    replicas.asynchronous,
-    replicas.asynchronous + replicas.synchronous,
-  ];
-  if (own.needsForcedFailover && isLarger(asynchronous(own), asynchronous(other)))
-    found.push({ side, weight: 'extent', about: 'replicas' });
+    found.push({ side, isKnown: true, about: 'unprotected' });
   return found;
 }
 
-/** Lists the failures of a kind that keep more down in `own`. Elements that only one design has are paired by their effect, as if renamed. */
+/** Checks whether an outcome has more than interruptions. */
+export function doesHarm(outcome: Outcome): boolean {
+  return harms.some((harm) => harmedBy[harm](outcome).length > 0);
+}
+
+/** Lists the failures of a kind that do more harm in `own`. Elements that only one design has are paired by their effect, as if renamed. */
 function worseFailures(
   side: Side,
   [own, other]: readonly [KindVerdict, KindVerdict],
-  wholes: readonly [number, number],
+  scopes: Scopes,
 ): readonly DifferentFailure[] {
   if (own.count > 1)
     return other.result === 'survived'
-      ? own.failures.map((failure) => ({ side, own: failure, other: { down: [], result: 'survived' } }))
+      ? own.failures.map((failure) => ({ side, own: failure, other: 'survived' }))
       : [];
   if (other.result === 'undeclared' || other.result === 'cabled') return [];
-  const isWorse = (one: SimulatedFailure, than: SimulatedFailure): boolean =>
-    than.down.length === 0 || isLarger([one.down.length, wholes[0]], [than.down.length, wholes[1]]);
-  const keyOf = ({ faults }: SimulatedFailure): string => faultsKey(faults);
+  const isWorse = (one: Outcome, than: Outcome): boolean =>
+    !doesHarm(than) || firstDifference([scopes[0].narrow(one)], [scopes[1].narrow(than)], scopes)?.isWorse === true;
+  const keyOf = ({ faults }: Outcome): string => faultsKey(faults);
   const byKey = new Map(other.failures.map((failure) => [keyOf(failure), failure]));
   const ownKeys = new Set(own.failures.map(keyOf));
-  const bySize = (all: readonly SimulatedFailure[]): SimulatedFailure[] =>
-    all.filter(({ down }) => down.length > 0).sort((one, next) => next.down.length - one.down.length);
-  const unpaired = bySize(other.failures.filter((failure) => !ownKeys.has(keyOf(failure))));
-  return bySize(own.failures).flatMap((failure): readonly DifferentFailure[] => {
+  const unpaired = other.failures
+    .filter((failure) => !ownKeys.has(keyOf(failure)) && doesHarm(failure))
+    .sort(worstFirst);
+  const harmful = own.failures.filter(doesHarm).sort(worstFirst);
+  return harmful.flatMap((failure): readonly DifferentFailure[] => {
     const same = byKey.get(keyOf(failure));
     if (same) return isWorse(failure, same) ? [{ side, own: failure, other: same }] : [];
     if (!unpaired[0] || isWorse(failure, unpaired[0])) return [{ side, own: failure, other: undefined }];
@@ -162,16 +202,17 @@ export function nodesToCompare(a: Cluster, b: Cluster): number {
 /** Compares the verdicts of two designs on the same kinds of failure. */
 export function compareAssessed(a: Safety, b: Safety, differsOnlyInPlacement = false): SafetyComparison {
   const designs = { a, b };
-  const all = [...weaknessesOf('a', a, b), ...weaknessesOf('b', b, a)].filter(
-    ({ weight }) => !differsOnlyInPlacement || weight !== 'extent',
-  );
-  const decisive = weights.find((weight) => all.some((one) => one.weight === weight));
-  const weaknesses = all.filter(({ weight }) => weight === decisive);
+  const [ofA, ofB] = [scopeOf(a, b), scopeOf(b, a)];
+  const scopes = { a: [ofA, ofB], b: [ofB, ofA] } as const;
+  const hasExcess = (one: Weakness): boolean => one.about === 'failure' && one.excess !== undefined;
+  const all = [...weaknessesOf('a', a, b, scopes.a), ...weaknessesOf('b', b, a, scopes.b)]
+    .filter((one) => !differsOnlyInPlacement || !hasExcess(one))
+    .sort((one, other) => Number(hasExcess(one)) - Number(hasExcess(other)));
+  const weaknesses = all.some(({ isKnown }) => isKnown) ? all.filter(({ isKnown }) => isKnown) : all;
   const [weaker, ...others] = new Set(weaknesses.map(({ side }) => side));
   const failures = [weaker ?? 'a', otherSide[weaker ?? 'a']].flatMap((side) => {
     const [own, other] = [designs[side], designs[otherSide[side]]];
-    const wholes = [own.services.length, other.services.length] as const;
-    const listed = verdictPairs(own, other).flatMap((pair) => worseFailures(side, pair, wholes));
+    const listed = verdictPairs(own, other).flatMap((pair) => worseFailures(side, pair, scopes[side]));
     // A disk witness is of two kinds.
     return [...new Map(listed.map((one) => [faultsKey(one.own.faults), one])).values()];
   });

@@ -4,14 +4,13 @@ import { faultKinds, type FaultKind } from '../../model/kinds';
 import { machineMb, nodeMb } from '../../model/memory';
 import { storageKeysOf } from '../../model/needs/storage';
 import { quorumSetup } from '../../model/quorum';
-import { replicatedElements } from '../../model/replicas';
-import type { TimedAction } from '../../run/input';
-import { faultAction, isCabledNetwork, possibleFaults, type Fault } from '../failures/faults';
+import { isCabledNetwork, possibleFaults, type Fault } from '../failures/faults';
+import { isFatal, isUntested, type Outcome } from '../failures/outcome';
 import type { Service } from '../failures/services';
-import { FailureSimulator, longestInterruption } from '../failures/simulator';
+import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { checkNodeFailures } from './node-failures';
-import { listSingleFaults, singlePointsAmong, type SingleFault, type SingleFaults } from './single-faults';
+import { listSingleFaults, type SingleFault, type SingleFaults } from './single-faults';
 
 /**
  * `none`: the design has no such element, and needs none. `undeclared`: it has some, but does not describe them.
@@ -19,46 +18,25 @@ import { listSingleFaults, singlePointsAmong, type SingleFault, type SingleFault
  */
 type KindResult = 'survived' | 'not_survived' | 'not_tested' | 'none' | 'undeclared' | 'cabled';
 
-/** Elements that fail together, and all services that then stay down, protected or not. */
-export interface SimulatedFailure {
-  readonly faults: readonly Fault[];
-  readonly actions: readonly TimedAction[];
-  readonly down: readonly Service[];
-  /** More may stay down than the design lets the simulation find. */
-  readonly isPartlyTested?: boolean;
-  readonly result: Extract<KindResult, 'survived' | 'not_survived' | 'not_tested'>;
-}
-
 /** The verdict on the failure of any `count` elements of a kind. */
 export interface KindVerdict {
   readonly kind: FaultKind;
   readonly count: number;
   readonly result: KindResult;
   /** Every single failure; for several nodes, one set that is not survived. */
-  readonly failures: readonly SimulatedFailure[];
-  /** The longest interruption of a single failure. */
-  readonly outage_ms: number;
-  /** Whether a single failure stops a role on another node to free memory. */
-  readonly hasPreemption?: boolean;
+  readonly failures: readonly Outcome[];
 }
 
 /** What one design survives. */
 export interface Safety {
   readonly cluster: Cluster;
   readonly services: readonly Service[];
-  /** If there are any, no failure is simulated. */
-  readonly downAtRest: readonly Service[];
-  /** Services that have to start first, such as a virtual machine that does not fit on its owner. */
-  readonly lateAtRest: readonly Service[];
   readonly unprotected: readonly Service[];
+  /** None if a service is down even without a failure. */
   readonly verdicts: readonly KindVerdict[];
   readonly single: SingleFaults;
   /** The single failures with the interruptions that they cause once everything has started. */
   readonly onceStarted: readonly SingleFault[];
-  readonly singlePoints: readonly Fault[];
-  readonly replicas: { readonly synchronous: number; readonly asynchronous: number };
-  /** Whether a failure keeps a service down until an administrator forces a replica to take over. */
-  readonly needsForcedFailover: boolean;
   /** The least memory that the other nodes have left after the failure of one, MB; negative if they lack some. */
   readonly freeMb: number | undefined;
 }
@@ -75,38 +53,17 @@ function resultWithoutElements({ cluster, services }: FailureSimulator, kind: Fa
   return holdsFiles && !services.some(hasUnknownFiles) ? 'none' : 'undeclared';
 }
 
-function simulatedFailure({
-  fault,
-  action,
-  lost,
-  unprotected,
-  untested,
-  partlyUntested,
-}: SingleFault): SimulatedFailure {
-  return {
-    faults: [fault],
-    actions: [action],
-    down: [...lost.map(({ service }) => service), ...unprotected],
-    isPartlyTested: partlyUntested !== undefined,
-    result: lost.length > 0 ? 'not_survived' : untested ? 'not_tested' : 'survived',
-  };
-}
-
 function singleVerdict(simulator: FailureSimulator, single: SingleFaults, kind: FaultKind): KindVerdict {
   const witnessDisk = kind === 'witness' ? quorumSetup(simulator.cluster).disk : undefined;
   const isOfKind = (fault: Fault): boolean =>
     fault.kind === kind || (fault.kind === 'disk' && fault.key === witnessDisk);
-  const results = single.results.filter(({ fault }) => isOfKind(fault));
-  const failures = results.map(simulatedFailure);
-  const has = (result: KindResult): boolean => failures.some((one) => one.result === result);
+  const failures = single.results.filter(({ fault }) => isOfKind(fault));
   const resultOf = (): KindResult => {
-    if (has('not_survived')) return 'not_survived';
-    if (has('not_tested') || single.skipped.includes(kind)) return 'not_tested';
-    return has('survived') || single.redundant.some(isOfKind) ? 'survived' : resultWithoutElements(simulator, kind);
+    if (failures.some(isFatal)) return 'not_survived';
+    if (failures.some(isUntested) || single.skipped.includes(kind)) return 'not_tested';
+    return failures.length > 0 || single.redundant.some(isOfKind) ? 'survived' : resultWithoutElements(simulator, kind);
   };
-  const outage_ms = Math.max(0, ...results.map(longestInterruption));
-  const hasPreemption = results.some(({ preempted }) => preempted.length > 0);
-  return { kind, count: 1, result: resultOf(), failures, outage_ms, hasPreemption };
+  return { kind, count: 1, result: resultOf(), failures };
 }
 
 /** Returns the verdicts on two to `nodes` nodes at once. */
@@ -117,13 +74,7 @@ function* severalNodes(
 ): Generator<Progress, readonly KindVerdict[], undefined> {
   const counts = Array.from({ length: nodes - 1 }, (_, index) => index + 2);
   if (nodes < 2 || one.result !== 'survived') return counts.map((count) => ({ ...one, count, failures: [] }));
-  const { counterexamples, isComplete } = yield* checkNodeFailures(simulator, nodes, 1);
-  const failures = counterexamples.map(({ faults, actions, lost }): SimulatedFailure => ({
-    faults,
-    actions,
-    down: lost.map(({ service }) => service),
-    result: 'not_survived',
-  }));
+  const { counterexamples: failures, isComplete } = yield* checkNodeFailures(simulator, nodes, 1);
   const smallest = failures[0]?.faults.length ?? Infinity;
   return counts.map((count) => ({
     ...one,
@@ -157,8 +108,8 @@ function* failuresOnceStarted(
   const found: SingleFault[] = [];
   for (const result of results) {
     yield { done: found.length, total: results.length };
-    const { interrupted } = result.action.time_ms > 0 ? result : simulator.failAt([result.fault], settled_ms);
-    found.push({ ...result, interrupted, action: faultAction(result.fault, settled_ms) });
+    const { interrupted, actions } = result.isAfterSettling ? result : simulator.failAt(result.faults, settled_ms);
+    found.push({ ...result, interrupted, actions });
   }
   return found;
 }
@@ -173,28 +124,19 @@ export function* assessSafety(
   const { services, atRest } = simulator;
   const tested =
     atRest.down.length > 0 ? [] : [...new Set([...mainKinds, ...kinds])].filter((one) => kinds.includes(one));
-  const single = yield* listSingleFaults(simulator, tested);
+  const single = yield* listSingleFaults(simulator, tested, { searchesSteps: true });
   const verdicts: KindVerdict[] = [];
   for (const kind of tested) {
     const verdict = singleVerdict(simulator, single, kind);
     verdicts.push(verdict, ...(kind === 'node' ? yield* severalNodes(simulator, verdict, nodes) : []));
   }
-  const replicas = replicatedElements(cluster).flatMap((one) =>
-    one.kind === 'disk' ? (one.replica ?? []) : one.replicas,
-  );
-  const synchronous = replicas.filter(({ isSynchronous }) => isSynchronous).length;
   return {
     cluster,
     services,
-    downAtRest: atRest.down,
-    lateAtRest: atRest.interrupted.map(({ service }) => service),
     unprotected: services.filter(({ unprotected }) => unprotected !== undefined),
     verdicts,
     single,
     onceStarted: yield* failuresOnceStarted(simulator, single),
-    singlePoints: singlePointsAmong(cluster, single.results).map(({ fault }) => fault),
-    replicas: { synchronous, asynchronous: replicas.length - synchronous },
-    needsForcedFailover: single.results.some(({ lost }) => lost.some(({ why }) => why === 'no_replica')),
     freeMb: leastFreeMb(simulator, single),
   };
 }

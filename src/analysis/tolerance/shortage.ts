@@ -1,11 +1,11 @@
 /** Whether a counterexample is the fault of the design or of the placement policy: would any placement have run all groups? */
 import type { Group } from '../../model/elements';
 import { endState } from '../../run/state';
+import type { Outcome } from '../failures/outcome';
 import { stateAtStart, type FailureSimulator } from '../failures/simulator';
 import { placementExists, placementSnapshot, type PlacementSnapshot } from '../placement/snapshot';
-import type { Counterexample } from './verify';
 
-type Situation = Pick<Counterexample, 'faults' | 'isAfterSettling'>;
+type Situation = Pick<Outcome, 'faults' | 'isAfterSettling'>;
 
 const snapshots = new WeakMap<FailureSimulator, Map<boolean, PlacementSnapshot>>();
 

@@ -7,10 +7,10 @@ import type { TimedAction } from '../../run/input';
 import { countOfSets, faultCombinations, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../../model/kinds';
 import { faultAction, faultsKey, possibleFaults, waysOf, type Fault } from '../failures/faults';
-import type { Loss } from '../failures/losses';
+import { isFatal, narrowOutcome, type Outcome } from '../failures/outcome';
 import { SurvivalProof } from '../failures/proof';
 import { exemptServices, type Service } from '../failures/services';
-import { lossesOf, timeAfter, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
+import { timeAfter, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
 import { includesAll, untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
 
@@ -23,17 +23,6 @@ export interface VerifyRequest {
   readonly ordered: boolean;
 }
 
-/** Faults that the design does not survive, although it survives every part of them. */
-export interface Counterexample {
-  /** In the order in which they happen; none if a service is down even without a fault. */
-  readonly faults: readonly Fault[];
-  /** The actions with which `simulate` shows it. */
-  readonly actions: readonly TimedAction[];
-  /** Whether the faults come after the cluster has settled, and are survived from the placement as written. */
-  readonly isAfterSettling: boolean;
-  readonly lost: readonly Loss[];
-}
-
 /** The result of a verification. */
 export interface Verification extends VerifyRequest {
   /** Number of sets of one to `failures` faults. */
@@ -42,8 +31,8 @@ export interface Verification extends VerifyRequest {
   readonly survived: number;
   /** The largest number of faults for which no set is a counterexample. */
   readonly tolerates: number;
-  /** The smallest first. */
-  readonly counterexamples: readonly Counterexample[];
+  /** Faults that the design does not survive, although it survives every part of them; the smallest first. */
+  readonly counterexamples: readonly Outcome[];
   readonly untested: readonly UntestedFaults[];
   /** Services that stay down with their own node without failing the design. */
   readonly unprotected: readonly Service[];
@@ -52,22 +41,20 @@ export interface Verification extends VerifyRequest {
 /** The result of one set of faults. A `skipped` one needs a run, and the limit of runs is reached. */
 interface CheckedSet {
   readonly faults: readonly Fault[];
-  readonly result: Counterexample | 'survived' | 'contains a counterexample' | 'skipped';
+  readonly result: Outcome | 'survived' | 'contains a counterexample' | 'skipped';
 }
 
 /** Returns an outcome as a counterexample, if a service stays down in it. */
-export function counterexampleOf(outcome: FailureOutcome): Counterexample | 'survived' {
-  if (outcome.down.length === 0) return 'survived';
-  const { actions } = outcome.run.input;
-  return { faults: outcome.faults, actions, isAfterSettling: (actions[0]?.time_ms ?? 0) > 0, lost: lossesOf(outcome) };
+export function counterexampleOf(outcome: FailureOutcome): Outcome | 'survived' {
+  return outcome.down.length === 0 ? 'survived' : narrowOutcome(outcome);
 }
 
 /** Returns the same faults after the cluster has settled, if more services stay down then than from the placement as written. */
 export function worseAfterSettling(
   simulator: FailureSimulator,
-  { faults, actions: asWritten, lost, isAfterSettling }: Counterexample,
+  { faults, actions: asWritten, down, isAfterSettling }: Outcome,
   ordered: boolean,
-): Counterexample | undefined {
+): Outcome | undefined {
   const [, settled_ms] = simulator.starts;
   if (settled_ms === undefined || isAfterSettling) return undefined;
   const inSequence = (): FailureOutcome => {
@@ -79,8 +66,8 @@ export function worseAfterSettling(
       ];
     return simulator.evaluate(simulator.run(actions), faults);
   };
-  const result = counterexampleOf(ordered ? inSequence() : simulator.failAt(faults, settled_ms));
-  return result !== 'survived' && result.lost.length > lost.length ? result : undefined;
+  const settled = ordered ? inSequence() : simulator.failAt(faults, settled_ms);
+  return settled.down.length > down.length ? settled : undefined;
 }
 
 function sizesUpTo(failures: number, { length }: readonly Fault[]): readonly number[] {
@@ -159,12 +146,6 @@ function* checkSequences(
   }
 }
 
-/** Returns the counterexample without faults, if a service is down even then. No other verdict is given in its place. */
-export function counterexampleAtRest({ atRest }: FailureSimulator): Counterexample | undefined {
-  const result = counterexampleOf(atRest);
-  return result === 'survived' ? undefined : result;
-}
-
 /** Verifies a design. With `isFirstEnough` it stops at the first counterexample, and `survived` is incomplete. */
 export function* verifyTolerance(
   simulator: FailureSimulator,
@@ -176,12 +157,12 @@ export function* verifyTolerance(
   const sizes = sizesUpTo(failures, faults);
   const total = sizes.reduce((sum, size) => sum + countOfSets(faults.length, size, ordered), 0);
   yield { done: 0, total };
-  const atRest = counterexampleAtRest(simulator);
-  const counterexamples = atRest ? [atRest] : [];
+  // If a service is down even without a fault, no other verdict is given in its place.
+  const counterexamples: Outcome[] = [simulator.atRest].filter(isFatal);
   const open = untestedAmong(cluster, faults);
   const untested = new Set<UntestedFaults>();
   let [done, survived] = [0, 0];
-  for (const { faults: set, result } of atRest
+  for (const { faults: set, result } of counterexamples.length > 0
     ? []
     : (ordered ? checkSequences : checkSets)(simulator, faults, failures)) {
     if (typeof result === 'object') counterexamples.push(result);
@@ -211,6 +192,6 @@ export function* verifyTolerance(
 export function* findCounterexample(
   simulator: FailureSimulator,
   failures: number,
-): Generator<Progress, Counterexample | undefined, undefined> {
+): Generator<Progress, Outcome | undefined, undefined> {
   return (yield* verifyTolerance(simulator, { failures, kinds: ['node'], ordered: false }, true)).counterexamples[0];
 }

@@ -1,14 +1,17 @@
 /** `hacluster compare`: compares a design with a cluster or another design. */
 
 import path from 'node:path';
+import type { Interruption } from '../../analysis/failures/outcome';
 import {
   consequencesOf,
-  nodeFailures,
+  nodeOutcomes,
+  staysDown,
   withoutMemory,
   type Consequence,
-  type ServiceOutage,
+  type NodeOutcomes,
 } from '../../analysis/tolerance/compare';
 import { compareSafety, type CompareOptions, type SafetyComparison } from '../../analysis/tolerance/safer';
+import type { Safety } from '../../analysis/tolerance/safety';
 import {
   compareSettings,
   designSide,
@@ -56,19 +59,19 @@ function differenceJson({ subject, part, setting, a, b, verdict, fix }: SettingD
   return { subject, ...(part && { part }), setting: setting ?? null, a, b, verdict, ...(fix !== undefined && { fix }) };
 }
 
-function lostNames(outages: readonly ServiceOutage[]): readonly string[] {
-  return outages.filter(({ duration_ms }) => duration_ms === undefined).map(({ service }) => service.name);
+function lostNames(outages: readonly Interruption[]): readonly string[] {
+  return outages.filter(staysDown).map(({ service }) => service.name);
 }
 
-function interruptions(outages: readonly ServiceOutage[]): readonly unknown[] {
-  return outages.flatMap(({ service, duration_ms }) =>
-    duration_ms === undefined ? [] : [{ name: service.name, ms: duration_ms }],
-  );
+function interruptions(outages: readonly Interruption[]): readonly unknown[] {
+  return outages
+    .filter((one) => !staysDown(one))
+    .map(({ service, outage_ms }) => ({ name: service.name, ms: outage_ms }));
 }
 
 function byFault(
   consequences: readonly Consequence[],
-  list: (outages: readonly ServiceOutage[]) => readonly unknown[],
+  list: (outages: readonly Interruption[]) => readonly unknown[],
 ): readonly unknown[] {
   return consequences
     .map(({ node, a, b }) => ({ faults: node === '' ? [] : [`node ${node}`], a: list(a), b: list(b) }))
@@ -115,11 +118,11 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
   const [first, second] = [a.simulated(b.cluster), b.simulated(a.cluster)];
   const incomplete = [...new Set([first, second].flatMap(withoutMemory))];
   const areDesigns = !a.snapshot && !b.snapshot;
-  const findConsequences = (): readonly Consequence[] => {
+  const findConsequences = (known?: SafetyComparison): readonly Consequence[] => {
     if (incomplete.length > 0) return [];
-    const simulate = (cluster: Cluster) =>
-      runWithProgress(nodeFailures(cluster), 'node failures simulated', onProgress);
-    return consequencesOf(simulate(first), simulate(second));
+    const simulate = (cluster: Cluster, safety: Safety | undefined): NodeOutcomes =>
+      safety?.verdicts.length ? safety : runWithProgress(nodeOutcomes(cluster), 'node failures simulated', onProgress);
+    return consequencesOf(simulate(first, known?.a), simulate(second, known?.b));
   };
   const findSafety = (): SafetyComparison | undefined => {
     if (incomplete.length > 0) return undefined;
@@ -137,8 +140,8 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
       : consequencesText(findConsequences(), sidesOf(names, [a, b]), incomplete);
     return write(compareText(names, [a, b], comparison, outcome));
   }
-  const consequences = findConsequences();
   const safety = findSafety();
+  const consequences = findConsequences(safety);
   const report = {
     version: 1,
     safer: safety?.safer ?? null,
@@ -236,7 +239,7 @@ function consequencesText(
   const lines =
     withoutMemory.length > 0
       ? [`Node failures are not simulated, because the memory of ${namesText(withoutMemory)} is missing.`]
-      : consequences.map((one) => describeConsequence(one, names));
+      : consequences.map((one) => `${describeConsequence(one, names).join('; ')}.`);
   return { lines, assumptions: [] };
 }
 

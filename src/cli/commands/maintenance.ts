@@ -15,6 +15,11 @@ import { printedOutcome, formatJson, type CommandOutcome, type MaintenanceCall, 
 import { readSource, readToRun, refuseInputAsOutput } from '../io/read';
 import { hostNamed, notRunOutcome, runWithProgress, withDesignErrors } from './common';
 
+function riskJson({ host, down, lost }: NonNullable<MaintenanceStep['risk']>): unknown {
+  const vms = down.filter(({ machine }) => machine).length;
+  return { host, vms, groups: down.length - vms, why: lost[0]?.why };
+}
+
 function moveReport({ machine, to, mode, ms }: MaintenanceMove): object {
   return { vm: machine, to, mode, ms };
 }
@@ -37,7 +42,7 @@ function stepReport(step: MaintenanceStep): object {
     stopped_first: step.stoppedFirst.map(({ name }) => name),
     moved_first: step.memoryMoves.map(({ group, from, to }) => ({ group: group.name, from: from.name, to: to.name })),
     reserve: risk === undefined,
-    risk: risk ? { host: risk.host, vms: risk.machines, groups: risk.groups, why: risk.why } : null,
+    risk: risk ? riskJson(risk) : null,
   };
 }
 

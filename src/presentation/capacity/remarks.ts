@@ -11,6 +11,7 @@ import type { GivenUp } from '../../analysis/capacity/location-losses';
 import { keptKinds, otherKinds } from '../../analysis/capacity/tolerance';
 import type { DownReason } from '../../analysis/failures/reasons';
 import { initiallyRunningMachines, stoppedMachines } from '../../analysis/failures/services';
+import { formatAny } from '../../analysis/failures/wording';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, formatMemory, machineMb } from '../../model/memory';
 import { formatSpace } from '../../model/pool-space';
@@ -18,7 +19,7 @@ import { lacksProcessors, processorRatio, usualPerCore } from '../../model/proce
 import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { formatFault } from '../verdict';
-import { formatAnyNodes, formatIfStarted, formatPerCore } from './sentences';
+import { formatIfStarted, formatPerCore } from './sentences';
 
 /** The title is a sentence without its full stop. */
 export interface Remark {
@@ -149,7 +150,7 @@ function describeDecisive(needed: HostsNeeded, one: Decisive, isFurther: boolean
     case 'locations':
       return remark(
         `The loss of one ${formatList(otherKinds(needed), 'or')}`,
-        `If the design only had to survive ${formatAnyNodes(needed.failures)}, ${instead}.`,
+        `If the design only had to survive ${formatAny(['node'], needed.failures)}, ${instead}.`,
       );
     case 'kept':
       return remark(

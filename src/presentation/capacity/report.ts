@@ -1,7 +1,8 @@
 /** Capacity in the report of a design: what is needed, and the memory of each node today and after the loss of one node. */
 import type { ExplainedSizing } from '../../analysis/capacity/sizing';
-import { describeReason } from '../../analysis/failures/losses';
+import { worstOutcome } from '../../analysis/failures/outcome';
 import { servicesOf } from '../../analysis/failures/services';
+import { formatServiceCount, outcomeHeadline } from '../../analysis/failures/wording';
 import type { FreeMemory } from '../../analysis/placement/snapshot';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
 import type { Cluster } from '../../model/cluster';
@@ -11,7 +12,7 @@ import { sum } from '../../util/arrays';
 import { formatSome, paragraph } from '../../util/text';
 import { describeAssumption } from '../assumptions';
 import { sectionTitles, type ReportFigure, type ReportSection } from '../report/document';
-import { describeUncountedMemory, formatServiceCount, formatServiceNames } from '../verdict';
+import { describeUncountedMemory } from '../verdict';
 import type { Alternative } from './alternatives';
 import { remarkLines, remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
@@ -172,13 +173,12 @@ export function memoryFigure(cluster: Cluster, failures: ReportedFailures): Repo
  * services.
  */
 export function reserveFigure({ nodes: losses }: ReportedFailures): ReportFigure {
-  const [worst] = losses.toSorted((one, other) => other.lost.length - one.lost.length);
-  if (worst?.lost[0]) {
-    const services = worst.lost.map(({ service }) => service);
+  const worst = worstOutcome(losses);
+  if (worst?.down[0]) {
     return {
-      value: formatServiceCount(services, 'VM'),
+      value: formatServiceCount(worst.down, 'VM'),
       label: 'down with one node lost',
-      why: `Worst case: without ${worst.fault.name}, ${formatServiceNames(services, 2)} ${services.length === 1 ? 'stays' : 'stay'} down: ${describeReason(worst.lost)}.`,
+      why: `${outcomeHeadline(worst)}.`,
       section: sectionTitles.tests,
     };
   }

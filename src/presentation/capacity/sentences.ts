@@ -22,6 +22,7 @@ import { demandTotalsOf } from '../../analysis/capacity/totals';
 import type { AllStartedResult } from '../../analysis/capacity/answers';
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import { exemptServices, servicesOf } from '../../analysis/failures/services';
+import { afterSettling, formatAny, formatFailed, serviceNouns } from '../../analysis/failures/wording';
 import type { Cluster } from '../../model/cluster';
 import { locationKinds } from '../../model/kinds';
 import { bytesPerMb, formatMemory, machineOverheadMb, mbPerGb, serverMemoryGb } from '../../model/memory';
@@ -29,26 +30,17 @@ import { formatSpace, limitingRacks, missingSpace, type PoolSpace } from '../../
 import { coresOf } from '../../model/processors';
 import type { PlanReason } from '../../protocol/pages';
 import { formatCount, formatList, formatNumber, paragraph } from '../../util/text';
-import { afterSettling, describeUnprotected, formatFault, serviceNouns } from '../verdict';
+import { describeUnprotected } from '../verdict';
 
 /** The term for a virtual machine: in full on the command line, `VM` on pages. */
 export type MachineWord = 'virtual machine' | 'VM';
-
-const numberWords = ['no', 'one', 'two', 'three', 'four'];
-
-/** Returns `any one node` or `any two nodes`. */
-export function formatAnyNodes(count: number): string {
-  return `any ${numberWords[count] ?? count} ${count === 1 ? 'node' : 'nodes'}`;
-}
 
 /** Returns `any one node or site`, or `any two nodes or any one site`. */
 export function formatTolerated(tolerance: Tolerance): string {
   const { failures, kinds } = tolerance;
   const others = otherKinds(tolerance);
-  if (others.length === 0) return formatAnyNodes(failures);
-  return failures > 1
-    ? `${formatAnyNodes(failures)} or any one ${formatList(others, 'or')}`
-    : `any one ${formatList(kinds, 'or')}`;
+  if (others.length === 0) return formatAny(['node'], failures);
+  return failures > 1 ? `${formatAny(['node'], failures)} or ${formatAny(others)}` : formatAny(kinds);
 }
 
 /** Returns `survives any one node`, with the services that this leaves out. */
@@ -65,7 +57,7 @@ export function describeSurvival(cluster: Cluster, tolerance: Tolerance): string
 
 /** Returns `HV-01 and HV-02`, or `site East`. */
 export function formatLost({ after }: Pick<CapacityLimit, 'after'>): string {
-  return formatList(after.map((fault) => (fault.kind === 'node' ? fault.name : formatFault(fault))));
+  return formatList(after.map(formatFailed));
 }
 
 /** Returns `a node`, `2 nodes` or `a site`; undefined if nothing fails. */

@@ -3,6 +3,7 @@ import { possibleFaults } from '../../analysis/failures/faults';
 import { describeReason } from '../../analysis/failures/losses';
 import type { DownReason } from '../../analysis/failures/reasons';
 import type { Service, ServiceKind } from '../../analysis/failures/services';
+import { describeByReason, describeState, serviceNouns } from '../../analysis/failures/wording';
 import type { PlannedOutage, InterruptionReason } from '../../analysis/maintenance/interruptions';
 import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import type { MemoryMove } from '../../analysis/maintenance/memory-moves';
@@ -24,7 +25,6 @@ import { formatCount, formatList, formatSome } from '../../util/text';
 import { timings } from '../../simulation/rules';
 import { assumed, kindsOfPlaces, skippedKinds } from '../assumptions';
 import type { MachineWord } from '../capacity/sentences';
-import { serviceNouns } from '../verdict';
 
 export const megabitsPerGigabit = 1000;
 
@@ -214,11 +214,11 @@ const maxNamed = 3;
 
 /** Says what happens if a second node fails during the maintenance of the first, and why, without a period. */
 export function describeRisk(risk: SecondFailureRisk, machine: MachineWord): string {
-  const { host, others, reasons, isAdditional, needsWitness } = risk;
-  const losses = reasons.map(
-    ({ kinds, why }) =>
-      `${countServices(kinds, machine, isAdditional)} ${kinds.length === 1 ? 'stays' : 'stay'} down: ${reasonFor(kinds, why)}`,
-  );
+  const { host, others, lost, isAdditional, needsWitness } = risk;
+  const losses = describeByReason(lost, (services, why) => {
+    const kinds = services.map(({ kind }) => kind);
+    return `${describeState('down', countServices(kinds, machine, isAdditional), kinds.length)}: ${why}`;
+  });
   const more =
     others.length > 0 ? `; ${others.length > maxNamed ? 'other nodes' : formatList(others)} must not fail either` : '';
   return `If ${host} fails meanwhile, ${losses.join('; ')}${more}${needsWitness ? '. The witness must not fail or restart either' : ''}`;

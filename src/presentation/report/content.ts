@@ -1,5 +1,6 @@
 /** The report of a design. It answers what a manager, an auditor or a colleague asks: does it survive failures, how much memory is free, what is weak. */
 import { stoppedMachines } from '../../analysis/failures/services';
+import { formatServiceNames } from '../../analysis/failures/wording';
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import { formatBytes } from '../../diagram/labels';
 import type { Diagnostic } from '../../interchange/diagnostics';
@@ -24,7 +25,7 @@ import {
 } from '../capacity/report';
 import { describeFailures, longestFailoverSections, singlePointsSection, testsSection } from '../tolerance/report';
 import { assumptionsOfFailures, verdictOnFailures } from '../tolerance/single-faults';
-import { formatNumberRange, formatServiceNames } from '../verdict';
+import { formatNumberRange } from '../verdict';
 import { sectionTitles, type ReportDocument, type ReportFigure, type ReportSection } from './document';
 import { describeFailedScenarios, scenarioFigures, scenarioSections, type ReportedScenario } from './scenarios';
 

@@ -1,17 +1,19 @@
 /** The runbook of a design: what an administrator does after each single failure that keeps services down. */
 import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
-import { describeFutileFailover, describeReason, type Loss } from '../../analysis/failures/losses';
+import { describeFutileFailover, type Loss } from '../../analysis/failures/losses';
+import { allDown, longestInterruption, untestedFaultsIn } from '../../analysis/failures/outcome';
 import type { Service } from '../../analysis/failures/services';
-import { longestInterruption, type FailureSimulator } from '../../analysis/failures/simulator';
+import type { FailureSimulator } from '../../analysis/failures/simulator';
+import {
+  afterSettling,
+  describeByReason,
+  describeServices,
+  describeState,
+  formatServiceNames,
+} from '../../analysis/failures/wording';
 import { describeFutileQuorum, domainAdvice } from '../../analysis/obstacles';
 import type { Progress } from '../../analysis/progress';
-import {
-  downAfter,
-  maxSearchedFailures,
-  sortByRecovery,
-  type FailureCase,
-  type RecoverableFailure,
-} from '../../analysis/runbook';
+import { maxSearchedFailures, sortByRecovery, type FailureCase, type RecoverableFailure } from '../../analysis/runbook';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
@@ -26,7 +28,7 @@ import { describeAssumption, skippedKinds, untestedFailures } from '../assumptio
 import { describeGuestQuorum, describeLeftDown, describeMissingAddresses } from '../recovery/left-down';
 import { describeRecovery, describeReturn, type RecoveryInstructions } from '../recovery/recovery';
 import { withVerb } from '../result/headline';
-import { afterSettling, formatFault, formatServiceNames } from '../verdict';
+import { formatFault } from '../verdict';
 import { reportSection, sectionTitles, type ReportSection } from './document';
 import { failbackSections } from './failback';
 
@@ -45,14 +47,9 @@ interface Procedure extends RecoveryInstructions {
 
 /** Returns `A stays down: the cluster has lost quorum.`, once for each reason. */
 function describeDown({ lost, unprotected }: SingleFault): readonly string[] {
-  const byReason = [...groupBy(lost, ({ why }) => why).values()].map((losses) => {
-    const services = losses.map(({ service }) => service);
-    return `${withVerb(services, 'stays', 'stay', maxNames)} down: ${describeReason(losses)}.`;
-  });
-  if (unprotected.length === 0) return byReason;
   return [
-    ...byReason,
-    `${withVerb(unprotected, 'is', 'are', maxNames)} not protected by a failover, and ${unprotected.length === 1 ? 'stays' : 'stay'} down.`,
+    ...describeByReason(lost, (services, why) => `${describeServices('down', services, maxNames)}: ${why}.`),
+    ...(unprotected.length > 0 ? [`${describeServices('down', unprotected, maxNames)} (not protected).`] : []),
   ];
 }
 
@@ -70,7 +67,7 @@ function describeWinner(failure: FailureCase, members: string): string | undefin
 }
 
 function signsOf(cluster: Cluster, { failure, outcome }: RecoverableFailure): readonly string[] {
-  const { fault, action, interrupted } = failure;
+  const { fault, actions, interrupted } = failure;
   const failed = elementsFailedBy(cluster, [fault]).nodes;
   const off = cluster.nodes.all.filter(({ key }) => failed.has(key));
   const left = cluster.nodes.all.filter(({ key, values }) => !failed.has(key) && values.state !== 'down');
@@ -80,7 +77,7 @@ function signsOf(cluster: Cluster, { failure, outcome }: RecoverableFailure): re
   const services = interrupted.map(({ service }) => service);
   const lacksWitness = outcome.run.events.some(
     ({ time_ms, details }) =>
-      time_ms >= action.time_ms && details?.['rule'] === ('witness-needs-domain' satisfies RuleId),
+      time_ms >= (actions[0]?.time_ms ?? 0) && details?.['rule'] === ('witness-needs-domain' satisfies RuleId),
   );
   return [
     fault.sites && `${formatList(fault.sites)} both have power, but cannot reach each other.`,
@@ -103,7 +100,7 @@ function signsOf(cluster: Cluster, { failure, outcome }: RecoverableFailure): re
     ...describeDown(failure),
     services.length > 0 &&
       `${withVerb(services, 'is', 'are', maxNames)} interrupted for up to ${formatRounded(longestInterruption(failure))}, and ${services.length === 1 ? 'needs' : 'need'} no step.`,
-    action.time_ms > 0 && `This is the outcome ${afterSettling}.`,
+    failure.isAfterSettling && `This is the outcome ${afterSettling}.`,
   ].filter((sign) => typeof sign === 'string');
 }
 
@@ -133,7 +130,7 @@ function procedureOf(cluster: Cluster, recoverable: RecoverableFailure): Procedu
   return {
     fault: failure.fault,
     condition: conditionOf(failure),
-    down: formatServiceNames(downAfter(failure)) + left,
+    down: formatServiceNames(allDown(failure)) + left,
     signs: signsOf(cluster, recoverable),
     losses: lossesOf(cluster, recoverable),
     ...describeRecovery(cluster, outcome.run, recovery),
@@ -214,10 +211,10 @@ function repairRow(cluster: Cluster, down: string, all: readonly [FailureCase, .
   });
   const { lost, despiteFailover = [], despiteQuorum = [] } = first;
   const domain = domainAdvice(faults, [...lost, ...despiteFailover, ...despiteQuorum]);
-  const guests = describeGuestQuorum(cluster, lost, downAfter(first));
+  const guests = describeGuestQuorum(cluster, lost, allDown(first));
   const prevention = domain && `To prevent this, ${domain.charAt(0).toLowerCase()}${domain.slice(1)}`;
   const addresses = describeMissingAddresses(cluster, lost, elementsFailedBy(cluster, [first.fault]).nodes);
-  const repair = describeRepair(cluster, faults, downAfter(first), lost);
+  const repair = describeRepair(cluster, faults, allDown(first), lost);
   return [capitalised(formatFaults(cases)), down, paragraph(repair, addresses, guests, prevention)];
 }
 
@@ -238,34 +235,27 @@ function repairSections(cluster: Cluster, failures: readonly FailureCase[]): rea
   return rows.length > 0 ? [reportSection('Failures that need a repair', { lead, tables: [table], list })] : [];
 }
 
-function gapsOf(
-  { lostAtRest, results, skipped }: SingleFaults,
-  notSearched: readonly SingleFault[],
-): readonly string[] {
-  const downAnyway = lostAtRest.map(({ service }) => service);
+function gapsOf({ atRest, results, skipped }: SingleFaults, notSearched: readonly SingleFault[]): readonly string[] {
   const faults = distinct(notSearched.map(({ fault }) => formatFault(fault)));
   return [
-    ...(downAnyway.length > 0
-      ? [`${withVerb(downAnyway, 'is', 'are', maxNames)} down even without a failure. Correct the design.`]
-      : []),
+    ...(atRest.down.length > 0 ? [`${describeServices('atRest', atRest.down, maxNames)}. Correct the design.`] : []),
     ...(faults.length > 0
       ? [
           `Services also stay down after a failure of ${formatSome(faults, maxNames)}. No steps were searched for these: the search ends after ${maxSearchedFailures} failures, and skips runs that are too long.`,
         ]
       : []),
-    ...[
-      ...skippedKinds(skipped, 'the design has too many'),
-      ...untestedFailures(results.flatMap(({ untested }) => untested ?? [])),
-    ].map(describeAssumption),
+    ...[...skippedKinds(skipped, 'the design has too many'), ...untestedFailures(untestedFaultsIn(results))].map(
+      describeAssumption,
+    ),
   ];
 }
 
 function describeNeeds(withSteps: number, withRepair: number, hasGaps: boolean): string {
-  const failures = (count: number): string =>
-    `${formatCount(count, 'single failure')} ${count === 1 ? 'needs' : 'need'}`;
+  const steps = describeState('administrator', formatCount(withSteps, 'single failure'), withSteps);
   if (withSteps > 0)
-    return `${failures(withSteps)} steps by an administrator${withRepair > 0 ? `, and ${withRepair} more ${withRepair === 1 ? 'needs' : 'need'} a repair` : ''}.`;
-  if (withRepair > 0) return `${failures(withRepair)} a repair. No step was found that helps without the repair.`;
+    return `${steps}${withRepair > 0 ? `, and ${describeState('repair', `${withRepair} more`, withRepair)}` : ''}.`;
+  if (withRepair > 0)
+    return `${describeState('repair', formatCount(withRepair, 'single failure'), withRepair)}. No step was found that helps without the repair.`;
   return hasGaps
     ? 'No steps were found, but this runbook is incomplete: see what it does not cover.'
     : 'No single failure needs an administrator: every role keeps running, or comes back by itself.';

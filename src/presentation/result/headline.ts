@@ -1,7 +1,9 @@
 /** The result of a run in words: a headline, one sentence, and a list of what else must be known. */
 
+import type { Outcome } from '../../analysis/failures/outcome';
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { ServiceKind } from '../../analysis/failures/services';
+import { describeState, formatServiceCount, formatServiceNames, serviceNouns } from '../../analysis/failures/wording';
 import type { Recovery } from '../../analysis/recovery/recovery';
 import { runResult, type Affected, type Mark, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
@@ -13,10 +15,9 @@ import { endState } from '../../run/state';
 import { locationOfSubject } from '../../run/subjects';
 import { formOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
-import { distinct } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
 import { isClusterStop } from '../timeline/phases';
-import { describeWhyUntested, formatServiceCount, formatServiceNames, serviceNouns } from '../verdict';
+import { describeWhyUntested } from '../verdict';
 import { describeOutageReason, reasonsOfDown } from './reasons';
 import {
   describeAsynchronousPrimaries,
@@ -114,6 +115,7 @@ export function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down:
 interface Caution {
   readonly brief: string;
   readonly text: string;
+  readonly isAboutUntested?: true;
 }
 
 /** Says which action was refused, and why. */
@@ -158,14 +160,16 @@ function describeFailedExpectations({ verdicts }: Run, { failedExpectations }: R
 }
 
 function cautionsOfRun(run: Run, result: RunResult): readonly Caution[] {
-  const { untested } = result;
+  const { untested } = result.outcome;
   const limit = run.bounded ? 'at the maximum number of events' : `after ${formatRounded(run.end_ms)}`;
   const failed = run.verdicts.find(({ passed }) => !passed);
   const brief = describeFailedExpectations(run, result);
   return [
     ...cautionsIn(run, result),
     ...describeResumed(run, result.dataLoss).map((text) => ({ brief: 'data may be lost', text })),
-    ...(untested ? [{ brief: 'a failure is not tested', text: describeWhyUntested(untested) }] : []),
+    ...(untested
+      ? [{ brief: 'a failure is not tested', text: describeWhyUntested(untested), isAboutUntested: true as const }]
+      : []),
     ...(result.isCutShort
       ? [{ brief: 'the run is incomplete', text: `The run was stopped ${limit}. More would have happened.` }]
       : []),
@@ -184,8 +188,8 @@ function whyDown(run: Run, result: RunResult): readonly string[] {
 export function describeBack(names: readonly string[], longest_ms: number, isRepeated: boolean): string {
   const [only, other] = names;
   if (only === undefined) return 'No outage';
-  const who = other === undefined ? `${only} is` : 'All roles are';
-  return `${who} back after ${formatRounded(longest_ms)}${isRepeated ? ' of outages in total' : ''}`;
+  const back = describeState('interrupted', other === undefined ? only : 'All roles', names.length);
+  return `${back} after ${formatRounded(longest_ms)}${isRepeated ? ' of outages in total' : ''}`;
 }
 
 /** Explains outages that have all ended: the resiliency period if that is most of the longest, or else how it ended. */
@@ -274,7 +278,7 @@ function describeRed(
   const subjects = down.map(({ subject }) => subject);
   const headline = isOpen
     ? `${withVerb(subjects, 'is', 'are')} still down at ${formatRounded(run.end_ms)}`
-    : `${withVerb(subjects, 'stays', 'stay')} down${describeHelp(recovery)}`;
+    : `${describeState('down', formatSubjects(subjects), subjects.length)}${describeHelp(recovery)}`;
   if (stop) {
     const more = describeReturned(cluster, run, stop);
     const words = describeStop(cluster, run, stop, down.length > 0 && !recovery ? headline : '');
@@ -297,9 +301,8 @@ function describeRed(
 }
 
 /** Ends a headline about what stays down. The data that may be lost is named, because it can be that of another role. */
-function describeAlsoLost({ dataLoss }: RunResult): string {
-  const names = distinct(dataLoss.map(({ subject }) => subject.name));
-  return names.length > 0 ? `, and data may be lost in ${formatSome(names, 2)}` : '';
+function describeAlsoLost({ dataAtRisk }: Outcome): string {
+  return dataAtRisk.length > 0 ? `, and data may be lost in ${formatSome(dataAtRisk, 2)}` : '';
 }
 
 /** Returns `Sales is back on DR`, or `All roles are back`. */
@@ -313,17 +316,16 @@ function describeWhereBack(cluster: Cluster, run: Run, affected: readonly Affect
 /** Puts the result of a run into words. `recovery`: its steps, once they are known. */
 export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery): ResultWords {
   const result = runResult(cluster, run);
-  const { mark, affected, untested } = result;
+  const { mark, affected, outcome } = result;
   const cautions = cautionsOfRun(run, result);
   const notesOf = (some: readonly Pick<Caution, 'text'>[]) =>
     some.map(({ text }): ResultNote => ({ mark: 'amber', text }));
   if (mark === 'red') {
     const { more, headline, ...words } = describeRed(cluster, run, result, recovery);
-    const also = describeAlsoLost(result);
-    const open = result.notTested.length > 0 ? `; ${withVerb(result.notTested, 'is', 'are')} not tested` : '';
+    const open = outcome.notTested.length > 0 ? `; ${withVerb(outcome.notTested, 'is', 'are')} not tested` : '';
     const notes = [...more.map((text): ResultNote => ({ mark, text })), ...notesOf(cautions)];
     const failed = result.failedExpectations > 0 ? `; ${describeFailedExpectations(run, result)}` : '';
-    return { ...words, mark, headline: headline + also + open + failed, notes };
+    return { ...words, mark, headline: headline + describeAlsoLost(outcome) + open + failed, notes };
   }
   const [first, ...others] = cautions;
   const back = describeBack(
@@ -338,7 +340,7 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
     return { mark, label, headline: back, sentence, notes: notesOf(outdated.map((text) => ({ text }))) };
   }
   const words = { mark, sentence: first.text, notes: notesOf(others) };
-  if (untested && first.text === describeWhyUntested(untested))
+  if (first.isAboutUntested)
     return { ...words, label: 'Not tested', headline: 'The design does not say what this failure does' };
   const headline = `${back}, but ${first.brief}`;
   const { recoverySteps, dataLoss, refused } = result;

@@ -1,5 +1,6 @@
 /** The result of a simulation below its headline: key figures, outages and suggested changes, for the page and for a report. */
 
+import { formatServiceCount, formatServiceNames, serviceNoun } from '../../analysis/failures/wording';
 import type { TestedRemedy } from '../../analysis/remedies/remedies';
 import { runResult, type Affected, type RunResult } from '../../analysis/result/result';
 import type { Place } from '../../language/declaration';
@@ -22,7 +23,6 @@ import {
 import { htmlReport, markdownReport } from '../report/render';
 import { candidateRows, expectationsAt } from '../timeline/event-details';
 import { describeRun } from '../timeline/story';
-import { formatServiceCount, formatServiceNames, serviceNoun } from '../verdict';
 import { describeResult, formatAffected } from './headline';
 import { describeOutageReason, formatOutageTotal } from './reasons';
 

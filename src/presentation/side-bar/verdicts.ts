@@ -2,7 +2,9 @@
 
 import { machinesWithoutFiles } from '../../analysis/failures/assumptions';
 import type { Fault } from '../../analysis/failures/faults';
+import { untestedFaultsIn, worstFirst } from '../../analysis/failures/outcome';
 import { servicesOf } from '../../analysis/failures/services';
+import { formatServiceNames, outcomeCell } from '../../analysis/failures/wording';
 import {
   partsOfPoints,
   singlePointsAmong,
@@ -17,7 +19,7 @@ import { formatCount, formatList, formatSome } from '../../util/text';
 import { describeAssumption, withoutFiles } from '../assumptions';
 import type { DesignVerdict } from '../tolerance/design-verdict';
 import { describeParts, pluralOfKind } from '../tolerance/verdict';
-import { describeWhyUntested, faultName, formatServiceCount } from '../verdict';
+import { describeWhyUntested, faultName } from '../verdict';
 
 const titles = {
   tolerance: 'Failure tolerance',
@@ -56,32 +58,9 @@ export function blockedVerdict(problem: string): VerdictRow {
 
 const verdictMarks = { green: 'good', amber: 'warning', red: 'bad', none: 'open' } as const;
 
-/** The row is narrow, so the headline continues in its description, shortened. The tooltip has all of it. */
-function toleranceRow(cluster: Cluster, { lostAtRest }: SingleFaults, verdict: DesignVerdict): VerdictRow {
-  const { mark, headline, sentence, survived } = verdict;
-  const row = (label: string, description?: string): VerdictRow => ({
-    ...verdictRow('tolerance', verdictMarks[mark], label, description),
-    detail: `${headline}. ${sentence}`.trim(),
-  });
-  if (cluster.nodes.all.length === 0) return row('No nodes yet');
-  if (servicesOf(cluster).length === 0) return row('No roles yet');
-  if (lostAtRest.length > 0) {
-    const services = lostAtRest.map(({ service }) => service);
-    return row(`${formatServiceCount(services, 'VM')} cannot run`, formatSome(services.map(({ name }) => name)));
-  }
-  const label = mark === 'red' || survived === undefined ? 'Does not survive' : `Survives ${survived}`;
-  /* eslint-disable sentences/unread -- a verdict has no wording of the length of a row */
-  if (!headline.startsWith(label)) return row(headline);
-  const rest = headline.slice(label.length).replace(/^[,.]? /, '');
-  /* eslint-enable sentences/unread */
-  return row(
-    label,
-    rest.replace('but not the loss of', 'not').replace('The loss of ', '').replaceAll(' or of ', ' or '),
-  );
-}
-
-function pointLabel({ fault, isAccepted }: SingleFault): string {
-  return isAccepted ? `${faultName(fault)} (accepted)` : faultName(fault);
+/** The row is narrow, so it has the brief form. The tooltip has all of the verdict. */
+function toleranceRow({ mark, headline, sentence, brief }: DesignVerdict): VerdictRow {
+  return { ...verdictRow('tolerance', verdictMarks[mark], ...brief), detail: `${headline}. ${sentence}`.trim() };
 }
 
 function elementOf({ kind, name, adapter, sites }: Fault): string {
@@ -89,10 +68,10 @@ function elementOf({ kind, name, adapter, sites }: Fault): string {
   return adapter ? ids.adapter(adapter.node, adapter.name) : `${kind}:${name}`;
 }
 
-function pointRow({ fault, lost, isAccepted }: SingleFault, mark: keyof typeof marks, parts: string): SideBarRow {
-  const services = lost.map(({ service }) => service);
-  const description = `${parts && `${parts} · `}${formatServiceCount(services, 'VM')} down${isAccepted ? ' · accepted' : ''}`;
-  const detail = `If it fails, these stay down: ${formatSome(services.map(({ name }) => name))}.`;
+function pointRow(point: SingleFault, isAccepted: boolean, mark: keyof typeof marks, parts: string): SideBarRow {
+  const { fault, down } = point;
+  const description = `${parts && `${parts} · `}${outcomeCell(point)}${isAccepted ? ' · accepted' : ''}`;
+  const detail = `If it fails, these stay down: ${formatServiceNames(down)}.`;
   const element = elementOf(fault);
   return { key: element, element, menu: 'fail goToText', ...marks[mark], label: faultName(fault), description, detail };
 }
@@ -102,23 +81,24 @@ const maxPoints = 50;
 
 function singlePointsVerdict(
   cluster: Cluster,
-  { lostAtRest, results, skipped }: SingleFaults,
+  { atRest, results, skipped }: SingleFaults,
   verdict: DesignVerdict,
+  isAccepted: (fault: Fault) => boolean,
 ): VerdictRow {
-  const points = singlePointsAmong(cluster, results).toSorted((one, other) => other.lost.length - one.lost.length);
-  const untested = results.flatMap((result) => result.untested ?? []);
+  const points = singlePointsAmong(cluster, results).toSorted(worstFirst);
+  const untested = untestedFaultsIn(results);
   const gaps = [
     ...(skipped.length > 0
       ? [`Not simulated, because there are too many: ${formatList(skipped.map(pluralOfKind))}.`]
       : []),
     ...new Set(untested.map(describeWhyUntested)),
     ...withoutFiles(machinesWithoutFiles(cluster)).map(describeAssumption),
-    ...(lostAtRest.length > 0 ? ['Roles that cannot run are left out.'] : []),
+    ...(atRest.down.length > 0 ? ['Roles that cannot run are left out.'] : []),
   ];
   const detail = gaps.length > 0 ? gaps.join(' ') : undefined;
   if (points.length > 0) {
     const label = formatCount(points.length, 'single point of failure', 'single points of failure');
-    const names = formatSome(points.map(pointLabel));
+    const names = formatSome(points.map(({ fault }) => `${faultName(fault)}${isAccepted(fault) ? ' (accepted)' : ''}`));
     const mark = verdictMarks[verdict.mark];
     const parts = partsOfPoints(cluster, results);
     const row = verdictRow('singlePoints', mark, label, detail === undefined ? names : `${names} · not all tested`);
@@ -128,7 +108,7 @@ function singlePointsVerdict(
       children: 'collapsed',
       rows: points
         .slice(0, maxPoints)
-        .map((point) => pointRow(point, mark, describeParts(cluster, point.fault, parts))),
+        .map((point) => pointRow(point, isAccepted(point.fault), mark, describeParts(cluster, point.fault, parts))),
     };
   }
   if (servicesOf(cluster).length === 0) return verdictRow('singlePoints', 'open', titles.singlePoints, 'no roles yet');
@@ -137,8 +117,13 @@ function singlePointsVerdict(
 }
 
 /** Returns the verdicts on the design and on its single points of failure. */
-export function failureVerdicts(cluster: Cluster, found: SingleFaults, verdict: DesignVerdict): readonly VerdictRow[] {
-  return [toleranceRow(cluster, found, verdict), singlePointsVerdict(cluster, found, verdict)];
+export function failureVerdicts(
+  cluster: Cluster,
+  found: SingleFaults,
+  verdict: DesignVerdict,
+  isAccepted: (fault: Fault) => boolean,
+): readonly VerdictRow[] {
+  return [toleranceRow(verdict), singlePointsVerdict(cluster, found, verdict, isAccepted)];
 }
 
 /** Shows the short answer of the capacity page. */

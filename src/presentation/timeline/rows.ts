@@ -270,7 +270,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   const [other] = others;
   const name = formatCount(others.length, others.length === roles.length && clusters.length === 0 ? 'role' : 'other');
   const rest: readonly Row[] = other ? [{ ...other, kind: 'rest', name: others.length === 1 ? other.name : name }] : [];
-  const isTested = runResult(cluster, run).notTested.length === 0;
+  const isTested = runResult(cluster, run).outcome.notTested.length === 0;
   return [
     ...affected.map(withOutage),
     ...rest.map(withOutage).map((row) => (isTested ? row : { ...row, outage: 'not tested' })),

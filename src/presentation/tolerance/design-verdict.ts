@@ -1,55 +1,41 @@
 /** The one verdict on a design. Pages, side bar, commands and the report show it, and add no judgement of their own. */
 import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
-import { describeReason, type Loss } from '../../analysis/failures/losses';
+import { type Outcome, longestInterruption, needingRepair, worstOutcome } from '../../analysis/failures/outcome';
 import { servicesOf, type Service } from '../../analysis/failures/services';
 import type { UntestedFaults } from '../../analysis/failures/untested';
-import type { RecoverySummary } from '../../analysis/tolerance/recoverable';
-import { partsOfPoints } from '../../analysis/tolerance/single-faults';
+import {
+  describeServices,
+  describeState,
+  formatAny,
+  formatFailed,
+  formatServiceCount,
+  formatServiceNames,
+  formatServices,
+  outcomeHeadline,
+} from '../../analysis/failures/wording';
+import { partsAmong } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { elementKinds, locationKinds, type FaultKind } from '../../model/kinds';
 import { distinct } from '../../util/arrays';
-import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
-import {
-  afterSettling,
-  describeDownAtRest,
-  describeRecoverySteps,
-  describeUnprotected,
-  formatServiceCount,
-  formatServiceNames,
-} from '../verdict';
-
-/** Failures after which services stay down. */
-interface FatalFailures {
-  /** None if the services are down even without a failure. */
-  readonly faults: readonly Fault[];
-  readonly lost: readonly Loss[];
-  readonly isAfterSettling: boolean;
-  /** What an administrator can do; undefined if no step helps, or if that was not searched for. */
-  readonly recovery?: RecoverySummary | undefined;
-}
+import { capitalised, formatCount, formatList, formatNumber, paragraph } from '../../util/text';
+import { describeUnprotected } from '../verdict';
 
 /** What was simulated, and its results. */
-export interface TestedFailures {
+interface TestedFailures {
   /** Each of them has failed alone. */
   readonly faults: readonly Fault[];
   /** They have also failed together, up to this number. */
   readonly failures: number;
   /** Whether they fail one after another. */
   readonly ordered?: boolean;
-  readonly fatal: readonly FatalFailures[];
+  /** Those that are not survived, beginning with that of the design at rest. */
+  readonly fatal: readonly Outcome[];
+  /** The outcomes of all of them, if these are known. */
+  readonly outcomes?: readonly Outcome[] | undefined;
   readonly untested: readonly Pick<UntestedFaults, 'faults'>[];
   /** Services that the design leaves down with their own node. */
   readonly unprotected: readonly Service[];
-  /** The longest interruption; null if there is none, undefined if they were not measured. */
-  readonly longest?:
-    | {
-        readonly service: Service;
-        readonly faults: readonly Fault[];
-        readonly outage_ms: number;
-      }
-    | null
-    | undefined;
 }
 
 export interface DesignVerdict {
@@ -62,35 +48,29 @@ export interface DesignVerdict {
   readonly headline: string;
   /** The headline as it follows the name of the cluster: `survives any one node, but …`. */
   readonly predicate: string;
+  /** The headline for a narrow row, and its rest: `Survives any one node` and `not SAN`. */
+  readonly brief: readonly [label: string, rest: string];
   /** At most one sentence. */
   readonly sentence: string;
   /** `any one node or site`; undefined if nothing is survived. */
-  readonly survived: string | undefined;
+  readonly survived?: string | undefined;
   /** `the loss of SAN`; undefined if no failure keeps a service down. */
-  readonly notSurvived: string | undefined;
+  readonly notSurvived?: string;
 }
 
 /** More elements are counted. */
 const maxNamed = 3;
 
-const numberWords = ['no', 'one', 'two', 'three'];
-
 function isLocation(kind: FaultKind): boolean {
   return locationKinds.some((one) => one === kind);
 }
 
-function isOfNodes({ faults }: FatalFailures): boolean {
+function isOfNodes({ faults }: Outcome): boolean {
   return faults.every(({ kind }) => kind === 'node');
 }
 
-/** The name of a place or network does not say that it is one, and that of a witness is a path or an account. */
-function nameOf({ kind, name, sites }: Fault): string {
-  if (sites) return `the link between ${formatList(sites)}`;
-  return kind === 'witness' ? 'the witness' : isLocation(kind) || kind === 'network' ? `${kind} ${name}` : name;
-}
-
 /** Returns `SAN or site North`, `any node`, `5 of 64 nodes` or `site North or 3 other elements`. */
-function formatAlternatives(faults: readonly Fault[], all: readonly Fault[], name = nameOf): string {
+function formatAlternatives(faults: readonly Fault[], all: readonly Fault[], name = formatFailed): string {
   const places = faults.filter(({ kind }) => isLocation(kind));
   const links = faults.filter(({ kind }) => kind === 'link');
   const others = faults.filter(({ kind }) => !isLocation(kind) && kind !== 'link');
@@ -109,11 +89,7 @@ function describeSurvived(cluster: Cluster, { faults, failures, fatal, untested 
   const open = [...fatal, ...untested].map((one) => one.faults);
   const kinds = distinct(faults.map(({ kind }) => kind));
   const atOnce = open.reduce((min, { length }) => Math.min(min, length - 1), Math.min(failures, faults.length));
-  if (atOnce > 1) {
-    const [only] = kinds;
-    const noun = only && kinds.length === 1 ? elementKinds[only].plural : 'failures';
-    return `any ${numberWords[atOnce] ?? atOnce} ${noun}`;
-  }
+  if (atOnce > 1) return formatAny(kinds, atOnce);
   const sound = kinds.filter((kind) => !open.some((set) => set.length === 1 && set[0]?.kind === kind));
   const hasNodes = (kind: FaultKind): boolean =>
     elementsFailedBy(
@@ -121,127 +97,128 @@ function describeSurvived(cluster: Cluster, { faults, failures, fatal, untested 
       faults.filter((fault) => fault.kind === kind),
     ).nodes.size > 0;
   const places = locationKinds.filter((kind) => sound.includes(kind) && hasNodes(kind));
-  const named = sound.includes('node') ? ['node', ...places] : sound;
-  return named.length > 0 ? `any one ${formatList(named, 'or')}` : undefined;
+  const named = sound.includes('node') ? (['node', ...places] as const) : sound;
+  return named.length > 0 ? formatAny(named) : undefined;
 }
 
 /** Returns the single failures, without those that are part of another. */
-function singlesAmong(cluster: Cluster, fatal: readonly FatalFailures[]): readonly FatalFailures[] {
-  const singles = fatal.flatMap((one) =>
-    one.faults.length === 1 ? one.faults.map((fault) => ({ fault, lost: [one] })) : [],
-  );
-  const parts = partsOfPoints(cluster, singles);
-  return singles.flatMap(({ fault, lost }) => (parts.has(fault) ? [] : lost));
+function singlesAmong(cluster: Cluster, fatal: readonly Outcome[]): readonly Outcome[] {
+  const parts = partsAmong(cluster, fatal);
+  return fatal.filter(({ faults: [fault, second] }) => fault && !second && !parts.has(fault));
 }
 
 /** Returns the failures that the headline names: single ones if there are any. */
-function namedAmong(cluster: Cluster, fatal: readonly FatalFailures[]): readonly FatalFailures[] {
+function namedAmong(cluster: Cluster, fatal: readonly Outcome[]): readonly Outcome[] {
   const singles = singlesAmong(cluster, fatal);
   return singles.length > 0 ? singles : fatal.slice(0, 1);
 }
 
 /** Returns `, nor of SAN` or `, nor of site North or 3 other elements`, to follow the nodes that are not survived. */
-function describeBesideNodes(cluster: Cluster, fatal: readonly FatalFailures[]): string {
+function describeBesideNodes(cluster: Cluster, fatal: readonly Outcome[]): string {
   const faults = singlesAmong(cluster, fatal).flatMap((one) => (isOfNodes(one) ? [] : one.faults));
   const named = faults.length === 1 ? faults[0] : faults.find(({ kind }) => isLocation(kind));
   const rest = faults.length - (named ? 1 : 0);
-  const parts = [...(named ? [nameOf(named)] : []), ...(rest > 0 ? [formatCount(rest, 'other element')] : [])];
+  const parts = [...(named ? [formatFailed(named)] : []), ...(rest > 0 ? [formatCount(rest, 'other element')] : [])];
   return parts.length === 0 ? '' : `, nor of ${parts.join(' or ')}`;
 }
 
-function describeLoss(named: readonly FatalFailures[], { faults: all, ordered }: TestedFailures): string {
+/** Returns `SAN or site North` for single faults, or `HV-01 and HV-02 together` for one set of several. */
+function formatLost(named: readonly Outcome[], all: readonly Fault[], ordered = false): string {
   const faults = named.flatMap((one) => one.faults);
-  if (faults.length === named.length) return `the loss of ${formatAlternatives(faults, all)}`;
-  const names = faults.map(nameOf);
-  return `the loss of ${ordered ? names.join(', then ') : `${formatList(names)} together`}`;
+  if (faults.length === named.length) return formatAlternatives(faults, all);
+  const names = faults.map(formatFailed);
+  return ordered ? names.join(', then ') : `${formatList(names)} together`;
 }
 
-/** Says what stays down and why, without the full stop. */
-function describeFatal(cluster: Cluster, { faults, lost, isAfterSettling }: FatalFailures, isOnly: boolean): string {
-  const [first] = lost;
-  if (!first) return '';
-  const services = lost.map(({ service }) => service);
-  if (faults.length === 0) return `${first.service.name} is down because ${describeReason([first])}`;
-  const isOne = lost.length === 1;
-  const all = lost.length > 2 && lost.length === servicesOf(cluster).length ? 'all ' : '';
-  const who = isOne ? first.service.name : all + formatServiceCount(services, 'VM');
-  const isSame = lost.every(({ why }) => why === first.why);
+/** Returns what is not survived: `the loss of SAN`. `all`: the faults that were tested. */
+export function describeLoss(named: readonly Outcome[], all: readonly Fault[], ordered = false): string {
+  return `the loss of ${formatLost(named, all, ordered)}`;
+}
+
+/** The headline already names the only storage that is not survived. */
+function describeWorst(cluster: Cluster, worst: Outcome, isOnly: boolean): string {
+  const { faults, down, lost, recovery } = worst;
+  const total = servicesOf(cluster).length;
   const isStorage = faults.length === 1 && faults.every(({ kind }) => kind === 'storage' || kind === 'disk');
-  if (isOnly && isStorage && isSame && first.why === 'disk')
-    return `${isOne ? who : capitalised(who)} ${isOne ? 'needs' : 'need'} its data`;
-  const example = isSame ? '' : `, ${first.service.name} for example`;
-  const reason = describeReason(isSame ? lost : [first]);
-  const when = isAfterSettling ? ` ${afterSettling}` : '';
-  const names = formatList(faults.map(nameOf));
-  return `If ${names} ${faults.length === 1 ? 'fails' : 'fail'}${when}, ${who} ${isOne ? 'stays' : 'stay'} down${example} because ${reason}`;
+  if (!isOnly || recovery || !isStorage || lost.some(({ why }) => why !== 'disk')) return outcomeHeadline(worst, total);
+  const who = formatServices(down, total);
+  return down.length === 1 ? `${who} needs its data` : `${capitalised(who)} need its data`;
 }
 
-/** Returns `The loss of London needs an administrator`. */
-function describeRecoverable(recoverable: readonly FatalFailures[], { faults: all }: TestedFailures): string {
-  const faults = recoverable.flatMap((one) => one.faults);
-  const names = formatAlternatives(faults, all, (fault) => (fault.kind === 'site' ? fault.name : nameOf(fault)));
-  return `The loss of ${names} needs an administrator`;
-}
-
-function describeLongest({ longest }: TestedFailures): string {
-  if (!longest) return longest === null ? 'Nothing is interrupted' : '';
-  const { outage_ms, service, faults } = longest;
-  return `The longest interruption takes ${formatRounded(outage_ms)}: ${service.name} after the loss of ${formatList(faults.map(nameOf))}`;
+function describeLongest({ outcomes }: TestedFailures): string {
+  if (!outcomes) return '';
+  const longest_ms = Math.max(0, ...outcomes.map(longestInterruption));
+  const slowest = outcomes.find((one) => longestInterruption(one) === longest_ms);
+  const service = slowest?.interrupted.find(({ outage_ms }) => outage_ms === longest_ms)?.service;
+  if (!slowest || !service) return 'Nothing is interrupted';
+  return `The longest interruption takes ${formatRounded(longest_ms)}: ${service.name} after the loss of ${formatList(slowest.faults.map(formatFailed))}`;
 }
 
 function verdict(
   mark: DesignVerdict['mark'],
   predicate: string,
   clauses: readonly string[],
-  { survived, notSurvived }: Partial<DesignVerdict> = {},
+  more: Partial<DesignVerdict> = {},
 ): DesignVerdict {
-  const text = clauses.filter((clause) => clause !== '').join('; ');
-  return { mark, headline: capitalised(predicate), predicate, sentence: text && `${text}.`, survived, notSurvived };
+  const [headline, text] = [capitalised(predicate), clauses.filter((clause) => clause !== '').join('; ')];
+  return { mark, headline, predicate, brief: [headline, ''], sentence: text && `${text}.`, ...more };
 }
 
 /** Returns the verdict on the failures that were simulated. */
 export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignVerdict {
-  const { fatal, unprotected } = tested;
+  const { faults: all, ordered, fatal, unprotected } = tested;
   if (cluster.nodes.all.length === 0)
-    return verdict(cluster.virtualMachines.all.length > 0 ? 'red' : 'none', 'has no nodes', ['Add node blocks']);
+    return verdict(cluster.virtualMachines.all.length > 0 ? 'red' : 'none', 'has no nodes', ['Add node blocks'], {
+      brief: ['No nodes yet', ''],
+    });
   const atRest = fatal.find((one) => one.faults.length === 0);
   if (atRest) {
-    const headline = describeDownAtRest(atRest.lost.map(({ service }) => service));
-    return { ...verdict('red', `is not fully online: ${headline}`, [describeFatal(cluster, atRest, true)]), headline };
+    const headline = describeServices('atRest', atRest.down, maxNamed);
+    const brief = [`${formatServiceCount(atRest.down, 'VM')} cannot run`, formatServiceNames(atRest.down)] as const;
+    return verdict('red', `is not fully online: ${headline}`, [outcomeHeadline(atRest)], { headline, brief });
   }
   if (servicesOf(cluster).length === 0 && fatal.length === 0)
-    return verdict('none', 'runs no virtual machine or role, so it has nothing to lose', []);
+    return verdict('none', 'runs no virtual machine or role, so it has nothing to lose', [], {
+      brief: ['No roles yet', ''],
+    });
   const survived = describeSurvived(cluster, tested);
-  if (fatal.length === 0) {
+  const ofNodes = fatal.filter((one) => isOfNodes(one) && one.faults.length <= Math.max(1, cluster.tolerates));
+  const named = namedAmong(cluster, ofNodes.length > 0 ? ofNodes : fatal);
+  const worst = worstOutcome(named);
+  const except = unprotected.length > 0 ? `except for ${formatServiceCount(unprotected, 'VM')}` : '';
+  if (!worst) {
     if (survived === undefined)
       return verdict('none', 'has failures that cannot be tested', ['No other failure keeps a role down']);
     const predicate = `survives ${survived}${describeUnprotected(unprotected, 'VM')}`;
-    return verdict(unprotected.length > 0 ? 'amber' : 'green', predicate, [describeLongest(tested)], { survived });
+    const brief = [`Survives ${survived}`, except] as const;
+    return verdict(except ? 'amber' : 'green', predicate, [describeLongest(tested)], { survived, brief });
   }
 
-  const ofNodes = fatal.filter((one) => isOfNodes(one) && one.faults.length <= Math.max(1, cluster.tolerates));
-  const named = namedAmong(cluster, ofNodes.length > 0 ? ofNodes : fatal);
-  const worst = named.reduce((one, other) => (other.lost.length > one.lost.length ? other : one));
-  const notSurvived = describeLoss(named, tested) + (ofNodes.length > 0 ? describeBesideNodes(cluster, fatal) : '');
+  const notSurvived =
+    describeLoss(named, all, ordered) + (ofNodes.length > 0 ? describeBesideNodes(cluster, fatal) : '');
   const clauses = [
-    describeFatal(cluster, worst, named.length === 1 && !worst.recovery),
-    worst.recovery ? describeRecoverySteps(worst.recovery) : '',
-    unprotected.length > 0
-      ? `${formatServiceNames(unprotected)} ${unprotected.length === 1 ? 'is' : 'are'} not protected`
-      : '',
+    describeWorst(cluster, worst, named.length === 1),
+    except && describeServices('unprotected', unprotected, maxNamed),
   ];
   const mark = ofNodes.length > 0 && cluster.tolerates > 0 ? 'red' : 'amber';
-  if (ofNodes.some((one) => one.faults.length === 1))
-    return verdict(mark, `does not survive ${notSurvived}`, clauses, { notSurvived });
-  const except = unprotected.length > 0 ? ` except for ${formatServiceCount(unprotected, 'VM')}` : '';
-  if (mark === 'red' || survived === undefined)
-    return verdict(mark, `does not survive ${notSurvived}`, clauses, { survived, notSurvived });
-  const recoverable = named.filter(({ recovery }) => recovery?.stillDown === 0);
+  const survivesOne = !ofNodes.some((one) => one.faults.length === 1);
+  if (!survivesOne || mark === 'red' || survived === undefined) {
+    const brief = ['Does not survive', notSurvived] as const;
+    return verdict(mark, `does not survive ${notSurvived}`, clauses, {
+      notSurvived,
+      brief,
+      ...(survivesOne && { survived }),
+    });
+  }
+  const recoverable = named.filter((one) => one.recovery && needingRepair(one).length === 0);
   const others = named.filter((one) => !recoverable.includes(one));
-  const predicate = [
-    `survives ${survived}${except}`,
-    others.length > 0 ? `, but not ${describeLoss(others, tested)}` : '',
-    recoverable.length > 0 ? `. ${describeRecoverable(recoverable, tested)}` : '',
-  ].join('');
-  return verdict(mark, predicate, clauses, { survived, notSurvived });
+  const not = others.length > 0 ? formatLost(others, all, ordered) : '';
+  const faults = recoverable.flatMap((one) => one.faults);
+  const withSteps = formatAlternatives(faults, all, (fault) =>
+    fault.kind === 'site' ? fault.name : formatFailed(fault),
+  );
+  const steps = withSteps && describeState('administrator', withSteps, 1);
+  const predicate = `survives ${paragraph(survived, except)}${not && `, but not the loss of ${not}`}${steps && `. The loss of ${steps}`}`;
+  const rest = [[except, not && `not ${not}`].filter(Boolean).join(', '), steps].filter(Boolean).join('. ');
+  return verdict(mark, predicate, clauses, { survived, notSurvived, brief: [`Survives ${survived}`, rest] });
 }

@@ -1,10 +1,12 @@
 /** The explanation of one cell of the table of failure tolerance. Its faults are simulated again for that. */
 import type { Fault } from '../../analysis/failures/faults';
 import { describeReason } from '../../analysis/failures/losses';
+import { allDown, outageOf, worstEffectFirst, type Effect } from '../../analysis/failures/outcome';
 import type { Service } from '../../analysis/failures/services';
 import { FailureSimulator, type FailureOutcome } from '../../analysis/failures/simulator';
 import { includesAll } from '../../analysis/failures/untested';
-import { smallestSetsOf, type Effect, type FailureEffects } from '../../analysis/tolerance/effects';
+import { afterSettling, describeEffect, describeStepsAndData, serviceNoun } from '../../analysis/failures/wording';
+import { smallestSetsOf, type TableOutcome } from '../../analysis/tolerance/effects';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
@@ -18,17 +20,8 @@ import type { Run, Subject } from '../../run/trace';
 import { capitalised, formatCount, formatList } from '../../util/text';
 import { linksTo, type LineOf } from '../links';
 import { outageSteps } from '../outage-steps';
-import {
-  afterSettling,
-  describeRecoverySteps,
-  describeWhyUntested,
-  faultLabel,
-  faultName,
-  formatAction,
-  serviceNoun,
-} from '../verdict';
-import { effectTone } from './grouping';
-import { describeEffect, faultsIn, untestedIn, type ToleranceResults } from './verdict';
+import { describeWhyUntested, faultLabel, faultName, formatAction } from '../verdict';
+import { untestedIn, type ToleranceResults } from './verdict';
 
 /** Maximum number of nodes whose free memory is listed, and of sets of faults. */
 const maxShown = { nodes: 6, sets: 8 } as const;
@@ -53,15 +46,10 @@ function describeMemory({ events }: Run, { group }: Service): readonly string[] 
   ];
 }
 
-function describeOutcome(
-  simulator: FailureSimulator,
-  outcome: FailureOutcome,
-  service: Service,
-  isAfterSettling: boolean,
-): readonly string[] {
-  const { run, faults, down, unprotected, lossOf } = outcome;
-  const others = [...down, ...unprotected].filter((one) => one !== service);
-  if (others.length === down.length + unprotected.length) {
+function describeOutcome(simulator: FailureSimulator, outcome: FailureOutcome, service: Service): readonly string[] {
+  const { run, lossOf } = outcome;
+  const others = allDown(outcome).filter((one) => one !== service);
+  if (outageOf(outcome, service) < Infinity) {
     const owner = service.group && endState(run).get('group', service.group.name, 'owner');
     return typeof owner === 'string' ? [`It runs on ${owner} afterwards.`] : [];
   }
@@ -70,7 +58,7 @@ function describeOutcome(
   return [
     `Reason: ${describeReason([loss])}.`,
     ...(why === 'memory' ? describeMemory(run, service) : []),
-    ...(why === 'memory' && hasPlacement(simulator, { faults, isAfterSettling }) === true
+    ...(why === 'memory' && hasPlacement(simulator, outcome) === true
       ? ['The remaining nodes have enough memory for all, but the placement policy of the cluster does not find it.']
       : []),
     ...(others.length > 0
@@ -92,17 +80,18 @@ function scenarioOf(
   const title = `${what}: ${service.name}`;
   let name = title;
   for (let number = 2; scenarios.get(name.toLowerCase()); number += 1) name = `${title} (${number})`;
-  const wait_min = Math.max(usualWait_min, Math.ceil((effect?.outage_ms ?? 0) / 60_000) + 1);
+  const wait_min = Math.max(
+    usualWait_min,
+    effect?.level === 'interrupted' ? Math.ceil(effect.outage_ms / 60_000) + 1 : 0,
+  );
   const subject = `${service.machine ? '' : `${service.kind} `}${writeName(service.name)}`;
   const expected = effect ? `outage of ${subject} below ${wait_min}m` : `no outage of ${subject}`;
   const actions = run.input.actions.map((action) => `  at ${formatAction(action)}\n`);
   return `scenario ${writeString(name)} {\n${actions.join('')}  expect ${expected}\n}\n`;
 }
 
-function describeSets({ plan, found }: ToleranceResults, { position }: Service): readonly string[] {
-  const sets = smallestSetsOf(found, position).map(
-    (faults) => faultsIn(plan, { faults }).map(faultName).join(' + ') || 'no failure',
-  );
+function describeSets({ found }: ToleranceResults, { position }: Service): readonly string[] {
+  const sets = smallestSetsOf(found, position).map((faults) => faults.map(faultName).join(' + ') || 'no failure');
   const rest = sets.length - maxShown.sets;
   return rest > 0 ? [...sets.slice(0, maxShown.sets), `… and ${rest} more`] : sets;
 }
@@ -124,37 +113,34 @@ function linksOf(
 /** Explains what a failure does to the services of a column, by the example of the one that is affected most. */
 export function toleranceDetails(
   results: ToleranceResults,
-  failure: FailureEffects,
+  failure: TableOutcome,
   column: readonly number[],
   lineOf: LineOf,
 ): ToleranceDetails | null {
   const { cluster, plan } = results;
   const members = new Set(column);
-  const effects = failure.effects.filter(({ service }) => members.has(service));
-  const effect = effects.find(({ outcome }) => outcome === 'down') ?? effects.find(({ why }) => why) ?? effects[0];
+  const [effect] = failure.effects.filter(({ service }) => members.has(service)).sort(worstEffectFirst);
   const service = plan.services[effect?.service ?? column[0] ?? -1];
   if (!service) return null;
-  const faults = faultsIn(plan, failure);
+  const { faults } = failure;
   const simulator = new FailureSimulator(cluster);
-  const start_ms = effect?.start_ms ?? 0;
-  const outageIn = ({ down, interrupted }: FailureOutcome): number =>
-    down.includes(service) ? Infinity : (interrupted.find((one) => one.service === service)?.outage_ms ?? 0);
   const outcome = simulator
-    .outcomesAt(faults, start_ms)
-    .reduce((worst, one) => (outageIn(one) > outageIn(worst) ? one : worst));
+    .outcomesAt(faults, (effect?.isAfterSettling && simulator.starts[1]) || 0)
+    .reduce((worst, one) => (outageOf(one, service) > outageOf(worst, service) ? one : worst));
   const { run } = outcome;
   const names = formatList(faults.map((one) => (one.kind === 'link' ? faultLabel(cluster, one) : one.name)));
   const what = faults.length === 0 ? 'Without a failure' : `${names} ${faults.length === 1 ? 'fails' : 'fail'}`;
   const untested = effect ? undefined : untestedIn(results).find((one) => includesAll(faults, one));
   const unaffected = `${service.name} ${untested ? 'was not tested' : 'is not affected'}`;
-  const { recovery } = failure;
-  const ofRecovery = recovery && effect?.why ? [`It needs an administrator: ${describeRecoverySteps(recovery)}.`] : [];
+  const ofRecovery = failure.recovery?.restores.includes(service)
+    ? [`It needs an administrator${describeStepsAndData(failure, ': ')}.`]
+    : [];
   const outage = run.outages.findLast(({ subject }) => subject.kind === service.kind && subject.name === service.name);
   return {
-    title: `${what}${start_ms > 0 ? ` ${afterSettling}` : ''}: ${effect ? describeEffect([service], effectTone(effect), effect.outage_ms) : unaffected}`,
+    title: `${what}${outcome.isAfterSettling ? ` ${afterSettling}` : ''}: ${effect ? describeEffect([service], effect) : unaffected}`,
     sentences: untested
       ? [describeWhyUntested(untested)]
-      : [...describeOutcome(simulator, outcome, service, start_ms > 0), ...ofRecovery],
+      : [...describeOutcome(simulator, outcome, service), ...ofRecovery],
     steps:
       effect && outage
         ? outageSteps(run, outage).map(({ after_ms, text }) => ({ time: formatRounded(after_ms), text }))

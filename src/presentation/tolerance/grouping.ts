@@ -1,6 +1,5 @@
 /** Merges services and faults that are alike, so that the table of failure tolerance stays short in a large design. */
-import type { Effect, FailureEffects } from '../../analysis/tolerance/effects';
-import type { ToleranceTone } from '../../protocol/tolerance';
+import type { TableOutcome } from '../../analysis/tolerance/effects';
 import { groupBy } from '../../util/arrays';
 
 /** Maximum number of services with a column each, and of merged columns: more cannot be compared at a glance. */
@@ -12,26 +11,21 @@ const fewestAlike = 20;
 
 /** Rows and columns of a table: positions of failures and of services that are shown together. */
 export interface TableGrouping {
-  readonly rows: readonly (readonly FailureEffects[])[];
+  readonly rows: readonly (readonly TableOutcome[])[];
   readonly columns: readonly (readonly number[])[];
-}
-
-/** Returns the look of an effect in the table. */
-export function effectTone({ outcome }: Effect): ToleranceTone {
-  return outcome === 'interrupted' ? 'restarts' : outcome;
 }
 
 /** Returns the effects on each service, with the failures named by `nameOf`. */
 function effectsByService(
-  found: readonly FailureEffects[],
-  nameOf: (failure: FailureEffects) => string,
+  found: readonly TableOutcome[],
+  nameOf: (failure: TableOutcome) => string,
 ): Map<number, string> {
   const fates = new Map<number, Set<string>>();
   for (const failure of found) {
     const name = nameOf(failure);
     for (const effect of failure.effects) {
       const fate = fates.get(effect.service) ?? new Set();
-      fates.set(effect.service, fate.add(`${name}:${effectTone(effect)}`));
+      fates.set(effect.service, fate.add(`${name}:${effect.level}`));
     }
   }
   return new Map([...fates].map(([service, fate]) => [service, [...fate].toSorted().join(' ')]));
@@ -39,17 +33,15 @@ function effectsByService(
 
 /** Returns a key for each failure that is equal for failures of one kind with the same effects on the same columns. */
 function effectNames(
-  found: readonly FailureEffects[],
-  kindOf: (failure: FailureEffects) => string,
+  found: readonly TableOutcome[],
+  kindOf: (failure: TableOutcome) => string,
   columns: readonly (readonly number[])[],
-): ReadonlyMap<FailureEffects, string> {
+): ReadonlyMap<TableOutcome, string> {
   const columnOf = new Map(columns.flatMap((column, position) => column.map((service) => [service, position])));
   const numbers = new Map<string, number>();
   return new Map(
     found.map((failure) => {
-      const effects = new Set(
-        failure.effects.map((effect) => `${columnOf.get(effect.service) ?? ''}:${effectTone(effect)}`),
-      );
+      const effects = new Set(failure.effects.map((effect) => `${columnOf.get(effect.service) ?? ''}:${effect.level}`));
       const key = `${kindOf(failure)} ${[...effects].toSorted().join(' ')}`;
       numbers.set(key, numbers.get(key) ?? numbers.size);
       return [failure, String(numbers.get(key))];
@@ -62,8 +54,8 @@ function effectNames(
  * finer than the one before; the last with few enough columns is taken.
  */
 function alikeServices(
-  found: readonly FailureEffects[],
-  kindOf: (failure: FailureEffects) => string,
+  found: readonly TableOutcome[],
+  kindOf: (failure: TableOutcome) => string,
   services: readonly number[],
 ): readonly (readonly number[])[] {
   let columns: readonly (readonly number[])[] = [services];
@@ -81,8 +73,8 @@ function alikeServices(
  * failure share one; if that is not enough, similar ones do. Many failures with the same effects share a row.
  */
 export function groupTable(
-  found: readonly FailureEffects[],
-  kindOf: (failure: FailureEffects) => string,
+  found: readonly TableOutcome[],
+  kindOf: (failure: TableOutcome) => string,
   services: readonly number[],
 ): TableGrouping {
   const columnsOf = (): readonly (readonly number[])[] => {

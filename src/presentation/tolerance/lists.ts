@@ -3,75 +3,56 @@ import { machinesWithoutFiles } from '../../analysis/failures/assumptions';
 import { ratedFaults } from '../../analysis/availability/availability';
 import { possibleFaults, type Fault } from '../../analysis/failures/faults';
 import { describeReason } from '../../analysis/failures/losses';
+import { worstFirst } from '../../analysis/failures/outcome';
 import { untestedAmong } from '../../analysis/failures/untested';
+import { outcomeRow } from '../../analysis/failures/wording';
 import { singlePointAdvice } from '../../analysis/rules/design/single-point-of-failure';
-import { servicesDown, type Effect, type FailureEffects } from '../../analysis/tolerance/effects';
+import { servicesDown, type TableOutcome } from '../../analysis/tolerance/effects';
 import { partsOfPoints, singlePointsAmong } from '../../analysis/tolerance/single-faults';
 import type { ToleranceFact, ToleranceList, ToleranceVerdict } from '../../protocol/tolerance';
-import { distinct } from '../../util/arrays';
+import { distinct, present } from '../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import { availabilityVerdict, describeCauses, estimateAssumptions, formatDowntime } from '../availability';
-import { describeRecoverySteps, faultLabel, faultName, formatFault, formatServiceCount } from '../verdict';
+import { faultLabel, faultName, formatFault } from '../verdict';
 import type { TableGrouping } from './grouping';
-import {
-  describeParts,
-  faultsIn,
-  toleranceAssumptions,
-  unselectedKinds,
-  untestedIn,
-  type ToleranceResults,
-} from './verdict';
+import { describeParts, toleranceAssumptions, unselectedKinds, untestedIn, type ToleranceResults } from './verdict';
 
 const maxShown = { facts: 50, names: 3, causes: 8 } as const;
 
-/** A single point of failure, and its effects on the roles that it keeps down. */
-interface SinglePoint {
+type SinglePoint = TableOutcome & {
   readonly fault: Fault;
-  readonly failure: FailureEffects;
-  readonly lost: readonly Effect[];
   /** `with its 5 disks`, or empty. */
   readonly parts: string;
-}
+};
 
-/** Returns the single points of failure found so far, those that affect the most roles first. */
-export function singlePointsIn({ cluster, plan, found }: ToleranceResults): readonly SinglePoint[] {
-  const downAnyway = new Set(found.filter(({ faults }) => faults.length === 0).flatMap(servicesDown));
-  const singles = found.flatMap((failure) => {
-    const [fault, ...others] = faultsIn(plan, failure);
-    const lost = failure.effects.filter(({ outcome, service }) => outcome === 'down' && !downAnyway.has(service));
-    return fault && others.length === 0 ? [{ fault, failure, lost }] : [];
-  });
-  const parts = partsOfPoints(cluster, singles);
-  return singlePointsAmong(cluster, singles)
+/** Returns the single points of failure found so far, the worst first. */
+export function singlePointsIn({ cluster, found }: ToleranceResults): readonly SinglePoint[] {
+  const parts = partsOfPoints(cluster, found);
+  return singlePointsAmong(cluster, found)
     .map((point) => ({ ...point, parts: describeParts(cluster, point.fault, parts) }))
-    .toSorted((one, other) => other.lost.length - one.lost.length);
+    .sort(worstFirst);
 }
 
 function pointFact(results: ToleranceResults, { columns }: TableGrouping, point: SinglePoint): ToleranceFact {
   const { cluster, plan } = results;
-  const { fault, failure, lost, parts } = point;
-  const services = lost.flatMap(({ service }) => plan.services[service] ?? []);
-  const count = formatServiceCount(services, 'VM');
-  const names = services.length > maxShown.names ? count : formatList(services.map(({ name }) => name));
-  const isAll = services.length === plan.services.length && services.length > 1;
-  const [[first], [service]] = [lost, services];
-  const column = first && columns.find((one) => one.includes(first.service));
+  const { id, fault, lost, parts } = point;
+  const [first] = lost;
+  const column = first && columns.find((one) => one.includes(first.service.position));
   const advice = singlePointAdvice(cluster, fault, lost);
   const isShortage = fault.kind === 'node' && lost.some(({ why }) => why === 'memory');
   const isAccepted = results.isAccepted(fault);
   const action = isShortage ? 'fixCapacity' : advice === undefined || isAccepted ? undefined : 'acceptPoint';
   return {
     name: fault.kind === 'link' ? faultLabel(cluster, fault) : fault.name,
-    text: `${isAll ? `all ${count}` : names} down${failure.recovery ? `: ${describeRecoverySteps(failure.recovery)}` : ''}${isAccepted ? ' · accepted' : ''}`,
+    text: `${outcomeRow(point, plan.services.length)}${isAccepted ? ' · accepted' : ''}`,
     share: null,
-    causes:
-      first?.why && service
-        ? [
-            `After the loss of ${formatFault(fault)}${parts && ` ${parts}`}, ${service.name} is down: ${describeReason([{ why: first.why, missing: first.missing }])}.`,
-            ...(advice === undefined ? [] : [advice]),
-          ]
-        : [],
-    cell: column ? { row: failure.faults.join('+'), column: `${column[0] ?? ''}` } : null,
+    causes: first
+      ? [
+          `After the loss of ${formatFault(fault)}${parts && ` ${parts}`}, ${first.service.name} is down: ${describeReason([first])}.`,
+          ...present(advice),
+        ]
+      : [],
+    cell: column ? { row: id, column: `${column[0] ?? ''}` } : null,
     fix: action ? { action, kind: fault.kind, name: fault.name } : null,
   };
 }

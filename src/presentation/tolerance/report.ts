@@ -1,26 +1,33 @@
 /** Failures in the report of a design: the sentences of its summary, what was tested, the longest failover and the single points of failure. */
 import { describeReason } from '../../analysis/failures/losses';
-import { exemptServices, type Service } from '../../analysis/failures/services';
-import { longestInterruption } from '../../analysis/failures/simulator';
-import { downAfter } from '../../analysis/runbook';
+import {
+  allDown,
+  isUntested,
+  longestInterruption,
+  worstFirst,
+  worstOutcome,
+  type Outcome,
+} from '../../analysis/failures/outcome';
+import { exemptServices } from '../../analysis/failures/services';
+import {
+  afterSettling,
+  describeServices,
+  describeStepsAndData,
+  formatServiceNames,
+  outcomeCell,
+  outcomeHeadline,
+  serviceNoun,
+} from '../../analysis/failures/wording';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
 import { singlePointsAmong, type SingleFault } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { distinct } from '../../util/arrays';
-import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
+import { capitalised, formatList, formatNumber } from '../../util/text';
 import { outageSteps } from '../outage-steps';
 import { sectionTitles, type ReportSection } from '../report/document';
-import {
-  afterSettling,
-  describeRecoverySteps,
-  describeStayingDown,
-  formatFault,
-  formatNumberRange,
-  formatServiceNames,
-  serviceNoun,
-} from '../verdict';
-import { describeDataLoss, describePreempted, describeStillDown } from './single-faults';
+import { formatFault, formatNumberRange } from '../verdict';
+import { describeStillDown } from './single-faults';
 
 /** With more nodes, their failures share a row. */
 const maxNodeRows = 8;
@@ -40,24 +47,9 @@ function waitIn(loss: NodeLoss | undefined): number {
   return loss && loss.waited_ms <= longestInterruption(loss) && !isLongestPreempted(loss) ? loss.waited_ms : 0;
 }
 
-/** A repair is not enough for a group that only an administrator starts. */
-function formatUntil(down: readonly Service[], { recovery }: SingleFault): string {
-  if (recovery?.stillDown === 0) return 'until an administrator acts';
-  return down.some(({ group }) => group?.values.priority === 'no_auto_start')
-    ? 'until repair and manual start'
-    : 'until repair';
-}
-
-function describeOneNode({ nodes }: ReportedFailures): string {
-  const when = nodes.length === 1 ? 'When the only node fails' : `When one of the ${nodes.length} nodes fails`;
-  const lost = nodes.map((one) => one.lost.length);
-  const maxLost = Math.max(...lost);
-  if (maxLost > 0) {
-    const noun = serviceNoun(nodes.flatMap((one) => one.lost.map(({ service }) => service)));
-    const count =
-      lost.includes(0) && maxLost > 1 ? `up to ${maxLost}` : formatNumberRange(lost.filter((one) => one > 0));
-    return `${when}, ${count} ${noun}${maxLost === 1 ? '' : 's'} ${lost.includes(0) ? 'can stay' : maxLost === 1 ? 'stays' : 'stay'} down.`;
-  }
+function describeOneNode({ nodes }: ReportedFailures, worst: Outcome): string {
+  if (worst.down.length > 0) return `${outcomeHeadline(worst)}.`;
+  const when = `When one of the ${nodes.length} nodes fails`;
   const slowest = nodes.reduce((one, other) => (longestInterruption(other) > longestInterruption(one) ? other : one));
   const longest = longestInterruption(slowest);
   const others = nodes.some(({ unprotected }) => unprotected.length > 0) ? 'protected ' : '';
@@ -67,19 +59,13 @@ function describeOneNode({ nodes }: ReportedFailures): string {
   const noun = serviceNoun(nodes.flatMap(({ interrupted }) => interrupted.map(({ service }) => service)));
   const preempted = distinct(nodes.flatMap((one) => one.preempted));
   if (preempted.length > 0)
-    return `${when}, all ${others}${noun}s come back, and the longest outage lasts ${formatRounded(longest)}${wait}. That can also affect the other nodes, where ${describePreempted(preempted)}.`;
+    return `${when}, all ${others}${noun}s come back, and the longest outage lasts ${formatRounded(longest)}${wait}. That can also affect the other nodes, where ${describeServices('preempted', preempted, 2)}.`;
   return `${when}, its ${others}${noun}s are back on the others after ${formatRounded(longest)} at most${wait}.`;
 }
 
 function describeTwoNodes(cluster: Cluster, { pairs }: ReportedFailures): readonly string[] {
   const [first] = pairs?.counterexamples ?? [];
-  if (first) {
-    const names = formatList(first.faults.map(({ name }) => name));
-    const when = first.isAfterSettling ? ` ${afterSettling}` : '';
-    return [
-      `Two nodes at once are too many: if ${names} fail${when}, ${describeStayingDown(first.lost.map(({ service }) => service))}.`,
-    ];
-  }
+  if (first) return [`Two nodes at once are too many. ${outcomeHeadline(first)}.`];
   if (!pairs) return [];
   if (!pairs.isComplete) return ['Not every pair of nodes was tested, because the design is too large for that here.'];
   const protectedOnly = exemptServices(cluster).length > 0 ? ' of a protected role' : '';
@@ -88,19 +74,19 @@ function describeTwoNodes(cluster: Cluster, { pairs }: ReportedFailures): readon
 
 function describePoints(points: readonly SingleFault[]): readonly string[] {
   const others = points.filter(({ fault }) => fault.kind !== 'node');
-  const [worst] = others.toSorted((one, other) => other.lost.length - one.lost.length);
+  const worst = worstOutcome(others);
   if (!worst) return [];
   const what = others.length > 1 ? `one of ${others.length} single points of failure` : 'a single point of failure';
-  return [`${capitalised(formatFault(worst.fault))} is ${what}: without it, ${describeStayingDown(downAfter(worst))}.`];
+  return [`${capitalised(formatFault(worst.fault))} is ${what}: without it, ${outcomeCell(worst)}.`];
 }
 
 /** Returns the sentences that follow the verdict. If a service is down even without a failure, they only say why. */
 export function describeFailures(cluster: Cluster, failures: ReportedFailures): readonly string[] {
-  const [atRest] = failures.lostAtRest;
-  if (atRest) return [`${atRest.service.name} is down because ${describeReason([atRest])}.`];
-  if (failures.nodes.length === 0) return [];
+  if (failures.atRest.down.length > 0) return [`${outcomeHeadline(failures.atRest)}.`];
+  const worst = worstOutcome(failures.nodes);
+  if (!worst) return [];
   return [
-    describeOneNode(failures),
+    describeOneNode(failures, worst),
     ...describeTwoNodes(cluster, failures),
     ...describePoints(singlePointsAmong(cluster, failures.results)),
   ];
@@ -108,63 +94,33 @@ export function describeFailures(cluster: Cluster, failures: ReportedFailures): 
 
 /** Says why services stay down after a fault, or why their outage lasts so long. */
 function describeCause(result: SingleFault, { nodes }: ReportedFailures): string {
-  const { fault, action, lost, unprotected, preempted, recovery } = result;
+  const { fault, isAfterSettling, lost, unprotected, preempted } = result;
   const waited_ms = waitIn(nodes.find((one) => one.fault === fault));
-  const when = action.time_ms > 0 ? ` (${afterSettling})` : '';
-  const steps = recovery ? `; ${describeRecoverySteps(recovery)}` : '';
-  if (lost[0]) return describeReason(lost) + when + steps;
-  if (unprotected.length > 0) return `not protected${steps}`;
-  if (isLongestPreempted(result)) return describePreempted(preempted) + when;
+  const when = isAfterSettling ? ` (${afterSettling})` : '';
+  if (lost[0]) return describeReason(lost) + when;
+  if (unprotected.length > 0) return 'stays down with its own node';
+  if (isLongestPreempted(result)) return describeServices('preempted', preempted, 2) + when;
   if (fault.kind === 'storage' || fault.kind === 'disk') return `waits for its storage, then comes back${when}`;
   const wait = waited_ms > 0 ? `waits ${formatRounded(waited_ms)} for the node, then ` : '';
-  return `${wait}starts elsewhere${preempted.length > 0 ? `; ${describePreempted(preempted)}` : ''}${when}`;
+  return `${wait}starts elsewhere${preempted.length > 0 ? `; ${describeServices('preempted', preempted, 2)}` : ''}${when}`;
 }
 
 function testRow(name: string, results: readonly SingleFault[], failures: ReportedFailures): readonly string[] {
-  const severityOf = (one: SingleFault): readonly number[] => [
-    one.lost.length,
-    one.unprotected.length,
-    Number(one.mayLoseData),
-    longestInterruption(one),
-  ];
-  const compare = (one: SingleFault, other: SingleFault): number =>
-    severityOf(other)
-      .map((value, at) => value - (severityOf(one)[at] ?? 0))
-      .find((order) => order !== 0) ?? 0;
-  const [worst] = results.toSorted(compare);
-  const affected = formatNumberRange(results.map((one) => downAfter(one).length + one.interrupted.length));
+  const worst = worstOutcome(results);
+  const affected = formatNumberRange(results.map((one) => allDown(one).length + one.interrupted.length));
   if (!worst) return [];
-  const stillDown = describeStillDown(worst);
-  const andStillDown = stillDown && `; ${stillDown}`;
-  if (worst.untested) return [name, '', 'not tested', `see Assumptions${andStillDown}`];
-  const down = downAfter(worst);
-  if (down.length + worst.interrupted.length === 0)
-    return [name, affected, stillDown ? 'no further outage' : 'no outage', stillDown];
-  const which = results.some((one) => compare(worst, one) !== 0) ? [`worst is ${worst.fault.name}`] : [];
-  const count = down.length > 0 && `${down.length}` !== affected ? [describeStayingDown(down)] : [];
-  const why = [[...which, ...count].join(', '), describeCause(worst, failures)]
-    .filter((part) => part !== '')
-    .join(': ');
-  return [
-    name,
-    affected,
-    down.length > 0 ? formatUntil(down, worst) : `up to ${formatRounded(longestInterruption(worst))}`,
-    why + describeDataLoss(worst) + andStillDown,
-  ];
+  const isAffected = allDown(worst).length + worst.interrupted.length > 0;
+  const cause = isUntested(worst) ? 'see Assumptions' : isAffected ? describeCause(worst, failures) : '';
+  const which = results.some((one) => worstFirst(worst, one) !== 0) ? `worst is ${worst.fault.name}: ` : '';
+  const why = [which + cause, describeStillDown(worst)].filter(Boolean).join('; ');
+  return [name, isUntested(worst) ? '' : affected, outcomeCell(worst), why];
 }
 
 function pairRows({ pairs }: ReportedFailures): readonly (readonly string[])[] {
   const [first] = pairs?.counterexamples ?? [];
-  if (first?.lost[0]) {
+  if (first) {
     const names = formatList(first.faults.map(({ name }) => name));
-    return [
-      [
-        `two nodes at once, such as ${names}`,
-        '',
-        'until repair',
-        `${describeStayingDown(first.lost.map(({ service }) => service))}: ${describeReason(first.lost)}`,
-      ],
-    ];
+    return [[`two nodes at once, such as ${names}`, '', outcomeCell(first), describeReason(first.lost)]];
   }
   return pairs?.isComplete ? [['any two nodes at once', '', 'no lasting outage', '']] : [];
 }
@@ -175,7 +131,7 @@ export function testsSection(failures: ReportedFailures): ReportSection {
   const rows = [...new Set(results.map(({ fault }) => fault.kind))].flatMap((kind) => {
     const own = results.filter(({ fault }) => fault.kind === kind);
     const isFew = own.length <= maxNodeRows && (kind === 'node' || kind === 'switch' || kind === 'server');
-    const isSplit = own.length === 1 || isFew || own.some(({ untested }) => untested);
+    const isSplit = own.length === 1 || isFew || own.some(isUntested);
     return isSplit
       ? own.map((one) =>
           testRow(kind === 'storage' ? formatFault(one.fault) : `${kind} ${one.fault.name}`, [one], failures),
@@ -188,8 +144,8 @@ export function testsSection(failures: ReportedFailures): ReportSection {
     lead: `Each failure was simulated from the placement today${starts}, until nothing more changed.`,
     tables: [
       {
-        head: ['Failure', 'Roles affected', 'Out of service', 'Why'],
-        numbers: [1, 2],
+        head: ['Failure', 'Roles affected', 'Outcome', 'Why'],
+        numbers: [1],
         rows: [...rows, ...pairRows(failures)],
       },
     ],
@@ -209,7 +165,7 @@ export function longestFailoverSections({ longest, nodes }: ReportedFailures): r
   const rows = outageSteps(run, outage).map(({ after_ms, text }) => [formatRounded(after_ms), text]);
   const wait = 'Windows waits for the node to return, because it may only have lost its network.';
   const late = isLongestPreempted(loss)
-    ? ` It is stopped to free memory for another role, ${formatRounded(outage.from_ms - loss.action.time_ms)} after the failure. The times count from then.`
+    ? ` It is stopped to free memory for another role, ${formatRounded(outage.from_ms - (loss.actions[0]?.time_ms ?? 0))} after the failure. The times count from then.`
     : '';
   return [
     {
@@ -228,22 +184,20 @@ export function singlePointsSection(cluster: Cluster, failures: ReportedFailures
   const rows = points.map((one) => [
     one.fault.name,
     one.fault.kind,
-    formatNumber(downAfter(one).length),
-    formatServiceNames(downAfter(one), maxNames),
-    describeCause(one, failures),
+    formatNumber(allDown(one).length),
+    formatServiceNames(allDown(one), maxNames),
+    describeCause(one, failures) + describeStepsAndData(one, '; '),
   ]);
   return {
     title: 'Single points of failure',
     lead:
       points.length > 0
         ? 'Nothing else can take over for these. Each keeps what is named here down, at least until it is repaired or an administrator acts.'
-        : `None: no single failure that was tested keeps a ${exempt.length > 0 ? 'protected ' : ''}role down${failures.lostAtRest.length > 0 ? ' that would run without it' : ''}.`,
+        : `None: no single failure that was tested keeps a ${exempt.length > 0 ? 'protected ' : ''}role down${failures.atRest.down.length > 0 ? ' that would run without it' : ''}.`,
     tables: points.length > 0 ? [{ head: ['Element', 'Kind', 'Down', 'Which', 'Why'], numbers: [2], rows }] : [],
     list:
       exempt.length > 0
-        ? [
-            `The design leaves ${formatCount(exempt.length, serviceNoun(exempt))} unprotected; each stays down with its own node: ${formatServiceNames(exempt, maxNames)}.`,
-          ]
+        ? [`${describeServices('unprotected', exempt, maxNames)}. What is not protected stays down with its own node.`]
         : [],
   };
 }

@@ -1,133 +1,95 @@
 /** The table of failure tolerance: a row for each fault, a column for each service. */
-import type { Fault } from '../../analysis/failures/faults';
+import { worstEffectFirst, worstFirst, worstOutcome, type Effect, type Outcome } from '../../analysis/failures/outcome';
 import type { Service } from '../../analysis/failures/services';
 import { includesAll } from '../../analysis/failures/untested';
-import { servicesDown, type Effect, type EffectsPlan, type FailureEffects } from '../../analysis/tolerance/effects';
+import {
+  afterSettling,
+  describeEffect,
+  formatServiceCount,
+  outcomeRow,
+  serviceNouns,
+} from '../../analysis/failures/wording';
+import { servicesDown, type EffectsPlan, type TableOutcome } from '../../analysis/tolerance/effects';
 import { formatRounded } from '../../model/duration';
 import { formatMemory, runningMb } from '../../model/memory';
-import type {
-  ToleranceCell,
-  ToleranceColumn,
-  ToleranceRow,
-  ToleranceTable,
-  ToleranceTone,
-} from '../../protocol/tolerance';
+import type { ToleranceCell, ToleranceColumn, ToleranceRow, ToleranceTable } from '../../protocol/tolerance';
+import { groupBy, present } from '../../util/arrays';
 import { formatNumber } from '../../util/text';
-import { afterSettling, describeRecoverySteps, faultLabel, formatServiceCount, serviceNouns } from '../verdict';
-import { groupTable, effectTone, type TableGrouping } from './grouping';
+import { faultLabel } from '../verdict';
+import { groupTable, type TableGrouping } from './grouping';
 import { downtimeList, singlePointList, singlePointsIn } from './lists';
-import {
-  describeEffect,
-  faultsIn,
-  pluralOfKind,
-  toleranceAssumptions,
-  toleranceVerdict,
-  untestedIn,
-  type ToleranceResults,
-} from './verdict';
+import { pluralOfKind, toleranceAssumptions, toleranceVerdict, untestedIn, type ToleranceResults } from './verdict';
 
 const maxRows = 500;
 
 /** Names of services in a cell. */
 const maxNames = 5;
 
-const worstFirst: readonly ToleranceTone[] = ['down', 'unprotected', 'restarts'];
-
 function servicesAt({ services }: EffectsPlan, positions: readonly number[]): readonly Service[] {
   return positions.flatMap((position) => services[position] ?? []);
 }
 
-/** A cell shows the worst of the effects on the services of its column. */
-function cellOf(plan: EffectsPlan, column: number, effects: readonly Effect[]): ToleranceCell {
-  const tone = worstFirst.find((one) => effects.some((effect) => effectTone(effect) === one)) ?? 'down';
-  const worst = effects.filter((effect) => effectTone(effect) === tone);
+/** A cell shows the worst of the effects on the services of its column, which are given in that order. */
+function cellOf(plan: EffectsPlan, column: number, effects: readonly [Effect, ...Effect[]]): ToleranceCell {
+  const [{ level, outage_ms }] = effects;
+  const worst = effects.filter((effect) => effect.level === level);
   const services = servicesAt(
     plan,
     worst.map(({ service }) => service),
   );
-  const outage_ms = worst.reduce((longest, effect) => Math.max(longest, effect.outage_ms), 0);
+  const isBack = level === 'interrupted';
   return {
     column,
-    tone,
+    tone: isBack ? 'restarts' : level,
     services: services.length,
-    outage_ms,
-    outage: formatRounded(outage_ms),
-    names: tone === 'restarts' ? [] : services.slice(0, maxNames).map(({ name }) => name),
+    outage: isBack ? formatRounded(outage_ms) : '',
+    names: isBack ? [] : services.slice(0, maxNames).map(({ name }) => name),
     sentence:
-      describeEffect(services, tone, outage_ms) +
-      (worst.every(({ start_ms }) => start_ms > 0) ? `, ${afterSettling}` : ''),
+      describeEffect(services, effects[0]) + (worst.every((one) => one.isAfterSettling) ? `, ${afterSettling}` : ''),
   };
 }
 
 /**
- * Returns the place of a row in the table: the failures that keep services down, those of nodes first; then those that
- * interrupt some, sites and racks first; then those without an outage, and those that were not tested.
+ * Returns the part of the table that a row is in: the failures that keep services down, those of one node first; then the
+ * survived ones, sites and racks first; then those that were not tested. Within each, the worst comes first.
  */
-function rankOf(faults: readonly Fault[], { effects }: FailureEffects, isUntested: boolean): number {
-  const isOfNodes = faults.every(({ kind }) => kind === 'node');
-  const isLocation = faults.some(({ kind }) => kind === 'site' || kind === 'rack');
-  const isDown = servicesDown({ effects }).length > 0;
+function partOf({ faults, down, unprotected, interrupted }: Outcome, isUntested: boolean): number {
+  const isDown = down.length > 0;
   return [
-    isDown && isOfNodes && faults.length <= 1,
+    isDown && faults.length <= 1 && faults.every(({ kind }) => kind === 'node'),
     isDown && faults.length === 1,
-    isDown,
-    effects.some(({ outcome }) => outcome === 'unprotected'),
-    !isUntested && isLocation && effects.length > 0,
-    !isUntested && effects.length > 0,
+    isDown || unprotected.length > 0,
+    !isUntested && interrupted.length > 0 && faults.some(({ kind }) => kind === 'site' || kind === 'rack'),
     !isUntested,
     true,
   ].indexOf(true);
-}
-
-/** Returns `Sales stays down: 2 steps recover it`. A search hides effects, so they are taken from the results. */
-function describeRecoveryOf({ plan, found }: ToleranceResults, { faults, recovery }: FailureEffects): string {
-  if (!recovery) return '';
-  const downIn = (failure: FailureEffects | undefined): readonly number[] =>
-    failure?.effects.filter(({ outcome }) => outcome !== 'interrupted').map(({ service }) => service) ?? [];
-  const downAnyway = new Set(downIn(found.find((one) => one.faults.length === 0)));
-  const down = downIn(found.find((one) => one.faults === faults)).filter((service) => !downAnyway.has(service));
-  return `${describeEffect(servicesAt(plan, down), 'down', 0)}: ${describeRecoverySteps(recovery)}`;
 }
 
 function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): readonly ToleranceRow[] {
   const { cluster, plan } = results;
   const columnOf = new Map(columns.flatMap((column, position) => column.map((service) => [service, position])));
   const untested = untestedIn(results);
-  const ranked = rows.map((alike) => {
-    // Of equivalent failures, the one that affects the most services is shown.
-    const first = alike.reduce((one, other) => (other.effects.length > one.effects.length ? other : one));
-    const faults = faultsIn(plan, first);
-    const isUntested = untested.some((one) => includesAll(faults, one));
-    return {
-      alike,
-      first,
-      faults,
-      isUntested,
-      rank: rankOf(faults, first, isUntested),
-      down: servicesDown(first).length,
-    };
-  });
-  ranked.sort((one, other) => one.rank - other.rank || other.down - one.down);
-  return ranked.slice(0, maxRows).map(({ alike, first, faults, isUntested }) => {
-    const byColumn = new Map<number, Effect[]>();
-    for (const effect of first.effects) {
-      const column = columnOf.get(effect.service);
-      if (column === undefined) continue;
-      const effects = byColumn.get(column) ?? [];
-      effects.push(effect);
-      byColumn.set(column, effects);
-    }
+  const ranked = rows.flatMap((alike) =>
+    present(worstOutcome(alike)).map((first) => {
+      const isUntested = untested.some((one) => includesAll(first.faults, one));
+      return { alike, first, isUntested, part: partOf(first, isUntested) };
+    }),
+  );
+  ranked.sort((one, other) => one.part - other.part || worstFirst(one.first, other.first));
+  return ranked.slice(0, maxRows).map(({ alike, first, isUntested }) => {
+    const { faults } = first;
+    const byColumn = groupBy(first.effects.toSorted(worstEffectFirst), ({ service }) => columnOf.get(service));
     const kind = faults.length === 1 ? faults[0]?.kind : undefined;
     const names = faults.map((one) => faultLabel(cluster, one)).join(' + ');
     const count = `${formatNumber(alike.length)} ${kind ? pluralOfKind(kind) : 'combinations'}`;
     return {
-      id: first.faults.join('+'),
+      id: first.id,
       failures: alike.length,
       name: alike.length > 1 ? count : names || 'No failure',
       detail: alike.length > 1 ? `such as ${names}` : (kind ?? ''),
-      down: isUntested ? null : first.effects.filter(({ outcome }) => outcome !== 'interrupted').length,
-      recovery: describeRecoveryOf(results, first),
-      cells: [...byColumn].map(([column, effects]) => cellOf(plan, column, effects)),
+      down: isUntested ? null : first.effects.filter(({ level }) => level !== 'interrupted').length,
+      recovery: first.recovery ? outcomeRow(first) : '',
+      cells: [...byColumn].flatMap(([column, effects]) => (column === undefined ? [] : cellOf(plan, column, effects))),
     };
   });
 }
@@ -157,16 +119,16 @@ function servicesInOrder({ cluster, plan }: ToleranceResults): readonly Service[
  * name.
  */
 function searched(results: ToleranceResults): {
-  readonly found: readonly FailureEffects[];
+  readonly found: readonly TableOutcome[];
   readonly services: readonly number[];
 } {
-  const { found, plan, words } = results;
+  const { found, words } = results;
   const wanted = words.trim().toLowerCase();
   const all = servicesInOrder(results);
   const named = all.filter(({ name }) => name.toLowerCase().includes(wanted)).map(({ position }) => position);
   if (wanted === '') return { found, services: named };
   if (named.length === 0) {
-    const failures = found.filter((one) => faultsIn(plan, one).some(({ key }) => key.includes(wanted)));
+    const failures = found.filter((one) => one.faults.some(({ key }) => key.includes(wanted)));
     const affected = new Set(failures.flatMap(({ effects }) => effects.map(({ service }) => service)));
     return { found: failures, services: all.map(({ position }) => position).filter((one) => affected.has(one)) };
   }
@@ -176,8 +138,8 @@ function searched(results: ToleranceResults): {
 }
 
 /** Puts the columns first whose services stay down after the loss of nodes, then after other failures. */
-function downFirst({ plan, found }: ToleranceResults, { rows, columns }: TableGrouping): TableGrouping {
-  const isOfNodes = (failure: FailureEffects): boolean => faultsIn(plan, failure).every(({ kind }) => kind === 'node');
+function downFirst({ found }: ToleranceResults, { rows, columns }: TableGrouping): TableGrouping {
+  const isOfNodes = (failure: TableOutcome): boolean => failure.faults.every(({ kind }) => kind === 'node');
   const sets = [found.filter(isOfNodes), found].map((some) => new Set(some.flatMap(servicesDown)));
   const ranks = new Map(
     columns.map((column) => [column, sets.filter((set) => column.some((one) => set.has(one))).length]),
@@ -198,10 +160,7 @@ export function toleranceTable(
 ): { readonly table: ToleranceTable; readonly grouping: TableGrouping } {
   const { cluster, failures, kinds, plan, done, state } = results;
   const shown = searched(results);
-  const kindOf = (failure: FailureEffects): string =>
-    faultsIn(plan, failure)
-      .map(({ kind }) => kind)
-      .join('+');
+  const kindOf = (failure: TableOutcome): string => failure.faults.map(({ kind }) => kind).join('+');
   const grouping = downFirst(results, groupTable(shown.found, kindOf, shown.services));
   const points = singlePointsIn(results);
   const verdict = toleranceVerdict(results);

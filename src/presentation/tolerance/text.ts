@@ -1,13 +1,13 @@
 /** The result of `hacluster verify` as text: the verdict first, then each counterexample with the command that shows it. */
-import { describeReason } from '../../analysis/failures/losses';
+import type { Outcome } from '../../analysis/failures/outcome';
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
+import { afterSettling, describeByReason, describeServices, formatServiceNames } from '../../analysis/failures/wording';
 import type { MoveFailure, MoveTest } from '../../analysis/moves/moves';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
-import { worseAfterSettling, type Counterexample, type Verification } from '../../analysis/tolerance/verify';
+import { worseAfterSettling, type Verification } from '../../analysis/tolerance/verify';
 import { possibleFaults } from '../../analysis/failures/faults';
 import type { Finding } from '../../language/declaration';
-import { groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import {
   assumed,
@@ -19,15 +19,7 @@ import {
   skippedKinds,
   untestedFailures,
 } from '../assumptions';
-import {
-  afterSettling,
-  describeStayingDown,
-  describeUncountedMemory,
-  describeUnprotected,
-  formatAction,
-  formatFault,
-  formatServiceNames,
-} from '../verdict';
+import { describeUncountedMemory, describeUnprotected, formatAction, formatFault } from '../verdict';
 import { designVerdict } from './design-verdict';
 import { describeChecked } from './verdict';
 
@@ -64,7 +56,7 @@ function quoted(argument: string): string {
 }
 
 /** Says whether the placement policy or the design is the cause of missing memory. */
-function describePlacement(simulator: FailureSimulator, counterexample: Counterexample): readonly string[] {
+function describePlacement(simulator: FailureSimulator, counterexample: Outcome): readonly string[] {
   if (!counterexample.lost.some(({ why }) => why === 'memory')) return [];
   const exists = hasPlacement(simulator, counterexample);
   if (exists === undefined)
@@ -76,22 +68,18 @@ function describePlacement(simulator: FailureSimulator, counterexample: Countere
     : [];
 }
 
-function commandLine({ actions }: Counterexample, file: string): string {
+function commandLine({ actions }: Outcome, file: string): string {
   const options = actions.map((action) => `--at ${quoted(formatAction(action))}`);
   return ['To see it: hacluster simulate', quoted(file), ...options].join(' ');
 }
 
-function worseLines(worse: Counterexample, file: string): readonly string[] {
-  const services = worse.lost.map(({ service }) => service);
-  return [
-    `It is worse ${afterSettling}: ${describeStayingDown(services, 'VM')} (${formatServiceNames(services, maxNames)}).`,
-    commandLine(worse, file),
-  ];
+function worseLines(worse: Outcome, file: string): readonly string[] {
+  return [`It is worse ${afterSettling}: ${describeServices('down', worse.down, maxNames)}.`, commandLine(worse, file)];
 }
 
 function counterexampleLines(
   simulator: FailureSimulator,
-  one: Counterexample,
+  one: Outcome,
   ordered: boolean,
   file: string,
 ): readonly string[] {
@@ -100,13 +88,7 @@ function counterexampleLines(
   const start = one.isAfterSettling ? afterSettling : 'from the placement as written';
   const heading =
     faults.length === 0 ? 'Without any failure' : simulator.starts.length > 1 ? `${loss}, ${start}` : loss;
-  const lost = [...groupBy(one.lost, ({ why }) => why)].map(
-    ([, all]) =>
-      `${formatServiceNames(
-        all.map(({ service }) => service),
-        maxNames,
-      )}: ${describeReason(all)}`,
-  );
+  const lost = describeByReason(one.lost, (services, why) => `${formatServiceNames(services, maxNames)}: ${why}`);
   const worse = worseAfterSettling(simulator, one, ordered);
   const details = [
     ...lost,

@@ -1,22 +1,20 @@
-/** The sentences of the page of failure tolerance: its verdict, and what a cell says. */
+/** The sentences of the page of failure tolerance: its verdict, and what it assumes. */
 import { elementsFailedBy, possibleFaults, type Fault } from '../../analysis/failures/faults';
-import { exemptServices, type Service } from '../../analysis/failures/services';
+import { isFatal } from '../../analysis/failures/outcome';
+import { exemptServices } from '../../analysis/failures/services';
 import { includesAll, untestedAmong, type UntestedFaults } from '../../analysis/failures/untested';
 import type { Downtimes } from '../../analysis/tolerance/downtimes';
-import { servicesDown, type EffectsPlan, type FailureEffects } from '../../analysis/tolerance/effects';
-import type { KindVerdict } from '../../analysis/tolerance/safety';
+import type { EffectsPlan, TableOutcome } from '../../analysis/tolerance/effects';
 import type { Cluster } from '../../model/cluster';
-import { formatRounded } from '../../model/duration';
 import { elementKinds } from '../../model/kinds';
 import { providerKey } from '../../model/needs/storage';
 import type { Assumption } from '../../protocol/assumptions';
 import type { WorkState } from '../../protocol/jobs';
-import type { ToleranceTable, ToleranceTone, ToleranceVerdict } from '../../protocol/tolerance';
+import type { ToleranceTable, ToleranceVerdict } from '../../protocol/tolerance';
 import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
 import { assumed, designAssumptions, redundantData, skippedKinds, untestedFailures } from '../assumptions';
-import { formatServiceCount } from '../verdict';
-import { designVerdict, type TestedFailures } from './design-verdict';
+import { designVerdict } from './design-verdict';
 
 /** The results of a verification so far, and what the user searches for in them. */
 export interface ToleranceResults {
@@ -26,7 +24,7 @@ export interface ToleranceResults {
   readonly failures: number;
   readonly kinds: ToleranceTable['kinds'];
   readonly plan: EffectsPlan;
-  readonly found: readonly FailureEffects[];
+  readonly found: readonly TableOutcome[];
   readonly done: number;
   readonly downtimes: Downtimes | undefined;
   readonly state: WorkState;
@@ -61,51 +59,14 @@ export function describeChecked(count: number, failures: number, faults: readonl
   return `Checked ${sets} of ${formatList(kinds)}`;
 }
 
-/** Returns the faults of a row. */
-export function faultsIn(plan: EffectsPlan, { faults }: Pick<FailureEffects, 'faults'>): readonly Fault[] {
-  return faults.flatMap((position) => plan.faults[position] ?? []);
-}
-
 /**
  * Returns the requested sets of faults whose effect the design does not describe, unless they fail the design anyway.
  */
 export function untestedIn({ cluster, plan, found, failures }: ToleranceResults): readonly UntestedFaults[] {
-  const failing = found.filter((one) => servicesDown(one).length > 0).map((one) => ({ faults: faultsIn(plan, one) }));
+  const failing = found.filter(isFatal);
   return untestedAmong(cluster, plan.faults).filter(
     ({ faults }) => faults.length <= failures && !failing.some((one) => includesAll(faults, one)),
   );
-}
-
-function testedIn(results: ToleranceResults): TestedFailures {
-  const { cluster, plan, found, failures } = results;
-  const fatal = found.map((failure) => {
-    const down = failure.effects.filter(
-      ({ outcome, service }) => outcome === 'down' && (failure.downTogether?.includes(service) ?? true),
-    );
-    const lost = down.flatMap(({ service: position, why, missing }) => {
-      const service = plan.services[position];
-      return service && why ? [{ service, why, missing }] : [];
-    });
-    const isAfterSettling = down.every(({ start_ms }) => start_ms > 0);
-    return { faults: faultsIn(plan, failure), lost, isAfterSettling, recovery: failure.recovery };
-  });
-  let longest: TestedFailures['longest'] = null;
-  for (const failure of found)
-    for (const { service: position, outage_ms } of failure.effects) {
-      const service = plan.services[position];
-      if (service && outage_ms > (longest?.outage_ms ?? 0))
-        longest = { service, faults: faultsIn(plan, failure), outage_ms };
-    }
-  return {
-    faults: plan.faults,
-    // Nothing is claimed about combinations unless all were simulated.
-    failures: plan.alone.length > 0 ? 1 : failures,
-    fatal: fatal.filter(({ lost }) => lost.length > 0),
-    untested: untestedIn(results),
-    unprotected: plan.faults.some(({ kind }) => kind === 'node') ? exemptServices(cluster) : [],
-    // Only the combinations that keep a service down are reported, so the others may take longer.
-    ...(failures === 1 && { longest }),
-  };
 }
 
 const states = { green: 'online', amber: 'pending', red: 'failed', none: 'offline' } as const;
@@ -124,7 +85,16 @@ export function toleranceVerdict(results: ToleranceResults): ToleranceVerdict {
   const detail = `${formatNumber(done)} of ${formatCount(plan.total, failures === 1 ? 'failure' : 'combination')} simulated.`;
   if (state === 'working' && isOpen) return { state: 'queued', title: 'Simulating failures…', detail };
   if (state === 'stopped' && isOpen) return { state: 'paused', title: 'Stopped before the end', detail };
-  const { mark, headline, sentence } = designVerdict(cluster, testedIn(results));
+  const { mark, headline, sentence } = designVerdict(cluster, {
+    faults: plan.faults,
+    // Nothing is claimed about combinations unless all were simulated.
+    failures: plan.alone.length > 0 ? 1 : failures,
+    fatal: results.found.filter(isFatal),
+    // Only the combinations that keep a service down are reported, so the others may take longer.
+    outcomes: failures === 1 ? results.found : undefined,
+    untested: untestedIn(results),
+    unprotected: plan.faults.some(({ kind }) => kind === 'node') ? exemptServices(cluster) : [],
+  });
   return { state: states[mark], title: headline, detail: sentence };
 }
 
@@ -149,25 +119,4 @@ export function toleranceAssumptions(results: ToleranceResults): readonly Assump
     ),
     ...untestedFailures(untestedIn(results)),
   ];
-}
-
-const endings: Readonly<Record<ToleranceTone, readonly [one: string, many: string]>> = {
-  restarts: ['is back', 'are back'],
-  unprotected: ['is not protected and stays down with its node', 'are not protected and stay down with their node'],
-  down: ['stays down', 'stay down'],
-};
-
-/** Returns `ERP1 stays down`, or `12 virtual machines are back after 5 min 41 s at most`. */
-export function describeEffect(services: readonly Service[], tone: ToleranceTone, outage_ms: number): string {
-  const [only, ...others] = services;
-  const after = tone === 'restarts' ? ` after ${formatRounded(outage_ms)}` : '';
-  if (only && others.length === 0) return `${only.name} ${endings[tone][0]}${after}`;
-  return `${formatServiceCount(services)} ${endings[tone][1]}${after && `${after} at most`}`;
-}
-
-/** Returns `back after 5 min 41 s`. A preempted role goes down later than the others, so the time is then only a length. */
-export function describeInterruption({ outage_ms, hasPreemption }: KindVerdict): string {
-  if (outage_ms === 0) return 'no outage';
-  const time = formatRounded(outage_ms);
-  return hasPreemption ? `down for up to ${time}, with preemption` : `back after ${time}`;
 }

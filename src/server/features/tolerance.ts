@@ -3,7 +3,7 @@
 import { faultKinds } from '../../model/kinds';
 import { isAcceptedPoint } from '../../analysis/rules/design/single-point-of-failure';
 import type { ToleranceStep } from '../../analysis/tolerance/downtimes';
-import { planEffects, type EffectsRequest } from '../../analysis/tolerance/effects';
+import { planEffects, receiveOutcome, type EffectsRequest } from '../../analysis/tolerance/effects';
 import { maxFaultsOfKind } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
@@ -76,7 +76,9 @@ function emptyTable(design: Design, choice: ToleranceChoice): TableState {
 }
 
 function withParts(results: ToleranceResults, parts: readonly ToleranceStep[]): ToleranceResults {
-  const found = parts.flatMap((part) => ('found' in part && part.found ? [part.found] : []));
+  const found = parts.flatMap((part) =>
+    'found' in part && part.found ? [receiveOutcome(results.cluster, part.found)] : [],
+  );
   const done = parts.reduce((last, part) => ('done' in part ? part.done : last), results.done);
   const downtimes = parts.reduce((last, part) => ('downtimes' in part ? part.downtimes : last), results.downtimes);
   return { ...results, found: found.length > 0 ? [...results.found, ...found] : results.found, done, downtimes };
@@ -124,7 +126,7 @@ export function serveTolerance(context: ServerContext): void {
     const job = tables.get(id);
     if (!job) return null;
     const { results, grouping } = job.results;
-    const failure = results.found.find(({ faults }) => faults.join('+') === row);
+    const failure = results.found.find((one) => one.id === row);
     const services = grouping?.columns.find(([first]) => String(first) === column);
     return failure && services ? toleranceDetails(results, failure, services, job.lineOf) : null;
   });

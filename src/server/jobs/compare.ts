@@ -1,14 +1,17 @@
 /** Compares a design with a real cluster or another design, and builds the content of the page *Compare*. */
 
+import { type Service, servicesOf } from '../../analysis/failures/services';
+import { describeOutage } from '../../analysis/failures/wording';
 import type { Progress } from '../../analysis/progress';
 import {
   consequencesOf,
-  nodeFailures,
+  nodeOutcomes,
+  outagesAfter,
   serviceKey,
+  staysDown,
   withoutMemory,
   type Consequence,
-  type NodeFailure,
-  type ServiceOutage,
+  type NodeOutcomes,
 } from '../../analysis/tolerance/compare';
 import { compareSafety } from '../../analysis/tolerance/safer';
 import { checkDesign } from '../../checks/check';
@@ -28,10 +31,9 @@ import { createDocument, type Document } from '../../language/document';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { readDesign } from '../../model/design';
-import { formatRounded } from '../../model/duration';
 import { includesOf } from '../../model/includes';
 import { describeConsequence, importNames, kindText, mayDiffer, type SideNames } from '../../presentation/compare';
-import { asSentence, designNames, designsVerdict, designsView } from '../../presentation/compare-designs';
+import { atStart, designNames, designsVerdict, designsView, unnamedDesigns } from '../../presentation/compare-designs';
 import type {
   CompareParams,
   CompareResult,
@@ -122,34 +124,25 @@ function groupsOf(
   return [...groups.values()].toSorted((one, other) => rankOf(one) - rankOf(other));
 }
 
-/** Describes the outcome of a node failure for an element in one of the clusters. */
-function outcomeOf({ service }: ServiceOutage, failure: NodeFailure | undefined): ComparedOutcome {
-  const { name } = service;
-  if (!failure) return { state: 'online', text: 'The node does not exist' };
-  if (!failure.services.has(serviceKey(service))) return { state: 'online', text: `${name} does not exist` };
-  const outage = failure.outages.get(serviceKey(service));
-  if (!outage) return { state: 'online', text: `${name} keeps running` };
-  if (outage.duration_ms === undefined) return { state: 'failed', text: `${name} stays down` };
-  return { state: 'pending', text: `${name} back after ${formatRounded(outage.duration_ms)}` };
+/** Describes the outcome of a node failure for a service in one of the clusters. */
+function comparedCell(side: NodeOutcomes, node: string, service: Service): ComparedOutcome {
+  const [outages, key] = [outagesAfter(side, node), serviceKey(service)];
+  if (!outages) return { state: 'online', text: 'The node does not exist' };
+  if (!servicesOf(side.cluster).some((one) => serviceKey(one) === key))
+    return { state: 'online', text: `${service.name} does not exist` };
+  const outage = outages.get(key);
+  if (!outage) return { state: 'online', text: `${service.name} keeps running` };
+  return { state: staysDown(outage) ? 'failed' : 'pending', text: describeOutage([service], outage.outage_ms) };
 }
 
-function failuresView(
-  consequences: readonly Consequence[],
-  all: readonly NodeFailure[],
-  others: readonly NodeFailure[],
-): ComparisonView['failures'] {
-  const of = (list: readonly NodeFailure[], node: string): NodeFailure | undefined =>
-    list.find((one) => one.node.toLowerCase() === node.toLowerCase());
-  const ofNodes = consequences.filter(({ node }) => node !== '');
-  return ofNodes.map(({ node, a, b }) => {
-    const subjects = [...b, ...a].slice(0, 3);
-    return {
-      node,
-      action: `fail node ${writeName(node)}`,
-      a: subjects.map((one) => outcomeOf(one, of(all, node))),
-      b: subjects.map((one) => outcomeOf(one, of(others, node))),
-    };
-  });
+function failureView(
+  { node, a, b }: Consequence,
+  all: NodeOutcomes,
+  others: NodeOutcomes,
+): ComparisonView['failures'][number] {
+  const cellsOf = (side: NodeOutcomes) =>
+    [...b, ...a].slice(0, 3).map(({ service }) => comparedCell(side, node, service));
+  return { node, action: `fail node ${writeName(node)}`, a: cellsOf(all), b: cellsOf(others) };
 }
 
 const sameOutcome = 'After the failure of any one node, the same roles are interrupted or stay down.';
@@ -174,7 +167,7 @@ function verdictOf(
 ): PageVerdictView {
   const [worst] = consequences;
   if (worst) {
-    const [title = '', rest = ''] = describeConsequence(worst, names).replace(/\.$/, '').split('; ');
+    const [title, rest] = describeConsequence(worst, names);
     const count = consequences.filter(({ node }) => node !== '').length;
     const more = count > 1 ? ` ${count} node failures end differently.` : '';
     return { state: worst.b.length > 0 ? 'failed' : 'pending', title, detail: `${capitalised(rest)}.${more}` };
@@ -199,7 +192,9 @@ function withUnknown(verdict: PageVerdictView, unknown: number): PageVerdictView
 }
 
 /** What the failures say about two sides. `causes`: the keys of the elements whose settings make a difference. */
-type Outcome = Pick<ComparisonView, 'verdict' | 'failures' | 'designs'> & { readonly causes: ReadonlySet<string> };
+type FailureComparison = Pick<ComparisonView, 'verdict' | 'failures' | 'designs'> & {
+  readonly causes: ReadonlySet<string>;
+};
 
 const noOutcome = { failures: [], designs: null, causes: new Set<string>() } as const;
 
@@ -208,8 +203,8 @@ function* outcomeAsBuilt(
   real: Cluster,
   count: number,
   names: SideNames,
-): Generator<Progress, Outcome, undefined> {
-  const [all, others] = [yield* nodeFailures(cluster), yield* nodeFailures(real)];
+): Generator<Progress, FailureComparison, undefined> {
+  const [all, others] = [yield* nodeOutcomes(cluster), yield* nodeOutcomes(real)];
   const consequences = consequencesOf(all, others);
   const affected = new Set(
     consequences.flatMap((one) => [...one.a, ...one.b]).map(({ service }) => service.name.toLowerCase()),
@@ -221,7 +216,7 @@ function* outcomeAsBuilt(
     cluster.nodes.all.length === real.nodes.all.length && cluster.nodes.all.every(({ key }) => real.nodes.get(key));
   return {
     verdict: verdictOf(consequences, count, hasSameNodes, names),
-    failures: failuresView(consequences, all, others),
+    failures: consequences.filter(({ node }) => node !== '').map((one) => failureView(one, all, others)),
     designs: null,
     causes: new Set([...affected, ...members]),
   };
@@ -237,7 +232,7 @@ function namesOfDesigns(
   return designNames(
     { a: cluster.name, b: other.name },
     { a: stem(first?.file), b: stem(files[0]?.name) },
-    { a: 'this design', b: 'the other design' },
+    unnamedDesigns.inEditor,
   );
 }
 
@@ -259,7 +254,7 @@ export function* compareDesign(
       : namesOfDesigns(cluster, b.cluster, documents, compared);
     const other = b.simulated(cluster);
     const [incomplete] = [cluster, other].flatMap(withoutMemory);
-    let outcome: Outcome;
+    let outcome: FailureComparison;
     if (incomplete !== undefined) outcome = { ...noOutcome, verdict: notSimulated(count, incomplete) };
     else if (isImport) outcome = yield* outcomeAsBuilt(cluster, other, count, names);
     else {
@@ -274,8 +269,8 @@ export function* compareDesign(
       isImport ? all : all.map((one) => ({ ...one, fix: undefined }));
     const comparison: ComparisonView = {
       cluster: cluster.name,
-      a: isImport ? capitalised(names.a) : asSentence(names.a),
-      b: isImport ? capitalised(names.b) : asSentence(names.b),
+      a: isImport ? capitalised(names.a) : atStart(names.a),
+      b: isImport ? capitalised(names.b) : atStart(names.b),
       isImport,
       other: chosen ?? b.cluster.name,
       others: available,

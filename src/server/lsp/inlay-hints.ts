@@ -1,5 +1,6 @@
 /** Inlay hints: values that follow from the design but are not written in it, such as votes and default owners. */
 import { InlayHintKind, type InlayHint } from 'vscode-languageserver';
+import { describeState } from '../../analysis/failures/wording';
 import { formatSomeNames } from '../../checks/phrases';
 import { stateViewOf } from '../../diagram/state-view';
 import type { Declaration } from '../../language/declaration';
@@ -72,7 +73,7 @@ function failureHints(after: MemoryAfterFailure | undefined): readonly Hint[] {
   // The editor wraps lines at a decimal point, which would make "49.9 GB" read as "9 GB".
   const rounded = Math.abs(left) < mbPerGb ? left : Math.floor(left / mbPerGb) * mbPerGb;
   const effects = [
-    ...(down.length > 0 ? [`${formatSomeNames(down)} ${down.length === 1 ? 'stays' : 'stay'} down`] : []),
+    ...(down.length > 0 ? [describeState('down', formatSomeNames(down), down.length)] : []),
     ...(down.length === 0 || (needed > 0 && left < 0) ? [describeFreeMemory(rounded)] : []),
   ];
   return [

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { describeReason } from '../../../src/analysis/failures/losses';
-import { FailureSimulator, lossesOf } from '../../../src/analysis/failures/simulator';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { faultKinds } from '../../../src/model/kinds';
 import { clusterOf } from '../../support/design';
 
@@ -32,6 +32,6 @@ describe('the reason why services stay down', () => {
     );
     const cluster = clusterOf(head + roles.join('\n'));
     const faults = possibleFaults(cluster, faultKinds).filter(({ name }) => name === failed);
-    expect(describeReason(lossesOf(new FailureSimulator(cluster).fail(faults)))).toBe(reason);
+    expect(describeReason(new FailureSimulator(cluster).fail(faults).lost)).toBe(reason);
   });
 });

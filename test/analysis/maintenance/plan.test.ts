@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Service } from '../../../src/analysis/failures/services';
 import { planMaintenance, type Maintenance, type MaintenanceStep } from '../../../src/analysis/maintenance/plan';
 import { describeRisk } from '../../../src/presentation/maintenance/sentences';
 import { runToEnd } from '../../../src/util/slices';
@@ -230,8 +231,14 @@ group FS { owner = HV-01  physical_disk D { possible_owners = [HV-01, HV-02] }  
   ])('warns of a second failure that is not survived: %s', (_, text, expected) => {
     const cluster = clusterOf([headOf({ nodes: 4, version: '2022' }), text].join('\n'));
     const [step] = runToEnd(planMaintenance(cluster, { order: ['HV-01'], update_ms })).steps;
+    const count = (services: readonly Service[], isMachine: boolean): string =>
+      String(services.filter(({ machine }) => !!machine === isMachine).length);
     const say = (when: string, risk: MaintenanceStep['risk']): readonly string[] =>
-      risk ? [`${when}: ${risk.host}, ${String(risk.machines)} VMs, ${String(risk.groups)} groups, ${risk.why}`] : [];
+      risk
+        ? [
+            `${when}: ${risk.host}, ${count(risk.down, true)} VMs, ${count(risk.down, false)} groups, ${risk.lost[0]?.why ?? ''}`,
+          ]
+        : [];
     const until = (['resumed_ms', 'to_ms'] as const).find((time) => step?.[time] === step?.risk?.until_ms);
     expect([...say('off', step?.risk), ...say('repair', step?.repairRisk), `until ${until ?? ''}`]).toEqual(expected);
   });
@@ -266,7 +273,7 @@ disk D { storage = SAN  volume "D:" }
 group FS { owner = HV-01  physical_disk D { possible_owners = [HV-01, HV-02] }  file_server Files { depends_on = D } }`;
     const cluster = clusterOf([headOf({ nodes: 6, version: '2022' }), text].join('\n'));
     const [step] = runToEnd(planMaintenance(cluster, { order: ['HV-01'], update_ms })).steps;
-    expect(step?.risk).toMatchObject({ host: 'HV-02', groups: 1 });
+    expect(step?.risk).toMatchObject({ host: 'HV-02', down: [{ machine: undefined }] });
   });
 
   it('counts virtual machines that are not clustered', () => {
@@ -395,6 +402,6 @@ group VM { owner = H1  virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorag
     const cluster = clusterOf(smallDesign(4, machines).replaceAll('64GB', '388GB'));
     const order = Array.from({ length: 12 }, (_, index) => `H${(index % 4) + 1}`);
     const { steps } = runToEnd(planMaintenance(cluster, { order, update_ms }));
-    expect(steps.map(({ risk }) => risk?.why)).toEqual(order.map(() => (isRisky ? 'memory' : undefined)));
+    expect(steps.map(({ risk }) => risk?.lost[0]?.why)).toEqual(order.map(() => (isRisky ? 'memory' : undefined)));
   });
 });

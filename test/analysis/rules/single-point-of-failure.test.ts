@@ -181,7 +181,7 @@ describe('the message only promises steps that the simulation has found', () => 
       'they help all after the loss of a storage, but not of its site',
       `${smallSouth}\n${secondMachine}`,
       'storage NorthSAN',
-      /also fails with site North\. In that case, an administrator can bring back ERP\. Big stays down until/,
+      /also fails with site North\. In that case: An administrator can bring back ERP\. Big stays down until/,
     ],
   ])('%s', (_, text, element, expected) => {
     expect(pointsOf(designOf(text)).find(({ on }) => on === element)?.message).toMatch(expected);

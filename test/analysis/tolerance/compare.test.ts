@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { consequencesOf, nodeFailures, type NodeFailure } from '../../../src/analysis/tolerance/compare';
+import { consequencesOf, nodeOutcomes, type NodeOutcomes } from '../../../src/analysis/tolerance/compare';
 import { describeConsequence } from '../../../src/presentation/compare';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
@@ -11,8 +11,8 @@ storage SAN { }
 disk Data { storage = SAN  volume "E:" { } }
 group VM1 { owner = HostA  virtual_machine VM1 { memory = 4GB } }`;
 
-function failuresOf(text: string): readonly NodeFailure[] {
-  return runToEnd(nodeFailures(clusterOf(`${base}\n${text}`)));
+function failuresOf(text: string): NodeOutcomes {
+  return runToEnd(nodeOutcomes(clusterOf(`${base}\n${text}`)));
 }
 
 function fileServer(owners: string): string {
@@ -50,8 +50,8 @@ describe('the failures of nodes that end differently in two clusters', () => {
       ['As built, the failure of HostB stops New; as designed, New does not exist.'],
     ],
   ])('names %s', (_, a, b, expected) => {
-    const said = consequencesOf(failuresOf(a), failuresOf(b)).map((one) =>
-      describeConsequence(one, { a: 'as designed', b: 'as built' }),
+    const said = consequencesOf(failuresOf(a), failuresOf(b)).map(
+      (one) => `${describeConsequence(one, { a: 'as designed', b: 'as built' }).join('; ')}.`,
     );
     expect(said).toEqual(expected);
   });

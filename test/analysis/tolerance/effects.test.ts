@@ -1,28 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import {
-  failureEffects,
-  planEffects,
-  smallestSetsOf,
-  type EffectsRequest,
-  type FailureEffects,
-} from '../../../src/analysis/tolerance/effects';
+import { planEffects, smallestSetsOf, type EffectsRequest } from '../../../src/analysis/tolerance/effects';
 import type { Cluster } from '../../../src/model/cluster';
 import { atOnce, headOf, machineGroup } from '../../simulation/support';
 import { clusterOf } from '../../support/design';
-
-function effectsOf(cluster: Cluster, request: EffectsRequest): readonly FailureEffects[] {
-  return [...failureEffects(new FailureSimulator(cluster), request)].flatMap(({ found }) => found ?? []);
-}
+import { tableOutcomes } from '../../support/tolerance';
 
 /** What is found, as lines: `HV-01: Big memory, Small interrupted`. */
 function linesOf(cluster: Cluster, request: EffectsRequest): readonly string[] {
-  const { faults, services } = planEffects(cluster, request);
-  return effectsOf(cluster, request).map(({ faults: set, effects }) => {
+  const { services } = planEffects(cluster, request);
+  return tableOutcomes(cluster, request).map(({ faults, effects, lost }) => {
     const outcomes = effects.map(
-      ({ service, outcome, why = '' }) => `${services[service]?.name ?? '?'} ${outcome === 'down' ? why : outcome}`,
+      ({ service, level }) =>
+        `${services[service]?.name ?? '?'} ${lost.find((one) => one.service.position === service)?.why ?? level}`,
     );
-    return `${set.map((one) => faults[one]?.name).join(' + ')}: ${outcomes.join(', ')}`;
+    return `${faults.map(({ name }) => name).join(' + ')}: ${outcomes.join(', ')}`;
   });
 }
 
@@ -88,7 +79,8 @@ describe('the effects of failures', () => {
   });
 
   it('give the smallest sets that keep a service down', () => {
-    const found = effectsOf(cluster, { failures: 2, kinds: ['node'] });
-    expect([0, 3, 4].map((service) => smallestSetsOf(found, service))).toEqual([[[0, 3]], [], [[0]]]);
+    const found = tableOutcomes(cluster, { failures: 2, kinds: ['node'] });
+    const sets = [0, 3, 4].map((service) => smallestSetsOf(found, service));
+    expect(sets).toMatchObject([[[{ name: 'HV-01' }, { name: 'HV-04' }]], [], [[{ name: 'HV-01' }]]]);
   });
 });

@@ -83,7 +83,7 @@ describe('a virtual machine that does not fit on its owner', () => {
 
 describe('the safer of two designs', () => {
   it.each<readonly [what: string, safer: string, other: string, detail: string]>([
-    ['too little memory', base, small('40GB'), 'It survives no node failure; A survives any one node.'],
+    ['too little memory', base, small('40GB'), 'It does not survive the loss of any node; A survives any one node.'],
     [
       'a virtual machine that never starts',
       small('40GB'),
@@ -94,7 +94,7 @@ describe('the safer of two designs', () => {
       'a virtual machine with one owner',
       base,
       base.replace('memory = 30GB', '$&  possible_owners = [N1]'),
-      'In it, 1 VM is not protected; in A, all are.',
+      'In it, V1 is not protected; in A, all are.',
     ],
     [
       'both cables on one switch',
@@ -106,20 +106,20 @@ describe('the safer of two designs', () => {
       'an asynchronous replica',
       stretched(''),
       stretched('mode = asynchronous'),
-      'It does not survive the loss of East; A survives any one site.',
+      'It does not survive the loss of site East; A survives any one site.',
     ],
     [
       'an asynchronous replica, if both need an administrator',
       stretched('failover_mode = manual'),
       stretched('mode = asynchronous'),
-      'In it, a forced failover to an asynchronous replica can lose data; A has more synchronous ones.',
+      'In it, CSV1 may lose data after the loss of site East; in A, nothing does.',
     ],
     ['no sites', stretched(''), fourNodes, 'It declares no sites; A survives any one site.'],
     [
       'fewer nodes than the other tolerates',
       fourNodes.replace('cluster HV {', '$& tolerates = 2'),
       large,
-      'It does not survive the loss of N1 and N2 at once; A survives any two nodes.',
+      'It does not survive the loss of N1 and N2 together; A survives any two nodes.',
     ],
     [
       'no switches, although they may be redundant',
@@ -131,7 +131,7 @@ describe('the safer of two designs', () => {
       'too little memory, although it says more about its switches',
       base,
       cabled('S2', small('40GB')),
-      'It survives no node failure; A survives any one node.',
+      'It does not survive the loss of any node; A survives any one node.',
     ],
     [
       'more that stay down',
@@ -140,7 +140,7 @@ describe('the safer of two designs', () => {
         .replace(/node N3.*/, '')
         .replace(/group V3.*/, '')
         .replace('30GB', '15GB')}${machine('V3', 'N1').replace('30GB', '15GB')}`,
-      'In it, up to 2 VMs stay down after the loss of one node; in A, up to 1.',
+      'In it, 2 VMs stay down after the loss of N1; in A, at worst V1 stays down.',
     ],
   ])('is not the one with %s', (_, safer, other, detail) => {
     const comparison = compare(safer, other);
@@ -172,7 +172,7 @@ describe('the safer of two designs', () => {
       {
         state: 'pending',
         title: 'Each design is safer in something',
-        detail: 'A does not survive the loss of S1; B survives no node failure.',
+        detail: 'A does not survive the loss of S1; B does not survive the loss of any node.',
       },
     ]);
   });

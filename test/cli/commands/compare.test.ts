@@ -15,16 +15,16 @@ describe('hacluster compare', () => {
     const { status, stdout } = await run(['compare', design, changed]);
     expect(status).toBe(1);
     expect(stdout).toBe(`new.hacluster is less safe than old.hacluster.
-In it, 1 VM is not protected; in old.hacluster, all are.
+In it, VM2 is not protected; in old.hacluster, all are.
 
                               old.hacluster           new.hacluster
-  Any one node                back after 1 min 27 s   survived, but 1 VM is not protected
+  Any one node                back after 1 min 27 s   VM2 is not protected
   Single points of failure    1: SAN                  1: SAN
   Nodes                       2 × 8 GB                2 × 8 GB
   Memory after a node fails   1.9 GB free             1.9 GB free
 
 Failures that end differently:
-  node HostB: VM2 stays down in new.hacluster only
+  node HostB: VM2 is not protected in new.hacluster only
 
 Different (in old.hacluster → in new.hacluster):
   possible_owners of VM2: every node → HostB

@@ -84,7 +84,7 @@ describe('hacluster maintenance', () => {
       'storage S { kind = storage_spaces_direct }\ndisk D { storage = S  shared_volume = true  volume "C:\\ClusterStorage\\D" }\n';
     const onPool = design.replace('4GB', '4GB  vhd "C:\\ClusterStorage\\D\\vm.vhdx"') + pool;
     const { stdout } = await run(['maintenance', put(folder, 'pool.hacluster', onPool)]);
-    expect(stdout).toMatch(/Storage repair, .*\n +If B fails meanwhile, 1 virtual machine stays down: a necessary/);
+    expect(stdout).toMatch(/Storage repair, .*\n +If B fails meanwhile, 1 virtual machine stays down: disk D is/);
     expect(stdout).toMatch(/^One node at a time: .* and 59 min 10 s for storage repairs\.$/m);
   });
 

@@ -191,7 +191,7 @@ virtual_machine Local { host = B  memory = 1GB }`;
       const head = balanced.slice(0, balanced.indexOf('node C'));
       const { stdout } = await run(['verify', '-', ...args], head + machines.join('\n'));
       expect(stdout).toContain('After the loss of node B, from the placement as written:\n');
-      expect(stdout).toMatch(/It is worse after .*: 3 VMs stay down \(.*\)\.\n.* --at "1h fail node B"\n/);
+      expect(stdout).toMatch(/It is worse after .*: \w+, \w+ and \w+ stay down\.\n.* --at "1h fail node B"\n/);
       expect(stdout.match(/It is worse/g)).toHaveLength(1);
     },
   );

@@ -105,7 +105,7 @@ describe('the verdicts', () => {
     expect((await settled()).map(({ page }) => page).slice(0, 3)).toEqual(['tolerance', 'singlePoints', 'capacity']);
     expect((await lines()).slice(1, 3)).toEqual(['1 single point of failure | SAN', '2 nodes are enough | ']);
     expect(await lines('singlePoints')).toEqual([
-      expect.stringMatching(/^SAN \| with its .*disks?.* · 3 services down$/),
+      expect.stringMatching(/^SAN \| with its .*disks?.* · 3 services stay down$/),
     ]);
     expect((await rows('Scenarios')).map(({ tone }) => tone)).toEqual(['good', 'bad']);
   });

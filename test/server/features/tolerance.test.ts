@@ -86,14 +86,14 @@ describe('the table of failures', () => {
       'Second disk: Second down',
       'Third disk: Third down',
       'Tied disk: Tied down',
-      'HV-03: Third restarts, Tied unprotected',
+      'HV-03: Tied unprotected, Third restarts',
       'HV-02: Second restarts',
       'Witness: ',
     ]);
     expect(table.verdict.title).toBe('Does not survive the loss of HV-01, nor of SAN');
     expect(table.verdict.state).toBe('failed');
     expect(table.singlePoints.facts.map(({ name, text }) => `${name}: ${text}`)).toEqual([
-      'SAN: all 4 VMs down',
+      'SAN: All 4 VMs stay down',
       'HV-01: Big down',
     ]);
     expect(table.singlePoints.facts.map(({ causes }) => causes.join(' '))).toEqual([
@@ -112,7 +112,7 @@ describe('the table of failures', () => {
   it('marks an accepted single point, and does not offer to accept it again', async () => {
     const text = design.replace(/^storage "SAN"/m, '# hacluster-disable-next-line design/single-point-of-failure\n$&');
     const { singlePoints } = await verified({}, text);
-    expect(singlePoints.facts[0]).toMatchObject({ name: 'SAN', text: 'all 4 VMs down · accepted', fix: null });
+    expect(singlePoints.facts[0]).toMatchObject({ name: 'SAN', text: 'All 4 VMs stay down · accepted', fix: null });
   });
 
   it('explains a cell: reason, memory, declarations and the smallest sets', async () => {

@@ -7,7 +7,8 @@ import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { shouldRun } from '../../../model/owners';
-import { formatFailureCondition, type ToleranceFailures } from '../tolerance';
+import { describeCondition } from '../../failures/wording';
+import { type ToleranceFailures } from '../tolerance';
 
 /**
  * Finds groups that stay offline after node failures, although the cluster has enough nodes for their anti-affinity class: the remaining
@@ -21,7 +22,7 @@ export function unsatisfiableAfter(cluster: Cluster, { conflicts }: ToleranceFai
     const groups = keptApart.filter((group) => !reported.has(group) && !classKeysOf(group).some(isCounted));
     return groups.map((group) => {
       reported.add(group);
-      const message = `${formatFailureCondition(counterexample)}, ${group.name} stays offline: every remaining node that could own it already runs a role of its enforced anti-affinity class.`;
+      const message = `${describeCondition(counterexample)}, ${group.name} stays offline: every remaining node that could own it already runs a role of its enforced anti-affinity class.`;
       return analysisFinding('affinity/unsatisfiable', {
         message,
         place: classNamePlace(group, antiAffinityClassesOf(group)[0] ?? ''),

@@ -9,17 +9,12 @@ import type { Design } from '../../../model/design';
 import type { VirtualMachine } from '../../../model/elements';
 import { formatMemory, machineMb } from '../../../model/memory';
 import { startingMachines } from '../../../model/owners';
+import { isFatal, type Outcome } from '../../failures/outcome';
 import type { FailureSimulator } from '../../failures/simulator';
+import { describeCondition } from '../../failures/wording';
 import type { Progress } from '../../progress';
 import { checkNodeFailures } from '../../tolerance/node-failures';
-import { counterexampleAtRest, type Counterexample } from '../../tolerance/verify';
-import {
-  toleratesPlace,
-  formatFailureCondition,
-  describeOtherCombinations,
-  type MemoryShortfall,
-  type ToleranceFailures,
-} from '../tolerance';
+import { toleratesPlace, describeOtherCombinations, type MemoryShortfall, type ToleranceFailures } from '../tolerance';
 import { withMemoryFixes } from './memory-fixes';
 
 type Work = Generator<Progress, readonly Finding[], undefined>;
@@ -44,7 +39,7 @@ export function* notTolerant(
     place,
     related: machines.map((machine) => ({
       place: blockLabelOf(machine),
-      message: `${machine.name} needs ${formatMemory(machineMb(machine))} and finds no node with enough memory ${formatFailureCondition(first.counterexample, 'if')}.`,
+      message: `${machine.name} needs ${formatMemory(machineMb(machine))} and finds no node with enough memory ${describeCondition(first.counterexample, 'if')}.`,
     })),
     fixes: lowerTolerates(
       cluster,
@@ -59,7 +54,7 @@ export function* notTolerant(
  * cluster cannot make up for it, and one virtual machine is the cause.
  */
 function* overcommittedByOne(design: Design, simulator: FailureSimulator, place: Place): Work {
-  const atRest = counterexampleAtRest(simulator);
+  const atRest = [simulator.atRest].find(isFatal);
   const first = atRest ?? (yield* checkNodeFailures(simulator, design.cluster.tolerates, 1)).counterexamples[0];
   const machines =
     first?.lost.flatMap(({ service, why }) => (why === 'memory' && service.group ? (service.machine ?? []) : [])) ?? [];
@@ -73,8 +68,8 @@ function* overcommittedByOne(design: Design, simulator: FailureSimulator, place:
   return finding.place === place ? [] : [finding];
 }
 
-function describeNoNode(counterexample: Counterexample, machines: readonly VirtualMachine[]): string {
-  return `${formatFailureCondition(counterexample)}, ${formatSomeNames(machines)} ${machines.length === 1 ? 'finds' : 'find'} no node with enough memory`;
+function describeNoNode(counterexample: Outcome, machines: readonly VirtualMachine[]): string {
+  return `${describeCondition(counterexample)}, ${formatSomeNames(machines)} ${machines.length === 1 ? 'finds' : 'find'} no node with enough memory`;
 }
 
 function describeShortfall({
@@ -103,7 +98,7 @@ function describeShortfall({
 }
 
 /** Lowers `tolerates` to what the nodes have memory for. This gives up availability, so it is the last fix. */
-function lowerTolerates({ settings }: Cluster, counterexamples: readonly Counterexample[]): readonly Fix[] {
+function lowerTolerates({ settings }: Cluster, counterexamples: readonly Outcome[]): readonly Fix[] {
   if (!settings || hasSyntaxErrors(settings.declaration)) return [];
   const survived = Math.min(...counterexamples.map(({ faults }) => faults.length)) - 1;
   if (survived < 0) return [];

@@ -5,13 +5,9 @@ import { releaseName } from '../../../checks/queries/releases';
 import { blockLabelOf } from '../../../checks/queries/syntax';
 import type { Finding } from '../../../language/declaration';
 import type { Design } from '../../../model/design';
+import { describeCondition } from '../../failures/wording';
 import type { Progress } from '../../progress';
-import {
-  toleratesPlace,
-  formatFailureCondition,
-  describeOtherCombinations,
-  type ToleranceFailures,
-} from '../tolerance';
+import { toleratesPlace, describeOtherCombinations, type ToleranceFailures } from '../tolerance';
 import { withMemoryFixes } from './memory-fixes';
 
 export function* ruleMissesPlacement(
@@ -24,11 +20,11 @@ export function* ruleMissesPlacement(
   if (!first || !place) return [];
   const machines = first.lost.flatMap(({ service }) => service.machine ?? []);
   const found = {
-    message: `${formatFailureCondition(first)}, ${formatSomeNames(machines)} ${machines.length === 1 ? 'does' : 'do'} not start, although the ${first.faults.length > 0 ? 'other ' : ''}nodes have enough memory: ${releaseName(cluster.version)} places one role after the other and leaves too little memory for the last ones.${describeOtherCombinations(misses.length - 1, 'end the same way')}`,
+    message: `${describeCondition(first)}, ${formatSomeNames(machines)} ${machines.length === 1 ? 'does' : 'do'} not start, although the ${first.faults.length > 0 ? 'other ' : ''}nodes have enough memory: ${releaseName(cluster.version)} places one role after the other and leaves too little memory for the last ones.${describeOtherCombinations(misses.length - 1, 'end the same way')}`,
     place,
     related: machines.map((machine) => ({
       place: blockLabelOf(machine),
-      message: `${machine.name} cannot start ${formatFailureCondition(first, 'if')}. Set preferred owners for other roles, so that they leave enough memory for it.`,
+      message: `${machine.name} cannot start ${describeCondition(first, 'if')}. Set preferred owners for other roles, so that they leave enough memory for it.`,
     })),
   };
   const finding = analysisFinding('capacity/rule-misses-placement', found);

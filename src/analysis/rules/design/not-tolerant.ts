@@ -11,16 +11,11 @@ import { startingMachines } from '../../../model/owners';
 import { tieOf } from '../../../model/ties';
 import { formatList } from '../../../util/text';
 import { describeReason, type Loss } from '../../failures/losses';
+import type { Outcome } from '../../failures/outcome';
 import type { DownReason } from '../../failures/reasons';
 import { servicesOf, type Service, type Unprotected } from '../../failures/services';
-import type { Counterexample } from '../../tolerance/verify';
-import {
-  toleratesPlace,
-  formatFailureCondition,
-  isTolerant,
-  describeOtherCombinations,
-  type ToleranceFailures,
-} from '../tolerance';
+import { describeCondition, describeState } from '../../failures/wording';
+import { toleratesPlace, isTolerant, describeOtherCombinations, type ToleranceFailures } from '../tolerance';
 
 /** The rules whose warnings explain a reason, for the virtual machine or role that they are about. */
 const explainingRules: Partial<Record<DownReason, readonly string[]>> = {
@@ -81,7 +76,7 @@ function describeUnprotected(cluster: Cluster): string | undefined {
 }
 
 /** `lost` has only the losses that no other finding explains. */
-interface Unexplained extends Counterexample {
+interface Unexplained extends Outcome {
   readonly allLost: readonly Loss[];
 }
 
@@ -99,7 +94,7 @@ function findingOf(cluster: Cluster, code: 'quorum' | 'design', all: readonly Un
     (why === 'no_device' ? adviceOnTiedRole(cluster, services) : undefined) ??
     adviceFor[why] ??
     'Simulate this failure to see what happens.';
-  const message = `${formatFailureCondition(first)}, ${formatSomeNames(services)} ${services.length === 1 ? 'stays' : 'stay'} down: ${unprotected ?? describeReason(losses)}.${describeOtherCombinations(others.length, 'not be survived either')} ${advice}`;
+  const message = `${describeCondition(first)}, ${describeState('down', formatSomeNames(services), services.length)}: ${unprotected ?? describeReason(losses)}.${describeOtherCombinations(others.length, 'not be survived either')} ${advice}`;
   return [analysisFinding(`${code}/not-tolerant`, { message, place })];
 }
 
@@ -124,7 +119,7 @@ export function unexplainedFailures(
     .map((one): Unexplained => ({ ...one, allLost: one.lost }))
     .map((one) => (one.faults.length === 0 ? one : { ...one, lost: one.lost.filter((loss) => !isExplained(loss)) }))
     .filter(({ lost }) => lost.length > 0);
-  const whyOf = ({ lost }: Counterexample): DownReason | undefined => lost[0]?.why;
+  const whyOf = ({ lost }: Outcome): DownReason | undefined => lost[0]?.why;
   return [
     ...findingOf(
       design.cluster,

@@ -10,17 +10,18 @@ import type { Site } from '../../../model/elements';
 import { describeLink, linkOfSites, siteLinks, type SiteLink } from '../../../model/links';
 import { allLocations } from '../../../model/locations';
 import { failsWith } from '../../../model/needs/failures';
-import { groupBy } from '../../../util/arrays';
 import { capitalised, formatList, paragraph } from '../../../util/text';
 import { faultKinds, type FaultKind } from '../../../model/kinds';
 import { isAssumedMirrored, type Fault } from '../../failures/faults';
 import { describeFutileFailover, describeReason, type Loss } from '../../failures/losses';
+import { allDown, narrowOutcome, worstFirst } from '../../failures/outcome';
 import type { DownReason } from '../../failures/reasons';
 import type { Service } from '../../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../../failures/simulator';
+import { describeByReason, describeState } from '../../failures/wording';
 import { describeFutileQuorum, domainAdvice, lossesAfterSteps, lossesDespiteQuorum } from '../../obstacles';
 import type { Progress } from '../../progress';
-import { findRecovery } from '../../recovery/recovery';
+import { lossesDespiteFailover } from '../../recovery/recovery';
 import { onlyLackHardware } from '../../tolerance/recoverable';
 import { listSingleFaults, type SingleFault } from '../../tolerance/single-faults';
 import { isTolerant, type ToleranceFailures } from '../tolerance';
@@ -50,46 +51,41 @@ function waitsForFailover(lost: Reasons): boolean {
   return lost.every(({ why }) => why === 'no_replica');
 }
 
-/** What the steps of an administrator achieve after a failure. */
-interface AfterSteps {
-  readonly restored: readonly Service[];
-  /** What stays down, with the reason that it has then. Without steps: after forced quorum, if quorum was lost. */
+interface Point extends SingleFault {
+  /** What stays down after the steps, with the reason that it has then. Without steps: after forced quorum, if quorum was lost. */
   readonly left: readonly Loss[];
+  /** What a forced failover would not bring back, and why. */
+  readonly despiteFailover: readonly Loss[];
 }
 
-type Point = SingleFault & AfterSteps;
-
-const withoutSteps: AfterSteps = { restored: [], left: [] };
-
-function afterSteps(simulator: FailureSimulator, outcome: FailureOutcome): AfterSteps {
-  const { cluster, atRest } = simulator;
-  const { faults, run } = outcome;
-  const downAnyway = new Set(atRest.down);
-  const down = new Set([...outcome.down, ...outcome.unprotected].filter((service) => !downAnyway.has(service)));
-  if (onlyLackHardware(cluster, faults, [...down], outcome.whyDown)) return withoutSteps;
-  const restored = findRecovery(cluster, run)?.restores.filter((service) => down.has(service)) ?? [];
-  if (restored.length > 0)
-    return { restored, left: lossesAfterSteps(cluster, run).filter(({ service }) => down.has(service)) };
-  const isPlace = faults.some(({ kind }) => ['location', 'link'].includes(findingsByKind[kind]));
-  return isPlace ? { restored, left: lossesDespiteQuorum(simulator, outcome) } : withoutSteps;
+function pointOf(simulator: FailureSimulator, result: SingleFault, outcome: FailureOutcome): Point {
+  const { cluster, runsAtRest } = simulator;
+  const { fault, lost, recovery } = result;
+  const mayNeedFailover = lost.some(({ why }) => why === 'no_replica' || why === 'quorum');
+  const point = { ...result, despiteFailover: mayNeedFailover ? lossesDespiteFailover(cluster, outcome.run) : [] };
+  if (recovery)
+    return { ...point, left: lossesAfterSteps(cluster, outcome.run).filter((one) => runsAtRest(one.service)) };
+  const isPlace = ['location', 'link'].includes(findingsByKind[fault.kind]);
+  const mayForceQuorum = isPlace && !onlyLackHardware(cluster, [fault], allDown(result), outcome.whyDown);
+  return { ...point, left: mayForceQuorum ? lossesDespiteQuorum(simulator, outcome) : [] };
 }
 
-function helpsOnlySome({ restored, left }: Point): boolean {
-  return restored.length > 0 && left.length > 0;
+function helpsOnlySome({ recovery, left }: Point): boolean {
+  return recovery !== undefined && left.length > 0;
 }
 
-function stayDown(losses: readonly Loss[]): string {
-  return `${formatSomeNames(losses.map(({ service }) => service))} ${losses.length === 1 ? 'stays' : 'stay'} down`;
+function stayDown(services: readonly Service[]): string {
+  return describeState('down', formatSomeNames(services), services.length);
 }
 
 /** Returns `Site East is a single point of failure: if it fails, A and B stay down until it is repaired`. */
 function describePoint(point: Point, link?: SiteLink): string {
-  const { fault, lost, recovery } = point;
+  const { fault, down, lost, recovery } = point;
   const step = recovery ? ` or an administrator ${waitsForFailover(lost) ? 'forces a failover' : 'acts'}` : '';
   const until = helpsOnlySome(point) ? '' : ` until it is repaired${step}`;
   // An import names its storage "Storage".
   const subject = fault.key === fault.kind ? fault.name : `${capitalised(fault.kind)} ${fault.name}`;
-  return `${link ? capitalised(describeLink(link)) : subject} is a single point of failure: if it fails, ${stayDown(lost)}${until}`;
+  return `${link ? capitalised(describeLink(link)) : subject} is a single point of failure: if it fails, ${stayDown(down)}${until}`;
 }
 
 /** Returns `, because the cluster has lost quorum`; empty if the sentence about the steps gives the same reason. */
@@ -101,12 +97,10 @@ function describeCause(point: Point): string {
 }
 
 /** Returns `An administrator can bring back A. B stays down until the repair: no node has enough free memory.` */
-function describePartialHelp({ restored, left }: Point): string {
+function describePartialHelp({ recovery, left }: Point): string {
   return paragraph(
-    `An administrator can bring back ${formatSomeNames(restored)}.`,
-    ...[...groupBy(left, ({ why }) => why).values()].map(
-      (some) => `${stayDown(some)} until the repair: ${describeReason(some)}.`,
-    ),
+    `An administrator can bring back ${formatSomeNames(recovery?.restores ?? [])}.`,
+    ...describeByReason(left, (some, why) => `${stayDown(some)} until the repair: ${why}.`),
   );
 }
 
@@ -183,17 +177,17 @@ export function singlePointAdvice(cluster: Cluster, fault: Fault, lost: Reasons)
 }
 
 function adviceOn(cluster: Cluster, point: Point): string {
-  const { fault, lost, recovery, despiteFailover, left } = point;
+  const { fault, lost, recovery, dataAtRisk, despiteFailover, left } = point;
   const lacksQuorum = lost[0]?.why === 'quorum';
   const isForManualRecovery = lacksQuorum && findingsByKind[fault.kind] === 'location' && hasAllVotes(cluster, fault);
   const advice = singlePointAdvice(cluster, fault, lost);
-  const domain = domainAdvice([fault], [...left, ...(despiteFailover ?? [])]);
+  const domain = domainAdvice([fault], [...left, ...despiteFailover]);
   return paragraph(
     helpsOnlySome(point) ? describePartialHelp(point) : describeFutileFailover(despiteFailover),
     isForManualRecovery && recovery
       ? 'No node outside it has a vote, so an administrator has to force quorum. If that is intended, keep the runbook at hand.'
       : advice,
-    lacksQuorum && recovery?.mayLoseData && automaticReplicas,
+    lacksQuorum && recovery && dataAtRisk.length > 0 && automaticReplicas,
     !recovery && describeFutileQuorum(left),
     domain !== advice && domain,
   );
@@ -205,7 +199,7 @@ function isInside(cluster: Cluster, storage: SingleFault, location: SingleFault)
 
 /** Says which services of a storage the steps do not bring back if its site or rack has failed with it; empty if none. */
 function describeLimits(storage: Point, location: Point): string {
-  const lost = new Set(storage.lost.map(({ service }) => service));
+  const lost = new Set(storage.down);
   const isLeft = location.left.some(({ service }) => lost.has(service));
   return isLeft && helpsOnlySome(location)
     ? describePartialHelp(location)
@@ -220,7 +214,7 @@ function storageFinding(cluster: Cluster, point: Point, locations: readonly Poin
   const around = locations.filter((one) => one.lost.length > 0 && isInside(cluster, point, one));
   const names = around.map(({ fault }) => `${fault.kind} ${fault.name}`);
   const futile = point.recovery && around[0] ? describeLimits(point, around[0]) : '';
-  const then = futile === '' ? '' : ` In that case, ${futile.replace(/^A/, 'a')}`;
+  const then = futile === '' ? '' : ` In that case: ${futile}`;
   const more = around.length === 0 ? '' : ` It also fails with ${formatList(names, 'or')}.${then}`;
   const message = `${describePoint(point)}.${more} ${adviceOn(cluster, point)}`;
   return [singlePointFinding(message, blockHeaderOf(storage))];
@@ -250,7 +244,7 @@ type LocationPoint = Point & { readonly withStorage: readonly Loss[] };
 
 /** Sites and racks that fail for the same reason are one finding, at the worst of them. */
 function locationFinding(cluster: Cluster, points: readonly LocationPoint[]): readonly Finding[] {
-  const [worst, ...others] = points.toSorted((one, other) => other.lost.length - one.lost.length);
+  const [worst, ...others] = points.toSorted(worstFirst);
   const element = allLocations(cluster).find(({ kind, key }) => kind === worst?.fault.kind && key === worst.fault.key);
   if (!worst || !element) return [];
   const more = others.length === 0 ? '' : ` The same applies to ${formatList(others.map(({ fault }) => fault.name))}.`;
@@ -272,12 +266,11 @@ export function* singlePointsOfFailure(
   const kinds = kindsWithSinglePointFindings.filter(
     (kind) => hasLocations || !['location', 'link'].includes(findingsByKind[kind]),
   );
-  const steps = new Map<Fault | undefined, AfterSteps>();
-  const single = yield* listSingleFaults(simulator, kinds, {
-    withRecovery: true,
-    onOutcome: (outcome) => steps.set(outcome.faults[0], afterSteps(simulator, outcome)),
+  const results: Point[] = [];
+  yield* listSingleFaults(simulator, kinds, {
+    searchesSteps: true,
+    onOutcome: (result, outcome) => results.push(pointOf(simulator, result, outcome)),
   });
-  const results = single.results.map((one): Point => ({ ...one, ...(steps.get(one.fault) ?? withoutSteps) }));
   const devices = results.filter(({ fault }) => findingsByKind[fault.kind] === 'device');
   const storages = results.filter(({ fault }) => findingsByKind[fault.kind] === 'storage');
   const locations = results.filter(({ fault }) => findingsByKind[fault.kind] === 'location');
@@ -285,12 +278,12 @@ export function* singlePointsOfFailure(
   const byReason = new Map<DownReason, LocationPoint[]>();
   for (const point of locations) {
     const inside = storages.filter((storage) => isInside(cluster, storage, point));
-    const ofStorages = new Set(inside.flatMap(({ lost }) => lost.map(({ service }) => service)));
+    const ofStorages = new Set(inside.flatMap(({ down }) => down));
     const why = point.lost.find(({ service }) => !ofStorages.has(service))?.why;
     const withStorage = point.lost.filter((loss) => ofStorages.has(loss.service) && loss.why !== why);
-    const lost = point.lost.filter((loss) => !withStorage.includes(loss));
+    const own = narrowOutcome(point, (service) => !withStorage.some((loss) => loss.service === service));
     if (why && !(why === 'quorum' && isWitnessAdvised))
-      byReason.set(why, [...(byReason.get(why) ?? []), { ...point, lost, withStorage }]);
+      byReason.set(why, [...(byReason.get(why) ?? []), { ...point, down: own.down, lost: own.lost, withStorage }]);
   }
   const links = results.filter(
     ({ fault, lost }) => fault.kind === 'link' && !(lost[0]?.why === 'quorum' && isWitnessAdvised),

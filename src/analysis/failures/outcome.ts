@@ -1,0 +1,166 @@
+/** What a set of faults does to the services of a design, and which of two outcomes is worse. */
+import type { TimedAction } from '../../run/input';
+import type { Fault } from './faults';
+import type { Loss } from './losses';
+import type { Service } from './services';
+import type { UntestedFaults } from './untested';
+
+/** A service with outages that all end without a repair and without an administrator. */
+export interface Interruption {
+  readonly service: Service;
+  /** Their total length. */
+  readonly outage_ms: number;
+}
+
+/** Services that are in none of the lists keep running. Each list is in the order of the services. */
+export interface Outcome {
+  /** In the order in which they happen; none for the design at rest. */
+  readonly faults: readonly Fault[];
+  /** The actions with which `simulate` shows it. */
+  readonly actions: readonly TimedAction[];
+  /** Whether the faults come after the cluster has changed the placement by itself. */
+  readonly isAfterSettling: boolean;
+  readonly interrupted: readonly Interruption[];
+  /** The design survives the faults if this is empty. */
+  readonly down: readonly Service[];
+  /** The services of `down` with their reasons. */
+  readonly lost: readonly Loss[];
+  /** They stay down with their own node. That alone does not fail the design, but every verdict names them. */
+  readonly unprotected: readonly Service[];
+  /** The steps of an administrator and the services that need them; undefined if no step helps, or none was searched for. */
+  readonly recovery?: { readonly steps: number; readonly restores: readonly Service[] } | undefined;
+  /** The disks and availability groups that may lose data, by the faults or by the steps. */
+  readonly dataAtRisk: readonly string[];
+  /** Those of the faults whose effect the design does not describe, and the further services that they may keep down. */
+  readonly untested: UntestedFaults | undefined;
+  readonly notTested: readonly Service[];
+}
+
+export const noOutage: Outcome = {
+  faults: [],
+  actions: [],
+  isAfterSettling: false,
+  untested: undefined,
+  interrupted: [],
+  down: [],
+  lost: [],
+  unprotected: [],
+  dataAtRisk: [],
+  notTested: [],
+};
+
+/** Returns the part of an outcome that concerns some services. It does not keep a run in memory. */
+export function narrowOutcome(outcome: Outcome, isKept: (service: Service) => boolean = () => true): Outcome {
+  const { faults, actions, isAfterSettling, recovery, dataAtRisk, untested } = outcome;
+  const restores = recovery?.restores.filter(isKept) ?? [];
+  return {
+    faults,
+    actions,
+    isAfterSettling,
+    interrupted: outcome.interrupted.filter(({ service }) => isKept(service)),
+    down: outcome.down.filter(isKept),
+    lost: outcome.lost.filter(({ service }) => isKept(service)),
+    unprotected: outcome.unprotected.filter(isKept),
+    recovery: recovery && restores.length > 0 ? { ...recovery, restores } : undefined,
+    dataAtRisk,
+    untested,
+    notTested: outcome.notTested.filter(isKept),
+  };
+}
+
+/** Returns the services that stay down, protected or not. */
+export function allDown({ down, unprotected }: Outcome): readonly Service[] {
+  return [...down, ...unprotected];
+}
+
+/** Returns the services that stay down, and that no known step of an administrator brings back. */
+export function needingRepair(outcome: Outcome): readonly Service[] {
+  const restored = new Set(outcome.recovery?.restores);
+  return allDown(outcome).filter((service) => !restored.has(service));
+}
+
+/** Checks whether the design does not survive the faults. */
+export function isFatal({ down }: Outcome): boolean {
+  return down.length > 0;
+}
+
+/** Checks whether the faults are neither survived nor a counterexample. */
+export function isUntested({ untested, down }: Outcome): boolean {
+  return untested !== undefined && down.length === 0;
+}
+
+/** Returns what the design does not describe about the outcomes that are not tested. */
+export function untestedFaultsIn(outcomes: readonly Outcome[]): readonly UntestedFaults[] {
+  return outcomes.filter(isUntested).flatMap(({ untested }) => untested ?? []);
+}
+
+/** Returns the longest interruption in ms; 0 if there is none. */
+export function longestInterruption({ interrupted }: Outcome): number {
+  return interrupted.reduce((longest, { outage_ms }) => Math.max(longest, outage_ms), 0);
+}
+
+/** Returns how long a service is down in ms; Infinity if it stays down. */
+export function outageOf({ down, unprotected, interrupted }: Outcome, service: Service): number {
+  if (down.includes(service) || unprotected.includes(service)) return Infinity;
+  return interrupted.find((one) => one.service === service)?.outage_ms ?? 0;
+}
+
+/** What makes an outcome less safe, the gravest first. */
+export const harms = ['down', 'unprotected', 'repair', 'data'] as const;
+
+export type Harm = (typeof harms)[number];
+
+/** Lists what suffers each harm. */
+export const harmedBy = {
+  down: ({ down }: Outcome) => down,
+  unprotected: ({ unprotected }: Outcome) => unprotected,
+  repair: needingRepair,
+  data: ({ dataAtRisk }: Outcome) => dataAtRisk,
+} as const satisfies Record<Harm, unknown>;
+
+/** The one order of outcomes, for `sort`: more of the gravest harm that differs, or else the longer interruption. */
+export function worstFirst(one: Outcome, other: Outcome): number {
+  for (const harm of harms) {
+    const excess = harmedBy[harm](other).length - harmedBy[harm](one).length;
+    if (excess !== 0) return excess;
+  }
+  return longestInterruption(other) - longestInterruption(one);
+}
+
+/** Returns the worst of some outcomes; of equal ones the first. */
+export function worstOutcome<T extends Outcome>(outcomes: readonly [T, ...T[]]): T;
+export function worstOutcome<T extends Outcome>(outcomes: readonly T[]): T | undefined;
+export function worstOutcome<T extends Outcome>(outcomes: readonly T[]): T | undefined {
+  return outcomes.toSorted(worstFirst)[0];
+}
+
+/** What an outcome is for one service. */
+export interface Effect {
+  /** The position of the service. */
+  readonly service: number;
+  readonly level: 'interrupted' | 'unprotected' | 'down';
+  /** Infinity if it stays down. */
+  readonly outage_ms: number;
+  readonly isAfterSettling: boolean;
+}
+
+/** {@link worstFirst} for single services. */
+export function worstEffectFirst(one: Effect, other: Effect): number {
+  if (one.outage_ms !== other.outage_ms) return other.outage_ms - one.outage_ms;
+  return Number(other.level === 'down') - Number(one.level === 'down');
+}
+
+/** Returns the worst effect on each service among the outcomes that the same faults can have. */
+export function worstEffects(outcomes: readonly Outcome[]): readonly Effect[] {
+  const worst = new Map<number, Effect>();
+  for (const { interrupted, unprotected, down, isAfterSettling } of outcomes) {
+    const add = ({ position }: Service, level: Effect['level'], outage_ms = Infinity): void => {
+      const [effect, known] = [{ service: position, level, outage_ms, isAfterSettling }, worst.get(position)];
+      if (!known || worstEffectFirst(effect, known) < 0) worst.set(position, effect);
+    };
+    for (const { service, outage_ms } of interrupted) add(service, 'interrupted', outage_ms);
+    for (const service of unprotected) add(service, 'unprotected');
+    for (const service of down) add(service, 'down');
+  }
+  return [...worst.values()].sort((one, other) => one.service - other.service);
+}

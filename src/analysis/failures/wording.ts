@@ -1,0 +1,186 @@
+/** An outcome in words, in three lengths: a cell, a row and a headline. Findings, commands, pages and reports use these. */
+import { formatRounded } from '../../model/duration';
+import { elementKinds, locationKinds, type FaultKind } from '../../model/kinds';
+import { groupBy } from '../../util/arrays';
+import { capitalised, formatCount, formatList, formatNumber, formatSome } from '../../util/text';
+import type { Fault } from './faults';
+import { describeReason, type Loss } from './losses';
+import { allDown, longestInterruption, needingRepair, type Effect, type Outcome } from './outcome';
+import type { Service, ServiceKind } from './services';
+
+/** What each kind of service is called. */
+export const serviceNouns: Readonly<Record<ServiceKind, string>> = {
+  virtual_machine: 'virtual machine',
+  group: 'role',
+  guest_cluster: 'guest cluster',
+  nlb_cluster: 'NLB cluster',
+};
+
+type Kinded = Pick<Service, 'kind'>;
+
+/** Returns one noun for some services: that of their kind, or `service` if their kinds differ: a guest cluster is not a role. */
+export function serviceNoun(services: readonly Kinded[], machineNoun = serviceNouns.virtual_machine): string {
+  const [kind, ...others] = new Set(services.map((service) => service.kind));
+  if (kind && others.length === 0) return kind === 'virtual_machine' ? machineNoun : serviceNouns[kind];
+  return kind ? 'service' : 'role';
+}
+
+/** Returns `3 virtual machines` or `2 roles`. */
+export function formatServiceCount(services: readonly Kinded[], machineNoun?: string): string {
+  return formatCount(services.length, serviceNoun(services, machineNoun));
+}
+
+/** Returns the names of a few services, and counts the others: `A, B, C and 9 more`. */
+export function formatServiceNames(services: readonly Pick<Service, 'name'>[], max?: number): string {
+  return formatSome(
+    services.map(({ name }) => name),
+    max,
+  );
+}
+
+/** Returns `SQL`, `3 VMs` or, if they are the `total` of the design, `all 3 VMs`. */
+export function formatServices(services: readonly Service[], total?: number): string {
+  if (services.length === 1) return formatServiceNames(services);
+  return `${services.length === total && total > 2 ? 'all ' : ''}${formatServiceCount(services, 'VM')}`;
+}
+
+/** The name of a place or network does not say that it is one, and that of a witness is a path or an account. */
+export function formatFailed({ kind, name, sites }: Fault): string {
+  if (sites) return `the link between ${formatList(sites)}`;
+  if (kind === 'witness') return 'the witness';
+  return kind === 'network' || locationKinds.some((one) => one === kind) ? `${kind} ${name}` : name;
+}
+
+/** Returns `any one node or site`, `any two nodes` or `any two failures`. */
+export function formatAny(kinds: readonly FaultKind[], count = 1): string {
+  if (count === 1) return `any one ${formatList(kinds, 'or')}`;
+  const noun = kinds[0] && kinds.length === 1 ? elementKinds[kinds[0]].plural : 'failures';
+  return `any ${['no', 'one', 'two', 'three', 'four'][count] ?? count} ${noun}`;
+}
+
+/** The phrase after a fault that is only a problem once the load balancer has changed the placement. */
+export const afterSettling = 'after the cluster has redistributed its roles';
+
+/** What can be said of services, in the singular and in the plural. */
+const predicates = {
+  interrupted: ['is back', 'are back'],
+  down: ['stays down', 'stay down'],
+  unprotected: ['is not protected', 'are not protected'],
+  administrator: ['needs an administrator', 'need an administrator'],
+  repair: ['needs a repair', 'need a repair'],
+  data: ['may lose data', 'may lose data'],
+  atRest: ['does not run even without a failure', 'do not run even without a failure'],
+  preempted: ['is stopped to free memory', 'are stopped to free memory'],
+} as const;
+
+/** Returns `SQL stays down` or `3 VMs need a repair`, given the text that names `count` services. */
+export function describeState(state: keyof typeof predicates, who: string, count: number): string {
+  return `${who} ${predicates[state][count === 1 ? 0 : 1]}`;
+}
+
+/** The same for a list of services. With `maxNames`, that many are named instead of counted. */
+export function describeServices(
+  state: keyof typeof predicates,
+  services: readonly Service[],
+  maxNames?: number,
+): string {
+  const who = maxNames === undefined ? formatServices(services) : formatServiceNames(services, maxNames);
+  return describeState(state, who, services.length);
+}
+
+/** Returns `SQL stays down` for an endless outage, or `12 VMs are back within 5 min 41 s`. */
+export function describeOutage(
+  services: readonly Service[],
+  longest_ms: number,
+  isSame = services.length === 1,
+): string {
+  if (longest_ms === Infinity) return describeServices('down', services);
+  return `${describeServices('interrupted', services)} ${isSame ? 'after' : 'within'} ${formatRounded(longest_ms)}`;
+}
+
+/** The same for the services of a cell of a table, which have one level. */
+export function describeEffect(services: readonly Service[], { level, outage_ms }: Effect): string {
+  return `${describeOutage(services, outage_ms)}${level === 'unprotected' ? ' (not protected)' : ''}`;
+}
+
+/** Returns one text for each reason of some losses. `describe` gets its services and the reason in words. */
+export function describeByReason(
+  losses: readonly Loss[],
+  describe: (services: readonly Service[], reason: string) => string,
+): readonly string[] {
+  return [...groupBy(losses, ({ why }) => why).values()].map((some) =>
+    describe(
+      some.map(({ service }) => service),
+      describeReason(some),
+    ),
+  );
+}
+
+/** Returns `If HV-01 fails`, `If HV-01 and HV-02 fail at once` or `Even if no node fails`. */
+export function describeCondition({ faults, isAfterSettling }: Outcome, word: 'If' | 'if' = 'If'): string {
+  if (faults.length === 0) return `${word === 'If' ? 'Even' : 'even'} if no node fails`;
+  const names = formatList(faults.map(formatFailed));
+  return `${word} ${names} ${faults.length === 1 ? 'fails' : 'fail at once'}${isAfterSettling ? ` ${afterSettling}` : ''}`;
+}
+
+/** Returns `2 steps recover it, data may be lost` after `lead`, or `; data may be lost`; empty if neither applies. */
+export function describeStepsAndData(outcome: Outcome, lead: string): string {
+  const { recovery, dataAtRisk } = outcome;
+  const data = dataAtRisk.length > 0 ? `${recovery ? ',' : ';'} data may be lost` : '';
+  if (!recovery) return data;
+  const { steps, restores } = recovery;
+  const all = restores.length === 1 ? 'it' : 'them';
+  const what = needingRepair(outcome).length > 0 ? `${formatNumber(restores.length)} of them` : all;
+  return `${lead}${formatCount(steps, 'step')} ${steps === 1 ? 'recovers' : 'recover'} ${what}${data}`;
+}
+
+interface Worded extends Outcome {
+  /** These go down later than the others, so the time is then only a length. */
+  readonly preempted?: readonly Service[];
+  /** These are down even without the faults. */
+  readonly stillDown?: readonly Service[];
+}
+
+/** The shortest form: `SQL stays down`, `SQL needs an administrator`, `back after 5 min 41 s` or `no outage`. */
+export function outcomeCell(outcome: Worded): string {
+  const { down, unprotected, recovery, untested, notTested, dataAtRisk, preempted = [] } = outcome;
+  const data = dataAtRisk.length > 0 ? ', data may be lost' : '';
+  const state = recovery && needingRepair(outcome).length === 0 ? 'administrator' : 'down';
+  if (down.length > 0)
+    return `${describeServices(state, allDown(outcome))}${notTested.length > 0 ? ', maybe more' : ''}${data}`;
+  if (untested) return 'not tested';
+  if (unprotected.length > 0) return describeServices('unprotected', unprotected) + data;
+  if (outcome.interrupted.length === 0) return outcome.stillDown?.length ? 'no further outage' : 'no outage';
+  const time = formatRounded(longestInterruption(outcome));
+  return `${preempted.length > 0 ? `down for up to ${time}, with preemption` : `back after ${time}`}${data}`;
+}
+
+/** The form beside the name of a fault: `3 VMs stay down: 2 steps recover them`. `total`: the services of the design. */
+export function outcomeRow(outcome: Worded, total?: number): string {
+  const { down, interrupted, untested, notTested, preempted = [] } = outcome;
+  const [stopped, end] = [allDown(outcome), describeStepsAndData(outcome, ': ')];
+  if (stopped.length > 0) {
+    const who = formatServices(stopped, total);
+    const remark = down.length === 0 ? ' (not protected)' : notTested.length > 0 ? ', maybe more' : '';
+    return describeState('down', stopped.length > 1 ? capitalised(who) : who, stopped.length) + remark + end;
+  }
+  if (untested || interrupted.length === 0) return capitalised(outcomeCell(outcome));
+  const services = interrupted.map(({ service }) => service);
+  const time = formatRounded(longestInterruption(outcome));
+  if (preempted.length > 0)
+    return `${formatServices(services)} ${services.length === 1 ? 'is' : 'are'} down for up to ${time}; ${describeServices('preempted', preempted, 2)}${end}`;
+  const isSame = interrupted.every(({ outage_ms }) => formatRounded(outage_ms) === time);
+  return describeOutage(services, longestInterruption(outcome), isSame) + end;
+}
+
+/** The form that stands alone, for faults that are not survived: `If HV-01 fails, SQL stays down because …`. */
+export function outcomeHeadline(outcome: Outcome, total?: number): string {
+  const { faults, down, lost } = outcome;
+  const [first] = lost;
+  if (!first) return '';
+  if (faults.length === 0) return `${first.service.name} is down because ${describeReason([first])}`;
+  const isSame = lost.every(({ why }) => why === first.why);
+  const example = isSame ? '' : `, ${first.service.name} for example`;
+  const who = describeState('down', formatServices(down, total), down.length);
+  return `${describeCondition(outcome)}, ${who}${example} because ${describeReason(isSame ? lost : [first])}${describeStepsAndData(outcome, '; ')}`;
+}

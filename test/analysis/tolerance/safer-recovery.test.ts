@@ -1,0 +1,78 @@
+import { describe, expect, it } from 'vitest';
+import { compareSafety, otherSide, type SafetyComparison } from '../../../src/analysis/tolerance/safer';
+import { designsVerdict } from '../../../src/presentation/compare-designs';
+import { runToEnd } from '../../../src/util/slices';
+import { clusterOf } from '../../support/design';
+
+const sites = `cluster C { version = "2022"  quorum { witness = "account" } }
+site Main
+site DR
+node N1 { memory = 64GB  site = Main }
+node N2 { memory = 64GB  site = Main }
+node N3 { memory = 64GB  site = DR  node_weight = 0 }`;
+
+const [asynchronous, synchronous] = ['replica N3 { mode = asynchronous }', 'replica N3 { failover_mode = manual }'];
+
+/** A design with an availability group for each entry, which is its replica in the second site. */
+function databases(...copies: readonly string[]): string {
+  const groups = copies.map(
+    (copy, at) => `group D${at} { owner = N1  availability_group D${at} { replica N1  replica N2  ${copy} } }`,
+  );
+  return [sites, ...groups].join('\n');
+}
+
+/** A design with a virtual machine whose disk has this replica. */
+function replicated(replica: string): string {
+  return String.raw`${sites}
+storage SAN { site = Main }
+storage Copy { site = DR }
+disk CSV { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\Volume1"  ${replica} }
+group V { owner = N1  virtual_machine V { memory = 4GB  vhd "C:\ClusterStorage\Volume1\v.vhdx" } }`;
+}
+
+const [manualCopy, lateCopy] = ['replica Copy { failover_mode = manual }', 'replica Copy { mode = asynchronous }'];
+const oneSite = (text: string): string => text.replace(/^(?:site |node N3).*$|site = Main/gm, '');
+
+function compare(a: string, b: string): SafetyComparison {
+  return runToEnd(compareSafety(clusterOf(a), clusterOf(b)));
+}
+
+describe('of two designs that do not survive the loss of a site', () => {
+  // prettier-ignore
+  it.each<readonly [what: string, a: string, b: string, safer: 'a' | undefined, harm: string | undefined]>([
+    ['without the replica of a database', databases(asynchronous), databases(''), 'a', 'repair'],
+    ['without the replica of one of two', databases(asynchronous, asynchronous), databases(asynchronous, ''), 'a', 'repair'],
+    ['without the replica, and with fewer services', databases(asynchronous, ''), databases(''), 'a', 'repair'],
+    ['without the replica, and with more services', databases(asynchronous), databases('', asynchronous), 'a', 'repair'],
+    ['without the second site', databases(asynchronous), oneSite(databases('')), 'a', undefined],
+    ['with an asynchronous replica', databases(synchronous), databases(asynchronous), 'a', 'data'],
+    ['with one more of them', databases(synchronous, asynchronous), databases(asynchronous, asynchronous), 'a', 'data'],
+    ['without the copy of a disk', replicated(lateCopy), replicated(''), 'a', 'repair'],
+    ['with an asynchronous copy of a disk', replicated(manualCopy), replicated(lateCopy), 'a', 'data'],
+    ['with the same replicas', databases(asynchronous), databases(asynchronous), undefined, undefined],
+    ['with other names', databases(asynchronous), databases(asynchronous).replaceAll('D0', 'E'), undefined, undefined],
+    ['with one more database', databases(asynchronous), databases(asynchronous, asynchronous), undefined, undefined],
+    ['with one more database that has no replica there', databases(asynchronous), databases(asynchronous, ''), undefined, undefined],
+    ['without the replica, but that survives a node', databases(asynchronous).replace('replica N2', ''), databases(''), undefined, 'repair'],
+  ])('the second is one %s', (_, a, b, safer, harm) => {
+    const comparison = compare(a, b);
+    expect([comparison.safer, compare(b, a).safer]).toEqual([safer, safer && otherSide[safer]]);
+    const harms = comparison.weaknesses.flatMap((one) => (one.about === 'failure' ? (one.excess?.harm ?? []) : []));
+    if (harm) expect(harms).toContain(harm);
+  });
+
+  it.each([
+    [
+      databases(asynchronous),
+      databases(''),
+      'In it, D0 needs a repair after the loss of site Main; in A, nothing does.',
+    ],
+    [
+      databases(asynchronous),
+      oneSite(databases('')),
+      'It declares no sites; in A, an administrator can recover from the loss of any one site.',
+    ],
+  ])('the weakness is put into words: %#', (a, b, detail) => {
+    expect(designsVerdict(compare(a, b), { a: 'A', b: 'B' }).detail).toBe(detail);
+  });
+});
