@@ -1,7 +1,5 @@
-/** The comparison of two designs in words: the headline, the verdicts side by side, and the failures that end differently. */
-import { licensedCores } from '../analysis/capacity/alternatives';
-import { machinesWithoutFiles } from '../analysis/failures/assumptions';
-import { isFatal, worstOutcome, type Outcome } from '../analysis/failures/outcome';
+/** The comparison of two designs in words: which is less safe, and why. */
+import { isFatal, type Outcome } from '../analysis/failures/outcome';
 import {
   describeServices,
   describeState,
@@ -10,40 +8,25 @@ import {
   formatServiceCount,
   formatServiceNames,
   formatServices,
-  outcomeCell,
 } from '../analysis/failures/wording';
 import {
   doesHarm,
   harmedInAny,
   otherSide,
-  type DifferentFailure,
   type DifferentInterruption,
   type Excess,
   type SafetyComparison,
-  type Side,
   type Weakness,
 } from '../analysis/tolerance/safer';
-import { mainKinds, type KindVerdict, type Safety } from '../analysis/tolerance/safety';
-import { singlePointsAmong } from '../analysis/tolerance/single-faults';
+import type { KindVerdict, Safety } from '../analysis/tolerance/safety';
 import { formatRounded } from '../model/duration';
-import { bytesPerMb, formatMemory } from '../model/memory';
-import { coresOf } from '../model/processors';
-import { replicatedElements } from '../model/replicas';
-import type { Assumption } from '../protocol/assumptions';
-import type {
-  ComparedCell,
-  ComparedRow,
-  DesignsView,
-  DifferentFailureView,
-  PageVerdictView,
-} from '../protocol/interchange';
-import { distinct, groupBy, sumBy } from '../util/arrays';
-import { capitalised, formatCount, formatList, formatNumber, formatSome, withArticle } from '../util/text';
-import { assumed, designAssumptions, untestedFailures, wholeNetworks } from './assumptions';
+import type { PageVerdictView } from '../protocol/interchange';
+import { distinct } from '../util/arrays';
+import { capitalised, formatList, formatSome, withArticle } from '../util/text';
 import type { SideNames } from './compare';
 import { describeLoss } from './tolerance/design-verdict';
 import { pluralOfKind } from './tolerance/verdict';
-import { describeUnprotected, formatAction, faultName, formatFault } from './verdict';
+import { describeUnprotected, formatFault } from './verdict';
 
 /** What designs are called whose names are equal. */
 export const unnamedDesigns = {
@@ -63,7 +46,7 @@ export function atStart(name: string): string {
 }
 
 /** Returns `any one node`, `any two nodes` or `the loss of the witness`. */
-function formatKind({ kind, count }: KindVerdict): string {
+export function formatKind({ kind, count }: KindVerdict): string {
   return kind === 'witness' ? 'the loss of the witness' : formatAny([kind], count);
 }
 
@@ -171,7 +154,10 @@ function equalVerdict({ a, b, differsOnlyInPlacement, failures }: SafetyComparis
 }
 
 /** Returns `ERP is interrupted for 5 min 54 s in B, for at most 39 s in A`. */
-function describeLonger({ side, service, outage_ms, other_ms }: DifferentInterruption, names: SideNames): string {
+export function describeLonger(
+  { side, service, outage_ms, other_ms }: DifferentInterruption,
+  names: SideNames,
+): string {
   const there = other_ms > 0 ? `for at most ${formatRounded(other_ms)}` : 'not at all';
   return `${service.name} is interrupted for ${formatRounded(outage_ms)} in ${names[side]}, ${there} in ${names[otherSide[side]]}`;
 }
@@ -216,193 +202,4 @@ export function designsVerdict(comparison: SafetyComparison, names: SideNames): 
     return weakness ? formatClause(describeWeakness(weakness, comparison)[0], names[side], side === 'a') : [];
   });
   return { state: 'pending', title: 'Each design is safer in something', detail: `${clauses.join('; ')}.` };
-}
-
-function plainCell(text: string): ComparedCell {
-  return { state: null, text };
-}
-
-function verdictCell(verdict: KindVerdict): ComparedCell {
-  const { result, count, failures } = verdict;
-  if (result === 'none') return plainCell('needs none');
-  if (result === 'undeclared') return { state: 'unknown', text: 'none declared' };
-  if (result === 'cabled') return plainCell('see switches and adapters');
-  if (result === 'not_tested') return { state: 'unknown', text: 'not tested' };
-  if (count > 1)
-    return result === 'survived' ? { state: 'online', text: 'survived' } : { state: 'failed', text: 'not survived' };
-  const worst = worstOutcome(failures);
-  if (!worst) return { state: 'online', text: 'no outage' };
-  if (result === 'survived') {
-    const text = outcomeCell({ ...worst, unprotected: harmedInAny('unprotected', failures) });
-    return { state: doesHarm(worst) ? 'pending' : 'online', text };
-  }
-  const isAlways = failures.every((one) => outcomeCell(one) === outcomeCell(worst));
-  return { state: 'failed', text: `${isAlways ? '' : 'at worst '}${outcomeCell(worst)}` };
-}
-
-function atRestCell({ single: { atRest } }: Safety): ComparedCell {
-  if (atRest.down.length > 0) return { state: 'failed', text: outcomeCell(atRest) };
-  const late = atRest.interrupted.map(({ service }) => service);
-  if (late.length === 0) return { state: 'online', text: 'everything runs' };
-  return {
-    state: 'pending',
-    text: `${formatServiceNames(late, 2)} ${late.length === 1 ? 'has' : 'have'} to start first`,
-  };
-}
-
-/** Returns `6: SAN, 5 nodes`. */
-function singlePointsCell({ cluster, single, verdicts }: Safety): ComparedCell {
-  const singlePoints = singlePointsAmong(cluster, single.results).map(({ fault }) => fault);
-  const isComplete =
-    machinesWithoutFiles(cluster).length === 0 &&
-    verdicts.every(({ result }) => result !== 'not_tested') &&
-    !verdicts.some(({ kind, result }) => kind === 'storage' && result === 'undeclared');
-  if (singlePoints.length === 0)
-    return isComplete ? { state: 'online', text: 'none' } : { state: 'unknown', text: 'none among those tested' };
-  const byKind = [...groupBy(singlePoints, ({ kind }) => kind)].sort(([, one], [, other]) => one.length - other.length);
-  const parts = byKind.map(([kind, faults]) =>
-    faults.length === 1 ? faultName(faults[0]) : formatCount(faults.length, kind, pluralOfKind(kind)),
-  );
-  const state = singlePoints.some(({ kind }) => kind === 'node') ? 'failed' : 'pending';
-  const isCounted = parts.length === 1 && singlePoints.length > 1;
-  return { state, text: `${isCounted ? '' : `${formatNumber(singlePoints.length)}: `}${parts.join(', ')}` };
-}
-
-const maxNodeSizes = 3;
-
-/** Returns `1 × 1024 GB, 4 × 768 GB`. */
-function nodesCell({ cluster }: Safety): ComparedCell {
-  const sizes = cluster.nodes.all.map(({ values }) => (values.memory ?? 0) / bytesPerMb);
-  const groups = [...groupBy(sizes, formatMemory)];
-  if (groups.length <= maxNodeSizes)
-    return plainCell(groups.map(([size, { length }]) => `${length} × ${size}`).join(', ') || 'none');
-  return plainCell(`${sizes.length} × ${formatMemory(Math.min(...sizes))} to ${formatMemory(Math.max(...sizes))}`);
-}
-
-function coresCell({ cluster }: Safety, counted = (cores: number): number => cores): ComparedCell {
-  const cores = cluster.nodes.all.map(({ values }) => coresOf(values));
-  return plainCell(
-    cores.includes(undefined) ? 'not stated' : formatNumber(sumBy(cores, (count) => count && counted(count))),
-  );
-}
-
-function memoryCell({ freeMb, single }: Safety): ComparedCell {
-  if (freeMb === undefined) return plainCell('–');
-  if (freeMb < 0) return plainCell(`${formatMemory(-freeMb)} short`);
-  const isScattered = single.results.some(
-    ({ fault, lost }) => fault.kind === 'node' && lost.some(({ why }) => why === 'memory'),
-  );
-  return plainCell(`${formatMemory(freeMb)} free${isScattered ? ', but not where it is needed' : ''}`);
-}
-
-function replicasCell({ cluster }: Safety): ComparedCell {
-  const replicas = replicatedElements(cluster).flatMap((one) =>
-    one.kind === 'disk' ? (one.replica ?? []) : one.replicas,
-  );
-  const modes = replicas.map(({ isSynchronous }) => (isSynchronous ? 'synchronous' : 'asynchronous'));
-  const counts = [...groupBy(modes.sort().reverse(), (mode) => mode)].map(([mode, { length }]) => `${length} ${mode}`);
-  return plainCell(counts.join(', ') || 'none');
-}
-
-/** A main kind has a row if either design declares it, any other only if it differs or is not tested. */
-function verdictRows({ a, b, weaknesses }: SafetyComparison): readonly ComparedRow[] {
-  const mostDown = ({ failures }: KindVerdict): number => worstOutcome(failures)?.down.length ?? 0;
-  return a.verdicts.flatMap((own, index) => {
-    const other = b.verdicts[index] ?? own;
-    const results = [own.result, other.result];
-    const isDeclared = own.failures.length + other.failures.length > 0 || own.count > 1;
-    const isDecisive = weaknesses.some((one) => one.about === 'failure' && [own, other].includes(one.own));
-    const differs = mostDown(own) !== mostDown(other);
-    const isShown =
-      (isDeclared && mainKinds.includes(own.kind)) || isDecisive || differs || results.includes('not_tested');
-    return isShown ? { label: capitalised(formatKind(own)), a: verdictCell(own), b: verdictCell(other) } : [];
-  });
-}
-
-function rowsOf(comparison: SafetyComparison): readonly ComparedRow[] {
-  const { a, b } = comparison;
-  const row = (label: string, cell: (design: Safety) => ComparedCell, isShown = true): readonly ComparedRow[] =>
-    isShown ? [{ label, a: cell(a), b: cell(b) }] : [];
-  if ([a, b].some(({ single }) => single.atRest.down.length > 0))
-    return [...row('Without a failure', atRestCell), ...row('Nodes', nodesCell)];
-  return [
-    ...row(
-      'Without a failure',
-      atRestCell,
-      [a, b].some(({ single }) => single.atRest.interrupted.length > 0),
-    ),
-    ...verdictRows(comparison),
-    ...row('Single points of failure', singlePointsCell),
-    ...row('Replicas', replicasCell, replicasCell(a).text !== replicasCell(b).text),
-    ...row('Nodes', nodesCell),
-    ...row('Cores of all nodes', coresCell, coresCell(a).text !== coresCell(b).text),
-    ...row(
-      'Cores to license',
-      (one) => coresCell(one, licensedCores),
-      [a, b].some((one) => coresCell(one, licensedCores).text !== coresCell(one).text) &&
-        coresCell(a).text !== coresCell(b).text,
-    ),
-    ...row('Memory after a node fails', memoryCell, (a.freeMb ?? b.freeMb) !== undefined),
-  ];
-}
-
-function failureView({ side, own, other }: DifferentFailure, names: SideNames): DifferentFailureView {
-  const there = names[otherSide[side]];
-  const example = own.faults.length > 1 ? ' (the search stopped at this set of nodes)' : '';
-  const describeOther = (): string => {
-    if (!other) return `; ${there} has no such ${own.faults[0]?.kind ?? ''}`;
-    if (other === 'survived' || !(other.untested ?? doesHarm(other))) return ' only';
-    return `; ${outcomeCell(other)} in ${there}`;
-  };
-  return {
-    kind: own.faults[0]?.kind ?? 'node',
-    name: formatList(own.faults.map(({ name }) => name)),
-    state: own.down.length > 0 ? 'failed' : 'pending',
-    text: `${outcomeCell(own)} in ${names[side]}${describeOther()}${example}`,
-    side,
-    actions: own.actions.map(formatAction),
-  };
-}
-
-function interruptionView(interruption: DifferentInterruption, names: SideNames): DifferentFailureView {
-  const { fault, side, actions } = interruption;
-  const text = describeLonger(interruption, names);
-  return { kind: fault.kind, name: fault.name, state: 'pending', text, side, actions: actions.map(formatAction) };
-}
-
-/** What only one design assumes begins with its name. */
-function assumptionsOf(comparison: SafetyComparison, names: SideNames): readonly Assumption[] {
-  const of = ({ cluster, verdicts, single }: Safety): readonly Assumption[] => [
-    ...designAssumptions(
-      cluster,
-      verdicts.map(({ kind }) => kind),
-    ),
-    ...wholeNetworks(
-      cluster,
-      single.results.flatMap(({ fault, lost }) => (lost.length > 0 ? fault : [])),
-    ),
-    ...untestedFailures(
-      single.results.flatMap(({ untested, notTested }) => (untested && notTested.length > 0 ? untested : [])),
-    ),
-    ...single.skipped.map((kind) => assumed(`The ${pluralOfKind(kind)} are not tested: there are too many.`)),
-  ];
-  const [a, b] = [of(comparison.a), of(comparison.b)];
-  const isIn = (all: readonly Assumption[], { text }: Assumption): boolean => all.some((one) => one.text === text);
-  const only = (side: Side, one: Assumption): Assumption => ({ ...one, text: `In ${names[side]}: ${one.text}` });
-  return [
-    ...a.map((one) => (isIn(b, one) ? one : only('a', one))),
-    ...b.filter((one) => !isIn(a, one)).map((one) => only('b', one)),
-  ];
-}
-
-/** Returns everything that appears below the headline. */
-export function designsView(comparison: SafetyComparison, names: SideNames): DesignsView {
-  return {
-    rows: rowsOf(comparison),
-    failures: [
-      ...comparison.failures.map((one) => failureView(one, names)),
-      ...comparison.interruptions.map((one) => interruptionView(one, names)),
-    ],
-    assumptions: assumptionsOf(comparison, names),
-  };
 }

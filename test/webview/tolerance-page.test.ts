@@ -82,7 +82,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     const asked = await lastSent(page);
     if (asked?.type !== 'details') throw new Error('No cell is selected.');
     const { row, column } = asked;
-    const failure = results.found.find(({ faults }) => faults.join('+') === row);
+    const failure = results.found.find((one) => one.id === row);
     const machines = grouping.columns.find(([first]) => String(first) === column);
     const place = { uri: 'file:///c.hacluster', line: 4 };
     const details = failure && machines && toleranceDetails(results, failure, machines, () => place);

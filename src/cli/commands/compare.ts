@@ -29,7 +29,8 @@ import { importBlocks } from '../../interchange/import';
 import type { Cluster } from '../../model/cluster';
 import { assumptionLines } from '../../presentation/assumptions';
 import { describeConsequence, importNames, kindText, mayDiffer, type SideNames } from '../../presentation/compare';
-import { designNames, designsVerdict, designsView } from '../../presentation/compare-designs';
+import { designNames, designsVerdict } from '../../presentation/compare-designs';
+import { designsView } from '../../presentation/compare-table';
 import type { Assumption } from '../../protocol/assumptions';
 import { countOf, formatSome } from '../../util/text';
 import {

@@ -125,7 +125,7 @@ export function toleranceDetails(
   const { faults } = failure;
   const simulator = new FailureSimulator(cluster);
   const outcome = simulator
-    .outcomesAt(faults, (effect?.isAfterSettling && simulator.starts[1]) || 0)
+    .outcomesAt(faults, simulator.starts[effect?.isAfterSettling ? 1 : 0] ?? 0)
     .reduce((worst, one) => (outageOf(one, service) > outageOf(worst, service) ? one : worst));
   const { run } = outcome;
   const names = formatList(faults.map((one) => (one.kind === 'link' ? faultLabel(cluster, one) : one.name)));

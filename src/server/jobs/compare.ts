@@ -33,7 +33,8 @@ import type { Cluster } from '../../model/cluster';
 import { readDesign } from '../../model/design';
 import { includesOf } from '../../model/includes';
 import { describeConsequence, importNames, kindText, mayDiffer, type SideNames } from '../../presentation/compare';
-import { atStart, designNames, designsVerdict, designsView, unnamedDesigns } from '../../presentation/compare-designs';
+import { atStart, designNames, designsVerdict, unnamedDesigns } from '../../presentation/compare-designs';
+import { designsView } from '../../presentation/compare-table';
 import type {
   CompareParams,
   CompareResult,

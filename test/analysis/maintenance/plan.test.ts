@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { Service } from '../../../src/analysis/failures/services';
 import { planMaintenance, type Maintenance, type MaintenanceStep } from '../../../src/analysis/maintenance/plan';
 import { describeRisk } from '../../../src/presentation/maintenance/sentences';
 import { runToEnd } from '../../../src/util/slices';
@@ -212,33 +211,27 @@ describe('planMaintenance', () => {
       `storage Pool { kind = storage_spaces_direct  repair_time = 45m }
 disk V { storage = Pool  shared_volume = true  resiliency = two_way_mirror  volume "C:\\ClusterStorage\\V" }
 group VM { owner = HV-01  virtual_machine VM { memory = 4GB  vhd "C:\\ClusterStorage\\V\\vm.vhdx" } }`,
-      ['off: HV-02, 1 VMs, 0 groups, disk', 'repair: HV-02, 1 VMs, 0 groups, disk', 'until to_ms'],
+      ['off: HV-02, virtual_machine disk', 'repair: HV-02, virtual_machine disk', 'until to_ms'],
     ],
     [
       'memory, which is there again during the storage repair',
       `storage Pool { kind = storage_spaces_direct  repair_time = 45m }
 ${[1, 2, 3].map((index) => `group G${String(index)} { owner = HV-0${String(index)}  virtual_machine V${String(index)} { memory = 15GB } }`).join('\n')}
 ${[1, 2].map((index) => `group S${String(index)} { owner = HV-0${String(index)}  virtual_machine T${String(index)} { memory = 9GB } }`).join('\n')}`,
-      ['off: HV-02, 1 VMs, 0 groups, memory', 'until resumed_ms'],
+      ['off: HV-02, virtual_machine memory', 'until resumed_ms'],
     ],
     [
       'the last host of a file server',
       `storage SAN
 disk D { storage = SAN  volume "D:" }
 group FS { owner = HV-01  physical_disk D { possible_owners = [HV-01, HV-02] }  file_server Files { depends_on = D } }`,
-      ['off: HV-02, 0 VMs, 1 groups, not_possible_owner', 'until resumed_ms'],
+      ['off: HV-02, group not_possible_owner', 'until resumed_ms'],
     ],
   ])('warns of a second failure that is not survived: %s', (_, text, expected) => {
     const cluster = clusterOf([headOf({ nodes: 4, version: '2022' }), text].join('\n'));
     const [step] = runToEnd(planMaintenance(cluster, { order: ['HV-01'], update_ms })).steps;
-    const count = (services: readonly Service[], isMachine: boolean): string =>
-      String(services.filter(({ machine }) => !!machine === isMachine).length);
     const say = (when: string, risk: MaintenanceStep['risk']): readonly string[] =>
-      risk
-        ? [
-            `${when}: ${risk.host}, ${count(risk.down, true)} VMs, ${count(risk.down, false)} groups, ${risk.lost[0]?.why ?? ''}`,
-          ]
-        : [];
+      risk ? [`${when}: ${risk.host}, ${risk.lost.map(({ service, why }) => `${service.kind} ${why}`).join()}`] : [];
     const until = (['resumed_ms', 'to_ms'] as const).find((time) => step?.[time] === step?.risk?.until_ms);
     expect([...say('off', step?.risk), ...say('repair', step?.repairRisk), `until ${until ?? ''}`]).toEqual(expected);
   });

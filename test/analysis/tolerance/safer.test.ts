@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { compareSafety, type SafetyComparison } from '../../../src/analysis/tolerance/safer';
-import { designsVerdict, designsView } from '../../../src/presentation/compare-designs';
+import { designsVerdict } from '../../../src/presentation/compare-designs';
+import { designsView } from '../../../src/presentation/compare-table';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
 

@@ -8,7 +8,7 @@ import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { shouldRun } from '../../../model/owners';
 import { describeCondition } from '../../failures/wording';
-import { type ToleranceFailures } from '../tolerance';
+import type { ToleranceFailures } from '../tolerance';
 
 /**
  * Finds groups that stay offline after node failures, although the cluster has enough nodes for their anti-affinity class: the remaining
