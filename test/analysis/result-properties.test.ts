@@ -99,18 +99,20 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
   const isLastOrder = (text: string): boolean => orders.at(-1)?.text === text;
   const isOrderForMember = (text: string): boolean =>
     service.kind.endsWith('cluster') && /^(offline|stop) /.test(text) && timesOf(text).length > 0;
+  const host = service.machine?.values.host?.name;
+  const isOutsideCluster = host !== undefined && end.get('node', host, 'state') !== 'up';
   const facts: readonly (readonly [RegExp, (found: string) => boolean])[] = [
-    [/memory/, () => wasRejected('memory') || wasPreempted || couldNotStart || isShortAtEnd()],
+    [/memory/, () => wasRejected('memory') || wasPreempted || couldNotStart || lacksFromTheStart || isShortAtEnd()],
     [/anti-affinity/, () => wasRejected('affinity') || lacksFromTheStart],
     [/failover threshold/, () => wasRejected('threshold')],
     [/^the cluster has lost quorum/, () => end.get('cluster', cluster.name, 'state') === 'stopped'],
     [/guest cluster has lost quorum/, () => end.get('guest_cluster', service.name, 'state') === 'stopped'],
-    [/^disk (\S+) is unavailable/, (disk) => end.get('disk', disk, 'state') === 'failed'],
-    [/its node is down/, () => end.get('node', service.machine?.values.host?.name ?? '', 'state') === 'down'],
+    [/^disk (\S+) is unavailable/, (disk) => end.get('disk', disk, 'state') === 'failed' || isOutsideCluster],
+    [/its node is down/, () => end.get('node', host ?? '', 'state') === 'down'],
     [/nodes that could host it are (\w+)/, (state) => wasRejected(state) || lacksFromTheStart],
     [/was unmonitored/, () => run.events.some(({ changes }) => changes.some(({ after }) => after === 'unmonitored'))],
     [
-      /moved to (\S+)/,
+      /moved to ([^\s,]+)/,
       (node) => outages.some(({ to_ms }) => to_ms !== null && stateAt(run, to_ms).get('group', role, 'owner') === node),
     ],
     [
@@ -131,6 +133,9 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
       (text) =>
         isLastOrder(text) ||
         isOrderForMember(text) ||
+        run.events.some(
+          ({ subject, to }) => to === 'failed' && text === `fail resource "${subject.name}" permanently`,
+        ) ||
         (!service.group && text === `crash virtual_machine "${service.name}"` && timesOf(text).length > 0) ||
         timesOf(text).some((ms) => ms <= (outages.at(-1)?.from_ms ?? -1)),
     ],
@@ -157,7 +162,7 @@ describe('the result of a run', () => {
       expect(mark === 'red').toBe(down.length > 0 || isStopped || isApplicationDown);
 
       const isOfAction = (cause: number | null): boolean => run.events[(cause ?? 0) - 1]?.kind === 'action';
-      const mayLoseData = run.events.some(({ text }) => text.includes('data may be lost'));
+      const mayLoseData = run.events.some(({ details }) => details?.['may_lose_data'] === true);
       const isRefused = run.events.some(
         ({ cause, text, details }) =>
           isOfAction(cause) && (details?.['refused'] === true || text.includes('cannot be moved')),

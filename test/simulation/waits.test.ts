@@ -36,6 +36,13 @@ describe('the reasons of an outage', () => {
     ['disk (disk CSV1)', one, '0s fail storage SAN', 'V'],
     ['stopped', one, '0s offline group V', 'V'],
     ['failed (V)', one, '0s fail resource V permanently', 'V'],
+    ['disk (disk CSV1)', one, '0s fail storage SAN; 1m fail resource V permanently', 'V'],
+    [
+      'quorum',
+      hosts(local.replace('8GB', '8GB  configuration_path = "C:\\ClusterStorage\\Volume1"')),
+      '0s fail node B; 0s fail witness',
+      'V',
+    ],
     ['moving, starting', one, '0s move group V to B quick', 'V'],
     ['detection, unmonitored, paused, starting', one, '0s pause node B; 1s fail node A; 1h resume node B', 'V'],
     [

@@ -172,16 +172,20 @@ function whyOffline(
   return blocked && { why: 'dependency', names: [blocked.subject.name] };
 }
 
+/** A lasting fault of a resource that is not running only counts from its next start. */
+function whyBroken(resources: readonly ResourceRun[]): Reason | undefined {
+  const broken = resources.find(({ brokenBy, lastEvent }) => brokenBy !== undefined && (lastEvent ?? 0) > brokenBy);
+  return broken && { why: 'failed', names: [broken.subject.name], event: broken.brokenBy };
+}
+
 /** Returns why some resources of a group do not run; undefined if they do. `host` is the engine of the host cluster. */
 function whyDown(host: Engine, engine: Engine, group: GroupRun, needed: readonly ResourceRun[]): Reason | undefined {
-  for (const { stoppedBy, brokenBy, subject } of needed) {
-    if (stoppedBy !== undefined) return { why: 'stopped', event: stoppedBy };
-    if (brokenBy !== undefined) return { why: 'failed', names: [subject.name], event: brokenBy };
-  }
+  for (const { stoppedBy } of needed) if (stoppedBy !== undefined) return { why: 'stopped', event: stoppedBy };
   if (!engine.running) return engine.stopReason;
   const { owner } = group;
   return (
     whyNoStorage(host, engine, needed) ??
+    whyBroken(needed) ??
     whyWithoutNode(engine, group) ??
     (owner && isUp(owner) ? whyOffline(engine, group, owner, needed) : undefined)
   );
@@ -226,7 +230,7 @@ export function whyLocalIsDown(engine: Engine, local: LocalMachine): Reason | un
   if (active && !local.starting && !local.stopping && !run.paused) return whyNotServing(engine, run);
   if (!host.powered || host.shuttingDown || isBooting(host)) return { why: 'not_clustered' };
   const disk = lostDiskOfLocal(engine, local);
-  if (disk) return whyLost(engine, [disk]);
+  if (disk) return !engine.running && isDiskWorking(engine, disk) ? engine.stopReason : whyLost(engine, [disk]);
   return active ? starting : local.obstacle;
 }
 
