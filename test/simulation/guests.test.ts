@@ -3,6 +3,7 @@ import { finalStateToJson } from '../../src/interchange/run-json';
 import { problemsOfInput } from '../../src/run/input';
 import type { Run } from '../../src/run/trace';
 import { clusterOf } from '../support/design';
+import { causesOfLike, eventsLike, expectEvents, expectInOrder } from '../support/events';
 import { createTimeline } from '../support/timeline';
 import { farmDesign, guestDesign, hostsOf } from './guests-support';
 import { inputOf, runOf } from './support';
@@ -81,33 +82,30 @@ describe('the effect of an action inside a guest cluster', () => {
   });
 });
 
+const missed = 'removed, node A, in FC, rule beats-from-the-fault';
+
 describe('a paused virtual machine', () => {
+  const paused = 'state_changed, node A, in FC, to down';
+  const rejoins = 'removed, node A, in FC, rule frozen-node';
+
   it('is removed after a long pause and rejoins', () => {
-    const texts = textsOf(runOf(clusterOf(old), ['0s move group A to HV-02']));
-    expect(texts).toContain('FC: A is paused with its virtual machine');
-    expect(texts).toContain('FC: A missed 5 heartbeats and is removed from the cluster membership');
-    expect(texts).toContain('FC: A was paused for too long, is removed from the guest cluster and rejoins it');
+    const run = runOf(clusterOf(old), ['0s move group A to HV-02']);
+    expectInOrder(run, [paused, missed, rejoins]);
   });
 
   it('does so because of what happened to the machine, not to an application in it', () => {
     const design = guestDesign({ version: '2008', hosts: [1, 2, 3], machine: 'workload "Web" { }' });
-    const { events } = runOf(clusterOf(design), ['0s fail workload Web', '1m move group A to HV-02']);
-    const becauseOf = (text: string): string | undefined => {
-      const cause = events.find((event) => event.text === text)?.cause;
-      return events.find(({ id }) => id === cause)?.text;
-    };
-    expect(becauseOf('FC: A is paused with its virtual machine')).toBe('A is saved on HV-01');
-    expect(becauseOf('FC: A was paused for too long, is removed from the guest cluster and rejoins it')).toBe(
-      'A is online on HV-02',
-    );
+    const run = runOf(clusterOf(design), ['0s fail workload Web', '1m move group A to HV-02']);
+    expectEvents(causesOfLike(run, paused).slice(0, 1), ['saving, resource A, on HV-01']);
+    expectEvents(causesOfLike(run, rejoins), ['resource A, to online, on HV-02']);
   });
 
   it('resumes if the other members have not declared it down', () => {
     const guest = 'same_subnet_delay = 2s  same_subnet_threshold = 120';
     const design = guestDesign({ version: '2008', hosts: [1, 2, 3], guest });
-    const texts = textsOf(runOf(clusterOf(design), ['0s move group A to HV-02']));
-    expect(texts).toContain('FC: Svc resumes on A');
-    expect(texts.filter((text) => text.includes('removed from the cluster membership'))).toEqual([]);
+    const run = runOf(clusterOf(design), ['0s move group A to HV-02']);
+    expectInOrder(run, ['resource Svc, in FC, from offline, to online, on A']);
+    expectEvents(eventsLike(run, 'removed'), []);
   });
 
   it('is gone where its memory is lost before it is restored', () => {
@@ -133,11 +131,7 @@ describe('guests whose hosts cannot communicate', () => {
   });
 
   it('miss heartbeats as soon as their host is isolated, not only when it stops them', () => {
-    const { events } = runOf(clusterOf(hosts), ['0s isolate node HV-01'], 20_000);
-    const held = events.filter(
-      ({ text }) => text === 'FC: A missed 5 heartbeats and is removed from the cluster membership',
-    );
-    expect(held.map(({ time_ms }) => time_ms)).toEqual([5000]);
+    expectEvents(eventsLike(runOf(clusterOf(hosts), ['0s isolate node HV-01'], 20_000), missed), ['5s']);
   });
 
   it('communicate again when the hosts do', () => {
@@ -170,10 +164,8 @@ describe('the disks of a guest cluster', () => {
 
   it('report when they stop responding and respond again', () => {
     const { events } = runOf(clusterOf(design), ['0s fail disk GW', '1m repair disk GW'], 120_000);
-    expect(events.filter(({ kind }) => kind === 'disk').map(({ text }) => text)).toEqual([
-      'FC: Disk GW is unavailable',
-      'FC: Disk GW is available again',
-    ]);
+    const ofDisks = events.filter(({ kind }) => kind === 'disk');
+    expectEvents(ofDisks, ['disk GW, to failed', 'disk GW, from failed, to online']);
   });
 
   it('are not disks of the host cluster', () => {
@@ -296,10 +288,7 @@ describe('an NLB cluster', () => {
     const events = runOf(clusterOf(web), ['0s crash virtual_machine A']).events.filter(
       ({ kind, subject }) => kind === 'membership' && subject.kind === 'nlb_cluster',
     );
-    expect(events.slice(0, 2).map(({ time_ms, text }) => [time_ms, text])).toEqual([
-      [5000, 'NLB cluster WEB converges: A missed 5 heartbeats'],
-      [10_000, 'NLB cluster WEB has converged: requests are distributed to B, D'],
-    ]);
+    expectEvents(events.slice(0, 2), ['5s, converging, nlb_cluster WEB, on A', '10s, converged, hosts B D']);
   });
 
   it('does not notice a saved host that is back in time', () => {

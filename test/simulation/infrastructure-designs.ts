@@ -3,7 +3,8 @@ import { expect } from 'vitest';
 import { assumptionRules } from '../../src/simulation/assumptions';
 import { assumptionsIn, type RuleId } from '../../src/simulation/rules';
 import { clusterOf } from '../support/design';
-import { runOf } from './support';
+import { eventsLike, expectEvents, expectInOrder } from '../support/events';
+import { readable, runOf } from './support';
 
 const volume = (number: number): string => `shared_volume = true  volume "C:\\ClusterStorage\\Volume${number}"`;
 
@@ -146,9 +147,9 @@ export interface Case {
   readonly actions: readonly string[];
   /** All outages by the name of the service, in seconds from and to; null if it does not end. */
   readonly outages: Readonly<Record<string, readonly (readonly [number, number | null])[]>>;
-  /** Events that must occur in this order, each as its time in seconds and the beginning of its text. */
+  /** Events that must occur in this order, as patterns of `eventsLike`. */
   readonly events?: readonly string[];
-  /** Parts of texts that no event may have. */
+  /** Events that must not occur. */
   readonly never?: readonly string[];
   readonly assumes?: readonly RuleId[];
 }
@@ -156,18 +157,12 @@ export interface Case {
 /** Runs a case and compares the run with it. */
 export function checkCase({ design, actions, outages, events = [], never = [], assumes = [] }: Case): void {
   const run = runOf(clusterOf(design), actions);
-  const lines = run.events.map(({ time_ms, text }) => `${time_ms / 1000} ${text}`);
   const found: Record<string, (readonly [number, number | null])[]> = {};
   for (const { subject, from_ms, to_ms } of run.outages)
     (found[subject.name] ??= []).push([from_ms / 1000, to_ms === null ? null : to_ms / 1000]);
-  expect(found, lines.join('\n')).toEqual(outages);
-  let rest = lines;
-  for (const event of events) {
-    const position = rest.findIndex((line) => line.startsWith(event));
-    expect(position, `${event} in\n${lines.join('\n')}`).toBeGreaterThanOrEqual(0);
-    rest = rest.slice(position + 1);
-  }
-  expect(lines.filter((line) => never.some((part) => line.includes(part)))).toEqual([]);
+  expect(found, readable(run).join('\n')).toEqual(outages);
+  expectInOrder(run, events);
+  expectEvents(eventsLike(run, ...never), []);
   const named = assumptionsIn(run.events).map(({ text }) => text);
   expect(assumes.filter((rule) => !named.includes(assumptionRules[rule].text))).toEqual([]);
 }

@@ -68,7 +68,10 @@ const properties: Readonly<Record<string, (cluster: Cluster, run: Run, lines: re
     for (const { id, subject, from, to } of run.events) {
       if (subject.kind !== 'replica' || to !== 'primary') continue;
       const name = subject.name.split(' on ')[0] ?? '';
-      const isForced = run.events.some((one) => one.id < id && one.text.startsWith(`force failover of ${name}`));
+      const isForced = run.events.some(
+        (one) =>
+          one.id < id && one.action?.phrase.verb === 'force' && one.action.phrase.arguments[0]?.words[0]?.text === name,
+      );
       const isAsynchronous =
         name === 'CSV1' ? !cluster.disks.get('csv1')?.replica?.isSynchronous : subject.name.endsWith('H3');
       expect([subject.name, isForced || (from === 'secondary' && !isAsynchronous)]).toEqual([subject.name, true]);

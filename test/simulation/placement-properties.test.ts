@@ -113,11 +113,12 @@ describe('placement over random clusters and faults', () => {
     'has a resource online only on a possible owner that is up, and reaches its disk or is about to notice that it does not':
       ({ cluster, run }) => {
         const cut = new Map<string, number>();
-        const ofStorage = run.events.filter(({ kind, text }) => kind === 'action' && text.endsWith('storage SAN'));
-        for (const { time_ms, text } of ofStorage) {
-          const [verb, , on] = text.split(' ');
-          if (verb === 'disconnect' && on !== undefined && !cut.has(on)) cut.set(on, time_ms);
-          if (verb === 'connect') cut.clear();
+        let connected = false;
+        for (const { time_ms, action } of run.events) {
+          const [on, target] = action?.phrase.arguments.map(({ words }) => words[0]?.text) ?? [];
+          if (on === undefined || target !== 'SAN') continue;
+          if (action?.phrase.verb === 'connect') connected = true;
+          else if (!cut.has(on)) cut.set(on, time_ms);
         }
         atEachInstant(run, (state, time_ms) => {
           for (const one of cluster.groups.all) {
@@ -127,7 +128,6 @@ describe('placement over random clusters and faults', () => {
               expect(possibleOwners(cluster, one).map((owner) => owner.name)).toContain(on);
               expect(['up', 'paused', 'isolated']).toContain(state.get('node', on, 'state'));
               const since = cut.get(on);
-              const connected = ofStorage.some(({ text }) => text.startsWith('connect'));
               if (since !== undefined && time_ms >= since && !connected) {
                 expect(time_ms).toBeLessThan(since + values.looks_alive_poll_interval);
               }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { endState } from '../../src/run/state';
 import { clusterOf } from '../support/design';
+import { causesOfLike, eventsLike, expectEvents } from '../support/events';
 import { checkExample, none, share, type Example } from './membership-support';
 import { headOf, nodeName, runOf } from './support';
 
@@ -67,12 +68,11 @@ describe('pool quorum', () => {
       '2h repair node HV-02',
     ]);
     const told = run.events.filter(({ subject, to }) => subject.name === 'Pool' && to !== undefined);
-    expect(told.map(({ from, to, text }) => [from, to, text])).toEqual([
-      ['online', 'failed', 'Pool Pool has lost quorum: 1 of 3 nodes are available, 2 are needed'],
-      ['failed', 'online', 'Pool Pool has quorum again: 2 of 3 nodes are available, 2 are needed'],
+    expectEvents(told, [
+      'from online, to failed, nodes 3, present 1, needed 2: has lost quorum: 1 of 3 nodes are available, 2 are needed',
+      'from failed, to online, nodes 3, present 2, needed 2: has quorum again',
     ]);
-    const causes = told.map(({ cause }) => run.events.find(({ id }) => id === cause)?.text);
-    expect(causes).toEqual(['HV-03 loses power', 'HV-02 rejoins the cluster']);
+    expectEvents(causesOfLike(run, 'votes_counted, storage Pool'), ['lost_power, node HV-03', 'node HV-02, to up']);
   });
 
   it('reports nothing about the pool while the cluster is stopped', () => {
@@ -88,12 +88,12 @@ describe('pool quorum', () => {
   });
 
   it.each([
-    [2, '1 is needed'],
-    [3, '2 are needed'],
-  ])('says of a pool of %i nodes that %s', (nodes, expected) => {
+    [2, 'needed 1: 1 is needed'],
+    [3, 'needed 2'],
+  ])('counts for a pool of %i nodes: %s', (nodes, expected) => {
     const actions = [1, 2].map((node) => `0s disconnect node ${nodeName(node)} from storage Pool`);
-    const { events } = runOf(clusterOf(designOf({ nodes, witness: true })), actions);
-    expect(events.find(({ text }) => text.includes('has lost quorum'))?.text).toContain(expected);
+    const run = runOf(clusterOf(designOf({ nodes, witness: true })), actions);
+    expectEvents(eventsLike(run, 'storage Pool, to failed'), [expected]);
   });
 
   it('keeps a repaired storage failed while its pool has no quorum', () => {

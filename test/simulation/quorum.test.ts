@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { finalStateToJson } from '../../src/interchange/run-json';
 import { clusterOf } from '../support/design';
+import { expectEvents } from '../support/events';
 import { headOf, nodeName, runOf } from './support';
 
 const share = 'model = node_and_file_share_majority  witness = "\\\\DC\\Witness"';
@@ -75,8 +76,8 @@ describe('dynamic quorum', () => {
     const cluster = clusterOf(headOf({ version: '2012R2', nodes: 2, quorum: share }));
     const run = runOf(cluster, ['0s fail node HV-02']);
     expect(finalStateToJson(cluster, run).cluster).toBe('running');
-    const counted = run.events.filter(({ kind }) => kind === 'quorum').map(({ text }) => text);
-    expect(counted).toEqual([expect.stringContaining('2 of 3 votes are present')]);
+    const counted = run.events.filter(({ kind }) => kind === 'quorum');
+    expectEvents(counted, ['votes 3, present 2']);
   });
 
   it('five nodes stop one by one down to the last, and dynamic quorum adjusts the votes each time', () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { eventsLike, expectEvents } from '../support/events';
 import { checkExample, designOf, share, type Example } from './membership-support';
 import { atOnce, headOf, machineGroup, runOf } from './support';
 
@@ -165,7 +166,7 @@ it('starts a group only when a preempted one of its enforced class is offline', 
     machineGroup({ name: 'M', group: `owner = HV-02  ${inClass}`, memory: '20GB' }),
   ];
   const head = headOf({ version: '2012', nodes: 2, cluster: 'cluster_enforced_anti_affinity = true' });
-  const { events } = runOf(clusterOf([head, ...groups].join('\n')), ['0s fail node HV-01']);
-  const expected = ['M is offline on HV-02', 'L is online on HV-02'];
-  expect(events.map(({ text }) => text).filter((text) => expected.includes(text))).toEqual(expected);
+  const run = runOf(clusterOf([head, ...groups].join('\n')), ['0s fail node HV-01']);
+  const expected = ['resource M, to offline, on HV-02', 'resource L, to online, on HV-02'];
+  expectEvents(eventsLike(run, ...expected), expected);
 });

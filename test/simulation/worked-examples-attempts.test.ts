@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { eventsLike, expectEvents, expectInOrder } from '../support/events';
 import { checkExample, designOf, none, service, share, type Example } from './membership-support';
 import { headOf, machineGroup, runOf, serviceGroup } from './support';
 
@@ -139,22 +140,17 @@ describe('worked examples of new series of attempts', () => {
 });
 
 describe('reported votes', () => {
-  const told = (version: string, lines: readonly string[]): readonly string[] =>
-    runOf(clusterOf(headOf({ version, nodes: 3, quorum: none })), lines)
-      .events.filter(({ kind }) => kind === 'quorum')
-      .map(({ text }) => text);
-
   it('the vote of a node that is stopped is missing where votes are static', () => {
-    expect(told('2008R2', ['0s stop node HV-01'])).toEqual([
-      'The cluster keeps quorum: 2 of 3 votes are present, 2 are needed',
-    ]);
+    const { events } = runOf(clusterOf(headOf({ version: '2008R2', nodes: 3, quorum: none })), ['0s stop node HV-01']);
+    const counted = events.filter(({ kind }) => kind === 'quorum');
+    expectEvents(counted, ['votes_counted, votes 3, present 2, needed 2']);
   });
 
   it('a witness is not reported as lost when no node is left to contact it', () => {
     const cluster = clusterOf(headOf({ version: '2022', nodes: 2, quorum: share }));
-    const { events } = runOf(cluster, ['0s fail node HV-01', '0s fail node HV-02', '1m repair node HV-01']);
-    expect(events.filter(({ text }) => text.includes('witness'))).toEqual([]);
-    expect(events.some(({ text }) => text.startsWith('The cluster forms again'))).toBe(true);
+    const run = runOf(cluster, ['0s fail node HV-01', '0s fail node HV-02', '1m repair node HV-01']);
+    expectEvents(eventsLike(run, 'witness', 'witness_arbitrated', 'no_quorum'), []);
+    expectInOrder(run, ['cluster, to running']);
   });
 
   it('a node that waits for others to form the cluster with says how many votes are missing', () => {

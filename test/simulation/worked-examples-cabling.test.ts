@@ -18,14 +18,16 @@ const withCore = edited(
   ['switch ToR2', 'switch ToR2 { uplinks = [Core] }'],
 );
 
+const migrations = ['migration_queued', 'migration_started', 'refused'];
+
 const switches: readonly Case[] = [
   {
     says: 'one of two switches restarts without an outage',
     design: converged,
     actions: ['0s restart switch ToR1'],
     outages: {},
-    events: ['0 Network SMB1 fails', '180 Switch ToR1 is up again', '180 Network SMB1 is up again'],
-    never: ['heartbeats', 'migration', 'Network LAN'],
+    events: ['0s, network SMB1, to down', '180s, switch ToR1, to up', '180s, network SMB1, to up'],
+    never: ['removed', ...migrations, 'network LAN'],
     assumes: ['traffic-finds-path'],
   },
   {
@@ -33,7 +35,7 @@ const switches: readonly Case[] = [
     design: oneSwitch,
     actions: ['0s restart switch ToR1'],
     outages: { ERP: [[0, 260.5]] },
-    events: ['20 The cluster stops', '180 The cluster forms again'],
+    events: ['20s, cluster, to stopped', '180s, cluster, to running'],
     assumes: ['machines-stop-with-cluster'],
   },
   {
@@ -41,37 +43,37 @@ const switches: readonly Case[] = [
     design: edited(oneSwitch, ['switch ToR1', 'switch ToR1 { boot_time = 5s }']),
     actions: ['0s restart switch ToR1'],
     outages: { ERP: [[0, 5]] },
-    never: ['The cluster stops', 'migration'],
+    never: ['cluster, to stopped', ...migrations],
   },
   {
     says: 'a switchless cluster runs without its switch and witness, but clients cannot reach it',
     design: switchless,
     actions: ['0s restart switch Office'],
     outages: { POS: [[0, 120]] },
-    events: ['0 The witness \\\\NAS\\Witness is unavailable'],
-    never: ['The cluster stops', 'migration'],
+    events: ['0s, witness \\\\NAS\\Witness, to failed'],
+    never: ['cluster, to stopped', ...migrations],
   },
   {
     says: 'a switchless cluster stops if a node fails while its switch restarts',
     design: switchless,
     actions: ['0s restart switch Office', '30s fail node A'],
     outages: { POS: [[0, 370.5]] },
-    events: ['50 The cluster stops', '120 The cluster forms again'],
+    events: ['50s, cluster, to stopped', '120s, cluster, to running'],
   },
   {
     says: 'a direct cable fails at both ends',
     design: switchless,
     actions: ['0s fail adapter NIC2 on node A'],
     outages: {},
-    events: ['0 Network Link1 fails'],
+    events: ['0s, network Link1, to down'],
   },
   {
     says: 'a virtual machine moves live from a node that has lost its client adapters',
     design: ownLanAdapters,
     actions: bothLanAdapters,
     outages: { ERP: [[0, 15.729]] },
-    events: ['15.729 ERP now runs on N2'],
-    never: ['heartbeats'],
+    events: ['15.729s, migrated, resource ERP, on N2'],
+    never: ['removed'],
   },
   {
     says: 'before 2012 R2 it stays there',
@@ -89,8 +91,8 @@ const switches: readonly Case[] = [
     design: withCore,
     actions: ['0s fail switch Core', '10m repair switch Core'],
     outages: { ERP: [[0, 780]] },
-    events: ['0 The witness cloud is unavailable'],
-    never: ['heartbeats'],
+    events: ['0s, witness cloud, to failed'],
+    never: ['removed'],
   },
   {
     says: 'a switch fails and returns with its rack',
@@ -103,14 +105,14 @@ const switches: readonly Case[] = [
     design: switchless,
     actions: ['0s restart switch Office', '1m fail switch Office', '5m restart switch Office'],
     outages: { POS: [[0, null]] },
-    events: ['300 Office has failed, and cannot restart'],
+    events: ['300s, refused, switch Office: has failed, and cannot restart'],
   },
   {
     says: 'a role without an address is out of service while its node has no client network',
     design: `${switchless}group Print { owner = B  generic_service Spooler }`,
     actions: ['0s fail adapter NIC1 on node B', '1m repair adapter NIC1 on node B'],
     outages: { Print: [[0, 60]] },
-    events: ['0 Clients cannot use Print: B has lost network LAN', '60 Clients can use Print again'],
+    events: ['0s, cut_off, group Print: B has lost network LAN', '60s, reachable, group Print'],
   },
 ];
 
@@ -126,7 +128,10 @@ const paths: readonly Case[] = [
     design: fastSwitches,
     actions: bothSwitches,
     outages: {},
-    events: ['0 H1, H2 and H3 have no path to Array left', '15 H1, H2 and H3 have a path to Array again'],
+    events: [
+      '0s, paths_changed: H1, H2 and H3 have no path to Array',
+      '15s, paths_changed: H1, H2 and H3 have a path to Array',
+    ],
     assumes: ['held-io'],
   },
   {
@@ -134,22 +139,22 @@ const paths: readonly Case[] = [
     design: withoutScaleOut,
     actions: bothSwitches,
     outages: { APP: [[0, 180]] },
-    events: ['20 APP is paused', '180 APP resumes'],
+    events: ['20s, paused, virtual_machine APP', '180s, resumed, virtual_machine APP'],
   },
   {
     says: 'on 2012 R2 they fail instead',
     design: edited(withoutScaleOut, ['"2019"', '"2012R2"']),
     actions: ['0s fail switch SAN1', '0s fail switch SAN2'],
     outages: { APP: [[0, null]] },
-    events: ['25 APP fails on H1'],
+    events: ['25s, resource APP, to failed, on H1'],
   },
   {
     says: 'a node without paths redirects its I/O',
     design: twoPaths,
     actions: ['0s fail adapter NIC3 on node H1', '0s fail adapter NIC4 on node H1'],
     outages: {},
-    events: ['20 H1 is disconnected from Array', '20 H2 now owns disk'],
-    never: ['migration'],
+    events: ['20s, paths_changed, storage Array: H1 is disconnected', '20s, owner_changed, disk, on H2'],
+    never: migrations,
   },
   {
     says: 'a single iSCSI path holds I/O for a minute',
@@ -168,7 +173,7 @@ const paths: readonly Case[] = [
     design: twoPaths,
     actions: ['1m fail node H2'],
     outages: {},
-    events: ['60 The other nodes keep serving the shares of Files'],
+    events: ['60s, reachable, group Files, rule scale-out'],
     assumes: ['scale-out'],
   },
   {

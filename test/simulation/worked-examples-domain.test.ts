@@ -23,14 +23,14 @@ const cases: readonly Case[] = [
     design: edited(virtualDomain, ['"2019"', '"2008R2"']),
     actions: powerReturns,
     outages: { DC: [[0, null]], APP: [[0, null]] },
-    events: ['600 H1 cannot form the cluster without a domain controller'],
+    events: ['600s, no_quorum, node H1, rule needs-domain: without a domain controller'],
   },
   {
     says: 'from 2012 on it forms, and the domain controller boots',
     design: virtualDomain,
     actions: powerReturns,
     outages: { DC: [[0, 680.5]], APP: [[0, 680.5]] },
-    events: ['600 The cluster forms again', '680.5 A domain controller is available again'],
+    events: ['600s, cluster, to running', '680.5s, domain_available'],
   },
   {
     says: 'one of two nodes does not form it with a share witness',
@@ -56,14 +56,14 @@ const cases: readonly Case[] = [
     design: outside,
     actions: ['0s fail server DC1', '1m fail node H2'],
     outages: { APP: [[60, 400.5]] },
-    never: ['The cluster stops'],
+    never: ['cluster, to stopped'],
   },
   {
     says: 'a live migration is refused until a domain controller is back',
     design: outside,
     actions: ['0s fail server DC1', '1m move group APP to H1', '2m repair server DC1', '3m move group APP to H1'],
     outages: {},
-    events: ['60 Role APP cannot be moved: live migration to H1 is not possible', '180 The live migration of APP'],
+    events: ['60s, refused, group APP, reason no_domain', '180s, migration_started, group APP'],
     assumes: ['needs-domain'],
   },
   {
@@ -77,7 +77,7 @@ const cases: readonly Case[] = [
     design: edited(fileServer, ['"2019"', '"2008R2"']),
     actions: ['0s fail server DC1', '1m move group Files to H1'],
     outages: { Files: [[60, null]] },
-    events: ['62 Name fails on H1: H1 reaches no domain controller'],
+    events: ['62s, resource Name, to failed, on H1, reason domain: H1 reaches no domain controller'],
   },
   {
     says: 'a virtual machine on a share keeps running without one, but does not start',
@@ -97,7 +97,7 @@ const cases: readonly Case[] = [
     design: switchless,
     actions: ['0s fail server NAS', '1m fail node B'],
     outages: { POS: [[80, null]] },
-    events: ['0 The witness \\\\NAS\\Witness is unavailable', '80 The cluster stops'],
+    events: ['0s, witness \\\\NAS\\Witness, to failed', '80s, cluster, to stopped'],
   },
   {
     says: 'so does the witness of a guest cluster',
@@ -105,7 +105,7 @@ const cases: readonly Case[] = [
 guest_cluster G { members = [DC, APP]  quorum { witness = "\\\\NAS\\G" }  group DB { generic_service Database } }`,
     actions: ['0s fail server NAS', '1m stop virtual_machine APP'],
     outages: { APP: [[60, null]], G: [[60, null]] },
-    events: ['0 G: The witness \\\\NAS\\G is unavailable'],
+    events: ['0s, witness \\\\NAS\\G, to failed'],
   },
 ];
 

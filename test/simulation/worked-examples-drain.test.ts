@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { causesOfLike, eventsLike, expectEvents } from '../support/events';
 import { checkExample, designOf, service, share, type Example } from './membership-support';
 import { atOnce, headOf, machineGroup, runOf, withLocalParent } from './support';
 
@@ -274,10 +275,9 @@ describe('a node that is drained', () => {
         machineGroup({ name: 'L', group: 'owner = HV-02  priority = high', memory: '20GB' }),
       ],
     });
-    const { events } = runOf(clusterOf(design), ['0s fail node HV-02', '30s drain node HV-01']);
-    const last = (text: string): number => events.findLastIndex((event) => event.text.startsWith(text));
-    expect(last('K is offline on HV-01')).toBeGreaterThan(0);
-    expect(last('HV-01 is drained')).toBeGreaterThan(last('K is offline on HV-01'));
+    const run = runOf(clusterOf(design), ['0s fail node HV-02', '30s drain node HV-01']);
+    const expected = ['resource K, to offline, on HV-01', 'drained, node HV-01'];
+    expectEvents(eventsLike(run, ...expected), expected);
   });
 
   it('takes groups again once it is back, if it is resumed while it is away', () => {
@@ -299,7 +299,6 @@ describe('groups that wait for their owners when the cluster forms again', () =>
       '10m repair node HV-01',
       '11m force quorum on node HV-01',
     ]);
-    const goes = events.filter(({ text }) => text.endsWith('fails over to HV-01'));
-    expect(goes.map(({ cause }) => events.find(({ id }) => id === cause)?.subject.name)).toEqual(['S', 'T']);
+    expectEvents(causesOfLike({ events }, 'placed, on HV-01'), ['group S', 'group T']);
   });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { eventsLike, expectEvents } from '../support/events';
 import { checkExample, designOf, service, share, type Example } from './membership-support';
 import { atOnce, machineGroup, runOf } from './support';
 
@@ -208,7 +209,7 @@ describe('a group that cannot go back', () => {
     const lines = ['9h drain node HV-01', '10h resume node HV-01', '11h move group W to HV-01'];
     const moves = [24, 48, 72].map((hour) => `${String(hour)}h crash virtual_machine W`);
     const { events, end_ms } = runOf(clusterOf(crowded), [...lines, ...moves]);
-    expect(events.filter(({ text }) => text.startsWith('Role V does not fail back'))).toHaveLength(1);
+    expectEvents(eventsLike({ events }, 'not_placed, group V', 'refused, group V'), ['not_placed']);
     expect(end_ms).toBeLessThan(73 * 3_600_000);
   });
 });

@@ -59,14 +59,14 @@ const cases: readonly Case[] = [
     design: wide(share, 'witness_site = East'),
     actions: [cut],
     outages: { APP: [[0, null]] },
-    events: ['0 The link between East and West fails', '0 E1 and E2 have no path to SAN left'],
+    events: ['0s, link East to West, to down', '0s, paths_changed: E1 and E2 have no path to SAN'],
   },
   {
     says: 'everything returns with the link, whichever site is named first',
     design: wide(share, 'witness_site = East'),
     actions: [cut, '10m connect site West to site East'],
     outages: { APP: [[0, 941.5]] },
-    events: ['600 The link between East and West is up again'],
+    events: ['600s, link East to West, to up'],
   },
   {
     says: 'the site with witness and storage goes on',
@@ -97,7 +97,7 @@ const cases: readonly Case[] = [
     design: wide(share, 'witness_site = West'),
     actions: [cut, '1m disconnect site West from site East'],
     outages: {},
-    events: ['60 The link between East and West has already failed'],
+    events: ['60s, refused, link East to West: already failed'],
   },
   {
     says: 'a synchronous replica takes over if its site wins the witness',
@@ -116,7 +116,7 @@ const cases: readonly Case[] = [
     design: sqlInSites,
     actions: [cut],
     outages: {},
-    events: ['10 The replica of AG on DR is outdated'],
+    events: ['10s, replica AG on DR, to outdated'],
   },
   {
     says: 'of three sites, one leaves the cluster',
@@ -141,7 +141,7 @@ const cases: readonly Case[] = [
     design: guestWitness,
     actions: [cut],
     outages: { G: [[20, 28]] },
-    events: ['0 G: V1 cannot access the file shares of FILES'],
+    events: ['0s, paths_changed, guest_cluster G: V1 cannot access the file shares of FILES'],
   },
 ];
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { eventsLike } from '../support/events';
 import { checkExample, designOf, type Example, type Shape } from './membership-support';
 import { machineGroup, runOf } from './support';
 
@@ -98,7 +99,7 @@ describe('an event reports the result of a live migration', () => {
     ['its target is isolated', 'isolate node HV-02', `${canceled}; K keeps running on its node`],
     ['its target fails', 'fail node HV-02', `${canceled}; K keeps running on its node`],
   ])('if %s', (_, fault, expected) => {
-    const { events } = runOf(clusterOf(withMachines({})), ['0s move group K to HV-02', `10s ${fault}`]);
-    expect(events.map(({ text }) => text).filter((text) => text.includes('canceled'))).toEqual([expected]);
+    const run = runOf(clusterOf(withMachines({})), ['0s move group K to HV-02', `10s ${fault}`]);
+    expect(eventsLike(run, 'migration_canceled').map(({ text }) => text)).toEqual([expected]);
   });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { eventsLike, expectEvents, expectInOrder } from '../support/events';
 import { checkExample, designOf, none, service, share, type Example } from './membership-support';
 import { atOnce, headOf, machineGroup, runOf } from './support';
 
@@ -355,7 +356,7 @@ describe('groups whose node is down when a run begins', () => {
     const run = runOf(clusterOf(design), []);
     expect(run.events.filter(({ cause }) => cause === null).map(({ subject }) => subject.name)).toEqual(['S']);
     expect(run.events.filter(({ kind }) => kind === 'placement').map(({ subject }) => subject.name)).toEqual(['S']);
-    expect(run.events.at(-1)?.text).toBe('Role S is online on HV-02');
+    expectEvents(run.events.slice(-1), ['group S, to online, on HV-02']);
   });
 });
 
@@ -366,12 +367,12 @@ describe('a group that has used up its failovers and whose node is gone', () => 
       nodes: 5,
       groups: [service('S', 'owner = HV-01  failover_threshold = 0')],
     });
-    const { events } = runOf(clusterOf(design), ['0s fail node HV-01', '1m fail node HV-02', '2m repair node HV-02']);
-    expect(events.filter(({ kind, text }) => kind === 'placement' && text.includes('stays'))).toHaveLength(1);
+    const run = runOf(clusterOf(design), ['0s fail node HV-01', '1m fail node HV-02', '2m repair node HV-02']);
+    expectEvents(eventsLike(run, 'not_placed'), ['group S']);
   });
 });
 
 it('names the node on which a group stays and preempts another', () => {
-  const { events } = runOf(clusterOf(beside('high')), ['1m start virtual_machine W']);
-  expect(events.find(({ text }) => text === 'Role K stays on HV-01 and preempts L')?.node).toBe('HV-01');
+  const run = runOf(clusterOf(beside('high')), ['1m start virtual_machine W']);
+  expectInOrder(run, ['placed, group K, on HV-01: stays on HV-01 and preempts L']);
 });

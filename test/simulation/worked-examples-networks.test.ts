@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { eventsLike, expectEvents } from '../support/events';
 import { checkExample, type Example } from './membership-support';
-import { headOf, machineGroup, readable, runOf } from './support';
+import { headOf, machineGroup, runOf } from './support';
 
 /** A client network for each site, each with a virtual switch of the same name; V and W are on the first node. */
 const siteSwitches = [
@@ -313,8 +314,7 @@ describe('virtual machines whose node loses their network', () => {
 
   it('are reported once if they cannot leave it', () => {
     const run = runOf(clusterOf(designOf({ nodes: 2 })), ['1m fail network LAN']);
-    const told = run.events.filter(({ text }) => text.includes('stays on HV-01 without network LAN'));
-    expect(told.map(({ time_ms }) => time_ms)).toEqual([60_000]);
+    expectEvents(eventsLike(run, 'cut_off, group V, rule leaves-lost-network'), ['60s, on HV-01']);
   });
 
   it('do not fail back to a node without it, which is reported once', () => {
@@ -324,9 +324,7 @@ describe('virtual machines whose node loses their network', () => {
       '10m disconnect node HV-01 from network LAN',
       '20m resume node HV-01 failback',
     ]);
-    expect(
-      run.events.filter(({ text }) => text.startsWith('Role V does not fail back')).map(({ text }) => text),
-    ).toEqual(['Role V does not fail back: HV-01 has lost network LAN']);
+    expectEvents(eventsLike(run, 'refused', 'not_placed'), ['group V: does not fail back: HV-01 has lost network LAN']);
   });
 
   it('are cut off only as long as they run', () => {
@@ -345,23 +343,22 @@ describe('virtual machines whose node loses their network', () => {
       '0s disconnect node HV-01 from network LAN',
       '10s connect node HV-01 to network LAN',
     ]);
-    expect(readable(run)).toMatchInlineSnapshot(`
-      [
-        "      0 ms   1 action: disconnect node HV-01 from network LAN",
-        "      0 ms   2 network: Network LAN is partitioned: it no longer connects all its nodes (after 1)",
-        "      0 ms   3 placement: Role V moves to HV-02: HV-01 has lost network LAN (after 2)",
-        "      0 ms   4 group: The live migration of V to HV-02 starts and takes 49.152 s (after 3)",
-        "      0 ms   5 placement: Role X moves to HV-03: HV-01 has lost network LAN (after 2)",
-        "      0 ms   6 group: The live migration of X to HV-03 is queued (after 5)",
-        "  10000 ms   7 action: connect node HV-01 to network LAN",
-        "  10000 ms   8 network: Network LAN is up again on all its nodes (after 7)",
-        "  10000 ms   9 group: The live migration of X to HV-03 is canceled: network LAN is available again; X keeps running on its node (after 8)",
-        "  10000 ms  10 group: Clients can reach V again: HV-01 has the network (after 8)",
-        "  10000 ms  11 group: Clients can reach X again: HV-01 has the network (after 8)",
-        "  49152 ms  12 group: Role V is now owned by HV-02 (after 4)",
-        "  49152 ms  13 disk: HV-02 now owns disk V disk (after 12)",
-        "  49152 ms  14 resource: V now runs on HV-02 (after 12)",
-      ]
-    `);
+    expectEvents(run.events, [
+      '0s, action',
+      '0s, network LAN, to partitioned',
+      '0s, placed, group V, on HV-02, rule leaves-lost-network: HV-01 has lost network LAN',
+      '0s, migration_started, group V, target HV-02, duration_ms 49152',
+      '0s, placed, group X, on HV-03, rule leaves-lost-network',
+      '0s, migration_queued, group X: to HV-03 is queued',
+      '10s, action',
+      '10s, network LAN, to up',
+      '10s, migration_canceled, group X: network LAN is available again; X keeps running',
+      '10s, reachable, group V: Clients can reach V again: HV-01 has the network',
+      '10s, reachable, group X',
+      '49.152s, owner_changed, group V, on HV-02',
+      '49.152s, owner_changed, disk V disk, on HV-02',
+      '49.152s, migrated, resource V, on HV-02',
+    ]);
+    expect(run.events.map(({ cause }) => cause)).toEqual([null, 1, 2, 3, 2, 5, null, 7, 8, 8, 8, 4, 12, 12]);
   });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { eventsLike, expectEvents, expectInOrder } from '../support/events';
 import { checkExample, designOf, service, share, type Example } from './membership-support';
 import { machineGroup, runOf } from './support';
 
@@ -83,9 +84,8 @@ describe('a live migration that is refused', () => {
   ])('says that %s', (_, version, besides, before, why) => {
     const group = machineGroup({ name: 'V', group: `owner = HV-01  ${besides}` });
     const design = designOf({ version, nodes: 3, groups: [group] });
-    const { events } = runOf(clusterOf(design), [before, '10m move group V to HV-02 live']);
-    const refusal = `Role V cannot be moved: live migration is not possible because ${why}`;
-    expect(events.some(({ text }) => text.startsWith(refusal))).toBe(true);
+    const run = runOf(clusterOf(design), [before, '10m move group V to HV-02 live']);
+    expectInOrder(run, [`refused, group V: live migration is not possible because ${why}`]);
   });
 });
 
@@ -93,20 +93,18 @@ describe('a waiting group that is brought online', () => {
   const machine = (name: string, group: string): string => machineGroup({ name, group, memory: '20GB' });
   const groups = [machine('K', 'owner = HV-01  priority = high'), machine('L', 'owner = HV-02  priority = low')];
   const design = designOf({ version: '2022', nodes: 2, quorum: share, groups });
-  const told = (...lines: readonly string[]): readonly string[] =>
-    runOf(clusterOf(design), ['0s fail node HV-01', ...lines])
-      .events.filter(({ text }) => text.startsWith('Role L is still waiting'))
-      .map(({ text }) => text);
+  const told = (...lines: readonly string[]) =>
+    eventsLike(runOf(clusterOf(design), ['0s fail node HV-01', ...lines]), '600s, not_placed, group L');
 
   it.each(['online group L', 'online resource L', 'start virtual_machine L'])(
     'is reported as still waiting: %s',
     (order) => {
-      expect(told(`10m ${order}`)).toEqual(['Role L is still waiting: no node can run it']);
+      expectEvents(told(`10m ${order}`), ['group L: is still waiting']);
     },
   );
 
   it('is not reported as waiting if a node has enough memory at that instant', () => {
-    expect(told('10m repair node HV-01', '10m online group L')).toEqual([]);
+    expectEvents(told('10m repair node HV-01', '10m online group L'), []);
   });
 });
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { expectEvents } from '../support/events';
 import { checkExample, share, type Example } from './membership-support';
 import { headOf, runOf } from './support';
 
@@ -105,42 +106,38 @@ describe('virtual machines without storage', () => {
   it.each(examples)('$id: $says', checkExample);
 
   it.each([
-    ['save virtual_machine V', 'V is not running, so it cannot be saved'],
-    ['save virtual_machine Local', 'Local is not running, so it cannot be saved'],
-    ['stop virtual_machine V', 'V is not running, so it cannot be stopped'],
-    ['start virtual_machine V', 'V starts on HV-01'],
-    ['start virtual_machine Local', 'Local cannot start: its disk Data is unavailable'],
-    ['online group V', 'V starts on HV-01'],
+    ['save virtual_machine V', 'refused, resource V: is not running, so it cannot be saved'],
+    ['save virtual_machine Local', 'refused, virtual_machine Local: is not running'],
+    ['stop virtual_machine V', 'refused, resource V: is not running, so it cannot be stopped'],
+    ['start virtual_machine V', 'resource V, to online_pending, on HV-01'],
+    ['start virtual_machine Local', 'refused, virtual_machine Local: its disk Data is unavailable'],
+    ['online group V', 'resource V, to online_pending, on HV-01'],
   ])('are off after half an hour: %s | %s', (action, answer) => {
     const { events } = runOf(clusterOf(designOf('2019')), ['0s fail storage Array', `40m ${action}`]);
-    const order = events.find(({ text }) => text === action);
-    expect(events.find(({ cause }) => cause === order?.id)?.text).toBe(answer);
+    const order = events.findLast(({ code }) => code === 'action');
+    expectEvents(events.filter(({ cause }) => cause === order?.id).slice(0, 1), [answer]);
   });
 
   it('are turned off once, and nothing else happens until the storage returns', () => {
     const { events } = runOf(clusterOf(designOf('2019')), ['0s fail storage Array', '10h repair storage Array']);
-    const later = events
-      .filter(({ time_ms }) => time_ms > 0)
-      .map(({ time_ms, text }) => `${String(time_ms)} ms: ${text}`);
-    expect(later).toMatchInlineSnapshot(`
-      [
-        "1800000 ms: V is turned off: it was paused for 30 min",
-        "1800000 ms: Role V is partial online on HV-01",
-        "1800000 ms: Local is turned off: it was paused for 30 min",
-        "36000000 ms: repair storage Array",
-        "36000000 ms: Storage Array is available again",
-        "36000000 ms: Disk CSV is available again",
-        "36000000 ms: Disk Data is available again",
-        "36000000 ms: V starts on HV-01",
-        "36000000 ms: Role V is pending on HV-01",
-        "36020000 ms: Local starts on HV-01",
-        "36020000 ms: V is online on HV-01",
-        "36020000 ms: Role V is online on HV-01",
-        "36080000 ms: Local has booted and is available",
-        "36080000 ms: V has booted and is available",
-        "36080000 ms: Orders starts in V",
-        "36110000 ms: Orders is available",
-      ]
-    `);
+    const later = events.filter(({ time_ms }) => time_ms > 0);
+    expectEvents(later, [
+      '1800s, turned_off, resource V: it was paused for 30 min',
+      '1800s, group V, to partial_online, on HV-01',
+      '1800s, turned_off, virtual_machine Local',
+      '36000s, action',
+      '36000s, storage Array, to online',
+      '36000s, disk CSV, to online',
+      '36000s, disk Data, to online',
+      '36000s, resource V, to online_pending, on HV-01',
+      '36000s, group V, to pending, on HV-01',
+      '36020s, virtual_machine Local, to starting, on HV-01',
+      '36020s, resource V, to online, on HV-01',
+      '36020s, group V, to online, on HV-01',
+      '36080s, virtual_machine Local, to serving',
+      '36080s, virtual_machine V, to serving',
+      '36080s, workload Orders, to starting',
+      '36110s, workload Orders, to serving',
+    ]);
   });
 });

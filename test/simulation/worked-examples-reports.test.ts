@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { expectInOrder } from '../support/events';
 import { runOf } from './support';
 
 interface Report {
   readonly says: string;
   readonly design: string;
   readonly actions: readonly string[];
-  /** Events with their times. */
+  /** Events in their order, as patterns of `eventsLike`. */
   readonly events: readonly string[];
   /** When the run ends, ms. */
   readonly end_ms?: number;
@@ -60,40 +61,40 @@ const reports: readonly Report[] = [
     says: 'live migrations over different networks do not slow each other down',
     design: twoSpeeds,
     actions: ['0s move group X to B', '0s move group Y to C'],
-    events: ['62915 ms: Role X is now owned by B', '1572864 ms: Role Y is now owned by C'],
+    events: ['62.915s, owner_changed, group X, on B', '1572.864s, owner_changed, group Y, on C'],
   },
   {
     says: 'live migrations over the same network share its speed',
     design: twoSpeeds,
     actions: ['0s move group X to B', '0s move group Y to B'],
-    events: ['125830 ms: Role X is now owned by B', '125830 ms: Role Y is now owned by B'],
+    events: ['125.83s, owner_changed, group X, on B', '125.83s, owner_changed, group Y, on B'],
   },
   {
     says: 'a failback that an administrator was quicker to order does not keep the run going',
     design: windowed,
     actions: ['4h drain node A', '5h resume node A failback'],
-    events: ['18012288 ms: Role X is now owned by A'],
+    events: ['18012.288s, owner_changed, group X, on A'],
     end_ms: 18_012_288,
   },
   {
     says: 'a group that starts without the one before it says so',
     design: ordered,
     actions: ['0s online group Second'],
-    events: ['600000 ms: Role Second starts without First: it has waited for 10 min'],
+    events: ['600s, group Second: starts without First: it has waited for 10 min'],
   },
   {
     says: 'a repair says which volume needs a server that is still missing',
     design: pool,
     actions: ['0s shutdown node A', '1h start node A', '80m shutdown node C'],
-    events: ['10800000 ms: The data on A in pool P is up to date, except for V: this needs C'],
+    events: ['10800s, storage P: The data on A in pool P is up to date, except for V: this needs C'],
   },
   {
     says: 'a witness that fails while the cluster is off is named to the administrator',
     design: three,
     actions: ['0s shutdown node A', '1h shutdown node B', '2h fail witness', '3h start node B'],
     events: [
-      '7200000 ms: The witness \\\\FS\\W is unavailable',
-      '10800000 ms: B waits to form the cluster: 1 of 3 votes are present, but 2 are needed; the witness \\\\FS\\W is unavailable: start more nodes, or force quorum',
+      '7200s, witness, to failed',
+      '10800s, no_quorum, node B: 1 of 3 votes are present, but 2 are needed; the witness \\\\FS\\W is unavailable: start more nodes, or force quorum',
     ],
   },
 ];
@@ -101,8 +102,7 @@ const reports: readonly Report[] = [
 describe('what events say', () => {
   it.each(reports)('$says', ({ design, actions, events, end_ms }) => {
     const run = runOf(clusterOf(design), actions);
-    const lines = run.events.map(({ time_ms, text }) => `${time_ms} ms: ${text}`);
-    expect(lines).toEqual(expect.arrayContaining([...events]));
+    expectInOrder(run, events);
     if (end_ms !== undefined) expect(run.end_ms).toBe(end_ms);
   });
 });

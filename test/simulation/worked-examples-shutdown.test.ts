@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { eventsLike, expectEvents } from '../support/events';
 import { checkExample, designOf, service, share, type Example } from './membership-support';
-import { headOf, machineGroup, readable, runOf } from './support';
+import { headOf, machineGroup, runOf } from './support';
 
 const onFirst = machineGroup({ name: 'V', group: 'owner = HV-01' });
 const low = machineGroup({ name: 'L', group: 'owner = HV-01  priority = low' });
@@ -208,28 +209,28 @@ describe('shutdown and restart of a host', () => {
     [['0s fail node HV-01', '1s shutdown node HV-01'], 'HV-01 has no power'],
   ])('%j: %s', (lines, refusal) => {
     const run = runOf(clusterOf(designOf({ version: '2019', nodes: 2, quorum: share, groups: [onFirst] })), lines);
-    expect(run.events.filter(({ details }) => details?.['refused']).map(({ text }) => text)).toEqual([refusal]);
+    expect(eventsLike(run, 'refused true').map(({ text }) => text)).toEqual([refusal]);
   });
 
   it('says what happens, step by step', () => {
     const cluster = clusterOf(designOf({ version: '2019', nodes: 2, quorum: share, groups: [onFirst] }));
-    expect(readable(runOf(cluster, ['0s restart node HV-01']))).toMatchInlineSnapshot(`
-      [
-        "      0 ms   1 action: restart node HV-01",
-        "      0 ms   2 node: HV-01 is drained before it shuts down: its roles move to other nodes (after 1)",
-        "      0 ms   3 placement: Role V moves to another node: HV-01 is being drained (after 2)",
-        "      0 ms   4 group: The live migration of V to HV-02 starts and takes 49.152 s if no other shares its network (after 3)",
-        "  49152 ms   5 group: Role V is now owned by HV-02 (after 4)",
-        "  49152 ms   6 disk: HV-02 now owns disk V disk (after 5)",
-        "  49152 ms   7 resource: V now runs on HV-02 (after 5)",
-        "  49152 ms   8 node: HV-01 is drained (after 5)",
-        "  49152 ms   9 node: HV-01 stops its cluster service (after 8)",
-        "  49152 ms  10 quorum: The cluster keeps quorum: 3 of 3 votes are present, 2 are needed; dynamic quorum adjusts this to 2 of 3 votes, 2 needed (after 9)",
-        "  49152 ms  11 node: HV-01 restarts (after 9)",
-        "  49152 ms  12 disk: HV-02 now owns disk Witness (after 9)",
-        "  49152 ms  13 node: HV-01 rejoins the cluster (after 11)",
-        "  49152 ms  14 quorum: The cluster keeps quorum: 3 of 3 votes are present, 2 are needed (after 13)",
-      ]
-    `);
+    const { events } = runOf(cluster, ['0s restart node HV-01']);
+    expectEvents(events, [
+      '0s, action',
+      '0s, draining, node HV-01: is drained before it shuts down',
+      '0s, placed, group V',
+      '0s, migration_started, group V, target HV-02, duration_ms 49152: if no other shares its network',
+      '49.152s, owner_changed, group V, on HV-02',
+      '49.152s, owner_changed, disk V disk, on HV-02',
+      '49.152s, migrated, resource V, on HV-02',
+      '49.152s, drained, node HV-01',
+      '49.152s, node HV-01, to down',
+      '49.152s, votes_counted: 3 of 3 votes are present, 2 are needed; dynamic quorum adjusts this to 2 of 3 votes, 2 needed',
+      '49.152s, shut_down, node HV-01: restarts',
+      '49.152s, owner_changed, disk Witness, on HV-02',
+      '49.152s, node HV-01, to up',
+      '49.152s, votes_counted, votes 3, present 3, needed 2',
+    ]);
+    expect(events.map(({ cause }) => cause)).toEqual([null, 1, 2, 3, 4, 5, 5, 5, 8, 9, 9, 9, 11, 13]);
   });
 });

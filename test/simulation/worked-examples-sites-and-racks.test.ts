@@ -21,7 +21,11 @@ const restarts: readonly Case[] = [
     design: pair,
     actions: gap,
     outages: { App: [[5, 67]] },
-    events: ['5 The cluster stops', '8 A starts its cluster service again in 57 s', '65 The cluster forms again'],
+    events: [
+      '5s, cluster, to stopped',
+      '8s, no_quorum, node A, rule service-restart: again in 57 s',
+      '65s, cluster, to running',
+    ],
     assumes: ['service-restart'],
   },
   {
@@ -29,14 +33,14 @@ const restarts: readonly Case[] = [
     design: pair,
     actions: ['0s partition [A] from [B]', '5m heal partition'],
     outages: { App: [[5, 302]] },
-    never: ['starts its cluster service again'],
+    never: ['no_quorum, rule service-restart'],
   },
   {
     says: 'a node that has restarted waits for the service of the other',
     design: pair,
     actions: ['0s fail node B', '10s repair node B'],
     outages: { App: [[5, 67]] },
-    never: ['waits to form the cluster'],
+    never: ['no_quorum, to none, rule none'],
   },
   {
     says: 'an administrator starts the services sooner',
@@ -49,7 +53,7 @@ const restarts: readonly Case[] = [
     design: pair,
     actions: [...gap, '20s force quorum on node A'],
     outages: { App: [[5, 22]] },
-    events: ['20 A rejoins the cluster', '65 B rejoins the cluster'],
+    events: ['20s, node A, to up', '65s, node B, to up'],
   },
   {
     says: 'a service that is stopped meanwhile stays so',
@@ -62,7 +66,7 @@ const restarts: readonly Case[] = [
     design: `${pair}\nnode Z`,
     actions: ['0s isolate node B', '8s rejoin node B'],
     outages: {},
-    events: ['5 B stops its cluster service', '65 B rejoins the cluster'],
+    events: ['5s, no_quorum, node B, to down', '65s, node B, to up'],
   },
 ];
 
@@ -81,8 +85,8 @@ describe('virtual machines on a replicated Cluster Shared Volume', () => {
       design: stretched,
       actions: [reverse],
       outages: {},
-      events: ['630 Virtual machines follow disk CSV1 to South', '630 Role ERP moves to S1'],
-      never: ['Role Archive moves'],
+      events: ['630s, follows_volume, disk CSV1: to South', '630s, placed, group ERP, on S1'],
+      never: ['placed, group Archive'],
       assumes: ['follows-volume'],
     });
   });
@@ -135,7 +139,7 @@ describe('a pool in three racks', () => {
       design: threeRacks,
       actions: ['0s fail rack A', '5m repair rack A', '10m fail node B1', '15m fail node C2'],
       outages: { APP: [[900, null]] },
-      events: ['900 Pool Pool cannot provide CSV1 without B1 and C2 and before A1 and A2 are repaired'],
+      events: ['900s, volumes_changed: cannot provide CSV1 without B1 and C2 and before A1 and A2 are repaired'],
     });
   });
 });

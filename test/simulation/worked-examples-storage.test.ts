@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { eventsLike, expectEvents } from '../support/events';
 import { checkExample, none, type Example } from './membership-support';
 import { atOnce, headOf, machineGroup, runOf } from './support';
 
@@ -255,7 +256,7 @@ describe('worked examples of storage that is lost, and of files that stay behind
   ])('gives a shared volume to no node that fails at the same instant: %s, %s', (...lines) => {
     const { events } = runOf(clusterOf(onVolume('HV-01, HV-02, HV-03')), lines);
     const owners = events.filter(({ kind, subject }) => kind === 'disk' && subject.name === 'CSV');
-    expect(owners.map(({ text }) => text)).toEqual(['HV-03 now owns disk CSV']);
+    expectEvents(owners, ['owner_changed, on HV-03']);
   });
 
   it('gives a file share to no node', () => {
@@ -274,16 +275,17 @@ describe('worked examples of storage that is lost, and of files that stay behind
       'group "G" { owner = HV-01  physical_disk "D1" }',
     ].join('\n');
     const { events } = runOf(clusterOf(design), ['0s fail resource D1 permanently', '1m fail disk D2']);
-    expect(events.filter(({ kind }) => kind === 'disk').map(({ text }) => text)).toEqual(['Disk D2 is unavailable']);
+    const ofDisks = events.filter(({ kind }) => kind === 'disk');
+    expectEvents(ofDisks, ['disk D2, to failed']);
   });
 
   it('reports no failure of a disk that is going offline', () => {
     const design = [headOf({ nodes: 2 }), machineGroup({ name: 'V', group: 'owner = HV-01' })].join('\n');
     const lines = ['0s crash virtual_machine V', '0s disconnect node HV-01 from storage SAN', '0s fail disk Witness'];
-    const told = (more: readonly string[]): readonly string[] =>
-      runOf(clusterOf(design), [...lines, ...more])
-        .events.map(({ text }) => text)
-        .filter((text) => text.includes('V disk'));
+    const told = (more: readonly string[]) =>
+      eventsLike(runOf(clusterOf(design), [...lines, ...more]), 'disk V disk', 'resource V disk').map(
+        ({ code, to, node }) => [code, to, node],
+      );
     expect(told(['1500ms repair disk Witness'])).toEqual(told([]));
   });
 });

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { candidatesOf } from '../../src/run/placements';
 import { endState } from '../../src/run/state';
 import { clusterOf } from '../support/design';
+import { eventsLike, expectEvents } from '../support/events';
 import { propertyRuns } from '../support/property-runs';
 import { cad, desktop, gpu, localTpm, machine, outside, render, withGpus } from '../support/ties';
 import { checkExample, type Example } from './membership-support';
@@ -90,15 +91,18 @@ describe('a TPM or a device', () => {
         steps.map(([delay, text]) => `${(time += delay)}s ${text}`),
       );
       const hosts = new Map([...names, 'Desktop'].map((name) => [name, run.initial.get('resource', name, 'on')]));
-      for (const { changes, text } of run.events) {
+      for (const { changes } of run.events) {
         for (const { subject, property: changed, after } of changes)
           if (subject.kind === 'resource' && changed === 'on' && hosts.has(subject.name))
             hosts.set(subject.name, after);
         const used = names.flatMap((name) => hosts.get(name) ?? []);
         expect(used.toSorted()).toEqual(['A', 'B'].filter((node) => used.includes(node)));
         expect(hosts.get('Desktop') ?? 'A').toBe('A');
-        expect(text).not.toMatch(/^V\d (is saved|now runs on)/);
       }
+      expectEvents(
+        eventsLike(run, ...names.flatMap((name) => [`saving, resource ${name}`, `migrated, resource ${name}`])),
+        [],
+      );
       const state = endState(run);
       const isFree = (node: string): boolean =>
         state.get('node', node, 'state') === 'up' && !names.some((name) => hosts.get(name) === node);

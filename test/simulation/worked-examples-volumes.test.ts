@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { expectEvents } from '../support/events';
 import { checkExample, share, type Example } from './membership-support';
 import { atOnce, headOf, runOf } from './support';
 
@@ -174,11 +175,11 @@ describe('volumes of Storage Spaces Direct', () => {
       '2m online group V',
     ]);
     const told = events.filter(({ subject }) => subject.kind === 'resource' && subject.name === 'V');
-    expect(told.map(({ text }) => text)).toEqual([
-      'V is saved on HV-02',
-      'V stops immediately: its Cluster Shared Volume is unavailable',
-      'V starts on HV-02',
-      'V is online on HV-02',
+    expectEvents(told, [
+      'saving, on HV-02',
+      'to offline: stops immediately: its Cluster Shared Volume is unavailable',
+      'state_changed, to online_pending, on HV-02',
+      'to online, on HV-02',
     ]);
   });
 
@@ -190,17 +191,15 @@ describe('volumes of Storage Spaces Direct', () => {
       '30m repair node HV-02',
     ]);
     const told = events.filter(({ subject }) => ['Pool', 'CSV'].includes(subject.name));
-    expect(told.map(({ time_ms, text }) => `${String(time_ms / 60_000)} min: ${text}`)).toMatchInlineSnapshot(`
-      [
-        "0.43333333333333335 min: HV-02 now owns disk CSV",
-        "10 min: Pool Pool repairs the data on HV-01, which takes 30 min",
-        "20 min: Pool Pool cannot provide CSV without HV-02 and before HV-01 is repaired",
-        "20 min: Disk CSV is unavailable",
-        "30 min: Pool Pool can provide CSV again",
-        "30 min: Pool Pool continues to repair the data on HV-01, which takes 20 min",
-        "30 min: Disk CSV is available again",
-        "50 min: The data on HV-01 in pool Pool is up to date",
-      ]
-    `);
+    expectEvents(told, [
+      '26s, owner_changed, disk CSV, on HV-02',
+      '600s, repairing: HV-01, which takes 30 min',
+      '1200s, volumes_changed: cannot provide CSV without HV-02 and before HV-01 is repaired',
+      '1200s, disk CSV, to failed',
+      '1800s, volumes_changed: can provide CSV again',
+      '1800s, repairing: continues to repair the data on HV-01, which takes 20 min',
+      '1800s, disk CSV, to online',
+      '3000s, repaired: HV-01',
+    ]);
   });
 });
