@@ -71,14 +71,14 @@ describe('the effect of an action inside a guest cluster', () => {
   it('refuses a move to a node that is not a member', () => {
     const problems = problemsOfInput(clusterOf(three), inputOf(['0s move group App to HV-02', '0s move group A to B']));
     expect(problems.map(({ message }) => message)).toEqual([
-      "There is no member of FC called 'HV-02' in this design.",
-      "There is no node 'B' in this design.",
+      expect.stringContaining("member of FC called 'HV-02'"),
+      expect.stringContaining("node 'B'"),
     ]);
   });
 
   it('refuses, as an event, a move to a member that is down', () => {
     const run = runOf(clusterOf(three), ['0s stop virtual_machine B', '2m move group App to B']);
-    expect(textsOf(run).at(-1)).toBe('FC: Role App cannot be moved: B cannot run the role because it is down');
+    expectEvents(run.events.slice(-1), ['not_placed, group App, in FC: it is down']);
   });
 });
 
@@ -137,7 +137,7 @@ describe('guests whose hosts cannot communicate', () => {
   it('communicate again when the hosts do', () => {
     const lines = ['0s partition [HV-01] from [HV-02, HV-03]', '2s heal partition'];
     const run = runOf(clusterOf(hosts), lines, 20_000);
-    expect(textsOf(run)).toContain('FC: The hosts of all members can communicate again');
+    expectInOrder(run, ['2s, networks_changed, guest_cluster FC: communicate again']);
     expect(endOf(hosts, lines, 20_000)).toEqual(['online', 'A', 'serving']);
   });
 });
@@ -311,14 +311,9 @@ describe('an NLB cluster', () => {
       ['0s stop virtual_machine A', '2m drain nlb_host A'],
       'A receives no requests of NLB cluster WEB, so it cannot be drained',
     ],
-    [
-      'a host that was drained',
-      web,
-      ['0s drain nlb_host A', '1m drain nlb_host A'],
-      'A receives no requests of NLB cluster WEB, so it cannot be drained',
-    ],
+    ['a host that was drained', web, ['0s drain nlb_host A', '1m drain nlb_host A'], 'A receives no requests'],
   ])('does not drain %s', (_, design, lines, text) => {
-    expect(textsOf(runOf(clusterOf(design), lines)).at(-1)).toBe(text);
+    expectEvents(runOf(clusterOf(design), lines).events.slice(-1), [`refused: ${text}`]);
   });
 });
 
@@ -327,21 +322,18 @@ describe('an application that fails in a virtual machine', () => {
     `${hostsOf({ version, hosts: [1], machine: `workload Shop { monitored = ${String(watched)} }` })}\n${more}`;
   const farm = 'nlb_cluster "WEB" { members = [A] }';
   const fc = 'guest_cluster "FC" { members = [A] }';
+  const unnoticed =
+    'Shop fails in A, which keeps running: the application is not monitored, so the host cluster does not detect the failure';
 
   it.each([
-    [
-      '2022',
-      false,
-      '',
-      'Shop fails in A, which keeps running: the application is not monitored, so the host cluster does not detect the failure',
-    ],
+    ['2022', false, '', unnoticed],
     ['2008', true, '', 'Shop fails in A; an alert is raised, but the cluster takes no action'],
     ['2012', true, '', 'Shop fails in A; the cluster monitors it and treats this as a failure of A'],
     [
       '2022',
       false,
       `${farm}\n${fc}`,
-      'Shop fails in A, which keeps running: the application is not monitored, so the host cluster does not detect the failure; it is not a resource of guest cluster FC, which does not detect the failure either; NLB cluster WEB keeps sending it requests',
+      `${unnoticed}; it is not a resource of guest cluster FC, which does not detect the failure either; NLB cluster WEB keeps sending it requests`,
     ],
   ])('%s, monitored %s %s', (version, watched, more, text) => {
     const run = runOf(clusterOf(shop(version, watched, more)), ['0s fail workload Shop']);

@@ -112,7 +112,10 @@ const switches: readonly Case[] = [
     design: `${switchless}group Print { owner = B  generic_service Spooler }`,
     actions: ['0s fail adapter NIC1 on node B', '1m repair adapter NIC1 on node B'],
     outages: { Print: [[0, 60]] },
-    events: ['0s, cut_off, group Print: B has lost network LAN', '60s, reachable, group Print'],
+    events: [
+      '0s, cut_off, group Print: Clients cannot use Print: B has lost network LAN',
+      '60s, reachable, group Print: Clients can use Print again',
+    ],
   },
 ];
 

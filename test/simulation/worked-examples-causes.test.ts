@@ -48,7 +48,8 @@ const bothReturn = [
   '20h repair node HV-02',
 ] as const;
 
-const networkIsBack = 'networks_changed, guest_cluster FC: have a working client network again';
+const networkIsBack =
+  'networks_changed, guest_cluster FC: The hosts of all members have a working client network again';
 
 const examples: readonly Because[] = [
   {
@@ -96,10 +97,10 @@ const examples: readonly Because[] = [
 ];
 
 /** The state after a live migration was canceled. */
-const givenUp: readonly (readonly [string, readonly string[], string])[] = [
-  ['keeps running if its target is stopped', ['10s stop node HV-02'], '; V keeps running on its node'],
-  ['stops if its own node is stopped', ['10s stop node HV-01'], ''],
-  ['stays paused if it was paused', ['5s fail disk CSV', '10s stop node HV-02'], ''],
+const givenUp: readonly (readonly [string, readonly string[], boolean])[] = [
+  ['keeps running if its target is stopped', ['10s stop node HV-02'], true],
+  ['stops if its own node is stopped', ['10s stop node HV-01'], false],
+  ['stays paused if it was paused', ['5s fail disk CSV', '10s stop node HV-02'], false],
 ];
 
 describe('worked examples of causes', () => {
@@ -107,14 +108,14 @@ describe('worked examples of causes', () => {
     expectEvents(causesOfLike(runOf(clusterOf(design), lines), event), [because]);
   });
 
-  it.each(givenUp)('7.4: a virtual machine whose live migration is canceled %s', (_, lines, end) => {
+  it.each(givenUp)('7.4: a virtual machine whose live migration is canceled %s', (_, lines, keepsRunning) => {
     const design = [
       headOf({ version: '2022', nodes: 2 }),
       'disk "CSV" { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\V1" { } }',
       'group "V" { owner = HV-01  virtual_machine "V" { memory = 4GB  vhd "C:\\ClusterStorage\\V1\\V.vhd" } }',
     ].join('\n');
     const run = runOf(clusterOf(design), ['0s drain node HV-01', ...lines]);
-    const texts = eventsLike(run, 'migration_canceled').map(({ text }) => text);
-    expect(texts).toEqual([`The live migration of V to HV-02 is canceled${end}`]);
+    expectEvents(eventsLike(run, 'migration_canceled'), ['group V: HV-02']);
+    expect(eventsLike(run, 'migration_canceled: keeps running').length > 0).toBe(keepsRunning);
   });
 });

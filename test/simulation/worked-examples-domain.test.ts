@@ -23,7 +23,7 @@ const cases: readonly Case[] = [
     design: edited(virtualDomain, ['"2019"', '"2008R2"']),
     actions: powerReturns,
     outages: { DC: [[0, null]], APP: [[0, null]] },
-    events: ['600s, no_quorum, node H1, rule needs-domain: without a domain controller'],
+    events: ['600s, no_quorum, node H1, rule needs-domain: cannot form the cluster without a domain controller'],
   },
   {
     says: 'from 2012 on it forms, and the domain controller boots',

@@ -97,7 +97,7 @@ const cases: readonly Case[] = [
     design: wide(share, 'witness_site = West'),
     actions: [cut, '1m disconnect site West from site East'],
     outages: {},
-    events: ['60s, refused, link East to West: already failed'],
+    events: ['60s, refused, link East to West: has already failed'],
   },
   {
     says: 'a synchronous replica takes over if its site wins the witness',

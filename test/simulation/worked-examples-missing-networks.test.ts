@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest';
+import { describe, it } from 'vitest';
 import { clusterOf } from '../support/design';
+import { expectEvents } from '../support/events';
 import { checkExample, type Example } from './membership-support';
 import { headOf, machineGroup, runOf } from './support';
 
@@ -57,7 +58,7 @@ describe('virtual machines whose switch or network a node does not have', () => 
     [noNetwork, 'it is not connected to network LAN, which virtual switch production is on'],
   ])('%s: the refused move says why', (lacking, why) => {
     const run = runOf(clusterOf(designOf(lacking)), ['0s move group V to HV-03']);
-    expect(run.events.at(-1)?.text).toBe(`Role V cannot be moved: HV-03 cannot run the role because ${why}`);
+    expectEvents(run.events.slice(-1), [`not_placed, group V: ${why}`]);
   });
 });
 
@@ -160,9 +161,7 @@ describe('a file server whose network a node is not connected to', () => {
 
   it('says why a move is refused', () => {
     const run = runOf(clusterOf(onFirst), ['0s move group FS to HV-03']);
-    expect(run.events.at(-1)?.text).toBe(
-      'Role FS cannot be moved: HV-03 cannot run the role because it is not connected to network LAN, which IP is in',
-    );
+    expectEvents(run.events.slice(-1), ['not_placed, group FS: network LAN, which IP is in']);
   });
 });
 

@@ -99,7 +99,7 @@ describe('a waiting group that is brought online', () => {
   it.each(['online group L', 'online resource L', 'start virtual_machine L'])(
     'is reported as still waiting: %s',
     (order) => {
-      expectEvents(told(`10m ${order}`), ['group L: is still waiting']);
+      expectEvents(told(`10m ${order}`), ['group L: is still waiting: no node can run it']);
     },
   );
 

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, it } from 'vitest';
 import { clusterOf } from '../support/design';
 import { expectEvents } from '../support/events';
 import { checkExample, share, type Example } from './membership-support';
@@ -122,7 +122,7 @@ describe('virtual machines without storage', () => {
     const { events } = runOf(clusterOf(designOf('2019')), ['0s fail storage Array', '10h repair storage Array']);
     const later = events.filter(({ time_ms }) => time_ms > 0);
     expectEvents(later, [
-      '1800s, turned_off, resource V: it was paused for 30 min',
+      '1800s, turned_off, resource V: is turned off: it was paused for 30 min',
       '1800s, group V, to partial_online, on HV-01',
       '1800s, turned_off, virtual_machine Local',
       '36000s, action',

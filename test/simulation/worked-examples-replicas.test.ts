@@ -22,7 +22,9 @@ const disks: readonly Case[] = [
     design: stretched,
     actions: ['0s fail site North', '30m force failover of CSV2 to SouthSAN'],
     outages: { ERP: [[0, 340.5]], Archive: [[0, 1910.5]] },
-    events: ['1800s, forced_failover, disk CSV2, may_lose_data true: SouthSAN takes over disk CSV2 in 30 s'],
+    events: [
+      '1800s, forced_failover, disk CSV2, may_lose_data true: SouthSAN takes over disk CSV2 in 30 s by a forced failover: data may be lost',
+    ],
   },
   {
     says: 'the same holds for a pool in each site',

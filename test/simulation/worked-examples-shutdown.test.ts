@@ -217,7 +217,7 @@ describe('shutdown and restart of a host', () => {
     const { events } = runOf(cluster, ['0s restart node HV-01']);
     expectEvents(events, [
       '0s, action',
-      '0s, draining, node HV-01: is drained before it shuts down',
+      '0s, draining, node HV-01: is drained before it shuts down: its roles move to other nodes',
       '0s, placed, group V',
       '0s, migration_started, group V, target HV-02, duration_ms 49152: if no other shares its network',
       '49.152s, owner_changed, group V, on HV-02',
@@ -225,7 +225,7 @@ describe('shutdown and restart of a host', () => {
       '49.152s, migrated, resource V, on HV-02',
       '49.152s, drained, node HV-01',
       '49.152s, node HV-01, to down',
-      '49.152s, votes_counted: 3 of 3 votes are present, 2 are needed; dynamic quorum adjusts this to 2 of 3 votes, 2 needed',
+      '49.152s, votes_counted, votes 3, present 3, needed 2: 2 of 3 votes, 2 needed',
       '49.152s, shut_down, node HV-01: restarts',
       '49.152s, owner_changed, disk Witness, on HV-02',
       '49.152s, node HV-01, to up',

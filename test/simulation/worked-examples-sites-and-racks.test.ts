@@ -23,7 +23,7 @@ const restarts: readonly Case[] = [
     outages: { App: [[5, 67]] },
     events: [
       '5s, cluster, to stopped',
-      '8s, no_quorum, node A, rule service-restart: again in 57 s',
+      '8s, no_quorum, node A, rule service-restart: starts its cluster service again in 57 s',
       '65s, cluster, to running',
     ],
     assumes: ['service-restart'],
@@ -85,7 +85,10 @@ describe('virtual machines on a replicated Cluster Shared Volume', () => {
       design: stretched,
       actions: [reverse],
       outages: {},
-      events: ['630s, follows_volume, disk CSV1: to South', '630s, placed, group ERP, on S1'],
+      events: [
+        '630s, follows_volume, disk CSV1: Virtual machines follow disk CSV1 to South',
+        '630s, placed, group ERP, on S1',
+      ],
       never: ['placed, group Archive'],
       assumes: ['follows-volume'],
     });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { candidatesOf } from '../../src/run/placements';
 import { endState } from '../../src/run/state';
 import { clusterOf } from '../support/design';
-import { eventsLike, expectEvents } from '../support/events';
+import { eventsLike, expectEvents, expectInOrder } from '../support/events';
 import { propertyRuns } from '../support/property-runs';
 import { cad, desktop, gpu, localTpm, machine, outside, render, withGpus } from '../support/ties';
 import { checkExample, type Example } from './membership-support';
@@ -40,15 +40,14 @@ describe('a TPM or a device', () => {
   it.each(examples)('$says', checkExample);
 
   it.each([
-    ['drain node A', 'CAD is shut down on A'],
-    ['shutdown node A', 'CAD is shut down on A'],
-    ['move group CAD', 'CAD is shut down on A'],
-    ['move group CAD to B live', 'live migration is not possible because CAD has an assigned device'],
-    ['move group CAD to P', 'P cannot run the role because it has no free device'],
-    ['save virtual_machine CAD', 'CAD has an assigned device, so it cannot be saved'],
-  ])('%s: %s', (action, text) => {
-    const { events } = runOf(clusterOf(withGpus([cad])), [`0s ${action}`]);
-    expect(events.map((event) => event.text).join('\n')).toContain(text);
+    ['drain node A', 'resource CAD, on A: is shut down on A'],
+    ['shutdown node A', 'resource CAD, on A: shut down'],
+    ['move group CAD', 'resource CAD, on A: shut down'],
+    ['move group CAD to B live', 'refused, group CAD: because CAD has an assigned device'],
+    ['move group CAD to P', 'not_placed, group CAD: it has no free device'],
+    ['save virtual_machine CAD', 'refused, resource CAD: has an assigned device, so it cannot be saved'],
+  ])('%s: %s', (action, event) => {
+    expectInOrder(runOf(clusterOf(withGpus([cad])), [`0s ${action}`]), [event]);
   });
 
   it.each([

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, it } from 'vitest';
 import { clusterOf } from '../support/design';
 import { expectEvents } from '../support/events';
 import { checkExample, share, type Example } from './membership-support';

@@ -18,7 +18,7 @@ function hasFact({ time_ms, code, subject, from, to, node, details }: TraceEvent
     return subject.kind === key && subject.name === (value ?? subject.name);
   if (value === undefined) throw new Error(`No time, code or kind: ${fact}`);
   const fields: Readonly<Record<string, unknown>> = { ...details, from, to, on: node, in: subject.cluster };
-  return [fields[key] ?? 'none'].flat().join(' ') === value;
+  return [fields[key] ?? 'none'].flat().map(String).join(' ') === value;
 }
 
 function matches(event: TraceEvent, pattern: string): boolean {
