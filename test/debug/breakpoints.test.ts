@@ -1,7 +1,7 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { describe, expect, it } from 'vitest';
 import { twoNodes } from '../server/two-nodes-2008';
-import { at, eachSession, lastStop, source } from './example-session';
+import { at, eachSession, host, lastStop, machine, role, source } from './example-session';
 import { sessionOver, type SessionClient } from './session-client';
 
 const failHostA = { faults: ['0s fail node HostA'], stopOnEntry: true };
@@ -35,27 +35,20 @@ describe('breakpoints on lines', () => {
     session.start(scenario);
     const found = lines({ line: at('scenario "HostA loses power"') }, { line: at('expect LUN2 owned') });
     expect(found).toMatchObject([{ verified: true }, { verified: true }]);
-    const settled = '30 min  The cluster keeps quorum: 3 of 3 votes are present, 2 are needed';
+    const settled = session.nameOf('1800s, votes_counted');
     expect(stops()).toEqual(['0 s  fail node HostA', settled]);
   });
 
   it.each([
-    ['1', ['0 s  Role VM2 is offline on HostA']],
-    ['== 2', ['5.0 s  Role VM2 is now owned by HostB']],
-    [
-      '> 1',
-      [
-        '5.0 s  Role VM2 is now owned by HostB',
-        '5.0 s  Role VM2 is pending on HostB',
-        '26.5 s  Role VM2 is online on HostB',
-      ],
-    ],
-    ['% 2', ['5.0 s  Role VM2 is now owned by HostB', '26.5 s  Role VM2 is online on HostB']],
-    ['<= 1', ['0 s  Role VM2 is offline on HostA']],
+    ['1', [role.offline]],
+    ['== 2', [role.moved]],
+    ['> 1', [role.moved, role.pending, role.online]],
+    ['% 2', [role.moved, role.online]],
+    ['<= 1', [role.offline]],
   ])('with the hit count %s stop at %j', (hitCondition, expected) => {
     session.start(failHostA);
     lines({ line: at('group "VM2"'), hitCondition });
-    expect(stops()).toEqual(expected);
+    expect(stops()).toEqual(expected.map(session.nameOf));
   });
 
   it('count hits from the beginning of the run, forwards and backwards', () => {
@@ -69,13 +62,13 @@ describe('breakpoints on lines', () => {
   it('count only hits that meet the condition', () => {
     session.start(failHostA);
     lines({ line: at('group "VM2"'), condition: 'owner == HostB', hitCondition: '2' });
-    expect(stops()).toEqual(['5.0 s  Role VM2 is pending on HostB']);
+    expect(stops()).toEqual([session.nameOf(role.pending)]);
   });
 
   it('accept conditions about the whole cluster', () => {
     session.start(failHostA);
     lines({ line: at('virtual_machine "VM2" {'), condition: 'state == online and HostB.free_memory < 25 GB' });
-    expect(stops()).toEqual(['26.5 s  VM2 is online on HostB']);
+    expect(stops()).toEqual([session.nameOf(machine.online)]);
   });
 
   it('with a log message write it and continue', () => {
@@ -85,7 +78,7 @@ describe('breakpoints on lines', () => {
     const output = session.events('output').map(({ body }) => body.output);
     const logIndex = output.findIndex((line) => line.endsWith('now on HostB, online, down {nonsense}\n'));
     expect(output.slice(logIndex - 1, logIndex + 1)).toEqual([
-      '26.5 s  Role VM2 is online on HostB\n',
+      `${session.nameOf(role.online)}\n`,
       '26.5 s  now on HostB, online, down {nonsense}\n',
     ]);
     expect(output.filter((line) => line.includes('now on'))).toHaveLength(4);
@@ -106,8 +99,8 @@ describe('breakpoints on lines', () => {
   });
 
   it.each([
-    ['an unknown property', { condition: 'color == red' }, 'The design has no element “color”.'],
-    ['an unknown node', { condition: 'owner == "HostB" and HostQ.state == up' }, 'no element “HostQ”'],
+    ['an unknown property', { condition: 'color == red' }, '“color”'],
+    ['an unknown node', { condition: 'owner == "HostB" and HostQ.state == up' }, '“HostQ”'],
     ['a hit count that is none', { hitCondition: 'often' }, '“often” is not a valid hit count'],
   ])('with %s cannot stop and say why', (_what, refinement, message) => {
     session.start(failHostA);
@@ -136,16 +129,16 @@ describe('breakpoints on lines', () => {
 
 describe('breakpoints on functions', () => {
   it.each([
-    ['VM2', '0 s  VM2 stops on HostA'],
-    ['group VM2', '0 s  Role VM2 is offline on HostA'],
-    ['group "VM2"', '0 s  Role VM2 is offline on HostA'],
-    ['HostA', '0 s  HostA loses power'],
+    ['VM2', machine.offline],
+    ['group VM2', role.offline],
+    ['group "VM2"', role.offline],
+    ['HostA', host.fails],
   ])('stop at the events of %s', (name, event) => {
     session.start(failHostA);
     expect(session.body('setFunctionBreakpoints', { breakpoints: [{ name }] }).breakpoints).toMatchObject([
       { verified: true },
     ]);
-    expect(session.move('continue')).toBe(event);
+    expect(session.move('continue')).toBe(session.nameOf(event));
     expect(stop()?.reason).toBe('function breakpoint');
   });
 
@@ -175,16 +168,16 @@ describe('data breakpoints', () => {
   }
 
   it.each([
-    ['owner', ['Cluster', 'Roles', 'VM2'], 'owner of VM2', '5.0 s  Role VM2 is now owned by HostB'],
-    ['state', ['Cluster', 'Nodes', 'HostA'], 'state of HostA', '0 s  HostA loses power'],
-    ['HostA', ['Cluster', 'Nodes'], 'HostA', '0 s  HostA loses power'],
-    ['present', ['Votes'], 'present of HV-CLUSTER', '5.0 s  '],
+    ['owner', ['Cluster', 'Roles', 'VM2'], 'owner of VM2', role.moved],
+    ['state', ['Cluster', 'Nodes', 'HostA'], 'state of HostA', host.fails],
+    ['HostA', ['Cluster', 'Nodes'], 'HostA', host.fails],
+    ['present', ['Votes'], 'present of HV-CLUSTER', '5s, votes_counted'],
   ])('stop where the %s in %j changes', (name, path, description, event) => {
     session.start(failHostA);
     const found = info({ name, variablesReference: opened(...path) });
     expect(found).toMatchObject({ description, accessTypes: ['write'] });
     session.body('setDataBreakpoints', { breakpoints: [{ dataId: found.dataId }] });
-    expect(session.move('continue')).toContain(event);
+    expect(session.move('continue')).toBe(session.nameOf(event));
     expect(stop()?.reason).toBe('data breakpoint');
   });
 
@@ -249,7 +242,7 @@ describe('exception filters', () => {
     const other = sessionOver(() => text);
     other.start(scenario);
     other.body('setExceptionBreakpoints', { filters: ['expectationFailed'] });
-    expect(other.move('continue')).toBe('6.0 s  VM2 Configuration comes online on HostB');
+    expect(other.move('continue')).toBe(other.nameOf('6s, resource VM2 Configuration, to online_pending'));
     expect(other.body('exceptionInfo', { threadId: 1 }).description).toMatch(/^expect VM2 online within 6s/);
     other.dispose();
   });

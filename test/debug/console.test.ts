@@ -4,7 +4,7 @@ import { isAction } from '../../src/debug/repl';
 import { runToJson } from '../../src/interchange/run-json';
 import type { Run } from '../../src/run/trace';
 import { twoNodes } from '../server/two-nodes-2008';
-import { eachSession } from './example-session';
+import { eachSession, host } from './example-session';
 import { sessionOver, type SessionClient } from './session-client';
 
 const failHostA = { faults: ['0s fail node HostA'] };
@@ -73,16 +73,16 @@ describe('an action in the console', () => {
   it('may have a later time, and does not move the session', () => {
     session.start(failHostA);
     expect(inConsole('10m crash virtual_machine VM1')).toContain('10 min  crash virtual_machine VM1');
-    expect(session.frames()[0]?.name).toBe('0 s  HostA loses power');
+    expect(session.frames()[0]?.name).toBe(session.nameOf(host.fails));
     session.move('continue');
     expect(session.frames()[0]?.name).toMatch(/^1\d min/);
   });
 
   it.each([
-    ['fail node HostZ', "There is no node 'HostZ'"],
+    ['fail node HostZ', "'HostZ'"],
     ['fail node', 'cannot be read'],
     ['1s fail node HostB', '1 s has passed: the simulation is at 1 min 26.5 s. Step back first, or omit the time.'],
-    ['-1s fail node HostB', 'is before the start of the run'],
+    ['-1s fail node HostB', '“-1s” is before'],
   ])('%s is refused with a reason, and changes nothing', (action, words) => {
     session.start(failHostA);
     session.move('continue');

@@ -8,6 +8,23 @@ import { sessionOver, type SessionClient } from './session-client';
 /** The file of the design, as sent by a client. */
 export const source = { path: '/designs/two-nodes-2008.hacluster' };
 
+/** Events after the failure of HostA, as patterns of `eventsLike`. */
+export const host = { fails: '0s, lost_power, node HostA', removed: '5s, removed, node HostA' };
+export const role = {
+  offline: '0s, group VM2, to offline, on HostA',
+  moved: '5s, owner_changed, group VM2, on HostB',
+  pending: '5s, group VM2, to pending, on HostB',
+  online: '26.5s, group VM2, to online, on HostB',
+};
+export const machine = {
+  offline: '0s, resource VM2, to offline, on HostA',
+  online: '26.5s, resource VM2, to online, on HostB',
+};
+export const diskStops = '0s, resource LUN2, to offline, on HostA';
+
+/** The name of the only stack frame at the start. */
+export const beforeStart = 'Before the first event';
+
 /** Returns the line that contains a text, counted from 1 as in the protocol. */
 export function at(part: string): number {
   return lineOf(twoNodes, part) + 1;

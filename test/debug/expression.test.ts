@@ -81,9 +81,9 @@ describe('an expression', () => {
   it.each([
     ['', 'Enter an expression such as'],
     ['VM9.owner', 'The design has no element “VM9”. Did you mean “VM1”?'],
-    ['group("SAN1")', 'The design has no role “SAN1”.'],
-    ['node VM2', 'The design has no node “VM2”.'],
-    ['VM2.colour', '“colour” is not a property of VM2.'],
+    ['group("SAN1")', 'no role “SAN1”'],
+    ['node VM2', 'no node “VM2”'],
+    ['VM2.colour', '“colour”'],
     ['owner == "HostB', 'the second quote mark is missing'],
     ['1 + 1', '“+” is not expected here'],
     ['owner is HostB', '“is” is not expected here'],

@@ -5,7 +5,10 @@ import { SimulationSession } from '../../src/debug/session';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
 import { twoNodes } from '../server/two-nodes-2008';
-import { at } from './example-session';
+import { runOf } from '../simulation/support';
+import { clusterOf } from '../support/design';
+import { at, beforeStart, role } from './example-session';
+import { frameName } from './session-client';
 
 /** The path of the design, as sent by clients that do not support URIs. */
 const program = '/designs/two-nodes-2008.hacluster';
@@ -99,7 +102,7 @@ describe('the adapter with the official client of the debug protocol', () => {
     await after(() => client.stepInRequest(thread));
     await after(() => client.stepOutRequest(thread));
     await after(() => client.continueRequest(thread));
-    expect(await after(() => client.reverseContinueRequest(thread))).toBe('Before the first event');
+    expect(await after(() => client.reverseContinueRequest(thread))).toBe(beforeStart);
     expect(await after(() => client.customRequest('goToStep', { step: 1 }))).toMatch(/fail node HostA$/);
   });
 
@@ -107,7 +110,8 @@ describe('the adapter with the official client of the debug protocol', () => {
     await begin({ stopOnEntry: true });
     const { body } = await client.dataBreakpointInfoRequest({ name: 'VM2.owner' });
     await client.setDataBreakpointsRequest({ breakpoints: [{ dataId: body.dataId ?? '' }] });
-    expect(await after(() => client.continueRequest(thread))).toBe('5.0 s  Role VM2 is now owned by HostB');
+    const moved = frameName(runOf(clusterOf(twoNodes), launch.faults), role.moved);
+    expect(await after(() => client.continueRequest(thread))).toBe(moved);
     await client.setDataBreakpointsRequest({ breakpoints: [] });
     await client.setExceptionBreakpointsRequest({ filters: ['noPlacement', 'groupFailed', 'quorumLost'] });
     await client.evaluateRequest({ expression: 'fail node HostB', context: 'repl' });

@@ -6,8 +6,10 @@ import type { Playback, PausedStep, SimulatedDesign } from '../../src/debug/play
 import { SimulationSession } from '../../src/debug/session';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
+import { formatTime } from '../../src/model/duration';
 import type { textChangedEvent, WhyAnswer } from '../../src/protocol/simulation';
 import type { Run } from '../../src/run/trace';
+import { eventsLike } from '../support/events';
 
 export const uri = 'file:///designs/two-nodes-2008.hacluster';
 
@@ -62,6 +64,8 @@ export interface SessionClient {
   start(launch?: object, breakpoints?: readonly DebugProtocol.SourceBreakpoint[]): void;
   /** Returns the stack frames: the current event first, then its causes. */
   frames(): DebugProtocol.StackFrame[];
+  /** Returns the name that the frame of an event has. */
+  readonly nameOf: (pattern: string) => string;
   /** Returns the variables of a scope, or of a list in the cluster, as `name = value`. */
   scope(name: string): string[];
   /** Moves and returns the name of the top frame. */
@@ -72,6 +76,13 @@ export interface SessionClient {
   /** Reports that the design has changed. */
   noteTextChange(): void;
   dispose(): void;
+}
+
+/** Returns the name of the stack frame of the only event that matches a pattern of `eventsLike`. */
+export function frameName(run: Run | undefined, pattern: string): string {
+  const [event, other] = run ? eventsLike(run, pattern) : [];
+  if (!event || other) throw new Error(`Not exactly one event: ${pattern}`);
+  return `${formatTime(event.time_ms)}  ${event.text}`;
 }
 
 function designOf(text: string, version: number, blockingErrors: readonly string[]): SimulatedDesign {
@@ -177,6 +188,7 @@ export function sessionOver(
       done('configurationDone');
     },
     frames,
+    nameOf: (pattern) => frameName(session.playback?.recording.run, pattern),
     scope: (name) => {
       const frameId = frames()[0]?.id ?? 0;
       const { scopes } = body('scopes', { frameId });

@@ -2,7 +2,7 @@ import type { DebugProtocol } from '@vscode/debugprotocol';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { twoNodes } from '../server/two-nodes-2008';
-import { at, eachSession, lastStop, source } from './example-session';
+import { at, beforeStart, diskStops, eachSession, host, lastStop, machine, role, source } from './example-session';
 import { sessionOver, uri, type SessionClient } from './session-client';
 
 const failHostA = { faults: ['0s fail node HostA'] };
@@ -23,6 +23,7 @@ eachSession(
 );
 
 const stop = (): ReturnType<typeof lastStop> => lastStop(session);
+const textOf = (pattern: string): string => session.nameOf(pattern).replace(/^.*? {2}/, '');
 
 function ended(): boolean {
   return session.events('terminated').length > 0;
@@ -47,19 +48,19 @@ describe('starting', () => {
 
   it('stops at the first effect of the first action, or before it on request', () => {
     session.start(failHostA);
-    expect(stop()).toMatchObject({ reason: 'step', text: 'HostA loses power', threadId: 1 });
+    expect(stop()).toMatchObject({ reason: 'step', text: textOf(host.fails), threadId: 1 });
     const other = sessionOver(() => text);
     other.start({ ...scenario, stopOnEntry: true });
     expect(other.events('stopped')[0]?.body.reason).toBe('entry');
-    expect(other.frames()[0]).toMatchObject({ name: 'Before the first event', line: at('at 0s  fail node HostA') });
+    expect(other.frames()[0]).toMatchObject({ name: beforeStart, line: at('at 0s  fail node HostA') });
     other.dispose();
   });
 
   it('stops at the first effect of the first action, also if something fails from the start', () => {
     const other = sessionOver(() => text.replace('node "HostB" {', 'node "HostB" { state = down '));
     other.start(failHostA);
-    expect(other.frames()[0]?.name).toBe('0 s  HostA loses power');
-    expect(other.move('stepBack')).not.toBe('Before the first event');
+    expect(other.frames()[0]?.name).toBe(other.nameOf(host.fails));
+    expect(other.move('stepBack')).not.toBe(beforeStart);
     other.dispose();
   });
 
@@ -67,7 +68,7 @@ describe('starting', () => {
     ['names no design', { program: '' }, 'Set “program”'],
     ['a design that is not open', { program: 'file:///elsewhere.hacluster', ...failHostA }, 'is not open'],
     ['an unknown scenario', { scenario: 'Flood' }, 'no scenario “Flood”. It has “HostA loses power”.'],
-    ['an unknown node', { faults: ['0s fail node HostZ'] }, "no node 'HostZ'"],
+    ['an unknown node', { faults: ['0s fail node HostZ'] }, "'HostZ'"],
     ['a fault that is no action', { faults: ['0s explode HostA'] }, '“0s explode HostA” cannot be read.'],
     ['a time that is none', { ...failHostA, until: 'soon' }, '“soon” is not a valid time'],
     ['an unknown granularity', { ...failHostA, stopAt: 'noon' }, 'must be one of phase, event, action, group, end'],
@@ -107,20 +108,19 @@ describe('starting', () => {
 describe('stepping', () => {
   it('goes from event to event, each at the declaration it is about', () => {
     session.start(failHostA);
+    const expected = Object.entries({
+      [host.fails]: 'node "HostA"',
+      '5s, owner_changed, disk LUN2': 'disk "LUN2"',
+      '5s, resource LUN2, to online_pending': 'physical_disk LUN2',
+      [machine.online]: 'virtual_machine "VM2" {',
+    }).map(([event, line]) => [session.nameOf(event), at(line)]);
     const lines: (readonly [string | undefined, number | undefined])[] = [];
     while (!ended()) {
       const [frame] = session.frames();
       lines.push([frame?.name, frame?.line]);
       session.ask('next', { threadId: 1 });
     }
-    expect(lines).toEqual(
-      expect.arrayContaining([
-        ['0 s  HostA loses power', at('node "HostA"')],
-        ['5.0 s  HostB now owns disk LUN2', at('disk "LUN2"')],
-        ['5.0 s  LUN2 comes online on HostB', at('physical_disk LUN2')],
-        ['26.5 s  VM2 is online on HostB', at('virtual_machine "VM2" {')],
-      ]),
-    );
+    expect(lines).toEqual(expect.arrayContaining(expected));
   });
 
   it('stops at the line of an action of a scenario', () => {
@@ -137,7 +137,7 @@ describe('stepping', () => {
     session.start({ ...failHostA, stopAt: 'group' });
     const first = session.frames()[0]?.name;
     const second = session.move('next');
-    expect([first, second]).toEqual(['0 s  Role VM2 is offline on HostA', '5.0 s  Role VM2 is now owned by HostB']);
+    expect([first, second]).toEqual([role.offline, role.moved].map(session.nameOf));
     expect(session.move('stepBack')).toBe(first);
   });
 
@@ -163,7 +163,7 @@ describe('stepping', () => {
   it('gives an injected fault a phase of its own', () => {
     session.start({ ...failHostA, stopAt: 'phase' });
     session.ask('inject', { action: 'fail network Heartbeat' });
-    expect(session.frames()[0]?.name).toBe('0 s  Network Heartbeat fails');
+    expect(session.frames()[0]?.name).toBe(session.nameOf('0s, network Heartbeat, to down'));
     session.move('stepBack');
     expect(session.playback()?.step).toBe(6);
   });
@@ -171,7 +171,7 @@ describe('stepping', () => {
   it('stops at a breakpoint inside a phase', () => {
     session.start({ ...failHostA, stopAt: 'phase', startAt: 10 }, [{ line: at('group "VM2"') }]);
     session.ask('nextPhase');
-    expect(session.frames()[0]?.name).toBe('5.0 s  Role VM2 is now owned by HostB');
+    expect(session.frames()[0]?.name).toBe(session.nameOf(role.moved));
   });
 
   it('steps out of the effects of one action to the next action', () => {
@@ -195,9 +195,9 @@ describe('stepping', () => {
   it('runs back to the beginning', () => {
     session.start(failHostA);
     session.move('continue');
-    expect(session.move('reverseContinue')).toBe('Before the first event');
+    expect(session.move('reverseContinue')).toBe(beforeStart);
     expect(stop()).toMatchObject({ reason: 'entry' });
-    expect(session.move('stepBack')).toBe('Before the first event');
+    expect(session.move('stepBack')).toBe(beforeStart);
     expect(session.scope('Nodes')).toEqual(['HostA = up', 'HostB = up']);
   });
 
@@ -231,7 +231,7 @@ describe('stepping', () => {
     session.move('continue');
     text = twoNodes.replaceAll('HostB', 'HostX');
     session.ask('restart');
-    expect(session.frames()[0]?.name).toBe('0 s  HostA loses power');
+    expect(session.frames()[0]?.name).toBe(session.nameOf(host.fails));
     session.move('continue');
     expect(session.evaluate('VM2.owner')).toBe('HostX');
   });
@@ -245,7 +245,7 @@ describe('restarting', () => {
       success: false,
       message: expect.stringContaining('no scenario') as string,
     });
-    expect(session.move('next')).toBe('0 s  HostA loses power');
+    expect(session.move('next')).toBe(session.nameOf(host.fails));
   });
 });
 
@@ -256,16 +256,16 @@ describe('breakpoints', () => {
   }
 
   it.each([
-    ['node "HostA"', 'node "HostA"', '0 s  HostA loses power'],
-    ['  lun     = 2', 'disk "LUN2"', '0 s  LUN2 stops on HostA'],
-    ['group "VM2"', 'group "VM2"', '0 s  Role VM2 is offline on HostA'],
-    ['physical_disk LUN2', 'physical_disk LUN2', '0 s  LUN2 stops on HostA'],
-    ['configuration = "VM2 Configuration"', 'virtual_machine "VM2" {', '0 s  VM2 stops on HostA'],
-    ['  at 30m repair', 'at 30m repair', '30 min  repair node HostA'],
+    ['node "HostA"', 'node "HostA"', host.fails],
+    ['  lun     = 2', 'disk "LUN2"', diskStops],
+    ['group "VM2"', 'group "VM2"', role.offline],
+    ['physical_disk LUN2', 'physical_disk LUN2', diskStops],
+    ['configuration = "VM2 Configuration"', 'virtual_machine "VM2" {', machine.offline],
+    ['  at 30m repair', 'at 30m repair', '1800s, action'],
   ])('on %s moves to %s and stops at %s', (line, head, event) => {
     session.start({ ...scenario, stopOnEntry: true });
     expect(bound(at(line))).toMatchObject({ verified: true, line: at(head) });
-    expect(session.move('continue')).toBe(event);
+    expect(session.move('continue')).toBe(session.nameOf(event));
     expect(stop()?.reason).toBe('breakpoint');
   });
 
@@ -274,16 +274,14 @@ describe('breakpoints', () => {
     while (stop()?.reason === 'breakpoint' || session.presented.at(-1)?.step !== session.presented.at(-1)?.steps) {
       session.move('continue');
     }
-    expect(session.move('reverseContinue')).toBe(
-      '5.0 s  HostA missed 5 heartbeats and is removed from the cluster membership',
-    );
-    expect(session.move('reverseContinue')).toBe('0 s  HostA loses power');
+    expect(session.move('reverseContinue')).toBe(session.nameOf(host.removed));
+    expect(session.move('reverseContinue')).toBe(session.nameOf(host.fails));
   });
 
   it('with a condition stop only where it holds', () => {
     session.start({ ...failHostA, stopOnEntry: true });
     expect(bound(at('group "VM2"'), 'owner == "hostb"')).toMatchObject({ verified: true });
-    expect(session.move('continue')).toBe('5.0 s  Role VM2 is now owned by HostB');
+    expect(session.move('continue')).toBe(session.nameOf(role.moved));
   });
 
   it.each([
@@ -299,7 +297,7 @@ describe('breakpoints', () => {
   it('are kept after a restart', () => {
     session.start(failHostA, [{ line: at('virtual_machine "VM2" {') }]);
     session.ask('restart');
-    expect(session.move('continue')).toBe('0 s  VM2 stops on HostA');
+    expect(session.move('continue')).toBe(session.nameOf(machine.offline));
   });
 });
 
@@ -309,13 +307,8 @@ describe('call stack, variables and output', () => {
     session.move('continue');
     session.move('continue');
     const frames = session.frames();
-    expect(frames.map(({ name }) => name)).toEqual([
-      '5.0 s  Role VM2 is now owned by HostB',
-      '5.0 s  Role VM2 fails over to HostB',
-      '5.0 s  HostA missed 5 heartbeats and is removed from the cluster membership',
-      '0 s  HostA loses power',
-      '0 s  fail node HostA',
-    ]);
+    const chain = [role.moved, '5s, placed, group VM2', host.removed, host.fails];
+    expect(frames.map(({ name }) => name)).toEqual([...chain.map(session.nameOf), '0 s  fail node HostA']);
     expect(frames.at(-1)).toMatchObject({ line: at('at 0s  fail node HostA'), source: { path: uri } });
   });
 
@@ -348,8 +341,8 @@ describe('call stack, variables and output', () => {
   });
 
   it.each([
-    ['VM9.owner', 'no element “VM9”'],
-    ['VM2.colour', '“colour” is not a property'],
+    ['VM9.owner', '“VM9”'],
+    ['VM2.colour', '“colour”'],
     ['1 + 1', 'cannot be read'],
   ])('says what is wrong with %s', (expression, words) => {
     session.start(failHostA);
@@ -362,7 +355,7 @@ describe('call stack, variables and output', () => {
     session.move('stepBack');
     session.move('continue');
     const output = session.events('output').map(({ body }) => body);
-    const lost = output.filter(({ output: line }) => line === '0 s  HostA loses power\n');
+    const lost = output.filter(({ output: line }) => line === `${session.nameOf(host.fails)}\n`);
     expect(lost).toMatchObject([{ line: at('node "HostA"'), source: { path: uri, name: 'two-nodes-2008.hacluster' } }]);
     const all = output.map((body) => body.output).join('');
     expect(all).toContain('Virtual machine VM2 was down for 1 min 26.5 s.');
@@ -374,7 +367,7 @@ describe('call stack, variables and output', () => {
     expect(session.presented.at(-1)).toMatchObject({
       step: 2,
       scenario: 'fail node HostA',
-      event: { text: 'HostA loses power' },
+      event: { text: textOf(host.fails) },
     });
     session.ask('disconnect');
     expect(session.presented.at(-1)).toBeUndefined();

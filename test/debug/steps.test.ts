@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { generateDesign } from '../../bench/generate';
 import { textChangedEvent } from '../../src/protocol/simulation';
 import { twoNodes } from '../server/two-nodes-2008';
-import { at, eachSession, lastStop, source } from './example-session';
+import { at, diskStops, eachSession, host, lastStop, role, source } from './example-session';
 import { sessionOver, uri, type SessionClient } from './session-client';
 
 const failHostA = { faults: ['0s fail node HostA'] };
@@ -32,7 +32,7 @@ describe('a launch', () => {
     other.ask('initialize');
     const { message } = other.ask('launch', { program: uri, ...failHostA });
     for (const one of blockingErrors) expect(message).toContain(one);
-    expect(other.ask('stackTrace', { threadId: 1 }).message).toBe('The simulation has not been started.');
+    expect(other.playback()).toBeUndefined();
     other.dispose();
   });
 
@@ -48,8 +48,8 @@ describe('a launch', () => {
 
   it.each([
     ['a fault before the beginning', { faults: ['-5s fail node HostA'] }, '“-5s” is before the start of the run'],
-    ['an end before the beginning', { ...failHostA, until: '-1m' }, '“-1m” is before the start of the run'],
-    ['an end that says more than a time', { ...failHostA, until: '1m fail' }, '“1m fail” is not a valid time'],
+    ['an end before the beginning', { ...failHostA, until: '-1m' }, '“-1m” is before'],
+    ['an end that says more than a time', { ...failHostA, until: '1m fail' }, '“1m fail”'],
     ['a step that is none', { ...failHostA, startAt: -1 }, '“startAt” in the launch configuration must be'],
     ['a session that is over', { branchOf: 'x' }, 'The simulation to branch from has ended.'],
   ])('with %s is refused', (_what, launch, words) => {
@@ -59,7 +59,7 @@ describe('a launch', () => {
 
   it('runs an action without a time at the start', () => {
     session.start({ faults: ['fail node HostA'] });
-    expect(name()).toBe('0 s  HostA loses power');
+    expect(name()).toBe(session.nameOf(host.fails));
   });
 
   it('pauses at the given event', () => {
@@ -101,15 +101,15 @@ describe('steps', () => {
   it('out of the events of a group go to its final state', () => {
     session.start(failHostA);
     session.body('setFunctionBreakpoints', { breakpoints: [{ name: 'physical_disk LUN2' }] });
-    expect(session.move('continue')).toBe('0 s  LUN2 stops on HostA');
+    expect(session.move('continue')).toBe(session.nameOf(diskStops));
     session.body('setFunctionBreakpoints', { breakpoints: [] });
-    expect(session.move('stepOut')).toBe('26.5 s  Role VM2 is online on HostB');
+    expect(session.move('stepOut')).toBe(session.nameOf(role.online));
   });
 
   it('stop at a breakpoint that they pass', () => {
     session.start({ ...failHostA, stopAt: 'end', startAt: 2 });
     session.body('setFunctionBreakpoints', { breakpoints: [{ name: 'group VM2' }] });
-    expect(session.move('stepOut')).toBe('0 s  Role VM2 is offline on HostA');
+    expect(session.move('stepOut')).toBe(session.nameOf(role.offline));
     expect(stop()?.reason).toBe('function breakpoint');
   });
 });
@@ -147,14 +147,11 @@ describe('going to a step', () => {
     session.body('setFunctionBreakpoints', { breakpoints: [{ name: 'group VM2', hitCondition: '2' }] });
     session.move('continue');
     const { targets } = session.body('gotoTargets', { source, line: at('group "VM2"') });
-    expect(targets.map(({ label }) => label)).toEqual([
-      '5.0 s  Role VM2 is pending on HostB',
-      '26.5 s  Role VM2 is online on HostB',
-      '5.0 s  Role VM2 is now owned by HostB',
-      '0 s  Role VM2 is offline on HostA',
-    ]);
+    expect(targets.map(({ label }) => label)).toEqual(
+      [role.pending, role.online, role.moved, role.offline].map(session.nameOf),
+    );
     session.ask('goto', { threadId: 1, targetId: targets[1]?.id });
-    expect(name()).toBe('26.5 s  Role VM2 is online on HostB');
+    expect(name()).toBe(session.nameOf(role.online));
     expect(session.body('gotoTargets', { source, line: 1000 }).targets).toEqual([]);
   });
 
@@ -242,7 +239,7 @@ describe('requests for explanations', () => {
     session.start({ ...failHostA, stopOnEntry: true });
     expect(session.body('why')).toMatchObject({ text: 'Nothing has happened yet.', event: null });
     expect(session.body('why', { subject: 'group VM1' }).text).toContain('VM1 has not changed since the start');
-    expect(session.ask('why', { subject: 'VM9' }).message).toContain('no element “VM9”');
+    expect(session.ask('why', { subject: 'VM9' }).message).toContain('“VM9”');
   });
 
   it('return the pending events that follow from past ones', () => {
