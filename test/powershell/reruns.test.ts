@@ -49,8 +49,13 @@ const usual = ['WEB on A', 'APP on B', 'DB on B'];
 
 const web = 'C:\\ClusterStorage\\V\\web.vhdx';
 const rename = 'Rename that virtual machine, or correct the design';
+const unanswered = 'was not found, but B did not answer. Start these nodes';
 const missing = (name: string, line: number, why: string): string =>
   `test.hacluster:${line} - virtual machine ${name} ${why}, then run the script again`;
+const misplaced = (group: string): string =>
+  `resource Disk 3 is in group ${group}, not in FILES. Move it yourself, or correct the design (test.hacluster:17)`;
+const renamed = (disk: number): string =>
+  `the disk ID${disk} for Disk ${disk} is in the cluster already, as Gold. Rename it, or correct the design`;
 
 /** What happened in the cluster since it was built, and what the next run of the script says, does and leaves. */
 const cases: readonly (readonly [string, change: string, Partial<Result>])[] = [
@@ -109,10 +114,7 @@ const cases: readonly (readonly [string, change: string, Partial<Result>])[] = [
     'a virtual machine was deleted while a node is down',
     `Get-ClusterGroup -Name WEB | Remove-WithMachine; $Lab.Down = 'B'`,
     {
-      Warnings: [
-        missing('WEB', 11, 'was not found, but B did not answer. Start these nodes'),
-        ...['APP', 'DB'].map((name) => missing(name, 12, 'was not found, but B did not answer. Start these nodes')),
-      ],
+      Warnings: [missing('WEB', 11, unanswered), ...['APP', 'DB'].map((name) => missing(name, 12, unanswered))],
       Machines: ['APP on B', 'DB on B'],
     },
   ],
@@ -166,10 +168,7 @@ const cases: readonly (readonly [string, change: string, Partial<Result>])[] = [
   [
     'a disk was put into another running role',
     `(Get-ClusterResource -Name 'Disk 3').OwnerGroup = Get-ClusterGroup -Name PRINT`,
-    {
-      Error:
-        'resource Disk 3 is in group PRINT, not in FILES. Move it yourself, or correct the design (test.hacluster:17)',
-    },
+    { Error: misplaced('PRINT') },
   ],
   [
     'a virtual machine was put into another group',
@@ -203,14 +202,7 @@ const cases: readonly (readonly [string, change: string, Partial<Result>])[] = [
       ]) as string[],
     },
   ],
-  [
-    'a running role was renamed',
-    `(Get-ClusterGroup -Name FILES).Name = 'Shares'`,
-    {
-      Error:
-        'resource Disk 3 is in group Shares, not in FILES. Move it yourself, or correct the design (test.hacluster:17)',
-    },
-  ],
+  ['a running role was renamed', `(Get-ClusterGroup -Name FILES).Name = 'Shares'`, { Error: misplaced('Shares') }],
   [
     'a disk was removed, and another one chosen for it',
     `[void] $Lab.Resources.Remove((Get-ClusterResource -Name 'Disk 2')); $build.Disk.Remove('Disk 99'); $build.Disk['Disk 2'] = 'ID99'; $Lab.Disks[-1].Size = 50GB`,
@@ -218,16 +210,8 @@ const cases: readonly (readonly [string, change: string, Partial<Result>])[] = [
       Error: 'the disk ID99 for Disk 2 has 50 GB, but 2 GB in the design. Choose another one, or correct the design',
     },
   ],
-  [
-    'a disk was renamed',
-    `(Get-ClusterResource -Name 'Disk 2').Name = 'Gold'`,
-    { Error: 'the disk ID2 for Disk 2 is in the cluster already, as Gold. Rename it, or correct the design' },
-  ],
-  [
-    'a Cluster Shared Volume was renamed',
-    `(Get-ClusterResource -Name 'Disk 1').Name = 'Gold'`,
-    { Error: 'the disk ID1 for Disk 1 is in the cluster already, as Gold. Rename it, or correct the design' },
-  ],
+  ['a disk was renamed', `(Get-ClusterResource -Name 'Disk 2').Name = 'Gold'`, { Error: renamed(2) }],
+  ['a Cluster Shared Volume was renamed', `(Get-ClusterResource -Name 'Disk 1').Name = 'Gold'`, { Error: renamed(1) }],
 ];
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-reruns-'));

@@ -216,14 +216,9 @@ describe('edits of a design', () => {
       'a disk with files',
       `${nodes}${csv}group V { virtual_machine V { memory = 1GB  vhd "C:\\ClusterStorage\\Volume1\\v.vhdx" } }`,
       deleting('disk CSV1'),
-      /^CSV1 cannot be deleted: it is needed by V\.$/,
+      /^CSV1 .* by V\.$/,
     ],
-    [
-      'the only node of a storage',
-      `${nodes}storage S { nodes = [A] }`,
-      deleting('node A'),
-      /^A cannot be deleted: it is needed by S\.$/,
-    ],
+    ['the only node of a storage', `${nodes}storage S { nodes = [A] }`, deleting('node A'), /^A .* by S\.$/],
     [
       'the last nodes',
       nodes,

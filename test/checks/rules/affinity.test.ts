@@ -35,13 +35,13 @@ const rows: readonly Row[] = [
     code,
     what: 'fault domains in a cluster without any',
     text: sharedVolume() + groups + rule('«same_fault_domain»', '[A, B]'),
-    says: ['R needs 2 sites, but the design has 0'],
+    says: [['2 sites', 'has 0']],
   },
   {
     code,
     what: 'a single rack',
     text: `${sharedVolume()}rack R1 { }\n${groups}${rule('«same_fault_domain»', '[A, B]')}`,
-    says: ['R needs 2 racks, but the design has 1'],
+    says: [['2 racks', 'has 1']],
   },
   { code, what: 'two sites', text: inSites + rule('different_fault_domain', '[A, B]') },
   {
@@ -71,7 +71,7 @@ const rows: readonly Row[] = [
     code: atStart,
     what: 'an anti-affinity class, whether enforced or not',
     text: starting({ A: 'HostB', B: '«HostB»' }, ['anti_affinity_class_names = ["Web"]']),
-    says: ['A and B start on HostB, but anti-affinity class Web wants them on different nodes'],
+    says: [['A and B', 'HostB', 'anti-affinity class Web', 'different nodes']],
   },
   {
     code: atStart,
@@ -83,7 +83,7 @@ const rows: readonly Row[] = [
     code: atStart,
     what: 'a rule about fault domains',
     text: inSites.replace('owner = HostA', 'owner = «HostB»') + rule('same_fault_domain', '[B, A]'),
-    says: ['B and A start on HostA and HostB, but affinity rule R wants them in the same fault domain'],
+    says: [['B and A', 'HostA and HostB', 'in the same fault domain']],
   },
   {
     code: atStart,

@@ -108,7 +108,6 @@ node N1 { memory = 32GB  site = North }
 «node N2» { memory = 32GB  site = North }
 node S1 { memory = 32GB  site = South }
 group MAIL { owner = N1  virtual_machine MAIL { memory = 4GB } }`,
-    says: ['No role starts on N2.'],
   },
   {
     code: 'capacity/idle-reserve',
@@ -119,7 +118,6 @@ node B { memory = 32GB }
 «node C» { memory = 32GB }
 group Sales { owner = A  availability_group Sales { replica A  replica B } }
 group Stock { owner = A  availability_group Stock { replica A  replica B } }`,
-    says: ['No role starts on C.'],
   },
   {
     code: 'capacity/idle-reserve',

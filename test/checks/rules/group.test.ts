@@ -118,6 +118,7 @@ const rows: readonly Row[] = [
   {
     code: 'group/single-possible-owner',
     what: 'lists with one node in common',
+    about: ['group g'],
     text: `${fabric}node HV-03 { memory = 1GB }
 «group G» {
   generic_service S { possible_owners = [HV-01, HV-02] }
@@ -231,6 +232,7 @@ group I { auto_failback = true  prefered_owners = [HV-01]  generic_service U }\n
   {
     code: 'group/never-fails-over',
     what: 'a threshold of 0',
+    about: ['group g'],
     text: group('failover_threshold = «0»', 'generic_service S  generic_service T'),
     says: ['none of S and T is started on another node'],
   },

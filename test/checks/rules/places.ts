@@ -1,6 +1,7 @@
 /** Runs tables of rules: each row has a design with marks at the expected findings. */
 
 import { describe, expect, it } from 'vitest';
+import type { Finding } from '../../../src/language/declaration';
 import { disks, fabric, findingsOf, goodGroup, offsetsOf, unmark } from '../support';
 
 /** A design with marks at the expected findings of one code. */
@@ -11,8 +12,10 @@ export interface Row {
   readonly text: string;
   /** Another error that the text contains. */
   readonly besides?: string;
-  /** Texts that the messages must contain. */
-  readonly says?: readonly string[];
+  /** The subjects of all findings, such as `group g`. */
+  readonly about?: readonly string[];
+  /** What each message must contain: its wording in one row, and a list of names and figures in the others. */
+  readonly says?: readonly (string | readonly string[])[];
 }
 
 /** Two correct groups, on LUN1 and LUN2. */
@@ -43,12 +46,14 @@ export const good = `    configuration = "VM1 Configuration"
     vhd "F:\\os.vhd"
     depends_on = "VM1 Configuration" and LUN1`;
 
+const subjectsOf = ({ subjects = [] }: Finding): string[] => subjects.map(({ kind, key }) => `${kind} ${key}`);
+
 /** Tests that findings are at the cause of the problem, and that each problem is reported once. */
 export function testPlaces(rows: readonly Row[]): void {
   describe('each problem has one finding, placed at its cause', () => {
     it.each(rows.map((row) => [`${row.code}: ${row.what}`, row] as const))(
       '%s',
-      (_, { code, text: marked, says, besides }) => {
+      (_, { code, text: marked, about, says, besides }) => {
         const { text, spans } = unmark(marked);
         const { document, findings } = findingsOf(text);
         const own = findings.filter((finding) => finding.code === code);
@@ -60,8 +65,9 @@ export function testPlaces(rows: readonly Row[]): void {
         );
         expect(others.map((finding) => `${finding.code}: ${finding.message}`)).toEqual([]);
         const inOrder = own.toSorted((a, b) => offsetsOf(document, a.place).start - offsetsOf(document, b.place).start);
+        if (about) expect(inOrder.flatMap(subjectsOf)).toEqual(about);
         says?.forEach((words, index) => {
-          expect(inOrder[index]?.message).toContain(words);
+          for (const part of [words].flat()) expect(inOrder[index]?.message).toContain(part);
         });
       },
     );

@@ -43,7 +43,7 @@ const rows: readonly Row[] = [
     code: fewRacks,
     what: 'for parity in three racks',
     text: inRacks('AABBC', '2022', mirror('«dual_parity»')),
-    says: ['in three racks. Windows will probably refuse to create it. Use three_way_mirror'],
+    says: [['three racks', 'three_way_mirror']],
   },
   {
     code: fewRacks,

@@ -68,13 +68,14 @@ const rows: readonly Row[] = [
   {
     code: 'vm/too-many-processors',
     what: 'more than its host has',
+    about: ['virtual_machine v'],
     text: withProcessors('virtual_machine V { host = Small  memory = 1GB  processors = «3» }'),
   },
   {
     code: 'vm/too-many-processors',
     what: 'more than twice the cores of a node that only states these',
     text: `${fabric}node Tiny { memory = 8GB  cores = 1 }\nvirtual_machine V { host = Tiny  memory = 1GB  processors = «3» }`,
-    says: ['Give it at most 2.'],
+    says: ['at most 2.'],
   },
   {
     code: 'vm/too-many-processors',
@@ -275,7 +276,7 @@ nlb_cluster Web { members = [vm3] }\n`,
     code: 'vm/not-highly-available',
     what: 'with the problem that prevents the fix',
     text: `${fabric}«virtual_machine A» { memory = 1GB  vhd "C:\\a.vhd" }\n`,
-    says: ['C:\\a.vhd is on C:, a local drive of each node'],
+    says: [['C:\\a.vhd', 'each node']],
   },
   { code: 'vm/not-highly-available', what: 'not in a group', text: base + vm1 },
   {
