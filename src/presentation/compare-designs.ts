@@ -1,4 +1,5 @@
 /** The comparison of two designs in words: which is less safe, and why. */
+import { faultsKey } from '../analysis/failures/faults';
 import { isFatal, type Outcome } from '../analysis/failures/outcome';
 import {
   describeServices,
@@ -84,6 +85,10 @@ function formatClause(clause: Clause, name: string, isFirst = false): string {
   return `${isFirst ? 'In' : 'in'} ${name}, ${clause.within}`;
 }
 
+function keyOf(outcomes: readonly Outcome[]): string {
+  return faultsKey(outcomes.flatMap(({ faults }) => faults));
+}
+
 /** Returns a clause about the design with the weakness, and one about the other design. */
 function describeWeakness(weakness: Weakness, comparison: SafetyComparison): readonly [Clause, Clause] {
   const [mine, theirs] = [comparison[weakness.side], comparison[otherSide[weakness.side]]];
@@ -101,13 +106,16 @@ function describeWeakness(weakness: Weakness, comparison: SafetyComparison): rea
       { within: `an administrator can recover from the loss of ${formatKind(other)}` },
     ];
   if (!excess) return [{ does: describeKind(own) }, { does: describeKind(other) }];
-  const [only, second] = excess.own;
-  const loss = only && !second ? formatList(only.faults.map(formatFailed)) : `one ${own.kind} or another`;
+  const lossIn = ([only, second]: readonly Outcome[]): string =>
+    only && !second ? formatList(only.faults.map(formatFailed)) : `one ${own.kind} or another`;
+  const isSameLoss = keyOf(excess.own) === keyOf(excess.other) || excess.own.length > 1;
   const there = describeHarm(excess, excess.other);
   const open = excess.other.some(({ notTested }) => notTested.length > 0) ? ', maybe more' : '';
   return [
-    { within: `${describeHarm(excess, excess.own) ?? ''} after the loss of ${loss}` },
-    { within: there === undefined ? 'nothing does' : `at worst ${there}${open}` },
+    { within: `${describeHarm(excess, excess.own) ?? ''} after the loss of ${lossIn(excess.own)}` },
+    {
+      within: `${there === undefined ? 'nothing does' : there + open}${isSameLoss ? '' : ` after that of ${lossIn(excess.other)}`}`,
+    },
   ];
 }
 

@@ -7,7 +7,7 @@ import type { FaultKind } from '../../model/kinds';
 import { replicatedElements } from '../../model/replicas';
 import { distinct } from '../../util/arrays';
 import { faultsKey } from '../failures/faults';
-import { type Harm, type Outcome, allDown, harmedBy, harms, narrowOutcome, worstFirst } from '../failures/outcome';
+import { type Harm, type Outcome, harmedBy, harms, narrowOutcome, worstFirst } from '../failures/outcome';
 import type { Progress } from '../progress';
 import { serviceKey } from './compare';
 import { longerInterruptions, type LongerInterruption } from './longer-interruptions';
@@ -17,7 +17,7 @@ export type Side = 'a' | 'b';
 
 export const otherSide: Readonly<Record<Side, Side>> = { a: 'b', b: 'a' };
 
-/** A harm that a kind of failure does to more in one design: at its worst, or by one failure or another. */
+/** A harm that more services suffer in one design than in the other, and the outcomes of both that were compared. */
 export interface Excess {
   readonly harm: Harm;
   readonly own: readonly Outcome[];
@@ -90,8 +90,8 @@ function scopeOf(own: Safety, other: Safety): Scope {
 type Scopes = readonly [own: Scope, other: Scope];
 
 /**
- * Returns the gravest harm that differs between two sets of outcomes, and whether `own` has more of it. It only has more if
- * less is unharmed, too: a design is not less safe because it has one more virtual machine on its only storage.
+ * Returns the gravest harm that differs between two sets of outcomes, and whether `own` has more of it. More services must
+ * suffer it and fewer must escape it: a design is not less safe because it has one more virtual machine on its only storage.
  */
 function firstDifference(
   own: readonly Outcome[],
@@ -102,18 +102,25 @@ function firstDifference(
     const more = harmedInAny(harm, own).length - harmedInAny(harm, other).length;
     const lessUnharmed = more - (ownScope.sizeFor(harm) - otherScope.sizeFor(harm));
     if (more * lessUnharmed > 0) return { harm, own, other, isWorse: more > 0 };
+    // No step risks the data of what waits for a repair, so that data is not safer.
+    if (harm === 'repair' && more !== 0) break;
   }
   return undefined;
 }
 
-/** Compares the worst failures of a kind and, if these are equal, all of them together. */
+/**
+ * Compares the worst failures of a kind, and with as many in both designs also the second worst, and so on. If these are
+ * equal, all of them together decide.
+ */
 function excessOf(own: KindVerdict, other: KindVerdict, scopes: Scopes): Excess | undefined {
   // Which node has the unprotected services is a matter of placement.
   const comparable = ({ failures, result }: KindVerdict, { narrow }: Scope): readonly Outcome[] =>
     failures.map((one) => narrow(result === 'survived' ? { ...one, unprotected: [] } : one)).sort(worstFirst);
   const [mine, theirs] = [comparable(own, scopes[0]), comparable(other, scopes[1])];
-  const found = firstDifference(mine.slice(0, 1), theirs.slice(0, 1), scopes) ?? firstDifference(mine, theirs, scopes);
-  return found?.isWorse ? found : undefined;
+  const byRank = mine
+    .slice(0, mine.length === theirs.length ? undefined : 1)
+    .flatMap((one, rank) => firstDifference([one], theirs.slice(rank, rank + 1), scopes) ?? []);
+  return (byRank.length > 0 ? byRank : [firstDifference(mine, theirs, scopes)]).find((one) => one?.isWorse);
 }
 
 /** Says whether `own` is worse than `other` in one kind of failure. */
@@ -151,9 +158,8 @@ function weaknessesOf(side: Side, own: Safety, other: Safety, scopes: Scopes): r
     const weakness = weaknessIn(mine, theirs, scopes);
     return weakness ? [{ ...weakness, side, about: 'failure', own: mine, other: theirs }] : [];
   });
-  // Protection is worth nothing where the failure of a node keeps the services down all the same.
-  const [ownLost = 0, otherLost = 0] =
-    pairs[0]?.map(({ failures }) => distinct(failures.flatMap(allDown)).length) ?? [];
+  // Protection only counts if fewer services then wait for the repair of a node.
+  const [ownLost = 0, otherLost = 0] = pairs[0]?.map(({ failures }) => harmedInAny('repair', failures).length) ?? [];
   if (own.unprotected.length > other.unprotected.length && ownLost > otherLost)
     found.push({ side, isKnown: true, about: 'unprotected' });
   return found;

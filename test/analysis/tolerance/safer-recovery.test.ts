@@ -30,6 +30,9 @@ disk CSV { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\Volume
 group V { owner = N1  virtual_machine V { memory = 4GB  vhd "C:\ClusterStorage\Volume1\v.vhdx" } }`;
 }
 
+const role = (name: string, attributes = ''): string =>
+  `\ngroup ${name} { owner = N1  generic_service ${name}Service { ${attributes} } }`;
+
 const [manualCopy, lateCopy] = ['replica Copy { failover_mode = manual }', 'replica Copy { mode = asynchronous }'];
 const oneSite = (text: string): string => text.replace(/^(?:site |node N3).*$|site = Main/gm, '');
 
@@ -53,6 +56,7 @@ describe('of two designs that do not survive the loss of a site', () => {
     ['with other names', databases(asynchronous), databases(asynchronous).replaceAll('D0', 'E'), undefined, undefined],
     ['with one more database', databases(asynchronous), databases(asynchronous, asynchronous), undefined, undefined],
     ['with one more database that has no replica there', databases(asynchronous), databases(asynchronous, ''), undefined, undefined],
+    ['without the replica, and with more services of other names', `${databases(asynchronous)}${role('W')}`, `${databases('')}${role('W1')}${role('W2')}`, undefined, undefined],
     ['without the replica, but that survives a node', databases(asynchronous).replace('replica N2', ''), databases(''), undefined, 'repair'],
   ])('the second is one %s', (_, a, b, safer, harm) => {
     const comparison = compare(a, b);
@@ -75,4 +79,27 @@ describe('of two designs that do not survive the loss of a site', () => {
   ])('the weakness is put into words: %#', (a, b, detail) => {
     expect(designsVerdict(compare(a, b), { a: 'A', b: 'B' }).detail).toBe(detail);
   });
+});
+
+const threeNodes = oneSite(sites) + '\nnode N3 { memory = 64GB }' + role('Other');
+
+/** A design with a virtual machine for each entry, which lists the disks of its files. */
+function onDisks(...machines: readonly string[]): string {
+  const disk = (name: string): string =>
+    `disk ${name} { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\${name}" }`;
+  const machine = (disks: string, at: number): string => {
+    const files = disks.split(' ').map((name) => `vhd "C:\\ClusterStorage\\${name}\\${at}.vhdx"`);
+    return `group V${at} { owner = N1  virtual_machine V${at} { memory = 1GB  ${files.join('  ')} } }`;
+  };
+  return [threeNodes, 'storage SAN', disk('A'), disk('B'), ...machines.map(machine)].join('\n');
+}
+
+// prettier-ignore
+it.each<readonly [what: string, a: string, b: string, safer: 'a' | undefined]>([
+  ['more is lost with the second worst disk', onDisks('A', 'A', 'A', 'B'), onDisks('A B', 'A', 'A', 'B'), 'a'],
+  ['each is better for one disk', onDisks('A', 'A', 'A', 'B'), onDisks('A', 'A', 'B', 'B'), undefined],
+  ['the disks have changed places', onDisks('A', 'A', 'B'), onDisks('B', 'B', 'A'), undefined],
+  ['a role needs the repair of its node in one, and an administrator in the other', threeNodes + role('W', 'possible_owners = [N1]'), threeNodes + role('W').replace('owner', 'failover_threshold = 0  owner'), undefined],
+])('the safer design, if %s', (_, a, b, safer) => {
+  expect([compare(a, b).safer, compare(b, a).safer]).toEqual([safer, safer && otherSide[safer]]);
 });

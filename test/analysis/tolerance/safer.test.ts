@@ -141,7 +141,7 @@ describe('the safer of two designs', () => {
         .replace(/node N3.*/, '')
         .replace(/group V3.*/, '')
         .replace('30GB', '15GB')}${machine('V3', 'N1').replace('30GB', '15GB')}`,
-      'In it, 2 VMs stay down after the loss of N1; in A, at worst V1 stays down.',
+      'In it, 2 VMs stay down after the loss of N1; in A, V1 stays down.',
     ],
   ])('is not the one with %s', (_, safer, other, detail) => {
     const comparison = compare(safer, other);
