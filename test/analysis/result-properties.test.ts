@@ -116,7 +116,7 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
       (node) => outages.some(({ to_ms }) => to_ms !== null && stateAt(run, to_ms).get('group', role, 'owner') === node),
     ],
     [
-      /without moving/,
+      /on the same node/,
       () =>
         outages.some(({ from_ms, to_ms }) => {
           const [before, after] = [from_ms - 1, to_ms ?? 0].map((ms) => stateAt(run, ms).get('group', role, 'owner'));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeExpectations, scenarioStatements } from '../../src/analysis/result/scenario';
+import { scenarioStatements } from '../../src/analysis/result/scenario';
 import type { Cluster } from '../../src/model/cluster';
 import { describeResult } from '../../src/presentation/result/headline';
 import { resultView, resultReport } from '../../src/presentation/result/result';
@@ -237,7 +237,7 @@ describe('the result of a run', () => {
       'at 0s fail node HV-02',
       { App: 'started after its virtual machine', B: 'moved to HV-01' },
     ],
-    [one, 'at 0s crash virtual_machine VM1', { VM1: 'came back without moving' }],
+    [one, 'at 0s crash virtual_machine VM1', { VM1: 'came back on the same node' }],
   ])('%#: takes the reason of an outage from the events', (design, statements, expected) => {
     expect(reasonsIn(...runOf(design, statements))).toEqual(expected);
   });
@@ -272,13 +272,6 @@ describe('the result of a run', () => {
     ],
   ])('%#: becomes a scenario that a better design passes', (design, statements, expected) => {
     expect(scenarioStatements(...runOf(design, statements)).slice(2)).toEqual(expected);
-  });
-
-  it.each([
-    [one, 'Its expectations state what this simulation showed.'],
-    [crowded, 'It fails until the design prevents this outage.'],
-  ])('%#: says whether its scenario passes', (design, expected) => {
-    expect(describeExpectations(scenarioStatements(...runOf(design, 'at 0s fail node HV-01')))).toBe(expected);
   });
 
   it('lists the nodes that were rejected for a role that waited', () => {

@@ -11,7 +11,7 @@ export interface Loss {
   readonly service: Service;
   readonly why: DownReason;
   /** The reason as the engine has it, which can be more exact. */
-  readonly exactly?: WaitReason | undefined;
+  readonly exactWhy?: WaitReason | undefined;
   /** With the reason `disk`: what it lacks, such as `disk LUN1`. */
   readonly missing?: readonly string[] | undefined;
 }
@@ -34,7 +34,7 @@ export function lossIn(run: Run, service: Service): Loss {
   return {
     service,
     why: downReasonOf(wait.why),
-    exactly: wait.why,
+    exactWhy: wait.why,
     missing: wait.why === 'disk' ? wait.names : undefined,
   };
 }
@@ -72,8 +72,8 @@ export function describeReason(losses: readonly Omit<Loss, 'service'>[]): string
   if (!why) return '';
   const missing = why === 'disk' ? distinct(losses.flatMap((loss) => loss.missing ?? [])) : [];
   if (missing.length > 0) return `${shortListOf(missing, 3)} ${missing.length === 1 ? 'is' : 'are'} unavailable`;
-  const exactly = distinct(losses.map((loss) => loss.exactly && exactTexts[loss.exactly]));
-  if (exactly.length === 1 && exactly[0]) return exactly[0];
+  const texts = distinct(losses.map((loss) => loss.exactWhy && exactTexts[loss.exactWhy]));
+  if (texts.length === 1 && texts[0]) return texts[0];
   return (losses.length > 1 ? pluralTexts[why] : undefined) ?? downReasonTexts[why];
 }
 

@@ -21,7 +21,7 @@ export interface Outcome {
   /** Whether the faults come after the cluster has changed the placement by itself. */
   readonly isAfterSettling: boolean;
   readonly interrupted: readonly Interruption[];
-  /** The design survives the faults if this is empty. */
+  /** What stays down, except for `unprotected`. The design survives the faults if this is empty. */
   readonly down: readonly Service[];
   /** The services of `down` with their reasons. */
   readonly lost: readonly Loss[];

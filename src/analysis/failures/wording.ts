@@ -134,7 +134,7 @@ export function describeStepsAndData(outcome: Outcome, lead: string): string {
   return `${lead}${formatCount(steps, 'step')} ${steps === 1 ? 'recovers' : 'recover'} ${what}${data}`;
 }
 
-interface Worded extends Outcome {
+interface DescribedOutcome extends Outcome {
   /** These go down later than the others, so the time is then only a length. */
   readonly preempted?: readonly Service[];
   /** These are down even without the faults. */
@@ -142,7 +142,7 @@ interface Worded extends Outcome {
 }
 
 /** The shortest form: `SQL stays down`, `SQL needs an administrator`, `back after 5 min 41 s` or `no outage`. */
-export function outcomeCell(outcome: Worded): string {
+export function outcomeCell(outcome: DescribedOutcome): string {
   const { down, unprotected, recovery, untested, notTested, dataAtRisk, preempted = [] } = outcome;
   const data = dataAtRisk.length > 0 ? ', data may be lost' : '';
   const state = recovery && needingRepair(outcome).length === 0 ? 'administrator' : 'down';
@@ -156,7 +156,7 @@ export function outcomeCell(outcome: Worded): string {
 }
 
 /** The form beside the name of a fault: `3 VMs stay down: 2 steps recover them`. `total`: the services of the design. */
-export function outcomeRow(outcome: Worded, total?: number): string {
+export function outcomeRow(outcome: DescribedOutcome, total?: number): string {
   const { down, interrupted, untested, notTested, preempted = [] } = outcome;
   const [stopped, end] = [allDown(outcome), describeStepsAndData(outcome, ': ')];
   if (stopped.length > 0) {

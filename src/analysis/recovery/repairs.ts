@@ -44,7 +44,7 @@ export function failuresInEffect({ input }: Run): readonly TimedAction[] {
 /** Maximum number of failures whose repair is simulated one by one. */
 const maxTried = 6;
 
-/** The failures to repair. `any`: each repair helps by itself; otherwise they only help together. */
+/** The failures to repair. `any`: each repair is enough by itself; otherwise all are needed. */
 export interface Repairs {
   readonly failures: readonly TimedAction[];
   readonly any: boolean;
@@ -64,32 +64,51 @@ function rolesAwaitingRetry(cluster: Cluster, run: Run, time_ms: number): readon
   });
 }
 
-/** Returns the repairs after which less stays down, with the steps that they make possible; undefined if none helps. */
+/** What some repairs leave down, at best with the steps that they make possible. */
+interface Repaired {
+  readonly failures: readonly TimedAction[];
+  readonly down: number;
+  readonly needsSteps: boolean;
+  readonly retrying: readonly string[];
+}
+
+function* afterRepairs(cluster: Cluster, run: Run, failures: readonly TimedAction[]): Generator<undefined, Repaired> {
+  const repairs = failures.flatMap((failure) => repairOf(failure, timeAfter(run)) ?? []);
+  const stepwise = new StepwiseRun(cluster, { ...run.input, actions: [...run.input.actions, ...repairs] });
+  yield* stepwise.runInSlices();
+  const repaired = stepwise.finish();
+  const alone = servicesDownIn(cluster, repaired).length;
+  const recovery = alone > 0 ? yield* findRecoveryInSlices(cluster, repaired) : undefined;
+  const down = Math.min(alone, recovery?.staysDown.length ?? alone);
+  const retrying = down < alone ? [] : rolesAwaitingRetry(cluster, repaired, timeAfter(run));
+  return { failures, down, needsSteps: down < alone, retrying };
+}
+
+/** Returns the fewest repairs that bring back as much as all do; undefined if none helps. */
 export function* findRepairs(cluster: Cluster, run: Run): Generator<undefined, Repairs | undefined> {
   const down = isCutShort(cluster, run) ? 0 : servicesDownIn(cluster, run).length;
   const failures = down > 0 ? failuresInEffect(run) : [];
-  const retrying = new Set<string>();
-  function* helps(some: readonly TimedAction[]): Generator<undefined, 'alone' | 'with steps' | undefined> {
-    const repairs = some.flatMap((failure) => repairOf(failure, timeAfter(run)) ?? []);
-    const stepwise = new StepwiseRun(cluster, { ...run.input, actions: [...run.input.actions, ...repairs] });
-    yield* stepwise.runInSlices();
-    const repaired = stepwise.finish();
-    if (servicesDownIn(cluster, repaired).length < down) {
-      for (const role of rolesAwaitingRetry(cluster, repaired, timeAfter(run))) retrying.add(role);
-      return 'alone';
-    }
-    const recovery = yield* findRecoveryInSlices(cluster, repaired);
-    return recovery && recovery.staysDown.length < down ? 'with steps' : undefined;
+  if (failures.length === 0) return undefined;
+  let best = yield* afterRepairs(cluster, run, failures);
+  if (best.down >= down) return undefined;
+  const tried = failures.length > 1 && failures.length <= maxTried ? failures : [];
+  const enough: Repaired[] = [];
+  for (const failure of tried) {
+    const alone = yield* afterRepairs(cluster, run, [failure]);
+    if (alone.down <= best.down) enough.push(alone);
   }
-  const [helpful, needSteps]: [TimedAction[], TimedAction[]] = [[], []];
-  for (const failure of failures.length <= maxTried ? failures : []) {
-    const help = yield* helps([failure]);
-    if (help) helpful.push(failure);
-    if (help === 'with steps') needSteps.push(failure);
+  for (const failure of enough.length === 0 ? tried : []) {
+    const others = best.failures.filter((one) => one !== failure);
+    const without = others.length > 1 ? yield* afterRepairs(cluster, run, others) : undefined;
+    if (without && without.down <= best.down) best = without;
   }
-  if (helpful.length > 0) return { failures: helpful, any: true, needSteps, awaitRetry: retrying.size };
-  const help = failures.length > 1 ? yield* helps(failures) : undefined;
-  return help && { failures, any: false, needSteps: help === 'alone' ? [] : failures, awaitRetry: retrying.size };
+  const found = enough.length > 0 ? enough : [best];
+  return {
+    failures: found.flatMap((one) => one.failures),
+    any: enough.length > 0,
+    needSteps: found.flatMap((one) => (one.needsSteps ? one.failures : [])),
+    awaitRetry: new Set(found.flatMap(({ retrying }) => retrying)).size,
+  };
 }
 
 /**

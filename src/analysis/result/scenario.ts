@@ -89,13 +89,6 @@ export function scenarioStatements(cluster: Cluster, { input }: Run): readonly s
   ];
 }
 
-/** Says what the expectations among the statements of a new scenario mean. */
-export function describeExpectations(statements: readonly string[]): string {
-  return statements.some((line) => line.endsWith(notYet))
-    ? 'It fails until the design prevents this outage.'
-    : 'Its expectations state what this simulation showed.';
-}
-
 /** Returns the edits that add a scenario, and its name: the title, with a number if another scenario has that name. */
 export function addScenario(
   design: Design,

@@ -64,7 +64,7 @@ function howItEnded(reason: Reason<'interrupted'>): string {
   const before = wait ?? state;
   const waited = until ? `${before ?? 'was down'} until ${until}` : before;
   const first = preemptedBy ? `was preempted by ${preemptedBy}${waited ? ` and ${waited}` : ''}` : waited;
-  if (movedTo === undefined) return first ?? 'came back without moving';
+  if (movedTo === undefined) return first ?? 'came back on the same node';
   const moved = `moved to ${movedTo}${waitFor('preempting') ? ', where another role was preempted' : ''}`;
   return first ? `${first}, then ${moved}` : moved;
 }
@@ -75,6 +75,8 @@ export function describeOutageReason(run: Run, { service, outages }: Affected, r
     case 'down':
       return whyDown(run, [reason]);
     case 'stopped':
+      if (reason.action.action?.phrase.options.includes('permanently'))
+        return `every start fails after “${reason.action.text}”`;
       return `nothing is started again after “${reason.action.text}”`;
     case 'open':
       return 'the run ends before the outage does';

@@ -4,7 +4,6 @@ import { describeReason } from '../../analysis/failures/losses';
 import { allDown, outageOf, worstEffectFirst, type Effect } from '../../analysis/failures/outcome';
 import type { Service } from '../../analysis/failures/services';
 import { FailureSimulator, type FailureOutcome } from '../../analysis/failures/simulator';
-import { includesAll } from '../../analysis/failures/untested';
 import { afterSettling, describeEffect, describeStepsAndData, serviceNoun } from '../../analysis/failures/wording';
 import { smallestSetsOf, type TableOutcome } from '../../analysis/tolerance/effects';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
@@ -21,7 +20,7 @@ import { capitalised, formatCount, formatList } from '../../util/text';
 import { linksTo, type LineOf } from '../links';
 import { outageSteps } from '../outage-steps';
 import { describeWhyUntested, faultLabel, faultName, formatAction } from '../verdict';
-import { untestedIn, type ToleranceResults } from './verdict';
+import type { ToleranceResults } from './verdict';
 
 /** Maximum number of nodes whose free memory is listed, and of sets of faults. */
 const maxShown = { nodes: 6, sets: 8 } as const;
@@ -130,7 +129,7 @@ export function toleranceDetails(
   const { run } = outcome;
   const names = formatList(faults.map((one) => (one.kind === 'link' ? faultLabel(cluster, one) : one.name)));
   const what = faults.length === 0 ? 'Without a failure' : `${names} ${faults.length === 1 ? 'fails' : 'fail'}`;
-  const untested = effect ? undefined : untestedIn(results).find((one) => includesAll(faults, one));
+  const untested = !effect && outcome.notTested.includes(service) ? outcome.untested : undefined;
   const unaffected = `${service.name} ${untested ? 'was not tested' : 'is not affected'}`;
   const ofRecovery = failure.recovery?.restores.includes(service)
     ? [`It needs an administrator${describeStepsAndData(failure, ': ')}.`]

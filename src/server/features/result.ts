@@ -1,7 +1,7 @@
 /** Answers the requests about the result of a run: outages, recovery, remedies and report. */
 
 import { findRemedies, type TestedRemedy } from '../../analysis/remedies/remedies';
-import { addScenario, describeExpectations, scenarioStatements } from '../../analysis/result/scenario';
+import { addScenario, scenarioStatements } from '../../analysis/result/scenario';
 import type { Edit, Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Design } from '../../model/design';
@@ -109,7 +109,7 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
       if (problemsOfInput(design.cluster, run.input).length > 0) return { refused: changedSince };
       const statements = scenarioStatements(simulated.cluster, run);
       const { name, edits } = addScenario(design, describeActions(simulated.cluster, run), statements);
-      return planned(design.documents, edits, `Added the scenario “${name}”. ${describeExpectations(statements)}`);
+      return planned(design.documents, edits, `Added the scenario “${name}”.`);
     },
     result: (params) => {
       const running = shown(params);

@@ -120,8 +120,8 @@ function groupsOf(
       edit: edit ? edits.length - 1 : null,
     });
   }
-  const rankOf = ({ note, rows }: SettingGroup): number =>
-    note === 'causes an outage' ? -1 : Math.min(...rows.map(({ verdict }) => order.indexOf(verdict)));
+  const rankOf = ({ name, rows }: SettingGroup): number =>
+    isCause(name) ? -1 : Math.min(...rows.map(({ verdict }) => order.indexOf(verdict)));
   return [...groups.values()].toSorted((one, other) => rankOf(one) - rankOf(other));
 }
 

@@ -198,14 +198,15 @@ function whyNotServing(engine: Engine, machine: MachineRun | undefined): Reason 
 }
 
 /** Returns a resource and all that it depends on, which is nearly always its whole group. */
-function needsOf(resource: ResourceRun): readonly ResourceRun[] {
+function withProviders(resource: ResourceRun): readonly ResourceRun[] {
   const { resources } = resource.group;
   return resource.part.providers.length === resources.length - 1 ? resources : [resource, ...allProvidersOf(resource)];
 }
 
 export function whyMachineIsDown(engine: Engine, resource: ResourceRun): Reason | undefined {
   const { state, machine, group } = resource;
-  if (state !== 'online' || machine?.paused || group.queued) return whyDown(engine, engine, group, needsOf(resource));
+  if (state !== 'online' || machine?.paused || group.queued)
+    return whyDown(engine, engine, group, withProviders(resource));
   const reason = whyNotServing(engine, machine);
   return reason && group.unmonitored ? { why: 'unmonitored' } : reason;
 }
