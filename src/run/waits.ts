@@ -77,7 +77,7 @@ export type WaitReason = (typeof waitReasons)[number];
 /** Why a service is down at one time. */
 export interface Reason {
   readonly why: WaitReason;
-  /** The storage that it lacks, the role that has preempted it, or the resource that has failed. */
+  /** The storage or witness that it lacks, the role that has preempted it, or the resource that has failed. */
   readonly names?: readonly string[] | undefined;
   /** The members of a guest cluster or NLB cluster that are down. */
   readonly members?: readonly string[] | undefined;

@@ -93,7 +93,8 @@ it('the safer of two designs is the one that verify finds safer', () => {
       const isBetter = runs
         ? own.survives.some((one, at) => one === true && other.survives[at] === false)
         : own.down < other.down;
-      if (isBetter) expect(safer).not.toBe(otherSide[side]);
+      const isByExemption = comparison.weaknesses.some((one) => one.side === side && one.about === 'unprotected');
+      if (isBetter && !isByExemption) expect(safer).not.toBe(otherSide[side]);
       // Only protection, a kind that one design lacks, or more harm from another failure can outweigh that.
       const hasNoOtherGap =
         a.unprotected.length === b.unprotected.length &&

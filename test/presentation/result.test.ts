@@ -140,6 +140,13 @@ describe('the result of a run', () => {
       'A: disk A disk is unavailable. SQL: the guest cluster has no quorum while A is down.',
     ],
     [
+      pair(`server DC\n${database(witness)}`),
+      'at 0s fail server DC; at 1m fail disk "A disk"',
+      'red',
+      'A and SQL stay down',
+      'A: disk A disk is unavailable. SQL: the guest cluster has no quorum while its witness and A are down.',
+    ],
+    [
       preempting,
       'at 0s fail node HV-01',
       'red',
@@ -269,6 +276,13 @@ describe('the result of a run', () => {
       crowded,
       'at 0s fail node HV-01',
       ['expect ERP online  # fails until the design prevents this outage', 'expect no outage of FILE'],
+    ],
+    [
+      pair(database('')),
+      'at 0s fail disk "A disk"',
+      ['expect A online', 'expect SQL serving']
+        .map((line) => `${line}  # fails until the design prevents this outage`)
+        .concat('expect no outage of B'),
     ],
   ])('%#: becomes a scenario that a better design passes', (design, statements, expected) => {
     expect(scenarioStatements(...runOf(design, statements)).slice(2)).toEqual(expected);

@@ -46,7 +46,7 @@ export function downReasonOf(why: WaitReason): DownReason {
 export const downReasonTexts: Readonly<Record<DownReason, string>> = {
   memory: 'no node has enough free memory',
   affinity: 'every node that could run it has a role of the same anti-affinity class',
-  no_path: 'no remaining node has a path to the disk',
+  no_path: 'no possible owner has a path to the disk',
   no_network: 'no remaining node has the network',
   too_few_processors: 'no remaining node has enough logical processors',
   local_tpm: 'the certificates of its virtual TPM are only on its first owner',

@@ -50,7 +50,7 @@ function expectationsOf(cluster: Cluster, run: Run, affected: Affected): readonl
     const isOrdered = reason.kind === 'stopped' && reason.isOrdered;
     // The cluster reports a role as online even if clients cannot reach it, so only its outage shows that.
     if (!isOrdered && isAvailable(state)) return [`expect outage of ${name} below 1h${notYet}`];
-    if (!isOrdered) return [`expect ${name} online${notYet}`];
+    if (!isOrdered) return [`expect ${name} ${subject.kind.endsWith('_cluster') ? 'serving' : 'online'}${notYet}`];
     return !isAvailable(state) && expectedStates.includes(String(state)) ? [`expect ${name} ${String(state)}`] : [];
   }
   const node =

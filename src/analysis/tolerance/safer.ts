@@ -7,7 +7,7 @@ import type { FaultKind } from '../../model/kinds';
 import { replicatedElements } from '../../model/replicas';
 import { distinct } from '../../util/arrays';
 import { faultsKey } from '../failures/faults';
-import { type Harm, type Outcome, harmedBy, harms, narrowOutcome, worstFirst } from '../failures/outcome';
+import { type Harm, type Outcome, allDown, harmedBy, harms, narrowOutcome, worstFirst } from '../failures/outcome';
 import type { Progress } from '../progress';
 import { serviceKey } from './compare';
 import { longerInterruptions, type LongerInterruption } from './longer-interruptions';
@@ -150,17 +150,32 @@ function verdictPairs(own: Safety, other: Safety): readonly (readonly [KindVerdi
   });
 }
 
+/** Counts the services that one failure or another keeps down, and those of them that need a repair. */
+function lossesOf({ failures }: KindVerdict): readonly [down: number, repair: number] {
+  return [distinct(failures.flatMap(allDown)).length, harmedInAny('repair', failures).length];
+}
+
+/** Checks whether a design loses more than another. Here it makes no difference whether it has chosen not to protect a service. */
+function losesMore(own: KindVerdict, other: KindVerdict): boolean {
+  const [[down, repair], [otherDown, otherRepair]] = [lossesOf(own), lossesOf(other)];
+  return down === otherDown ? repair > otherRepair : down > otherDown;
+}
+
 function weaknessesOf(side: Side, own: Safety, other: Safety, scopes: Scopes): readonly Weakness[] {
   const [ownAtRest, otherAtRest] = [own.single.atRest.down.length, other.single.atRest.down.length];
   if (ownAtRest + otherAtRest > 0) return ownAtRest > otherAtRest ? [{ side, isKnown: true, about: 'at_rest' }] : [];
   const pairs = verdictPairs(own, other);
   const found = pairs.flatMap(([mine, theirs]): readonly Weakness[] => {
-    const weakness = weaknessIn(mine, theirs, scopes);
+    const survivesByExemption =
+      mine.count === 1 &&
+      theirs.result === 'survived' &&
+      other.unprotected.length > own.unprotected.length &&
+      losesMore(theirs, mine);
+    const weakness = survivesByExemption ? undefined : weaknessIn(mine, theirs, scopes);
     return weakness ? [{ ...weakness, side, about: 'failure', own: mine, other: theirs }] : [];
   });
-  // Protection only counts if fewer services then wait for the repair of a node.
-  const [ownLost = 0, otherLost = 0] = pairs[0]?.map(({ failures }) => harmedInAny('repair', failures).length) ?? [];
-  if (own.unprotected.length > other.unprotected.length && ownLost > otherLost)
+  // Protection is worth nothing where the failure of a node keeps the services down all the same.
+  if (own.unprotected.length > other.unprotected.length && pairs[0] && losesMore(...pairs[0]))
     found.push({ side, isKnown: true, about: 'unprotected' });
   return found;
 }

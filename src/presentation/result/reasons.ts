@@ -13,10 +13,11 @@ import { formatSome } from '../../util/text';
 
 type Reason<Kind> = Extract<OutageReason, { readonly kind: Kind }>;
 
-/** Names the members that a guest cluster lacks or, if all run, what made it stop. */
-function whyNoGuestQuorum({ events }: Run, { members = [], event }: Wait): string {
+/** Names the votes that a guest cluster lacks or, if all its members run, what made it stop. */
+function whyNoGuestQuorum({ events }: Run, { members = [], names, event }: Wait): string {
+  const missing = names ? ['its witness', ...members] : members;
   if (members.length > 0)
-    return `the guest cluster has no quorum while ${formatSome(members)} ${members.length === 1 ? 'is' : 'are'} down`;
+    return `the guest cluster has no quorum while ${formatSome(missing)} ${missing.length === 1 ? 'is' : 'are'} down`;
   const cause = eventOf(events, eventOf(events, event ?? 0)?.cause ?? 0);
   const member = cause?.code === 'removed' ? ` with ${cause.subject.name}` : '';
   return `${downReasonTexts.guest_quorum}${member}, and does not form again by itself`;

@@ -2,6 +2,7 @@
 import { isConfiguration, type GuestCluster } from '../../model/elements';
 import { wholeStoragesOf } from '../../model/needs/storage';
 import { shouldRun } from '../../model/owners';
+import { quorumSetup } from '../../model/quorum';
 import { isTemporary, type Reason, type WaitReason } from '../../run/waits';
 import type { Engine, GuestRun } from '../state/engine';
 import type { GroupRun, LocalMachine, MachineRun, NodeRun, ResourceRun } from '../state/records';
@@ -255,7 +256,12 @@ export function whyGuestIsDown(host: Engine, { guest, engine, members }: GuestRu
         roles.flatMap(({ resources }) => resources),
       );
   if (noStorage) return noStorage;
-  if (!engine.running) return { why: 'guest_quorum', event: engine.stoppedIn };
+  if (!engine.running) {
+    const { witness } = quorumSetup(engine.cluster);
+    const isUnreachable = engine.nodeList.some(({ powered }) => powered) && !canAccessWitness(engine, engine.nodeList);
+    const names = witness !== undefined && isUnreachable ? [witness] : undefined;
+    return { why: 'guest_quorum', names, event: engine.stoppedIn };
+  }
   if (areAllMembersFrozen(engine)) return { why: 'too_few_hosts' };
   const isCutOff = ({ owner }: GroupRun): boolean =>
     members.some(({ node, machine }) => node === owner && host.cutOffMachines.has(machine));

@@ -99,7 +99,8 @@ it.each<readonly [what: string, a: string, b: string, safer: 'a' | undefined]>([
   ['more is lost with the second worst disk', onDisks('A', 'A', 'A', 'B'), onDisks('A B', 'A', 'A', 'B'), 'a'],
   ['each is better for one disk', onDisks('A', 'A', 'A', 'B'), onDisks('A', 'A', 'B', 'B'), undefined],
   ['the disks have changed places', onDisks('A', 'A', 'B'), onDisks('B', 'B', 'A'), undefined],
-  ['a role needs the repair of its node in one, and an administrator in the other', threeNodes + role('W', 'possible_owners = [N1]'), threeNodes + role('W').replace('owner', 'failover_threshold = 0  owner'), undefined],
+  ['a role needs an administrator, or else the repair of its node', threeNodes + role('W').replace('owner', 'failover_threshold = 0  owner'), threeNodes + role('W', 'possible_owners = [N1]'), 'a'],
+  ['a role starts by itself, or else does not', threeNodes + role('W'), threeNodes + role('W').replace('owner', 'priority = no_auto_start  state = online  owner'), 'a'],
 ])('the safer design, if %s', (_, a, b, safer) => {
   expect([compare(a, b).safer, compare(b, a).safer]).toEqual([safer, safer && otherSide[safer]]);
 });
