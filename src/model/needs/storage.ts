@@ -21,6 +21,7 @@ import { storagesOf } from '../replicas';
 import { providersOfShare, shareOfPath, type ShareHost } from '../shares';
 import type { PathValue } from '../values';
 import { markedAttributes, pathIn } from './marks';
+import { sharedVolumesIn } from './shared-volumes';
 
 /** What holds files: a disk, a storage on which the design names no disk for them, or the host of a file share. */
 export type StorageProvider = Disk | Storage | ShareHost;
@@ -89,7 +90,7 @@ export function providersOfPath(
   return found.kind === 'share' ? ofShare(cluster, path) : none;
 }
 
-/** Returns the providers that a resource names: by its label, its pass-through disks or a path. */
+/** Returns the providers that a resource names: by its label, its pass-through disks, a path or a dependency. */
 function namedProviders(cluster: Cluster, resource: Resource, ofShare = providersOfShare): readonly StorageProvider[] {
   const paths = filePathsOf(cluster, resource);
   const ofFiles = ofEach(paths, ({ text }) => providersOfPath(cluster, text, resource.group, ofShare));
@@ -98,8 +99,9 @@ function namedProviders(cluster: Cluster, resource: Resource, ofShare = provider
     : isVirtualMachine(resource)
       ? resource.passthroughDisks
       : none;
-  if (attached.length === 0) return ofFiles;
-  return [...ofFiles, ...attached.flatMap(({ disk }) => cluster.disks.get(disk.key) ?? none)];
+  const volumes = sharedVolumesIn(cluster, resource.values.depends_on);
+  if (attached.length + volumes.length === 0) return ofFiles;
+  return [...ofFiles, ...volumes, ...attached.flatMap(({ disk }) => cluster.disks.get(disk.key) ?? none)];
 }
 
 /** Returns the storages that a guest cluster lists although none of its roles names a disk there. All its roles need them. */
