@@ -201,6 +201,12 @@ const rows: readonly Row[] = [
   },
   {
     code: 'group/failback-without-effect',
+    what: 'an availability group, which takes no list',
+    text: `${group('').replace('2008', '2022')}group H { auto_failback = «true»  availability_group A { replica HV-01  replica HV-02 } }\n`,
+    says: ['Turn failback off, and return it with a planned failover.'],
+  },
+  {
+    code: 'group/failback-without-effect',
     what: 'not with preferred owners, without failback, or if the list has an error',
     text: `${group('auto_failback = true  preferred_owners = [HV-01]')}group H { auto_failback = false  generic_service T }
 group I { auto_failback = true  prefered_owners = [HV-01]  generic_service U }\n`,

@@ -1,5 +1,6 @@
 /** The rule `group/failback-without-effect`, explained in docs/rules/group/failback-without-effect.md. */
 
+import { hasAvailabilityGroup } from '../../../model/replicas';
 import { allGroupsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
 import { hasSyntaxErrors, isUnreadable, writtenValueOf } from '../../queries/syntax';
@@ -14,7 +15,9 @@ export const failbackWithoutEffect: DeclarationRule = {
       .filter(({ values }) => values.auto_failback && (values.preferred_owners ?? []).length === 0)
       .filter((group) => !hasSyntaxErrors(group.declaration) && !isUnreadable(group, 'preferred_owners'))
       .map((group) => ({
-        message: `Failback is on for role ${group.name}, but the role has no preferred owners, so it stays where it is after a failover. Add preferred_owners.`,
+        message: hasAvailabilityGroup(group)
+          ? `Failback is on for role ${group.name}, but SQL Server makes each new primary its first preferred owner, so it stays where it is after a failover. Turn failback off, and return it with a planned failover.`
+          : `Failback is on for role ${group.name}, but the role has no preferred owners, so it stays where it is after a failover. Add preferred_owners.`,
         place: writtenValueOf(group, 'auto_failback'),
       })),
 };
