@@ -28,6 +28,8 @@ const users: readonly (readonly [since: string, text: string])[] = [
   ],
   ['2008', `virtual_machine User { host = H2  memory = 1GB  configuration_path = "${onFar}\\User" }`],
   ['2008', `group Job { owner = H2  generic_script Run { script_file_path = "${onFar}\\run.vbs" } }`],
+  ['2008', `group Job { owner = H2  resource Run { type = "SQL Server"  path = "${onFar}\\Data" } }`],
+  ['2008', 'group Job { owner = H2  generic_service First  resource Run { depends_on = First and CSV3 } }'],
   ['2008', `${fileServer}\ngroup Job { owner = H1  generic_application Run { command_line = "U:\\run.exe" } }`],
   ['2008', guestWith('storage = [Far]')],
   [

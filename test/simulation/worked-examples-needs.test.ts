@@ -29,6 +29,8 @@ const local = (contents: string): string => `${twoArrays}virtual_machine Tool { 
 const scriptBeside = (owner: string): string =>
   `${twoArrays}${fileServer}group Job { owner = ${owner}  generic_script Run { script_file_path = "F:\\run.vbs" } }`;
 
+const job = (resources: string): string => `${twoArrays}group Job { owner = A  ${resources} }`;
+
 const share = 'storage NAS { kind = smb }\ndisk Share { storage = NAS  volume "\\\\NAS\\VMs" }';
 
 /** What is down at the end of a run, and what was only interrupted. */
@@ -43,6 +45,12 @@ function outcomeOf(design: string, actions: readonly string[]): string {
 describe('nothing runs without what it needs', () => {
   // prettier-ignore
   it.each<[says: string, design: string, actions: string, outcome: string]>([
+    ['a resource needs the volume of its data', job('resource R { path = "C:\\ClusterStorage\\Volume2\\R" }'), '0s fail disk CSV2', 'Job down'],
+    ['a dependency on a shared volume keeps nothing from starting', job('generic_service S  resource R { depends_on = S and CSV2 }'), '0s fail node A', 'Job back'],
+    ['but the resource needs that volume', job('resource R { depends_on = CSV2 }'), '0s fail disk CSV2', 'Job down'],
+    ['and no other', job('resource R { depends_on = CSV2 }'), '0s fail disk CSV1', ''],
+    ['a virtual machine starts with such a dependency', job('virtual_machine Job { memory = 1GB  depends_on = CSV2 }'), '0s fail node A', 'Job back'],
+    ['and needs the volume, too', job('virtual_machine Job { memory = 1GB  depends_on = CSV2 }'), '0s fail disk CSV2', 'Job down'],
     ['a guest cluster needs a storage on which it names no disk', guests(`storage = [Array]  ${orders}`), '0s fail storage Array', 'FCI down'],
     ['also without roles', guests('storage = [Array]'), '0s fail storage Array', 'FCI down'],
     ['it returns with the storage', guests(`storage = [Array]  ${orders}`), '0s fail storage Array; 5m repair storage Array', 'FCI back'],

@@ -3,6 +3,7 @@
 import type { Cluster } from '../../model/cluster';
 import { isDiskResource, isVirtualMachine, type Group, type Resource, type VirtualMachine } from '../../model/elements';
 import { runningMemory } from '../../model/memory';
+import { enforcedDependencyOf } from '../../model/needs/shared-volumes';
 import type { Dependency } from '../../model/values';
 import { formatSome } from '../../util/text';
 import { uniqueById, ids, machineId, resourceId } from '../ids';
@@ -97,7 +98,7 @@ function resourceVertices(
     return { to, style: 'missing' };
   };
   const others = [...missing, ...impliedNeedsOf(cluster, resource, input.stateView).map(impliedNeed)];
-  const { depends_on: expression } = resource.values;
+  const expression = enforcedDependencyOf(cluster, resource);
   // The outermost gate belongs to the card, unless it is an OR and the resource needs other elements as well.
   const outermost =
     expression && expression.kind !== 'resource' && (expression.kind === 'and' || others.length === 0)

@@ -1,7 +1,7 @@
 /** The contents of a disk in the Storage view: the roles that use it, and the files that unfold under it. */
 
 import type { Cluster } from '../../model/cluster';
-import { isConfiguration, isVirtualMachine, type Disk, type VirtualMachine } from '../../model/elements';
+import { isConfiguration, isVirtualMachine, type Disk, type Resource, type VirtualMachine } from '../../model/elements';
 import { disksUsedBy } from '../../model/needs/storage';
 import { hostVolumeOf } from '../../model/paths';
 import { formatCount } from '../../util/text';
@@ -24,14 +24,19 @@ import { stroke } from '../paint/marks';
 import type { ViewInput } from './input';
 import type { Role, RoleInfo } from './roles';
 
+/** Returns the folder that a resource shares, or that has its data. */
+function folderOf(resource: Resource): string | undefined {
+  return resource.kind === 'file_share' || resource.kind === 'resource' ? resource.values.path?.text : undefined;
+}
+
 /** Returns the disks and other places that a role uses, each once. */
 export function locationsOf(cluster: Cluster, { group, machines }: RoleInfo): readonly FileLocation[] {
   const found: FileLocation[] = [];
   for (const resource of group?.resources ?? []) {
     if (isVirtualMachine(resource) || isConfiguration(resource)) continue;
     found.push(...disksUsedBy(cluster, resource).map(({ key }) => key));
-    if (resource.kind === 'file_share' && resource.values.path)
-      found.push(fileLocationOf(cluster, resource.values.path.text, resource.group));
+    const folder = folderOf(resource);
+    if (folder !== undefined) found.push(fileLocationOf(cluster, folder, resource.group));
   }
   for (const machine of machines)
     for (const one of locationsOfMachine(cluster, machine)) if (!found.includes(one)) found.push(one);
@@ -103,13 +108,15 @@ export function diskContentsOf(
 ): readonly DiskContent[] {
   const machines = users.flatMap(({ info }) => info.machines);
   const attached = machines.filter(({ passthroughDisks }) => passthroughDisks.some((one) => one.disk.key === key));
-  const shares = users
+  const folders = users
     .flatMap(({ info }) => info.group?.resources ?? [])
     .flatMap((resource) => {
-      const path = resource.kind === 'file_share' ? resource.values.path?.text : undefined;
+      const path = folderOf(resource);
       if (path === undefined || locationKey(fileLocationOf(cluster, path, resource.group)) !== key) return [];
       const id = ids.resource(resource.name);
-      return [{ ...plainContent(id, 'file_share', path, `file share ${resource.name}`), id: `share:${id}` }];
+      return resource.kind === 'file_share'
+        ? [{ ...plainContent(id, 'file_share', path, `file share ${resource.name}`), id: `share:${id}` }]
+        : [{ ...plainContent(id, 'service', path, `data of ${resource.name}`), id: `data:${id}` }];
     });
   const passthrough =
     disk && attached.length > 0
@@ -122,7 +129,7 @@ export function diskContentsOf(
           ),
         ]
       : [];
-  return uniqueById([...passthrough, ...mounted, ...shares, ...fileContents(machines, key, cluster)]);
+  return uniqueById([...passthrough, ...mounted, ...folders, ...fileContents(machines, key, cluster)]);
 }
 
 export function countContents(contents: readonly DiskContent[]): string {

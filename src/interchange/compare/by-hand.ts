@@ -82,6 +82,7 @@ const settings: Readonly<Record<string, string>> = {
   'ip_address address':
     'IPv4 and IPv6 addresses are different types of resources. Add another one, or correct the design.',
   'ip_address prefix_length': 'The design has no address that this length fits. Correct the design.',
+  'resource path': 'Move the data with the tools of its software, or correct the design.',
   'resource type': 'The type of a resource cannot change. Create it again, or correct the design.',
   depends_on:
     'Set the dependencies in Failover Cluster Manager: commands cannot name a file share, or a resource with brackets in its name.',

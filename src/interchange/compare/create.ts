@@ -10,6 +10,7 @@ import {
   type Resource,
   type VirtualMachine,
 } from '../../model/elements';
+import { enforcedDependencyOf } from '../../model/needs/shared-volumes';
 import { possibleOwners, shouldRun } from '../../model/owners';
 import { isStated } from '../../model/stated';
 import { availableDisksCommand, onlyNodesOf } from '../export/powershell/disks';
@@ -57,7 +58,8 @@ function lookUp(resource: Resource, group: Group, { realNames }: Origin): string
 
 /** The dependencies of a resource with the names that the cluster has. */
 export function realDependencies(resource: Resource, group: Group, origin: Origin): string | undefined {
-  return dependencyExpression(resource, group, (provider) => lookUp(provider, group, origin));
+  const dependency = enforcedDependencyOf(origin.design, resource);
+  return dependencyExpression(dependency, group, (provider) => lookUp(provider, group, origin));
 }
 
 function createMissing(machine: VirtualMachine, group: Group, target: Target, { design, realNames }: Origin): string {

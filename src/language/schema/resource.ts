@@ -361,6 +361,13 @@ export const resourceBlocks = {
         property: 'ResourceType',
         doc: 'Resource type, as in Failover Cluster Manager.',
       },
+      path: {
+        label: 'Data folder',
+        position: 2,
+        type: 'path',
+        need: 'all',
+        doc: 'Folder of its data, such as that of a SQL Server instance on a Cluster Shared Volume. It fails without that storage.',
+      },
     },
   },
 } as const satisfies Readonly<Record<string, BlockSchema>>;

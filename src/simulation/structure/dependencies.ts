@@ -5,6 +5,7 @@
  */
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, isDiskResource, isVirtualMachine, type Resource } from '../../model/elements';
+import { enforcedDependencyOf, sharedVolumesIn } from '../../model/needs/shared-volumes';
 import { filePathsOf, providersOf } from '../../model/needs/storage';
 import { disksAbove, hiddenFrom, hostVolumeOf, resolveInGroup, sharedVolumePath } from '../../model/paths';
 import { requiredProvidersOf, provides } from '../../model/required-providers';
@@ -53,10 +54,10 @@ const none: readonly never[] = [];
 
 /**
  * Checks whether the place ties a resource other than a virtual machine to a node: a disk that does not move with its group,
- * or the local drive of a file share. A script or program on a local drive is taken to be on every node.
+ * or the local drive of a share or a data folder. A script or program on a local drive is taken to be on every node.
  */
 function tiesToNode(cluster: Cluster, resource: Resource, place: FilePlace): boolean {
-  if (place.kind === 'drive') return resource.kind === 'file_share' && !cluster.host;
+  if (place.kind === 'drive') return (resource.kind === 'file_share' || resource.kind === 'resource') && !cluster.host;
   return place.kind === 'volume' && !place.disk.isCsv && !place.disk.isShare && place.disk.group !== resource.group;
 }
 
@@ -67,6 +68,8 @@ export function filePlacesOf(cluster: Cluster, resource: Resource, disks: DiskPa
   for (const { text } of filePathsOf(cluster, resource)) addPlacesOf(cluster, text, resource.group, disks, places);
   if (!isVirtualMachine(resource) && !isConfiguration(resource))
     return trimmedToLength(places.filter((place) => tiesToNode(cluster, resource, place)));
+  for (const { key, name } of sharedVolumesIn(cluster, resource.values.depends_on))
+    places.push({ kind: 'volume', path: name, disk: disks.of(key), onlyOn: undefined, hidden: undefined });
   for (const { disk: ref } of isVirtualMachine(resource) ? resource.passthroughDisks : none) {
     if (cluster.disks.get(ref.key)) places.push({ kind: 'passthrough', disk: disks.of(ref.key) });
   }
@@ -191,10 +194,10 @@ function hasRequiredProviders(
   );
 }
 
-function computeNeeds(resources: readonly Resource[], parents: ReturnType<ParentDisksOf>): Needs {
+function computeNeeds(cluster: Cluster, resources: readonly Resource[], parents: ReturnType<ParentDisksOf>): Needs {
   const byKey = positionsOf(resources);
   const needs = resources.map((resource) => {
-    const { depends_on: dependency } = resource.values;
+    const dependency = enforcedDependencyOf(cluster, resource);
     const need = dependency && resolveNames(dependency, byKey);
     if (hasRequiredProviders(resource, need, resources)) return need;
     return need ? ({ kind: 'and', operands: [need, unsatisfiable] } as const) : unsatisfiable;
@@ -226,17 +229,18 @@ function isSameExpression(
  * Returns a function for the dependencies of a group's resources. Most groups of a design are alike: the last result
  * is reused if it is also true for the next group.
  */
-export function needsFinder(parentsOf: ParentDisksOf): (resources: readonly Resource[]) => Needs {
+export function needsFinder(cluster: Cluster): (resources: readonly Resource[]) => Needs {
+  const parentsOf = parentDisksFinder(cluster);
   let last = noNeeds;
   return (resources) => {
     const parents = parentsOf(resources);
     if (parents || resources.some((resource) => requiredProvidersOf(resource).length > 0))
-      return computeNeeds(resources, parents);
+      return computeNeeds(cluster, resources, parents);
     if (resources.every(({ values }) => values.depends_on === undefined)) return noNeeds;
     const isAlike =
       last.needs.length === resources.length &&
       resources.every(({ values }, position) => isSameExpression(values.depends_on, last.needs[position], resources));
-    if (!isAlike) last = computeNeeds(resources, undefined);
+    if (!isAlike) last = computeNeeds(cluster, resources, undefined);
     return last;
   };
 }
@@ -263,7 +267,7 @@ function parentsByDisk(cluster: Cluster): ReadonlyMap<string, ReadonlySet<string
  * Finds disks that are mounted in folders of others and come online after them: Windows has added that order
  * automatically since 2008 (*Configure volume mount points in a failover cluster*).
  */
-export function parentDisksFinder(cluster: Cluster): ParentDisksOf {
+function parentDisksFinder(cluster: Cluster): ParentDisksOf {
   const parents = parentsByDisk(cluster);
   if (parents.size === 0) return () => undefined;
   const diskOf = (resource: Resource): string => (isDiskResource(resource) ? resource.disk.key : '');

@@ -14,7 +14,7 @@ import { hasDevices } from '../../model/ties';
 import { SubjectNumbers } from '../../run/subject-table';
 import { subjectOf, type Subject } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
-import { linkUndeclaredNeeds, needsFinder, parentDisksFinder } from './dependencies';
+import { linkUndeclaredNeeds, needsFinder } from './dependencies';
 import { GroupPart, ownersFinder, type DesignLookups, type ResourcePart } from './groups';
 import { infrastructureOf, replicaVolumeKey, replicatedDisksOf, type Infrastructure } from './infrastructure';
 
@@ -76,7 +76,7 @@ function lookupsOf(cluster: Cluster): DesignLookups {
     disks: diskParts(cluster, nodes, subjectNumbers),
     classesOf: classesFinder(cluster),
     affinityRulesOf: affinityRulesOf(cluster),
-    needsOf: needsFinder(parentDisksFinder(cluster)),
+    needsOf: needsFinder(cluster),
     ownersOf: ownersFinder(cluster, nodes),
   };
 }

@@ -200,6 +200,25 @@ ${goodGroup('VM2', 'LUN1', 'F:').split('\n').slice(3, -2).join('\n')}
     before: csv + onShared('', 'CSV and C'),
     after: csv + onShared('', 'C'),
   },
+  {
+    code: 'storage/shared-volume-dependency',
+    what: 'writes a path in place of the only dependency',
+    before: `${csv}group G { resource R { depends_on = CSV } }`,
+    after: `${csv}group G { resource R { path = "C:\\ClusterStorage\\Volume1" } }`,
+  },
+  {
+    code: 'storage/shared-volume-dependency',
+    what: 'writes a path beside other dependencies',
+    before: `${csv}group G { generic_service S  resource R { depends_on = S and CSV } }`,
+    after: `${csv}group G { generic_service S  resource R { depends_on = S  path = "C:\\ClusterStorage\\Volume1" } }`,
+  },
+  {
+    code: 'storage/shared-volume-dependency',
+    what: 'is not preferred if nothing else says that the role needs the volume',
+    title: 'Remove CSV',
+    before: `${csv}group G { generic_service S { service_name = "s"  depends_on = CSV } }`,
+    after: `${csv}group G { generic_service S { service_name = "s" } }`,
+  },
 ];
 
 testFixes(rows);

@@ -85,7 +85,8 @@ function isDemanded(design: Checked, resource: Resource, ref: Ref): boolean {
   const provider = cluster.resources.get(ref.key);
   if (!provider || isDiskResource(resource)) return true;
   if (requiredProvidersOf(resource).some((need) => provides(provider, need))) return true;
-  if (resource.kind === 'file_share') return isDiskOf(cluster, resource.values.path?.text, ref);
+  if (resource.kind === 'file_share' || resource.kind === 'resource')
+    return isDiskOf(cluster, resource.values.path?.text, ref);
   if (isVirtualMachine(resource)) {
     if (resource.values.configuration?.key === ref.key) return true;
     if (resource.passthroughDisks.some(({ disk }) => disk.key === ref.key)) return true;

@@ -78,10 +78,10 @@ function unknownPathsOf(design: Checked, resource: Resource): readonly UnknownPa
   });
 }
 
-/** Returns the path in a file share or script resource; nothing for other resources. */
+/** Returns the path of a share, a data folder or a script. */
 function otherPathOf(cluster: Cluster, resource: Resource): readonly UnknownPath[] {
   const path =
-    resource.kind === 'file_share'
+    resource.kind === 'file_share' || resource.kind === 'resource'
       ? resource.values.path
       : resource.kind === 'generic_script'
         ? resource.values.script_file_path

@@ -2,6 +2,7 @@
 
 import type { Cluster } from '../../../model/cluster';
 import type { Group, Resource, VirtualMachine } from '../../../model/elements';
+import { enforcedDependencyOf } from '../../../model/needs/shared-volumes';
 import type { Dependency } from '../../../model/values';
 import { ids, resourceId } from '../../ids';
 import { missingDependencies } from '../../views/missing-dependencies';
@@ -22,6 +23,7 @@ function particular(cluster: Cluster, resource: Resource): string | undefined {
     case 'ip_address':
       return resource.values.network?.name;
     case 'file_share':
+    case 'resource':
       return resource.values.path?.text;
     default:
       return undefined;
@@ -78,7 +80,8 @@ function expressionOf(
     edges.push({ id: `depends_on:${from}>${id}`, from, to: id, kind: 'depends_on' });
     for (const [index, operand] of dependency.operands.entries()) walk(id, operand, [...path, index]);
   };
-  if (resource.values.depends_on) walk(resourceId(resource), resource.values.depends_on, []);
+  const dependency = enforcedDependencyOf(cluster, resource);
+  if (dependency) walk(resourceId(resource), dependency, []);
 }
 
 function resourceNode(resource: Resource, group: string, input: SceneInput): SceneNode {

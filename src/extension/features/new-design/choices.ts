@@ -4,6 +4,7 @@
 export const exampleNames = [
   'three-node-lab',
   'sql-and-file-server',
+  'sql-shared-volume',
   'two-switches',
   'hyper-converged',
   'availability-group',

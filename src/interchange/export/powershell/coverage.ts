@@ -158,7 +158,7 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
     ...resource('scripted', each(availabilityGroups, 'possible_owners')),
     block: availabilityGroups,
   },
-  resource: resource('scripted', each('scripted', 'type')),
+  resource: resource('scripted', { type: 'scripted', path: 'own note' }),
   virtual_machine: resource('scripted', {
     ...each('scripted', 'memory', 'minimum_memory', 'maximum_memory', 'processors', 'processor_compatibility'),
     ...each('scripted', 'generation', 'virtual_switches', 'protected_network', 'configuration', 'configuration_path'),

@@ -9,6 +9,7 @@ import {
   type Resource,
   type VirtualMachine,
 } from '../../../model/elements';
+import { enforcedDependencyOf } from '../../../model/needs/shared-volumes';
 import { hasAvailabilityGroup } from '../../../model/replicas';
 import { isAssumed, isStated } from '../../../model/stated';
 import type { Dependency, Ref } from '../../../model/values';
@@ -55,11 +56,11 @@ function hasAndWithinOr(dependency: Dependency, isWithinOr = false): boolean {
 }
 
 /**
- * The dependencies of a resource as a PowerShell expression. Undefined if they have a file share, which is not a resource, a name with brackets,
+ * A dependency as a PowerShell expression. Undefined if it has a file share, which is not a resource, a name with brackets,
  * which have a meaning there, or `and` within `or`, which cannot be read back reliably. `lookUp`: the command that returns a resource whose name only the cluster knows.
  */
 export function dependencyExpression(
-  { values: { depends_on: dependency } }: Resource,
+  dependency: Dependency | undefined,
   group: Group,
   lookUp: (resource: Resource) => string | undefined = () => undefined,
 ): string | undefined {
@@ -111,11 +112,11 @@ function creationLines(resource: Resource, group: Group, { cluster, missing }: S
 }
 
 function dependencyLines(resource: Resource, group: Group, { cluster, missing }: ScriptContext): readonly string[] {
-  const { depends_on: dependency } = resource.values;
+  const dependency = enforcedDependencyOf(cluster, resource);
   const isWritten = isStated(cluster, resource, 'depends_on');
   // A virtual machine depends on its configuration from the start.
   if (!dependency || (!isWritten && dependency.kind === 'resource' && isVirtualMachine(resource))) return [];
-  const expression = dependencyExpression(resource, group);
+  const expression = dependencyExpression(dependency, group);
   if (expression === undefined) {
     missing.push(
       `Resource ${resource.name}: set its dependencies by hand, because they have a file share, a name with brackets, or “and” within “or”.`,
@@ -251,6 +252,8 @@ function roleLines(group: Group, script: ScriptContext): readonly string[] {
 /** The steps for a group: its virtual machines, resources and settings. Nothing of it is created unless the cluster has all its types. */
 export function groupPart(group: Group, script: ScriptContext): ScriptPart {
   const [lines, types] = [roleLines(group, script), optionalTypesOf(group)];
+  for (const { name, values } of group.resources.filter((one) => one.kind === 'resource'))
+    if (values.path) script.missing.push(`Resource ${name}: put its data in ${values.path.text} when you install it.`);
   if (types.length === 0) return { element: group, lines };
   script.missing.push(
     `Role ${group.name}, unless the cluster has the resource type ${formatList(types)}. Install its software on all nodes first.`,
