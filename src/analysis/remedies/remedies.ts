@@ -8,12 +8,11 @@ import { createDesignReader } from '../../model/design';
 import { problemsOfInput } from '../../run/input';
 import { subjectKey, type Run } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
-import { possibleFaults } from '../failures/faults';
-import { FailureSimulator } from '../failures/simulator';
 import { placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { runResult, type RunResult } from '../result/result';
 import { anotherNode, largerNodes, smallerMachines } from './capacity';
+import { HarmFinder } from './harm';
 import { affectedGroupsOf, type Remedy, type RemedyKind } from './remedy';
 import {
   addPossibleOwner,
@@ -90,15 +89,6 @@ function hasDrawback(before: RunResult, after: RunResult): boolean {
   );
 }
 
-/** Checks whether a further node moves the majority of votes, so that more stays down when a site, rack or link fails. */
-function weakensLocations(before: Cluster, after: Cluster): boolean {
-  if (after.nodes.all.length === before.nodes.all.length) return false;
-  const [old, changed] = [new FailureSimulator(before), new FailureSimulator(after)];
-  return possibleFaults(before, ['site', 'rack', 'link']).some(
-    (fault) => changed.fail([fault]).down.length > old.fail([fault]).down.length,
-  );
-}
-
 function candidatesFor(design: CheckedDesign, run: Run, result: RunResult): readonly Remedy[] {
   const { cluster } = design;
   const shortening = [...shorterPeriod(cluster, run), ...guestWitnesses(cluster, run)];
@@ -122,9 +112,11 @@ export function* findRemedies(
   const remedies = candidatesFor(design, run, before);
   const reader = createDesignReader();
   const knownErrors = new Set(findings.filter(({ severity }) => severity === 'error').map(({ code }) => code));
+  const harms = new HarmFinder(cluster);
   const found: TestedRemedy[] = [];
   for (const [done, remedy] of remedies.entries()) {
-    yield { done, total: remedies.length };
+    const progress = { done, total: remedies.length };
+    yield progress;
     const smaller = found.findLast((one) => remedy.series !== undefined && one.remedy.series === remedy.series);
     const toBeat = (smaller?.result ?? before).down.length;
     if (smaller && toBeat === 0) continue;
@@ -135,7 +127,7 @@ export function* findRemedies(
     const restoresCluster = result.down.length === 0 && result.isClusterRunning && !before.isClusterRunning;
     if (!(result.down.length < toBeat || shortened || restoresCluster) || hasDrawback(before, result)) continue;
     if (checkDesign(changed).some(({ severity, code }) => severity === 'error' && !knownErrors.has(code))) continue;
-    if (weakensLocations(cluster, changed.cluster)) continue;
+    if (yield* harms.isHarmful(changed.cluster, progress)) continue;
     if (smaller) found.splice(found.indexOf(smaller), 1);
     found.push({ remedy, result, shortened, expectations: run.verdicts.length });
   }

@@ -1,0 +1,52 @@
+/** Finds out whether a change makes a design less safe against a single failure. */
+import type { Cluster } from '../../model/cluster';
+import { faultKinds } from '../../model/kinds';
+import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
+import { isFatal, isUntested, needingRepair } from '../failures/outcome';
+import { SurvivalProof } from '../failures/proof';
+import { exemptServices } from '../failures/services';
+import { FailureSimulator } from '../failures/simulator';
+import type { Progress } from '../progress';
+import { worstWithRecovery } from '../tolerance/recoverable';
+
+/** What a change must not newly make true of a failure. */
+interface Weakness {
+  readonly isNotSurvived: boolean;
+  readonly needsRepair: boolean;
+}
+
+function* weaknessOf(simulator: FailureSimulator, fault: Fault, progress: Progress): Generator<Progress, Weakness> {
+  yield progress;
+  const [outcome] = yield* worstWithRecovery(simulator, simulator.outcomes([fault]), progress);
+  return { isNotSurvived: isFatal(outcome) || isUntested(outcome), needsRepair: needingRepair(outcome).length > 0 };
+}
+
+/** Compares changed designs with one original, whose failures are simulated only once. */
+export class HarmFinder {
+  #simulator: FailureSimulator | undefined;
+  readonly #known = new Map<string, Weakness>();
+
+  constructor(readonly original: Cluster) {}
+
+  /** Checks whether the failure of an element of the original is no longer survived, or newly needs a repair. */
+  *isHarmful(changed: Cluster, progress: Progress): Generator<Progress, boolean, undefined> {
+    const before = (this.#simulator ??= new FailureSimulator(this.original));
+    if (isFatal(before.atRest)) return false;
+    const after = new FailureSimulator(changed);
+    if (isFatal(after.atRest)) return true;
+    const originals = new Map(possibleFaults(this.original, faultKinds).map((one) => [faultsKey([one]), one]));
+    const proofs = exemptServices(changed).length === 0 ? SurvivalProof.fromStarts(after) : undefined;
+    for (const fault of possibleFaults(changed, faultKinds)) {
+      const key = faultsKey([fault]);
+      const [original, known] = [originals.get(key), this.#known.get(key)];
+      if (!original || (known?.isNotSurvived && known.needsRepair)) continue;
+      if (fault.kind === 'node' && proofs?.every((proof) => proof.addsNoLoss([fault]))) continue;
+      const is = yield* weaknessOf(after, fault, progress);
+      if (!is.isNotSurvived && !is.needsRepair) continue;
+      const was = known ?? (yield* weaknessOf(before, original, progress));
+      this.#known.set(key, was);
+      if ((is.isNotSurvived && !was.isNotSurvived) || (is.needsRepair && !was.needsRepair)) return true;
+    }
+    return false;
+  }
+}
