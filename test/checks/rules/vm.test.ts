@@ -97,6 +97,12 @@ const rows: readonly Row[] = [
   },
   {
     code: 'vm/processor-generations',
+    what: 'advises no setting that the release lacks',
+    text: generations('Ice Lake', 'Sapphire Rapids'),
+    says: ['Limit its possible_owners to one generation.'],
+  },
+  {
+    code: 'vm/processor-generations',
     what: 'not on nodes of one generation, however it is written',
     text: generations('Ice Lake', 'ice lake', good, false),
   },

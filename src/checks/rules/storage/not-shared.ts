@@ -94,12 +94,14 @@ function connect(storage: Storage, nodes: readonly ClusterNode[]): Fix | undefin
 
 /**
  * Returns the fix that restricts the possible owners of the groups to nodes with a path. Not offered if a group would
- * have no owner, or has a list of owners already.
+ * have no owner, starts on another node, or has a list of owners already.
  */
 function narrow(affected: readonly AffectedGroup[]): readonly Fix[] {
   const edits = affected.flatMap(({ group, owners }): readonly Edit[] => {
     const resource = group.resources.find(isVirtualMachine) ?? group.resources[0];
     if (!resource || owners.length === 0 || attributeIn(resource.block, 'possible_owners')) return [];
+    const { owner } = group.values;
+    if (owner && owners.every(({ key }) => key !== owner.key)) return [];
     const list = `[${owners.map((node) => writeName(node.name)).join(', ')}]`;
     const last = resource.block.items.findLast((item) => item.kind === 'attribute') ?? resource.block.items.at(-1);
     return [insertStatements(resource, [attributeText(resource, 'possible_owners', list, last)], last)];

@@ -1,6 +1,7 @@
 /** The rule `vm/processor-generations`, explained in docs/rules/vm/processor-generations.md. */
 
 import { blockHeaderOf } from '../../../language/declaration';
+import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine, type ClusterNode, type Group, type VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
@@ -26,21 +27,24 @@ function boundTo(cluster: Cluster, group: Group, machine: VirtualMachine): reado
   if (machine.values.processor_compatibility) return [];
   const [one, other] = unlike(possibleOwners(cluster, group));
   if (!one || !other) return [];
+  const hasSetting = isAtLeast(cluster.version, '2008R2');
   return [
     {
-      message: `${machine.name} cannot move live between ${one.name} (${one.values.processor_generation ?? ''}) and ${other.name} (${other.values.processor_generation ?? ''}), and its saved state cannot be restored there: their processors are of different generations. Set processor_compatibility.`,
+      message: `${machine.name} cannot move live between ${one.name} (${one.values.processor_generation ?? ''}) and ${other.name} (${other.values.processor_generation ?? ''}), and its saved state cannot be restored there: their processors are of different generations. ${hasSetting ? 'Set processor_compatibility' : 'Limit its possible_owners to one generation'}.`,
       place: blockHeaderOf(machine),
       related: [one, other].map((node) => ({
         place: writtenValueOf(node, 'processor_generation'),
         message: `The processors of ${node.name} are declared here.`,
       })),
-      fixes: [
-        {
-          title: `Set processor_compatibility for ${machine.name}`,
-          preferred: false,
-          edits: [setAttribute(machine, 'processor_compatibility', 'true')],
-        },
-      ],
+      fixes: !hasSetting
+        ? []
+        : [
+            {
+              title: `Set processor_compatibility for ${machine.name}`,
+              preferred: false,
+              edits: [setAttribute(machine, 'processor_compatibility', 'true')],
+            },
+          ],
     },
   ];
 }
