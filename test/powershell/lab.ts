@@ -60,7 +60,7 @@ function instanceOf(group: Group, cluster: Cluster): object {
       .map((resource) => ({
         Name: nameFromSetup(resource, group),
         Type: resourceTypeOf(resource),
-        Dependency: valueOf(renamed(dependencyExpression(resource, group) ?? "''")),
+        Dependency: valueOf(renamed(dependencyExpression(resource.values.depends_on, group) ?? "''")),
         Parameters: Object.fromEntries(
           initialParameters(resource, cluster).parameters.map(([name, value]) => [name, valueOf(value)]),
         ),
