@@ -43,6 +43,13 @@ export function nearest(word: string, candidates: Iterable<string>): string | un
   return best;
 }
 
+/** Checks whether several candidates differ from `word` only in their numbers, so that the nearest one is a guess. */
+export function fitsSeveral(word: string, candidates: readonly string[]): boolean {
+  const withoutNumbers = (name: string): string => name.toLowerCase().replaceAll(/[0-9]+/g, '0');
+  const pattern = withoutNumbers(word);
+  return candidates.filter((name) => withoutNumbers(name) === pattern).length > 1;
+}
+
 /** Joins words: `a`, `a and b`, `a, b and c`. */
 export function formatList(words: readonly string[], joint: 'and' | 'or' = 'and'): string {
   if (words.length < 2) return words.join('');

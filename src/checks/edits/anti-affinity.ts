@@ -31,10 +31,11 @@ export function classKeysOf(group: Group): readonly string[] {
 }
 
 /** Puts groups into one anti-affinity class: an existing one that two of them share, or a new one. */
-export function putInOneClass(groups: readonly Group[], fresh: string, preferred: boolean): Fix {
+export function putInOneClass(groups: readonly Group[], fresh: string): Fix {
   const name = sharedClass(groups) ?? fresh;
   const title = `Put ${formatList(groups.map((group) => group.name))} into anti-affinity class ${name}`;
-  return { title, preferred, edits: groups.flatMap((group) => addClass(group, name)) };
+  // Not preferred: the roles fail over to other nodes, where they can take the memory that another one needs.
+  return { title, preferred: false, edits: groups.flatMap((group) => addClass(group, name)) };
 }
 
 function sharedClass(groups: readonly Group[]): string | undefined {

@@ -5,12 +5,11 @@ import { writeName } from '../../language/tokens';
 import type { Block } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import { isDiskResource, type Disk, type DiskResource, type Group, type Resource } from '../../model/elements';
-import { possibleOwners } from '../../model/owners';
 import { hostVolumeOf } from '../../model/paths';
 import { formatList } from '../../util/text';
 import type { Checked } from '../facts/types';
 import { dependencyRequires, waitsFor } from '../queries/dependencies';
-import { diskHomeOf, isBuiltIn } from '../queries/disks';
+import { diskHomeOf } from '../queries/disks';
 import { filesOfResource } from '../queries/files';
 import { resolveReference, nameIndexOf } from '../queries/names';
 import { hasSyntaxErrors, isUnreadable, blockLabelOf } from '../queries/syntax';
@@ -20,8 +19,8 @@ import { addDiskResources } from './resources';
 
 /**
  * Returns the fix that merges groups into the first one, and adds the dependencies that become possible. Disks in
- * Available Storage that the group needs are added to it. No fix if one of the groups has syntax errors. The fix is not
- * preferred if no node could own the merged group.
+ * Available Storage that the group needs are added to it. No fix if one of the groups has syntax errors. Not preferred:
+ * the files could move instead, and the merged group needs room on one node.
  */
 export function mergeFix(
   design: Checked,
@@ -32,8 +31,6 @@ export function mergeFix(
   const { cluster } = design;
   const groups = [target, ...sources];
   if (groups.some(({ declaration }) => hasSyntaxErrors(declaration))) return [];
-  const [owners = [], ...others] = groups.map((group) => possibleOwners(cluster, group));
-  const hasOwner = owners.some((node) => others.every((list) => list.includes(node)));
   const title = `Merge ${formatList(sources.map((group) => `role ${group.name}`))} into role ${target.name}`;
   const second = duplicateResources(groups);
   const changes = [
@@ -46,7 +43,7 @@ export function mergeFix(
     ...renameInScenarios(design, target, sources),
   ];
   const edits = mergeGroups(design.documents, target, sources, changes, second);
-  return [{ title, preferred: hasOwner && available.every((disk) => isBuiltIn(cluster, disk)), edits }];
+  return [{ title, preferred: false, edits }];
 }
 
 /** Returns duplicate resources: blocks for a disk that has a resource in an earlier group too. */

@@ -60,6 +60,7 @@ testFixes([
   {
     code: 'guest/members-together',
     what: 'adds a class named after the NLB cluster to the existing list',
+    title: 'Put',
     before:
       design() +
       group('WEB-1', { owner: 'HostA', group: ['anti_affinity_class_names = ["x"] # tier'] }) +
@@ -74,6 +75,7 @@ testFixes([
   {
     code: 'guest/members-together',
     what: 'uses the class that two of three already have',
+    title: 'Put',
     before:
       design() +
       group('WEB-1', { owner: 'HostA', group: ['anti_affinity_class_names = ["tier"]'] }) +
@@ -90,6 +92,7 @@ testFixes([
   {
     code: 'guest/members-together',
     what: 'keeps classes from defaults',
+    title: 'Put',
     before: `defaults { group { anti_affinity_class_names = ["x"] } }\n${design()}${group('WEB-1', { owner: 'HostA', group: ['anti_affinity_class_names = ["y"]'] })}${group('WEB-2', { owner: 'HostB' })}${farm}`,
     after: `defaults { group { anti_affinity_class_names = ["x"] } }\n${design()}${group('WEB-1', { owner: 'HostA', group: ['anti_affinity_class_names = ["y", "Web"]'] })}${group('WEB-2', { owner: 'HostB', group: ['anti_affinity_class_names = ["x", "Web"]'] })}${farm}`,
   },

@@ -48,13 +48,11 @@ describe('fixAll', () => {
     });
   });
 
-  it('merges a chain of groups that are connected by several disks', () => {
+  it('does not merge groups that are connected by disks', () => {
     const chain = `${right}${goodGroup('VM3', 'LUN3', 'H:')}`
       .replace('    vhd "F:\\VM1\\os.vhd" { size = 40GB }', '    vhd "F:\\VM1\\os.vhd"\n    vhd "G:\\VM1\\data.vhd"')
       .replace('    vhd "G:\\VM2\\os.vhd" { size = 40GB }', '    vhd "G:\\VM2\\os.vhd"\n    vhd "I:\\VM2\\data.vhd"');
-    const { text } = fixText(chain);
-    expect(errorsOf(text)).toEqual([]);
-    expect(text.match(/^group /gm)).toHaveLength(1);
+    expect(fixText(chain).text.match(/^group /gm)).toHaveLength(3);
   });
 
   it('edits each file separately', () => {

@@ -52,6 +52,7 @@ const rows: readonly Row[] = [
   {
     code: 'language/unresolved-reference',
     what: 'adds a declaration if no name is similar',
+    title: 'Declare',
     before: `${fabric}# big\ndisk D { storage = NAS }\n`,
     after: `${fabric}# big\nstorage NAS { }\ndisk D { storage = NAS }\n`,
   },
@@ -97,6 +98,7 @@ const rows: readonly Row[] = [
   {
     code: 'dependency/unknown',
     what: 'does not suggest a name that is already listed',
+    title: 'Remove',
     before:
       base +
       vm(
@@ -260,6 +262,7 @@ const rows: readonly Row[] = [
   {
     code: 'storage/shared-disk-groups',
     what: 'moves resources and comments, adds dependencies, renames in scenarios',
+    title: 'Merge',
     before: `${base}${goodGroup('VM1', 'LUN3', 'H:')}
 # about VM2
 group VM2 { # head
@@ -316,6 +319,7 @@ scenario S {
   {
     code: 'storage/shared-disk-groups',
     what: 'merges groups on one line and adds a disk from Available Storage',
+    title: 'Merge',
     before: `${base}group A { virtual_machine_configuration CA { path = "H:\\a.xml" }  virtual_machine A { memory = 1GB  configuration = CA  vhd "H:\\a.vhd"  depends_on = CA } }
 group B { virtual_machine_configuration CB { path = "I:\\b.xml" }  virtual_machine B { memory = 1GB  configuration = CB  vhd "I:\\b.vhd"  depends_on = CB } }
 `,

@@ -58,24 +58,28 @@ const rows: readonly Row[] = [
   {
     code: 'network/address-outside-subnet',
     what: 'selects the network that contains the address',
+    title: 'Use network',
     before: `${fabric}network A { subnet = "10.0.0.0/24" }\nnetwork "B 2" { subnet = "10.1.0.0/16" }\ngroup G { ip_address I { address = "10.1.2.3"  network = A } }\n`,
     after: `${fabric}network A { subnet = "10.0.0.0/24" }\nnetwork "B 2" { subnet = "10.1.0.0/16" }\ngroup G { ip_address I { address = "10.1.2.3"  network = "B 2" } }\n`,
   },
   {
     code: 'quorum/model-unsuitable',
     what: 'uses the smallest free disk as the witness',
+    title: 'Use disk',
     before: cluster('  quorum { model = node_majority } # votes\n') + nodes(4) + witness,
     after: cluster('  quorum { model = node_and_disk_majority  witness = Small } # votes\n') + nodes(4) + witness,
   },
   {
     code: 'quorum/model-unsuitable',
     what: 'adds a quorum block',
+    title: 'Use disk',
     before: cluster('') + nodes(4) + witness,
     after: cluster('  quorum {\n    model   = node_and_disk_majority\n    witness = Small\n  }\n') + nodes(4) + witness,
   },
   {
     code: 'quorum/model-unsuitable',
     what: 'keeps the existing witness',
+    title: 'Change the model',
     before: cluster('  quorum {\n    model   = node_majority\n    witness = "\\\\DC\\W"\n  }\n') + nodes(4) + witness,
     after:
       cluster('  quorum {\n    model   = node_and_file_share_majority\n    witness = "\\\\DC\\W"\n  }\n') +

@@ -31,6 +31,7 @@ const rows: readonly Row[] = [
   {
     code: 'storage/resiliency-unsupported',
     what: 'uses the default of the pool',
+    title: 'Use',
     before: pool('storage_spaces_direct', '  resiliency = dual_parity'),
     after: pool('storage_spaces_direct', '  resiliency = two_way_mirror'),
   },
@@ -92,6 +93,7 @@ const rows: readonly Row[] = [
   {
     code: 'storage/mount-point-group',
     what: 'merges the groups, keeps comments, and adds the dependency that becomes possible',
+    title: 'Merge',
     before: `${mounted}${vm1}# data\n${onMount.replace('physical_disk LUN2', 'physical_disk LUN2 # mounted')}`,
     after: `${mounted}${vm1.replace(/}\n$/, '')}  # data
   physical_disk LUN2 { depends_on = LUN1 } # mounted
@@ -149,6 +151,7 @@ ${inner('VM2', 'LUN2', 'G:')}
   {
     code: 'storage/shared-disk-groups',
     what: 'removes one of two resources of the disk and keeps its comment',
+    title: 'Merge',
     before: `${base}${vm1}${goodGroup('VM2', 'LUN1', 'F:').replace('physical_disk LUN1', 'physical_disk LUN1 { /* as well */ }')}`,
     after: `${base}${vm1.replace(/}\n$/, '')}  /* as well */
 ${goodGroup('VM2', 'LUN1', 'F:').split('\n').slice(3, -2).join('\n')}

@@ -19,7 +19,7 @@ const machines = fc.array(
 );
 
 describe('all machines of a design', () => {
-  it('property: are highly available after fixing all, with every comment and without an error', () => {
+  it('property: are highly available after fixing all, if they are off, with every comment and without an error', () => {
     fc.assert(
       fc.property(
         machines,
@@ -31,6 +31,7 @@ describe('all machines of a design', () => {
             const note = hasComment && !isOneLine ? ` # note ${String(index)}` : '';
             const lines = [
               `memory = 1GB${note}`,
+              'state = off',
               ...(host === '' ? [] : [`host = ${host}${note}`]),
               ...(hasPath ? [`configuration_path = "${files[0] ?? ''}\\c${String(index)}.xml"`] : []),
               ...files.map((drive) => `vhd "${drive}\\${String(index)}.vhd"${note}`),
@@ -61,7 +62,8 @@ describe('all machines of a design', () => {
   it('offers one fix for many virtual machines that share a disk, and includes them all', () => {
     const names = Array.from({ length: 9 }, (_, index) => `M${String(9 - index)}`);
     const text =
-      base + names.map((name) => `virtual_machine ${name} { memory = 1GB  vhd "F:\\${name}.vhd" }\n`).join('');
+      base +
+      names.map((name) => `virtual_machine ${name} { memory = 1GB  state = off  vhd "F:\\${name}.vhd" }\n`).join('');
     const own = findingsOf(text).findings.filter((one) => one.code === code);
     const offering = own.filter(({ fixes }) => fixes.length > 0);
     expect(offering.map(({ fixes }) => fixes[0]?.title)).toEqual([

@@ -25,8 +25,8 @@ function planOf(text: string, name: string): HighAvailabilityChange {
 /** Returns the text after the fix for the first virtual machine outside groups. */
 function made(text: string): string {
   const { document, finding } = findingOf(text, code);
-  const fix = finding.fixes.find((one) => one.preferred);
-  if (!fix) throw new Error(`no preferred fix: ${finding.message}`);
+  const fix = finding.fixes[0];
+  if (!fix) throw new Error(`no fix: ${finding.message}`);
   return fixed(document, fix);
 }
 

@@ -102,5 +102,5 @@ function mayBeApart(design: Checked, groups: readonly Group[], nodeCount: number
 }
 
 function keepApart(groups: readonly Group[], family: string): readonly Fix[] {
-  return groups.some(({ declaration }) => hasSyntaxErrors(declaration)) ? [] : [putInOneClass(groups, family, false)];
+  return groups.some(({ declaration }) => hasSyntaxErrors(declaration)) ? [] : [putInOneClass(groups, family)];
 }

@@ -61,14 +61,11 @@ function withoutTerm(resource: Resource, ref: Ref): readonly Fix[] {
     : [];
 }
 
-/**
- * Returns the fix that merges the groups, if both belong to the host cluster. Not preferred, because only the user
- * knows whether they should move together.
- */
+/** Returns the fix that merges the groups, if both belong to the host cluster. */
 function together(design: Checked, resource: Resource, provider: Resource): readonly Fix[] {
   const groups = [provider, resource].map(({ group }) => design.cluster.groups.get(group));
   const own = groups.filter((group) => group !== undefined);
-  return own.length < groups.length ? [] : mergeFix(design, own, []).map((fix) => ({ ...fix, preferred: false }));
+  return own.length < groups.length ? [] : mergeFix(design, own, []);
 }
 
 /** Checks whether another finding already reports why the resource needs this provider. */

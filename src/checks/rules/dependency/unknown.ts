@@ -5,7 +5,7 @@ import type { Cluster } from '../../../model/cluster';
 import { isDiskResource, type Resource } from '../../../model/elements';
 import type { Ref } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
-import { formatList, nearest } from '../../../util/text';
+import { fitsSeveral, formatList, nearest } from '../../../util/text';
 import { removeTerm, writeTerm } from '../../edits/dependency';
 import { addDiskResources } from '../../edits/resources';
 import type { Checked } from '../../facts/types';
@@ -121,20 +121,21 @@ function otherTerms(
 
 /**
  * Replaces a misspelt name by the most similar resource of the group on which it may depend. If that is already in the
- * expression, removes the name.
+ * expression, removes the name; that is not preferred, because a second resource can be meant.
  */
 function replacement(cluster: Cluster, resource: Resource, ref: Ref): readonly Fix[] {
   const resources = cluster.groups.get(resource.group)?.resources ?? [];
   const canonical = (one: Resource): string =>
     (isDiskResource(one) ? cluster.disks.get(one.disk.key)?.name : undefined) ?? one.name;
   const candidates = resources.filter((one) => one !== resource && !waitsFor(cluster, one, resource.key));
-  const meant = nearest(ref.name, candidates.map(canonical));
+  const names = candidates.map(canonical);
+  const meant = nearest(ref.name, names);
   if (meant === undefined) return [];
   const isThere = dependencyTermsOf(resource.values.depends_on).some((one) => one.key === meant.toLowerCase());
   if (!isThere) {
     const edits = [{ place: ref.place, newText: writeTerm(meant) }];
-    return [{ title: `Change to ${meant}`, preferred: true, edits }];
+    return [{ title: `Change to ${meant}`, preferred: !fitsSeveral(ref.name, names), edits }];
   }
   const edit = removeTerm(resource, ref.place);
-  return edit ? [{ title: `Remove ${ref.name}: ${meant} is already listed`, preferred: true, edits: [edit] }] : [];
+  return edit ? [{ title: `Remove ${ref.name}: ${meant} is already listed`, preferred: false, edits: [edit] }] : [];
 }

@@ -95,7 +95,7 @@ function onOneNode(design: Checked, team: GuestOrNlbCluster, members: readonly M
       message,
       place: membersPlace(team),
       related: machines.map((machine) => ({ place: blockLabelOf(machine), message: `${machine.name} is here.` })),
-      fixes: keepApart(design.cluster, team, [...free]),
+      fixes: keepApart(team, [...free]),
     },
   ];
 }
@@ -106,13 +106,9 @@ function mayMeet(design: Checked, one: Member, other: Member): boolean {
   return one.nodes.some((node) => other.nodes.includes(node));
 }
 
-/**
- * Returns the fix that puts the members into one anti-affinity class. Not preferred if anti-affinity is enforced,
- * because another group of the class could then have no node.
- */
-function keepApart(cluster: Cluster, team: GuestOrNlbCluster, members: readonly Member[]): readonly Fix[] {
+/** Returns the fix that puts the members into one anti-affinity class. */
+function keepApart(team: GuestOrNlbCluster, members: readonly Member[]): readonly Fix[] {
   const groups = [...new Set(members.map(({ group }) => group))].filter((group) => group !== undefined);
   if (!members.every(({ group }) => group && !hasSyntaxErrors(group.declaration))) return [];
-  const isEnforced = cluster.settings?.values.cluster_enforced_anti_affinity === true;
-  return [putInOneClass(groups, team.name, !isEnforced)];
+  return [putInOneClass(groups, team.name)];
 }

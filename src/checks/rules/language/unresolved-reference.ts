@@ -10,7 +10,7 @@ import { elementKinds, type Namespace } from '../../../model/kinds';
 import type { Ref } from '../../../model/values';
 import { ofEach, concatenated } from '../../../util/arrays';
 import { foreignParts } from './action-parts';
-import { nearest } from '../../../util/text';
+import { fitsSeveral, nearest } from '../../../util/text';
 import { writeTerm } from '../../edits/dependency';
 import { insertAfter, writtenValue } from '../../edits/new-blocks';
 import { insertion, lineBreakOf } from '../../edits/text';
@@ -134,10 +134,6 @@ interface Suggestion {
 
 const none: Suggestion = { meant: undefined, isSure: true };
 
-function withoutNumbers(name: string): string {
-  return name.toLowerCase().replaceAll(/[0-9]+/g, '0');
-}
-
 function suggestion(design: Checked, reference: Reference): Suggestion {
   const { cluster, facts } = design;
   const { ref, namespaces, attribute } = reference;
@@ -150,9 +146,7 @@ function suggestion(design: Checked, reference: Reference): Suggestion {
     .filter((one) => !used.has(one.key) && (attribute !== 'configuration' || one.kind === configurationKind))
     .filter((one) => !isDiskLabel(attribute) || isForGroups(design, one.key));
   const names = [...new Set(candidates.map((one) => one.name))];
-  const pattern = withoutNumbers(ref.name);
-  const isSure = names.filter((name) => withoutNumbers(name) === pattern).length < 2;
-  return { meant: nearest(ref.name, names), isSure };
+  return { meant: nearest(ref.name, names), isSure: !fitsSeveral(ref.name, names) };
 }
 
 const orders = new WeakMap<readonly Reference[], ReadonlyMap<Span, number>>();
@@ -243,8 +237,8 @@ function declareNodeLike(other: ClusterNode, name: string): Fix {
 
 /**
  * Returns the fix that declares the missing element above the declaration that uses it. Not offered in scenarios, which
- * only refer to existing elements. Preferred if there is no similar name and the declaration needs no input from the
- * user.
+ * only refer to existing elements. Preferred only for a site or rack without a similar name: other elements have
+ * values that would be guessed.
  */
 function declare(design: Design, { ref, namespaces, attribute }: Reference, isAlone: boolean): readonly Fix[] {
   const [namespace] = namespaces;
@@ -259,5 +253,5 @@ function declare(design: Design, { ref, namespaces, attribute }: Reference, isAl
   const edit: Edit = insertion(declaration, user.span.start, text);
   const title = `Declare ${elementKinds[namespace].label} ${ref.name}`;
   if (body.snippet) return [{ title, preferred: false, edits: [edit], snippet: true }];
-  return [{ title, preferred: isAlone && namespace !== 'disk', edits: [edit] }];
+  return [{ title, preferred: isAlone && (namespace === 'site' || namespace === 'rack'), edits: [edit] }];
 }

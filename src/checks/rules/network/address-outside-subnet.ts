@@ -33,7 +33,8 @@ function misplaced({ networks }: Cluster, resource: Resource): readonly Found[] 
     {
       message: `${resource.name} cannot come online: ${address} is not in ${subnet}, the subnet of network ${network.name}.`,
       place,
-      fixes: change ? [{ title: change.title, preferred: true, edits: [{ place, newText: change.newText }] }] : [],
+      // Not preferred: the address can be the mistake.
+      fixes: change ? [{ title: change.title, preferred: false, edits: [{ place, newText: change.newText }] }] : [],
     },
   ];
 }

@@ -31,13 +31,13 @@ function isGuestWithoutWitness({ cluster }: Checked, { element }: QuorumScope): 
   return element.kind === 'guest_cluster' && guestSplitOf(cluster, element) !== undefined;
 }
 
-/** Returns the fixes. One is preferred if a suitable witness is declared, and none that takes a witness away. */
+/** Returns the fixes. None is preferred: other votes can change which site keeps quorum. */
 function fixesFor(design: Checked, scope: QuorumScope, { witness }: Advice): readonly Fix[] {
   if (witness === undefined) {
     const edits = setQuorum(scope, 'node_majority', undefined);
     return [{ title: 'Remove the witness and use node_majority', preferred: false, edits }];
   }
-  const written = scope.model === 'node_majority' ? useWritten(design, scope, true) : [];
+  const written = scope.model === 'node_majority' ? useWritten(design, scope) : [];
   if (written.length > 0) return written;
-  return [...(witness === 'disk' ? useFreeDisk(design, scope, true) : []), useShare(scope)];
+  return [...(witness === 'disk' ? useFreeDisk(design, scope) : []), useShare(scope)];
 }

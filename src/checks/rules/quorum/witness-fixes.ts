@@ -17,18 +17,17 @@ function witnessTitle({ quorum }: QuorumScope, witness: string): string {
 
 /**
  * Returns fixes that use an unused disk as the witness, the smallest first. None for guest clusters, whose disks are
- * not declared separately. A fix is only preferred if exactly one disk is known to be large enough, and no witness is written.
+ * not declared separately. Not preferred: the disk can be meant for something else.
  */
-export function useFreeDisk(design: Checked, scope: QuorumScope, mayBePreferred: boolean): readonly Fix[] {
+export function useFreeDisk(design: Checked, scope: QuorumScope): readonly Fix[] {
   const free = scope.isHost ? freeWitnessDisks(design) : [];
   const [disk] = free;
   if (!disk) return [];
-  const isOnly = free.filter(({ values }) => values.size !== undefined).length === 1 && disk.values.size !== undefined;
   const model = scope.model === 'disk_only' ? 'disk_only' : modelFor('disk');
   return [
     {
       title: witnessTitle(scope, `disk ${disk.name}`),
-      preferred: mayBePreferred && isOnly && !scope.quorum?.values.witness,
+      preferred: false,
       edits: setQuorum(scope, model, writeName(disk.name)),
     },
   ];
@@ -49,7 +48,7 @@ export function useShare(scope: QuorumScope): Fix {
 }
 
 /** Keeps the witness and changes the model to one that fits it. No fix if the element cannot be a witness. */
-export function useWritten(design: Checked, scope: QuorumScope, preferred: boolean): readonly Fix[] {
+export function useWritten(design: Checked, scope: QuorumScope): readonly Fix[] {
   const { quorum, profile, isHost } = scope;
   const witness = quorum?.values.witness;
   if (!witness) return [];
@@ -58,5 +57,5 @@ export function useWritten(design: Checked, scope: QuorumScope, preferred: boole
   if (!profile.quorumModels.includes(model) || (disk && witnessObstaclesOf(design, disk).length > 0)) return [];
   const { declaration, span } = witness.place;
   const written = declaration.text.slice(span.start, span.end);
-  return [{ title: `Change the model to ${model}`, preferred, edits: setQuorum(scope, model, written) }];
+  return [{ title: `Change the model to ${model}`, preferred: false, edits: setQuorum(scope, model, written) }];
 }

@@ -31,7 +31,7 @@ export const witnessMissing: DeclarationRule = {
         fixes: mayMissWitness(design, bound)
           ? []
           : [
-              ...(kind === 'disk' ? useFreeDisk(design, scope, false) : []),
+              ...(kind === 'disk' ? useFreeDisk(design, scope) : []),
               ...(model === 'disk_only' ? [] : [useShare(scope)]),
             ],
       };

@@ -48,7 +48,7 @@ function faultOf(design: Checked, scope: QuorumScope): Fault | undefined {
   if (!isKind) {
     const what = `${witness.text} is ${nouns[written]}`;
     const message = `${model} requires ${nouns[kind]} as its witness, but ${what}: the cluster cannot be configured like this.`;
-    return { message, related: [], fixes: useWritten(design, scope, false) };
+    return { message, related: [], fixes: useWritten(design, scope) };
   }
   if (!isHost) return undefined;
   if (kind === 'disk') return disk && diskFault(design, scope, disk);
@@ -68,7 +68,7 @@ function diskFault(design: Checked, scope: QuorumScope, disk: Disk): Fault | und
   return {
     message: `Disk ${disk.name} cannot be the witness of ${scope.element.name}: it ${formatList(obstacles)}. Without a witness the cluster survives fewer failures.`,
     related: [{ place: blockLabelOf(disk), message: `Disk ${disk.name} is declared here.` }],
-    fixes: [...(isTooSmallForWitness(disk) ? [enlarge] : []), ...useFreeDisk(design, scope, false), useShare(scope)],
+    fixes: [...(isTooSmallForWitness(disk) ? [enlarge] : []), ...useFreeDisk(design, scope), useShare(scope)],
   };
 }
 

@@ -43,7 +43,8 @@ function unsupported(cluster: Cluster, disk: Disk): readonly Found[] {
     {
       message: `Disk ${disk.name} cannot be a ${resiliency} in pool ${storage.name}: ${reason}.`,
       place,
-      fixes: [{ title: `Use ${suitable}`, preferred: true, edits: [{ place, newText: suitable }] }],
+      // Not preferred: the pool can lack a node, and another resiliency survives other failures.
+      fixes: [{ title: `Use ${suitable}`, preferred: false, edits: [{ place, newText: suitable }] }],
     },
   ];
 }

@@ -55,13 +55,14 @@ function machineWithFix(design: Checked, machine: VirtualMachine): VirtualMachin
   return sharing?.reduce((first, one) => (one.key < first.key ? one : first));
 }
 
+/** Not preferred for a machine that runs: it would need quorum, and take the memory of others after a failure. */
 function makeHighlyAvailable(plan: HighAvailabilityChange): Fix {
   const others = plan.parts.filter(({ shared }) => shared).map(({ machine }) => machine);
   const along = others.length > 0 ? `, together with ${formatSomeNames(others)}` : '';
   const where = plan.target?.kind === 'existing' ? ` in role ${plan.target.name}` : '';
   return {
     title: `Make ${plan.machine.name} highly available${where}${along}`,
-    preferred: true,
+    preferred: plan.parts.every(({ machine }) => machine.values.state !== 'running'),
     edits: plan.edits,
   };
 }
