@@ -1,0 +1,106 @@
+/** Advice does no harm: after a preferred fix or a remedy, a design survives every single failure that it survived before. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { faultAction, faultsKey, possibleFaults, type Fault } from '../../../src/analysis/failures/faults';
+import { isFatal, isUntested, needingRepair, type Outcome } from '../../../src/analysis/failures/outcome';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { findRemedies } from '../../../src/analysis/remedies/remedies';
+import { worstWithRecovery } from '../../../src/analysis/tolerance/recoverable';
+import { checkDesign } from '../../../src/checks/check';
+import { blocksDesign } from '../../../src/checks/codes';
+import { editedDocument } from '../../../src/checks/fix';
+import type { Edit, Finding } from '../../../src/language/declaration';
+import type { Cluster } from '../../../src/model/cluster';
+import type { Design } from '../../../src/model/design';
+import { faultKinds } from '../../../src/model/kinds';
+import { runToEnd } from '../../../src/util/slices';
+import { designOf } from '../../support/design';
+import { propertyRuns } from '../../support/property-runs';
+import { ruleExamples } from '../../support/rule-pages';
+import { anyDesignWithMistakes } from './any-mistakes';
+
+interface Advice {
+  readonly title: string;
+  readonly edits: readonly Edit[];
+}
+
+const survives = (outcome: Outcome): boolean => !isFatal(outcome) && !isUntested(outcome);
+
+function needsRepair(simulator: FailureSimulator, fault: Fault): boolean {
+  const [outcome] = runToEnd(worstWithRecovery(simulator, simulator.outcomes([fault]), undefined));
+  return needingRepair(outcome).length > 0;
+}
+
+/** Compares the failures of the elements that existed. A design that does not even run has survived nothing. */
+function worseFailures(original: Cluster, changed: Cluster): readonly string[] {
+  const before = new FailureSimulator(original);
+  if (isFatal(before.atRest)) return [];
+  const after = new FailureSimulator(changed);
+  if (isFatal(after.atRest)) return ['the design no longer runs'];
+  const existed = new Set(possibleFaults(original, faultKinds).map((fault) => faultsKey([fault])));
+  return possibleFaults(changed, faultKinds).flatMap((fault) => {
+    const outcome = existed.has(faultsKey([fault])) ? after.fail([fault]) : undefined;
+    if (!outcome || (survives(outcome) && outcome.unprotected.length === 0)) return [];
+    const failure = `${fault.kind} ${fault.name}`;
+    if (!survives(outcome) && survives(before.fail([fault]))) return `${failure} is no longer survived`;
+    return !needsRepair(before, fault) && needsRepair(after, fault) ? `${failure} now needs a repair` : [];
+  });
+}
+
+const errorsIn = (findings: readonly Finding[]): readonly string[] =>
+  findings.filter(({ severity }) => severity === 'error').map(({ code }) => code);
+
+/** Applies each advice alone, and lists what has become worse. */
+function harmsOf(design: Design, advice: readonly Advice[]): readonly string[] {
+  const findings = checkDesign(design);
+  // Text that cannot be read has no verdict, and hides the errors in it.
+  const isUnread = findings.some(blocksDesign);
+  return advice.flatMap(({ title, edits }) => {
+    const changed = designOf(design.documents.map((document) => editedDocument(document, edits).text()).join('\n'));
+    const errors = errorsIn(checkDesign(changed)).filter((code) => !isUnread || code.startsWith('language/'));
+    const newErrors = errors.filter((code) => !errorsIn(findings).includes(code)).map((code) => `new error ${code}`);
+    return [...newErrors, ...(isUnread ? [] : worseFailures(design.cluster, changed.cluster))].map(
+      (harm) => `${title}: ${harm}`,
+    );
+  });
+}
+
+/** Returns the first preferred fix of each rule. */
+function preferredFixes(design: Design): readonly Advice[] {
+  const all = checkDesign(design).flatMap(({ code, fixes }) =>
+    fixes.filter(({ preferred }) => preferred).map(({ title, edits }) => ({ code, title: `${code}, ${title}`, edits })),
+  );
+  return all.filter(({ code }, at) => all.findIndex((one) => one.code === code) === at);
+}
+
+/** Returns the remedies for a run in which some elements fail at once. */
+function remedies(design: Design, choices: readonly number[]): readonly Advice[] {
+  const findings = checkDesign(design);
+  const faults = possibleFaults(design.cluster, faultKinds);
+  if (findings.some(blocksDesign)) return [];
+  const actions = [...new Set(choices.flatMap((one) => faults[one % faults.length] ?? []))].map((one) =>
+    faultAction(one, 0),
+  );
+  const run = new FailureSimulator(design.cluster).run(actions);
+  return runToEnd(findRemedies({ ...design, findings }, run)).map(({ remedy }) => remedy);
+}
+
+describe('advice does no harm', () => {
+  it('in a random design', () => {
+    // Nodes come first among the faults, and have the most remedies.
+    const faults = fc.array(fc.oneof(fc.nat(3), fc.nat(40)), { minLength: 1, maxLength: 2 });
+    const property = fc.property(anyDesignWithMistakes, faults, fc.nat(), (text, chosen, choice) => {
+      const design = designOf(text);
+      // Each advice takes a run for every element, so a design gets only one.
+      const advice = choice % 3 === 0 ? remedies(design, chosen) : preferredFixes(design);
+      const at = Math.floor(choice / 3) % advice.length;
+      expect(harmsOf(design, advice.slice(at, at + 1))).toEqual([]);
+    });
+    fc.assert(property, { numRuns: propertyRuns(60) });
+  });
+
+  it.each(ruleExamples())('in the example of $code', ({ incorrect }) => {
+    const design = designOf(incorrect);
+    expect(harmsOf(design, [...preferredFixes(design), ...remedies(design, [0])])).toEqual([]);
+  });
+});
