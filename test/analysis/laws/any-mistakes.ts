@@ -1,5 +1,8 @@
 /** Random designs with a few mistakes, so that many findings and fixes occur. */
 import fc from 'fast-check';
+import { isFatal } from '../../../src/analysis/failures/outcome';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { clusterOf } from '../../support/design';
 import { anyDesign } from '../any-design';
 
 const shared = 'C:\\ClusterStorage\\Volume1';
@@ -15,7 +18,7 @@ const adding =
     [text, ...lines].join('\n');
 
 const machine = (name: string, owner: string, contents: string, resources = ''): string =>
-  `group ${name} { owner = ${owner}  ${resources}  virtual_machine ${name} { memory = 12GB  ${contents} } }`;
+  `group ${name} { owner = ${owner}  ${resources}  virtual_machine ${name} { memory = 6GB  ${contents} } }`;
 
 const listener = 'ip_address OrdersAddress  network_name Listener { depends_on = OrdersAddress }';
 
@@ -39,6 +42,9 @@ const mistakes: Readonly<Record<string, (text: string) => string>> = {
   'a virtual machine outside the cluster': adding(
     `virtual_machine Local { host = H1  memory = 16GB  vhd "${shared}\\Local.vhd" }`,
   ),
+  'one that fits on no other node': (text) =>
+    `${text.replace(/(node H1 \{.*?memory = )\d+/, '$1512')}
+virtual_machine Large { host = H1  memory = 100GB  vhd "${shared}\\Large.vhd" }`,
   'one that is off': adding(
     `virtual_machine Idle { host = H2  memory = 16GB  state = off  vhd "${shared}\\Idle.vhd" }`,
   ),
@@ -83,7 +89,10 @@ group Portal { ip_address PortalAddress { address = "10.1.0.5"  network = LAN } 
   'no restart': replacing('virtual_machine V1 {', '$& restart_action = none'),
 };
 
-/** The text of a design with up to three mistakes. */
+/** Only a design that runs has survived anything. */
+const runningDesign = anyDesign.filter((text) => !isFatal(new FailureSimulator(clusterOf(text)).atRest));
+
+/** The text of a design with one to three mistakes. */
 export const anyDesignWithMistakes: fc.Arbitrary<string> = fc
-  .tuple(anyDesign, fc.uniqueArray(fc.constantFrom(...Object.values(mistakes)), { maxLength: 3 }))
+  .tuple(runningDesign, fc.uniqueArray(fc.constantFrom(...Object.values(mistakes)), { minLength: 1, maxLength: 3 }))
   .map(([design, chosen]) => chosen.reduce((text, mistake) => mistake(text), design));
