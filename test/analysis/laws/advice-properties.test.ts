@@ -55,11 +55,13 @@ function harmsOf(design: Design, advice: readonly Advice[]): readonly string[] {
   const findings = checkDesign(design);
   // Text that cannot be read has no verdict, and hides the errors in it.
   const isUnread = findings.some(blocksDesign);
+  // If the roles do not fit on their owners, any change of timing decides where they start.
+  const hasVerdict = !isUnread && !errorsIn(findings).includes('capacity/node-overcommitted');
   return advice.flatMap(({ title, edits }) => {
     const changed = designOf(design.documents.map((document) => editedDocument(document, edits).text()).join('\n'));
     const errors = errorsIn(checkDesign(changed)).filter((code) => !isUnread || code.startsWith('language/'));
     const newErrors = errors.filter((code) => !errorsIn(findings).includes(code)).map((code) => `new error ${code}`);
-    return [...newErrors, ...(isUnread ? [] : worseFailures(design.cluster, changed.cluster))].map(
+    return [...newErrors, ...(hasVerdict ? worseFailures(design.cluster, changed.cluster) : [])].map(
       (harm) => `${title}: ${harm}`,
     );
   });
