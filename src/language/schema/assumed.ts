@@ -5,5 +5,6 @@ export const assumedAttribute = {
   label: 'Assumed by the import',
   type: 'strings',
   need: 'none',
+  unknownIfAbsent: false,
   doc: 'Attributes, or "name", that an import has made up because its input lacks them. Scripts do not apply them. Remove the entry when you have checked the value.',
 } as const satisfies FieldSchema;

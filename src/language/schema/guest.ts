@@ -30,6 +30,7 @@ export const guestBlocks = {
         type: 'keyword',
         words: heartbeat.version.words,
         defaultText: 'version of the host cluster',
+        unknownIfAbsent: false,
         doc: 'Windows Server release of the virtual machines.',
       },
       storage: {
@@ -38,6 +39,7 @@ export const guestBlocks = {
         type: 'references',
         need: 'all',
         to: 'storage',
+        unknownIfAbsent: false,
         doc: 'Shared storage that the virtual machines use. If no role names a disk on one of them, all roles need that storage.',
         source: sources.guestClustering,
       },

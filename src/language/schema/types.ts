@@ -81,6 +81,18 @@ export const formSections = [
 
 export type FormSection = (typeof formSections)[number];
 
+/**
+ * What a design no longer says if an attribute is left out: where files are, how something is connected, in which site or
+ * rack it is, or a figure. No verdict on that may then become better.
+ */
+export type UnknownFact = 'files' | 'cabling' | 'place' | 'figure';
+
+/** An attribute that can be without a value has to say what that means. `false`: nothing of the kind, or `defaultText`. */
+type Absence =
+  | { readonly required: true }
+  | { readonly default: DefaultValue | ByVersion<DefaultValue> }
+  | { readonly unknownIfAbsent: UnknownFact | false };
+
 /** One attribute: its value, its Windows property and its description. */
 export type AttributeSchema = ValueType & {
   readonly required?: true;
@@ -105,16 +117,17 @@ export type AttributeSchema = ValueType & {
 };
 
 /** An attribute of a block, with its field in the Properties view. */
-export type FieldSchema = AttributeSchema & {
-  /** The label of its field. */
-  readonly label: string;
-  /** Its place among the fields at the top of a form. Without one, the field is in a section. */
-  readonly position?: number | undefined;
-  /** By default, More. */
-  readonly section?: FormSection;
-  /** It only applies to a virtual machine outside any group. */
-  readonly isUnclustered?: true;
-};
+export type FieldSchema = AttributeSchema &
+  Absence & {
+    /** The label of its field. */
+    readonly label: string;
+    /** Its place among the fields at the top of a form. Without one, the field is in a section. */
+    readonly position?: number | undefined;
+    /** By default, More. */
+    readonly section?: FormSection;
+    /** It only applies to a virtual machine outside any group. */
+    readonly isUnclustered?: true;
+  };
 
 /** The kind of label after the keyword of a block. */
 type LabelSchema =
