@@ -198,3 +198,8 @@ export function attributeItemsOf({ block }: { readonly block: Block }, name: str
 export function isOtherRole({ resources }: Group): boolean {
   return !resources.some(isVirtualMachine) && !resources.every(isDiskResource);
 }
+
+/** Checks whether a resource is a failover cluster instance of SQL Server. */
+export function isSqlServer(resource: Resource): boolean {
+  return resource.kind === 'resource' && resource.values.type?.toLowerCase() === 'sql server';
+}

@@ -86,6 +86,14 @@ export function networkOfAddress({ networks }: Cluster, resource: Resource): Net
   return networks.all.find(({ values }) => values.subnet !== undefined && isInSubnet(address, values.subnet) === true);
 }
 
+/** Returns the network that an IP address needs: its own, or else the only one for clients. */
+export function networkNeededBy(cluster: Cluster, resource: Resource): Network | undefined {
+  const own = networkOfAddress(cluster, resource);
+  if (own !== undefined || resource.kind !== 'ip_address' || resource.values.network || cluster.host) return own;
+  const [only, other] = cluster.networks.all.filter(carriesClients);
+  return other ? undefined : only;
+}
+
 /** Checks whether two subnets are valid and the same, however they are written. */
 function isSameSubnet(one: string, other: string): boolean {
   const [start = '', length] = one.trim().split('/');

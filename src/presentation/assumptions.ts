@@ -1,10 +1,11 @@
 /** What a verdict assumes and which failures it leaves out: a short sentence for each, with its fix. */
 import { assumptionsOf, evenlyDividedLinks } from '../analysis/failures/assumptions';
 import { isCabledNetwork, isRedundant, type Fault } from '../analysis/failures/faults';
-import type { UntestedFaults } from '../analysis/failures/untested';
+import type { UntestedFaults } from '../analysis/failures/outcome';
 import type { Finding } from '../language/declaration';
 import type { Cluster } from '../model/cluster';
-import { elementKinds, locationKinds, type FaultKind, type Namespace } from '../model/kinds';
+import { elementKinds, locationKinds, type FaultKind } from '../model/kinds';
+import { sharedPlacesOf } from '../model/needs/unnamed-files';
 import type { Assumption } from '../protocol/assumptions';
 import type { AssumptionFix } from '../protocol/pages';
 import { distinct, groupBy } from '../util/arrays';
@@ -15,6 +16,35 @@ interface Named {
   readonly kind: string;
   readonly name: string;
 }
+
+interface Gap {
+  /** Begins with the names. */
+  readonly why: (names: string, verb: 'names' | 'name') => string;
+  readonly advice: string;
+}
+
+const gaps: Readonly<Record<UntestedFaults['missing'], Gap>> = {
+  storage_network: { why: (names, verb) => `${names} ${verb} no network`, advice: 'Set networks in the storage.' },
+  share_storage: {
+    why: (names) => `${names} can serve shares over any network`,
+    advice: 'Declare a storage of that name with kind = smb, and set its networks.',
+  },
+  virtual_switches: {
+    why: (names) => `${names} can be on any network`,
+    advice: 'Set virtual_switches in the virtual machines and in their networks.',
+  },
+  address_network: { why: (names, verb) => `${names} ${verb} no network`, advice: 'Set network in the IP address.' },
+  subnet_adapter: {
+    why: (names) => `${names} have one subnet, in which this release uses only one adapter of each node`,
+    advice: 'Give each network its own subnet.',
+  },
+  files: {
+    why: (names, verb) => `${names} ${verb} no files`,
+    advice: 'Add a vhd to a virtual machine, or a path to a resource or share.',
+  },
+  site: { why: (names, verb) => `${names} ${verb} no site`, advice: 'Set site.' },
+  rack: { why: (names, verb) => `${names} ${verb} no rack`, advice: 'Set rack.' },
+};
 
 /** Returns an assumption that no line of the design replaces. */
 export function assumed(text: string): Assumption {
@@ -41,16 +71,6 @@ function about(
   const names = formatSome(elements.map(({ name }) => name));
   const text = describe(names, (one, many) => (elements.length === 1 ? one : many));
   return [{ text, advice, untested: 0, fix: fixOf(first) }];
-}
-
-/** Says that virtual machines do not name their files. */
-export function withoutFiles(machines: readonly Named[]): readonly Assumption[] {
-  return about(
-    machines,
-    (names, choose) =>
-      `${names} ${choose('names', 'name')} no files, so no failure of a storage or disk affects ${choose('it', 'them')}.`,
-    'Add a vhd to each virtual machine.',
-  );
 }
 
 /** Lists what a verdict about some kinds of failures assumes in place of what the design leaves out. */
@@ -100,7 +120,17 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
         `Others need ${names}, which ${choose('starts', 'start')} where the simulation places ${choose('it', 'them')}.`,
       'Set owner.',
     ),
-    ...withoutFiles(found.withoutFiles),
+    ...about(
+      found.withoutFiles,
+      (names, choose) =>
+        `${names} ${choose('names no files, so it counts', 'name no files, so they count')} as on ${sharedPlacesOf(cluster).only?.name ?? ''}.`,
+      gaps.files.advice,
+    ),
+    ...about(
+      found.uncabledServers,
+      (names, choose) => `No failure of a switch cuts off ${names}, which ${choose('names', 'name')} none.`,
+      'Set switch in the server.',
+    ),
     ...about(
       found.withoutSwitches,
       (names, choose) =>
@@ -143,43 +173,20 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
   ];
 }
 
-interface Gap {
-  readonly kind: Namespace;
-  readonly why: (names: string, isOne: boolean) => string;
-  readonly advice: string;
-}
-
-const gaps: Readonly<Record<UntestedFaults['missing'], Gap>> = {
-  storage_network: {
-    kind: 'storage',
-    why: (names, isOne) => `${names} ${isOne ? 'names' : 'name'} no network`,
-    advice: 'Set networks in the storage.',
-  },
-  share_storage: {
-    kind: 'server',
-    why: (names) => `the network to the shares of ${names} is unknown`,
-    advice: 'Declare a storage of that name with kind = smb, and set its networks.',
-  },
-  virtual_switches: {
-    kind: 'virtual_machine',
-    why: (names, isOne) => `${names} ${isOne ? 'names' : 'name'} no virtual switch on a network`,
-    advice: 'Set virtual_switches in the virtual machines and in their networks.',
-  },
-  subnet_adapter: {
-    kind: 'network',
-    why: (names) => `${names} have one subnet, in which this release uses only one adapter of each node`,
-    advice: 'Give each network its own subnet.',
-  },
-};
-
 /** More failures, or elements that lack something, are counted. */
 const maxNamed = 2;
 
 function describeGap({ missing, elements }: UntestedFaults): string {
-  const { kind, why } = gaps[missing];
-  const { label, plural } = elementKinds[kind];
-  const names = elements.length > maxNamed ? formatCount(elements.length, label, plural) : formatList(elements);
-  return why(names, elements.length === 1);
+  const names = formatSome(
+    elements.map(({ name }) => name),
+    maxNamed,
+  );
+  return gaps[missing].why(names, elements.length === 1 ? 'names' : 'name');
+}
+
+/** Says why some faults cannot be judged, and what to do about it. */
+export function describeWhyUntested(untested: UntestedFaults): string {
+  return `${describeGap(untested)}. ${gaps[untested.missing].advice}`;
 }
 
 /** Lists the failures that the design does not describe well enough to be tested, together if they have one reason. */
@@ -192,7 +199,7 @@ export function untestedFailures(untested: readonly UntestedFaults[]): readonly 
       text: `The loss of ${named.join(' or of ')}${more} is not tested: ${why}.`,
       advice: gaps[missing].advice,
       untested: all.length,
-      fix: goTo({ kind: gaps[missing].kind, name: elements[0] ?? '' }),
+      fix: elements[0] ? (missing === 'site' ? setSite : goTo)(elements[0]) : null,
     };
   });
 }

@@ -1,6 +1,5 @@
 /** The comparison of two designs below its headline: their verdicts side by side, and the failures that end differently. */
 import { licensedCores } from '../analysis/capacity/alternatives';
-import { machinesWithoutFiles } from '../analysis/failures/assumptions';
 import { worstOutcome } from '../analysis/failures/outcome';
 import { formatServiceNames, outcomeCell } from '../analysis/failures/wording';
 import {
@@ -63,7 +62,6 @@ function atRestCell({ single: { atRest } }: Safety): ComparedCell {
 function singlePointsCell({ cluster, single, verdicts }: Safety): ComparedCell {
   const singlePoints = singlePointsAmong(cluster, single.results).map(({ fault }) => fault);
   const isComplete =
-    machinesWithoutFiles(cluster).length === 0 &&
     verdicts.every(({ result }) => result !== 'not_tested') &&
     !verdicts.some(({ kind, result }) => kind === 'storage' && result === 'undeclared');
   if (singlePoints.length === 0)

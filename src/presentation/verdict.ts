@@ -1,14 +1,13 @@
 /** Phrases that every verdict shares: how faults are named, and what a verdict leaves out or assumes. */
 import type { Fault } from '../analysis/failures/faults';
 import { initiallyRunningMachines, stoppedMachines, type Service } from '../analysis/failures/services';
-import type { UntestedFaults } from '../analysis/failures/untested';
 import { formatServiceCount, formatServiceNames } from '../analysis/failures/wording';
 import { writeDuration } from '../language/schema/units';
 import type { Cluster } from '../model/cluster';
 import type { VirtualMachine } from '../model/elements';
 import { bytesPerMb, formatMemory, machineMb } from '../model/memory';
 import type { TimedAction } from '../run/input';
-import { formatCount, formatNumber, formatSome } from '../util/text';
+import { formatCount, formatNumber } from '../util/text';
 
 /** Returns `node HV-01`, or `the witness`. */
 export function formatFault({ kind, name }: Pick<Fault, 'kind' | 'name'>): string {
@@ -38,22 +37,6 @@ export function describeUnprotected(services: readonly Service[], machineNoun?: 
   if (services.length === 0) return '';
   const verb = services.length === 1 ? 'is' : 'are';
   return `, except ${formatServiceCount(services, machineNoun)} that ${verb} not protected: ${formatServiceNames(services)}`;
-}
-
-const whyUntested: Readonly<Record<UntestedFaults['missing'], (names: string, isOne: boolean) => string>> = {
-  storage_network: (names) =>
-    `The design does not say which network leads to the storage ${names}. Set networks in the storage.`,
-  share_storage: (names) =>
-    `The design does not say which network leads to the shares of ${names}. Declare a storage of that name with kind = smb, and set its networks.`,
-  virtual_switches: (names, isOne) =>
-    `${names} ${isOne ? 'names' : 'name'} no virtual switch on a network. Set virtual_switches in the virtual machines and in their networks.`,
-  subnet_adapter: (names) =>
-    `${names} have one subnet, in which this release uses only one adapter of each node. Give each network its own subnet.`,
-};
-
-/** Says why some faults cannot be judged, and what to do about it. */
-export function describeWhyUntested({ missing, elements }: UntestedFaults): string {
-  return whyUntested[missing](formatSome(elements), elements.length === 1);
 }
 
 /**

@@ -155,6 +155,8 @@ export interface Outage {
 export interface Choice {
   readonly rule: 'witness-owner' | 'vote-highest-number';
   readonly node: string;
+  /** A node whose half of the cluster would have continued if it had owned the witness. */
+  readonly rival?: string | undefined;
 }
 
 /** Returns the event with an id. Ids count from 1 in the order of the run. */

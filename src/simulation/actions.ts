@@ -23,6 +23,7 @@ import {
   setWitnessFault,
 } from './cluster/faults';
 import { failNode, forceQuorum, repairNode, shutDownHost, startNode, stopNode } from './cluster/start-and-stop';
+import { moveWitness } from './cluster/witness';
 import { forceGroupFailover } from './groups/availability-groups';
 import { moveGroup } from './groups/moves';
 import {
@@ -88,6 +89,8 @@ const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
   'connect storage': ['fault', onPath(false)],
   'fail witness': ['fault', ({ engine, cause }) => setWitnessFault(engine, true, cause)],
   'repair witness': ['fault', ({ engine, cause }) => setWitnessFault(engine, false, cause)],
+  // It is carried out before a fault that is written after it.
+  'move witness': ['fault', onNode(moveWitness)],
 
   'fail network': ['fault', onFault('NETWORK', setNetworkFault, true)],
   'repair network': ['reconnection', onFault('NETWORK', setNetworkFault, false)],

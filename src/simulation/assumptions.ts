@@ -67,7 +67,7 @@ export const assumptionRules = {
   },
   'witness-owner': {
     section: 'Quorum',
-    text: 'Any node can own the witness. The simulation gives it to the first node, unless the witness needs the domain.',
+    text: 'Any node can own the witness. The simulation gives it to the first node, unless the witness needs the domain or an action moves it.',
     source: sources.clusterProperties,
   },
   'witness-arbitration': {
@@ -187,7 +187,7 @@ export const assumptionRules = {
   },
   'unnamed-storage': {
     section: 'Resources',
-    text: 'All roles of a guest cluster need a storage that it lists, unless they name their disks there. A scale-out file server that has no share with a path needs every Cluster Shared Volume.',
+    text: 'All roles of a guest cluster need a storage that it lists, unless they name their disks there. A scale-out file server that has no share with a path needs every Cluster Shared Volume. A role with a virtual machine, SQL Server instance or share that names no files and no disk is on the only storage that has a Cluster Shared Volume or a share.',
     source: sources.guestClustering,
   },
   'storage-switches': {

@@ -44,16 +44,26 @@ export class Oracle {
   }
 
   #atOnce(faults: readonly Fault[]): readonly Run[] {
-    return this.starts.flatMap((start) =>
-      waysOf(faults).map((way) => this.#run(way.map((one) => actionOf(one, start)))),
-    );
+    return this.starts.flatMap((start) => waysOf(faults).flatMap((way) => this.#withEachOwner([], way, start)));
   }
 
-  #inOrder(faults: readonly Fault[], start: number): Run {
+  /** Any node can own the witness when networks split the cluster. The ways of a link say which site continues. */
+  #withEachOwner(before: readonly string[], faults: readonly Fault[], minute: number): readonly Run[] {
+    const actions = faults.map((one) => actionOf(one, minute));
+    const run = this.#run([...before, ...actions]);
+    const isRace = run.events.some(({ details, subject }) => details?.['rule'] === 'witness-race' && !subject.cluster);
+    const owners = isRace && !faults.some(({ sites }) => sites) ? this.cluster.nodes.all : [];
+    return [
+      run,
+      ...owners.map(({ name }) => this.#run([...before, `${minute}m move witness to node ${name}`, ...actions])),
+    ];
+  }
+
+  #inOrder(faults: readonly Fault[], start: number): readonly Run[] {
     const actions: string[] = [];
-    for (const fault of faults)
-      actions.push(actionOf(fault, actions.length === 0 ? start : Math.floor(this.#run(actions).end_ms / 60_000) + 1));
-    return this.#run(actions);
+    const next = (): number => (actions.length === 0 ? start : Math.floor(this.#run(actions).end_ms / 60_000) + 1);
+    for (const fault of faults.slice(0, -1)) actions.push(actionOf(fault, next()));
+    return this.#withEachOwner(actions, faults.slice(-1), next());
   }
 
   /** Returns the names of what stays down after simultaneous faults, from either start. */
@@ -63,7 +73,12 @@ export class Oracle {
 
   /** Returns the names of what stays down after faults that follow each other. */
   downInOrder(faults: readonly Fault[], start: number): ReadonlySet<string> {
-    return new Set(downIn(this.#inOrder(faults, start)).map(({ name }) => name));
+    return new Set(
+      this.#inOrder(faults, start)
+        .slice(0, 1)
+        .flatMap(downIn)
+        .map(({ name }) => name),
+    );
   }
 
   survives(faults: readonly Fault[]): boolean {
@@ -71,7 +86,9 @@ export class Oracle {
   }
 
   survivesInOrder(faults: readonly Fault[]): boolean {
-    return this.starts.every((start) => waysOf(faults).every((way) => this.#isSurvived(this.#inOrder(way, start))));
+    return this.starts.every((start) =>
+      waysOf(faults).every((way) => this.#inOrder(way, start).every((run) => this.#isSurvived(run))),
+    );
   }
 
   #groupOf({ kind, name }: Subject): Group | undefined {

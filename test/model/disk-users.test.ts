@@ -15,7 +15,7 @@ ${rest}`;
 }
 
 it.each<readonly [string, string, boolean]>([
-  ['nothing', design(share, '', ''), false],
+  ['nothing', design('"F:"', '', ''), false],
   ['the share of the witness', design(share, `quorum { witness = ${share} }`, ''), true],
   [
     'the share of a guest witness',

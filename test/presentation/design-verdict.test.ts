@@ -43,7 +43,7 @@ const [north, south] = ['site = North', 'site = South'];
 const cases: readonly (readonly [name: string, design: string, mark: string, headline: string, sentence: RegExp])[] = [
   ['enough of everything', designWith({}), 'green', 'Survives any one node', /^The longest interruption takes 5 min \d+ s: A after the loss of N1\.$/],
   ['a site without nodes', designWith({ rest: 'site North' }), 'green', 'Survives any one node', /^The longest/],
-  ['one array', designWith({ rest: onArray }), 'amber', 'Survives any one node, but not the loss of SAN', /^D needs its data\.$/],
+  ['one array', designWith({ rest: onArray }), 'amber', 'Survives any one node, but not the loss of SAN', /^All 3 VMs need its data\.$/],
   ['too little memory', designWith({ nodes: ['', ''], memory: '20GB' }), 'red', 'Does not survive the loss of N1 or N2', /^If N1 fails, A stays down because no node has enough free memory\.$/],
   ['too little memory and one array', designWith({ nodes: ['', ''], memory: '20GB', rest: onArray }), 'red', 'Does not survive the loss of N1 or N2, nor of SAN', /^If N\d fails/],
   ['a node that need not be tolerated', designWith({ settings: 'tolerates = 0', nodes: ['', ''], memory: '20GB' }), 'amber', 'Does not survive the loss of N1 or N2', /^If N1/],
@@ -94,14 +94,14 @@ describe('the verdict on a design', () => {
 
   it('counts all disks of a storage, also those whose loss is survived', () => {
     const [, points] = verdictsOf(designWith({ rest: `${onArray}\ndisk Spare { storage = SAN }` })).sideBar;
-    expect(points?.rows).toMatchObject([{ description: 'with its 2 disks · D stays down' }]);
+    expect(points?.rows).toMatchObject([{ description: 'with its 2 disks · 3 VMs stay down' }]);
   });
 
   it('is short in the side bar, where a storage stands for its disks', () => {
     const [verdict, points] = verdictsOf(designWith({ rest: onArray })).sideBar;
     expect(verdict).toMatchObject({ label: 'Survives any one node', description: 'not SAN' });
     expect(verdict?.detail).toContain('but not the loss of SAN');
-    expect(points?.rows).toMatchObject([{ label: 'SAN', description: 'with its disk CSV · D stays down' }]);
+    expect(points?.rows).toMatchObject([{ label: 'SAN', description: 'with its disk CSV · 3 VMs stay down' }]);
   });
 
   it.each([

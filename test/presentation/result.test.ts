@@ -159,7 +159,7 @@ describe('the result of a run', () => {
       'red',
       'FS stays down; VM1 is not tested',
       'No remaining node has the network.',
-      'VM1 names no virtual switch on a network. Set virtual_switches in the virtual machines and in their networks.',
+      'VM1 can be on any network. Set virtual_switches in the virtual machines and in their networks.',
     ],
     [
       pair(''),

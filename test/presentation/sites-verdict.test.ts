@@ -185,27 +185,15 @@ ${machineOn('WEB', 'E1', '8GB', '', 2)}`),
   });
 });
 
-describe('a node that is in no site or rack', () => {
-  const racks = 'cluster C { }\nrack A\nrack B\nnode A1 { rack = A }\nnode A2\nnode B1 { rack = B }';
-  it.each<[FaultKind, string, string]>([
-    ['site', 'E2 has no site, so no failure of a site affects it.', wide('').replace('E2 { site = East }', 'E2')],
-    ['rack', 'A2 has no rack, so no failure of a rack affects it.', racks],
-  ])('is an assumption of a verdict about each %s', (kind, text, design) => {
-    expect(designAssumptions(clusterOf(design), [kind]).map((one) => one.text)).toContain(text);
-  });
-});
-
 describe('what a verdict leaves out', () => {
-  it('is not green for virtual machines that name no files', () => {
+  it('includes where virtual machines are that name no files', () => {
     const design = wide('witness_site = West').replace(
       /^group .*/ms,
       'group APP { virtual_machine APP { memory = 8GB } }',
     );
     expect(designAssumptions(clusterOf(design), ['storage']).map(({ text }) => text)).toEqual([
-      'APP names no files, so no failure of a storage or disk affects it.',
+      'APP names no files, so it counts as on CSV1.',
     ]);
-    const withoutSites = design.replace(/^site .*|(witness_)?site = \w+/gm, '');
-    expect(answersOf(withoutSites).sideBar[1]).toMatchObject({ description: 'not all tested' });
   });
 
   it('is named in a maintenance plan', () => {

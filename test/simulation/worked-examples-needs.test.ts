@@ -56,7 +56,7 @@ describe('nothing runs without what it needs', () => {
     ['it returns with the storage', guests(`storage = [Array]  ${orders}`), '0s fail storage Array; 5m repair storage Array', 'FCI back'],
     ['its role leaves a host without a path', guests(`storage = [Array]  ${orders}`), '0s disconnect node A from storage Array', 'FCI back'],
     ['it does not need a storage that it does not list', guests(orders), '0s fail storage Array', ''],
-    ['a share in a guest needs its disk', `${guests('group Shares { file_server F { scale_out = true }  file_share S { path = "C:\\ClusterStorage\\Volume9\\S"  depends_on = F } }')}disk Nine { storage = Array  shared_volume = true  volume "C:\\ClusterStorage\\Volume9" }`, '0s fail disk Nine', 'FCI down'],
+    ['a share in a guest needs its disk', `${guests('group Shares { file_server F { scale_out = true }  file_share S { path = "C:\\ClusterStorage\\Volume9\\S"  depends_on = F } }')}disk Nine { storage = Array  shared_volume = true  volume "C:\\ClusterStorage\\Volume9" }`, '0s fail disk Nine', 'FCI down, SQL1 down, SQL2 down'],
     ['a guest does not take over a witness or a name without the domain', withoutDomain, '0s fail server DC; 1m fail node A', 'FCI down, SQL1 back'],
     ['it does when the domain returns', withoutDomain, '0s fail server DC; 1m fail node A; 1h repair server DC', 'FCI back, SQL1 back'],
     ['a virtual machine needs its configuration', configurationOnSlow, '0s fail storage Slow', 'ERP down'],

@@ -9,7 +9,8 @@ import type { FaultKind } from '../../model/kinds';
 import { faultAction, possibleFaults, repairAction, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
 import { timeAfter, type FailureSimulator } from '../failures/simulator';
-import { untestedAmong, type UntestedFaults } from '../failures/untested';
+import { untestedAmong } from '../failures/untested';
+import type { UntestedFaults } from '../failures/outcome';
 import type { Progress } from '../progress';
 
 /** The assumptions of the calculation. */

@@ -4,12 +4,14 @@ import { startingMachines } from '../../model/owners';
 import { endState } from '../../run/state';
 import { isSubjectInService } from '../../run/subjects';
 import type { Subject } from '../../run/trace';
+import { present } from '../../util/arrays';
 import { countOfSets, faultCombinations } from '../failures/combinations';
 import type { FaultKind } from '../../model/kinds';
 import { possibleFaults, type Fault } from '../failures/faults';
 import { findService, type Service } from '../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
-import { includesAll, untestedAmong, type UntestedFaults } from '../failures/untested';
+import { includesAll, untestedAmong } from '../failures/untested';
+import type { UntestedFaults } from '../failures/outcome';
 import type { Progress } from '../progress';
 import { structureFunctionOf, type StructureFunction } from './structure-function';
 
@@ -65,10 +67,13 @@ export function* findCutSets(
   const simulate = (set: readonly Fault[]): boolean =>
     starts.every((time_ms) => simulator.outcomesAt(set, time_ms).every(isAvailable));
   const sets = yield* smallestSets(faults, sizes, structureFunctionOf(simulator, of), simulate, checked);
+  const group =
+    of.kind === 'resource' ? cluster.groups.get(cluster.resources.get(of.name.toLowerCase())?.group) : undefined;
+  const role = group && findService(cluster, group);
   const untested = untestedAmong(cluster, faults).filter(
     (one) =>
       one.faults.length <= order &&
-      services.some((service) => !service.machine || one.services.includes(service)) &&
+      [...services, ...present(role)].some((service) => one.services.includes(service)) &&
       !sets.some((set) => includesAll(one.faults, { faults: set })),
   );
   return { of, order, sets, checked, untested };

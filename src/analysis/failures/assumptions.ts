@@ -1,9 +1,10 @@
 /** What a verdict has to assume because the design leaves it out: where elements are and how they are connected, and who owns the witness. */
 import { switchesCarrying, switchesOfStorage } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import type { ClusterNode, Disk, Server, Storage, Switch, VirtualMachine } from '../../model/elements';
+import type { Disk, Resource, Server, Storage, Switch, VirtualMachine } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import { collectionOfKind, locationKinds, type FaultKind } from '../../model/kinds';
+import { failsWith } from '../../model/needs/failures';
 import {
   areNeedsMet,
   domainControllersOf,
@@ -11,7 +12,7 @@ import {
   needsOfDomain,
   type NeededElement,
 } from '../../model/needs/needs';
-import { filePathsOf, providersOfWitness, storageKeysOf } from '../../model/needs/storage';
+import { filePathsOf, onlyPlaceOf, providersOfWitness } from '../../model/needs/storage';
 import { pathNetworksOf } from '../../model/networks';
 import { resolvePath } from '../../model/paths';
 import { isPool } from '../../model/pools';
@@ -21,8 +22,8 @@ import { siteLinks, type SiteLink } from '../../model/links';
 import { siteOf } from '../../model/sites';
 import { structureOf } from '../../simulation/structure/structure';
 import { distinct, ofEach, unique } from '../../util/arrays';
-import { elementsFailedBy, isAssumedMirrored } from './faults';
-import { servicesOf } from './services';
+import { elementsFailedBy, isAssumedMirrored, possibleFaults } from './faults';
+import { withoutFiles } from './untested';
 
 /** Elements that name no site in a cluster with several, so that no failure of a site takes them down. */
 interface MissingSites {
@@ -30,8 +31,8 @@ interface MissingSites {
   readonly storages: readonly Storage[];
   /** A file share witness without `witness_site` counts as in a third place. */
   readonly witness: string | undefined;
-  /** Nodes, switches and servers, which count as in a third place, too. */
-  readonly devices: readonly (ClusterNode | Switch | Server)[];
+  /** Switches and servers, which count as in a third place, too. */
+  readonly devices: readonly (Switch | Server)[];
 }
 
 function witnessShareOf(cluster: Cluster): string | undefined {
@@ -47,8 +48,7 @@ export function missingSites(cluster: Cluster): MissingSites {
   const isPlaced =
     cluster.settings?.values.witness_site !== undefined ||
     providers.some((one) => one.kind !== 'server' || siteOf(cluster, one) !== undefined);
-  const nodes = cluster.sites.all.length > 1 ? cluster.nodes.all : [];
-  const devices = [...nodes, ...(hasSites ? [...cluster.switches.all, ...cluster.servers.all] : [])];
+  const devices = hasSites ? [...cluster.switches.all, ...cluster.servers.all] : [];
   return {
     storages: cluster.storages.all.filter((storage) => isAssumedMirrored(cluster, storage)),
     witness: hasSites && !isPlaced ? witnessShareOf(cluster) : undefined,
@@ -56,24 +56,19 @@ export function missingSites(cluster: Cluster): MissingSites {
   };
 }
 
-/** Returns the clustered virtual machines that name no files although the design has storage, so that no failure of it affects them. */
-export function machinesWithoutFiles(cluster: Cluster): readonly VirtualMachine[] {
-  if (cluster.storages.all.length + cluster.disks.all.length === 0) return [];
-  return servicesOf(cluster).flatMap(({ machine, group }) =>
-    machine && group && filePathsOf(cluster, machine).length + storageKeysOf(cluster, group).size === 0 ? machine : [],
-  );
-}
-
 /** What a verdict about some kinds of faults assumes. */
 export interface Assumptions {
   readonly sites: MissingSites;
   /** Elements that count as outside every rack. */
-  readonly withoutRack: readonly (ClusterNode | Storage | Switch | Server)[];
+  readonly withoutRack: readonly (Storage | Switch | Server)[];
   /** Computers with shares in use that are not declared, and so count as outside every site and rack. */
   readonly undeclaredComputers: readonly string[];
   /** Virtual machines that others need, and whose node the order of the file decides. */
   readonly withoutOwner: readonly VirtualMachine[];
-  readonly withoutFiles: readonly VirtualMachine[];
+  /** Virtual machines and SQL Server instances that name no files, and so count as in the only place for them. */
+  readonly withoutFiles: readonly Resource[];
+  /** Servers that count as connected to the outside. */
+  readonly uncabledServers: readonly Server[];
   /** Storages that count as connected to every switch that carries their networks. */
   readonly withoutSwitches: readonly Storage[];
   /** The cluster and the guest clusters in which it matters who owns the witness, because the faults can take the domain. */
@@ -134,6 +129,16 @@ function takingDomain(cluster: Cluster, kinds: readonly FaultKind[]): readonly N
   );
 }
 
+function uncabledServers(cluster: Cluster, kinds: readonly FaultKind[]): readonly Server[] {
+  const hasSwitch = (kind: FaultKind): boolean =>
+    kinds.includes(kind) &&
+    possibleFaults(cluster, [kind]).some((one) =>
+      failsWith(cluster, one).devices.some((device) => device.kind === 'switch'),
+    );
+  const uncabled = cluster.servers.all.filter(({ values }) => !values.switch);
+  return uncabled.length > 0 && (['switch', ...locationKinds] as const).some(hasSwitch) ? uncabled : [];
+}
+
 function siteOfUncabledWitness(cluster: Cluster, kinds: readonly FaultKind[]): string | undefined {
   const isUncabled = witnessShareOf(cluster) !== undefined && providersOfWitness(cluster, cluster.quorum).length === 0;
   const matters = isUncabled && kinds.some((kind) => kind === 'network' || kind === 'switch');
@@ -180,12 +185,7 @@ export function evenlyDividedLinks(cluster: Cluster): readonly SiteLink[] {
 export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): Assumptions {
   const { nodes, storages, switches, servers, guestClusters, quorum } = cluster;
   const hasRacks = kinds.includes('rack') && nodes.all.some(({ values }) => values.rack);
-  const standing = [
-    ...nodes.all,
-    ...storages.all.filter((storage) => !isPool(storage)),
-    ...switches.all,
-    ...servers.all,
-  ];
+  const standing = [...storages.all.filter((storage) => !isPool(storage)), ...switches.all, ...servers.all];
   const needingDomain = [{ kind: 'cluster', name: cluster.name, quorum } as const, ...guestClusters.all].filter(
     (one) => one.quorum !== undefined && witnessNeedsDomain(cluster, one.quorum),
   );
@@ -199,7 +199,11 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): As
     withoutRack: hasRacks ? standing.filter(({ values }) => !values.rack) : [],
     undeclaredComputers: undeclaredComputers(cluster, kinds),
     withoutOwner: kinds.some((kind) => kind === 'node' || canSplit[kind]) ? neededWithoutOwner(cluster) : [],
-    withoutFiles: kinds.includes('storage') || kinds.includes('disk') ? machinesWithoutFiles(cluster) : [],
+    withoutFiles:
+      kinds.includes('storage') || kinds.includes('disk')
+        ? withoutFiles(cluster).flatMap(([one]) => (onlyPlaceOf(cluster, one) ? one : []))
+        : [],
+    uncabledServers: uncabledServers(cluster, kinds),
     withoutSwitches: kinds.includes('switch') ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],
     nodeWithoutVote: nodeWithoutVote(cluster, kinds),
     losingData: cluster.disks.all.filter(({ replica }) => replica?.isAutomatic === true && !replica.isSynchronous),

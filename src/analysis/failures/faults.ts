@@ -119,6 +119,12 @@ export function faultAction(fault: Fault, time_ms: number): TimedAction {
   return actionOf('fail', fault, time_ms);
 }
 
+/** Returns the action that gives the witness to a node. */
+export function witnessAction(node: string, time_ms: number): TimedAction {
+  const phrase = actionPhrase('move witness', [['NODE', node]]);
+  return { time_ms, phrase, text: `move witness to node ${writeName(node)}`, place: undefined };
+}
+
 /** Returns the ways in which a fault can happen. Either site of a link can be named first, and so keep quorum in a tie. */
 export function waysOf(fault: Fault): readonly [Fault, ...Fault[]] {
   return fault.sites ? [fault, { ...fault, sites: [fault.sites[1], fault.sites[0]] }] : [fault];

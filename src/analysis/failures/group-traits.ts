@@ -2,6 +2,7 @@
  * The properties of a design and its groups that a proof of survival (proof.ts) needs. They do not depend on the
  * faults.
  */
+import { append } from '../../util/arrays';
 import { clusterBlocks } from '../../language/schema/cluster';
 import { isAtLeast } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
@@ -61,12 +62,6 @@ export interface DesignTraits {
   readonly hasUniformNetworks: boolean;
   /** Checks whether nothing needs some switches, adapters and servers while the others work. */
   readonly areSpare: (devices: readonly DeviceElement[]) => boolean;
-}
-
-function append<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
-  const list = lists.get(key);
-  if (list) list.push(value);
-  else lists.set(key, [value]);
 }
 
 function hasIndependentNodes(cluster: Cluster): boolean {

@@ -3,13 +3,31 @@ import type { TimedAction } from '../../run/input';
 import type { Fault } from './faults';
 import type { Loss } from './losses';
 import type { Service } from './services';
-import type { UntestedFaults } from './untested';
 
 /** A service with outages that all end without a repair and without an administrator. */
 export interface Interruption {
   readonly service: Service;
   /** Their total length. */
   readonly outage_ms: number;
+}
+
+/** Faults whose joint effect the simulation cannot judge. They are neither survived nor a counterexample. */
+export interface UntestedFaults {
+  readonly faults: readonly Fault[];
+  /** What the design does not say; docs/simulation.md explains each. */
+  readonly missing:
+    | 'storage_network'
+    | 'share_storage'
+    | 'virtual_switches'
+    | 'address_network'
+    | 'subnet_adapter'
+    | 'files'
+    | 'site'
+    | 'rack';
+  /** What it does not say that about. */
+  readonly elements: readonly { readonly kind: string; readonly name: string }[];
+  /** The services that would be affected. */
+  readonly services: readonly Service[];
 }
 
 /** Services that are in none of the lists keep running. Each list is in the order of the services. */

@@ -11,12 +11,20 @@ import type { Outage, Run, TraceEvent } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
 import { distinct } from '../../util/arrays';
-import { elementsFailedBy, faultAction, possibleFaults, waysOf, type FailedElements, type Fault } from './faults';
+import {
+  elementsFailedBy,
+  faultAction,
+  possibleFaults,
+  waysOf,
+  witnessAction,
+  type FailedElements,
+  type Fault,
+} from './faults';
 import { lossIn, type Loss } from './losses';
 import { worstOutcome, type Outcome } from './outcome';
 import { disksLostInRun, needsAnyDisk, type DownReason } from './reasons';
 import { exemptServices, findService, servicesOf, type Service } from './services';
-import { servicesLeftOpen, untestedAmong } from './untested';
+import { leftOpen, untestedAmong } from './untested';
 
 /** An outcome with its run. The reasons are only found when they are read. */
 export interface FailureOutcome extends Outcome {
@@ -115,13 +123,25 @@ export class FailureSimulator {
     return worstOutcome(this.outcomesAt(faults, time_ms));
   }
 
-  /** Returns the outcome of each way in which elements can fail at the same time. Only links have more than one. */
+  /** Returns the outcome of each way in which elements can fail at the same time, and with each owner of the witness. */
   outcomesAt(faults: readonly Fault[], time_ms: number): readonly [FailureOutcome, ...FailureOutcome[]] {
     const [first = [], ...others] = faults.reduce<readonly (readonly TimedAction[])[]>(
       (all, fault) => all.flatMap((before) => waysOf(fault).map((way) => [...before, faultAction(way, time_ms)])),
       [[]],
     );
-    return [this.#outcomeOf(first, faults), ...others.map((actions) => this.#outcomeOf(actions, faults))];
+    const outcome = this.#outcomeOf(first, faults);
+    if (others.length === 0) return this.withOtherOwner(outcome);
+    return [outcome, ...others.map((actions) => this.#outcomeOf(actions, faults))];
+  }
+
+  /** Adds the outcome with another owner of the witness, if that decides which half of the cluster continues. */
+  withOtherOwner(outcome: FailureOutcome): readonly [FailureOutcome, ...FailureOutcome[]] {
+    const { run, actions, faults } = outcome;
+    const rival = run.choices.findLast((one) => one.rival !== undefined)?.rival;
+    const last_ms = actions.at(-1)?.time_ms;
+    if (rival === undefined || last_ms === undefined || faults.at(-1)?.kind === 'link') return [outcome];
+    const at = actions.findIndex(({ time_ms }) => time_ms === last_ms);
+    return [outcome, this.#outcomeOf(actions.toSpliced(at, 0, witnessAction(rival, last_ms)), faults)];
   }
 
   #outcomeOf(actions: readonly TimedAction[], faults: readonly Fault[]): FailureOutcome {
@@ -157,9 +177,13 @@ export class FailureSimulator {
 
   /**
    * Finds the outcome of any run. `faults`: the elements that are failed or shut down at its end; by default the nodes
-   * that went down.
+   * that went down. `untested`: those that the design does not describe, if some were repaired in the run.
    */
-  evaluate(run: Run, faults: readonly Fault[] = nodesLostIn(this.cluster, run)): FailureOutcome {
+  evaluate(
+    run: Run,
+    faults: readonly Fault[] = nodesLostIn(this.cluster, run),
+    untested = untestedAmong(this.cluster, faults),
+  ): FailureOutcome {
     const { cluster } = this;
     const lengths = new Map<Service, number>();
     for (const outage of run.outages) {
@@ -176,7 +200,6 @@ export class FailureSimulator {
     const lossOf = (service: Service): Loss => lossIn(run, service);
     const { actions } = run.input;
     const down = stopped.filter((service) => !unprotected.has(service));
-    const [untested] = untestedAmong(cluster, faults);
     const mayHaveReplicas = this.#mayHaveReplicas;
     let lost: readonly Loss[] | undefined;
     let dataAtRisk: readonly string[] | undefined;
@@ -193,8 +216,7 @@ export class FailureSimulator {
       get dataAtRisk() {
         return (dataAtRisk ??= mayHaveReplicas ? distinct(dataLossIn(run).map(({ subject }) => subject.name)) : []);
       },
-      untested,
-      notTested: servicesLeftOpen(untested, stopped),
+      ...leftOpen(untested, down),
       run,
       get isClusterRunning() {
         return isRunning(cluster, run);

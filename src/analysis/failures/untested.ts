@@ -1,226 +1,216 @@
-/** Finds the faults whose effect a design does not describe: it does not say over which networks a service reaches something. */
-import { Connectivity, hasAdapters, type CablingPart } from '../../model/cabling';
+/** Finds the faults whose effect a design does not describe: it does not say where something is, or how it is reached. */
 import type { Cluster } from '../../model/cluster';
-import type { ClusterNode, Network, Server, Storage } from '../../model/elements';
-import { membersOf } from '../../model/guest-clusters';
-import { filePathsOf, providerKey } from '../../model/needs/storage';
-import { adaptersOn, carriesClients, networksFailingWith, pathNetworksOf } from '../../model/networks';
-import { isPool } from '../../model/pools';
-import { isSharePath } from '../../model/quorum';
+import type { Disk, Resource, Storage } from '../../model/elements';
+import { isDiskResource } from '../../model/elements';
+import { guestDisks, membersOf } from '../../model/guest-clusters';
+import type { FaultKind } from '../../model/kinds';
+import { domainControllersOf } from '../../model/needs/needs';
+import { lacksFiles, onlyPlaceOf, providerKey, providersBehind, providersOfWitness } from '../../model/needs/storage';
+import { sharedPlacesOf } from '../../model/needs/unnamed-files';
+import { quorumSetup } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
-import { providersOfShare } from '../../model/shares';
-import { isStated } from '../../model/stated';
-import { networksBySwitch, networksOfMachine } from '../../model/virtual-switches';
-import { distinct, unique } from '../../util/arrays';
-import { faultCombinations } from './combinations';
-import { faultOfPart, faultsKey, type Fault } from './faults';
-import { needsAnyDisk } from './reasons';
-import { servicesOf, type Service } from './services';
+import { siteOf } from '../../model/sites';
+import { append, distinct, groupBy, present } from '../../util/arrays';
+import { elementsFailedBy, faultsKey, possibleFaults, type Fault } from './faults';
+import type { UntestedFaults } from './outcome';
+import { servicesOf, storageUserOf, type Service } from './services';
+import { unknownNetworks } from './unknown-networks';
 
-/** Networks, switches or adapters whose joint failure the simulation cannot judge. Such faults are neither survived nor a counterexample. */
-export interface UntestedFaults {
-  readonly faults: readonly Fault[];
-  /**
-   * What the design does not say: which networks a storage or the share of a server uses, which virtual switch a virtual machine has, or which
-   * of several adapters in one subnet an old release uses.
-   */
-  readonly missing: 'storage_network' | 'share_storage' | 'virtual_switches' | 'subnet_adapter';
-  /** Names of these storages, servers, virtual machines or networks. */
-  readonly elements: readonly string[];
-  /** The services that would be affected. */
-  readonly services: readonly Service[];
-}
-
-/** Networks of which some services probably need one. */
-interface ProbableNeed extends Omit<UntestedFaults, 'faults'> {
-  readonly networks: readonly Network[];
-}
-
-/** Words in the name of a network that point to a kind of storage. */
-const wordsOfKinds: Readonly<Record<Storage['values']['kind'], RegExp | undefined>> = {
-  iscsi: /iscsi/,
-  fibre_channel: /fib(?:re|er)|(?<![a-z])fc(?:oe)?(?![c-z])/,
-  sas: /(?<![a-z])sas(?![c-z])/,
-  smb: /smb/,
-  third_party: undefined,
-  storage_spaces_direct: undefined,
-};
-
-/** A shorter name would be found in that of any network. */
-const minNameLength = 3;
-
-function isNamedAfter({ key }: Network, storage: Storage): boolean {
-  const hasName = storage.key.length >= minNameLength && key.includes(storage.key);
-  return hasName || (wordsOfKinds[storage.values.kind]?.test(key) ?? false);
-}
-
-/** Fibre Channel and SAS have cables of their own. The default kind does not count: the design may have left it out. */
-function hasOwnCables(cluster: Cluster, storage: Storage): boolean {
-  return ['fibre_channel', 'sas'].includes(storage.values.kind) && isStated(cluster, storage, 'kind');
-}
-
-/**
- * A storage is taken to be on the networks named after it or its kind, else on those that nothing else uses, else on all,
- * unless it has cables of its own.
- */
-function probableNetworks(cluster: Cluster, storage: Storage): readonly Network[] {
-  const { networks, storages, guestClusters } = cluster;
-  const isOfOther = (network: Network): boolean =>
-    storages.all.some(
-      (other) => isNamedAfter(network, other) || pathNetworksOf(other).some(({ key }) => key === network.key),
-    );
-  const ofGuests = guestClusters.all
-    .filter(({ values }) => values.storage?.some(({ key }) => key === storage.key))
-    .flatMap((guest) => membersOf(cluster, guest).flatMap((machine) => networksOfMachine(cluster, machine)));
-  const dedicated = networks.all.filter(
-    (one) => one.values.role === 'none' && (!one.values.virtual_switches || ofGuests.includes(one)),
+/** A node without a site or rack can be in any, and so can a rack without a site. Their votes and memory matter to all services. */
+function unknownPlaces(cluster: Cluster): readonly UntestedFaults[] {
+  const { nodes, racks, storages, switches, servers, sites } = cluster;
+  const services = servicesOf(cluster);
+  const withoutSite = [
+    ...nodes.all.filter((node) => siteOf(cluster, node) === undefined),
+    ...[...storages.all, ...switches.all, ...servers.all].flatMap((one) =>
+      siteOf(cluster, one) === undefined ? present(racks.get(one.values.rack?.key)) : [],
+    ),
+  ];
+  const gaps = [
+    { missing: 'site', elements: sites.all.length > 0 ? distinct(withoutSite) : [], kinds: ['site', 'link'] },
+    { missing: 'rack', elements: nodes.all.filter(({ values }) => !values.rack), kinds: ['rack'] },
+  ] as const;
+  return gaps.flatMap(({ missing, elements, kinds }) =>
+    elements.length === 0
+      ? []
+      : possibleFaults(cluster, kinds).map((fault) => ({ faults: [fault], missing, elements, services })),
   );
-  const named = networks.all.filter((network) => isNamedAfter(network, storage));
-  const likely = [named, dedicated.filter((one) => !isOfOther(one))].find(({ length }) => length > 0);
-  return likely ?? (hasOwnCables(cluster, storage) ? [] : networks.all);
 }
 
-function storageNetworks(cluster: Cluster): readonly ProbableNeed[] {
-  const unknown = cluster.storages.all.filter((storage) => !isPool(storage) && pathNetworksOf(storage).length === 0);
-  return unknown.map((storage) => {
-    const disks = cluster.disks.all.filter((disk) => storagesOf(cluster, disk).includes(storage));
-    const keys = new Set([storage, ...disks].map(providerKey));
-    const services = servicesOf(cluster).filter((service) => needsAnyDisk(cluster, service, keys));
-    const networks = probableNetworks(cluster, storage);
-    return { networks, missing: 'storage_network', elements: [storage.name], services };
+/** Returns the virtual machines, SQL Server instances and shares that should run and name no files, each with its service. */
+export function withoutFiles(cluster: Cluster): readonly (readonly [Resource, Service])[] {
+  return servicesOf(cluster).flatMap((service) => {
+    const resources = service.machine ? [service.machine] : (service.group?.resources ?? []);
+    return resources.filter((one) => lacksFiles(cluster, one)).map((one) => [one, service] as const);
   });
 }
 
-/** The simulation reaches the shares of a server over the networks for clients, but a design can have others for SMB. */
-function shareNetworks(cluster: Cluster): readonly ProbableNeed[] {
-  const { networks, storages, servers } = cluster;
-  const others = networks.all.filter(
-    (one) =>
-      !carriesClients(one) &&
-      !storages.all.some((storage) => pathNetworksOf(storage).some(({ key }) => key === one.key)),
-  );
-  const named = others.filter(({ key }) => key.includes('smb'));
-  const unused = others.filter(
-    (one) =>
-      one.values.role === 'none' &&
-      !one.values.virtual_switches &&
-      !storages.all.some((storage) => isNamedAfter(one, storage)),
-  );
-  // A storage of kind smb can say which networks lead to its shares.
-  const lacksStorage = (service: Service, server: Server): boolean =>
-    !!service.machine &&
-    filePathsOf(cluster, service.machine).some(
-      ({ text }) => isSharePath(text) && providersOfShare(cluster, text)[0] === server,
-    );
-  return servers.all.map((server) => ({
-    networks: named.length > 0 ? named : unused,
-    missing: 'share_storage',
-    elements: [server.name],
-    services: servicesOf(cluster).filter((service) => lacksStorage(service, server)),
-  }));
-}
-
-/**
- * A virtual machine that names no virtual switch can be on any network that has one, and otherwise needs a network for
- * clients. With adapters, the simulation covers the loss of all networks for clients.
- */
-function clientNetworks(cluster: Cluster): readonly ProbableNeed[] {
-  const services = servicesOf(cluster).filter(
-    ({ machine }) => machine && networksBySwitch(cluster, machine).length === 0,
-  );
-  const forClients = cluster.networks.all.filter(carriesClients);
-  const switched = cluster.networks.all.filter(({ values }) => values.virtual_switches);
-  const isSimulated = (network: Network): boolean =>
-    hasAdapters(cluster) && forClients.length === 1 && forClients.includes(network);
-  const isCovered = hasAdapters(cluster) || switched.some(carriesClients);
-  const elements = services.map(({ name }) => name);
-  return [...(isCovered ? [] : [forClients]), ...switched.filter((one) => !isSimulated(one)).map((one) => [one])].map(
-    (networks) => ({ networks, missing: 'virtual_switches', elements, services }),
+/** Returns the storages that a fault leaves without a node, or that a link cuts off from some. */
+function storagesCutOff(cluster: Cluster, fault: Fault, failedNodes: ReadonlySet<string>): readonly Storage[] {
+  const ends = fault.sites?.map((name) => name.toLowerCase()) ?? [];
+  return cluster.storages.all.filter(
+    (storage) =>
+      ends.includes(siteOf(cluster, storage) ?? '') ||
+      (failedNodes.size > 0 && storage.values.nodes?.every(({ key }) => failedNodes.has(key))),
   );
 }
 
-/** Before 2016, the cluster uses only one adapter of a node in each subnet, and the design cannot say which. */
-function networksOfOneSubnet(cluster: Cluster): readonly ProbableNeed[] {
-  if (cluster.profile.usesAllAdaptersInSubnet) return [];
-  return cluster.networks.all.flatMap((network) => {
-    const elements = networksFailingWith(cluster, network).map(({ name }) => name);
-    return elements.length > 1
-      ? { networks: [network], missing: 'subnet_adapter', elements, services: servicesOf(cluster) }
-      : [];
+/** Returns the storage that can hold files of any role. Without such disks, any storage whose disks are not declared can. */
+function placesForFiles(cluster: Cluster): readonly (Disk | Storage)[] {
+  const { disks, storages, diskResources, guestClusters } = cluster;
+  const [ofGuests, witness] = [guestDisks(cluster), quorumSetup(cluster).disk];
+  const isFree = ({ key, volumes }: Disk): boolean =>
+    volumes.length > 0 && key !== witness && !ofGuests.has(key) && !diskResources.get(key);
+  const described = new Set([
+    ...disks.all.flatMap((disk) => (disk.key === witness ? [] : storagesOf(cluster, disk))),
+    ...guestClusters.all.flatMap(({ values }) => values.storage ?? []).map(({ key }) => storages.get(key)),
+  ]);
+  const places = [...sharedPlacesOf(cluster).all, ...disks.all.filter(isFree)];
+  return places.length > 0 ? places : storages.all.filter((storage) => !described.has(storage));
+}
+
+/** Files that are not named can be on a disk of their role, and on whatever holds files and belongs to no role. */
+function unknownFiles(cluster: Cluster, kinds: readonly FaultKind[]): readonly UntestedFaults[] {
+  const users = withoutFiles(cluster);
+  if (users.length === 0) return [];
+  const { only } = sharedPlacesOf(cluster);
+  const keysOf = (places: readonly (Disk | Storage)[]): ReadonlySet<string> =>
+    new Set(places.flatMap((one) => [one, ...(one.kind === 'disk' ? storagesOf(cluster, one) : [])]).map(providerKey));
+  const places = placesForFiles(cluster);
+  const [anywhere, elsewhere] = [keysOf(places), keysOf(places.filter((one) => one !== only))];
+  const placed = new Set(users.filter(([resource]) => onlyPlaceOf(cluster, resource)));
+  const byOwnDisk = new Map<string, (typeof users)[number][]>();
+  for (const user of users) {
+    const own = user[1].group?.resources.filter(isDiskResource) ?? [];
+    for (const key of keysOf(own.flatMap(({ disk }) => present(cluster.disks.get(disk.key)))))
+      append(byOwnDisk, key, user);
+  }
+  return possibleFaults(cluster, kinds).flatMap((fault) => {
+    const { disks, nodes } = elementsFailedBy(cluster, [fault]);
+    const failed = [...disks, ...storagesCutOff(cluster, fault, nodes).map(providerKey)];
+    const isAnywhere = failed.some((key) => anywhere.has(key));
+    // The simulation shows what the loss of the only place does.
+    const isElsewhere = failed.some((key) => elsewhere.has(key)) && !(only && failed.includes(providerKey(only)));
+    const affected = distinct([
+      ...(isAnywhere ? users.filter((user) => isElsewhere || !placed.has(user)) : []),
+      ...[...disks].flatMap((key) => byOwnDisk.get(key) ?? []),
+    ]);
+    const [elements, services] = [affected.map(([resource]) => resource), affected.map(([, service]) => service)];
+    return { faults: [fault], missing: 'files', elements, services } as const;
   });
 }
 
-/** Returns the adapters of a node on some networks, their switches, and the uplinks of these. */
-function partsOnTheWay(cluster: Cluster, node: ClusterNode, networks: readonly Network[]): readonly CablingPart[] {
-  const parts = new Set<CablingPart>(networks.flatMap(({ key }) => adaptersOn(node, key)));
-  // The loop also visits what it adds.
-  for (const { kind, values } of parts) {
-    for (const ref of kind === 'switch' ? (values.uplinks ?? []) : [values.switch]) {
-      const next = cluster.switches.get(ref?.key);
-      if (next) parts.add(next);
+/** Returns a function that adds to some services those that need them. The domain and the witness are needed by all. */
+function dependentsFinder(cluster: Cluster): (services: readonly Service[]) => readonly Service[] {
+  const all = servicesOf(cluster);
+  const nestedOf = ({ kind, name }: Service) =>
+    kind === 'guest_cluster'
+      ? cluster.guestClusters.get(name.toLowerCase())
+      : kind === 'nlb_cluster'
+        ? cluster.nlbClusters.get(name.toLowerCase())
+        : undefined;
+  const usersOf = new Map<unknown, Service[]>();
+  for (const service of all) {
+    const [user, nested] = [storageUserOf(cluster, service), nestedOf(service)];
+    const needed = [
+      ...(user ? providersBehind(cluster, user) : []),
+      ...(nested ? membersOf(cluster, nested) : []),
+      ...(nested?.kind === 'guest_cluster' ? providersOfWitness(cluster, nested.quorum) : []),
+      ...(service.group?.values.starts_after ?? []).flatMap(({ key }) => present(cluster.groups.get(key))),
+    ];
+    for (const one of needed) append(usersOf, one, service);
+  }
+  for (const one of [...domainControllersOf(cluster), ...providersOfWitness(cluster, cluster.quorum)])
+    usersOf.set(one, [...all]);
+  return (services) => {
+    const found = new Set(services);
+    // The loop also visits what it adds.
+    for (const service of found) {
+      const nested = nestedOf(service);
+      const parts = [service.machine, service.group, ...(nested?.kind === 'guest_cluster' ? nested.groups : [])];
+      for (const part of parts) for (const user of usersOf.get(part) ?? []) found.add(user);
     }
+    return [...found].sort((one, other) => one.position - other.position);
+  };
+}
+
+type Search = (cluster: Cluster, kinds: readonly FaultKind[]) => readonly UntestedFaults[];
+
+/** Each search, and the kinds of faults that its results consist of. Nodes are apart, because every check fails them. */
+const searches: readonly (readonly [Search, readonly FaultKind[]])[] = [
+  [unknownPlaces, ['site', 'rack', 'link']],
+  [unknownNetworks, ['network', 'switch', 'adapter', 'site', 'rack']],
+  [unknownFiles, ['node']],
+  [unknownFiles, ['disk', 'storage', 'site', 'rack', 'link']],
+];
+
+/** Runs the searches of a design when they are first needed. */
+class UntestedIndex {
+  /** The results of each search, and then of all together, by the key of their first fault. */
+  readonly #bySearch = new Map<unknown, ReadonlyMap<string, readonly UntestedFaults[]>>();
+  readonly #byFault = new Map<string, readonly UntestedFaults[]>();
+  #withDependents: ReturnType<typeof dependentsFinder> | undefined;
+
+  constructor(readonly cluster: Cluster) {}
+
+  #resultsOf(search: Search, kinds: readonly FaultKind[]): ReadonlyMap<string, readonly UntestedFaults[]> {
+    const results =
+      this.#bySearch.get(kinds) ??
+      groupBy(
+        search(this.cluster, kinds).filter(({ services }) => services.length > 0),
+        ({ faults }) => faultsKey(faults.slice(0, 1)),
+      );
+    this.#bySearch.set(kinds, results);
+    return results;
   }
-  return [...parts];
-}
 
-/** Returns the single switches and adapters, and the pairs of them, that take all these networks from a node. */
-function partsCarrying(cluster: Cluster, networks: readonly Network[]): readonly (readonly CablingPart[])[] {
-  const designed = new Connectivity(cluster);
-  return cluster.nodes.all.flatMap((node) => {
-    const works = (links: Connectivity, network: Network): boolean =>
-      designed.reachesOutside(node, network) ? links.reachesOutside(node, network) : links.hasLink(node, network);
-    const cutsOff = (set: readonly CablingPart[]): boolean => {
-      const left = new Connectivity(cluster, (part) => set.includes(part));
-      return !networks.some((network) => works(left, network));
-    };
-    const parts = cutsOff([]) ? [] : partsOnTheWay(cluster, node, networks);
-    const others = parts.filter((part) => !cutsOff([part]));
-    const singles = parts.filter((part) => !others.includes(part)).map((part) => [part]);
-    return [...singles, ...[...faultCombinations(others, 2)].filter(cutsOff)];
-  });
-}
-
-function faultSetsOf(cluster: Cluster, { networks, ...need }: ProbableNeed): readonly UntestedFaults[] {
-  if (networks.length === 0 || need.services.length === 0) return [];
-  const parts = partsCarrying(cluster, networks).map((set) => set.map((part) => faultOfPart(cluster, part)));
-  // The networks of one subnet fail together, and the simulation shows that.
-  const whole = need.missing === 'subnet_adapter' ? [] : [networks.map(({ kind, name, key }) => ({ kind, name, key }))];
-  return unique([...whole, ...parts], faultsKey).map((faults) => ({ ...need, faults }));
-}
-
-/** Joins what is missing for the same faults, such as the networks of two storages. */
-function joined(all: readonly UntestedFaults[]): readonly UntestedFaults[] {
-  const byFaults = new Map<string, UntestedFaults>();
-  for (const one of all) {
-    const key = `${one.missing}\n${faultsKey(one.faults)}`;
-    const other = byFaults.get(key);
-    const elements = other ? distinct([...other.elements, ...one.elements]) : one.elements;
-    byFaults.set(key, {
-      ...one,
-      elements,
-      services: other ? distinct([...other.services, ...one.services]) : one.services,
+  /** Returns the sets that begin with a fault, each once: with its first reason, and all its services. */
+  beginningWith(fault: Fault): readonly UntestedFaults[] {
+    const key = faultsKey([fault]);
+    const known = this.#byFault.get(key);
+    if (known) return known;
+    const all = searches.flatMap(
+      ([search, kinds]) => (kinds.includes(fault.kind) && this.#resultsOf(search, kinds).get(key)) || [],
+    );
+    const sets = [...groupBy(all, ({ faults }) => faultsKey(faults)).values()].map((same) => {
+      this.#withDependents ??= dependentsFinder(this.cluster);
+      return { ...same[0], services: this.#withDependents(same.flatMap(({ services }) => services)) };
     });
+    this.#byFault.set(key, sets);
+    return sets;
   }
-  return [...byFaults.values()];
 }
 
-const known = new WeakMap<Cluster, readonly UntestedFaults[]>();
+const indexes = new WeakMap<Cluster, UntestedIndex>();
 
-/** Returns the smallest sets among some faults that cannot be judged. */
+/** Returns the smallest sets among some faults that cannot be judged. A larger one only counts if it adds a service. */
 export function untestedAmong(cluster: Cluster, faults: readonly Fault[]): readonly UntestedFaults[] {
-  if (!faults.some(({ kind }) => kind === 'network' || kind === 'switch' || kind === 'adapter')) return [];
-  const needs = (): readonly ProbableNeed[] =>
-    [storageNetworks, shareNetworks, clientNetworks, networksOfOneSubnet].flatMap((find) => find(cluster));
-  const all = known.get(cluster) ?? joined(needs().flatMap((need) => faultSetsOf(cluster, need)));
-  known.set(cluster, all);
-  return all.filter((untested) => includesAll(faults, untested));
+  const index = indexes.get(cluster) ?? new UntestedIndex(cluster);
+  indexes.set(cluster, index);
+  const all = distinct(faults.flatMap((fault) => index.beginningWith(fault)));
+  const addsNothing = (set: UntestedFaults): boolean =>
+    set.faults
+      .flatMap((fault) => index.beginningWith(fault))
+      .some(
+        (part) =>
+          part.faults.length < set.faults.length &&
+          includesAll(set.faults, part) &&
+          leftOpen([set], part.services).notTested.length === 0,
+      );
+  return all.filter((set) => set.faults.length === 1 || (includesAll(faults, set) && !addsNothing(set)));
 }
 
-/** Returns the services that untested faults may keep down, beyond those that are known to be. */
-export function servicesLeftOpen(untested: UntestedFaults | undefined, down: readonly Service[]): readonly Service[] {
-  if (!untested) return [];
-  const known = new Set(down.map(({ position }) => position));
-  return untested.services.filter(({ position }) => !known.has(position));
+/** Returns the services that untested faults may keep down, beyond those that are known to be, and the first such faults. */
+export function leftOpen(
+  all: readonly UntestedFaults[],
+  down: readonly Service[],
+): { readonly untested: UntestedFaults | undefined; readonly notTested: readonly Service[] } {
+  const isDown = new Set(all.length > 0 ? down : []);
+  const notTested = distinct(all.flatMap(({ services }) => services.filter((service) => !isDown.has(service))));
+  return {
+    untested: all.find(({ services }) => services.some((service) => !isDown.has(service))),
+    notTested: notTested.toSorted((one, other) => one.position - other.position),
+  };
 }
 
 /** Checks whether some faults include all of an untested set. */

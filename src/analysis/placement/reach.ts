@@ -49,6 +49,7 @@ export function createReach(cluster: Cluster, ownerOf: (group: Group) => string 
  */
 function isFound(cluster: Cluster, place: FilePlace, { key }: ClusterNode, position: number, home: string): boolean {
   if (place.kind === 'drive') return place.nodes.includes(key) && (home === key || !place.nodes.includes(home));
+  if (place.kind === 'missing') return false;
   if (place.kind === 'undeclared') return home === key;
   if (place.kind === 'volume' && (place.onlyOn?.includes(key) === false || place.hidden?.includes(key))) return false;
   const { disk } = place;
@@ -58,6 +59,7 @@ function isFound(cluster: Cluster, place: FilePlace, { key }: ClusterNode, posit
 
 /** Checks whether every node can reach a file location. That is so for most files, and saves a test for each node. */
 function isEverywhere(cluster: Cluster, place: FilePlace): boolean {
+  if (place.kind === 'unnamed') return place.disk.isCsv;
   if (place.kind !== 'volume' || place.onlyOn || place.hidden) return false;
   const { key, isCsv, reachedBy } = place.disk;
   return cluster.disks.get(key)?.values.clustered === true && (isCsv || !reachedBy?.includes(0));

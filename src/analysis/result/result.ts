@@ -4,17 +4,18 @@
  */
 
 import type { Cluster } from '../../model/cluster';
+import { faultKinds } from '../../model/kinds';
 import { historyOf } from '../../run/history';
 import { candidatesOf } from '../../run/placements';
 import { endState, type ClusterState } from '../../run/state';
 import { eventOf, formOf, subjectKey, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
-import { groupBy } from '../../util/arrays';
+import { distinct, groupBy } from '../../util/arrays';
 import { possibleFaults, type Fault } from '../failures/faults';
-import type { Outcome } from '../failures/outcome';
+import type { Outcome, UntestedFaults } from '../failures/outcome';
 import type { Service } from '../failures/services';
 import { dataLossIn, FailureSimulator, nodesLostIn } from '../failures/simulator';
-import { untestedAmong, type UntestedFaults } from '../failures/untested';
+import { untestedAmong } from '../failures/untested';
 import { endsOutageOfFailure, outageReason, type OutageReason } from './reasons';
 
 /**
@@ -103,15 +104,22 @@ function cablingLostIn(cluster: Cluster, state: ClusterState): readonly Fault[] 
   );
 }
 
-/** Returns failures of a run whose effect the design does not describe, even if they are repaired before its end. */
-export function untestedDuring(cluster: Cluster, run: Run): UntestedFaults | undefined {
-  for (const event of run.events) {
-    const isRepair =
-      event.kind === 'action' && ['repair network', 'repair switch', 'repair adapter'].includes(formOf(event));
-    const [untested] = isRepair ? untestedAmong(cluster, cablingLostIn(cluster, historyOf(run).at(event.id))) : [];
-    if (untested) return untested;
-  }
-  return runResult(cluster, run).outcome.untested;
+const failingForms: readonly string[] = ['restart switch', 'disconnect site'];
+
+/** Returns the failures of a run whose effect the design does not describe, even if they are repaired before its end. */
+function untestedDuring(cluster: Cluster, run: Run, atEnd: readonly Fault[]): readonly UntestedFaults[] {
+  const failed = new Map<string, Fault>();
+  const found = run.events.flatMap((event) => {
+    const { action, subject } = event;
+    const kind = action && faultKinds.find((one) => one === subject.kind);
+    if (!kind) return [];
+    const isFailure = action.phrase.verb === 'fail' || failingForms.includes(formOf(event));
+    if (isFailure) failed.set(subjectKey(subject), { kind, name: subject.name, key: subject.name.toLowerCase() });
+    const untested = untestedAmong(cluster, [...failed.values()]);
+    if (['repair', 'connect', 'restart'].includes(action.phrase.verb)) failed.delete(subjectKey(subject));
+    return untested;
+  });
+  return distinct([...found, ...untestedAmong(cluster, atEnd)]);
 }
 
 /** Returns the storages, servers and disks that are unavailable at the end of a run. A disk that waits for its replica has not failed itself. */
@@ -152,7 +160,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     ...storageLostIn(cluster, run),
     ...cablingLostIn(cluster, endState(run)),
   ];
-  const outcome = simulator.evaluate(run, faults);
+  const outcome = simulator.evaluate(run, faults, untestedDuring(cluster, run, cablingLostIn(cluster, endState(run))));
   const outages = groupBy(run.outages, ({ subject }) => subjectKey(subject));
   const ofService = (service: Service, outage_ms: number, isUnprotected = false): Affected => {
     const subject = { kind: service.kind, name: service.name };

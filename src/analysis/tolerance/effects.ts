@@ -7,7 +7,7 @@ import { narrowOutcome, worstEffects, worstOutcome, type Effect, type Outcome } 
 import { SurvivalProof } from '../failures/proof';
 import { servicesOf, type Service } from '../failures/services';
 import type { FailureSimulator } from '../failures/simulator';
-import { servicesLeftOpen, untestedAmong } from '../failures/untested';
+import { leftOpen, untestedAmong } from '../failures/untested';
 import { worstWithRecovery } from './recoverable';
 import { findNotTolerated } from './single-faults';
 
@@ -46,16 +46,14 @@ export function receiveOutcome(cluster: Cluster, sent: SentOutcome): TableOutcom
   const at = (positions: readonly number[]): readonly Service[] => positions.flatMap((one) => all[one] ?? []);
   const lost = sent.lost.flatMap((one) => at([one.service]).map((service) => ({ ...one, service })));
   const [down, unprotected] = [lost.map(({ service }) => service), at(sent.unprotected)];
-  const [untested] = untestedAmong(cluster, sent.faults);
   return {
     ...sent,
     down,
     lost,
     unprotected,
-    untested,
     interrupted: sent.interrupted.flatMap((one) => at([one.service]).map((service) => ({ ...one, service }))),
     recovery: sent.recovery && { ...sent.recovery, restores: at(sent.recovery.restores) },
-    notTested: servicesLeftOpen(untested, [...down, ...unprotected]),
+    ...leftOpen(untestedAmong(cluster, sent.faults), down),
   };
 }
 

@@ -7,11 +7,11 @@ import type { TimedAction } from '../../run/input';
 import { countOfSets, faultCombinations, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../../model/kinds';
 import { faultAction, faultsKey, possibleFaults, waysOf, type Fault } from '../failures/faults';
-import { isFatal, narrowOutcome, type Outcome } from '../failures/outcome';
+import { isFatal, narrowOutcome, worstOutcome, type Outcome, type UntestedFaults } from '../failures/outcome';
 import { SurvivalProof } from '../failures/proof';
 import { exemptServices, type Service } from '../failures/services';
 import { timeAfter, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
-import { includesAll, untestedAmong, type UntestedFaults } from '../failures/untested';
+import { untestedAmong } from '../failures/untested';
 import type { Progress } from '../progress';
 
 /** The faults to verify. */
@@ -136,7 +136,9 @@ function* checkSequences(
         if (someSubset(sequence, (part) => failing.has(faultsKey(part)))) result = 'contains a counterexample';
         for (const { actions, proof } of branches)
           if (result === 'survived' && !proof?.addsNoLoss([fault]))
-            result = counterexampleOf(simulator.evaluate(simulator.run(actions), sequence));
+            result = counterexampleOf(
+              worstOutcome(simulator.withOtherOwner(simulator.evaluate(simulator.run(actions), sequence))),
+            );
         if (typeof result === 'object') failing.add(faultsKey(sequence));
         if (result === 'survived' && size < failures)
           survivors.push({ faults: sequence, actions: branches.map(({ actions }) => actions) });
@@ -159,7 +161,6 @@ export function* verifyTolerance(
   yield { done: 0, total };
   // If a service is down even without a fault, no other verdict is given in its place.
   const counterexamples: Outcome[] = [simulator.atRest].filter(isFatal);
-  const open = untestedAmong(cluster, faults);
   const untested = new Set<UntestedFaults>();
   let [done, survived] = [0, 0];
   for (const { faults: set, result } of counterexamples.length > 0
@@ -168,7 +169,7 @@ export function* verifyTolerance(
     if (typeof result === 'object') counterexamples.push(result);
     if (isFirstEnough && counterexamples.length > 0) break;
     if (result === 'survived') {
-      const included = open.filter((one) => includesAll(set, one));
+      const included = untestedAmong(cluster, set);
       for (const one of included) untested.add(one);
       if (included.length === 0) survived += 1;
     }

@@ -1,7 +1,7 @@
 /** Facts about groups and their virtual machines. */
 
 import type { Cluster } from '../../model/cluster';
-import type { Resource, VirtualMachine } from '../../model/elements';
+import { isSqlServer, type VirtualMachine } from '../../model/elements';
 import { ofEach } from '../../util/arrays';
 import { classKeysOf } from '../edits/anti-affinity';
 import { waitsForItself } from '../queries/dependencies';
@@ -31,10 +31,6 @@ export const groupFacts: FactTable<GroupFacts> = {
     collect: (bound) => underAnyKey(allGroupsIn(bound).filter(({ resources }) => resources.some(isSqlServer))),
   },
 };
-
-function isSqlServer(resource: Resource): boolean {
-  return resource.kind === 'resource' && resource.values.type?.toLowerCase() === 'sql server';
-}
 
 export const machineFacts: FactTable<MachineFacts> = {
   memberships: {

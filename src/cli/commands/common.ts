@@ -2,7 +2,7 @@
  * Helpers that several commands share: reading names and actions from options, progress, and parts of the JSON output.
  */
 
-import type { UntestedFaults } from '../../analysis/failures/untested';
+import type { UntestedFaults } from '../../analysis/failures/outcome';
 import type { Progress } from '../../analysis/progress';
 import { checkDesign } from '../../checks/check';
 import { scenarioAt } from '../../checks/queries/syntax';
@@ -15,8 +15,7 @@ import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { durationOf } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
-import { describeErrors } from '../../presentation/assumptions';
-import { describeWhyUntested } from '../../presentation/verdict';
+import { describeErrors, describeWhyUntested } from '../../presentation/assumptions';
 import { inputOfScenario, problemsOfInput, type RunInput, type TimedAction } from '../../run/input';
 import { findSubject, machineSubject } from '../../run/subjects';
 import type { Subject } from '../../run/trace';
@@ -146,5 +145,10 @@ export function namedJson({ kind, name }: Named): Named {
 
 /** Returns an entry of `not_tested`. */
 export function untestedJson(untested: UntestedFaults): unknown {
-  return { faults: untested.faults.map(namedJson), missing: untested.missing, text: describeWhyUntested(untested) };
+  return {
+    faults: untested.faults.map(namedJson),
+    missing: untested.missing,
+    services: untested.services.map(namedJson),
+    text: describeWhyUntested(untested),
+  };
 }

@@ -1,7 +1,7 @@
 /** `hacluster simulate`: prints one run as text or as JSON. */
 
 import { findRecovery, type Recovery } from '../../analysis/recovery/recovery';
-import { runResult, untestedDuring, type Affected } from '../../analysis/result/result';
+import { runResult, type Affected } from '../../analysis/result/result';
 import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
 import { resultToJson, runToJson, type Locate } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
@@ -125,7 +125,7 @@ function runText(cluster: Cluster, run: Run): string {
   const { input, events, verdicts, waiting, end_ms, bounded } = run;
   const { headline, sentence, notes } = describeResult(cluster, run, findRecovery(cluster, run));
   const { affected, reasonOf } = runResult(cluster, run);
-  const met = verdicts.length > 0 && untestedDuring(cluster, run) ? 'NOT TESTED' : 'passed';
+  const met = verdicts.length > 0 && runResult(cluster, run).outcome.untested ? 'NOT TESTED' : 'passed';
   const verdictLines = verdicts.flatMap(({ passed, text, detail, note }) => [
     `  ${passed ? met : 'FAILED'}: ${text} (${detail})`,
     ...(note === undefined ? [] : [`    ${note}`]),

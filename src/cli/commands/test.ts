@@ -1,6 +1,6 @@
 /** `hacluster test`: runs the scenarios of designs and checks their expectations. */
 
-import { runResult, untestedDuring } from '../../analysis/result/result';
+import { runResult } from '../../analysis/result/result';
 import { runScenario } from '../../analysis/scenarios';
 import { locatorOf } from '../../interchange/diagnostics';
 import {
@@ -13,9 +13,8 @@ import {
 } from '../../interchange/junit';
 import { resultToJson, scenarioResult, type ExpectationResult, type ScenarioResult } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
-import { describeErrors } from '../../presentation/assumptions';
+import { describeErrors, describeWhyUntested } from '../../presentation/assumptions';
 import { describeRefusal, describeResult } from '../../presentation/result/headline';
-import { describeWhyUntested } from '../../presentation/verdict';
 import type { Run } from '../../run/trace';
 import { countOf } from '../../util/text';
 import { printedOutcome, formatJson, usageErrorOutcome, type CommandOutcome, type TestCall } from '../call';
@@ -25,7 +24,7 @@ import { diagnosticLines } from './diagnostics';
 
 /** Adds to the result of a scenario what its verdict does not show. */
 function withNotes(cluster: Cluster, run: Run, result: ScenarioResult): ScenarioResult {
-  const untested = result.passed ? untestedDuring(cluster, run) : undefined;
+  const untested = result.passed ? runResult(cluster, run).outcome.untested : undefined;
   const notes = [
     ...runResult(cluster, run).refused.map(describeRefusal),
     ...result.expectations.flatMap(({ text, note }) => (note === undefined ? [] : `expect ${text}: ${note}`)),

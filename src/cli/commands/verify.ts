@@ -32,6 +32,7 @@ function verificationJson(
     counterexamples: counterexamples.map((one) => ({
       faults: one.faults.map(namedJson),
       lost: one.lost.map(({ service, why }) => ({ ...namedJson(service), why })),
+      not_tested: one.notTested.map(namedJson),
       placement_exists: hasPlacement(simulator, one) ?? null,
       from: one.isAfterSettling ? 'settled' : 'as_written',
       actions: one.actions.map(formatAction),

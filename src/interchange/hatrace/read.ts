@@ -293,7 +293,9 @@ const trace = object<SavedTrace>({
   actions: list(object<SavedAction>({ time_ms: time, text, apart: optional(exactly(true)) })),
   events,
   outages: list(outage),
-  choices: optional(list(object<Choice>({ rule: exactly('witness-owner', 'vote-highest-number'), node: text }))),
+  choices: optional(
+    list(object<Choice>({ rule: exactly('witness-owner', 'vote-highest-number'), node: text, rival: optional(text) })),
+  ),
   expectations: list(object<SavedVerdict>({ text, passed: flag, detail: text, settled_ms: time })),
   end_ms: time,
   waiting: list(text),

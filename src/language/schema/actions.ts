@@ -83,6 +83,11 @@ const forms = [
   { id: 'restart server', pattern: 'restart server SERVER', doc: 'The server is down for its boot_time.' },
   { id: 'fail witness', pattern: 'fail witness', doc: 'The witness fails.' },
   { id: 'repair witness', pattern: 'repair witness', doc: 'The witness is available again.' },
+  {
+    id: 'move witness',
+    pattern: 'move witness to node NODE',
+    doc: 'The node takes the core cluster group with the witness. If the cluster splits in halves, the half with that node continues.',
+  },
   { id: 'fail site', pattern: 'fail site SITE', doc: 'All nodes, storage, switches and servers in a site fail.' },
   { id: 'repair site', pattern: 'repair site SITE', doc: 'The site is repaired.' },
   {

@@ -8,7 +8,7 @@ import { adaptersOf, switchesOfStorage } from '../cabling';
 import type { Cluster } from '../cluster';
 import type * as Elements from '../elements';
 import { guestOf, membersOf } from '../guest-clusters';
-import { carries, networkOfAddress, pathNetworksOf } from '../networks';
+import { carries, networkNeededBy, pathNetworksOf } from '../networks';
 import { shouldRun } from '../owners';
 import { storagesOf } from '../replicas';
 import { nodesAllowedByTies } from '../ties';
@@ -136,7 +136,7 @@ const kinds: {
     reads: ['network'],
     needs: (cluster, address) => [
       ...providersOf(cluster, address),
-      ...[networkOfAddress(cluster, address) ?? none].flat(),
+      ...[networkNeededBy(cluster, address) ?? none].flat(),
     ],
   },
   physical_disk: resource,

@@ -4,6 +4,7 @@ import type { Cluster } from '../cluster';
 import {
   isConfiguration,
   isDiskResource,
+  isSqlServer,
   isVirtualMachine,
   type Disk,
   type Element,
@@ -22,6 +23,7 @@ import { providersOfShare, shareOfPath, type ShareHost } from '../shares';
 import type { PathValue } from '../values';
 import { markedAttributes, pathIn } from './marks';
 import { sharedVolumesIn } from './shared-volumes';
+import { sharedPlacesOf } from './unnamed-files';
 
 /** What holds files: a disk, a storage on which the design names no disk for them, or the host of a file share. */
 export type StorageProvider = Disk | Storage | ShareHost;
@@ -137,8 +139,29 @@ const withoutData: ReadonlySet<Resource['kind']> = new Set([
   'storage_class',
 ]);
 
+function namesFiles(cluster: Cluster, resource: Resource): boolean {
+  if (isVirtualMachine(resource) && resource.vhds.length > 0) return true;
+  return filePathsOf(cluster, resource).length + namedProviders(cluster, resource).length > 0;
+}
+
+/** Checks whether a virtual machine names no files, or no resource in the role of a SQL Server instance or share does. */
+export function lacksFiles(cluster: Cluster, resource: Resource): boolean {
+  if (isVirtualMachine(resource)) return !namesFiles(cluster, resource);
+  const hasData = isSqlServer(resource) || resource.kind === 'file_share';
+  const group = hasData && !cluster.host ? cluster.groups.get(resource.group) : undefined;
+  return group?.resources.every((one) => !namesFiles(cluster, one)) ?? false;
+}
+
+/** Returns the only place where such files can be. A role with a disk of its own has two, and so has a host with its drives. */
+export function onlyPlaceOf(cluster: Cluster, resource: Resource): Disk | Storage | undefined {
+  const only = lacksFiles(cluster, resource) ? sharedPlacesOf(cluster).only : undefined;
+  return only && cluster.groups.get(resource.group)?.resources.some(isDiskResource) === false ? only : undefined;
+}
+
 /** Returns the storage that a resource is taken to need although it names none (rule `unnamed-storage`). */
 function unnamedProvidersOf(cluster: Cluster, resource: Resource): readonly StorageProvider[] {
+  const place = onlyPlaceOf(cluster, resource);
+  if (place) return [place];
   if (isVirtualMachine(resource) || isConfiguration(resource) || withoutData.has(resource.kind)) return none;
   const group = findGroup(cluster, resource.group);
   const guest = guestOf(cluster, group);

@@ -17,7 +17,7 @@ import { formOf, type Run, type Subject, type TraceEvent } from '../../run/trace
 import type { RuleId } from '../../simulation/rules';
 import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
 import { isClusterStop } from '../timeline/phases';
-import { describeWhyUntested } from '../verdict';
+import { describeWhyUntested } from '../assumptions';
 import { describeOutageReason, reasonsOfDown } from './reasons';
 import {
   describeAsynchronousPrimaries,

@@ -1,6 +1,5 @@
 /** The verdicts at the top of the side bar, each in a few words. They use the results behind the pages that they open. */
 
-import { machinesWithoutFiles } from '../../analysis/failures/assumptions';
 import type { Fault } from '../../analysis/failures/faults';
 import { untestedFaultsIn, worstFirst } from '../../analysis/failures/outcome';
 import { servicesOf } from '../../analysis/failures/services';
@@ -16,10 +15,10 @@ import type { Cluster } from '../../model/cluster';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { SideBarRow, VerdictRow } from '../../protocol/side-bar';
 import { formatCount, formatList, formatSome } from '../../util/text';
-import { describeAssumption, withoutFiles } from '../assumptions';
 import type { DesignVerdict } from '../tolerance/design-verdict';
 import { describeParts, pluralOfKind } from '../tolerance/verdict';
-import { describeWhyUntested, faultName } from '../verdict';
+import { faultName } from '../verdict';
+import { describeWhyUntested } from '../assumptions';
 
 const titles = {
   tolerance: 'Failure tolerance',
@@ -92,7 +91,6 @@ function singlePointsVerdict(
       ? [`Not simulated, because there are too many: ${formatList(skipped.map(pluralOfKind))}.`]
       : []),
     ...new Set(untested.map(describeWhyUntested)),
-    ...withoutFiles(machinesWithoutFiles(cluster)).map(describeAssumption),
     ...(atRest.down.length > 0 ? ['Roles that cannot run are left out.'] : []),
   ];
   const detail = gaps.length > 0 ? gaps.join(' ') : undefined;

@@ -54,6 +54,7 @@ function describeAction(action: TraceEvent): string {
   const { subject, text } = action;
   const verb = verbOf(action);
   if (subject.kind === 'link') return `The link ${subject.name} ${verb === verbs['connect'] ? 'is repaired' : 'fails'}`;
+  if (formOf(action) === 'move witness') return `${subject.name} has the witness`;
   const other = action.action?.phrase.arguments[1]?.words[0]?.text ?? '';
   const target = verb === verbs['connect'] ? ` to ${other}` : verb === verbs['disconnect'] ? ` from ${other}` : '';
   if (verb) return `${subjectName(subject)} ${verb[0]}${target}`;

@@ -1,8 +1,13 @@
 /** The one verdict on a design. Pages, side bar, commands and the report show it, and add no judgement of their own. */
 import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
-import { type Outcome, longestInterruption, needingRepair, worstOutcome } from '../../analysis/failures/outcome';
+import {
+  type Outcome,
+  longestInterruption,
+  needingRepair,
+  worstOutcome,
+  type UntestedFaults,
+} from '../../analysis/failures/outcome';
 import { servicesOf, type Service } from '../../analysis/failures/services';
-import type { UntestedFaults } from '../../analysis/failures/untested';
 import {
   describeServices,
   describeState,

@@ -19,7 +19,8 @@ import type { Run, Subject } from '../../run/trace';
 import { capitalised, formatCount, formatList } from '../../util/text';
 import { linksTo, type LineOf } from '../links';
 import { outageSteps } from '../outage-steps';
-import { describeWhyUntested, faultLabel, faultName, formatAction } from '../verdict';
+import { describeWhyUntested } from '../assumptions';
+import { faultLabel, faultName, formatAction } from '../verdict';
 import type { ToleranceResults } from './verdict';
 
 /** Maximum number of nodes whose free memory is listed, and of sets of faults. */

@@ -1,5 +1,4 @@
 /** The views *Single Points* and *Availability*: each has a verdict and a list, from the results of failure tolerance. */
-import { machinesWithoutFiles } from '../../analysis/failures/assumptions';
 import { ratedFaults } from '../../analysis/availability/availability';
 import { possibleFaults, type Fault } from '../../analysis/failures/faults';
 import { describeReason } from '../../analysis/failures/losses';
@@ -74,11 +73,7 @@ function pointsVerdict(
     };
   }
   if (found.some((failure) => failure.faults.length <= 1 && servicesDown(failure).length > 0)) return overall;
-  const gaps = [
-    unselectedKinds(results),
-    untestedIn({ ...results, failures: 1 }),
-    machinesWithoutFiles(results.cluster),
-  ];
+  const gaps = [unselectedKinds(results), untestedIn({ ...results, failures: 1 })];
   const isPartial = gaps.some(({ length }) => length > 0);
   return {
     state: isPartial && overall.state === 'online' ? 'information' : overall.state,

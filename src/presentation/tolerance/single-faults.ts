@@ -13,8 +13,8 @@ import type { Assumption } from '../../protocol/assumptions';
 import type { SingleFaultRow } from '../../protocol/overview';
 import { distinct, groupBy, present } from '../../util/arrays';
 import { formatCount, formatSome } from '../../util/text';
-import { designAssumptions, redundantData, skippedKinds, untestedFailures } from '../assumptions';
-import { describeWhyUntested, faultLabel, formatAction } from '../verdict';
+import { designAssumptions, redundantData, skippedKinds, untestedFailures, describeWhyUntested } from '../assumptions';
+import { faultLabel, formatAction } from '../verdict';
 import { designVerdict, type DesignVerdict } from './design-verdict';
 import { pluralOfKind } from './verdict';
 

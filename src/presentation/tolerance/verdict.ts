@@ -1,8 +1,8 @@
 /** The sentences of the page of failure tolerance: its verdict, and what it assumes. */
 import { elementsFailedBy, possibleFaults, type Fault } from '../../analysis/failures/faults';
-import { isFatal } from '../../analysis/failures/outcome';
+import { isFatal, type UntestedFaults } from '../../analysis/failures/outcome';
 import { exemptServices } from '../../analysis/failures/services';
-import { includesAll, untestedAmong, type UntestedFaults } from '../../analysis/failures/untested';
+import { includesAll, untestedAmong } from '../../analysis/failures/untested';
 import type { Downtimes } from '../../analysis/tolerance/downtimes';
 import type { EffectsPlan, TableOutcome } from '../../analysis/tolerance/effects';
 import type { Cluster } from '../../model/cluster';

@@ -1,6 +1,6 @@
 /** The background job that runs one scenario and checks its expectations. */
 
-import { runResult, untestedDuring } from '../../analysis/result/result';
+import { runResult } from '../../analysis/result/result';
 import {
   causesOfVerdict,
   declaredKeys,
@@ -15,7 +15,7 @@ import type { Design } from '../../model/design';
 import { formatRounded, formatTime } from '../../model/duration';
 import { labelOfKind } from '../../model/kinds';
 import { describeResult } from '../../presentation/result/headline';
-import { describeWhyUntested } from '../../presentation/verdict';
+import { describeWhyUntested } from '../../presentation/assumptions';
 import type {
   DeclaredElementName,
   TestedScenario,
@@ -71,7 +71,7 @@ function describeRun({ design, coverage }: ScenarioTestRequest, run: Run): Teste
     return { text, uri, range, passed, detail, causes: behind.map(causeOf) };
   };
   const isPassed = run.verdicts.every(({ passed }) => passed);
-  const untested = isPassed ? untestedDuring(cluster, run) : undefined;
+  const untested = isPassed ? runResult(cluster, run).outcome.untested : undefined;
   return {
     kind: 'judged',
     passed: isPassed,

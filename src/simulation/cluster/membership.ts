@@ -23,6 +23,7 @@ import {
   divideIntoSides,
   mayBeMember,
   nodeWithoutVote,
+  rivalOf,
   voters,
   withAllConnected,
   witnessOwner,
@@ -207,7 +208,7 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
   const { winner: majority, tallies, race } = arbitrate(engine, sides);
   const forced = engine.forcedQuorum ? sides.find((side) => side.some((node) => node === engine.coreOwner)) : undefined;
   const winner = majority ?? forced;
-  if (race) noteChoice(engine, 'witness-owner', witnessOwner(engine));
+  if (race) noteChoice(engine, 'witness-owner', witnessOwner(engine), rivalOf(engine, sides, winner));
   if (!winner) {
     stopCluster(engine, cause, [...tallies.values()]);
     return 'stopped';

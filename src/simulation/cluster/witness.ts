@@ -3,12 +3,13 @@ import { formatDuration } from '../../model/duration';
 import { quorumSetup } from '../../model/quorum';
 import { subjectOf } from '../../run/trace';
 import { lacksDomainForWitness } from '../questions/domain';
-import { areAllMembersFrozen, membersUp } from '../questions/nodes';
+import { areAllMembersFrozen, isUp, membersUp } from '../questions/nodes';
 import { canAccessWitness, reachesWitness, tallyOf, voters } from '../questions/quorum';
 import { ruleDetails, type RuleId } from '../rules';
-import { noteChoice, record, recordState, type Engine } from '../state/engine';
+import { noteChoice, record, recordRefusal, recordState, type Engine } from '../state/engine';
 import { cancel, noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
+import { recordDiskOwner } from '../storage/disks';
 
 /** Returns the assumption to name if nodes lack the witness because they reach no domain controller. */
 export function witnessRule(engine: Engine, nodes: readonly NodeRun[]): { readonly rule: RuleId } | undefined {
@@ -48,6 +49,24 @@ export function arbitrateWitness(engine: Engine, owner: NodeRun, cause: number):
     });
     noteMembershipChange(engine, event);
   });
+}
+
+/** Gives the core cluster group, and with it the witness, to a member. */
+export function moveWitness(engine: Engine, node: NodeRun, cause: number): void {
+  const { witness, disk } = quorumSetup(engine.cluster);
+  const { name } = node.subject;
+  const event = { kind: 'quorum', subject: node.subject, node: name, cause } as const;
+  if (witness === undefined || !engine.running || !isUp(node) || !canAccessWitness(engine, [node])) {
+    recordRefusal(engine, { ...event, text: `${name} cannot take a witness` });
+    return;
+  }
+  engine.coreOwner = node;
+  engine.infrastructure.witnessHolder &&= node;
+  const own = engine.ungroupedDisks.find(({ key }) => key === disk);
+  if (own) {
+    own.owner = node;
+    recordDiskOwner(engine, own.subjectNumber, node, cause);
+  } else record(engine, { ...event, code: 'owner_changed', text: `${name} now owns the witness` });
 }
 
 /** Plans the next restart of a failed witness that members can access again (rule `witness-restart`). */

@@ -3,7 +3,7 @@
  * machine find its files there.
  *
  * A file is at a `FilePlace` of one of these kinds: a local `drive` of some nodes, a path on no declared disk
- * (`undeclared`), a file `share`, a `volume` of a disk, or a `passthrough` disk. `undeclaredNeeds` are something else:
+ * (`undeclared`, `missing`), a file `share`, a `volume` of a disk, or a `passthrough` disk. `undeclaredNeeds` are something else:
  * declared disks and configurations that a resource needs without depending on them. `faults.volumes` are the disks of
  * Storage Spaces Direct pools that have lost data.
  */
@@ -268,6 +268,7 @@ function missingAt(engine: Engine, place: FilePlace, part: ResourcePart, node: N
     const isThere = home === node || !home || !nodes.includes(home.node.key);
     return isThere ? undefined : `${path} is not on ${name}: it is on drive ${drive} of ${home.subject.name}`;
   }
+  if (place.kind === 'missing') return `no Cluster Shared Volume contains ${place.path}`;
   if (place.kind === 'undeclared') {
     const home = nodeWithLocalFiles(engine, part);
     return home === node || !home
@@ -275,6 +276,8 @@ function missingAt(engine: Engine, place: FilePlace, part: ResourcePart, node: N
       : `${name} cannot find ${place.path}, which exists only on ${home.subject.name}`;
   }
   const { disk } = place;
+  if (place.kind === 'unnamed')
+    return hasDisk(engine, disk, part, node) ? undefined : `${name} cannot access ${describeDisk(disk)}`;
   if (place.kind === 'share') {
     if (canUse(engine, node, disk)) return undefined;
     return `${name} cannot access ${disk.subject ? `share ${nameOf(disk)}` : describeDisk(disk)}, which contains ${place.path}`;

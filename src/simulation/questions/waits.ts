@@ -108,7 +108,7 @@ function missingOn(engine: Engine, resource: ResourceRun, node: NodeRun): readon
   const disk = lostSharedDisk(engine, resource, node);
   const place = disk ? undefined : missingPlace(engine, resource.part, node);
   if (!place) return disk && [describeDisk(disk)];
-  if (place.kind === 'passthrough') return [describeDisk(place.disk)];
+  if (!('path' in place)) return [describeDisk(place.disk)];
   return [
     place.kind === 'share' || (place.kind === 'volume' && !canUse(engine, node, place.disk))
       ? describeDisk(place.disk)

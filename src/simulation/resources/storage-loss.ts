@@ -27,6 +27,8 @@ function lossOf(engine: Engine, resource: ResourceRun): string | undefined {
   const disk = lostSharedDisk(engine, resource);
   if (!disk) return lostUndeclaredNeed(engine, resource);
   if (!resource.part.machine) return `${describeDisk(disk)} is unavailable`;
+  if (resource.part.files(engine.cluster)[0]?.kind === 'unnamed')
+    return `${describeDisk(disk)}, the only place for its files, is unavailable`;
   return `its ${disk.isCsv ? 'Cluster Shared Volume' : 'file share'} is unavailable`;
 }
 

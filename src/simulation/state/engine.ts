@@ -221,10 +221,17 @@ export function record(engine: Engine, draft: EventDraft): number {
 }
 
 /** Notes that the run depends on a choice that Windows could make either way. */
-export function noteChoice({ recorder }: Engine, rule: Choice['rule'], node: NodeRun | undefined): void {
+export function noteChoice(
+  { recorder }: Engine,
+  rule: Choice['rule'],
+  node: NodeRun | undefined,
+  rival?: NodeRun,
+): void {
   const { choices } = recorder.log;
-  if (node && !choices.some((one) => one.rule === rule && one.node === node.subject.name))
-    choices.push({ rule, node: node.subject.name });
+  if (!node) return;
+  const choice = { rule, node: node.subject.name, rival: rival?.subject.name };
+  if (!choices.some((one) => one.rule === rule && one.node === choice.node && one.rival === choice.rival))
+    choices.push(choice);
 }
 
 /** Records an action that has no effect, and the reason. */

@@ -6,7 +6,7 @@
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, isDiskResource, isVirtualMachine, type Resource } from '../../model/elements';
 import { enforcedDependencyOf, sharedVolumesIn } from '../../model/needs/shared-volumes';
-import { filePathsOf, providersOf } from '../../model/needs/storage';
+import { filePathsOf, onlyPlaceOf, providersOf } from '../../model/needs/storage';
 import { disksAbove, hiddenFrom, hostVolumeOf, resolveInGroup, sharedVolumePath } from '../../model/paths';
 import { requiredProvidersOf, provides } from '../../model/required-providers';
 import { providersOfShare } from '../../model/shares';
@@ -17,11 +17,13 @@ import type { DiskPart, DiskParts, Structure } from './structure';
 
 /**
  * Where a file or pass-through disk of a resource is, by design: on a local drive of some nodes, on a volume that is
- * not declared, on a share, or on a disk.
+ * not declared, on a share, or on a disk. A Cluster Shared Volume that is not declared is `missing` on every node.
+ * Files that are `unnamed` are in the only place where they can be.
  */
 export type FilePlace =
   | { readonly kind: 'drive'; readonly path: string; readonly drive: string; readonly nodes: readonly string[] }
   | { readonly kind: 'undeclared'; readonly path: string }
+  | { readonly kind: 'missing'; readonly path: string }
   | { readonly kind: 'share'; readonly path: string; readonly disk: DiskPart }
   /**
    * `onlyOn` are the keys of the nodes that know the GUID in the path, if not all do; `hidden` are those of the nodes
@@ -34,7 +36,8 @@ export type FilePlace =
       readonly onlyOn: readonly string[] | undefined;
       readonly hidden: readonly string[] | undefined;
     }
-  | { readonly kind: 'passthrough'; readonly disk: DiskPart };
+  | { readonly kind: 'passthrough'; readonly disk: DiskPart }
+  | { readonly kind: 'unnamed'; readonly disk: DiskPart };
 
 function addPlacesOf(cluster: Cluster, path: string, group: string, disks: DiskParts, places: FilePlace[]): void {
   const found = resolveInGroup(cluster, path, group);
@@ -47,7 +50,7 @@ function addPlacesOf(cluster: Cluster, path: string, group: string, disks: DiskP
     for (const one of providersOfShare(cluster, path))
       places.push({ kind: 'share', path, disk: disks.ofProvider(one) });
   } else if (found.kind === 'local') places.push({ kind: 'drive', path, drive: found.drive, nodes: found.nodes });
-  else if (!sharedVolumePath.test(path)) places.push({ kind: 'undeclared', path });
+  else places.push({ kind: sharedVolumePath.test(path) ? 'missing' : 'undeclared', path });
 }
 
 const none: readonly never[] = [];
@@ -57,6 +60,7 @@ const none: readonly never[] = [];
  * or the local drive of a share or a data folder. A script or program on a local drive is taken to be on every node.
  */
 function tiesToNode(cluster: Cluster, resource: Resource, place: FilePlace): boolean {
+  if (place.kind === 'missing') return !cluster.host;
   if (place.kind === 'drive') return (resource.kind === 'file_share' || resource.kind === 'resource') && !cluster.host;
   return place.kind === 'volume' && !place.disk.isCsv && !place.disk.isShare && place.disk.group !== resource.group;
 }
@@ -73,7 +77,8 @@ export function filePlacesOf(cluster: Cluster, resource: Resource, disks: DiskPa
   for (const { disk: ref } of isVirtualMachine(resource) ? resource.passthroughDisks : none) {
     if (cluster.disks.get(ref.key)) places.push({ kind: 'passthrough', disk: disks.of(ref.key) });
   }
-  return trimmedToLength(places);
+  const only = places.length === 0 ? onlyPlaceOf(cluster, resource) : undefined;
+  return only ? [{ kind: 'unnamed', disk: disks.ofProvider(only) }] : trimmedToLength(places);
 }
 
 /**

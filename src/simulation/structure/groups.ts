@@ -15,7 +15,7 @@ import {
   type VirtualMachine,
 } from '../../model/elements';
 import { machineMb } from '../../model/memory';
-import { isConnected, networkOfAddress } from '../../model/networks';
+import { isConnected, networkNeededBy } from '../../model/networks';
 import { nodesLackingProcessors, possibleOwners, shouldRun } from '../../model/owners';
 import { availabilityGroupOf } from '../../model/replicas';
 import { hasTies } from '../../model/ties';
@@ -202,7 +202,7 @@ export class ResourcePart {
     this.providers = providers[position] ?? none;
     this.dependents = dependents[position] ?? none;
     this.disk = isDiskResource(resource) ? disks.of(resource.disk.key) : undefined;
-    this.network = networkOfAddress(cluster, resource);
+    this.network = networkNeededBy(cluster, resource);
     this.machine = isVirtualMachine(resource) ? resource : undefined;
     this.machinePart = this.machine && machines.get(this.machine.key);
     this.memoryMb = this.machine ? machineMb(this.machine) : 0;

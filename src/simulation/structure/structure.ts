@@ -6,6 +6,7 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, VirtualMachine, Workload } from '../../model/elements';
 import { guestDisks } from '../../model/guest-clusters';
 import { isShareHost, providerKey, type StorageProvider } from '../../model/needs/storage';
+import { sharedPlacesOf } from '../../model/needs/unnamed-files';
 import { affinityRulesOf, antiAffinityClassesOf, machinesOf, reaches } from '../../model/owners';
 import { defaultResiliency, poolsOf, type Pool } from '../../model/pools';
 import { usableReplicaOf } from '../../model/replicas';
@@ -193,7 +194,9 @@ function diskParts(cluster: Cluster, nodes: readonly ClusterNode[], subjectNumbe
         ? { key, reachedBy: new Uint8Array(nodes.length).fill(1) }
         : storagePart(provider?.kind === 'storage' ? provider.key : disk?.values.storage?.key);
     const replica = disk && storage && storagePart(usableReplicaOf(cluster, disk)?.key);
-    const isCsv = disk?.values.shared_volume ?? false;
+    // Files that are on a storage, on one or another of its Cluster Shared Volumes, are redirected like these.
+    const isOfVolumes = provider?.kind === 'storage' && provider.values.kind !== 'smb' && !cluster.host;
+    const isCsv = disk?.values.shared_volume ?? (isOfVolumes && provider === sharedPlacesOf(cluster).only);
     const other = isCsv || disk?.replica?.isSynchronous ? replica : undefined;
     const subject = disk && cluster.disks.get(key) && subjectOf('disk', disk.name);
     const part = {
@@ -205,7 +208,7 @@ function diskParts(cluster: Cluster, nodes: readonly ClusterNode[], subjectNumbe
       replica,
       reachedBy: other ? other.reachedBy.map((one, at) => one | (storage?.reachedBy[at] ?? 0)) : storage?.reachedBy,
       isCsv,
-      isShare: disk ? isShare(cluster, disk) : provider !== undefined,
+      isShare: disk ? isShare(cluster, disk) : provider !== undefined && !isCsv,
       group: cluster.diskResources.get(key)?.group,
     };
     disks.set(key, part);

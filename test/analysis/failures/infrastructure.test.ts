@@ -58,7 +58,7 @@ describe('verify', () => {
   });
 
   it('does not judge the switches of an iSCSI storage that names no networks', () => {
-    expect(verified(pathsUnknown, ['switch'], 2).untested.map(({ faults }) => names(faults))).toEqual(['SAN1 + SAN2']);
+    expect(verified(pathsUnknown, ['switch'], 2).untested.map(({ faults }) => names(faults))).toEqual(['SAN1', 'SAN2']);
   });
 });
 

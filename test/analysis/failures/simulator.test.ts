@@ -52,7 +52,7 @@ describe('what faults do to the services', () => {
     ['one possible owner is no protection', pinned + other, ['H1'], 'unprotected A'],
     ['nor is no_auto_start', manual + other, ['H1'], 'unprotected A'],
     ['nor is a place outside the cluster', outside + other, ['H1'], 'unprotected A'],
-    ['an unprotected service that loses its storage counts', pinned + other, ['SAN'], 'down A disk'],
+    ['an unprotected service that loses its storage counts', pinned + other, ['SAN'], 'down A disk; down Other disk'],
     ['one that loses quorum counts', manual + other, ['H2', 'H3'], 'down A quorum; down Other quorum'],
     [
       'one that is preempted counts',
@@ -106,24 +106,18 @@ describe('faults that cannot be judged', () => {
 
   it.each<readonly [what: string, design: string, expected: readonly string[]]>([
     ['the last client network of virtual machines without a switch', base + other, ['LAN']],
-    ['two client networks only together', `${base + other}network LAN2 { role = cluster_and_client }`, ['LAN LAN2']],
-    ['none if they name a switch', switched, []],
+    ['each of two client networks', `${base + other}network LAN2 { role = cluster_and_client }`, ['LAN', 'LAN2']],
+    ['none if they name a switch', switched.replace('SAN { }', 'SAN { kind = sas }'), []],
     [
       'the only network with a switch',
       `${base + other}network VMs { role = none  virtual_switches = [External] }`,
       ['LAN', 'VMs'],
     ],
-    ['an iSCSI network that the cluster uses too', `${iscsi}network iSCSI-A { role = cluster }`, ['iSCSI-A', 'LAN']],
     ['none without virtual machines', base + role, []],
-    ['the only iSCSI network', `${iscsi}network ISCSI { role = none }`, ['ISCSI', 'LAN']],
-    [
-      'two iSCSI networks only together',
-      `${iscsi}network I1 { role = none }\nnetwork I2 { role = none }`,
-      ['I1 I2', 'LAN'],
-    ],
+    ['each network for iSCSI', `${iscsi}network ISCSI { role = none }`, ['LAN', 'Heartbeat', 'ISCSI']],
   ])('%s', (_, design, expected) => {
     const cluster = clusterOf(design);
-    const untested = untestedAmong(cluster, possibleFaults(cluster, faultKinds));
+    const untested = untestedAmong(cluster, possibleFaults(cluster, ['network']));
     expect(untested.map(({ faults }) => faults.map(({ name }) => name).join(' '))).toEqual(expected);
   });
 });

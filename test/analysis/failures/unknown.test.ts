@@ -53,23 +53,25 @@ describe('what is not tested', () => {
   // prettier-ignore
   it.each<[says: string, design: string, sets: readonly string[]]>([
     ['a network that nothing else uses', cabled('Fabric { role = none }', onStorage('')), ['Fabric', 'Third']],
-    ['a network named after the kind', cabled('SMB1 { role = cluster }', onStorage('kind = smb')), ['SMB1', 'Third']],
-    ['a network named after the storage', cabled('Array-A { role = cluster }', onStorage('kind = sas')), ['Array-A', 'Third']],
+    ['each network for SMB, whatever its name', cabled('Back { role = cluster }', onStorage('kind = smb')), ['LAN', 'One Two', 'Back', 'Third']],
+    ['no network for its name', cabled('Array-SAS { role = cluster }', onStorage('kind = sas')), []],
     ['otherwise all networks together', cabled('Back { role = cluster }', onStorage('')), ['LAN Back']],
     ['none for Fibre Channel that is stated', cabled('Back { role = cluster }', onStorage('kind = fibre_channel')), []],
     ['none for SAS', cabled('Back { role = cluster }', onStorage('kind = sas')), []],
-    ['all for iSCSI', cabled('Back { role = cluster }', onStorage('kind = iscsi')), ['LAN Back']],
-    ['not the network of another kind', cabled('iSCSI { role = none }', `${onStorage('')}\nstorage Other { kind = iscsi }`), ['LAN iSCSI']],
+    ['not the network of another kind', cabled('Back { role = none }', `${onStorage('kind = sas')}\nstorage Other { kind = iscsi  networks = [Back] }`), []],
     ['nothing if the storage names its network', cabled('Fabric { role = none }', onStorage('networks = [Fabric]')), []],
     ['nothing for a pool', cabled('Fabric { role = none }', onStorage('kind = storage_spaces_direct')), []],
     ['a virtual switch that a virtual machine may be on', cabled('Guests { role = none  virtual_switches = [External] }', vm), ['Guests', 'Third']],
     ['nothing if it names that switch', cabled('Guests { role = none  virtual_switches = [External] }', vm.replace('8GB', '8GB  virtual_switches = [External]')), []],
     ['a network for SMB, with files on a server', cabled('SMB { role = none }', `server NAS\n${vm.replace('8GB', '8GB  vhd "\\\\NAS\\VMs\\erp.vhdx"')}`), ['SMB', 'Third']],
+    ['a network that may have its virtual switch', cabled('Guests { role = none }', vm.replace('8GB', '8GB  virtual_switches = [External]')), ['Guests', 'Third']],
+    ['each client network of an address without one', cabled('Front', 'group Web { ip_address Address }'), ['LAN', 'One Two', 'Front', 'Third']],
+    ['nothing if there is only one', cabled('Back { role = cluster }', 'group Web { ip_address Address }'), []],
     ['one subnet before 2016', cabled('Twin { subnet = "10.0.0.0/24" }', vm, '2012R2'), ['One Two', 'Third']],
     ['nothing for one subnet from 2016 on', cabled('Twin { subnet = "10.0.0.0/24" }', vm, '2016'), []],
   ])('%s', (_, design, sets) => {
     const found = untested(design, ['network', 'switch']);
-    expect(found.map(({ faults }) => faults.map(({ name }) => name).join(' '))).toEqual(sets);
+    expect(found.map(({ faults }) => faults.map(({ name }) => name).join(' ')).sort()).toEqual(sets.toSorted());
   });
 
   it('is said once for each reason', () => {
@@ -78,7 +80,7 @@ describe('what is not tested', () => {
         describeAssumption,
       ),
     ).toEqual([
-      'The loss of adapter NIC3 on A or of switch Third is not tested: Array names no network. Set networks in the storage.',
+      'The loss of switch Third or of adapter NIC3 on A is not tested: Array names no network. Set networks in the storage.',
     ]);
   });
 });
@@ -91,8 +93,8 @@ describe('what a verdict assumes', () => {
     ['switch', cabledArray('networks = [iSCSI]'), ['Array counts as connected to every switch']],
     ['switch', cabledArray('networks = [iSCSI]  site = North'), []],
     ['switch', cabledArray('networks = [iSCSI]  switches = [SanNorth]'), []],
-    ['rack', inRack, ['B, Array, SanNorth and SanSouth have no rack']],
-    ['rack', inRack.replace('"account"', '"\\\\NAS\\Witness"'), ['B, Array, SanNorth and SanSouth have no rack', 'No failure of a site or rack affects the shares of NAS']],
+    ['rack', inRack, ['Array, SanNorth and SanSouth have no rack']],
+    ['rack', inRack.replace('"account"', '"\\\\NAS\\Witness"'), ['Array, SanNorth and SanSouth have no rack', 'No failure of a site or rack affects the shares of NAS']],
     ['site', `${guests(orders)}site East`, ['No failure of a site or rack affects the shares of NAS']],
     ['node', guests(orders).replace('owner = B', ''), ['Others need SQL2, which starts where']],
     ['node', twoArrays.replace('quorum { witness = "account" }', ''), ['Without a witness, one node has no vote: here B']],

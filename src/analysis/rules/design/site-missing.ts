@@ -8,6 +8,7 @@ import { hasSyntaxErrors, writtenValueOf } from '../../../checks/queries/syntax'
 import { blockHeaderOf, type Finding, type Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
+import { siteOf } from '../../../model/sites';
 import { capitalised } from '../../../util/text';
 import { missingSites } from '../../failures/assumptions';
 
@@ -23,7 +24,7 @@ export function siteFixes({ sites }: Cluster, element: BlockAt, attribute: strin
 
 /** Reports each element whose missing site the simulation fills in with an assumption. */
 export function sitesMissing(cluster: Cluster): readonly Finding[] {
-  const { settings, quorum } = cluster;
+  const { settings, quorum, sites } = cluster;
   const { storages, witness, devices } = missingSites(cluster);
   const ofStorages = storages.map((storage) =>
     analysisFinding('storage/site-missing', {
@@ -32,9 +33,10 @@ export function sitesMissing(cluster: Cluster): readonly Finding[] {
       fixes: siteFixes(cluster, storage, 'site'),
     }),
   );
-  const ofDevices = devices.map((device) =>
+  const nodes = sites.all.length > 1 ? cluster.nodes.all.filter((node) => siteOf(cluster, node) === undefined) : [];
+  const ofDevices = [...nodes, ...devices].map((device) =>
     analysisFinding('design/site-missing', {
-      message: `${capitalised(device.kind)} ${device.name} has no site, so it counts as in a third place and survives the failure of any site. If it is in one of them, set site.`,
+      message: `${capitalised(device.kind)} ${device.name} has no site, so ${device.kind === 'node' ? 'no failure of a site is tested. Set site' : 'it counts as in a third place and survives the failure of any site. If it is in one of them, set site'}.`,
       place: blockHeaderOf(device),
       fixes: siteFixes(cluster, device, 'site'),
     }),

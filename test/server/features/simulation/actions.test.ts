@@ -65,6 +65,7 @@ const examples: Readonly<Record<string, readonly [action: string, ...before: rea
   'force failover': ['force failover of AG to HostB', 'fail node HostA'],
   'fail witness': ['fail witness'],
   'repair witness': ['repair witness', 'fail witness'],
+  'move witness': ['move witness to node HostB'],
   'fail site': ['fail site East'],
   'repair site': ['repair site East', 'fail site East'],
   'fail rack': ['fail rack R2'],
@@ -118,11 +119,15 @@ function wordsOf(action: string): readonly { readonly start: string; readonly wo
 }
 
 describe('each action', () => {
-  it.each(rows)('$id: is in the fault picker when it has an effect', ({ action, before }) => {
-    expect(offered(before)).toContain(action);
-    const { events } = runOf(design, timed([...before, action]));
-    expect(events.filter(({ details }) => details?.['refused'] === true).map((event) => event.text)).toEqual([]);
-  });
+  // Verdicts move the witness by themselves.
+  it.each(rows.filter(({ id }) => id !== 'move witness'))(
+    '$id: is in the fault picker when it has an effect',
+    ({ action, before }) => {
+      expect(offered(before)).toContain(action);
+      const { events } = runOf(design, timed([...before, action]));
+      expect(events.filter(({ details }) => details?.['refused'] === true).map((event) => event.text)).toEqual([]);
+    },
+  );
 
   it.each(rows)('$id: is completed word by word in a scenario', ({ action }) => {
     for (const { start, word } of wordsOf(action)) {
