@@ -1,0 +1,76 @@
+/** Law 4: the page, the side bar, the report, the command and a run give one answer. */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { faultsKey } from '../../../src/analysis/failures/faults';
+import { allDown, isFatal, isUntested, type Outcome } from '../../../src/analysis/failures/outcome';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { runResult } from '../../../src/analysis/result/result';
+import { planEffects } from '../../../src/analysis/tolerance/effects';
+import { reportedFailures } from '../../../src/analysis/tolerance/report';
+import { verifyTolerance } from '../../../src/analysis/tolerance/verify';
+import { faultKinds } from '../../../src/model/kinds';
+import { clusterReport } from '../../../src/presentation/report/content';
+import { failureVerdicts } from '../../../src/presentation/side-bar/verdicts';
+import { verdictOnFailures } from '../../../src/presentation/tolerance/single-faults';
+import { toleranceTable } from '../../../src/presentation/tolerance/table';
+import { runToEnd } from '../../../src/util/slices';
+import { clusterOf } from '../../support/design';
+import { propertyRuns } from '../../support/property-runs';
+import { tableOutcomes } from '../../support/tolerance';
+import { anyDesign } from '../any-design';
+
+const looks = { green: ['online', 'good'], amber: ['pending', 'warning'], red: ['failed', 'bad'] } as const;
+
+function keysOf(some: readonly Pick<Outcome, 'faults'>[]): ReadonlySet<string> {
+  return new Set(some.map(({ faults }) => faultsKey(faults)));
+}
+
+it('a design has one answer', () => {
+  const property = fc.property(anyDesign, (text) => {
+    const cluster = clusterOf(text);
+    const simulator = new FailureSimulator(cluster);
+    const failures = runToEnd(reportedFailures(simulator));
+    const verdict = verdictOnFailures(cluster, failures);
+    if (verdict.mark === 'none') return;
+
+    const request = { failures: 1, kinds: faultKinds };
+    const [plan, found] = [planEffects(cluster, request), tableOutcomes(cluster, request)];
+    const results = {
+      cluster,
+      failures: 1,
+      kinds: [],
+      plan,
+      found,
+      done: plan.total,
+      words: '',
+      isAccepted: () => false,
+    };
+    const page = toleranceTable(1, { ...results, downtimes: 'no mtbf', state: 'done' }).table.verdict;
+    const [sideBar] = failureVerdicts(cluster, failures, verdict, () => false);
+    const report = clusterReport(cluster, failures, []);
+    expect([page.title, page.state, sideBar?.tone, report.mark, report.verdict]).toEqual([
+      verdict.headline,
+      ...looks[verdict.mark],
+      verdict.mark,
+      `C ${verdict.predicate}`,
+    ]);
+    if (isFatal(simulator.atRest)) return;
+
+    // The command also fails what the lists of single failures leave out.
+    const listed = keysOf(failures.results);
+    const among = (some: readonly Pick<Outcome, 'faults'>[]) =>
+      keysOf(some.filter(({ faults }) => listed.has(faultsKey(faults))));
+    const { counterexamples, untested } = runToEnd(verifyTolerance(simulator, { ...request, ordered: false }));
+    expect([among(counterexamples), among(untested)]).toEqual([
+      keysOf(failures.results.filter(isFatal)),
+      keysOf(failures.results.filter(isUntested)),
+    ]);
+    for (const single of failures.results.filter((one) => isFatal(one) || isUntested(one))) {
+      const { mark, outcome } = runResult(cluster, simulator.run(single.actions));
+      expect(mark).not.toBe('green');
+      expect(new Set(allDown(outcome))).toEqual(new Set(allDown(single)));
+      expect([...outcome.down, ...outcome.notTested]).toEqual(expect.arrayContaining([...single.notTested]));
+    }
+  });
+  fc.assert(property, { numRuns: propertyRuns(15), endOnFailure: true });
+});

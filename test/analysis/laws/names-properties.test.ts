@@ -1,0 +1,88 @@
+/** Law 1: the names and the order of declarations mean nothing. */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { assumptionsOf } from '../../../src/analysis/failures/assumptions';
+import { simulationFindings } from '../../../src/analysis/rules/rules';
+import { checkDesign } from '../../../src/checks/check';
+import { blockSchema } from '../../../src/language/schema/schema';
+import { faultKinds, type FaultKind } from '../../../src/model/kinds';
+import { quorumSetup } from '../../../src/model/quorum';
+import { runToEnd } from '../../../src/util/slices';
+import { clusterOf, designOf } from '../../support/design';
+import { propertyRuns } from '../../support/property-runs';
+import { anyDesignAndChoices, blocksIn, shuffled, verdictsOn, type Verdicts } from './verdicts';
+
+/** With binary numbers, the new names contain each other. */
+const purposes = ['iSCSI', 'SMB', 'FC', 'VM'];
+
+function newNames(text: string, choices: readonly number[]): ReadonlyMap<string, string> {
+  const declared = blocksIn(text).flatMap(({ block: { keyword, label } }) =>
+    label && keyword.text !== 'cluster' && blockSchema(keyword.text)?.label === 'name' ? label.text : [],
+  );
+  const names = shuffled([...new Set(declared)], choices);
+  return new Map(names.map((name, at) => [name, `${purposes[at % 4] ?? ''}${((at >> 2) + 1).toString(2)}`]));
+}
+
+function renamed(text: string, names: ReadonlyMap<string, string>): string {
+  return text.replace(/type = "[^"]*"|\w+\b(?!:)/g, (word) => names.get(word) ?? word);
+}
+
+/** A hint may guess from names. */
+function codesOf(text: string): readonly string[] {
+  const design = designOf(text);
+  const findings = checkDesign(design);
+  const all = [...findings, ...runToEnd(simulationFindings(design, findings))];
+  return all.flatMap(({ code, severity }) => (severity === 'hint' ? [] : code)).sort();
+}
+
+it('renaming changes only names', () => {
+  const property = fc.property(anyDesignAndChoices, ([text, choices]) => {
+    const names = newNames(text, choices);
+    const old = new Map([...names].map(([one, other]) => [other, one]));
+    const copy = renamed(text, names);
+    const [before, after] = [verdictsOn(text), verdictsOn(copy, undefined, (name) => renamed(name, old))];
+    expect([after.downAtRest, after.failures]).toEqual([before.downAtRest, before.failures]);
+    expect(codesOf(copy)).toEqual(codesOf(text));
+  });
+  fc.assert(property, { numRuns: propertyRuns(15), endOnFailure: true });
+});
+
+function reordered(text: string, choices: readonly number[]): string {
+  const declarations = blocksIn(text).flatMap(({ block: { span }, parent, offset }) =>
+    parent ? [] : text.slice(offset + span.start, offset + span.end),
+  );
+  return shuffled(declarations, choices).join('\n');
+}
+
+function isShortOfMemory({ failures }: Verdicts): boolean {
+  return [...failures.values()].some(({ reasons }) => reasons.includes('memory'));
+}
+
+function fatalAmong(kinds: readonly FaultKind[], { failures }: Verdicts): readonly FaultKind[] {
+  return kinds.filter((kind) => [...failures.values()].some((one) => one.kind === kind && one.isFatal));
+}
+
+function statesIn({ failures }: Verdicts): Readonly<Record<string, string>> {
+  return Object.fromEntries(
+    [...failures].map(([name, one]) => [
+      name,
+      one.isFatal ? 'fatal' : one.notTested.length > 0 ? 'not tested' : 'survived',
+    ]),
+  );
+}
+
+it('reordering changes no verdict while memory is not short', () => {
+  const property = fc.property(anyDesignAndChoices, ([text, choices]) => {
+    const [before, after] = [verdictsOn(text), verdictsOn(reordered(text, choices))];
+    if ([before, after].some((one) => isShortOfMemory(one) || one.downAtRest.length > 0)) return;
+    const cluster = clusterOf(text);
+    // The order gives the numbers of the nodes: they decide which has no vote, and where a role without an owner starts.
+    const isByNumber =
+      quorumSetup(cluster).witness === undefined || cluster.groups.all.some(({ values }) => !values.owner);
+    // No verdict tries another node without a vote, but each names that node.
+    const kinds = faultKinds.filter((kind) => assumptionsOf(cluster, [kind]).nodeWithoutVote === undefined);
+    if (isByNumber) expect(fatalAmong(kinds, after)).toEqual(fatalAmong(kinds, before));
+    else expect(statesIn(after)).toEqual(statesIn(before));
+  });
+  fc.assert(property, { numRuns: propertyRuns(15), endOnFailure: true });
+});

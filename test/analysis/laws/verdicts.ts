@@ -1,0 +1,89 @@
+/** What a design says about every single failure, and its text in a form that the laws can change. */
+import fc from 'fast-check';
+import { possibleFaults } from '../../../src/analysis/failures/faults';
+import { allDown } from '../../../src/analysis/failures/outcome';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import type { Span } from '../../../src/language/span';
+import type { Block } from '../../../src/language/tree';
+import { faultKinds, type FaultKind } from '../../../src/model/kinds';
+import { designAssumptions } from '../../../src/presentation/assumptions';
+import { clusterOf, documentOf } from '../../support/design';
+import { anyDesign } from '../any-design';
+
+/** One failure, from any start and with any choice of Windows. */
+export interface Verdict {
+  readonly kind: FaultKind;
+  readonly isFatal: boolean;
+  /** Names of services. */
+  readonly down: readonly string[];
+  readonly notTested: readonly string[];
+  readonly reasons: readonly string[];
+}
+
+export interface Verdicts {
+  readonly downAtRest: readonly string[];
+  /** By `node H1`. */
+  readonly failures: ReadonlyMap<string, Verdict>;
+  readonly assumptionsOn: (kind: FaultKind) => readonly string[];
+}
+
+/** Simulates each failure of some kinds. `rename` changes the names in the result. */
+export function verdictsOn(
+  text: string,
+  kinds: readonly FaultKind[] = faultKinds,
+  rename = (name: string) => name,
+): Verdicts {
+  const cluster = clusterOf(text);
+  const simulator = new FailureSimulator(cluster);
+  const namesOf = (some: readonly { readonly name: string }[]): readonly string[] =>
+    [...new Set(some.map(({ name }) => rename(name)))].sort();
+  const downAtRest = namesOf(simulator.atRest.down);
+  const failures = possibleFaults(cluster, downAtRest.length > 0 ? [] : kinds).map((fault): [string, Verdict] => {
+    const outcomes = simulator.outcomes([fault]);
+    const name = fault.sites ? fault.sites.map(rename).sort().join(' to ') : rename(fault.name);
+    const verdict = {
+      kind: fault.kind,
+      isFatal: outcomes.some(({ down }) => down.length > 0),
+      down: namesOf(outcomes.flatMap(allDown)),
+      notTested: namesOf(outcomes.flatMap(({ notTested }) => notTested)),
+      reasons: [...new Set(outcomes.flatMap(({ lost }) => lost.map(({ why }) => why)))].sort(),
+    };
+    return [`${fault.kind} ${name}`, verdict];
+  });
+  const assumptionsOn = (kind: FaultKind) => designAssumptions(cluster, [kind]).map(({ text }) => text);
+  return { downAtRest, failures: new Map(failures), assumptionsOn };
+}
+
+/** A block, and the offset in the text from which its spans count. */
+export interface PlacedBlock {
+  readonly block: Block;
+  readonly parent: Block | undefined;
+  readonly offset: number;
+}
+
+/** Returns all blocks of a text, nested ones too. */
+export function blocksIn(text: string): readonly PlacedBlock[] {
+  const document = documentOf(text);
+  const placed = (block: Block, parent: Block | undefined, offset: number): readonly PlacedBlock[] => [
+    { block, parent, offset },
+    ...block.items.flatMap((item) => (item.kind === 'block' ? placed(item, block, offset) : [])),
+  ];
+  return document.declarations.flatMap((declaration) => {
+    const offset = document.offsetAt({ line: document.lineOf(declaration) ?? 0, character: 0 });
+    return declaration.blocks.flatMap((block) => placed(block, undefined, offset));
+  });
+}
+
+/** Returns a text without some parts, which are in its order. */
+export function without(text: string, offset: number, spans: readonly Span[]): string {
+  return spans.reduceRight((rest, { start, end }) => rest.slice(0, offset + start) + rest.slice(offset + end), text);
+}
+
+/** A design, and numbers from which a law takes its choices. */
+export const anyDesignAndChoices = fc.tuple(anyDesign, fc.array(fc.nat(999), { minLength: 80, maxLength: 80 }));
+
+/** Returns a list in the order of some numbers. */
+export function shuffled<T>(list: readonly T[], choices: readonly number[]): readonly T[] {
+  const rankOf = (one: T): number => choices[list.indexOf(one) % choices.length] ?? 0;
+  return list.toSorted((one, other) => rankOf(one) - rankOf(other));
+}
