@@ -94,8 +94,9 @@ function clientNetworks(cluster: Cluster): readonly PossibleNeed[] {
   const hasClientSwitch = forClients.some(({ values }) => values.virtual_switches);
   const machines = servicesOf(cluster).flatMap((service) => {
     const { machine } = service;
-    const [known, named] = machine ? [networksBySwitch(cluster, machine), machine.values.virtual_switches ?? []] : [];
-    if (!known || known.length >= Math.max(1, named.length)) return [];
+    if (!machine) return [];
+    const [known, named] = [networksBySwitch(cluster, machine), machine.values.virtual_switches ?? []];
+    if (known.length >= Math.max(1, named.length)) return [];
     return { service, hasNone: known.length === 0, hasUnplaced: named.length > 0 || !hasClientSwitch };
   });
   return networks.all.map((network) => {

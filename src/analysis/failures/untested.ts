@@ -169,8 +169,8 @@ class UntestedIndex {
     const key = faultsKey([fault]);
     const known = this.#byFault.get(key);
     if (known) return known;
-    const all = searches.flatMap(
-      ([search, kinds]) => (kinds.includes(fault.kind) && this.#resultsOf(search, kinds).get(key)) || [],
+    const all = searches.flatMap(([search, kinds]) =>
+      kinds.includes(fault.kind) ? (this.#resultsOf(search, kinds).get(key) ?? []) : [],
     );
     const sets = [...groupBy(all, ({ faults }) => faultsKey(faults)).values()].map((same) => {
       this.#withDependents ??= dependentsFinder(this.cluster);

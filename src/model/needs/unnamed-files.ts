@@ -17,7 +17,9 @@ export interface SharedPlaces {
 function findPlaces(cluster: Cluster): SharedPlaces {
   const { disks, storages, guestClusters } = cluster;
   const witnesses = [cluster, ...guestClusters.all].flatMap(({ quorum }) => quorum?.values.witness ?? []);
-  const ofWitnesses = witnesses.flatMap(({ text }) => (isSharePath(text) && shareOfPath(cluster, text)?.key) || []);
+  const ofWitnesses = witnesses.flatMap(({ text }) =>
+    isSharePath(text) ? (shareOfPath(cluster, text)?.key ?? []) : [],
+  );
   const reserved = new Set([...guestDisks(cluster), ...ofWitnesses]);
   const listed = guestClusters.all.flatMap(({ values }) => values.storage ?? []).map(({ key }) => key);
   const smb = storages.all.filter(({ values }) => values.kind === 'smb');

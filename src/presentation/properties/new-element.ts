@@ -44,7 +44,7 @@ class Draft {
   #attributeOf({ name, schema, label }: NewField): FormAttribute {
     const own = blockSchema(this.place.kind)?.attributes[name]?.label;
     const known = 'label' in schema && typeof schema.label === 'string' ? schema.label : own;
-    return { name, schema: { ...schema, label: label ?? known ?? capitalised(name) } };
+    return { name, schema: { unknownIfAbsent: false, ...schema, label: label ?? known ?? capitalised(name) } };
   }
 
   #entryOf(field: NewField): readonly [key: string, text?: string] {
