@@ -67,8 +67,8 @@ describe('what is not tested', () => {
     ['a network that may have its virtual switch', cabled('Guests { role = none }', vm.replace('8GB', '8GB  virtual_switches = [External]')), ['Guests', 'Third']],
     ['each client network of an address without one', cabled('Front', 'group Web { ip_address Address }'), ['LAN', 'One Two', 'Front', 'Third']],
     ['nothing if there is only one', cabled('Back { role = cluster }', 'group Web { ip_address Address }'), []],
-    ['one subnet before 2016', cabled('Twin { subnet = "10.0.0.0/24" }', vm, '2012R2'), ['One Two', 'Third']],
-    ['nothing for one subnet from 2016 on', cabled('Twin { subnet = "10.0.0.0/24" }', vm, '2016'), []],
+    ['one subnet before 2016', cabled('Twin { subnet = "10.0.0.0/24" }', 'group Job { generic_service Run }', '2012R2'), ['One Two', 'Third']],
+    ['nothing for one subnet from 2016 on', cabled('Twin { subnet = "10.0.0.0/24" }', 'group Job { generic_service Run }', '2016'), []],
   ])('%s', (_, design, sets) => {
     const found = untested(design, ['network', 'switch']);
     expect(found.map(({ faults }) => faults.map(({ name }) => name).join(' ')).sort()).toEqual(sets.toSorted());
