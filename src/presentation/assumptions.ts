@@ -117,7 +117,7 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
     ...about(
       found.withoutOwner,
       (names, choose) =>
-        `Others need ${names}, which ${choose('starts', 'start')} where the simulation places ${choose('it', 'them')}.`,
+        `${names} ${choose('has', 'have')} no owner, so ${choose('it starts', 'they start')} where the simulation places ${choose('it', 'them')}.`,
       'Set owner.',
     ),
     ...about(

@@ -1,5 +1,5 @@
 /** What a verdict has to assume because the design leaves it out: where elements are and how they are connected, and who owns the witness. */
-import { switchesCarrying, switchesOfStorage } from '../../model/cabling';
+import { adaptersOf, switchesCarrying, switchesOfStorage } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { Disk, Resource, Server, Storage, Switch, VirtualMachine } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
@@ -20,6 +20,7 @@ import { countVotes, isSharePath, quorumSetup, witnessNeedsDomain } from '../../
 import { providersOfShare } from '../../model/shares';
 import { siteLinks, type SiteLink } from '../../model/links';
 import { siteOf } from '../../model/sites';
+import { tieOf } from '../../model/ties';
 import { structureOf } from '../../simulation/structure/structure';
 import { distinct, ofEach, unique } from '../../util/arrays';
 import { elementsFailedBy, isAssumedMirrored, possibleFaults } from './faults';
@@ -63,7 +64,7 @@ export interface Assumptions {
   readonly withoutRack: readonly (Storage | Switch | Server)[];
   /** Computers with shares in use that are not declared, and so count as outside every site and rack. */
   readonly undeclaredComputers: readonly string[];
-  /** Virtual machines that others need, and whose node the order of the file decides. */
+  /** Virtual machines that others need or that cannot leave their node, and whose node the order of the file decides. */
   readonly withoutOwner: readonly VirtualMachine[];
   /** Virtual machines and SQL Server instances that name no files, and so count as in the only place for them. */
   readonly withoutFiles: readonly Resource[];
@@ -83,10 +84,14 @@ export interface Assumptions {
   readonly siteOfUncabledWitness: string | undefined;
 }
 
-/** A storage can hang on one of several switches, or on the switch above them. */
+/** A storage can hang on one of several switches, on the switch above them, or on one that no adapter names. */
 function lacksSwitches(cluster: Cluster, storage: Storage): boolean {
   const carrying = switchesCarrying(cluster, pathNetworksOf(storage));
-  const hasChoice = carrying.length > 1 || carrying.some(({ values }) => values.uplinks?.length);
+  const named = new Set(adaptersOf(cluster).map(({ values }) => values.switch?.key));
+  const hasChoice =
+    carrying.length > 1 ||
+    carrying.some(({ values }) => values.uplinks?.length) ||
+    (!isPool(storage) && storage.values.kind !== 'sas' && cluster.switches.all.some(({ key }) => !named.has(key)));
   return hasChoice && switchesOfStorage(cluster, storage).length === 0;
 }
 
@@ -112,10 +117,11 @@ function undeclaredComputers(cluster: Cluster, kinds: readonly FaultKind[]): rea
   return unique(computers, (name) => name.toLowerCase());
 }
 
-function neededWithoutOwner(cluster: Cluster): readonly VirtualMachine[] {
+function placedByOrder(cluster: Cluster): readonly VirtualMachine[] {
   const { shareHosts, domainControllers } = structureOf(cluster).infrastructure;
   const members = [...cluster.guestClusters.all, ...cluster.nlbClusters.all].flatMap((one) => membersOf(cluster, one));
-  return distinct([...shareHosts.map(({ host }) => host), ...domainControllers, ...members])
+  const tied = cluster.virtualMachines.all.filter((one) => tieOf(cluster, [one]));
+  return distinct([...shareHosts.map(({ host }) => host), ...domainControllers, ...members, ...tied])
     .filter((one) => one.kind === 'virtual_machine')
     .filter(({ group }) => group !== '' && cluster.groups.get(group)?.values.owner === undefined);
 }
@@ -198,7 +204,7 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): As
         : { storages: [], witness: undefined, devices: [] },
     withoutRack: hasRacks ? standing.filter(({ values }) => !values.rack) : [],
     undeclaredComputers: undeclaredComputers(cluster, kinds),
-    withoutOwner: kinds.some((kind) => kind === 'node' || canSplit[kind]) ? neededWithoutOwner(cluster) : [],
+    withoutOwner: kinds.some((kind) => kind === 'node' || canSplit[kind]) ? placedByOrder(cluster) : [],
     withoutFiles:
       kinds.includes('storage') || kinds.includes('disk')
         ? withoutFiles(cluster).flatMap(([one]) => (onlyPlaceOf(cluster, one) ? one : []))

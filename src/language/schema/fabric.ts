@@ -99,7 +99,7 @@ export const fabricBlocks = {
         type: 'integer',
         min: 1,
         max: 2048,
-        unknownIfAbsent: 'figure',
+        unknownIfAbsent: false,
         doc: 'Logical processors of the node. A node that only states its cores has two for each.',
       },
       cores: {

@@ -96,7 +96,7 @@ describe('what a verdict assumes', () => {
     ['rack', inRack, ['Array, SanNorth and SanSouth have no rack']],
     ['rack', inRack.replace('"account"', '"\\\\NAS\\Witness"'), ['Array, SanNorth and SanSouth have no rack', 'No failure of a site or rack affects the shares of NAS']],
     ['site', `${guests(orders)}site East`, ['No failure of a site or rack affects the shares of NAS']],
-    ['node', guests(orders).replace('owner = B', ''), ['Others need SQL2, which starts where']],
+    ['node', guests(orders).replace('owner = B', ''), ['SQL2 has no owner, so it starts where']],
     ['node', twoArrays.replace('quorum { witness = "account" }', ''), ['Without a witness, one node has no vote: here B']],
     ['node', inRack, []],
     ['server', `${guests(orders).replace('"2022"', '"2022"  domain_controllers = [DC]')}server DC`, ['Without DC', 'Without a domain controller, no other node', 'Without a domain controller, no other member can take over the witness of the guest cluster FCI.']],

@@ -7,6 +7,7 @@ import { checkDesign } from '../../../src/checks/check';
 import { blockSchema } from '../../../src/language/schema/schema';
 import { faultKinds, type FaultKind } from '../../../src/model/kinds';
 import { quorumSetup } from '../../../src/model/quorum';
+import { tieOf } from '../../../src/model/ties';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
@@ -40,7 +41,7 @@ it('renaming changes only names', () => {
     const names = newNames(text, choices);
     const old = new Map([...names].map(([one, other]) => [other, one]));
     const copy = renamed(text, names);
-    const [before, after] = [verdictsOn(text), verdictsOn(copy, undefined, (name) => renamed(name, old))];
+    const [before, after] = [verdictsOn(text), verdictsOn(copy, { rename: (name) => renamed(name, old) })];
     expect([after.downAtRest, after.failures]).toEqual([before.downAtRest, before.failures]);
     expect(codesOf(copy)).toEqual(codesOf(text));
   });
@@ -79,8 +80,11 @@ it('reordering changes no verdict while memory is not short', () => {
     // The order gives the numbers of the nodes: they decide which has no vote, and where a role without an owner starts.
     const isByNumber =
       quorumSetup(cluster).witness === undefined || cluster.groups.all.some(({ values }) => !values.owner);
-    // No verdict tries another node without a vote, but each names that node.
-    const kinds = faultKinds.filter((kind) => assumptionsOf(cluster, [kind]).nodeWithoutVote === undefined);
+    // No verdict tries another node without a vote, or another first node for a role that is tied to it, but each says so.
+    const kinds = faultKinds.filter((kind) => {
+      const { nodeWithoutVote, withoutOwner } = assumptionsOf(cluster, [kind]);
+      return nodeWithoutVote === undefined && !tieOf(cluster, withoutOwner);
+    });
     if (isByNumber) expect(fatalAmong(kinds, after)).toEqual(fatalAmong(kinds, before));
     else expect(statesIn(after)).toEqual(statesIn(before));
   });

@@ -60,14 +60,15 @@ it('a service that stayed down still does, or is not tested, when a fact is left
     const byAttribute = groupBy(shuffled(omissionsIn(text), choices), ({ what }) => what);
     const tried = shuffled([...byAttribute.values()], choices).slice(0, 3);
     const kinds = tried.flatMap(([{ fact }]) => kindsOf[fact]);
-    const [before, errors] = [verdictsOn(text, kinds), errorsIn(text)];
+    const [before, errors] = [verdictsOn(text, { kinds }), errorsIn(text)];
+    const isFatal = (failure: string): boolean => before.failures.get(failure)?.isFatal === true;
     for (const [{ what, fact, text: less }] of tried) {
       if (errorsIn(less) > errors) continue;
-      const after = verdictsOn(less, kindsOf[fact]);
+      const after = verdictsOn(less, { kinds: kindsOf[fact], includes: isFatal });
       const lookingSafer = [...after.failures].flatMap(([failure, { kind, down, notTested }]) => {
         const was = before.failures.get(failure);
         const isNamed = after.assumptionsOn(kind).some((one) => !before.assumptionsOn(kind).includes(one));
-        if (!was?.isFatal || (assumed.test(what) && isNamed)) return [];
+        if (!was || (assumed.test(what) && isNamed)) return [];
         const back = was.down.filter((name) => !down.includes(name) && !notTested.includes(name));
         return back.map((name) => `without ${what}, ${name} survives ${failure}`);
       });

@@ -27,20 +27,28 @@ export interface Verdicts {
   readonly assumptionsOn: (kind: FaultKind) => readonly string[];
 }
 
-/** Simulates each failure of some kinds. `rename` changes the names in the result. */
+interface Selection {
+  readonly kinds?: readonly FaultKind[];
+  /** Takes a key of {@link Verdicts.failures}. */
+  readonly includes?: (failure: string) => boolean;
+  /** Changes the names in the result. */
+  readonly rename?: (name: string) => string;
+}
+
+/** Simulates each single failure. */
 export function verdictsOn(
   text: string,
-  kinds: readonly FaultKind[] = faultKinds,
-  rename = (name: string) => name,
+  { kinds = faultKinds, includes = () => true, rename = (name) => name }: Selection = {},
 ): Verdicts {
   const cluster = clusterOf(text);
   const simulator = new FailureSimulator(cluster);
   const namesOf = (some: readonly { readonly name: string }[]): readonly string[] =>
     [...new Set(some.map(({ name }) => rename(name)))].sort();
   const downAtRest = namesOf(simulator.atRest.down);
-  const failures = possibleFaults(cluster, downAtRest.length > 0 ? [] : kinds).map((fault): [string, Verdict] => {
+  const failures = possibleFaults(cluster, downAtRest.length > 0 ? [] : kinds).flatMap((fault) => {
+    const key = `${fault.kind} ${fault.sites ? fault.sites.map(rename).sort().join(' to ') : rename(fault.name)}`;
+    if (!includes(key)) return [];
     const outcomes = simulator.outcomes([fault]);
-    const name = fault.sites ? fault.sites.map(rename).sort().join(' to ') : rename(fault.name);
     const verdict = {
       kind: fault.kind,
       isFatal: outcomes.some(({ down }) => down.length > 0),
@@ -48,7 +56,7 @@ export function verdictsOn(
       notTested: namesOf(outcomes.flatMap(({ notTested }) => notTested)),
       reasons: [...new Set(outcomes.flatMap(({ lost }) => lost.map(({ why }) => why)))].sort(),
     };
-    return [`${fault.kind} ${name}`, verdict];
+    return [[key, verdict] as const];
   });
   const assumptionsOn = (kind: FaultKind) => designAssumptions(cluster, [kind]).map(({ text }) => text);
   return { downAtRest, failures: new Map(failures), assumptionsOn };

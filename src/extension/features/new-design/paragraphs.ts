@@ -67,7 +67,7 @@ export function witnessParagraphs(answers: NewDesignAnswers): readonly Paragraph
   const computer = computerOfShare(answers.witnessShare);
   const isStorage =
     answers.storage === 'smb' && computerOfShare(answers.storageShare).toLowerCase() === computer.toLowerCase();
-  return witness === 'share' && !isStorage ? [[`server ${nameOf(computer)}`]] : [];
+  return witness === 'share' && !isStorage ? [[`server ${nameOf(computer)} { switch = Switch1 }`]] : [];
 }
 
 /** One of the two separate paths from a node to its storage. A SAS cable has no switch. */
