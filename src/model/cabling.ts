@@ -1,9 +1,11 @@
 /** The cabling of a design: where each cable ends, and what is still connected while switches or adapters are down. */
+import { present } from '../util/arrays';
 import type { Cluster } from './cluster';
 import type { Adapter, ClusterNode, Network, Server, Storage, Switch } from './elements';
 import { adaptersOn, carries, carriesClients, isConnected, pathNetworksOf } from './networks';
 import { reaches } from './owners';
 import { siteOf } from './sites';
+import type { Ref } from './values';
 
 /** A part of the cabling that can fail. An adapter includes its cable and switch port. */
 export type CablingPart = Switch | Adapter;
@@ -86,6 +88,21 @@ export function switchesOfStorage(cluster: Cluster, storage: Storage): readonly 
   const site = siteOf(cluster, storage);
   if (site === undefined) return [];
   return switchesCarrying(cluster, pathNetworksOf(storage)).filter((one) => siteOf(cluster, one) === site);
+}
+
+/** Checks whether each switch of a storage or server is among some failed devices, or has only such uplinks. */
+export function losesSwitches(cluster: Cluster, device: Storage | Server, failed: readonly unknown[]): boolean {
+  const named = (refs: readonly Ref[] = []): readonly Switch[] =>
+    refs.flatMap(({ key }) => cluster.switches.get(key) ?? []);
+  const own = device.kind === 'storage' ? switchesOfStorage(cluster, device) : named(present(device.values.switch));
+  const reached = new Set(own.filter((one) => !failed.includes(one)));
+  // The loop also visits what it adds.
+  for (const { values } of reached) {
+    const uplinks = named(values.uplinks);
+    if (uplinks.length === 0) return false;
+    for (const one of uplinks) if (!failed.includes(one)) reached.add(one);
+  }
+  return own.length > 0 && failed.length > 0;
 }
 
 const portsByCluster = new WeakMap<Cluster, Map<string, readonly Switch[]>>();

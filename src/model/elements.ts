@@ -199,6 +199,11 @@ export function isOtherRole({ resources }: Group): boolean {
   return !resources.some(isVirtualMachine) && !resources.every(isDiskResource);
 }
 
+/** Returns the folder that a resource shares, or that has its data. */
+export function folderOf(resource: Resource): PathValue | undefined {
+  return resource.kind === 'file_share' || resource.kind === 'resource' ? resource.values.path : undefined;
+}
+
 /** Checks whether a resource is a failover cluster instance of SQL Server. */
 export function isSqlServer(resource: Resource): boolean {
   return resource.kind === 'resource' && resource.values.type?.toLowerCase() === 'sql server';

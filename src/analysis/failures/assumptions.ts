@@ -24,7 +24,7 @@ import { tieOf } from '../../model/ties';
 import { structureOf } from '../../simulation/structure/structure';
 import { distinct, ofEach, unique } from '../../util/arrays';
 import { elementsFailedBy, isAssumedMirrored, possibleFaults } from './faults';
-import { withoutFiles } from './untested';
+import { withoutFiles } from './unknown-files';
 
 /** Elements that name no site in a cluster with several, so that no failure of a site takes them down. */
 interface MissingSites {

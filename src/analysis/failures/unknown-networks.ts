@@ -1,5 +1,5 @@
 /** Finds the networks, switches and adapters that a service may need because the design does not say how it reaches something. */
-import { Connectivity, hasAdapters, type CablingPart } from '../../model/cabling';
+import { Connectivity, hasAdapters, losesSwitches, type CablingPart } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Network, Server, Storage } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
@@ -26,6 +26,7 @@ import { faultOfPart, faultsKey, possibleFaults, type Fault } from './faults';
 import type { UntestedFaults } from './outcome';
 import { needsAnyDisk } from './reasons';
 import { findService, servicesOf, type Service } from './services';
+import { filesGap, possibleUsersFinder } from './unknown-files';
 
 /** Networks of which some services may need one. */
 interface PossibleNeed extends Omit<UntestedFaults, 'faults'> {
@@ -56,14 +57,42 @@ function possibleNetworks(cluster: Cluster, storage: Storage): readonly (readonl
   return each(dedicated.filter((one) => !one.values.virtual_switches && !others.some((other) => leadsTo(other, one))));
 }
 
-function storageNetworks(cluster: Cluster): readonly PossibleNeed[] {
+/** Returns the storages that name no networks, each with the services that need it. */
+function withoutNetworks(cluster: Cluster): readonly (readonly [Storage, Omit<UntestedFaults, 'faults'>])[] {
   const unknown = cluster.storages.all.filter((storage) => !isPool(storage) && pathNetworksOf(storage).length === 0);
-  return unknown.flatMap((storage) => {
+  return unknown.map((storage) => {
     const disks = cluster.disks.all.filter((disk) => storagesOf(cluster, disk).includes(storage));
     const keys = new Set([storage, ...disks].map(providerKey));
     const services = servicesOf(cluster).filter((service) => needsAnyDisk(cluster, service, keys));
-    const need = { missing: 'storage_network', elements: [storage], services } as const;
-    return possibleNetworks(cluster, storage).map((networks) => ({ ...need, networks }));
+    return [storage, { missing: 'storage_network', elements: [storage], services }];
+  });
+}
+
+function storageNetworks(cluster: Cluster): readonly PossibleNeed[] {
+  return withoutNetworks(cluster).flatMap(([storage, need]) =>
+    possibleNetworks(cluster, storage).map((networks) => ({ ...need, networks })),
+  );
+}
+
+/** Without its networks, the simulation does not follow the uplinks of a storage's switches. */
+function storageUplinks(cluster: Cluster): readonly UntestedFaults[] {
+  if (cluster.switches.all.length === 0) return [];
+  const faults = possibleFaults(cluster, ['switch', ...locationKinds]);
+  return withoutNetworks(cluster).flatMap(([storage, need]) =>
+    faults
+      .filter((fault) => losesSwitches(cluster, storage, failsWith(cluster, fault).devices))
+      .map((fault) => ({ ...need, faults: [fault] })),
+  );
+}
+
+/** Files that are not named need the networks of every storage that they can be on. */
+function fileNetworks(cluster: Cluster): readonly PossibleNeed[] {
+  const usersOf = possibleUsersFinder(cluster);
+  return cluster.storages.all.flatMap((storage) => {
+    const named = pathNetworksOf(storage).flatMap(({ key }) => cluster.networks.get(key) ?? []);
+    const sets = isPool(storage) ? [] : named.length > 0 ? [named] : possibleNetworks(cluster, storage);
+    const gap = filesGap(usersOf([providerKey(storage)]));
+    return sets.map((networks) => ({ ...gap, networks }));
   });
 }
 
@@ -213,7 +242,15 @@ function joined<T extends Omit<UntestedFaults, 'faults'>>(all: readonly T[], key
 
 /** Returns the sets of faults that take a network that a service may need. */
 export function unknownNetworks(cluster: Cluster): readonly UntestedFaults[] {
-  const finders = [storageNetworks, shareNetworks, clientNetworks, addressNetworks, guestNetworks, networksOfOneSubnet];
+  const finders = [
+    storageNetworks,
+    fileNetworks,
+    shareNetworks,
+    clientNetworks,
+    addressNetworks,
+    guestNetworks,
+    networksOfOneSubnet,
+  ];
   const needs = finders
     .flatMap((find) => find(cluster))
     .filter(({ networks, services }) => networks.length > 0 && services.length > 0);
@@ -223,5 +260,5 @@ export function unknownNetworks(cluster: Cluster): readonly UntestedFaults[] {
       need.missing === 'subnet_adapter' ? [] : [networks.map(({ kind, name, key }) => ({ kind, name, key }))];
     return [...whole, ...faultsTaking(cluster, networks)].map((faults) => ({ ...need, faults }));
   });
-  return joined(sets, ({ faults }) => faultsKey(faults));
+  return joined([...sets, ...storageUplinks(cluster)], ({ faults }) => faultsKey(faults));
 }

@@ -1,19 +1,15 @@
 /** Finds the faults whose effect a design does not describe: it does not say where something is, or how it is reached. */
 import type { Cluster } from '../../model/cluster';
-import type { Disk, Resource, Storage } from '../../model/elements';
-import { isDiskResource } from '../../model/elements';
-import { guestDisks, membersOf } from '../../model/guest-clusters';
+import { membersOf } from '../../model/guest-clusters';
 import type { FaultKind } from '../../model/kinds';
 import { domainControllersOf } from '../../model/needs/needs';
-import { lacksFiles, onlyPlaceOf, providerKey, providersBehind, providersOfWitness } from '../../model/needs/storage';
-import { sharedPlacesOf } from '../../model/needs/unnamed-files';
-import { quorumSetup } from '../../model/quorum';
-import { storagesOf } from '../../model/replicas';
+import { providersBehind, providersOfWitness } from '../../model/needs/storage';
 import { siteOf } from '../../model/sites';
 import { append, distinct, groupBy, present } from '../../util/arrays';
-import { elementsFailedBy, faultsKey, possibleFaults, type Fault } from './faults';
+import { faultsKey, possibleFaults, type Fault } from './faults';
 import type { UntestedFaults } from './outcome';
 import { servicesOf, storageUserOf, type Service } from './services';
+import { unknownFiles } from './unknown-files';
 import { unknownNetworks } from './unknown-networks';
 
 /** A node without a site or rack can be in any, and so can a rack without a site. Their votes and memory matter to all services. */
@@ -35,69 +31,6 @@ function unknownPlaces(cluster: Cluster): readonly UntestedFaults[] {
       ? []
       : possibleFaults(cluster, kinds).map((fault) => ({ faults: [fault], missing, elements, services })),
   );
-}
-
-/** Returns the virtual machines, SQL Server instances and shares that should run and name no files, each with its service. */
-export function withoutFiles(cluster: Cluster): readonly (readonly [Resource, Service])[] {
-  return servicesOf(cluster).flatMap((service) => {
-    const resources = service.machine ? [service.machine] : (service.group?.resources ?? []);
-    return resources.filter((one) => lacksFiles(cluster, one)).map((one) => [one, service] as const);
-  });
-}
-
-/** Returns the storages that a fault leaves without a node, or that a link cuts off from some. */
-function storagesCutOff(cluster: Cluster, fault: Fault, failedNodes: ReadonlySet<string>): readonly Storage[] {
-  const ends = fault.sites?.map((name) => name.toLowerCase()) ?? [];
-  return cluster.storages.all.filter(
-    (storage) =>
-      ends.includes(siteOf(cluster, storage) ?? '') ||
-      (failedNodes.size > 0 && storage.values.nodes?.every(({ key }) => failedNodes.has(key))),
-  );
-}
-
-/** Returns the storage that can hold files of any role. Without such disks, any storage whose disks are not declared can. */
-function placesForFiles(cluster: Cluster): readonly (Disk | Storage)[] {
-  const { disks, storages, diskResources, guestClusters } = cluster;
-  const [ofGuests, witness] = [guestDisks(cluster), quorumSetup(cluster).disk];
-  const isFree = ({ key, volumes }: Disk): boolean =>
-    volumes.length > 0 && key !== witness && !ofGuests.has(key) && !diskResources.get(key);
-  const described = new Set([
-    ...disks.all.flatMap((disk) => (disk.key === witness ? [] : storagesOf(cluster, disk))),
-    ...guestClusters.all.flatMap(({ values }) => values.storage ?? []).map(({ key }) => storages.get(key)),
-  ]);
-  const places = [...sharedPlacesOf(cluster).all, ...disks.all.filter(isFree)];
-  return places.length > 0 ? places : storages.all.filter((storage) => !described.has(storage));
-}
-
-/** Files that are not named can be on a disk of their role, and on whatever holds files and belongs to no role. */
-function unknownFiles(cluster: Cluster, kinds: readonly FaultKind[]): readonly UntestedFaults[] {
-  const users = withoutFiles(cluster);
-  if (users.length === 0) return [];
-  const { only } = sharedPlacesOf(cluster);
-  const keysOf = (places: readonly (Disk | Storage)[]): ReadonlySet<string> =>
-    new Set(places.flatMap((one) => [one, ...(one.kind === 'disk' ? storagesOf(cluster, one) : [])]).map(providerKey));
-  const places = placesForFiles(cluster);
-  const [anywhere, elsewhere] = [keysOf(places), keysOf(places.filter((one) => one !== only))];
-  const placed = new Set(users.filter(([resource]) => onlyPlaceOf(cluster, resource)));
-  const byOwnDisk = new Map<string, (typeof users)[number][]>();
-  for (const user of users) {
-    const own = user[1].group?.resources.filter(isDiskResource) ?? [];
-    for (const key of keysOf(own.flatMap(({ disk }) => present(cluster.disks.get(disk.key)))))
-      append(byOwnDisk, key, user);
-  }
-  return possibleFaults(cluster, kinds).flatMap((fault) => {
-    const { disks, nodes } = elementsFailedBy(cluster, [fault]);
-    const failed = [...disks, ...storagesCutOff(cluster, fault, nodes).map(providerKey)];
-    const isAnywhere = failed.some((key) => anywhere.has(key));
-    // The simulation shows what the loss of the only place does.
-    const isElsewhere = failed.some((key) => elsewhere.has(key)) && !(only && failed.includes(providerKey(only)));
-    const affected = distinct([
-      ...(isAnywhere ? users.filter((user) => isElsewhere || !placed.has(user)) : []),
-      ...[...disks].flatMap((key) => byOwnDisk.get(key) ?? []),
-    ]);
-    const [elements, services] = [affected.map(([resource]) => resource), affected.map(([, service]) => service)];
-    return { faults: [fault], missing: 'files', elements, services } as const;
-  });
 }
 
 /** Returns a function that adds to some services those that need them. The domain and the witness are needed by all. */
@@ -141,7 +74,7 @@ const searches: readonly (readonly [Search, readonly FaultKind[]])[] = [
   [unknownPlaces, ['site', 'rack', 'link']],
   [unknownNetworks, ['network', 'switch', 'adapter', 'site', 'rack']],
   [unknownFiles, ['node']],
-  [unknownFiles, ['disk', 'storage', 'site', 'rack', 'link']],
+  [unknownFiles, ['disk', 'storage', 'server', 'switch', 'site', 'rack', 'link']],
 ];
 
 /** Runs the searches of a design when they are first needed. */

@@ -11,7 +11,7 @@ import { endState, type ClusterState } from '../../run/state';
 import { eventOf, formOf, subjectKey, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { distinct, groupBy } from '../../util/arrays';
-import { possibleFaults, type Fault } from '../failures/faults';
+import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
 import type { Outcome, UntestedFaults } from '../failures/outcome';
 import type { Service } from '../failures/services';
 import { dataLossIn, FailureSimulator, nodesLostIn } from '../failures/simulator';
@@ -104,19 +104,28 @@ function cablingLostIn(cluster: Cluster, state: ClusterState): readonly Fault[] 
   );
 }
 
-const failingForms: readonly string[] = ['restart switch', 'disconnect site'];
+/** Returns the element that an action is about. A node that is disconnected from a storage or network loses that. */
+function elementOf({ action, subject }: TraceEvent): Fault | undefined {
+  const far =
+    action?.phrase.verb === 'disconnect' || action?.phrase.verb === 'connect'
+      ? action.phrase.arguments.at(-1)
+      : undefined;
+  const farKind = far && (['storage', 'network'] as const).find((one) => one.toUpperCase() === far.slot);
+  const kind = farKind ?? faultKinds.find((one) => one === subject.kind);
+  const name = (farKind && far.words[0]?.text) ?? subject.name;
+  return action && kind && { kind, name, key: name.toLowerCase() };
+}
 
 /** Returns the failures of a run whose effect the design does not describe, even if they are repaired before its end. */
 function untestedDuring(cluster: Cluster, run: Run, atEnd: readonly Fault[]): readonly UntestedFaults[] {
   const failed = new Map<string, Fault>();
   const found = run.events.flatMap((event) => {
-    const { action, subject } = event;
-    const kind = action && faultKinds.find((one) => one === subject.kind);
-    if (!kind) return [];
-    const isFailure = action.phrase.verb === 'fail' || failingForms.includes(formOf(event));
-    if (isFailure) failed.set(subjectKey(subject), { kind, name: subject.name, key: subject.name.toLowerCase() });
+    const [verb = '', fault] = [event.action?.phrase.verb, elementOf(event)];
+    if (!fault) return [];
+    if (verb === 'fail' || verb === 'disconnect' || formOf(event) === 'restart switch')
+      failed.set(faultsKey([fault]), fault);
     const untested = untestedAmong(cluster, [...failed.values()]);
-    if (['repair', 'connect', 'restart'].includes(action.phrase.verb)) failed.delete(subjectKey(subject));
+    if (['repair', 'connect', 'restart'].includes(verb)) failed.delete(faultsKey([fault]));
     return untested;
   });
   return distinct([...found, ...untestedAmong(cluster, atEnd)]);

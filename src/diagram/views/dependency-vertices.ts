@@ -1,7 +1,14 @@
 /** Expands a unit of the dependency graph into the cards and gates that show it, with their current states. */
 
 import type { Cluster } from '../../model/cluster';
-import { isDiskResource, isVirtualMachine, type Group, type Resource, type VirtualMachine } from '../../model/elements';
+import {
+  folderOf,
+  isDiskResource,
+  isVirtualMachine,
+  type Group,
+  type Resource,
+  type VirtualMachine,
+} from '../../model/elements';
 import { runningMemory } from '../../model/memory';
 import { enforcedDependencyOf } from '../../model/needs/shared-volumes';
 import type { Dependency } from '../../model/values';
@@ -45,7 +52,8 @@ function resourceDetail(resource: Resource, cluster: Cluster): string {
   if (resource.kind === 'availability_group')
     return `Replicas on ${formatSome(resource.replicas.map(({ name }) => name))}`;
   if (resource.kind === 'file_server' && resource.values.scale_out) return 'Scale-Out File Server';
-  if (resource.kind === 'file_share') return resource.values.path?.text ?? resourceTypeName(resource);
+  const folder = folderOf(resource);
+  if (folder) return resource.kind === 'resource' ? joinDetails(resource.values.type, folder.text) : folder.text;
   if (!isDiskResource(resource))
     return resourceTypeName(resource) === resource.name ? 'Resource' : resourceTypeName(resource);
   const disk = cluster.disks.get(resource.disk.key);

@@ -1,7 +1,7 @@
 /** The contents of a disk in the Storage view: the roles that use it, and the files that unfold under it. */
 
 import type { Cluster } from '../../model/cluster';
-import { isConfiguration, isVirtualMachine, type Disk, type Resource, type VirtualMachine } from '../../model/elements';
+import { folderOf, isConfiguration, isVirtualMachine, type Disk, type VirtualMachine } from '../../model/elements';
 import { disksUsedBy } from '../../model/needs/storage';
 import { hostVolumeOf } from '../../model/paths';
 import { formatCount } from '../../util/text';
@@ -24,18 +24,13 @@ import { stroke } from '../paint/marks';
 import type { ViewInput } from './input';
 import type { Role, RoleInfo } from './roles';
 
-/** Returns the folder that a resource shares, or that has its data. */
-function folderOf(resource: Resource): string | undefined {
-  return resource.kind === 'file_share' || resource.kind === 'resource' ? resource.values.path?.text : undefined;
-}
-
 /** Returns the disks and other places that a role uses, each once. */
 export function locationsOf(cluster: Cluster, { group, machines }: RoleInfo): readonly FileLocation[] {
   const found: FileLocation[] = [];
   for (const resource of group?.resources ?? []) {
     if (isVirtualMachine(resource) || isConfiguration(resource)) continue;
     found.push(...disksUsedBy(cluster, resource).map(({ key }) => key));
-    const folder = folderOf(resource);
+    const folder = folderOf(resource)?.text;
     if (folder !== undefined) found.push(fileLocationOf(cluster, folder, resource.group));
   }
   for (const machine of machines)
@@ -111,7 +106,7 @@ export function diskContentsOf(
   const folders = users
     .flatMap(({ info }) => info.group?.resources ?? [])
     .flatMap((resource) => {
-      const path = folderOf(resource);
+      const path = folderOf(resource)?.text;
       if (path === undefined || locationKey(fileLocationOf(cluster, path, resource.group)) !== key) return [];
       const id = ids.resource(resource.name);
       return resource.kind === 'file_share'

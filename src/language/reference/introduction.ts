@@ -175,6 +175,7 @@ export const setupsAndSyntax = `## Common setups
 | in your cluster | in the design | limit |
 | --- | --- | --- |
 | file server, DHCP or another role | a \`group\` with its disk, address and name, and a \`file_server\`, or a \`resource\` of its \`type\` | |
+| SQL Server on a Cluster Shared Volume | a \`resource\` with \`type = "SQL Server"\` and the \`path\` of its data | one folder: name further volumes in \`depends_on\` |
 | SQL Server availability group | an \`availability_group\` with its [replicas](#replicas) | the amount of lost data is not calculated |
 | availability group with a replica in a failover cluster instance | the instance as a role, and a \`replica\` with \`failover_mode = manual\` on its owner | the replica neither moves with the instance nor needs its disks, so [some verdicts are wrong](rules/replica/cluster-instance.md) |
 | scale-out file server as a role | a \`file_server\` with \`scale_out = true\`, and a \`file_share\` on a Cluster Shared Volume | |

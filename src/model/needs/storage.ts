@@ -20,7 +20,7 @@ import { disksAbove, resolveInGroup, resolvePath } from '../paths';
 import { isSharePath } from '../quorum';
 import { storagesOf } from '../replicas';
 import { providersOfShare, shareOfPath, type ShareHost } from '../shares';
-import type { PathValue } from '../values';
+import { dependencyKeys, type PathValue } from '../values';
 import { markedAttributes, pathIn } from './marks';
 import { sharedVolumesIn } from './shared-volumes';
 import { sharedPlacesOf } from './unnamed-files';
@@ -144,12 +144,25 @@ function namesFiles(cluster: Cluster, resource: Resource): boolean {
   return filePathsOf(cluster, resource).length + namedProviders(cluster, resource).length > 0;
 }
 
-/** Checks whether a virtual machine names no files, or no resource in the role of a SQL Server instance or share does. */
+/** Returns a resource and those of its role that it depends on, directly or not. */
+function withDependencies(resource: Resource, group: Group): readonly Resource[] {
+  const all = new Set([resource]);
+  // The loop also visits what it adds.
+  for (const { values } of all)
+    for (const key of dependencyKeys(values.depends_on))
+      for (const one of group.resources) if (one.key === key) all.add(one);
+  return [...all];
+}
+
+/** Checks whether a virtual machine, SQL Server instance or share leaves open where its data is. */
 export function lacksFiles(cluster: Cluster, resource: Resource): boolean {
   if (isVirtualMachine(resource)) return !namesFiles(cluster, resource);
   const hasData = isSqlServer(resource) || resource.kind === 'file_share';
-  const group = hasData && !cluster.host ? cluster.groups.get(resource.group) : undefined;
-  return group?.resources.every((one) => !namesFiles(cluster, one)) ?? false;
+  const group = hasData && !cluster.host ? findGroup(cluster, resource.group) : undefined;
+  if (!group || guestOf(cluster, group)?.values.storage?.length) return false;
+  // SQL Server only uses the disks that it depends on; a share can be on any of its role.
+  const sources = isSqlServer(resource) ? withDependencies(resource, group) : group.resources;
+  return !sources.some((one) => namesFiles(cluster, one));
 }
 
 /** Returns the only place where such files can be. A role with a disk of its own has two, and so has a host with its drives. */

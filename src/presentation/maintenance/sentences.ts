@@ -1,5 +1,6 @@
 /** The sentences about a maintenance plan that the command line, the page and the script share. */
 import { possibleFaults } from '../../analysis/failures/faults';
+import { untestedAmong } from '../../analysis/failures/untested';
 import { describeReason } from '../../analysis/failures/losses';
 import type { DownReason } from '../../analysis/failures/reasons';
 import type { Service, ServiceKind } from '../../analysis/failures/services';
@@ -23,7 +24,7 @@ import type { Assumption } from '../../protocol/assumptions';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import { timings } from '../../simulation/rules';
-import { assumed, kindsOfPlaces, skippedKinds } from '../assumptions';
+import { assumed, kindsOfPlaces, skippedKinds, untestedFailures } from '../assumptions';
 import type { MachineWord } from '../capacity/sentences';
 
 export const megabitsPerGigabit = 1000;
@@ -271,6 +272,7 @@ export function maintenanceAssumptions(cluster: Cluster, { steps }: Maintenance)
   return [
     ...(modes.has('live') ? [live] : []),
     ...(isSaved ? [assumed(savedRate)] : []),
+    ...untestedFailures(untestedAmong(cluster, possibleFaults(cluster, ['node']))),
     ...(steps.length > 0 ? placesLeftOut(cluster) : []),
   ];
 }

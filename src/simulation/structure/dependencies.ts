@@ -4,7 +4,7 @@
  * starts and stops by the latter.
  */
 import type { Cluster } from '../../model/cluster';
-import { isConfiguration, isDiskResource, isVirtualMachine, type Resource } from '../../model/elements';
+import { folderOf, isConfiguration, isDiskResource, isVirtualMachine, type Resource } from '../../model/elements';
 import { enforcedDependencyOf, sharedVolumesIn } from '../../model/needs/shared-volumes';
 import { filePathsOf, onlyPlaceOf, providersOf } from '../../model/needs/storage';
 import { disksAbove, hiddenFrom, hostVolumeOf, resolveInGroup, sharedVolumePath } from '../../model/paths';
@@ -61,8 +61,13 @@ const none: readonly never[] = [];
  */
 function tiesToNode(cluster: Cluster, resource: Resource, place: FilePlace): boolean {
   if (place.kind === 'missing') return !cluster.host;
-  if (place.kind === 'drive') return (resource.kind === 'file_share' || resource.kind === 'resource') && !cluster.host;
+  if (place.kind === 'drive') return folderOf(resource) !== undefined && !cluster.host;
   return place.kind === 'volume' && !place.disk.isCsv && !place.disk.isShare && place.disk.group !== resource.group;
+}
+
+/** A virtual machine on an undeclared drive runs where it was created. A folder that no node has is missing on all. */
+function asSeenBy(resource: Resource, place: FilePlace): FilePlace {
+  return place.kind === 'undeclared' && folderOf(resource) ? { kind: 'missing', path: place.path } : place;
 }
 
 /** Returns the places of everything that a virtual machine or its configuration needs. Other resources only have those that tie them. */
@@ -71,7 +76,9 @@ export function filePlacesOf(cluster: Cluster, resource: Resource, disks: DiskPa
   const places: FilePlace[] = [];
   for (const { text } of filePathsOf(cluster, resource)) addPlacesOf(cluster, text, resource.group, disks, places);
   if (!isVirtualMachine(resource) && !isConfiguration(resource))
-    return trimmedToLength(places.filter((place) => tiesToNode(cluster, resource, place)));
+    return trimmedToLength(
+      places.map((one) => asSeenBy(resource, one)).filter((one) => tiesToNode(cluster, resource, one)),
+    );
   for (const { key, name } of sharedVolumesIn(cluster, resource.values.depends_on))
     places.push({ kind: 'volume', path: name, disk: disks.of(key), onlyOn: undefined, hidden: undefined });
   for (const { disk: ref } of isVirtualMachine(resource) ? resource.passthroughDisks : none) {

@@ -49,6 +49,13 @@ it.each<readonly [what: string, design: string, fault: string, down: string, not
   ['a share without a path is on the only volume', `${one}\ngroup Files { file_share Home }`, 'disk One', 'Files', ''],
   ['a storage that they may be on has one node', twoStorages.replace('sas', 'sas  nodes = [A]') + vm('V'), 'node A', '', 'V'],
   ['or is behind a link', `${twoStorages.replace('sas', 'sas  site = East').replace('A {', 'A { site = West').replace('B {', 'B { site = East')}${places}${vm('V')}`, 'link East to West', '', 'V'],
+  ['or behind a network', `${twoStorages.replace('smb', 'smb  networks = [SMB]')}\nnetwork LAN\nnetwork SMB { role = none }${vm('V')}`, 'network SMB', '', 'V'],
+  ['or behind a switch', `${twoStorages.replace('smb', 'smb  switches = [S]')}\nswitch S${vm('V')}`, 'switch S', '', 'V'],
+  ['a server with the files of others can hold them', `${one}\nserver FS${vm('V')}${vm('W', 'vhd "\\\\FS\\VMs\\w.vhdx"')}`, 'server FS', 'W', 'V'],
+  ['a script says nothing about the data of SQL Server', one + sql.replace('resource', 'generic_script Job { script_file_path = "C:\\a.vbs" }  resource'), 'disk One', 'SQL', ''],
+  ['an instance in a guest cluster has files, too', `${two}${onOne}\nguest_cluster GC { members = [V]  group DB { resource Engine { type = "SQL Server" } } }`, 'disk Two', '', 'GC'],
+  ['a folder on a drive that no node has', one + sql.replace('" }', '"  path = "S:\\Data" }'), 'node B', 'SQL', ''],
+  ['a storage without networks needs the uplink of its switch', `${one.replace('sas', 'sas  switches = [S]')}\nswitch S { uplinks = [Core] }\nswitch Core${onOne}`, 'switch Core', '', 'V'],
   ['nodes are tested without files', two + vm('V'), 'node A', '', ''],
   ['a file on a volume that is not declared', head() + onOne, 'node B', 'V', ''],
   ['a node without a site can be in any', head('site = East') + places + vm('V'), 'site West', '', 'V'],
@@ -66,7 +73,10 @@ it.each<readonly [what: string, design: string, fault: string, down: string, not
   expect(shown.mark).toBe(down ? 'red' : notTested ? 'amber' : 'green');
 });
 
-it('a run stays amber after the repair of what is not tested', () => {
-  const cluster = clusterOf(two + vm('V'));
-  expect(runResult(cluster, runOf(cluster, ['0s fail disk One', '1h repair disk One'])).mark).toBe('amber');
-});
+it.each([[['0s fail storage NAS', '1h repair storage NAS']], [['0s disconnect node A from storage NAS']]])(
+  'a run is amber if it takes what is not tested, even for a while: %j',
+  (actions) => {
+    const cluster = clusterOf(twoStorages + vm('V'));
+    expect(runResult(cluster, runOf(cluster, actions)).mark).toBe('amber');
+  },
+);

@@ -76,6 +76,7 @@ it('reordering changes no verdict while memory is not short', () => {
   const property = fc.property(anyDesignAndChoices, ([text, choices]) => {
     const [before, after] = [verdictsOn(text), verdictsOn(reordered(text, choices))];
     if ([before, after].some((one) => isShortOfMemory(one) || one.downAtRest.length > 0)) return;
+    if (checkDesign(designOf(text)).some(({ code }) => code === 'capacity/node-overcommitted')) return;
     const cluster = clusterOf(text);
     // The order gives the numbers of the nodes: they decide which has no vote, and where a role without an owner starts.
     const isByNumber =

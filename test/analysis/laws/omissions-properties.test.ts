@@ -13,7 +13,7 @@ import { anyDesignAndChoices, blocksIn, shuffled, verdictsOn, without } from './
 
 /** The failures that each kind of fact is about. */
 const kindsOf: Readonly<Record<UnknownFact, readonly FaultKind[]>> = {
-  files: ['disk', 'storage', 'site', 'rack'],
+  files: ['disk', 'storage', 'site', 'rack', 'link', 'network'],
   cabling: ['network', 'switch', 'adapter', 'site', 'rack'],
   place: ['site', 'rack', 'link'],
   figure: ['node', 'storage'],

@@ -4,7 +4,7 @@ import type { Edit, Fix } from '../../../language/declaration';
 import { plainInSnippet, writeName, writeString } from '../../../language/tokens';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
-import { isDiskResource, type Disk, type Group, type Resource } from '../../../model/elements';
+import { folderOf, isDiskResource, type Disk, type Group, type Resource } from '../../../model/elements';
 import { guidInPath, resolvePath } from '../../../model/paths';
 import type { PathValue } from '../../../model/values';
 import { ofEach, concatenated } from '../../../util/arrays';
@@ -80,12 +80,7 @@ function unknownPathsOf(design: Checked, resource: Resource): readonly UnknownPa
 
 /** Returns the path of a share, a data folder or a script. */
 function otherPathOf(cluster: Cluster, resource: Resource): readonly UnknownPath[] {
-  const path =
-    resource.kind === 'file_share' || resource.kind === 'resource'
-      ? resource.values.path
-      : resource.kind === 'generic_script'
-        ? resource.values.script_file_path
-        : undefined;
+  const path = resource.kind === 'generic_script' ? resource.values.script_file_path : folderOf(resource);
   const found = path && resolvePath(cluster, path.text);
   return path && found?.kind === 'unknown' ? [{ path, volume: found.volume }] : [];
 }

@@ -1,0 +1,115 @@
+/** Finds the faults that can take files which the design does not name. */
+import { losesSwitches } from '../../model/cabling';
+import type { Cluster } from '../../model/cluster';
+import { isDiskResource, type Disk, type Resource, type Server, type Storage } from '../../model/elements';
+import { guestDisks } from '../../model/guest-clusters';
+import type { FaultKind } from '../../model/kinds';
+import { failsWith } from '../../model/needs/failures';
+import { domainControllersOf } from '../../model/needs/needs';
+import { lacksFiles, onlyPlaceOf, providerKey, providersOf, providersOfWitness } from '../../model/needs/storage';
+import { sharedPlacesOf } from '../../model/needs/unnamed-files';
+import { quorumSetup } from '../../model/quorum';
+import { storagesOf } from '../../model/replicas';
+import { siteOf } from '../../model/sites';
+import { append, distinct, present } from '../../util/arrays';
+import { elementsFailedBy, possibleFaults, type Fault } from './faults';
+import type { UntestedFaults } from './outcome';
+import { servicesOf, type Service } from './services';
+
+type Place = Disk | Storage | Server;
+
+/** A resource that names no files, and its service. */
+type User = readonly [Resource, Service];
+
+/** Returns the virtual machines, SQL Server instances and shares that should run and name no files. */
+export function withoutFiles(cluster: Cluster): readonly User[] {
+  return servicesOf(cluster).flatMap((service) => {
+    const { kind, name, machine, group } = service;
+    const guest = kind === 'guest_cluster' ? cluster.guestClusters.get(name.toLowerCase()) : undefined;
+    const resources = machine ? [machine] : (guest?.groups ?? present(group)).flatMap((one) => one.resources);
+    return resources.filter((one) => lacksFiles(cluster, one)).map((one) => [one, service] as const);
+  });
+}
+
+/** Returns the servers whose shares hold files. If the design has no other place, one without a purpose can, too. */
+function fileServers(cluster: Cluster, isLastResort: boolean): readonly Server[] {
+  const { servers, resources, guestClusters } = cluster;
+  if (servers.all.length === 0) return [];
+  const inUse = new Set<unknown>(resources.all.flatMap((one) => providersOf(cluster, one)));
+  const witnesses = [cluster, ...guestClusters.all].flatMap(({ quorum }) => providersOfWitness(cluster, quorum));
+  const busy = new Set<unknown>([...witnesses, ...domainControllersOf(cluster)]);
+  return servers.all.filter((one) => inUse.has(one) || (isLastResort && !busy.has(one)));
+}
+
+/** Returns what can hold files of any role. Without such disks, any storage whose disks are not declared can. */
+function placesForFiles(cluster: Cluster): readonly Place[] {
+  const { disks, storages, diskResources, guestClusters } = cluster;
+  const [ofGuests, witness] = [guestDisks(cluster), quorumSetup(cluster).disk];
+  const isFree = ({ key, volumes }: Disk): boolean =>
+    volumes.length > 0 && key !== witness && !ofGuests.has(key) && !diskResources.get(key);
+  const described = new Set([
+    ...disks.all.flatMap((disk) => (disk.key === witness ? [] : storagesOf(cluster, disk))),
+    ...guestClusters.all.flatMap(({ values }) => values.storage ?? []).map(({ key }) => storages.get(key)),
+  ]);
+  const { all, only } = sharedPlacesOf(cluster);
+  const places = [...all, ...disks.all.filter(isFree)];
+  return [
+    ...(places.length > 0 ? places : storages.all.filter((storage) => !described.has(storage))),
+    ...fileServers(cluster, only === undefined),
+  ];
+}
+
+function withStorages(cluster: Cluster, places: readonly Place[]): readonly Place[] {
+  return distinct(places.flatMap((one) => [one, ...(one.kind === 'disk' ? storagesOf(cluster, one) : [])]));
+}
+
+/** Returns a function that finds the users whose files can be on some providers, given by {@link providerKey}. */
+export function possibleUsersFinder(cluster: Cluster): (providers: readonly string[]) => readonly User[] {
+  const users = withoutFiles(cluster);
+  if (users.length === 0) return () => [];
+  const { only } = sharedPlacesOf(cluster);
+  const keysOf = (places: readonly Place[]) => new Set(withStorages(cluster, places).map(providerKey));
+  const places = placesForFiles(cluster);
+  const [anywhere, elsewhere] = [keysOf(places), keysOf(places.filter((one) => one !== only))];
+  const unplaced = users.filter(([resource]) => !onlyPlaceOf(cluster, resource));
+  const byOwnDisk = new Map<string, User[]>();
+  for (const user of users) {
+    const own = user[1].group?.resources.filter(isDiskResource) ?? [];
+    for (const key of keysOf(own.flatMap(({ disk }) => present(cluster.disks.get(disk.key)))))
+      append(byOwnDisk, key, user);
+  }
+  return (providers) => {
+    // The simulation shows what the loss of the only place does.
+    const isElsewhere = providers.some((key) => elsewhere.has(key)) && !(only && providers.includes(providerKey(only)));
+    const ofAnyRole = isElsewhere ? users : providers.some((key) => anywhere.has(key)) ? unplaced : [];
+    return distinct([...ofAnyRole, ...providers.flatMap((key) => byOwnDisk.get(key) ?? [])]);
+  };
+}
+
+/** Returns what is missing about some users. */
+export function filesGap(users: readonly User[]): Omit<UntestedFaults, 'faults'> {
+  return { missing: 'files', elements: users.map(([one]) => one), services: users.map(([, service]) => service) };
+}
+
+/** Returns the storages and servers that a fault leaves without a node or a switch, or that a link cuts off from some nodes. */
+function placesCutOff(cluster: Cluster, fault: Fault, failedNodes: ReadonlySet<string>): readonly Place[] {
+  const ends = fault.sites?.map((name) => name.toLowerCase()) ?? [];
+  const { devices } = failsWith(cluster, fault);
+  return [...cluster.storages.all, ...cluster.servers.all].filter(
+    (one) =>
+      ends.includes(siteOf(cluster, one) ?? '') ||
+      losesSwitches(cluster, one, devices) ||
+      (one.kind === 'storage' && failedNodes.size > 0 && one.values.nodes?.every(({ key }) => failedNodes.has(key))),
+  );
+}
+
+/** Files that are not named can be on a disk of their role, and on whatever holds files and belongs to no role. */
+export function unknownFiles(cluster: Cluster, kinds: readonly FaultKind[]): readonly UntestedFaults[] {
+  if (withoutFiles(cluster).length === 0) return [];
+  const usersOf = possibleUsersFinder(cluster);
+  return possibleFaults(cluster, kinds).map((fault) => {
+    const { disks, nodes } = elementsFailedBy(cluster, [fault]);
+    const failed = [...disks, ...placesCutOff(cluster, fault, nodes).map(providerKey)];
+    return { faults: [fault], ...filesGap(usersOf(failed)) };
+  });
+}
