@@ -81,20 +81,30 @@ export function switchesCarrying(cluster: Cluster, networks: readonly NetworkKey
  * Returns the switches that a storage is connected to: those it names, else those of its site that carry its networks.
  * If there are none, it counts as connected to every switch that carries them (rule `storage-switches`).
  */
-export function switchesOfStorage(cluster: Cluster, storage: Storage): readonly Switch[] {
+export function switchesOfStorage(
+  cluster: Cluster,
+  storage: Storage,
+  networks: readonly NetworkKey[] = pathNetworksOf(storage),
+): readonly Switch[] {
   const { kind, switches } = storage.values;
   if (kind === 'storage_spaces_direct') return [];
   if (switches?.length) return switches.flatMap(({ key }) => cluster.switches.get(key) ?? []);
   const site = siteOf(cluster, storage);
   if (site === undefined) return [];
-  return switchesCarrying(cluster, pathNetworksOf(storage)).filter((one) => siteOf(cluster, one) === site);
+  return switchesCarrying(cluster, networks).filter((one) => siteOf(cluster, one) === site);
 }
 
 /** Checks whether each switch of a storage or server is among some failed devices, or has only such uplinks. */
-export function losesSwitches(cluster: Cluster, device: Storage | Server, failed: readonly unknown[]): boolean {
+export function losesSwitches(
+  cluster: Cluster,
+  device: Storage | Server,
+  failed: readonly unknown[],
+  networks?: readonly NetworkKey[],
+): boolean {
   const named = (refs: readonly Ref[] = []): readonly Switch[] =>
     refs.flatMap(({ key }) => cluster.switches.get(key) ?? []);
-  const own = device.kind === 'storage' ? switchesOfStorage(cluster, device) : named(present(device.values.switch));
+  const own =
+    device.kind === 'storage' ? switchesOfStorage(cluster, device, networks) : named(present(device.values.switch));
   const reached = new Set(own.filter((one) => !failed.includes(one)));
   // The loop also visits what it adds.
   for (const { values } of reached) {

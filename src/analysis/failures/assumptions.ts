@@ -1,5 +1,5 @@
 /** What a verdict has to assume because the design leaves it out: where elements are and how they are connected, and who owns the witness. */
-import { adaptersOf, switchesCarrying, switchesOfStorage } from '../../model/cabling';
+import { switchesCarrying, switchesOfStorage } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { Disk, Resource, Server, Storage, Switch, VirtualMachine } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
@@ -64,7 +64,7 @@ export interface Assumptions {
   readonly withoutRack: readonly (Storage | Switch | Server)[];
   /** Computers with shares in use that are not declared, and so count as outside every site and rack. */
   readonly undeclaredComputers: readonly string[];
-  /** Virtual machines that others need or that cannot leave their node, and whose node the order of the file decides. */
+  /** Virtual machines that others need or that may be unable to leave their node, and whose node the order of the file decides. */
   readonly withoutOwner: readonly VirtualMachine[];
   /** Virtual machines and SQL Server instances that name no files, and so count as in the only place for them. */
   readonly withoutFiles: readonly Resource[];
@@ -84,15 +84,14 @@ export interface Assumptions {
   readonly siteOfUncabledWitness: string | undefined;
 }
 
-/** A storage can hang on one of several switches, on the switch above them, or on one that no adapter names. */
+/** A storage can hang on one of several switches, on the switch above them, or on one whose networks are not known. */
 function lacksSwitches(cluster: Cluster, storage: Storage): boolean {
-  const carrying = switchesCarrying(cluster, pathNetworksOf(storage));
-  const named = new Set(adaptersOf(cluster).map(({ values }) => values.switch?.key));
-  const hasChoice =
-    carrying.length > 1 ||
-    carrying.some(({ values }) => values.uplinks?.length) ||
-    (!isPool(storage) && storage.values.kind !== 'sas' && cluster.switches.all.some(({ key }) => !named.has(key)));
-  return hasChoice && switchesOfStorage(cluster, storage).length === 0;
+  if (isPool(storage) || switchesOfStorage(cluster, storage).length > 0) return false;
+  const networks = pathNetworksOf(storage);
+  const carrying = switchesCarrying(cluster, networks);
+  if (carrying.length > 1 || carrying.some(({ values }) => values.uplinks?.length)) return true;
+  const known = networks.length > 0 ? switchesCarrying(cluster, cluster.networks.all) : [];
+  return storage.values.kind !== 'sas' && known.length < cluster.switches.all.length;
 }
 
 /** Returns the paths of shares that hold files, or are the witness of a guest cluster. */
@@ -117,10 +116,12 @@ function undeclaredComputers(cluster: Cluster, kinds: readonly FaultKind[]): rea
   return unique(computers, (name) => name.toLowerCase());
 }
 
-function placedByOrder(cluster: Cluster): readonly VirtualMachine[] {
+function placedByOrder(cluster: Cluster, kinds: readonly FaultKind[]): readonly VirtualMachine[] {
   const { shareHosts, domainControllers } = structureOf(cluster).infrastructure;
   const members = [...cluster.guestClusters.all, ...cluster.nlbClusters.all].flatMap((one) => membersOf(cluster, one));
-  const tied = cluster.virtualMachines.all.filter((one) => tieOf(cluster, [one]));
+  // Nothing migrates from a node that is cut off from the domain.
+  const mayBeCutOff = domainControllers.length > 0 && kinds.some((kind) => canSplit[kind]);
+  const tied = cluster.virtualMachines.all.filter((one) => mayBeCutOff || tieOf(cluster, [one]));
   return distinct([...shareHosts.map(({ host }) => host), ...domainControllers, ...members, ...tied])
     .filter((one) => one.kind === 'virtual_machine')
     .filter(({ group }) => group !== '' && cluster.groups.get(group)?.values.owner === undefined);
@@ -135,14 +136,14 @@ function takingDomain(cluster: Cluster, kinds: readonly FaultKind[]): readonly N
   );
 }
 
-function uncabledServers(cluster: Cluster, kinds: readonly FaultKind[]): readonly Server[] {
-  const hasSwitch = (kind: FaultKind): boolean =>
-    kinds.includes(kind) &&
-    possibleFaults(cluster, [kind]).some((one) =>
-      failsWith(cluster, one).devices.some((device) => device.kind === 'switch'),
-    );
-  const uncabled = cluster.servers.all.filter(({ values }) => !values.switch);
-  return uncabled.length > 0 && (['switch', ...locationKinds] as const).some(hasSwitch) ? uncabled : [];
+function canFailSwitch(cluster: Cluster, kinds: readonly FaultKind[]): boolean {
+  const applying = (['switch', ...locationKinds] as const).filter((kind) => kinds.includes(kind));
+  return (
+    cluster.switches.all.length > 0 &&
+    possibleFaults(cluster, applying).some((one) =>
+      failsWith(cluster, one).devices.some(({ kind }) => kind === 'switch'),
+    )
+  );
 }
 
 function siteOfUncabledWitness(cluster: Cluster, kinds: readonly FaultKind[]): string | undefined {
@@ -191,6 +192,7 @@ export function evenlyDividedLinks(cluster: Cluster): readonly SiteLink[] {
 export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): Assumptions {
   const { nodes, storages, switches, servers, guestClusters, quorum } = cluster;
   const hasRacks = kinds.includes('rack') && nodes.all.some(({ values }) => values.rack);
+  const hasSwitches = canFailSwitch(cluster, kinds);
   const standing = [...storages.all.filter((storage) => !isPool(storage)), ...switches.all, ...servers.all];
   const needingDomain = [{ kind: 'cluster', name: cluster.name, quorum } as const, ...guestClusters.all].filter(
     (one) => one.quorum !== undefined && witnessNeedsDomain(cluster, one.quorum),
@@ -204,13 +206,13 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): As
         : { storages: [], witness: undefined, devices: [] },
     withoutRack: hasRacks ? standing.filter(({ values }) => !values.rack) : [],
     undeclaredComputers: undeclaredComputers(cluster, kinds),
-    withoutOwner: kinds.some((kind) => kind === 'node' || canSplit[kind]) ? placedByOrder(cluster) : [],
+    withoutOwner: kinds.some((kind) => kind === 'node' || canSplit[kind]) ? placedByOrder(cluster, kinds) : [],
     withoutFiles:
       kinds.includes('storage') || kinds.includes('disk')
         ? withoutFiles(cluster).flatMap(([one]) => (onlyPlaceOf(cluster, one) ? one : []))
         : [],
-    uncabledServers: uncabledServers(cluster, kinds),
-    withoutSwitches: kinds.includes('switch') ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],
+    uncabledServers: hasSwitches ? servers.all.filter(({ values }) => !values.switch) : [],
+    withoutSwitches: hasSwitches ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],
     nodeWithoutVote: nodeWithoutVote(cluster, kinds),
     losingData: cluster.disks.all.filter(({ replica }) => replica?.isAutomatic === true && !replica.isSynchronous),
     siteOfUncabledWitness: siteOfUncabledWitness(cluster, kinds),

@@ -74,13 +74,17 @@ function storageNetworks(cluster: Cluster): readonly PossibleNeed[] {
   );
 }
 
-/** Without its networks, the simulation does not follow the uplinks of a storage's switches. */
-function storageUplinks(cluster: Cluster): readonly UntestedFaults[] {
+/** Without its networks, the simulation knows neither the switches of a storage in its site, nor the way from them to the nodes. */
+function storageSwitches(cluster: Cluster): readonly UntestedFaults[] {
   if (cluster.switches.all.length === 0) return [];
   const faults = possibleFaults(cluster, ['switch', ...locationKinds]);
   return withoutNetworks(cluster).flatMap(([storage, need]) =>
     faults
-      .filter((fault) => losesSwitches(cluster, storage, failsWith(cluster, fault).devices))
+      .filter((fault) =>
+        [[], ...possibleNetworks(cluster, storage)].some((networks) =>
+          losesSwitches(cluster, storage, failsWith(cluster, fault).devices, networks),
+        ),
+      )
       .map((fault) => ({ ...need, faults: [fault] })),
   );
 }
@@ -260,5 +264,5 @@ export function unknownNetworks(cluster: Cluster): readonly UntestedFaults[] {
       need.missing === 'subnet_adapter' ? [] : [networks.map(({ kind, name, key }) => ({ kind, name, key }))];
     return [...whole, ...faultsTaking(cluster, networks)].map((faults) => ({ ...need, faults }));
   });
-  return joined([...sets, ...storageUplinks(cluster)], ({ faults }) => faultsKey(faults));
+  return joined([...sets, ...storageSwitches(cluster)], ({ faults }) => faultsKey(faults));
 }

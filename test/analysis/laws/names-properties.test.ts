@@ -7,7 +7,6 @@ import { checkDesign } from '../../../src/checks/check';
 import { blockSchema } from '../../../src/language/schema/schema';
 import { faultKinds, type FaultKind } from '../../../src/model/kinds';
 import { quorumSetup } from '../../../src/model/quorum';
-import { tieOf } from '../../../src/model/ties';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
@@ -55,8 +54,8 @@ function reordered(text: string, choices: readonly number[]): string {
   return shuffled(declarations, choices).join('\n');
 }
 
-function isShortOfMemory({ failures }: Verdicts): boolean {
-  return [...failures.values()].some(({ reasons }) => reasons.includes('memory'));
+function hasReason({ failures }: Verdicts, why: string): boolean {
+  return [...failures.values()].some(({ reasons }) => reasons.includes(why));
 }
 
 function fatalAmong(kinds: readonly FaultKind[], { failures }: Verdicts): readonly FaultKind[] {
@@ -75,16 +74,19 @@ function statesIn({ failures }: Verdicts): Readonly<Record<string, string>> {
 it('reordering changes no verdict while memory is not short', () => {
   const property = fc.property(anyDesignAndChoices, ([text, choices]) => {
     const [before, after] = [verdictsOn(text), verdictsOn(reordered(text, choices))];
-    if ([before, after].some((one) => isShortOfMemory(one) || one.downAtRest.length > 0)) return;
+    if ([before, after].some((one) => hasReason(one, 'memory') || one.downAtRest.length > 0)) return;
     if (checkDesign(designOf(text)).some(({ code }) => code === 'capacity/node-overcommitted')) return;
     const cluster = clusterOf(text);
-    // The order gives the numbers of the nodes: they decide which has no vote, and where a role without an owner starts.
+    // The order gives the numbers of the nodes: they decide which has no vote, where a role without an owner starts, and
+    // which one coordinates a shared volume, which cannot move without the domain.
     const isByNumber =
-      quorumSetup(cluster).witness === undefined || cluster.groups.all.some(({ values }) => !values.owner);
-    // No verdict tries another node without a vote, or another first node for a role that is tied to it, but each says so.
+      quorumSetup(cluster).witness === undefined ||
+      cluster.groups.all.some(({ values }) => !values.owner) ||
+      [before, after].some((one) => hasReason(one, 'no_domain'));
+    // No verdict tries another node without a vote, or another first node for a machine that others need or that cannot move, but each says so.
     const kinds = faultKinds.filter((kind) => {
       const { nodeWithoutVote, withoutOwner } = assumptionsOf(cluster, [kind]);
-      return nodeWithoutVote === undefined && !tieOf(cluster, withoutOwner);
+      return nodeWithoutVote === undefined && withoutOwner.length === 0;
     });
     if (isByNumber) expect(fatalAmong(kinds, after)).toEqual(fatalAmong(kinds, before));
     else expect(statesIn(after)).toEqual(statesIn(before));
