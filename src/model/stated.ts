@@ -3,6 +3,7 @@
  * apply stated values.
  */
 import type { Declaration } from '../language/declaration';
+import { endOfLine } from '../language/span';
 import type { Block } from '../language/tree';
 import type { Defaults } from './bind/read-values';
 import type { Cluster } from './cluster';
@@ -27,6 +28,16 @@ function defaultsFor(cluster: Cluster, declaration: Declaration): Defaults | und
 /** Whether an import has made up an attribute of an element, or its name. */
 export function isAssumed({ values }: { readonly values: object }, attribute = 'name'): boolean {
   return 'assumed' in values && Array.isArray(values.assumed) && values.assumed.includes(attribute);
+}
+
+const assumedComment = /^(?:#|\/\/)\s*assumed\b/;
+
+/** Whether a comment `# assumed` is in the block of an element, or ends its last line. Scripts apply such an element. */
+export function hasAssumedComment({ block, declaration: { comments, text } }: AnyElement): boolean {
+  const end = endOfLine(text, block.span.end);
+  return comments.some(
+    (one) => one.span.start > block.span.start && one.span.start < end && assumedComment.test(one.text),
+  );
 }
 
 /** Whether an attribute is written in the block of an element or in the `defaults` of its file, and is not assumed. */

@@ -32,7 +32,11 @@ describe('the outage of a preempted role, which begins after the failure', () =>
       describeFailures(cluster, failures)[0],
       /the longest outage lasts [\w ]+\. .* V2 is stopped to free memory\.$/,
     ],
-    ['the table of tests', testsSection(failures).tables[0]?.rows[0]?.at(-1), /^V2 is stopped to free memory$/],
+    [
+      'the table of tests',
+      testsSection(cluster, failures).tables[0]?.rows[0]?.at(-1),
+      /^V2 is stopped to free memory$/,
+    ],
     [
       'the longest failover',
       [longest?.lead, ...(longest?.list ?? [])].join('|'),

@@ -33,12 +33,11 @@ describe('the report agrees with itself and with the side bar', () => {
     [
       'nodes that are only enough as placed',
       smallDesign(3, wellPlaced),
-      /\n\* Your 3 nodes are enough as the roles are placed now, but if the cluster places the roles itself, you need 4 /,
+      /\*\* Your 3 nodes are enough as the roles are placed now, but if the cluster places the roles itself, you need 4 /,
     ],
-    ['one more node', smallDesign(2, wellPlaced), /\n\* One more node is enough as the roles are placed now, but if /],
-    ['nodes that are enough', smallDesign(2, ['8@H1']), /\n\* You need 2 nodes/],
-    ['a failed scenario at the top', withScenarios, /\n\* Scenario “Bad” failed\./],
-    ['the number of scenarios', withScenarios, /1 failed.* of 3 scenarios.*1 passed, and 1 has no expectations/],
+    ['one more node', smallDesign(2, wellPlaced), /\*\* One more node is enough as the roles are placed now, but if /],
+    ['nodes that are enough', smallDesign(2, ['8@H1']), /\*\* You need 2 nodes/],
+    ['a failed scenario at the top', withScenarios, /\*\* Scenario “Bad” failed\./],
     [
       'each scenario',
       withScenarios,
@@ -46,7 +45,7 @@ describe('the report agrees with itself and with the side bar', () => {
     ],
     ['memory after rebalancing', smallDesign(3, ['28@H1', '28@H1']), /are those after the cluster has rebalanced/],
     ['memory without rebalancing', smallDesign(3, ['8@H1']), /after the loss of one node\.(?!.*rebalanced)/],
-    ['a role that starts on another node', smallDesign(2, ['40@H1', '40@H1']), /\| H2 \| 1 \| V2 \|/],
+    ['a role that starts on another node', smallDesign(2, ['40@H1', '40@H1']), /\| H2 \| V2 \|/],
   ])('%s', (_, text, expected) => {
     expect(reportOf(text)).toMatch(expected);
   });

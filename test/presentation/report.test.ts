@@ -30,6 +30,10 @@ function reported(design: string): ReportDocument {
   return clusterReport(cluster, runToEnd(reportedFailures(new FailureSimulator(cluster))), []);
 }
 
+function answerOf({ answers = [] }: ReportDocument, topic: string): string | undefined {
+  return new Map(answers).get(topic);
+}
+
 function rowsOf({ sections }: ReportDocument, title: string): readonly (readonly string[])[] {
   return sections
     .filter((section) => section.title === title)
@@ -38,11 +42,10 @@ function rowsOf({ sections }: ReportDocument, title: string): readonly (readonly
 
 describe('the report of a design', () => {
   it.each([
-    ['Storage', 'Storage is a single point'],
-    ['Storage1', 'Storage Storage1 is a single point'],
+    ['Storage', 'Storage: VM1 stays down.'],
+    ['Storage1', 'Storage Storage1: VM1 stays down.'],
   ])('does not repeat the kind in the name %s', (name, expected) => {
-    const text = JSON.stringify(reported(designOf(3, ['4GB']).replaceAll('SAN', name)));
-    expect(text).toContain(`"${expected}`);
+    expect(answerOf(reported(designOf(3, ['4GB']).replaceAll('SAN', name)), 'Single points of failure')).toBe(expected);
   });
 
   it.each<readonly [string, string, string, ReportDocument['mark']]>([
@@ -97,13 +100,13 @@ describe('the report of a design', () => {
       ['HV-03 is paused and takes no virtual machines until it is resumed.'],
     ],
   ])('says %s', (_, design, sentences) => {
-    expect(reported(design).sentences).toEqual(expect.arrayContaining([...sentences]));
+    expect(answerOf(reported(design), 'Failover')).toContain(sentences.join(' '));
   });
 
-  it('has one sentence after the verdict, and the others as a list', () => {
+  it('has the answers directly after the verdict', () => {
     const report = reported(designOf(3, ['4GB', '4GB']));
-    expect(htmlReport(report, [], '')).toMatch(/<\/h1>\s*<p>When one of the 3 nodes [^.]+\.<\/p>\s*<ul>\s*<li>/);
-    expect(markdownReport(report, '')).toMatch(/\.\*\* When one of the 3 nodes [^.]+\.\n\n(\* .+\n){2}\n- /);
+    expect(htmlReport(report, [], '')).toMatch(/<\/h1>\s*<dl>\s*<dt>Failover<\/dt>\s*<dd>When one of the 3 nodes /);
+    expect(markdownReport(report, '')).toMatch(/\.\*\*\n\n- \*\*Failover:\*\* When one of the 3 nodes /);
   });
 
   it('names a role that is down without a failure in every row of what was tested', () => {
@@ -112,74 +115,52 @@ describe('the report of a design', () => {
     expect(rows.filter((row) => !row.at(-1)?.includes('VM1 stays down'))).toEqual([]);
   });
 
-  it.each<readonly [string, string, number, string]>([
-    ['all run', designOf(2, ['4GB', '4GB']), 0, '2 virtual machines'],
-    [
-      'some are off',
-      designOf(2, ['4GB', '8GB']).replace('memory = 8GB', 'memory = 8GB  state = off'),
-      0,
-      '2 virtual machines, 1 of them off',
-    ],
-    ['memory is left', designOf(2, ['4GB', '4GB']), 2, '21.9 GB free with one node lost'],
-    ['one outside the cluster', `${designOf(2, ['4GB'])}\n${localMachine}`, 2, '15.9 GB free with one node lost'],
-    ['memory is missing', designOf(2, ['20GB', '20GB']), 2, '1 VM down with one node lost'],
-  ])('has figures: %s', (_, design, position, figure) => {
-    const { value, label } = reported(design).figures[position] ?? {};
-    expect(`${String(value)} ${String(label)}`).toBe(figure);
+  const withoutMachines = `${designOf(2, [])}\ngroup Files { generic_service Share }`;
+
+  it.each([
+    ['without virtual machines', withoutMachines, 'Memory of each node'],
+    ['without findings', withoutMachines, 'Findings'],
+    ['without a single point of failure', withoutMachines, 'Single points of failure'],
+    ['without nodes', 'cluster "C" { version = "2022" }', 'What was tested'],
+  ])('leaves out a chapter %s', (_, design, title) => {
+    expect(reported(design).sections.map((one) => one.title)).not.toContain(title);
   });
 
-  it.each<readonly [string, string, number, string, string]>([
-    ['nodes', designOf(3, ['4GB', '4GB']), 0, '2 run on 2 nodes, 1 on each.', 'Placement today'],
-    ['too large', designOf(2, ['4GB', '40GB']), 0, '1 runs on 1 node. 1 cannot start at once.', 'Placement today'],
-    [
-      'sum',
-      designOf(2, ['4GB']),
-      1,
-      'The running virtual machines, plus 64 MB for each. Of 64 GB installed, the nodes keep 4 GB.',
-      'Capacity',
-    ],
-    [
-      'largest node',
-      withLargeHost(3),
-      2,
-      'Worst case: without HV-02, the remaining 2 have 60 GB, and 4.1 GB are in use.',
-      'Capacity',
-    ],
-    [
-      'many nodes',
-      withLargeHost(9),
-      2,
-      'Worst case: without HV-02, the remaining 8 have 240 GB, and 4.1 GB are in use.',
-      'Capacity',
-    ],
-    ['one node', designOf(1, []), 2, 'Worst case: without HV-01, no node can take virtual machines.', 'Capacity'],
-    [
-      'equal nodes',
-      designOf(2, ['4GB']),
-      2,
-      'Without any one node, the remaining node has 30 GB, and 4.1 GB are in use.',
-      'Capacity',
-    ],
-    ['no node', 'cluster "C" { version = "2022" }', 2, 'No node is up.', 'Capacity'],
-    [
-      'too little',
-      designOf(2, ['20GB', '20GB']),
-      2,
-      'If HV-01 fails, VM1 stays down because no node has enough free memory.',
-      'What was tested',
-    ],
-    ['no findings', designOf(2, ['4GB']), 3, 'No rule found a problem.', 'Findings'],
-  ])('explains how a figure is calculated: %s', (_, design, position, text, section) => {
-    expect(reported(design).figures[position]).toMatchObject({ why: text, section });
+  it('leaves out a column without any text', () => {
+    expect(markdownReport(reported(withoutMachines), '')).toContain('| Node | Other roles |\n');
   });
 
-  it('links each figure to its section', () => {
-    const report = reported(designOf(2, ['4GB']));
-    const html = htmlReport(report, [], '');
-    const links = [...html.matchAll(/<a href="#(s\d)">See ([^<]+)</g)];
-    expect(links).toHaveLength(4);
-    for (const [, id = '', title = ''] of links) expect(html).toContain(`<h2 id="${id}">${id.slice(1)} ${title}</h2>`);
-    expect(markdownReport(report, '')).toContain('See [Placement today](#placement-today).');
+  const madeUp = `cluster C { quorum { witness = "\\\\FS\\W"  assumed = ["witness"] } }
+defaults { node { memory = 64GB  adapter NIC { switch = S  networks = [LAN] } } }
+node A
+node B
+network LAN
+switch S  # assumed
+server FS {
+  # assumed: holds the witness
+}
+group V { virtual_machine V { memory = 1GB  assumed = ["memory"] } }`;
+
+  it('names what is assumed on the first page', () => {
+    expect(answerOf(reported(madeUp), 'Assumed')).toBe(
+      'Confirm these before you order: Windows Server 2025; the witness \\\\FS\\W; switch S; server FS; the memory of VM V.',
+    );
+    expect(answerOf(reported(designOf(2, ['4GB'])), 'Assumed')).toBeUndefined();
+  });
+
+  it('marks what is assumed wherever it appears', () => {
+    const report = reported(madeUp);
+    const cells = [report.subtitle, ...report.sections.flatMap(({ title }) => rowsOf(report, title).flat())];
+    expect(cells.filter((cell) => cell.includes('(assumed)'))).toEqual([
+      'Windows Server 2025 (assumed), 2 nodes',
+      'S (assumed)',
+      'witness \\\\FS\\W (assumed)',
+      'switch S (assumed)',
+      'any one of 2 adapters (assumed)',
+      'server FS (assumed)',
+      'S (assumed)',
+      '1 GB (assumed)',
+    ]);
   });
 
   it.each<readonly [string, string, readonly string[]]>([
@@ -190,7 +171,9 @@ describe('the report of a design', () => {
     ],
     ['many nodes', withLargeHost(9), ['HV-02|62 GB|0 MB|down|4.1 GB|HV-01', 'Free||297.9 GB|235.9 GB||']],
   ])('adds up the memory of %s', (_, design, rows) => {
-    expect(rowsOf(reported(design), 'Capacity').map((row) => row.join('|'))).toEqual(expect.arrayContaining([...rows]));
+    expect(rowsOf(reported(design), 'Memory of each node').map((row) => row.join('|'))).toEqual(
+      expect.arrayContaining([...rows]),
+    );
   });
 
   it('says what the longest failover consists of', () => {
@@ -219,7 +202,7 @@ describe('the report of a design', () => {
     const listed = rowsOf(report, 'Single points of failure').map(([element = '', kind = '']) => `${kind} ${element}`);
     expect(listed.toSorted()).toEqual(points);
     const down = rowsOf(report, 'What was tested').filter(
-      ([what = '', , out]) => /^(?:storage|any one network)/.test(what) && /stays? down/.test(out ?? ''),
+      ([what = '', , out]) => /^(?:storage|any one of \d networks)/.test(what) && /stays? down/.test(out ?? ''),
     );
     const named = down.map(([what = '', , , why = '']) =>
       what.startsWith('storage') ? what : `network ${/^worst is (\w+)/.exec(why)?.[1] ?? ''}`,
@@ -254,7 +237,7 @@ group Files { owner = HV-01  physical_disk Data { possible_owners = [HV-01] }  g
       designOf(3, ['4GB', '4GB']).replace(/owner = \S+/g, '$& priority = no_auto_start state = online'),
     );
     expect(report.verdict).toBe('C does not survive the loss of HV-01 or HV-02, nor of SAN');
-    expect(report.sentences.join(' ')).not.toContain('Any two');
+    expect(answerOf(report, 'Failover')).not.toContain('Any two');
   });
 
   it('lists a network as not tested if no virtual machine names its switch', () => {
@@ -291,7 +274,7 @@ storage FS { kind = smb  nodes = [N1, N2, N3] }
 disk S1 { storage = FS  volume "\\\\fs\\vms" { } }
 ${machines.join('\n')}`);
     expect(report.verdict).toBe('C does not survive the loss of N1, N2 or N3, nor of FS');
-    expect(report.sentences).toContain(
+    expect(answerOf(report, 'Failover')).toContain(
       'VM1 cannot start at once on its node in the design; the cluster starts it later.',
     );
     expect(rowsOf(report, 'What was tested')).toContainEqual([

@@ -1,12 +1,12 @@
 /** The simulations behind the report of a design: every single fault, two nodes at once, and the memory that is left. */
-import type { VirtualMachine } from '../../model/elements';
+import { isOtherRole, type Group, type VirtualMachine } from '../../model/elements';
 import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { assumptionsIn, type Assumption } from '../../simulation/rules';
 import { longestInterruption } from '../failures/outcome';
 import { hasLoadBalancing, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
 import { stateAfterStart } from '../placement/after-start';
-import { freeMemoryIn, machineHostKey, isMachineRunning, type FreeMemory } from '../placement/snapshot';
+import { freeMemoryIn, machineHostKey, isMachineRunning, ownerIn, type FreeMemory } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { checkNodeFailures, type NodeTolerance } from './node-failures';
 import { designFailures, type DesignFailures, type SingleFault } from './single-faults';
@@ -31,6 +31,8 @@ export interface ReportedFailures extends DesignFailures {
   /** The key of the node on which each virtual machine runs after the start, and the memory that is free then. */
   readonly hosts: ReadonlyMap<VirtualMachine, string>;
   readonly free: readonly FreeMemory[];
+  /** The key of the node of each other role. */
+  readonly owners: ReadonlyMap<Group, string>;
   /** Virtual machines that cannot start at once on their node in the design, and that the cluster starts later. */
   readonly delayedMachines: readonly VirtualMachine[];
   /** Whether the load balancer moves virtual machines even without a fault. */
@@ -69,6 +71,7 @@ export function* reportedFailures(simulator: FailureSimulator): Generator<Progre
   const state = stateAfterStart(cluster);
   const running = cluster.virtualMachines.all.filter(({ name }) => isMachineRunning(state, name));
   const hosts = new Map(running.map((machine) => [machine, machineHostKey(state, machine) ?? '']));
+  const owners = new Map(cluster.groups.all.filter(isOtherRole).map((one) => [one, ownerIn(state, one) ?? '']));
   const delayedMachines = services.flatMap((one) =>
     one.machine && !isMachineRunning(atRest.run.initial, one.machine.name) && simulator.runsAtRest(one)
       ? [one.machine]
@@ -81,6 +84,7 @@ export function* reportedFailures(simulator: FailureSimulator): Generator<Progre
     pairs,
     longest,
     hosts,
+    owners,
     free,
     delayedMachines,
     isBalanced,

@@ -1,17 +1,15 @@
 /** Capacity in the report of a design: what is needed, and the memory of each node today and after the loss of one node. */
 import type { ExplainedSizing } from '../../analysis/capacity/sizing';
-import { worstOutcome } from '../../analysis/failures/outcome';
 import { servicesOf } from '../../analysis/failures/services';
-import { formatServiceCount, outcomeHeadline } from '../../analysis/failures/wording';
 import type { FreeMemory } from '../../analysis/placement/snapshot';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
-import { bytesPerMb, formatMemory, machineMb, machineOverheadMb, nodeMb } from '../../model/memory';
+import { formatMemory, machineMb, machineOverheadMb, nodeMb } from '../../model/memory';
 import { sum } from '../../util/arrays';
 import { formatSome, paragraph } from '../../util/text';
 import { describeAssumption } from '../assumptions';
-import { sectionTitles, type ReportFigure, type ReportSection } from '../report/document';
+import type { ReportSection } from '../report/document';
 import { describeUncountedMemory } from '../verdict';
 import type { Alternative } from './alternatives';
 import { remarkLines, remarksOf } from './remarks';
@@ -94,7 +92,7 @@ function describeRebalanced(losses: readonly NodeLoss[]): readonly string[] {
   ];
 }
 
-/** Returns the section *Capacity*. */
+/** Returns the section *Memory of each node*. */
 export function capacitySection(cluster: Cluster, failures: ReportedFailures): ReportSection {
   const nodes = cluster.nodes.all;
   const losses = failures.nodes;
@@ -140,7 +138,7 @@ export function capacitySection(cluster: Cluster, failures: ReportedFailures): R
     sumRow(nodes.every(({ values }) => values.state === 'up') ? 'Free' : 'Free on nodes that are up', '', freeMb),
   ];
   return {
-    title: sectionTitles.capacity,
+    title: 'Memory of each node',
     lead: [
       'Memory in use on each node, today and after the loss of one node.',
       ...describeRebalanced(losses),
@@ -153,43 +151,4 @@ export function capacitySection(cluster: Cluster, failures: ReportedFailures): R
       `In use: the memory of each running virtual machine, plus ${formatMemory(machineOverheadMb)} for Hyper-V.`,
     ],
   };
-}
-
-/** Returns the key figure for the memory in use today. */
-export function memoryFigure(cluster: Cluster, failures: ReportedFailures): ReportFigure {
-  const nodes = cluster.nodes.all;
-  const usable = sum(nodes.map(nodeMb));
-  const installed = sum(nodes.map(({ values }) => (values.memory ?? 0) / bytesPerMb));
-  return {
-    value: formatMemory(sum(nodes.map((node) => usedMb(failures, node, failures) ?? 0))),
-    label: `of ${formatMemory(usable)} in use`,
-    why: `The running virtual machines, plus ${formatMemory(machineOverheadMb)} for each. Of ${formatMemory(installed)} installed, the nodes keep ${formatMemory(installed - usable)}.`,
-    section: sectionTitles.capacity,
-  };
-}
-
-/**
- * Returns the key figure for the least free memory after the loss of one node or, if services stay down then, for those
- * services.
- */
-export function reserveFigure({ nodes: losses }: ReportedFailures): ReportFigure {
-  const worst = worstOutcome(losses);
-  if (worst?.down[0]) {
-    return {
-      value: formatServiceCount(worst.down, 'VM'),
-      label: 'down with one node lost',
-      why: `${outcomeHeadline(worst)}.`,
-      section: sectionTitles.tests,
-    };
-  }
-  const tightest = tightestOf(losses);
-  const free = tightest ? freeMb(tightest) : 0;
-  const usableAfter = (loss: NodeLoss): number => sum(loss.free.map(({ node }) => nodeMb(node)));
-  const [left, usable] = tightest ? [tightest.free.length, usableAfter(tightest)] : [0, 0];
-  const others = left === 1 ? 'the remaining node has' : `the remaining ${left} have`;
-  const have = `${others} ${formatMemory(usable)}, and ${formatMemory(usable - free)} are in use`;
-  const isAny = areAlike(losses, freeMb) && areAlike(losses, usableAfter);
-  const when = isAny ? 'Without any one node' : `Worst case: without ${tightest?.fault.name ?? ''}`;
-  const why = tightest ? `${when}, ${left > 0 ? have : 'no node can take virtual machines'}.` : 'No node is up.';
-  return { value: formatMemory(free), label: 'free with one node lost', why, section: sectionTitles.capacity };
 }

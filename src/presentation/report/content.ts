@@ -1,6 +1,6 @@
-/** The report of a design. It answers what a manager, an auditor or a colleague asks: does it survive failures, how much memory is free, what is weak. */
-import { stoppedMachines } from '../../analysis/failures/services';
-import { formatServiceNames } from '../../analysis/failures/wording';
+/** The report of a design. Its first page answers what it survives, what to buy, and what is weak. What does not apply is left out. */
+import { exemptServices } from '../../analysis/failures/services';
+import { describeServices, formatServiceNames } from '../../analysis/failures/wording';
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import { formatBytes } from '../../diagram/labels';
 import type { Diagnostic } from '../../interchange/diagnostics';
@@ -12,22 +12,22 @@ import { disksUsedBy } from '../../model/needs/storage';
 import { isConnected } from '../../model/networks';
 import { logicalProcessorsOf } from '../../model/processors';
 import { availabilityGroupOf } from '../../model/replicas';
-import { countOf, formatList, formatNumber } from '../../util/text';
+import { isAssumed, type AnyElement } from '../../model/stated';
+import { countOf, formatList, formatSome, paragraph } from '../../util/text';
 import { describeAssumption } from '../assumptions';
 import { alternativesSections } from '../capacity/alternatives';
+import { capacitySection, sizingSections, sizingSentences, type ReportedSizing } from '../capacity/report';
 import {
-  capacitySection,
-  memoryFigure,
-  reserveFigure,
-  sizingSections,
-  sizingSentences,
-  type ReportedSizing,
-} from '../capacity/report';
-import { describeFailures, longestFailoverSections, singlePointsSection, testsSection } from '../tolerance/report';
+  describeFailures,
+  describeSinglePoints,
+  longestFailoverSections,
+  singlePointsSections,
+  testsSection,
+} from '../tolerance/report';
 import { assumptionsOfFailures, verdictOnFailures } from '../tolerance/single-faults';
-import { formatNumberRange } from '../verdict';
-import { sectionTitles, type ReportDocument, type ReportFigure, type ReportSection } from './document';
-import { describeFailedScenarios, scenarioFigures, scenarioSections, type ReportedScenario } from './scenarios';
+import { describeAssumed, isElementAssumed, isReleaseAssumed, markAssumed } from './assumed';
+import { reportSection, type ReportAnswer, type ReportDocument, type ReportSection } from './document';
+import { describeFailedScenarios, scenarioSections, type ReportedScenario } from './scenarios';
 
 /** Virtual machines that are named in a cell or sentence. */
 const maxNames = 12;
@@ -48,54 +48,38 @@ function describeStart({ nodes }: Cluster, { delayedMachines }: ReportedFailures
   ];
 }
 
-function machinesFigure(cluster: Cluster, { hosts }: ReportedFailures): ReportFigure {
-  const [all, off, running] = [cluster.virtualMachines.all.length, stoppedMachines(cluster).length, hosts.size];
-  const counts = new Map<string, number>();
-  for (const host of hosts.values()) counts.set(host, (counts.get(host) ?? 0) + 1);
-  const each = counts.size > 1 ? `, ${formatNumberRange([...counts.values()])} on each` : '';
-  const where = `${formatNumber(running)} ${running === 1 ? 'runs' : 'run'} on ${countOf(counts.size, 'node')}${each}.`;
-  const waiting = all - off - running;
-  return {
-    value: formatNumber(all),
-    label: `virtual ${all === 1 ? 'machine' : 'machines'}${off > 0 ? `, ${off} of them off` : ''}`,
-    why: `${running > 0 ? where : 'None runs.'}${waiting > 0 ? ` ${waiting} cannot start at once.` : ''}`,
-    section: sectionTitles.placement,
-  };
-}
-
-function findingsFigure(diagnostics: readonly Diagnostic[]): ReportFigure {
-  const of = (severity: Diagnostic['severity']): readonly Diagnostic[] =>
-    diagnostics.filter((one) => one.severity === severity);
-  const [errors, warnings] = [of('error'), of('warning')];
-  const codes = [...new Set([...errors, ...warnings].map(({ code }) => code))];
-  const notes = diagnostics.length - errors.length - warnings.length;
-  const rules = codes.length > 2 ? countOf(codes.length, 'rule') : formatList(codes);
-  const rest = notes > 0 ? ` ${countOf(notes, 'note')} ${notes === 1 ? 'is' : 'are'} not counted.` : '';
-  return {
-    value: countOf(errors.length, 'error'),
-    label: `and ${countOf(warnings.length, 'warning')}`,
-    why: (codes.length > 0 ? `Found by ${rules}.` : 'No rule found a problem.') + rest,
-    section: sectionTitles.findings,
-  };
-}
-
-function placementSection({ nodes }: Cluster, { hosts }: ReportedFailures): ReportSection {
-  const rows = nodes.all.map(({ name, key }) => {
-    const own = [...hosts].filter(([, host]) => host === key).map(([machine]) => machine);
-    return [name, `${own.length}`, formatServiceNames(own, maxNames)];
+function describeProblems(diagnostics: readonly Diagnostic[]): readonly string[] {
+  const counts = (['error', 'warning'] as const).flatMap((kind) => {
+    const count = diagnostics.filter(({ severity }) => severity === kind).length;
+    return count > 0 ? countOf(count, kind) : [];
   });
-  const table = { head: ['Node', 'Virtual machines', 'Which'], numbers: [1], rows };
-  return { title: sectionTitles.placement, lead: '', tables: [table], list: [], hasDiagram: true };
+  return counts.length > 0 ? [`The design has ${formatList(counts)}.`] : [];
 }
 
-function findingsSection(diagnostics: readonly Diagnostic[]): ReportSection {
+function placementSection({ nodes, groups }: Cluster, { hosts, owners }: ReportedFailures): ReportSection {
+  const availabilityGroups = groups.all.flatMap((group) => availabilityGroupOf(group) ?? []);
+  const rows = nodes.all.map(({ name, key }) => {
+    const on = <T>(places: ReadonlyMap<T, string>): readonly T[] =>
+      [...places].flatMap(([one, node]) => (node === key ? [one] : []));
+    const replicas = availabilityGroups.filter((one) => one.replicas.some((replica) => replica.target.key === key));
+    return [
+      name,
+      ...[on(hosts), on(owners), replicas].map((some) =>
+        formatSome(
+          some.map((one) => one.name),
+          maxNames,
+        ),
+      ),
+    ];
+  });
+  const table = { head: ['Node', 'Virtual machines', 'Other roles', 'Replicas'], numbers: [], rows };
+  return reportSection('Placement today', { tables: [table], hasDiagram: true });
+}
+
+function findingsSections(diagnostics: readonly Diagnostic[]): readonly ReportSection[] {
   const rows = diagnostics.map(({ severity, message, code }) => [severity, message, code]);
-  return {
-    title: sectionTitles.findings,
-    lead: rows.length > 0 ? 'What the rules found in the design.' : 'The rules found nothing.',
-    tables: rows.length > 0 ? [{ head: ['Severity', 'Finding', 'Rule'], numbers: [], rows }] : [],
-    list: [],
-  };
+  const table = { head: ['Severity', 'Finding', 'Rule'], numbers: [], rows };
+  return rows.length > 0 ? [reportSection('Findings', { tables: [table] })] : [];
 }
 
 /** Names the adapters and servers on a switch, such as "NIC1 of H1 and H2; DC1". */
@@ -121,37 +105,45 @@ function replicaRows({ disks, groups }: Cluster): readonly (readonly string[])[]
   );
 }
 
-function inventorySection(cluster: Cluster, { hosts }: ReportedFailures): ReportSection {
+function inventorySection(cluster: Cluster, { hosts, owners }: ReportedFailures): ReportSection {
   const { nodes, networks, disks, groups, virtualMachines } = cluster;
   const formatSize = (bytes: number | undefined): string => (bytes === undefined ? '' : formatBytes(bytes));
   const names = (elements: readonly { readonly name: string }[]): string => elements.map(({ name }) => name).join(', ');
+  const nameOf = (one: AnyElement & { readonly name: string }): string => markAssumed(one.name, isElementAssumed(one));
   const tables = [
     {
       head: ['Node', 'Memory', 'Processors', 'Networks'],
       numbers: [1, 2],
       rows: nodes.all.map((node) => [
-        node.name,
+        nameOf(node),
         formatSize(node.values.memory),
         `${logicalProcessorsOf(node.values) ?? ''}`,
-        names(networks.all.filter((network) => isConnected(node, network))),
+        networks.all
+          .filter((network) => isConnected(node, network))
+          .map(nameOf)
+          .join(', '),
       ]),
     },
     {
       head: ['Switch', 'Uplinks', 'Connects'],
       numbers: [],
-      rows: cluster.switches.all.map((one) => [one.name, names(one.values.uplinks ?? []), pluggedInto(cluster, one)]),
+      rows: cluster.switches.all.map((one) => [
+        nameOf(one),
+        names(one.values.uplinks ?? []),
+        pluggedInto(cluster, one),
+      ]),
     },
     {
       head: ['Disk', 'Size', 'Storage'],
       numbers: [1],
-      rows: disks.all.map(({ name, values }) => [name, formatSize(values.size), values.storage?.name ?? '']),
+      rows: disks.all.map((disk) => [nameOf(disk), formatSize(disk.values.size), disk.values.storage?.name ?? '']),
     },
     {
       head: ['Virtual machine', 'Memory', 'Node', 'Disks', 'Priority'],
       numbers: [1],
       rows: virtualMachines.all.map((machine) => [
-        machine.name,
-        formatSize(runningMemory(machine)),
+        nameOf(machine),
+        markAssumed(formatSize(runningMemory(machine)), isAssumed(machine, 'memory')),
         nodes.get(hosts.get(machine))?.name ?? '',
         names(disksUsedBy(cluster, machine)),
         groups.get(machine.group)?.values.priority ?? '',
@@ -160,11 +152,13 @@ function inventorySection(cluster: Cluster, { hosts }: ReportedFailures): Report
     {
       head: ['Other role', 'Node', 'Priority'],
       numbers: [],
-      rows: groups.all.filter(isOtherRole).map(({ name, values }) => [name, values.owner?.name ?? '', values.priority]),
+      rows: groups.all
+        .filter(isOtherRole)
+        .map((group) => [group.name, nodes.get(owners.get(group))?.name ?? '', group.values.priority]),
     },
     { head: ['Replica of', 'On', 'Mode', 'Failover'], numbers: [], rows: replicaRows(cluster) },
   ];
-  return { title: 'Inventory', lead: '', tables: tables.filter(({ rows }) => rows.length > 0), list: [] };
+  return reportSection('Inventory', { tables });
 }
 
 function assumptionsSection(cluster: Cluster, failures: ReportedFailures): ReportSection {
@@ -175,6 +169,10 @@ function assumptionsSection(cluster: Cluster, failures: ReportedFailures): Repor
     'Failures are simulated, not provoked on a real cluster.',
   ];
   return { title: 'Assumptions', lead: '', tables: [], list };
+}
+
+function hasSteps({ steps = [], sections = [] }: ReportSection): boolean {
+  return steps.length > 0 || sections.some(hasSteps);
 }
 
 /** Returns the report of a design. */
@@ -189,38 +187,34 @@ export function clusterReport(
   const { mark, predicate } = verdictOnFailures(cluster, failures);
   const failedScenarios = describeFailedScenarios(scenarios);
   const isDoubtful = mark === 'none' || (mark === 'green' && failedScenarios.length > 0);
-  const ofFailures = describeFailures(cluster, failures);
+  const exempt = exemptServices(cluster);
+  const unprotected = exempt.length > 0 && `${describeServices('unprotected', exempt, maxNames)}.`;
+  const answers: readonly ReportAnswer[] = [
+    ['Failover', paragraph(...describeFailures(cluster, failures), unprotected, ...describeStart(cluster, failures))],
+    ['What to buy', paragraph(...sizingSentences(cluster, sizing))],
+    ['Single points of failure', describeSinglePoints(cluster, failures)],
+    ['To correct', paragraph(...describeProblems(diagnostics), ...failedScenarios)],
+    ['Assumed', describeAssumed(cluster)],
+  ];
   return {
     kind: 'failover cluster report',
     name: cluster.name,
-    subtitle: `Windows Server ${cluster.version}, ${countOf(cluster.nodes.all.length, 'node')}`,
+    subtitle: `${markAssumed(`Windows Server ${cluster.version}`, isReleaseAssumed(cluster))}, ${countOf(cluster.nodes.all.length, 'node')}`,
     mark: isDoubtful ? 'amber' : mark,
     verdict: `${cluster.name} ${predicate}`,
-    sentences: [
-      ...ofFailures.slice(0, 1),
-      ...failedScenarios,
-      ...sizingSentences(cluster, sizing),
-      ...ofFailures.slice(1),
-      ...describeStart(cluster, failures),
-    ],
-    figures: [
-      machinesFigure(cluster, failures),
-      memoryFigure(cluster, failures),
-      reserveFigure(failures),
-      findingsFigure(diagnostics),
-      ...scenarioFigures(scenarios),
-    ],
+    sentences: [],
+    answers: answers.filter(([, text]) => text !== ''),
     sections: [
       ...sizingSections(cluster, sizing),
       ...alternativesSections(sizing?.alternatives ?? []),
-      placementSection(cluster, failures),
-      capacitySection(cluster, failures),
-      testsSection(failures),
+      ...singlePointsSections(cluster, failures),
+      ...(failures.results.length > 0 ? [testsSection(cluster, failures)] : []),
       ...longestFailoverSections(failures),
-      singlePointsSection(cluster, failures),
-      ...(runbook ? [runbook] : []),
+      ...(cluster.nodes.all.length > 0 ? [placementSection(cluster, failures)] : []),
+      ...(failures.hosts.size > 0 ? [capacitySection(cluster, failures)] : []),
+      ...(runbook && hasSteps(runbook) ? [runbook] : []),
       ...scenarioSections(scenarios),
-      findingsSection(diagnostics),
+      ...findingsSections(diagnostics),
       inventorySection(cluster, failures),
       assumptionsSection(cluster, failures),
     ],

@@ -1,7 +1,7 @@
 /** A report as plain text in parts. HTML and Markdown are both written from it. */
 import type { Instruction } from '../recovery/instruction';
 
-/** A table; `numbers` are the columns that are aligned to the right. */
+/** A table; `numbers` are the columns that are aligned to the right. A column without any text is left out. */
 export interface ReportTable {
   readonly head: readonly string[];
   readonly numbers: readonly number[];
@@ -33,9 +33,10 @@ export interface ReportFigure {
   readonly label: string;
   /** How the number is calculated. */
   readonly why: string;
-  /** Title of the section with the details. */
-  readonly section?: string;
 }
+
+/** What the reader asks, such as `To buy`, and the answer. */
+export type ReportAnswer = readonly [topic: string, text: string];
 
 /** The first lines of a report. */
 interface ReportSummary {
@@ -43,7 +44,8 @@ interface ReportSummary {
   readonly verdict: string;
   /** The first follows the verdict; the others are a list below it. */
   readonly sentences: readonly string[];
-  readonly figures: readonly ReportFigure[];
+  readonly answers?: readonly ReportAnswer[];
+  readonly figures?: readonly ReportFigure[];
 }
 
 export interface ReportDocument extends ReportSummary {
@@ -53,13 +55,3 @@ export interface ReportDocument extends ReportSummary {
   readonly subtitle: string;
   readonly sections: readonly ReportSection[];
 }
-
-/** Titles of the sections of a cluster report that its figures lead to. */
-export const sectionTitles = {
-  placement: 'Placement today',
-  capacity: 'Capacity',
-  tests: 'What was tested',
-  runbook: 'Runbook',
-  scenarios: 'Scenarios',
-  findings: 'Findings',
-} as const;

@@ -3,7 +3,7 @@ import { element as h, escapeXml, toSvgText, type Tree } from '../../diagram/pai
 import { plainMarkdown as plain } from '../../model/markdown';
 import { capitalised } from '../../util/text';
 import type { Instruction } from '../recovery/instruction';
-import type { ReportDocument, ReportFigure, ReportSection, ReportTable } from './document';
+import type { ReportAnswer, ReportDocument, ReportFigure, ReportSection, ReportTable } from './document';
 
 const lightColors =
   '--text: #3b3b3b; --muted: #616161; --page: #fff; --desk: #f8f8f8; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --warning: #bf8803; --bad: #cd3131; --accent: #005fb8;';
@@ -40,13 +40,15 @@ ol p { margin: 0 0 4px; font-size: 12px; line-height: 18px; }
 ol .risk { padding-left: 8px; border-left: 3px solid var(--warning); font-weight: 600; }
 pre { margin: 0 0 4px; padding: 6px 10px; border: 1px solid var(--line); border-radius: 4px; background: var(--desk); font: 12px/18px Consolas, ui-monospace, monospace; white-space: pre-wrap; }
 .lead, footer { color: var(--muted); font-size: 12px; line-height: 18px; }
+dl { display: grid; grid-template-columns: 160px minmax(0, 1fr); margin: 20px 0; border-top: 1px solid var(--line); }
+dt, dd { margin: 0; padding: 8px 12px 8px 0; border-bottom: 1px solid var(--line); overflow-wrap: break-word; }
+dt { font-weight: 600; }
 .figures { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); margin: 20px 0; border: 1px solid var(--line); border-radius: 8px; }
-.figures div { display: grid; grid-row: span 4; grid-template-rows: subgrid; padding: 10px 14px; overflow-wrap: anywhere; }
+.figures div { display: grid; grid-row: span 3; grid-template-rows: subgrid; padding: 10px 14px; overflow-wrap: anywhere; }
 .figures div + div { border-left: 1px solid var(--line); }
 .figures b { display: block; font-size: 16px; line-height: 24px; font-weight: 600; }
 .figures span { font-size: 12px; line-height: 16px; }
 .figures p { margin: 8px 0 6px; color: var(--muted); font-size: 11px; line-height: 16px; }
-.figures a { justify-self: start; color: var(--accent); font-size: 11px; line-height: 16px; }
 .picture { overflow-x: auto; margin: 12px 0; padding: 8px; border-radius: 8px; background: #fff; }
 .picture svg { display: block; min-width: 640px; max-width: 100%; height: auto; margin: auto; }
 summary { margin-bottom: 12px; font-size: 12px; font-weight: 600; cursor: pointer; }
@@ -85,13 +87,24 @@ ul { margin: 0 0 12px; padding-left: 18px; font-size: 12px; line-height: 18px; }
   .scroll, .picture { overflow: visible; }
   .picture svg { min-width: 0; max-height: 250mm; }
   thead { display: table-header-group; }
-  tr, .picture, .figures { break-inside: avoid; }
+  tr, dl, .picture, .figures { break-inside: avoid; }
   * { print-color-adjust: exact; }
 }
 `;
 
 /** Maximum number of rows of a table that is shown expanded. A longer one is collapsed, and is not printed. */
 const maxRows = 200;
+
+function withoutEmptyColumns(table: ReportTable): ReportTable {
+  const kept = [...table.head.keys()].filter((column) => table.rows.some((row) => row[column]));
+  const cells = (row: readonly string[]): readonly string[] => kept.map((column) => row[column] ?? '');
+  const numbers = table.numbers.map((column) => kept.indexOf(column));
+  return { ...table, head: cells(table.head), rows: table.rows.map(cells), numbers };
+}
+
+function tablesOf(tables: readonly ReportTable[]): readonly ReportTable[] {
+  return tables.filter(({ rows }) => rows.length > 0).map(withoutEmptyColumns);
+}
 
 function tableTree({ head, numbers, rows, sums = 0 }: ReportTable): Tree {
   // An element without children would be written as one that HTML does not close.
@@ -140,7 +153,7 @@ function sectionTree(
     heading,
     ...(lead ? [h('p', { class: 'lead' }, [lead])] : []),
     ...(hasDiagram ? diagrams.map((diagram) => h('div', { class: 'picture' }, [diagram])) : []),
-    ...tables.map(tableTree),
+    ...tablesOf(tables).map(tableTree),
     ...listTrees(list),
     ...(steps.length > 0 ? [h('ol', {}, steps.map(stepTree))] : []),
     ...sections.map((section) => sectionTree(section, h(deeper, {}, [section.title]), diagrams)),
@@ -152,14 +165,12 @@ function withUnits(text: string): string {
   return text.replace(/(?<=\d) (?=[GM]B)/g, '\u00a0');
 }
 
-function figureTree({ value, label, why, section }: ReportFigure, sections: readonly ReportSection[]): Tree {
-  const number = String(sections.findIndex(({ title }) => title === section) + 1);
-  return h('div', {}, [
-    h('b', {}, [value]),
-    h('span', {}, [label]),
-    h('p', {}, [withUnits(why)]),
-    ...(section === undefined ? [] : [h('a', { href: `#s${number}` }, [`See ${section}`])]),
-  ]);
+function figureTree({ value, label, why }: ReportFigure): Tree {
+  return h('div', {}, [h('b', {}, [value]), h('span', {}, [label]), h('p', {}, [withUnits(why)])]);
+}
+
+function answerTrees([topic, text]: ReportAnswer): readonly Tree[] {
+  return [h('dt', {}, [topic]), h('dd', {}, [withUnits(text)])];
 }
 
 /**
@@ -167,7 +178,7 @@ function figureTree({ value, label, why, section }: ReportFigure, sections: read
  * the report was made of and when.
  */
 export function htmlReport(report: ReportDocument, diagrams: readonly Tree[], origin: string): string {
-  const { kind, name, subtitle, mark, verdict, sentences, figures, sections } = report;
+  const { kind, name, subtitle, mark, verdict, sentences, answers = [], figures = [], sections } = report;
   const [sentence = '', ...list] = sentences;
   const body = h('div', { class: 'layout' }, [
     h('nav', { 'aria-label': 'Contents' }, [
@@ -177,13 +188,10 @@ export function htmlReport(report: ReportDocument, diagrams: readonly Tree[], or
     h('main', {}, [
       h('header', {}, [h('div', {}, [`${capitalised(kind)} `, h('b', {}, [name])]), h('div', {}, [subtitle])]),
       h('h1', { class: mark }, [verdict]),
-      h('p', {}, [sentence]),
+      ...(sentence ? [h('p', {}, [sentence])] : []),
       ...listTrees(list),
-      h(
-        'div',
-        { class: 'figures' },
-        figures.map((figure) => figureTree(figure, sections)),
-      ),
+      ...(answers.length > 0 ? [h('dl', {}, answers.flatMap(answerTrees))] : []),
+      ...(figures.length > 0 ? [h('div', { class: 'figures' }, figures.map(figureTree))] : []),
       ...sections.map((section, index) =>
         sectionTree(section, h('h2', { id: `s${index + 1}` }, [`${index + 1} ${section.title}`]), diagrams),
       ),
@@ -240,21 +248,16 @@ function sectionLines(section: ReportSection, level: number): readonly string[] 
     `${'#'.repeat(level)} ${plain(title)}`,
     '',
     ...(lead ? [plain(lead), ''] : []),
-    ...tables.flatMap(tableLines),
+    ...tablesOf(tables).flatMap(tableLines),
     ...(list.length > 0 ? [...list.map((text) => `- ${plain(text)}`), ''] : []),
     ...steps.flatMap(stepLines),
     ...sections.flatMap((one) => sectionLines(one, level + 1)),
   ];
 }
 
-function figureLine({ value, label, why, section }: ReportFigure): string {
-  const link = section === undefined ? '' : ` See [${section}](#${section.toLowerCase().replaceAll(' ', '-')}).`;
-  return `- **${plain(value)}** ${plain(label)}. ${plain(why)}${link}`;
-}
-
 /** Writes a report as Markdown. `origin` says what it was made of and when. */
 export function markdownReport(report: ReportDocument, origin: string): string {
-  const { kind, name, subtitle, verdict, sentences, figures, sections } = report;
+  const { kind, name, subtitle, verdict, sentences, answers = [], figures = [], sections } = report;
   const [sentence = '', ...list] = sentences;
   return [
     `# ${plain(name)}: ${kind}`,
@@ -265,7 +268,8 @@ export function markdownReport(report: ReportDocument, origin: string): string {
     '',
     // With the same marker, this list and the figures would be one list.
     ...(list.length > 0 ? [...list.map((text) => `* ${plain(text)}`), ''] : []),
-    ...figures.map(figureLine),
+    ...answers.map(([topic, text]) => `- **${plain(topic)}:** ${plain(text)}`),
+    ...figures.map(({ value, label, why }) => `- **${plain(value)}** ${plain(label)}. ${plain(why)}`),
     '',
     ...sections.flatMap((section) => sectionLines(section, 2)),
     plain(origin),

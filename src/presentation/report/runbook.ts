@@ -29,7 +29,7 @@ import { describeGuestQuorum, describeLeftDown, describeMissingAddresses } from 
 import { describeRecovery, describeReturn, type RecoveryInstructions } from '../recovery/recovery';
 import { withVerb } from '../result/headline';
 import { formatFault } from '../verdict';
-import { reportSection, sectionTitles, type ReportSection } from './document';
+import { reportSection, type ReportSection } from './document';
 import { failbackSections } from './failback';
 
 /** Services or failures that are named in a sentence or cell. */
@@ -289,7 +289,7 @@ export function* runbookSection(
   const withRepair = new Set(
     found.needRepair.map(({ fault }) => formatFault(fault)).filter((one) => !withSteps.has(one)),
   );
-  return reportSection(sectionTitles.runbook, {
+  return reportSection('Runbook', {
     lead: paragraph(
       describeNeeds(withSteps.size, withRepair.size, gaps.length > 0),
       failback.length > 0 && 'The way back after an automatic failover has a section of its own.',

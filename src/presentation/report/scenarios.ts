@@ -3,9 +3,9 @@ import type { Progress } from '../../analysis/progress';
 import { runScenario } from '../../analysis/scenarios';
 import type { Cluster } from '../../model/cluster';
 import type { Scenario } from '../../model/elements';
-import { formatCount, formatSome } from '../../util/text';
+import { formatSome } from '../../util/text';
 import { describeResult } from '../result/headline';
-import { sectionTitles, type ReportFigure, type ReportSection } from './document';
+import type { ReportSection } from './document';
 
 export interface ReportedScenario {
   readonly name: string;
@@ -38,29 +38,10 @@ export function* reportedScenarios(cluster: Cluster): Generator<Progress, readon
   return reported;
 }
 
-function namesWith(scenarios: readonly ReportedScenario[], wanted: ReportedScenario['result']): readonly string[] {
-  return scenarios.filter(({ result }) => result === wanted).map(({ name }) => `“${name}”`);
-}
-
 /** Returns the sentence for the top of the report; nothing if no scenario failed. */
 export function describeFailedScenarios(scenarios: readonly ReportedScenario[]): readonly string[] {
-  const failed = namesWith(scenarios, 'failed');
+  const failed = scenarios.filter(({ result }) => result === 'failed').map(({ name }) => `“${name}”`);
   return failed.length > 0 ? [`${failed.length === 1 ? 'Scenario' : 'Scenarios'} ${formatSome(failed)} failed.`] : [];
-}
-
-/** Returns the key figure; nothing if the design has no scenarios. */
-export function scenarioFigures(scenarios: readonly ReportedScenario[]): readonly ReportFigure[] {
-  if (scenarios.length === 0) return [];
-  const count = (result: ReportedScenario['result']): number => namesWith(scenarios, result).length;
-  const [failed, passed, open] = [count('failed'), count('passed'), count('no expectations')];
-  return [
-    {
-      value: `${failed} failed`,
-      label: `of ${formatCount(scenarios.length, 'scenario')}`,
-      why: `${passed} passed${open > 0 ? `, and ${open} ${open === 1 ? 'has' : 'have'} no expectations` : ''}.`,
-      section: sectionTitles.scenarios,
-    },
-  ];
 }
 
 /** Returns the section *Scenarios*; nothing if the design has none. */
@@ -69,7 +50,7 @@ export function scenarioSections(scenarios: readonly ReportedScenario[]): readon
   const rows = scenarios.map(({ name, result, headline }) => [name, result, headline]);
   return [
     {
-      title: sectionTitles.scenarios,
+      title: 'Scenarios',
       lead: 'A scenario passes if all its expectations hold, even if roles stay down in its run.',
       tables: [{ head: ['Scenario', 'Result', 'Outcome of the run'], numbers: [], rows }],
       list: scenarios.flatMap(({ name, problems }) => problems.map((problem) => `“${name}”: ${problem}`)),

@@ -23,14 +23,18 @@ import { singlePointsAmong, type SingleFault } from '../../analysis/tolerance/si
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { distinct } from '../../util/arrays';
-import { capitalised, formatList, formatNumber } from '../../util/text';
+import { capitalised, formatCount, formatList, formatNumber, pluralOf } from '../../util/text';
 import { outageSteps } from '../outage-steps';
-import { sectionTitles, type ReportSection } from '../report/document';
+import { isFaultAssumed, markAssumed } from '../report/assumed';
+import type { ReportSection } from '../report/document';
 import { formatFault, formatNumberRange } from '../verdict';
 import { describeStillDown } from './single-faults';
 
 /** With more nodes, their failures share a row. */
 const maxNodeRows = 8;
+
+/** Single points of failure on the first page. */
+const maxPoints = 3;
 
 /** Maximum number of services to name in a cell. */
 const maxNames = 12;
@@ -72,12 +76,18 @@ function describeTwoNodes(cluster: Cluster, { pairs }: ReportedFailures): readon
   return [`Any two nodes can fail at once without a lasting outage${protectedOnly}.`];
 }
 
-function describePoints(points: readonly SingleFault[]): readonly string[] {
-  const others = points.filter(({ fault }) => fault.kind !== 'node');
-  const worst = worstOutcome(others);
-  if (!worst) return [];
-  const what = others.length > 1 ? `one of ${others.length} single points of failure` : 'a single point of failure';
-  return [`${capitalised(formatFault(worst.fault))} is ${what}: without it, ${outcomeCell(worst)}.`];
+/** Names the single points of failure, the worst first, for the first page. */
+export function describeSinglePoints(cluster: Cluster, { results, atRest }: ReportedFailures): string {
+  const points = singlePointsAmong(cluster, results).toSorted(worstFirst);
+  if (points.length === 0) return results.length === 0 || atRest.down.length > 0 ? '' : 'None of the failures tested.';
+  const named = points
+    .slice(0, maxPoints)
+    .map(
+      (one) =>
+        `${markAssumed(capitalised(formatFault(one.fault)), isFaultAssumed(cluster, one.fault))}: ${outcomeCell(one)}.`,
+    );
+  const more = points.length - named.length;
+  return [...named, ...(more > 0 ? [`${formatCount(more, 'more is', 'more are')} listed below.`] : [])].join(' ');
 }
 
 /** Returns the sentences that follow the verdict. If a service is down even without a failure, they only say why. */
@@ -85,11 +95,7 @@ export function describeFailures(cluster: Cluster, failures: ReportedFailures): 
   if (failures.atRest.down.length > 0) return [`${outcomeHeadline(failures.atRest)}.`];
   const worst = worstOutcome(failures.nodes);
   if (!worst) return [];
-  return [
-    describeOneNode(failures, worst),
-    ...describeTwoNodes(cluster, failures),
-    ...describePoints(singlePointsAmong(cluster, failures.results)),
-  ];
+  return [describeOneNode(failures, worst), ...describeTwoNodes(cluster, failures)];
 }
 
 /** Says why services stay down after a fault, or why their outage lasts so long. */
@@ -126,21 +132,28 @@ function pairRows({ pairs }: ReportedFailures): readonly (readonly string[])[] {
 }
 
 /** Returns the section *What was tested*. Nodes, switches and servers have a row each while there are few; other kinds share one. */
-export function testsSection(failures: ReportedFailures): ReportSection {
+export function testsSection(cluster: Cluster, failures: ReportedFailures): ReportSection {
   const { results, isBalanced } = failures;
+  const row = (name: string, own: readonly SingleFault[]): readonly string[] =>
+    testRow(
+      markAssumed(
+        name,
+        own.every(({ fault }) => isFaultAssumed(cluster, fault)),
+      ),
+      own,
+      failures,
+    );
   const rows = [...new Set(results.map(({ fault }) => fault.kind))].flatMap((kind) => {
     const own = results.filter(({ fault }) => fault.kind === kind);
     const isFew = own.length <= maxNodeRows && (kind === 'node' || kind === 'switch' || kind === 'server');
     const isSplit = own.length === 1 || isFew || own.some(isUntested);
     return isSplit
-      ? own.map((one) =>
-          testRow(kind === 'storage' ? formatFault(one.fault) : `${kind} ${one.fault.name}`, [one], failures),
-        )
-      : [testRow(`any one ${kind} (${own.length} tested)`, own, failures)];
+      ? own.map((one) => row(kind === 'storage' ? formatFault(one.fault) : `${kind} ${one.fault.name}`, [one]))
+      : [row(`any one of ${own.length} ${pluralOf(kind)}`, own)];
   });
   const starts = isBalanced ? ' and from the one that the load balancer settles on' : '';
   return {
-    title: sectionTitles.tests,
+    title: 'What was tested',
     lead: `Each failure was simulated from the placement today${starts}, until nothing more changed.`,
     tables: [
       {
@@ -177,27 +190,16 @@ export function longestFailoverSections({ longest, nodes }: ReportedFailures): r
   ];
 }
 
-/** Returns the section *Single points of failure*. */
-export function singlePointsSection(cluster: Cluster, failures: ReportedFailures): ReportSection {
+/** Returns the section *Single points of failure*, if there are any. */
+export function singlePointsSections(cluster: Cluster, failures: ReportedFailures): readonly ReportSection[] {
   const points = singlePointsAmong(cluster, failures.results);
-  const exempt = exemptServices(cluster);
   const rows = points.map((one) => [
-    one.fault.name,
+    markAssumed(one.fault.name, isFaultAssumed(cluster, one.fault)),
     one.fault.kind,
     formatNumber(allDown(one).length),
     formatServiceNames(allDown(one), maxNames),
     describeCause(one, failures) + describeStepsAndData(one, '; '),
   ]);
-  return {
-    title: 'Single points of failure',
-    lead:
-      points.length > 0
-        ? 'Nothing else can take over for these. Each keeps what is named here down, at least until it is repaired or an administrator acts.'
-        : `None: no single failure that was tested keeps a ${exempt.length > 0 ? 'protected ' : ''}role down${failures.atRest.down.length > 0 ? ' that would run without it' : ''}.`,
-    tables: points.length > 0 ? [{ head: ['Element', 'Kind', 'Down', 'Which', 'Why'], numbers: [2], rows }] : [],
-    list:
-      exempt.length > 0
-        ? [`${describeServices('unprotected', exempt, maxNames)}. What is not protected stays down with its own node.`]
-        : [],
-  };
+  const table = { head: ['Element', 'Kind', 'Down', 'Which', 'Why'], numbers: [2], rows };
+  return rows.length > 0 ? [{ title: 'Single points of failure', lead: '', tables: [table], list: [] }] : [];
 }

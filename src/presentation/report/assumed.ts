@@ -1,0 +1,60 @@
+/** Marks in a report what an import or a new design has made up, so that nobody takes it for a fact. */
+import type { Fault } from '../../analysis/failures/faults';
+import type { Cluster } from '../../model/cluster';
+import { collectionOfKind } from '../../model/kinds';
+import { quorumSetup } from '../../model/quorum';
+import { hasAssumedComment, isAssumed, isStated, type AnyElement } from '../../model/stated';
+import { formatSome, pluralOf } from '../../util/text';
+
+export function markAssumed(text: string, isMarked: boolean): string {
+  return isMarked ? `${text} (assumed)` : text;
+}
+
+/** Whether an element itself is made up, not only one of its values. */
+export function isElementAssumed(element: AnyElement | undefined): boolean {
+  return element !== undefined && (isAssumed(element) || hasAssumedComment(element));
+}
+
+export function isReleaseAssumed(cluster: Cluster): boolean {
+  return !cluster.settings || !isStated(cluster, cluster.settings, 'version');
+}
+
+function isWitnessAssumed({ quorum }: Cluster): boolean {
+  return quorum !== undefined && (isAssumed(quorum, 'witness') || hasAssumedComment(quorum));
+}
+
+/** An adapter is as certain as the switch that it is cabled to. */
+export function isFaultAssumed(cluster: Cluster, { kind, key, adapter }: Fault): boolean {
+  if (kind === 'witness') return isWitnessAssumed(cluster);
+  if (kind === 'link') return false;
+  if (kind !== 'adapter') return isElementAssumed(collectionOfKind(cluster, kind).get(key));
+  const cabled = cluster.nodes.get(adapter?.node.toLowerCase())?.adapters.find(({ name }) => name === adapter?.name);
+  return isElementAssumed(cluster.switches.get(cabled?.values.switch?.key));
+}
+
+/** Lists everything that is assumed; empty if nothing is. */
+export function describeAssumed(cluster: Cluster): string {
+  const { nodes, virtualMachines, storages, disks, networks, switches, servers } = cluster;
+  const named = (noun: string, some: readonly { readonly name: string }[]): readonly string[] =>
+    some.length === 0 ? [] : [`${some.length > 1 ? pluralOf(noun) : noun} ${formatSome(some.map(({ name }) => name))}`];
+  const elements = {
+    node: nodes,
+    VM: virtualMachines,
+    storage: storages,
+    disk: disks,
+    network: networks,
+    switch: switches,
+    server: servers,
+  };
+  const { witness } = quorumSetup(cluster);
+  const parts = [
+    ...(isReleaseAssumed(cluster) ? [`Windows Server ${cluster.version}`] : []),
+    ...(witness !== undefined && isWitnessAssumed(cluster) ? [`the witness ${witness}`] : []),
+    ...Object.entries(elements).flatMap(([noun, { all }]) => named(noun, all.filter(isElementAssumed))),
+    ...named(
+      'VM',
+      virtualMachines.all.filter((one) => isAssumed(one, 'memory')),
+    ).map((some) => `the memory of ${some}`),
+  ];
+  return parts.length > 0 ? `Confirm these before you order: ${parts.join('; ')}.` : '';
+}
