@@ -45,7 +45,7 @@ export interface PathValue {
 /** The type of an attribute's value. Sizes are in bytes, durations in ms and speeds in Mbit/s. */
 type ValueOf<A> = A extends { readonly keyed: string }
   ? ReadonlyMap<string, readonly string[]>
-  : A extends { readonly type: 'integer' | 'size' | 'duration' | 'speed' | 'percentage' }
+  : A extends { readonly type: 'integer' | 'number' | 'size' | 'duration' | 'speed' | 'percentage' }
     ? number
     : A extends { readonly type: 'boolean' }
       ? boolean

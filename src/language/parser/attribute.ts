@@ -41,7 +41,7 @@ export function parseAttribute(cursor: Cursor, parent: string | undefined, key: 
   return attribute(cursor, name, keyWord, value, sign);
 }
 
-const numeric: ReadonlySet<string> = new Set(['integer', 'size', 'duration', 'speed', 'percentage']);
+const numeric: ReadonlySet<string> = new Set(['integer', 'number', 'size', 'duration', 'speed', 'percentage']);
 
 function isNumeric(parent: string | undefined, name: string): boolean {
   const schema = parent === undefined ? undefined : blockSchema(parent);

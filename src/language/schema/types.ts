@@ -40,6 +40,7 @@ type ValueType =
   | ({ readonly type: 'path' } & Marked)
   | { readonly type: 'boolean' }
   | { readonly type: 'integer'; readonly min?: number; readonly max?: number }
+  | { readonly type: 'number'; readonly min: number; readonly max: number }
   | { readonly type: 'size'; readonly min?: number; readonly max?: number }
   | { readonly type: 'duration'; readonly min?: number; readonly max?: number; readonly step?: number }
   | { readonly type: 'speed'; readonly min?: number; readonly max?: number }
@@ -68,6 +69,7 @@ export const formSections = [
   'Heartbeats',
   'Resiliency',
   'Load balancing',
+  'Capacity',
   'Dynamic memory',
   'Hardware',
   'Paths',

@@ -17,12 +17,13 @@ import type { Reporter } from './report';
 
 type NumberSchema = Extract<
   AttributeSchema,
-  { readonly type: 'integer' | 'size' | 'duration' | 'speed' | 'percentage' }
+  { readonly type: 'integer' | 'number' | 'size' | 'duration' | 'speed' | 'percentage' }
 >;
 
 /** The format of each kind of number, with its description for messages. The most common unit comes first. */
 const forms = {
   integer: { what: 'a whole number', example: '4', factor: () => undefined, units: [] as string[] },
+  number: { what: 'a number', example: '4', factor: () => undefined, units: [] as string[] },
   size: { what: 'a size such as 32GB', example: '32GB', factor: bytesOf, units: ['GB', 'TB', 'MB', 'KB'] },
   duration: { what: 'a time such as 30s', example: '30s', factor: millisecondsOf, units: ['s', 'm', 'h', 'd', 'ms'] },
   speed: { what: 'a speed such as 10Gbps', example: '10Gbps', factor: megabitsOf, units: ['Gbps', 'Mbps'] },
@@ -64,6 +65,10 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
       );
       return wrong(`${name} must be ${form.what}. Add a unit: ${form.units.join(', ')}.`, fixes);
     }
+    if (schema.type === 'number' && value.unit === '%')
+      return wrong(`${name} must be a number, without %.`, [
+        reporter.replacement(`Write ${value.value}`, value.span, `${value.value}`),
+      ]);
     const intendedUnit = schema.type === 'speed' ? speedUnitFor(value.unit) : unitForSpelling(value.unit);
     const isValidWithUnit =
       intendedUnit !== undefined && isWithin(schema, toBaseUnit(schema, value.value, intendedUnit) ?? NaN);
@@ -104,6 +109,7 @@ function likelyUnit(name: string, schema: NumberSchema, value: number): readonly
 
 function toBaseUnit(schema: NumberSchema, value: number, unit: string | undefined): number | undefined {
   if (schema.type === 'integer') return unit === undefined && Number.isInteger(value) ? value : undefined;
+  if (schema.type === 'number') return unit === undefined ? value : undefined;
   if (schema.type === 'percentage') return unit === '%' ? value : undefined;
   const factor = unit === undefined ? undefined : forms[schema.type].factor(unit);
   return factor === undefined ? undefined : Math.round(value * factor);
@@ -121,7 +127,7 @@ function boundsOf(schema: NumberSchema): { readonly min?: number; readonly max?:
 
 function isWithin(schema: NumberSchema, result: number): boolean {
   const { min = -Infinity, max = Infinity } = boundsOf(schema);
-  return result >= min && result <= max && Number.isSafeInteger(result);
+  return result >= min && result <= max && (schema.type === 'number' || Number.isSafeInteger(result));
 }
 
 function validateRange(

@@ -39,6 +39,7 @@ export function readValue(schema: AttributeSchema, value: Value, context: ReadCo
       if (truth !== undefined) return wrongType(context, value, '0 or 1', truth === 'true' ? '1' : '0');
       return readNumber(context.name, schema, value, context.reporter);
     }
+    case 'number':
     case 'size':
     case 'duration':
     case 'speed':

@@ -42,6 +42,7 @@ function valuesOf(kind: string, name: string, schema: AttributeSchema): readonly
   switch (schema.type) {
     case 'boolean':
       return schema.default === true ? ['false', 'true'] : ['true', 'false'];
+    case 'number':
     case 'integer':
       return [String((schema.min ?? 0) + 1), String(schema.min ?? 0)];
     case 'size':

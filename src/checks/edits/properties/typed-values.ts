@@ -73,6 +73,7 @@ function readDuration(text: string, schema: SchemaOf<'duration'>): TypedValue | 
 
 const examples = {
   integer: 'a whole number',
+  number: 'a number',
   size: 'a size, such as 24 GB or 1.5 TB',
   duration: 'a time, such as 90 s or 4 min',
   speed: 'a speed, such as 10 Gbps',
@@ -92,6 +93,7 @@ function readAmount(typed: string, schema: SchemaOf<keyof typeof examples>, cont
   if (schema.type === 'size' && unit === '') return sizeWithoutUnit(number, context);
   const written = {
     integer: unit === '' ? '' : undefined,
+    number: unit === '' || unit === '%' ? '' : undefined,
     size: /^[kmgt](?:i?b)?$/i.exec(unit)?.[0][0]?.toUpperCase().concat('B'),
     speed: speedUnitFor(Number(number), unit),
     percentage: unit === '' || unit === '%' ? '%' : undefined,

@@ -217,6 +217,7 @@ export function valueProposals(
     case 'speed':
       return [...defaultProposal(schema, question), ...unitProposals(typed, speedUnits)];
     case 'integer':
+    case 'number':
       return defaultProposal(schema, question);
     case 'percentage':
       return unitProposals(typed, { '%': 1 });

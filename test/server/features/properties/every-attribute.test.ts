@@ -154,6 +154,7 @@ function samplesFor(schema: AttributeSchema): readonly [Sample, Sample] {
         ['true', true],
         ['No', false],
       ];
+    case 'number':
     case 'integer': {
       const { min = 0, max = 99 } = schema;
       return [

@@ -1,0 +1,19 @@
+/** How large a volume has to be so that a part of it stays empty. */
+import { clusterBlocks } from '../language/schema/cluster';
+import { sizeUnits } from '../language/schema/units';
+import type { Cluster } from './cluster';
+
+/** Per cent of a volume that stays empty, unless the design states `free_space`. */
+export const usualFreeSpace: number = clusterBlocks.cluster.attributes.free_space.default;
+
+/** Returns the per cent of each volume that stays empty. */
+export function freeSpaceOf({ settings }: Pick<Cluster, 'settings'>): number {
+  return settings?.values.free_space ?? usualFreeSpace;
+}
+
+/** Returns the smallest size, in bytes of whole GB, of which `contents` bytes leave `freeSpace` per cent empty. */
+export function volumeSizeFor(contents: number, freeSpace = usualFreeSpace): number {
+  const gb = (contents * 100) / (100 - freeSpace) / sizeUnits.GB;
+  // A size such as 2.4 TB is a fraction of a byte off, which must not cost a further GB.
+  return Math.ceil(Number(gb.toPrecision(10))) * sizeUnits.GB;
+}
