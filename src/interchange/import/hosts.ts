@@ -1,6 +1,6 @@
 /** Applies the choices of the user to an import: new hosts, and the name and release of the new cluster. */
 import { bytesPerMb, formatMemory, recommendedReserve } from '../../model/memory';
-import { usualRatio } from '../../model/processors';
+import { usualPerCore } from '../../model/processors';
 import { countOf } from '../../util/text';
 import type { Version } from '../../language/schema/version';
 import type { Draft } from './draft';
@@ -16,8 +16,10 @@ export interface NewHosts {
   /** Logical processors of each; twice the cores unless it is stated. */
   readonly processors: number | undefined;
   readonly cores?: number | undefined;
-  /** Virtual processors to plan for each logical one; undefined for the usual number. */
-  readonly processorRatio?: number | undefined;
+  /** Virtual processors to plan for each core; undefined for the usual number. */
+  readonly perCore?: number | undefined;
+  /** In per cent. */
+  readonly growth?: number | undefined;
   /** Nodes that may fail; undefined for the number in the input. */
   readonly tolerates?: number | undefined;
   /** Memory that each keeps for itself, in bytes; undefined for the recommended amount. */
@@ -41,25 +43,25 @@ function asPlanned(draft: Draft): Draft {
   return { ...draft, assumed: [], blocks: (draft.blocks ?? []).map(asPlanned) };
 }
 
-/** Writes into the cluster block what new hardware is planned with. */
-function withPlanning(cluster: Draft, hosts: NewHosts, report: ImportReport): Draft {
-  const { processorRatio = usualRatio, tolerates } = hosts;
+/** Writes into the cluster block what hardware is planned with. */
+export function withPlanning(
+  cluster: Draft,
+  { perCore, growth, tolerates }: Partial<NewHosts>,
+  report: ImportReport,
+): Draft {
   const { values, notes = [] } = cluster;
-  if (hosts.processorRatio === undefined)
+  if (perCore === undefined)
     report.add(
       'assumed',
-      'processor_ratio',
-      `New nodes are planned with ${2 * usualRatio} virtual processors for each core, which has two logical processors: processor_ratio = ${usualRatio}.`,
+      'processors_per_core',
+      `Nodes are planned with ${usualPerCore} virtual processors for each core (processors_per_core).`,
     );
   const isChosen = tolerates !== undefined && tolerates !== (values?.['tolerates'] ?? 1);
   if (isChosen) report.withdraw('assumed', 'tolerates');
   return {
     ...cluster,
-    notes: [
-      ...notes.filter((note) => !(isChosen && note.startsWith('tolerates:'))),
-      'processor_ratio: for each logical processor, so 2 means 4 virtual processors for each core',
-    ],
-    values: { ...values, ...(isChosen && { tolerates }), processor_ratio: processorRatio },
+    notes: notes.filter((note) => !(isChosen && note.startsWith('tolerates:'))),
+    values: { ...values, ...(isChosen && { tolerates }), growth, processors_per_core: perCore ?? usualPerCore },
   };
 }
 

@@ -1,9 +1,11 @@
 /** The import: reads the files of a real cluster or an inventory, and writes them as a design with a report. */
 import { defaultVersion, isVersion, type Version } from '../../language/schema/version';
+import { present } from '../../util/arrays';
 import { fileLimits, importLimits } from '../../util/limits';
 import { formatNumber } from '../../util/text';
 import { chooseCluster, newestSnapshots, type FileTables } from './cluster/choice';
 import { clusterDrafts, withoutDanglingReferences } from './cluster/cluster';
+import { withoutUnusableMachines } from './cluster/machines';
 import { withoutCommonValues } from './cluster/nodes';
 import { withDefaults, writeDesign, type Draft } from './draft';
 import { withoutExcluded, withoutExcludedBlocks } from './exclude';
@@ -18,6 +20,7 @@ import { InputReader, type InputFile } from './read/inputs';
 import { ImportError, ImportReport, type Remark } from './remark';
 import { withStoppedMemory } from './stopped';
 import { coresOfHosts, totalsOfImport, type ImportTotals } from './totals';
+import { flawIn, withoutUnusable } from './unusable';
 
 export type { NewHosts } from './hosts';
 export type { InputFile } from './read/inputs';
@@ -72,9 +75,9 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
 export function importBlocks(files: readonly InputFile[], options: ImportOptions): ImportedBlocks {
   const { decode, cluster, hosts, planned = {} } = options;
   const report = new ImportReport();
-  const { files: read, sheets } = new InputReader(decode, report).read(files);
+  const { files: read, sheets, unread } = new InputReader(decode, report).read(files);
   const tables = newestSnapshots(read, report);
-  const inventory = tables.length > 0 ? undefined : readInventory(sheets, report);
+  const inventory = tables.length > 0 ? undefined : readInventory(sheets, unread, report);
   for (const file of inventory ? [] : new Set(sheets.map(({ sheet }) => sheet.file)))
     report.collect(
       'left_out',
@@ -154,10 +157,19 @@ function convertInventory(
 ): Converted {
   const chosen = chooseClusters(inventory, wanted, hosts !== undefined, report);
   const kept = withoutExcluded(chosen.machines, ({ name }) => name, exclude, report);
-  const listed = hosts ? withProvisionedDisks(kept) : kept;
+  const usable = withoutUnusable(kept, 'Virtual machines', (machine) => machine, report);
+  const listed = hosts ? withProvisionedDisks(usable) : usable;
+  const oldHosts = hosts
+    ? chosen.hosts
+    : withoutUnusable(
+        chosen.hosts,
+        'Hosts',
+        ({ name, memory }) => ({ name, flaw: flawIn({ memory: present(memory) }, true) }),
+        report,
+      );
   refuseTooMany(listed.length);
   refuseTooLarge(listed.reduce((sum, machine) => sum + leastTextLength(machine), 0));
-  return { drafts: inventoryDrafts({ ...chosen, machines: listed }, hosts, report), listed };
+  return { drafts: inventoryDrafts({ ...chosen, hosts: oldHosts, machines: listed }, hosts, report), listed };
 }
 
 function convertCluster(
@@ -168,7 +180,8 @@ function convertCluster(
 ): Converted {
   if (wanted.length > 1)
     throw new ImportError('Only inventories such as an RVTools export can be combined. Import one cluster at a time.');
-  const chosen = chooseCluster(files, wanted[0]);
+  const { name, tables } = chooseCluster(files, wanted[0]);
+  const chosen = { name, tables: withoutUnusableMachines(tables, report) };
   refuseTooMany(Math.max(chosen.tables.get('VMs')?.length ?? 0, chosen.tables.get('Groups')?.length ?? 0));
   return { drafts: withoutExcludedBlocks(clusterDrafts(chosen, report), exclude, report), listed: [] };
 }

@@ -21,7 +21,6 @@ import { writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { readDesign, type Design } from '../../model/design';
 import { recommendedReserve } from '../../model/memory';
-import { ratioFor } from '../../model/processors';
 import { sizingForm } from '../../presentation/capacity/form';
 import { reviewVerdict } from '../../presentation/capacity/verdict';
 import type { SizingForm, SizingValues } from '../../protocol/capacity';
@@ -84,8 +83,8 @@ const placeholder = { count: 2, memory: 512 * gigabyte, processors: undefined } 
 
 /** Completes the choice of the user with the nodes that the virtual machines need. `importWith` imports them on the given hosts. */
 function completeHosts(choice: HostChoice, importWith: (hosts: NewHosts) => ImportedBlocks): NewHosts {
-  const { failures, perCore } = choice.sizing;
-  const planning = { tolerates: failures, processorRatio: perCore && Math.ceil(ratioFor({}, perCore)) };
+  const { failures, perCore, growth } = choice.sizing;
+  const planning = { tolerates: failures, perCore, growth };
   const size = { memory: inBytes(choice.memory), reserve: inBytes(choice.reserve), cores: choice.cores ?? undefined };
   const propose = (): HostsNeeded => {
     const { cluster } = designIn(writeImport(importWith({ ...placeholder, ...planning })));
@@ -116,18 +115,6 @@ function choiceOf({ count, memory = 0, reserve = 0, cores, first }: NewHosts, si
     sizing,
     first: first ?? null,
   };
-}
-
-/** Says which choices for new nodes the design cannot store. */
-function remarksOnSizing({ growth, perCore }: SizingValues, { processorRatio = 0 }: NewHosts): readonly string[] {
-  const written = processorRatio / ratioFor({}, 1);
-  return [
-    growth &&
-      `The design does not store the growth of ${growth}%. Its disks have today’s sizes: increase them in the design. Fewer nodes can seem enough: enter the growth again on the Capacity page.`,
-    perCore &&
-      written > perCore &&
-      `The design allows ${written} virtual processors for each core instead of ${perCore}, because processor_ratio is a whole number. Enter ${perCore} again on the Capacity page.`,
-  ].filter((text) => typeof text === 'string');
 }
 
 /** Returns the form for new nodes. Its figure for today is that of the hosts in the files. */
@@ -180,7 +167,7 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
       isVersionSet: !report.some(({ kind, subject }) => kind === 'missing' && subject === 'version'),
       versions,
       verdict: withErrors(verdict, design),
-      notes: [...reasons, ...(hosts ? remarksOnSizing(sizing, hosts) : [])],
+      notes: reasons,
       unmatched: unmatched?.text ?? null,
       totals: describeTotals(imported.totals),
       remarks: remarksOf(

@@ -274,7 +274,7 @@ describe('the storage of an inventory', () => {
           [...row, 102_400],
         ],
       },
-      ['disk "Volume1" { storage = Storage  size = 100GB'],
+      ['disk "Volume1" { storage = Storage  size = 125GB'],
     ],
     [
       'thick and thin disks',

@@ -92,7 +92,7 @@ describe('an inventory as people really save it', () => {
         ['PROD', 2, level, hasHa, hasControl],
       ];
       const result = importSheets({ ...whole, vCluster });
-      expect(/tolerates = \d/.exec(result.text)?.[0]).toBe(expected);
+      expect(/tolerates += \d/.exec(result.text)?.[0].replace(/ +/, ' ')).toBe(expected);
       expect(reportOf(result)).toMatch(remark);
     },
   );

@@ -28,8 +28,7 @@ describe('an import onto new nodes', () => {
     );
     expect(cluster.switches.all).toHaveLength(2);
     expect([...cluster.nodes.all, ...cluster.switches.all].filter(({ values }) => !values.mtbf)).toEqual([]);
-    expect(cluster.settings?.values.processor_ratio).toBe(2);
-    expect(result.text).toContain('# processor_ratio: for each logical processor');
+    expect(cluster.settings?.values.processors_per_core).toBe(4);
     expect(reportOf(result)).toContain('assumed: Each new node has a cable to each of two switches');
     expect(reportOf(result)).not.toMatch(/missing: .*(?:quorum|witness|networks)/i);
     expect(format(createDocument('new.hacluster', result.text))).toBe(result.text);
@@ -45,15 +44,20 @@ describe('an import onto new nodes', () => {
   });
 
   it('writes the cores, ratio and failures that the user has chosen', () => {
-    const chosen = { ...hosts, count: 4, processors: undefined, cores: 24, processorRatio: 3, tolerates: 2 };
+    const chosen = { ...hosts, count: 4, processors: undefined, cores: 24, perCore: 2.5, tolerates: 2 };
     const { cluster } = designOf(importSheets(whole, { hosts: chosen }));
-    expect(cluster.settings?.values).toMatchObject({ processor_ratio: 3, tolerates: 2 });
+    expect(cluster.settings?.values).toMatchObject({ processors_per_core: 2.5, tolerates: 2 });
     expect(cluster.nodes.all[3]?.values).toMatchObject({ cores: 24, processors: 48 });
   });
 
-  it('makes each volume as large as its disks', () => {
-    const { disks } = designOf(importSheets(whole, { hosts })).cluster;
-    expect(disks.all.map(({ values }) => values.size)).toEqual([100 * 2 ** 30, 40 * 2 ** 30]);
+  it.each([
+    [undefined, [125, 50], 'New volumes hold their virtual disks and keep 20% free: SSD and SAS.'],
+    [20, [150, 60], 'after the growth of 20% and'],
+  ])('keeps free space on volumes for 100 and 40 GB, with a growth of %s', (growth, sizes, said) => {
+    const result = importSheets(whole, { hosts: { ...hosts, growth } });
+    const { disks } = designOf(result).cluster;
+    expect(disks.all.map(({ values }) => values.size)).toEqual(sizes.map((gb) => gb * 2 ** 30));
+    expect(reportOf(result)).toContain(said);
   });
 
   it('gives each virtual machine of RVTools without vDisk a disk of its provisioned size', () => {
@@ -74,7 +78,7 @@ describe('an import onto new nodes', () => {
   });
 
   it.each([
-    ['Name,State,vCPU,RAM GB\nA,on,1,8\nB,off,1,0', 'assumed: 1 GB stands in for the missing memory'],
+    ['Name,State,RAM GB,Assigned Memory GB\nA,on,8,8\nB,off,,0', 'assumed: 1 GB stands in for the missing memory'],
     ['Name,State,ProcessorCount,MemoryAssigned\nA,Running,1,8589934592\nB,Off,1,0', 'assumed: 1 GB stands in'],
     ['Name,State,Connection state,RAM GB\nA,on,connected,8\nB,off,orphaned,0', 'Left out as inaccessible'],
   ])('is not blocked by a stopped virtual machine without memory: %j', (text, said) => {

@@ -65,6 +65,7 @@ cluster "PROD" {
   # version: not in the input
   # quorum: not in the input. Two nodes need a witness: quorum { witness = "\\FILES\Witness" }
   # networks: not in the input
+  processors_per_core = 4
 }
 
 node "esx1" { memory = 128GB  processors = 32  cores = 16 }

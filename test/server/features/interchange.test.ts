@@ -110,15 +110,23 @@ describe('the review of an import', () => {
     });
   });
 
-  it.each<readonly [sizing: SizingValues, said: string | undefined]>([
-    [{ growth: 25 }, 'does not store the growth of 25%'],
-    [{ perCore: 3 }, 'allows 4 virtual processors for each core instead of 3'],
-    [{ growth: 0, perCore: 6 }, undefined],
-  ])('says what the design does not store of %o', (sizing, said) => {
+  it.each<readonly [sizing: SizingValues, values: object]>([
+    [{}, { growth: 0, processors_per_core: 4 }],
+    [
+      { growth: 25, perCore: 2.5 },
+      { growth: 25, processors_per_core: 2.5 },
+    ],
+  ])('stores %o in the design', (sizing, values) => {
     const result = review([six], { hosts: hosts(3, 256, { sizing }) });
     if ('refused' in result) throw new Error(result.refused);
-    const texts = result.notes.filter((text) => text.includes('Capacity page'));
-    expect(texts).toEqual(said ? [expect.stringContaining(said)] : []);
+    expect(designOf(result.text).cluster.settings?.values).toMatchObject(values);
+  });
+
+  it('answers in spite of a row that makes no sense, and names it', () => {
+    const result = review([fileOf('vms.csv', 'Name,vCPU,RAM GB\nA,2,8\nOLD,0,0')], {});
+    if ('refused' in result) throw new Error(result.refused);
+    expect(result).toMatchObject({ verdict: { state: 'online' }, hosts: { count: 2 } });
+    expect(result.remarks.find(({ kind }) => kind === 'left_out')?.text).toContain('OLD');
   });
 
   it.each<readonly [HostChoice, detail: RegExp, note: RegExp]>([

@@ -1,5 +1,6 @@
 /** Writes a virtual machine of a real cluster, with its memory and disks. */
 
+import { present } from '../../../util/arrays';
 import type { Draft, DraftValue } from '../draft';
 import {
   flagProperty,
@@ -13,7 +14,9 @@ import {
   type Fields,
   type InputValue,
 } from '../read/record';
+import type { Tables } from '../read/tables';
 import type { ImportReport } from '../remark';
+import { flawIn, withoutUnusable, type Flaw } from '../unusable';
 import type { ClusterDisks } from './disks';
 import { wholeMegabytes } from './nodes';
 import { connectedSwitches } from './records';
@@ -88,6 +91,25 @@ function memoryOf(machine: Fields, name: string, report: ImportReport): Values {
     maximum_memory: limit('MemoryMaximum'),
     memory_demand: demand,
   };
+}
+
+/** The output of Get-VM alone is a list like any other. In a cluster, each virtual machine stays, because its role exists. */
+export function withoutUnusableMachines(tables: Tables, report: ImportReport): Tables {
+  const machines = tables.get('VMs');
+  if (!machines || tables.size > 1) return tables;
+  const judge = (machine: Fields): { readonly name: string; readonly flaw: Flaw | undefined } => {
+    const size = (property: string): number | undefined => wholeMegabytes(numberProperty(machine, property));
+    const state = enumProperty(machine, 'State', machineStates);
+    const figures = {
+      memory: present(size('MemoryStartup') ?? size('MemoryAssigned')),
+      processors: present(numberProperty(machine, 'ProcessorCount')),
+    };
+    return {
+      name: textProperty(machine, 'Name', 'VMName') ?? '',
+      flaw: flawIn(figures, state !== 'off' && state !== 'saved'),
+    };
+  };
+  return new Map([['VMs', withoutUnusable(machines, 'Virtual machines', judge, report)]]);
 }
 
 /** Returns the block of a virtual machine of which only the name is known. */

@@ -30,6 +30,8 @@ export interface InventoryField {
   readonly namesWithUnit?: string;
   /** If no column has one of its names, it is found among words that say nothing else, as in `VM Memory Allocated`. */
   readonly isLoose?: true;
+  /** Further such words: the groups that its header can begin with, as in `Storage-Total Disk Size`. */
+  readonly groups?: string;
 }
 
 const machineName = 'VM, VM Name, Virtual Machine, Virtual Machine Name';
@@ -72,10 +74,13 @@ const memory = {
   title: 'memory',
   usual: machineMemory,
   isLoose: true,
+  groups: 'Memory, RAM',
   names:
     'Memory, Provisioned Memory, Memory Startup, Startup Memory, Startup RAM, Configured Memory, Allocated Memory, Memory Size, ' +
     'Memory Capacity, Total Memory, RAM, vRAM, vMemory, Max Mem, Mem, RAM Size, Total RAM, Arbeitsspeicher, Mémoire, Memoria',
 } as const;
+
+const storageColumn = { usual: diskSize, isLoose: true, groups: 'Storage, Disk' } as const;
 
 /** Azure Migrate has a column for each disk, up to this number. */
 export const maxDiskColumns = 20;
@@ -88,7 +93,7 @@ const diskColumns = Object.fromEntries(
     const disk = `Disk ${index + 1}`;
     const letter = String.fromCharCode('C'.charCodeAt(0) + index);
     const namesWithUnit = `${disk}, ${letter}, ${letter} Drive, Drive ${letter}, Disk ${letter}${diskRoles[index] ?? ''}`;
-    return [`disk${index + 1}`, { title: 'disk', usual: diskSize, names: `${disk} Size`, namesWithUnit }];
+    return [`disk${index + 1}`, { ...storageColumn, title: 'disk', names: `${disk} Size`, namesWithUnit }];
   }),
 ) as Readonly<Record<`disk${number}`, InventoryField>>;
 
@@ -127,19 +132,17 @@ export const inventoryFields = {
     memory,
     assignedMemory: { title: 'memory in use', usual: machineMemory, names: 'Memory Assigned, Assigned Memory' },
     storage: {
+      ...storageColumn,
       title: 'storage',
-      usual: diskSize,
-      isLoose: true,
       names:
         'Total Disk Capacity, Virtual Disk Size, Provisioned Space, Provisioned Storage, Total Storage, Storage Size, Total Disk Size, Total Disk, ' +
         'Disk Size, Disk Space, Disk Capacity, Total Size, VHD Size, Capacity, Storage, Max Disk, Disk, HDD, Festplatte',
       namesWithUnit: 'Disks, Size, VHD, VHDX, VMDK, vDisk, Hard Disk, Drive, Space, Speicherplatz',
     },
-    provisioned: { title: 'provisioned storage', usual: diskSize, isLoose: true, names: 'Provisioned' },
+    provisioned: { ...storageColumn, title: 'provisioned storage', names: 'Provisioned' },
     storageInUse: {
+      ...storageColumn,
       title: 'storage in use',
-      isLoose: true,
-      usual: diskSize,
       names: 'In Use, Storage In Use, Virtual Disk Used, Used Space, Used Storage, Storage Used, Disk Used, Used Disk',
       namesWithUnit: 'Consumed, Used',
     },
@@ -218,7 +221,8 @@ export const fillerWords = {
   machines: 'VM, Virtual Machine, Virtual, Guest, Server, Machine, Instance',
   hosts: 'Host, Node, Server, Physical, Installed, ESX, ESXi, Hypervisor',
   any: 'Total, Configured, Allocated, Assigned, Provisioned, Current, Max, Maximum, Of',
-  counts: 'Num, Number, No, Count, Qty, Anzahl',
+  figures: 'General, Hardware, Compute, Config, Configuration, Resources, Sizing',
+  counts: 'Num, Number, No, Count, Qty, Anzahl, CPU, Processor',
   sizes: 'Size, Capacity, Amount, Space, Allocation',
 } as const;
 
@@ -296,7 +300,7 @@ export const tableSigns: Readonly<Record<TableKind, TableSigns>> = {
   clusters: { sheet: /vCluster/, columns: ['Name, Num Hosts'] },
 };
 
-/** Sheets that say nothing about the design, although some have the name of a virtual machine and a size. */
+/** Sheets that say nothing about the design, although some have the name of a virtual machine and a size. Partitions are a last resort. */
 export const ignoredSheets =
   /(?:vPartition|vNetwork|vCD|vUSB|vSnapshot|vTools|vSource|vRP|vHBA|vNIC|vSwitch|vPort|vSC_VMK|vMultiPath|vLicense|vFileInfo|vHealth|vMetaData|(?:VM|ESX) Performance|Host Devices)$/i;
 
@@ -354,7 +358,7 @@ export function unitNamed(text: string): InventoryUnit | undefined {
 
 const unitAtEnd = /^(.+?)(?:in)?([kmgt]i?b|bytes)$/;
 const unitInBrackets = /[([]\s*(?:in |en )?(\w+)\s*[)\]]/i;
-const unitAtStart = /^\s*([KMGT]i?B)\s+(?:of\s+)?/i;
+const unitAsWord = /(?:^|[\s_])(?:in |en )?([KMGT]i?B|(?<=en )[KMGT]o)(?:[\s_]+(?:of\s+)?|$)/i;
 
 /** Returns a name in lower case, with only its letters and digits. */
 export function columnKey(text: string): string {
@@ -367,7 +371,7 @@ export function columnKey(text: string): string {
 
 /** Splits a header such as `Provisioned Memory (MiB)`, `MemoryGB` or `GB RAM`. */
 export function parseHeader(text: string): ColumnHeader {
-  for (const pattern of [unitInBrackets, unitAtStart]) {
+  for (const pattern of [unitInBrackets, unitAsWord]) {
     const unit = unitNamed(pattern.exec(text)?.[1] ?? '');
     if (unit) return { key: columnKey(text.replace(pattern, '')), unit };
   }

@@ -1,7 +1,7 @@
 /** Turns one cluster of an inventory into the blocks of a design. */
 import { UniqueNames, plainText, writeDraftName, type Draft } from '../draft';
 import { excludeAdvice } from '../exclude';
-import type { NewHosts } from '../hosts';
+import { withPlanning, type NewHosts } from '../hosts';
 import { demandFor } from '../cluster/machines';
 import { entryOf } from '../read/record';
 import type { ImportReport } from '../remark';
@@ -230,7 +230,7 @@ export function inventoryDrafts(
   const { hosts, name } = inventory;
   const names = nodeNames(hosts);
   const staying: typeof names = newHosts ? new Map() : names;
-  const storage = new InventoryStorage(inventory, report);
+  const storage = new InventoryStorage(inventory, newHosts, report);
   const groups = groupBlocks(inventory, staying, storage, report);
   for (const [host, label] of staying) {
     const own = [
@@ -240,7 +240,7 @@ export function inventoryDrafts(
     ];
     reportNotes(label, [...host.notes, ...own], report);
   }
-  const disks = storage.blocks(newHosts !== undefined);
+  const disks = storage.blocks();
   const tolerates = toleranceOf(inventory, report);
   const needsWitness = !newHosts && hosts.length === 2;
   reportNewCluster(inventory, newHosts, needsWitness, report);
@@ -257,5 +257,6 @@ export function inventoryDrafts(
     ],
     values: { tolerates },
   };
-  return [cluster, ...[...names].map(([host, label]) => nodeBlock(host, label)), ...disks, ...groups];
+  const settings = newHosts ? cluster : withPlanning(cluster, {}, report);
+  return [settings, ...[...names].map(([host, label]) => nodeBlock(host, label)), ...disks, ...groups];
 }

@@ -1,5 +1,6 @@
 /** The elements of an inventory, whichever tool has listed them. */
 import type { Remark } from '../remark';
+import type { Flaw } from '../unusable';
 
 /** A remark about a host or virtual machine. It only reaches the report if its cluster is imported. */
 export type InventoryNote = readonly [kind: Remark['kind'], sentence: (names: string) => string, option?: string];
@@ -45,6 +46,7 @@ export interface InventoryMachine extends InventoryLocation {
   readonly storageInUse: number | undefined;
   /** Why it is not imported, for example `templates`. */
   readonly leftOutAs: string | undefined;
+  readonly flaw: Flaw | undefined;
   readonly notes: readonly InventoryNote[];
 }
 
@@ -82,4 +84,6 @@ export interface Inventory {
   readonly clusters: readonly InventoryCluster[];
   /** Whether advice can name the sheets of RVTools. */
   readonly isRvtools: boolean;
+  /** Says where the sizes of disks might be, for the case that none are found; empty if nowhere. */
+  readonly possibleSizes: string;
 }

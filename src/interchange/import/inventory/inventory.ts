@@ -1,7 +1,9 @@
 /** Joins the tables of an inventory to virtual machines, hosts, datastores and clusters. */
 import { formatSome } from '../../../util/text';
+import type { Sheet } from '../read/csv';
 import { ImportError, type ImportReport } from '../remark';
 import { rvtools, type TableKind, type InventoryTool } from './columns';
+import { describePossibleSizes } from './disk-sheets';
 import type { Inventory, InventoryCluster, InventoryHost, InventoryNote } from './elements';
 import { idKey, vcenterOf } from './join';
 import { settleLists } from './lists';
@@ -143,8 +145,12 @@ function clusterOf(row: InventoryRow<'clusters'>): InventoryCluster {
   };
 }
 
-/** Reads the sheets of one or more exports. Throws `ImportError`. */
-export function readInventory(sheets: readonly InventorySheet[], report: ImportReport): Inventory {
+/** Reads the sheets of one or more exports. `unread`: their other sheets. Throws `ImportError`. */
+export function readInventory(
+  sheets: readonly InventorySheet[],
+  unread: readonly Sheet[],
+  report: ImportReport,
+): Inventory {
   const byName = (row: { text: (field: 'name') => string | undefined }): readonly string[] => [
     row.text('name')?.toLowerCase() ?? '',
   ];
@@ -158,12 +164,13 @@ export function readInventory(sheets: readonly InventorySheet[], report: ImportR
     tables: tables.map(({ source, rows }) => ({ source, rows: machineRows(rows, source, report) })),
     copies,
   });
-  const exports = exportsOf(settleLists(sheets, report), report).map((one) => ({
+  const settled = settleLists(sheets, report);
+  const exports = exportsOf(settled, report).map((one) => ({
     isRvtools: one.tool === rvtools,
     machines: withMachineRows(one.read('machines', byMachine)),
     processors: rowsOf(one.tables('processors')),
     memory: rowsOf(one.tables('memory')),
-    disks: rowsOf(one.read('disks', byMachine).tables),
+    disks: one.read('disks', byMachine).tables,
     hosts: one.read('hosts', byName).tables.flatMap(({ rows }) =>
       withoutSums(
         rows,
@@ -180,14 +187,15 @@ export function readInventory(sheets: readonly InventorySheet[], report: ImportR
   }));
   const lists = exports.flatMap(({ machines }) => machines.tables);
   refuseRepeatedExports(lists);
-  const diskRows = exports.flatMap(({ disks }) => disks);
+  const diskTables = exports.flatMap(({ disks }) => disks);
   const reader = new MachineReader(rowsOf(lists), {
     copies: exports.flatMap(({ machines }) => machines.copies),
     processors: exports.flatMap(({ processors }) => processors),
     memory: exports.flatMap(({ memory }) => memory),
-    disks: diskRows,
+    disks: rowsOf(diskTables.filter(({ source }) => !source.isPartitions)),
+    partitions: rowsOf(diskTables.filter(({ source }) => source.isPartitions)),
   });
-  reader.reportOtherDisks(rowsOf(lists), diskRows, report);
+  reader.reportOtherDisks(rowsOf(lists), rowsOf(diskTables), report);
   const clusters = exports.flatMap((one) => one.clusters);
   // Nutanix Collector names the cluster of a host by its id.
   const clusterNames = new Map(
@@ -196,8 +204,8 @@ export function readInventory(sheets: readonly InventorySheet[], report: ImportR
     ),
   );
   return {
-    machines: exports.flatMap(({ machines, disks, isRvtools }) =>
-      machines.tables.flatMap(({ rows }) => reader.read(rows, { isRvtools, hasDisks: disks.length > 0 }, report)),
+    machines: exports.flatMap(({ machines, isRvtools }) =>
+      machines.tables.flatMap(({ rows }) => reader.read(rows, isRvtools, report)),
     ),
     hosts: exports.flatMap(({ hosts }) => hosts.flatMap((row) => hostOf(row, clusterNames))),
     datastores: exports
@@ -209,5 +217,6 @@ export function readInventory(sheets: readonly InventorySheet[], report: ImportR
       })),
     clusters: clusters.map(clusterOf),
     isRvtools: exports.some(({ isRvtools }) => isRvtools),
+    possibleSizes: describePossibleSizes(settled, unread),
   };
 }

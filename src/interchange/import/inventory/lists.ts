@@ -8,6 +8,7 @@ import {
   hasMachineColumn,
   hasMemory,
   sheetLabel,
+  sheetTitle,
   withKind,
   type Column,
   type InventorySheet,
@@ -64,7 +65,7 @@ function reasonForHosts(list: InventorySheet, others: readonly InventorySheet[])
   // Alone, physical servers are what is to become virtual machines.
   if (isVirtual || others.length === 0) return undefined;
   const sign = list.headers.find(({ key }) => listSigns.hostColumns.test(key));
-  const isCalledHosts = listSigns.hostSheet.test(columnKey(list.sheet.name.replace(/^.*[/\\]/, '')));
+  const isCalledHosts = listSigns.hostSheet.test(columnKey(sheetTitle(list.sheet)));
   if (sign && (isCalledHosts || others.some(hasMachineColumn))) return `it has the column ${sign.title}`;
   return isCalledHosts ? 'of its name' : undefined;
 }

@@ -1,8 +1,9 @@
 /** Makes the virtual machines of an inventory from their rows in all its sheets. */
-import { groupBy } from '../../../util/arrays';
+import { groupBy, present, sumBy } from '../../../util/arrays';
 import { formatCount } from '../../../util/text';
 import { entryOf } from '../read/record';
 import type { ImportReport } from '../remark';
+import { flawIn } from '../unusable';
 import { maxDiskColumns, powerStateWords } from './columns';
 import type { InventoryDisk, InventoryMachine, InventoryNote } from './elements';
 import { idKey, nameKey, rowFinder, vcenterOf, type MachineRow } from './join';
@@ -15,13 +16,7 @@ interface DetailRows {
   readonly processors: readonly InventoryRow<'processors'>[];
   readonly memory: readonly InventoryRow<'memory'>[];
   readonly disks: readonly InventoryRow<'disks'>[];
-}
-
-/** Facts that apply to all virtual machines of an export. */
-interface ExportTraits {
-  readonly isRvtools: boolean;
-  /** Whether it has a sheet of disks. */
-  readonly hasDisks: boolean;
+  readonly partitions: readonly InventoryRow<'disks'>[];
 }
 
 const notes = {
@@ -61,6 +56,16 @@ const notes = {
     (names) =>
       `The single disks of ${names} are not in the input: each virtual machine gets one disk as large as its Provisioned storage, which can include swap files and snapshots. The sheet vDisk of RVTools has the real sizes.`,
   ],
+  partitionsDisk: [
+    'assumed',
+    (names) =>
+      `The input only has the partitions of ${names}: each virtual machine gets one disk of their sum. That is less than its disks if the guest does not report all partitions.`,
+  ],
+  impossibleDisk: [
+    'left_out',
+    (names) =>
+      `A disk of ${names} is left out because its size is negative or above 1,024 TB. To count it, correct its row.`,
+  ],
   usedDisk: [
     'assumed',
     (names) => `The input only has the storage in use of ${names}: each virtual machine gets one disk of that size.`,
@@ -87,6 +92,9 @@ function reasonToLeaveOut(row: InventoryRow<'machines'>, memory: number | undefi
   return isAgent ? 'vCLS agents' : undefined;
 }
 
+const hasPossibleSize = (disk: InventoryRow<'disks'>): boolean =>
+  flawIn({ storage: present(disk.figure('size')) }, false) === undefined;
+
 /** A virtual machine whose state is not known counts as running, so that no memory is missing in the plan. */
 function stateOf(row: InventoryRow<'machines'>): readonly [InventoryMachine['state'], InventoryNote?] {
   const word = row.text('state');
@@ -102,6 +110,8 @@ function stateOf(row: InventoryRow<'machines'>): readonly [InventoryMachine['sta
 const generations: Readonly<Record<string, number>> = { bios: 1, 1: 1, efi: 2, uefi: 2, 2: 2 };
 
 const diskFields = Array.from({ length: maxDiskColumns }, (_, index) => `disk${index + 1}` as const);
+
+const sizeFields = ['storage', 'provisioned', ...diskFields] as const;
 
 function plainDisk(size: number): InventoryDisk {
   return { size, path: undefined, isRaw: false, isThin: false, shared: undefined };
@@ -143,9 +153,7 @@ export function withProvisionedDisks(machines: readonly InventoryMachine[]): rea
 /** Reports the rows that have a size but no name, such as further disks below a virtual machine. */
 function reportUnnamed(rows: readonly InventoryRow<'machines'>[], report: ImportReport): void {
   const sized = rows.filter(
-    (row) =>
-      row.text('name') === undefined &&
-      (['memory', 'storage', 'provisioned', ...diskFields] as const).some((field) => row.number(field)),
+    (row) => row.text('name') === undefined && (['memory', ...sizeFields] as const).some((field) => row.number(field)),
   );
   for (const [what, some] of groupBy(sized, (row) => (row.number('memory') ? 'memory' : 'storage')))
     report.add('left_out', 'rows', `Left out: ${formatCount(some.length, 'row')} with ${what}, but without a name.`);
@@ -158,7 +166,7 @@ export class MachineReader {
   readonly #sharedLuns: ReadonlySet<string | undefined>;
 
   /** `machines`: the rows of all lists of virtual machines. */
-  constructor(machines: readonly MachineRow[], { copies, processors, memory, disks }: DetailRows) {
+  constructor(machines: readonly MachineRow[], { copies, processors, memory, disks, partitions }: DetailRows) {
     const isShared = (rows: readonly MachineRow[]): boolean =>
       new Set(rows.map((one) => `${idKey(one)} ${nameKey(one)}`)).size > 1;
     const byLun = groupBy(disks, (row) => row.text('lun'));
@@ -168,13 +176,14 @@ export class MachineReader {
       processors: rowFinder(machines, processors),
       memory: rowFinder(machines, memory),
       disks: rowFinder(machines, disks),
+      partitions: rowFinder(machines, partitions),
     };
   }
 
   /** Returns the virtual machines of one list, without its sums and notes. */
   read(
     rows: readonly InventoryRow<'machines'>[],
-    traits: ExportTraits,
+    isRvtools: boolean,
     report: ImportReport,
   ): readonly InventoryMachine[] {
     reportUnnamed(rows, report);
@@ -183,7 +192,7 @@ export class MachineReader {
     return withoutSums(rows, { descriptive, numbers, countsInDoubt: true }, report).flatMap((row) => {
       const name = row.text('name');
       if (name === undefined) return [];
-      const machine = this.#machineOf(name, row, traits);
+      const machine = this.#machineOf(name, row, isRvtools);
       const hasValues =
         machine.memory !== undefined ||
         ([...descriptive, 'memory', 'processors', 'cluster'] as const).some((field) => row.text(field) !== undefined);
@@ -199,7 +208,16 @@ export class MachineReader {
 
   /** Reports the rows of disks that belong to none of these virtual machines. */
   reportOtherDisks(machines: readonly MachineRow[], disks: DetailRows['disks'], report: ImportReport): void {
-    const found = new Set(machines.flatMap((machine) => this.#find.disks(machine)));
+    const found = new Set(
+      machines.flatMap((machine) => [...this.#find.disks(machine), ...this.#find.partitions(machine)]),
+    );
+    const unnamed = disks.filter((disk) => !found.has(disk) && disk.text('name') === undefined && disk.number('size'));
+    if (unnamed.length > 0)
+      report.add(
+        'left_out',
+        'rows',
+        `Left out: ${formatCount(unnamed.length, 'disk')} without the name of a virtual machine. Fill it in on each row.`,
+      );
     for (const disk of disks) {
       const name = disk.text('name');
       if (name !== undefined && !found.has(disk))
@@ -228,7 +246,7 @@ export class MachineReader {
     };
   }
 
-  #machineOf(name: string, row: InventoryRow<'machines'>, { isRvtools, hasDisks }: ExportTraits): InventoryMachine {
+  #machineOf(name: string, row: InventoryRow<'machines'>, isRvtools: boolean): InventoryMachine {
     const [copy] = this.#find.copies(row);
     const number: InventoryRow<'machines'>['number'] = (field) => row.number(field) ?? copy?.number(field);
     const [ownMemory, otherMemory, assigned] = [
@@ -240,10 +258,12 @@ export class MachineReader {
     const [state, stateNote] = stateOf(row);
     // In RVTools, Provisioned includes swap files and snapshots, so it is not the size of a disk.
     const provisioned = number('storage') ?? number('provisioned');
-    const total = isRvtools && provisioned ? number('storage') : (provisioned ?? number('storageInUse'));
-    const [listed, disksNote] = hasDisks
-      ? [this.#find.disks(row).map((disk) => this.#diskOf(disk))]
-      : disksInColumns(number);
+    const [allDisks, allPartitions] = [this.#find.disks(row), this.#find.partitions(row)];
+    const [diskRows, partitionRows] = [allDisks.filter(hasPossibleSize), allPartitions.filter(hasPossibleSize)];
+    const partitions = sumBy(partitionRows, (one) => one.number('size')) || undefined;
+    const total = isRvtools && provisioned ? number('storage') : (provisioned ?? partitions ?? number('storageInUse'));
+    const [listed, disksNote] =
+      diskRows.length > 0 ? [diskRows.map((disk) => this.#diskOf(disk))] : disksInColumns(number);
     const hasOneDisk = listed.length === 0 && total !== undefined;
     const disks = hasOneDisk ? [plainDisk(total)] : listed;
     // In VMware, the storage in use includes a swap file as large as the memory.
@@ -255,14 +275,23 @@ export class MachineReader {
       /^physical$/i.test(row.text('serverType') ?? '') && notes.physical,
       stateNote,
       disksNote,
+      ![...allDisks, ...allPartitions].every(hasPossibleSize) && notes.impossibleDisk,
       sizeOf(disks) > 0 && usedByDisks > sizeOf(disks) * 1.25 && notes.moreInUse,
-      hasOneDisk && (provisioned ? notes.oneDisk : notes.usedDisk),
+      hasOneDisk && (provisioned ? notes.oneDisk : partitions ? notes.partitionsDisk : notes.usedDisk),
     ];
+    const processors = number('processors') ?? this.#find.processors(row)[0]?.number('processors');
+    const figures = {
+      memory: present(memory ?? assigned ?? row.figure('memory')),
+      processors: present(processors ?? row.figure('processors')),
+      storage: sizeFields.flatMap((field) => number(field) ?? row.figure(field) ?? []),
+    };
+    // Hyper-V assigns no memory to a virtual machine that does not run.
+    const needsMemory = state === 'running' || row.text('assignedMemory') === undefined;
     return {
       name,
       memory: memory ?? assigned,
       assignedMemory: assigned,
-      processors: number('processors') ?? this.#find.processors(row)[0]?.number('processors'),
+      processors,
       state,
       cluster: row.text('cluster'),
       vcenter: vcenterOf(row),
@@ -277,6 +306,7 @@ export class MachineReader {
       unlistedStorage: hasOneDisk || listed.length > 0 ? undefined : provisioned,
       storageInUse: number('storageInUse'),
       leftOutAs: reasonToLeaveOut(row, memory),
+      flaw: flawIn(figures, needsMemory),
       notes: own.filter((note) => typeof note === 'object'),
     };
   }

@@ -115,9 +115,16 @@ function isAmbiguous({ digits }: Amount): boolean {
   return typeof digits === 'string' && ambiguous.test(digits);
 }
 
-/** Returns the number in a cell, in bytes if it is a size, which `unit` says. Undefined for a text or a negative number. */
+/** Returns any number in a cell, in bytes if it is a size, which `unit` says. NaN for a text. */
+export function figureInCell(cell: Cell, decimal: DecimalSign, unit: InventoryUnit | undefined): number {
+  const isNegative = typeof cell === 'string' && /^[-\u2212]/.test(cell);
+  const amount = amountIn(isNegative ? cell.slice(1) : cell);
+  if (!amount) return NaN;
+  return (isNegative ? -1 : 1) * valueOf(amount.digits, decimal) * (unit ? bytesIn(amount.unit ?? unit) : 1);
+}
+
+/** Returns the same, but undefined for a text, and for a number that is negative or too large to calculate with. */
 export function numberInCell(cell: Cell, decimal: DecimalSign, unit: InventoryUnit | undefined): number | undefined {
-  const amount = amountIn(cell);
-  const value = amount && valueOf(amount.digits, decimal) * (unit ? bytesIn(amount.unit ?? unit) : 1);
-  return value !== undefined && value >= 0 && value <= Number.MAX_SAFE_INTEGER ? value : undefined;
+  const value = figureInCell(cell, decimal, unit);
+  return value >= 0 && value <= Number.MAX_SAFE_INTEGER ? value : undefined;
 }

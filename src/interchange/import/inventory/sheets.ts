@@ -19,6 +19,7 @@ import {
   type TableKind,
   type InventoryTool,
 } from './columns';
+import { diskSizeColumn, storageColumn } from './size-columns';
 
 const kinds = Object.keys(tableSigns) as TableKind[];
 
@@ -34,6 +35,8 @@ export interface InventorySheet<Kind extends TableKind = TableKind> {
   readonly sheet: Sheet;
   /** Whether the name of the sheet says its kind, not only its columns. */
   readonly isNamed: boolean;
+  /** Set for a table of disks whose rows are the volumes inside the guests. */
+  readonly isPartitions?: boolean;
   readonly headers: readonly Column[];
   readonly columns: ReadonlyMap<string, readonly Column[]>;
 }
@@ -55,7 +58,7 @@ function withoutUnitRow(sheet: Sheet): Sheet {
 }
 
 /** Some exports put the name of the sheet before each column, as in `vInfoCPUs`. */
-const prefixes = ['vInfo', 'vDisk', 'vCPU', 'vMemory', 'vHost', 'vDatastore', 'vCluster'];
+const prefixes = ['vInfo', 'vDisk', 'vPartition', 'vCPU', 'vMemory', 'vHost', 'vDatastore', 'vCluster'];
 
 function headersOf({ header }: Sheet): readonly Column[] {
   const prefix =
@@ -76,13 +79,16 @@ const aroundCustom = ['annotation', 'datacenter'] as const;
 
 /** Returns a test for the columns that have a name of a field among filler words. */
 function looseMatcher(field: InventoryField, kind: 'machines' | 'hosts'): (column: Column) => boolean {
-  const own = field.usual ? [fillerWords.sizes] : field.isCount ? [fillerWords.counts] : [];
-  const fillers = `(?:${[fillerWords[kind], fillerWords.any, ...own].flatMap(columnKeys).join('|')}){0,3}`;
+  const { figures, sizes, counts } = fillerWords;
+  const own = field.usual ? [figures, sizes, field.groups] : field.isCount ? [figures, counts] : [];
+  const fillers = `(?:${[fillerWords[kind], fillerWords.any, ...own].flatMap(columnKeys).join('|')}){0,4}`;
   const patternOf = (names: readonly string[]): RegExp => new RegExp(`^${fillers}(?:${names.join('|')})${fillers}$`);
   const names = columnKeys(field.names);
   const [plain, withUnit] = [patternOf(names), patternOf([...names, ...columnKeys(field.namesWithUnit)])];
   return ({ key, unit }) => (unit ? field.usual !== undefined && withUnit.test(key) : plain.test(key));
 }
+
+const isDiskField = (name: string): boolean => /^disk\d/.test(name);
 
 function columnsOf(headers: readonly Column[], kind: TableKind): InventorySheet['columns'] {
   const [from = -1, to = -1] = aroundCustom.map((key) => headers.findLastIndex((one) => one.key === key));
@@ -107,16 +113,21 @@ function columnsOf(headers: readonly Column[], kind: TableKind): InventorySheet[
     const regular = all.filter((one) => !isCustom(one) && !isLabel(one));
     take(name, regular.length > 0 ? regular : all);
   }
+  if (kind === 'disks' && !found.has('size')) take('size', diskSizeColumn([...free]));
   if (kind !== 'machines' && kind !== 'hosts') return found;
+  const hasTotal = (): boolean => found.has('storage') || found.has('provisioned');
   for (const [name, field] of fields) {
     // Beside the assigned memory, another column is more likely a limit of dynamic memory.
     if (!field.isLoose || found.has(name) || (name === 'memory' && found.has('assignedMemory'))) continue;
+    if (isDiskField(name) && hasTotal()) continue;
     const matches = looseMatcher(field, kind);
     take(
       name,
       [...free].filter((one) => !isCustom(one) && matches(one)),
     );
   }
+  if (kind === 'machines' && !hasTotal() && ![...found.keys()].some(isDiskField))
+    take('storage', storageColumn([...free].filter((one) => !isCustom(one))));
   return new Map(fields.flatMap(([name]) => (found.has(name) ? [[name, found.get(name) ?? []] as const] : [])));
 }
 
@@ -124,6 +135,20 @@ function columnsOf(headers: readonly Column[], kind: TableKind): InventorySheet[
 export function withKind(table: InventorySheet, kind: TableKind): InventorySheet {
   return { ...table, kind, columns: columnsOf(table.headers, kind) };
 }
+
+/** Returns a sheet as a table of a given kind. */
+export function tableOf(original: Sheet, kind: TableKind): InventorySheet {
+  const sheet = withoutUnitRow(original);
+  const headers = headersOf(sheet);
+  return { kind, sheet, isNamed: false, headers, columns: columnsOf(headers, kind) };
+}
+
+/** Returns the name of a sheet, or of a CSV file without its folder. */
+export const sheetTitle = ({ name }: Pick<Sheet, 'name'>): string => name.replace(/^.*[/\\]/, '');
+
+/** Checks whether the name of a sheet says that it lists the volumes inside the guests. */
+export const isPartitionSheet = (sheet: Pick<Sheet, 'name'>): boolean =>
+  /partition|file.?system/i.test(sheetTitle(sheet));
 
 /** Checks whether a table has a column for memory. */
 export function hasMemory({ columns }: InventorySheet): boolean {
@@ -144,6 +169,7 @@ export function recognizeSheet(original: Sheet): InventorySheet | undefined {
   );
   const signed = possible.find((kind) => hasAll(headers, tableSigns[kind].columns));
   const kind = named ?? signed ?? 'machines';
+  if (kind === 'disks' && isPartitionSheet(sheet)) return undefined;
   const found = { kind, sheet, isNamed: named !== undefined, headers, columns: columnsOf(headers, kind) };
   // People call any list VMs, so only the names of RVTools count without a column for memory.
   const needsMemory =

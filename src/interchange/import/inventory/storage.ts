@@ -1,14 +1,15 @@
 /** Turns the disks and datastores of an inventory into virtual hard disks and Cluster Shared Volumes. */
+import { usualFreeSpace, volumeSizeFor } from '../../../model/free-space';
 import { groupBy } from '../../../util/arrays';
 import { formatList, formatNumber } from '../../../util/text';
 import { shareBlocks } from '../cluster/disks';
 import type { Draft } from '../draft';
+import type { NewHosts } from '../hosts';
 import type { ImportReport } from '../remark';
 import { hostFinder } from './choice';
 import type { Datastore, Inventory, InventoryDisk, InventoryMachine } from './elements';
 
 const megabyte = 1024 ** 2;
-const gigabyte = 1024 ** 3;
 const storage = 'Storage';
 
 /** The Cluster Shared Volume for disks whose datastore is unknown. */
@@ -80,6 +81,7 @@ export class InventoryStorage {
 
   constructor(
     private readonly inventory: Inventory,
+    private readonly newHosts: NewHosts | undefined,
     private readonly report: ImportReport,
   ) {}
 
@@ -99,7 +101,10 @@ export class InventoryStorage {
         this.#rawDisks.push({
           keyword: 'disk',
           label: raw,
-          values: { storage, size, shared_volume: shared === undefined ? undefined : true },
+          values:
+            shared === undefined
+              ? { storage, size }
+              : { storage, size: size && this.#newVolumeSize(raw, size), shared_volume: true },
           blocks,
         });
       }
@@ -132,17 +137,29 @@ export class InventoryStorage {
     return unlistedStorage === undefined || this.#hasDisks ? undefined : `${volumePath(defaultVolume)}\\${folder}`;
   }
 
-  /** Returns the storage block and its disks; none if the input has no sizes. Call it after `disksOf`. `isNew`: for new nodes. */
-  blocks(isNew: boolean): readonly Draft[] {
+  /** Returns the storage block and its disks; none if the input has no sizes. Call it after `disksOf`. */
+  blocks(): readonly Draft[] {
     this.#reportPaths();
-    const disks = [...this.#volumes(isNew), ...this.#rawDisks];
+    const disks = [...this.#volumes(), ...this.#rawDisks];
     const paths = this.inventory.machines.flatMap((machine) => machine.disks.flatMap(({ path }) => path ?? []));
     const system: Draft = { keyword: 'storage', label: storage, notes: ['kind: not in the input'] };
     return [...(disks.length > 0 ? [system, ...disks] : []), ...shareBlocks(paths, this.report)];
   }
 
-  /** A Cluster Shared Volume for each datastore that the virtual machines use. A new one is as large as its files. */
-  #volumes(isNew: boolean): readonly Draft[] {
+  /** Returns the size of a volume that the import makes up for so many bytes of files. */
+  #newVolumeSize(name: string, contents: number): number {
+    const growth = this.newHosts?.growth ?? 0;
+    const grown = growth > 0 ? ` after the growth of ${growth}%` : '';
+    this.report.collect(
+      'assumed',
+      name,
+      (names) => `New volumes hold their virtual disks${grown} and keep ${usualFreeSpace}% free: ${names}.`,
+    );
+    return volumeSizeFor(contents * (1 + growth / 100));
+  }
+
+  /** A Cluster Shared Volume for each datastore that the virtual machines use. On new nodes, it is sized for its files. */
+  #volumes(): readonly Draft[] {
     const { machines, isRvtools } = this.inventory;
     const files = machines.flatMap(({ disks }) =>
       disks.filter(({ isRaw, path = '' }) => !isRaw && !onShare.test(path)),
@@ -153,14 +170,8 @@ export class InventoryStorage {
     const known = this.#datastores(used);
     for (const { name } of known) used.delete(name.toLowerCase());
     const all = [...known, ...[...used.values()].map((name) => ({ name, size: undefined }))].map((one) => {
-      const stored = isNew ? this.#stored.get(one.name.toLowerCase()) : undefined;
-      if (!stored) return one;
-      this.report.collect(
-        'assumed',
-        one.name,
-        (names) => `New volumes are as large as the virtual disks on them, without space to grow: ${names}.`,
-      );
-      return { ...one, size: Math.ceil(stored / gigabyte) * gigabyte };
+      const stored = this.newHosts && this.#stored.get(one.name.toLowerCase());
+      return stored ? { ...one, size: this.#newVolumeSize(one.name, stored) } : one;
     });
     const unsized = all.filter(({ size }) => size === undefined).map(({ name }) => name);
     const advice =
@@ -171,11 +182,11 @@ export class InventoryStorage {
       this.report.add('missing', 'datastores', `The size of ${formatList(unsized)} is not in the input. ${advice}`);
     const unlisted = machines.reduce((sum, { unlistedStorage = 0 }) => sum + unlistedStorage, 0);
     if (all.length === 0 && unlisted > 0) {
-      all.push({ name: defaultVolume, size: unlisted });
+      all.push({ name: defaultVolume, size: volumeSizeFor(unlisted) });
       this.report.add(
         'assumed',
         defaultVolume,
-        `Without their disks, the virtual machines are not assigned to datastores: all are on one Cluster Shared Volume, ${defaultVolume}, which has the size of all provisioned storage.`,
+        `Without their disks, the virtual machines are not assigned to datastores: all are on one Cluster Shared Volume, ${defaultVolume}, which holds all provisioned storage and keeps ${usualFreeSpace}% free.`,
       );
     }
     return all.map(({ name, size }): Draft => ({
@@ -242,7 +253,7 @@ export class InventoryStorage {
   }
 
   #reportPaths(): void {
-    const { machines, isRvtools } = this.inventory;
+    const { machines, isRvtools, possibleSizes } = this.inventory;
     const disks = machines.flatMap((machine) => machine.disks);
     const without = machines.filter((machine) => machine.disks.length === 0);
     const unlisted = without.reduce((sum, { unlistedStorage = 0 }) => sum + unlistedStorage, 0);
@@ -251,7 +262,9 @@ export class InventoryStorage {
       unlisted > 0
         ? ` The ${formatNumber(Math.round(unlisted / 1024 ** 3))} GB that are provisioned for them count in the totals, but can include swap files and snapshots.${advice && ' To give each one disk of that size, plan new nodes, or call the column Provisioned "Storage MB".'}`
         : '';
-    if (disks.length === 0)
+    if (possibleSizes !== '' && sizeOf(disks) + unlisted === 0)
+      this.report.add('missing', 'disks', `The sizes of the virtual disks were not found. ${possibleSizes}`);
+    else if (disks.length === 0)
       this.report.add(
         'missing',
         'disks',

@@ -1,5 +1,6 @@
 /** Finds the rows of a list that hold sums or averages of other rows. */
 import type { ImportReport } from '../remark';
+import { possibleFigures } from '../unusable';
 
 const words =
   '(?:grand ?|sub-?|sous-|zwischen|teil|gesamt)?(?:totals?|totale|totaal|sums?|summe|somme|suma|ergebnis|gesamt)';
@@ -25,6 +26,9 @@ export function namesSummary(text: string): boolean {
 
 /** Subtotals are nested, so a sum can begin after any of this many earlier ones. */
 const maxNested = 50;
+
+/** A row with more never counts. */
+const [, maxMemory] = possibleFigures.memory;
 
 const isAbout = (one: number, other: number): boolean => one > 0 && Math.abs(one - other) <= one / 200;
 
@@ -137,14 +141,14 @@ export function withoutSums<
   const { sums, doubtful } = findSums(named);
   for (const row of named) {
     if (sums.has(row)) report.collect('left_out', row.name, (names) => `Left out as totals: ${names}.`);
-    else if (doubtful.has(row) && countsInDoubt)
+    else if (doubtful.has(row) && countsInDoubt && row.memory <= maxMemory)
       report.collect(
         'assumed',
         row.name,
         (names) =>
           `These rows may be totals, by their name or their memory: ${names}. They count: if they are totals, delete them.`,
       );
-    else if (doubtful.has(row))
+    else if (doubtful.has(row) && !countsInDoubt)
       report.collect(
         'left_out',
         row.name,

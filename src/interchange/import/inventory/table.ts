@@ -3,6 +3,7 @@ import { countOf, formatList, formatSome } from '../../../util/text';
 import type { Cell } from '../read/csv';
 import { isTrueWord } from '../read/record';
 import { ImportError, type ImportReport } from '../remark';
+import { possibleFigures } from '../unusable';
 import {
   inventoryFields,
   columnKeys,
@@ -16,7 +17,7 @@ import {
   type InventoryTool,
   type InventoryUnit,
 } from './columns';
-import { NumberColumn, numberInCell, type DecimalSign } from './numbers';
+import { NumberColumn, figureInCell, numberInCell, type DecimalSign } from './numbers';
 import { cellText, isWorkbook, sheetLabel, type Column, type InventorySheet } from './sheets';
 
 const megabyte = 1024 ** 2;
@@ -28,6 +29,8 @@ export interface InventoryRow<Kind extends TableKind> {
   readonly text: (field: FieldName<Kind>, prefer?: RegExp) => string | undefined;
   /** Sizes are in bytes, rounded down to whole MB. Undefined also for 0. */
   readonly number: (field: FieldName<Kind>) => number | undefined;
+  /** The number as it is written, also if it is negative or too large to be read. Undefined also for 0. */
+  readonly figure: (field: FieldName<Kind>) => number | undefined;
   readonly flag: (field: FieldName<Kind>) => boolean | undefined;
 }
 
@@ -37,8 +40,7 @@ interface NumberFormat {
   readonly unit: InventoryUnit | undefined;
 }
 
-/** Hyper-V has no more processors in a host or a virtual machine. */
-const maxCount = 2048;
+const [, maxCount] = possibleFigures.processors;
 
 function numberOf(cell: Cell, field: InventoryField, { decimal, unit }: NumberFormat): number | undefined {
   const value = numberInCell(cell, decimal, field.usual && (unit ?? 'MB'));
@@ -129,6 +131,12 @@ export class TableReader<Kind extends TableKind> {
           .get(name)
           ?.map((column) => this.#numberAt(cells, name, column))
           .find((value) => value !== undefined && value > 0),
+      figure: (name) => {
+        const [column] = columns.get(name) ?? [];
+        const format = column && this.#formats.get(column);
+        const unit = this.#fields[name]?.usual && (format?.unit ?? 'MB');
+        return (format && figureInCell(cells[column.index], format.decimal, unit)) || undefined;
+      },
       flag: (name) => {
         const value = text(name);
         return value === undefined ? undefined : isTrueWord(value);

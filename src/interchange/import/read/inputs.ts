@@ -5,10 +5,13 @@ import { formatNumber } from '../../../util/text';
 import { clusterIn, type FileTables } from '../cluster/choice';
 import { machineStates } from '../cluster/machines';
 import { ignoredSheets } from '../inventory/columns';
+import { findDiskSheets, hasDiskSizes } from '../inventory/disk-sheets';
 import {
   describeLackingColumn,
   formatTitles,
   hasMemory,
+  isPartitionSheet,
+  isWorkbook,
   recognizeSheet,
   type InventorySheet,
 } from '../inventory/sheets';
@@ -40,6 +43,7 @@ export interface InputFile {
 interface Inputs {
   readonly files: readonly FileTables[];
   readonly sheets: readonly InventorySheet[];
+  readonly unread: readonly Sheet[];
 }
 
 const howToExport = 'Get-ClusterGroup | ConvertTo-Json -Depth 4 | Set-Content groups.json -Encoding UTF8';
@@ -67,6 +71,8 @@ const anyFiles = /\.(?:json|xml|clixml|csv|tsv|xlsx|xlsm)$/i;
 export class InputReader {
   readonly #files: FileTables[] = [];
   readonly #sheets: InventorySheet[] = [];
+  /** The sheets and files that are no known table by themselves. */
+  #unread: Sheet[] = [];
   /** The files with only the output of Get-VM, as tables. */
   readonly #lists = new Map<FileTables, InventorySheet>();
 
@@ -83,8 +89,13 @@ export class InputReader {
     });
     const [first] = unknown;
     if (first && unknown.length === files.length) throw new ImportError(first.problem);
-    for (const { file } of unknown)
-      this.report.collect('left_out', file.name, (names) => `Files without anything to import: ${names}.`);
+    const disks = this.#takeDiskSheets();
+    const unused = unknown
+      .map(({ file }) => file.name)
+      .filter((name) => !disks.some(({ sheet }) => sheet.file === name));
+    for (const name of unused)
+      this.report.collect('left_out', name, (names) => `Files without anything to import: ${names}.`);
+    this.#reportUnread(unused);
     const counts = [
       ...this.#files.map(({ tables }) => tables.get('VMs')?.length ?? 0),
       ...this.#sheets.map(({ kind, sheet }) => (kind === 'machines' ? sheet.rows.length : 0)),
@@ -93,16 +104,37 @@ export class InputReader {
       throw new ImportError(
         `The input has more than ${formatNumber(importLimits.rows)} virtual machines, the limit. Export one cluster at a time.`,
       );
-    return this.#withAddedColumns();
+    return { ...this.#withAddedColumns(disks), unread: this.#unread };
+  }
+
+  /** Returns the unread sheets that turn out to have the disks, now that all lists are known. */
+  #takeDiskSheets(): readonly InventorySheet[] {
+    if (this.#lists.size < this.#files.length) return [];
+    const disks = findDiskSheets([...this.#sheets, ...this.#lists.values()], this.#unread);
+    this.#unread = this.#unread.filter(
+      ({ name, file }) => !disks.some(({ sheet }) => sheet.name === name && sheet.file === file),
+    );
+    return disks;
+  }
+
+  /** Reports the unread sheets of workbooks, except of those that are not used at all. */
+  #reportUnread(unusedFiles: readonly string[]): void {
+    for (const sheet of this.#unread) {
+      if (!isWorkbook(sheet) || sheet.rows.length === 0 || unusedFiles.includes(sheet.file)) continue;
+      const lacking = describeLackingColumn(sheet);
+      if (lacking === undefined)
+        this.report.collect('left_out', sheet.name, (names) => `Sheets that are not read: ${names}.`);
+      else this.report.add('left_out', sheet.name, lacking);
+    }
   }
 
   /** People add the size of the disks to Get-VM. Only an inventory reads such a column, so it is one unless other cmdlets come with it. */
-  #withAddedColumns(): Inputs {
+  #withAddedColumns(disks: readonly InventorySheet[]): Omit<Inputs, 'unread'> {
     const lists = [...this.#lists.values()];
     const hasSizes = ({ columns }: InventorySheet): boolean =>
       ['storage', 'provisioned', 'storageInUse', 'disk1', 'disk2'].some((field) => columns.has(field));
-    if (lists.length === this.#files.length && lists.some(hasSizes))
-      return { files: [], sheets: [...this.#sheets, ...lists] };
+    if (lists.length === this.#files.length && (disks.length > 0 || lists.some(hasSizes)))
+      return { files: [], sheets: [...this.#sheets, ...lists, ...disks] };
     for (const { sheet, headers } of lists)
       for (const { title } of headers.filter(({ key, unit }) => unit !== undefined || /disk|vhd|storage/.test(key)))
         this.report.collect(
@@ -175,22 +207,17 @@ export class InputReader {
 
   #readWorkbook({ name, bytes }: InputFile): string | undefined {
     const sheets = readWorkbook(bytes, name, this.decode, (sheet) => !ignoredSheets.test(sheet));
-    const unknown = sheets.filter((sheet) => !this.#addSheet(sheet));
-    if (unknown.length === sheets.length)
-      return sheets.map(describeLackingColumn).find(Boolean) ?? describeUnknown(name, sheets[0]);
-    for (const sheet of unknown.filter(({ rows }) => rows.length > 0)) {
-      const lacking = describeLackingColumn(sheet);
-      if (lacking === undefined)
-        this.report.collect('left_out', sheet.name, (names) => `Sheets that are not read: ${names}.`);
-      else this.report.add('left_out', sheet.name, lacking);
-    }
-    return undefined;
-  }
-
-  #addSheet(sheet: Sheet): boolean {
-    const table = recognizeSheet(sheet);
-    if (table) this.#sheets.push(table);
-    return table !== undefined;
+    const tables = sheets.flatMap((sheet) => {
+      const table = recognizeSheet(sheet);
+      if (!table) this.#unread.push(sheet);
+      return table ?? [];
+    });
+    this.#sheets.push(...tables);
+    // The sheet vPartition is large, and rarely needed.
+    const isLastResort = (sheet: string): boolean => ignoredSheets.test(sheet) && isPartitionSheet({ name: sheet });
+    if (!tables.some(hasDiskSizes)) this.#unread.push(...readWorkbook(bytes, name, this.decode, isLastResort));
+    if (tables.length > 0) return undefined;
+    return sheets.map(describeLackingColumn).find(Boolean) ?? describeUnknown(name, sheets[0]);
   }
 
   /** Adds objects that PowerShell has written: those of the cluster cmdlets, or a list of virtual machines from PowerCLI or another module. */
@@ -230,8 +257,10 @@ export class InputReader {
     const sheet = tables.size > 0 && hasBytes ? undefined : sheetOf();
     const table = sheet && recognizeSheet(sheet);
     if (table && (tables.size === 0 || (hasMemory(table) && table.columns.has('name')))) this.#sheets.push(table);
-    else if (tables.size === 0) return (sheet && describeLackingColumn(sheet)) ?? describeUnknown(file, sheet);
-    else {
+    else if (sheet && tables.size === 0) {
+      this.#unread.push(sheet);
+      return describeLackingColumn(sheet) ?? describeUnknown(file, sheet);
+    } else {
       const head = isFields(value) ? firstProperty(value, 'Collected') : undefined;
       const found = {
         name: file,

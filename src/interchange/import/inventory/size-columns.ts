@@ -1,0 +1,41 @@
+/** Finds the size of disks under a header that `columns.ts` does not list, by the words in it. The patterns match keys of columns. */
+import type { ColumnHeader } from './columns';
+
+export const diskWords =
+  /disk|drive|storage|vhd|vmdk|hdd|ssd|volume|partition|filesystem|platte|laufwerk|datentrager|speicher|disque|stockage|disco|dischi|almacenamiento|armazenamento|schij[fv]|opslag|dysk/;
+
+const sizeWords =
+  /size|space|capaci|provisioned|allocated|total|gr(?:oe?ss|o|oe)e|kapazitat|taille|taman|dimension|grootte|rozmiar/;
+
+/** Things that have a size, but are not the disks. */
+export const otherThings =
+  /snapshot|checkpoint|backup|sicherung|sauvegarde|replica|swap|cache|mem|^v?ram|ram$|(?:arbeits|haupt)speicher|cpu/;
+
+/** Other figures of disks than their size. */
+const otherFigures =
+  /use|usage|usad|utili|consum|commit|free|avail|remain|percent|belegt|nutz|frei|libre|occup|iops|read|writ|throughput|persec|datastore|block|sector|growth|avg|average|largest|count|num/;
+
+const isSize = ({ key }: ColumnHeader): boolean => !otherThings.test(key) && !otherFigures.test(key);
+
+/** Returns the only column, or the only total among several; none in doubt. */
+function onlyOne<T extends ColumnHeader>(columns: readonly T[]): readonly T[] {
+  const found = columns.length > 1 ? columns.filter(({ key }) => /total|gesamt/.test(key)) : columns;
+  return found.length === 1 ? found : [];
+}
+
+/** Returns the column with the size of all disks in a list of virtual machines, if there is no doubt about it. */
+export function storageColumn<T extends ColumnHeader>(columns: readonly T[]): readonly T[] {
+  return onlyOne(columns.filter((one) => one.unit !== undefined && diskWords.test(one.key) && isSize(one)));
+}
+
+/** Returns the column with the size in a list of disks, if there is no doubt about it. */
+export function diskSizeColumn<T extends ColumnHeader>(columns: readonly T[]): readonly T[] {
+  const sizes = columns.filter(isSize);
+  const withUnit = sizes.filter(({ unit }) => unit !== undefined);
+  return onlyOne(withUnit.length > 0 ? withUnit : sizes.filter(({ key }) => sizeWords.test(key)));
+}
+
+/** Checks whether a column is worth naming to someone who looks for the sizes of disks. */
+export function mayHoldSizes({ key, unit }: ColumnHeader): boolean {
+  return !otherThings.test(key) && (unit !== undefined || diskWords.test(key) || sizeWords.test(key));
+}
