@@ -134,8 +134,9 @@ export class TableReader<Kind extends TableKind> {
       figure: (name) => {
         const [column] = columns.get(name) ?? [];
         const format = column && this.#formats.get(column);
-        const unit = this.#fields[name]?.usual && (format?.unit ?? 'MB');
-        return (format && figureInCell(cells[column.index], format.decimal, unit)) || undefined;
+        if (!format) return undefined;
+        const unit = this.#fields[name]?.usual && (format.unit ?? 'MB');
+        return figureInCell(cells[column.index], format.decimal, unit) || undefined;
       },
       flag: (name) => {
         const value = text(name);
