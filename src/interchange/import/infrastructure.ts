@@ -34,7 +34,7 @@ function withWitness(cluster: Draft, others: readonly Draft[], report: ImportRep
         ...blocks.filter(({ keyword }) => keyword !== 'quorum'),
       ],
     },
-    { keyword: 'server', label: server, notes: ['assumed: holds the witness'] },
+    { keyword: 'server', label: server, values: { switch: switches[0] }, notes: ['assumed: holds the witness'] },
   ];
 }
 

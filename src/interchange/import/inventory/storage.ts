@@ -142,7 +142,11 @@ export class InventoryStorage {
     this.#reportPaths();
     const disks = [...this.#volumes(), ...this.#rawDisks];
     const paths = this.inventory.machines.flatMap((machine) => machine.disks.flatMap(({ path }) => path ?? []));
-    const system: Draft = { keyword: 'storage', label: storage, notes: ['kind: not in the input'] };
+    const system: Draft = {
+      keyword: 'storage',
+      label: storage,
+      notes: ['assumed: one storage for all disks', 'kind: not in the input'],
+    };
     return [...(disks.length > 0 ? [system, ...disks] : []), ...shareBlocks(paths, this.report)];
   }
 
