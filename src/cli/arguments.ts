@@ -161,7 +161,7 @@ function addCutSets(program: Command, onCall: OnCall): void {
     .description('find the smallest combinations of failures that make an element unavailable')
     .argument(...fileArgument)
     .addOption(formatOption(['text', 'json']))
-    .requiredOption('--of <subject>', 'element by name, or by kind and name, for example "group VM2"')
+    .option('--of <subject>', 'element by name, or by kind and name, for example "group VM2" (default: all services)')
     .option('--order <count>', 'maximum number of failures in a combination', wholeNumber, usualOrder)
     .addOption(kindsOption().default(faultKinds, 'all'))
     .action((file: string, options: Pick<CutSetsCall, 'format' | 'of' | 'order' | 'kinds'>) => {

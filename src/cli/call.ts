@@ -67,8 +67,8 @@ export interface CutSetsCall {
   readonly command: 'cutsets';
   readonly file: string;
   readonly format: 'text' | 'json';
-  /** The element that becomes unavailable: a name, optionally after its kind (`group VM2`). */
-  readonly of: string;
+  /** The element that becomes unavailable: a name, optionally after its kind (`group VM2`). By default all services. */
+  readonly of?: string;
   /** Maximum number of faults in a combination. */
   readonly order: number;
   readonly kinds: readonly FaultKind[];

@@ -1,154 +1,251 @@
-/** Expected downtime and cut sets as text. */
-import {
-  availabilityAssumptions,
-  type Availability,
-  type DowntimeContribution,
-  type ExpectedDowntime,
-} from '../analysis/availability/availability';
-import type { CutSets } from '../analysis/availability/cut-sets';
-import { possibleFaults, type Fault } from '../analysis/failures/faults';
-import { noOutage } from '../analysis/failures/outcome';
-import { describeState } from '../analysis/failures/wording';
+/** The expected downtime in words. The page and the command show the same view. */
+import type { Availability } from '../analysis/availability/availability';
+import type { DowntimeContribution, ExpectedDowntime } from '../analysis/availability/downtime';
+import { availabilityAssumptions, elementToRate } from '../analysis/availability/rates';
+import { faultsKey, type Fault } from '../analysis/failures/faults';
+import { servicesOf } from '../analysis/failures/services';
+import { describeState, formatFailed, formatServices } from '../analysis/failures/wording';
 import type { Cluster } from '../model/cluster';
-import { formatDuration, formatRounded } from '../model/duration';
-import { elementKinds, type FaultKind } from '../model/kinds';
+import { formatDuration } from '../model/duration';
+import { elementKinds } from '../model/kinds';
 import type { Assumption } from '../protocol/assumptions';
-import { groupBy } from '../util/arrays';
-import { capitalised, formatCount, formatList } from '../util/text';
-import {
-  assumed,
-  assumptionLines,
-  designAssumptions,
-  redundantData,
-  untestedFailures,
-  wholeNetworks,
-} from './assumptions';
-import { designVerdict } from './tolerance/design-verdict';
-import { describeChecked } from './tolerance/verdict';
+import type { AvailabilityView, DowntimeRow, MissingRate } from '../protocol/availability';
+import type { ToleranceVerdict } from '../protocol/tolerance';
+import type { Subject } from '../run/trace';
+import { distinct, groupBy, sumBy } from '../util/arrays';
+import { capitalised, formatCount, formatList, formatNumber, formatSome, paragraph, withArticle } from '../util/text';
+import { assumed, assumptionLines, designAssumptions, untestedFailures } from './assumptions';
 import { formatFault } from './verdict';
 
 const { year_ms, administrator_ms, mttr_ms } = availabilityAssumptions;
 
-/** Causes listed for each subject; `--format json` lists all. */
-const maxCauses = 5;
+const maxShown = { rows: 20, points: 4, names: 2, tooltip: 30 } as const;
 
-/** Returns an expected downtime. An estimate has no fractions of a second. */
-export function formatDowntime(ms: number): string {
-  return ms > 0 && ms < 1000 ? 'less than 1 s' : formatRounded(Math.round(ms / 1000) * 1000);
+/** Each unit, the number of them from which it is used, and below which it has a decimal. */
+const units = [
+  { unit: 'd', ms: 86_400_000, from: 2, decimalBelow: 10 },
+  { unit: 'h', ms: 3_600_000, from: 1, decimalBelow: 10 },
+  { unit: 'min', ms: 60_000, from: 1, decimalBelow: 0 },
+] as const;
+
+/** Returns an estimate in one unit: `40 s`, `4 min`, `2.4 h`. */
+export function formatDowntime(downtime_ms: number): string {
+  if (downtime_ms === 0) return 'none';
+  const found = units.find(({ ms, from }) => downtime_ms >= from * ms);
+  if (!found) return `${Math.max(1, Math.round(downtime_ms / 1000))} s`;
+  const count = downtime_ms / found.ms;
+  return `${Number(count.toFixed(count < found.decimalBelow ? 1 : 0))} ${found.unit}`;
 }
 
-/** Returns the share of a year without downtime, rounded down, so that only no downtime is `100 %`. */
+/** Returns the share of a year without downtime, rounded down to as many decimals as an estimate bears. */
 function formatAvailability(downtime_ms: number): string {
-  return `${Math.floor((1 - downtime_ms / year_ms) * 1_000_000) / 10_000} %`;
-}
-
-/** Returns the headline and the sentence of an estimate, from the subject that is down longest. */
-export function availabilityVerdict({ subject, downtime_ms }: ExpectedDowntime): {
-  readonly title: string;
-  readonly detail: string;
-} {
-  if (downtime_ms === 0)
-    return { title: 'No downtime is expected', detail: 'No element with a failure rate takes a role down.' };
-  return {
-    title: `Estimated availability: ${formatAvailability(downtime_ms)}`,
-    detail: `${subject.name} is down longest: ${formatDowntime(downtime_ms)} a year, from the elements that have an mtbf.`,
-  };
-}
-
-/** Lists what an estimate assumes. Elements without `mtbf` are counted by their kind. */
-export function estimateAssumptions(
-  cluster: Cluster,
-  { unrated, ratedKinds, untested }: Pick<Availability, 'unrated' | 'ratedKinds' | 'untested'>,
-): readonly Assumption[] {
-  const names = [...groupBy(unrated, ({ kind }) => kind)].map(([kind, all]) =>
-    all.length === 1 ? formatFault(all[0]) : formatCount(all.length, kind, elementKinds[kind].plural),
-  );
-  const verb = unrated.length === 1 ? 'has no mtbf, so it counts' : 'have no mtbf, so they count';
-  return [
-    assumed('Failures are independent, and at most two exist at the same time.'),
-    assumed(`A repair takes ${formatDuration(mttr_ms)} where no mttr is set.`),
-    ...designAssumptions(cluster, ratedKinds),
-    ...untestedFailures(untested),
-    ...(unrated.length > 0 ? [assumed(`${capitalised(formatList(names))} ${verb} as never failing.`)] : []),
-  ];
+  if (downtime_ms === 0 || downtime_ms === year_ms) return downtime_ms === 0 ? '100 %' : '0 %';
+  const down = (100 * downtime_ms) / year_ms;
+  const decimals = Math.min(4, Math.max(1, 1 - Math.floor(Math.log10(down))));
+  return `${(Math.floor((100 - down) * 10 ** decimals) / 10 ** decimals).toFixed(decimals)} %`;
 }
 
 function formatFrequency(times: number): string {
   const often = Number(times.toFixed(1));
   if (often > 1) return `${often} times a year`;
   const years = Number((1 / times).toPrecision(2));
-  return years > 1 ? `once in ${years} years` : 'once a year';
+  return years > 1 ? `once in ${years < 1000 ? years : formatNumber(years)} years` : 'once a year';
 }
 
-/**
- * Describes one cause of downtime: its total in a year, its faults, how often they happen, and how long each outage
- * lasts.
- */
-export function describeContribution({ faults, downtime_ms, times, needsAdministrator }: DowntimeContribution): string {
-  if (faults.length === 0) return `${formatDowntime(downtime_ms)} from the start: it does not come online`;
-  const wait = needsAdministrator
-    ? `, with an assumed ${formatDuration(administrator_ms)} until an administrator starts it`
-    : '';
-  return `${formatDowntime(downtime_ms)} from ${formatList(faults.map(formatFault))} (${formatFrequency(times)}, ${formatDowntime(downtime_ms / times)} each${wait})`;
+function kindsIn({ faults }: DowntimeContribution): readonly Fault['kind'][] {
+  return faults.map(({ kind }) => kind).sort();
 }
 
-/** Describes the causes of a downtime that add a second or more to it. */
-export function describeCauses({ contributions }: ExpectedDowntime): readonly string[] {
-  return contributions.filter(({ downtime_ms }) => downtime_ms >= 1000).map(describeContribution);
+/** Returns the causes of the kind that adds the most downtime: all nodes, or all pairs of a node and a disk. */
+function mainCauses({ contributions }: ExpectedDowntime): readonly DowntimeContribution[] {
+  const total = (some: readonly DowntimeContribution[]): number => sumBy(some, ({ downtime_ms }) => downtime_ms);
+  const byKinds = [...groupBy(contributions, (one) => kindsIn(one).join()).values()];
+  return byKinds.sort((one, other) => total(other) - total(one))[0] ?? [];
 }
 
-function downtimeLines(downtime: ExpectedDowntime): readonly string[] {
-  const { subject, downtime_ms } = downtime;
-  if (downtime_ms === 0) return [`${subject.name}: no downtime`];
-  const causes = describeCauses(downtime);
-  const rest = causes.length - maxCauses;
+/** Returns `a node, once in 1.8 years`. With `name`, that stands in place of the kind. */
+function describeCauses(causes: readonly DowntimeContribution[], name?: string): string {
+  if (!causes[0]) return '';
+  const [kind, other] = kindsIn(causes[0]);
+  if (!kind) return 'does not start';
+  const what = kind === other ? `two ${elementKinds[kind].plural}` : formatList(kindsIn(causes[0]).map(withArticle));
+  return `${name ?? what}, ${formatFrequency(sumBy(causes, ({ times }) => times))}`;
+}
+
+/** Returns the name of the only element behind the causes of a row. Nodes take each other's place, so they are not named. */
+function onlyElement(causes: readonly DowntimeContribution[]): string | undefined {
+  const [fault, second] = causes[0]?.faults ?? [];
+  const isOnly = distinct(causes.map(({ faults }) => faultsKey(faults))).length === 1;
+  return fault && !second && isOnly && fault.kind !== 'node' ? formatFailed(fault) : undefined;
+}
+
+function nounOf(subjects: readonly Subject[]): string {
+  const [kind, other] = distinct(subjects.map((one) => one.kind));
+  return other ? 'services' : kind === 'virtual_machine' ? 'VMs' : kind === 'group' ? 'roles' : 'services';
+}
+
+/** Returns a row for the subjects with the same figures, the longest downtime first. */
+function downtimeRows(all: readonly ExpectedDowntime[]): readonly DowntimeRow[] {
+  const figures = all
+    .toSorted((one, other) => other.downtime_ms - one.downtime_ms)
+    .map((one) => ({
+      subject: one.subject,
+      down: formatDowntime(one.downtime_ms),
+      available: formatAvailability(one.downtime_ms),
+      causes: mainCauses(one),
+    }));
+  const alike = groupBy(figures, ({ down, available, causes }) => `${down} ${available} ${describeCauses(causes)}`);
+  return [...alike.values()].map((some, index) => {
+    const [{ down, available, causes }] = some;
+    const names = some.map(({ subject }) => subject.name);
+    const [count, noun] = [formatNumber(some.length), nounOf(some.map(({ subject }) => subject))];
+    const isCounted = some.length > maxShown.names && index === alike.size - 1;
+    const counted = index === 0 ? `All ${count} ${noun}` : `${count} other ${noun}`;
+    return {
+      name: isCounted ? counted : formatSome(names, maxShown.names),
+      members: formatSome(names, maxShown.tooltip),
+      down,
+      available,
+      cause: describeCauses(causes, onlyElement(some.flatMap((one) => one.causes))),
+    };
+  });
+}
+
+/** Returns a list of points as the beginning of a sentence. A name keeps its spelling. */
+function beginning([first]: Availability['notCounted'], list: string): string {
+  return first && formatFailed(first.fault) === first.fault.name ? list : capitalised(list);
+}
+
+/** Says what stays down without the single points of failure that have no rate. */
+function describeUncounted(cluster: Cluster, { notCounted }: Availability): string | undefined {
+  const [first, second] = notCounted;
+  if (!first) return undefined;
+  const all = servicesOf(cluster);
+  const down = distinct(notCounted.flatMap((one) => one.down)).flatMap((position) => all[position] ?? []);
+  const who = describeState('down', formatServices(down, all.length), down.length);
+  if (second) return `They have no failure rate, and ${who} without them.`;
+  return `${beginning(notCounted, formatFailed(first.fault))} has no failure rate, and ${who} without it.`;
+}
+
+/** Returns the headline of an estimate, from the subject that is down longest, and the sentence below it. */
+export function availabilityVerdict(cluster: Cluster, availability: Availability): ToleranceVerdict {
+  const { subjects, rated, notCounted, untested } = availability;
+  const longest_ms = subjects.reduce((longest, { downtime_ms }) => Math.max(longest, downtime_ms), 0);
+  if (subjects.length === 0)
+    return { state: 'offline', title: 'Nothing to lose', detail: 'The design runs no virtual machine or role.' };
+  const never = subjects.filter(({ contributions }) => contributions.some(({ faults }) => faults.length === 0));
+  if (never.length > 0) {
+    const title = describeState('atRest', formatSome(never.map(({ subject }) => subject.name)), never.length);
+    return { state: 'failed', title, detail: '' };
+  }
+  const points = formatSome(
+    notCounted.map(({ fault }) => formatFailed(fault)),
+    maxShown.points,
+  );
+  if (rated.length === 0) {
+    const are = notCounted.length === 1 ? 'is a single point' : 'are single points';
+    const detail = paragraph(
+      'Nothing has a failure rate yet.',
+      points !== '' && `${beginning(notCounted, points)} ${are} of failure.`,
+    );
+    return { state: points ? 'pending' : 'information', title: 'The downtime is not known', detail };
+  }
+  const keys = new Set(rated.map((fault) => faultsKey([fault])));
+  const open = untested.flatMap(({ faults }) => (keys.has(faultsKey(faults)) ? faults.map(formatFailed) : []));
+  const figure = longest_ms === 0 ? 'No downtime is expected' : `Down about ${formatDowntime(longest_ms)} a year`;
+  const gap = points ? `, not counting ${points}` : open.length > 0 ? ', as far as it is tested' : '';
+  const detail = paragraph(
+    describeUncounted(cluster, availability),
+    open.length > 0 && `The loss of ${formatSome(open)} is not tested.`,
+  );
+  return {
+    state: gap ? 'pending' : 'information',
+    title: figure + gap,
+    detail: detail || `An estimate from the failure rates of ${formatByKind(rated)}.`,
+  };
+}
+
+/** Returns `3 nodes and storage SAN`. */
+function formatByKind(faults: readonly Fault[]): string {
+  return formatList(
+    [...groupBy(faults, ({ kind }) => kind)].map(([kind, all]) =>
+      all.length === 1 ? formatFault(all[0]) : formatCount(all.length, kind, elementKinds[kind].plural),
+    ),
+  );
+}
+
+/** Lists what an estimate assumes. */
+export function estimateAssumptions(cluster: Cluster, availability: Availability): readonly Assumption[] {
+  const { subjects, rated, withoutMttr, unrated, untested, dataAtRisk } = availability;
+  if (rated.length === 0) return [];
+  const waits = subjects.some(({ contributions }) => contributions.some((one) => one.needsAdministrator));
+  const loss = dataAtRisk.length > 0 ? `, and accepts that ${formatSome(dataAtRisk)} may lose data` : '';
+  const sentences = [
+    'Failures are independent, and at most two exist at the same time.',
+    waits && `An administrator reacts after ${formatDuration(administrator_ms)}${loss}.`,
+    withoutMttr.length > 0 &&
+      `Without mttr, a repair of ${formatByKind(withoutMttr)} takes ${formatDuration(mttr_ms)}.`,
+    unrated.length > 0 && `Without mtbf, ${formatByKind(unrated)} never ${unrated.length === 1 ? 'fails' : 'fail'}.`,
+  ];
   return [
-    `${subject.name}: ${formatAvailability(downtime_ms)}, down ${formatDowntime(downtime_ms)} a year`,
-    ...causes.slice(0, maxCauses).map((cause) => `  ${cause}`),
-    ...(rest > 0 ? [`  … and ${rest} more. --format json lists all.`] : []),
+    ...sentences.flatMap((text) => (text === false ? [] : assumed(text))),
+    ...designAssumptions(cluster, distinct(rated.map(({ kind }) => kind))),
+    ...untestedFailures(untested),
   ];
 }
 
-/** Formats expected downtimes, the longest first. Without any `mtbf` there is nothing to estimate. */
-export function availabilityText(cluster: Cluster, availability: Availability): string {
-  const subjects = availability.subjects.toSorted((one, other) => other.downtime_ms - one.downtime_ms);
-  const [worst] = subjects;
-  if (!worst) return 'The design runs no virtual machine or role.\n';
-  if (availability.rated === 0) {
-    const down = subjects.filter(({ downtime_ms }) => downtime_ms > 0);
-    const advice = 'Add for example mtbf = 500d  mttr = 4h to the node blocks.';
-    return [`No element has mtbf, so no failure can be estimated. ${advice}`, ...down.flatMap(downtimeLines), ''].join(
-      '\n',
-    );
-  }
-  const { title, detail } = availabilityVerdict(worst);
-  const assumptions = assumptionLines(estimateAssumptions(cluster, availability));
-  return [`${title}.`, detail, '', ...subjects.flatMap(downtimeLines), ...assumptions, ''].join('\n');
+/** Returns the rates to ask for, one for each kind: those of the single points of failure, and of the nodes. */
+function missingRates(cluster: Cluster, { notCounted, unrated }: Availability): readonly MissingRate[] {
+  const faults = [
+    ...unrated.filter(({ kind }) => kind === 'node'),
+    ...notCounted.map(({ fault }) => fault).filter((fault) => fault.kind !== 'node' && elementToRate(cluster, fault)),
+  ];
+  return [...groupBy(faults, ({ kind }) => kind)].map(([kind, some]) => {
+    const names = some.length > maxShown.names ? formatByKind(some) : formatList(some.map(({ name }) => name));
+    return {
+      kind,
+      keys: some.map(({ key }) => key),
+      name: some.length > 1 ? `Each of ${names}` : names,
+      examples: kind === 'node' ? { mtbf: '2 years', mttr: '4 hours' } : { mtbf: '10 years', mttr: '1 day' },
+    };
+  });
 }
 
-/** Formats the verdict on one element, and its cut sets, one on each line. */
-export function cutSetsText(
-  cluster: Cluster,
-  { of, order, sets, checked, untested }: CutSets,
-  kinds: readonly FaultKind[],
-): string {
-  if (sets[0]?.length === 0) return `${describeState('atRest', of.name, 1)}.\n`;
-  const faults = possibleFaults(cluster, kinds);
-  if (faults.length === 0) return `The design has no ${formatList(kinds, 'or')} that can fail.\n`;
-  const fatal = sets.map((set) => ({ ...noOutage, faults: set }));
-  const { predicate } = designVerdict(cluster, { faults, failures: order, fatal, untested, unprotected: [] });
-  const lines = sets.map((set) => `  ${formatList(set.map(({ kind, name }) => `${kind} ${name}`))}`);
-  const alone = sets.flatMap((set): readonly Fault[] => (set.length === 1 ? set : []));
+/** Returns everything that the page and the command say about an estimate. */
+export function availabilityView(cluster: Cluster, availability: Availability): AvailabilityView {
+  const { subjects, rated } = availability;
+  const rows = rated.length === 0 ? [] : downtimeRows(subjects);
+  const more = rows.length - maxShown.rows;
+  return {
+    verdict: availabilityVerdict(cluster, availability),
+    missing: subjects.length === 0 ? [] : missingRates(cluster, availability),
+    rows: rows.slice(0, maxShown.rows),
+    note: more > 0 ? 'The others are down for less time.' : '',
+    assumptions: subjects.length === 0 ? [] : estimateAssumptions(cluster, availability),
+  };
+}
+
+function tableLines(rows: readonly DowntimeRow[]): readonly string[] {
+  const all = [{ name: 'A year', down: 'Down', available: 'Available', cause: 'Mostly because of' }, ...rows];
+  const width = (column: 'name' | 'down' | 'available'): number => Math.max(...all.map((row) => row[column].length));
+  return all.map(({ name, down, available, cause }) =>
+    [name.padEnd(width('name')), down.padStart(width('down')), available.padStart(width('available')), cause]
+      .join('  ')
+      .trimEnd(),
+  );
+}
+
+/** Formats an estimate for a terminal. */
+export function availabilityText({ verdict, missing, rows, note, assumptions }: AvailabilityView): string {
+  const kinds = formatList(missing.map(({ kind }) => kind));
+  const example = missing[0]?.kind === 'node' ? 'mtbf = 730d  mttr = 4h' : 'mtbf = 3650d  mttr = 1d';
   return [
-    `${of.name} ${predicate}.`,
-    ...(lines.length > 0 ? ['', 'It stays down after the loss of:', ...lines, ''] : []),
-    `${describeChecked(checked, order, faults)}.`,
-    ...assumptionLines([
-      ...designAssumptions(cluster, kinds),
-      ...redundantData(cluster, alone),
-      ...wholeNetworks(cluster, alone),
-      ...untestedFailures(untested),
-    ]),
+    `${verdict.title}.`,
+    ...(verdict.detail ? [verdict.detail] : []),
+    ...(kinds ? [`Add rates to the ${kinds} blocks, such as ${example}.`] : []),
+    ...(rows.length > 0 ? ['', ...tableLines(rows)] : []),
+    ...(note ? [note] : []),
+    ...assumptionLines(assumptions),
     '',
   ].join('\n');
 }

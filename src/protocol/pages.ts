@@ -45,7 +45,7 @@ export interface Explained {
 }
 
 /** What the button beside an assumption or a single point of failure can do. */
-export const assumptionActions = ['setSite', 'addFailureRates', 'acceptPoint', 'fixCapacity', 'goToText'] as const;
+export const assumptionActions = ['setSite', 'acceptPoint', 'fixCapacity', 'goToText'] as const;
 
 /** The button beside an assumption, and the element that it is for. */
 export interface AssumptionFix {

@@ -4,6 +4,7 @@
  */
 import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { Assumption } from './assumptions';
+import type { AvailabilityView, RateRefusal, TypedRate } from './availability';
 import type { OutdatedParams, StopParams, Refusal } from './jobs';
 import type { AssumptionFix, PlaceMessage } from './pages';
 
@@ -60,12 +61,10 @@ export interface ToleranceRow {
   readonly cells: readonly ToleranceCell[];
 }
 
-/** A single point of failure, or the downtime of a role. */
+/** A single point of failure. */
 export interface ToleranceFact {
   readonly name: string;
   readonly text: string;
-  /** Length of its bar, from 0 to 1; null: none. */
-  readonly share: number | null;
   /** The reasons, in sentences. */
   readonly causes: readonly string[];
   /** The cell of the table that simulates it; null if there is none. */
@@ -81,12 +80,10 @@ export interface ToleranceVerdict {
   readonly detail: string;
 }
 
-/** The view of the single points of failure, or of the expected downtimes. */
+/** The view of the single points of failure. */
 export interface ToleranceList {
   readonly verdict: ToleranceVerdict;
   readonly assumptions: readonly Assumption[];
-  /** The edit that an empty list offers. */
-  readonly fix: AssumptionFix | null;
   readonly facts: readonly ToleranceFact[];
   readonly notes: readonly string[];
 }
@@ -107,7 +104,7 @@ export interface ToleranceTable {
   readonly columns: readonly ToleranceColumn[];
   readonly rows: readonly ToleranceRow[];
   readonly singlePoints: ToleranceList;
-  readonly downtimes: ToleranceList;
+  readonly downtimes: AvailabilityView;
   /** Sentences about results that the table leaves out. */
   readonly notes: readonly string[];
 }
@@ -164,6 +161,7 @@ export type ToTolerancePage =
   | { readonly type: 'refused'; readonly problems: readonly Refusal[] }
   | { readonly type: 'failed'; readonly message: string }
   | ({ readonly type: 'details'; readonly details: ToleranceDetails } & ToleranceCellAt)
+  | { readonly type: 'ratesRefused'; readonly refusals: readonly RateRefusal[] }
   | { readonly type: 'outdated' };
 
 /** Messages from the page. */
@@ -172,6 +170,7 @@ export type FromTolerancePage =
   | ({ readonly type: 'verify' } & ToleranceChoice)
   | { readonly type: 'find'; readonly words: string }
   | ({ readonly type: 'details' | 'simulate' | 'save' } & ToleranceCellAt)
+  | { readonly type: 'addRates'; readonly rates: readonly TypedRate[] }
   | PlaceMessage;
 
 /** Starts to simulate combinations of faults. */

@@ -11,6 +11,7 @@ import { isRecord } from '../protocol/parse';
 import type { ServerOptions } from '../protocol/server';
 import { createBoundary } from './errors';
 import { serveAssumptions } from './features/assumptions';
+import { serveAvailability } from './features/availability';
 import { serveBranch } from './features/branch';
 import { serveDiagram } from './features/diagram/diagram';
 import { serveHighAvailability } from './features/high-availability';
@@ -128,6 +129,7 @@ export function serve(connection: Connection, platform: ServerPlatform): void {
   serveMoves(context);
   serveTolerance(context);
   serveAssumptions(context);
+  serveAvailability(context);
   servePlans(context);
   serveReport(context);
   serveInterchange(context);

@@ -19,7 +19,7 @@ const inventory = [
 /** The files that samples name beside the examples, as the manual describes them. */
 const files = {
   'lab.hacluster': lab,
-  'rates.hacluster': lab.replace(/^node .*\{$/gm, '$&\n  mtbf = 500d\n  mttr = 4h'),
+  'unrated.hacluster': lab.replace(/^ {2}storage \{ mtbf.*\n/m, ''),
   'smaller.hacluster': lab.replaceAll('= 64GB', '= 32GB'),
   'RVTools_export_all.xlsx': workbook({ vInfo: inventory }),
   'prod.hacluster': importCollected(collected()).text,

@@ -71,7 +71,7 @@ function verdictsOf(design: string) {
     words: '',
     isAccepted: () => false,
   };
-  const { table } = toleranceTable(1, { ...results, downtimes: 'no mtbf', state: 'done' });
+  const { table } = toleranceTable(1, { ...results, downtimes: 'too many combinations', state: 'done' });
   return { verdict, table, sideBar: failureVerdicts(cluster, failures, verdict, () => false) };
 }
 

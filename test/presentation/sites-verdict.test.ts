@@ -68,7 +68,7 @@ function answersOf(design: string) {
     words: '',
     isAccepted: () => false,
   };
-  const { table } = toleranceTable(1, { ...results, downtimes: 'no mtbf', state: 'done' });
+  const { table } = toleranceTable(1, { ...results, downtimes: 'too many combinations', state: 'done' });
   return {
     verdict,
     table,

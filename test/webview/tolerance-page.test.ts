@@ -1,4 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { estimateAvailability } from '../../src/analysis/availability/availability';
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { runToEnd } from '../../src/util/slices';
 import type { FaultKind } from '../../src/model/kinds';
 import { planEffects } from '../../src/analysis/tolerance/effects';
 import type { Cluster } from '../../src/model/cluster';
@@ -43,13 +46,7 @@ function resultsOf(cluster: Cluster, failing = kinds): ToleranceResults {
     words: '',
     state: 'done',
     kinds: kinds.map((kind) => ({ kind, count: 1, isChosen: true })),
-    downtimes: plan.services.slice(0, 4).map((subject, index) => ({
-      subject,
-      downtime_ms: 3_600_000 / (index + 1),
-      contributions: plan.faults
-        .slice(0, 1)
-        .map((fault) => ({ faults: [fault], downtime_ms: 1_800_000, times: 0.5, needsAdministrator: false })),
-    })),
+    downtimes: runToEnd(estimateAvailability(new FailureSimulator(cluster), failing)),
   };
 }
 
@@ -134,17 +131,30 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     expect(overflows).toEqual([0, 0]);
   });
 
-  it('sends the fix of an assumption, and offers starting values without an mtbf', async () => {
+  it('sends the fix of an assumption', async () => {
     const fix = { action: 'setSite', kind: 'storage', name: 'SAN' } as const;
-    const assumptions = [{ text: 'SAN has no site.', advice: '', untested: 0, fix }];
-    const page = await open({ ...toleranceTable(1, { ...results, downtimes: 'no mtbf' }).table, assumptions });
+    const page = await open({ ...table, assumptions: [{ text: 'SAN has no site.', advice: '', untested: 0, fix }] });
     await page.getByText('What this assumes 1 assumption').click();
     await page.getByRole('button', { name: 'Set Site…' }).click();
+    await expect.poll(() => sentByTab(page)).toContainEqual({ type: 'fix', fix });
+  });
+
+  it('sends typed failure rates, and keeps one that is refused in its field', async () => {
+    const page = await open();
     await page.getByRole('button', { name: 'Availability' }).click();
-    await page.getByRole('button', { name: 'Add Starting Values' }).click();
+    const field = page.locator('.rate input').first();
+    await field.click();
+    await page.keyboard.type('often');
+    await page.getByRole('button', { name: 'Add to Design' }).click();
     await expect
-      .poll(async () => (await sentByTab(page)).flatMap((one) => (one.type === 'fix' ? one.fix.action : [])))
-      .toEqual(['setSite', 'addFailureRates']);
+      .poll(() => lastSent(page))
+      .toMatchObject({ type: 'addRates', rates: { 0: { kind: 'node', mtbf: 'often', mttr: '' } } });
+    await send(page, { type: 'ratesRefused', refusals: [{ kind: 'node', field: 'mtbf', message: 'Type a time.' }] });
+    await page.getByText('Type a time.').waitFor();
+    expect(await field.evaluate((one) => one instanceof HTMLInputElement && [one.value, one.ariaInvalid])).toEqual([
+      'often',
+      'true',
+    ]);
   });
 
   it('steps through a failure, and saves it as a scenario', async () => {
@@ -169,14 +179,14 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
 
   it.each(
     allThemes.flatMap((theme) => [
-      ['singlePoints', theme, table.singlePoints] as const,
-      ['availability', theme, table.downtimes] as const,
+      ['singlePoints', theme, table.singlePoints.verdict, '.facts summary', table.singlePoints.facts] as const,
+      ['availability', theme, table.downtimes.verdict, '.rate', table.downtimes.missing] as const,
     ]),
-  )('opens the view %s with its own verdict, in the %s theme', async (view, theme, { verdict, facts }) => {
+  )('opens the view %s with its own verdict, in the %s theme', async (view, theme, verdict, selector, entries) => {
     const page = await open(table, theme);
     await sendToTab(page, { type: 'view', view });
     await page.getByText(verdict.title).waitFor();
-    expect(await page.locator('.facts summary').count()).toBe(facts.length);
+    expect(await page.locator(selector).count()).toBe(entries.length);
     await page.screenshot({ path: `${screenshots}${view}-${theme}.png` });
     await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });

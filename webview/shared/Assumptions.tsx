@@ -13,7 +13,6 @@ export const FixAssumption = createContext<((fix: AssumptionFix) => void) | unde
 
 const labels: Readonly<Record<AssumptionFix['action'], string>> = {
   setSite: 'Set Site…',
-  addFailureRates: 'Add Starting Values',
   acceptPoint: 'Accept the Risk',
   fixCapacity: 'Fix…',
   goToText: 'Go to Text',
@@ -22,7 +21,6 @@ const labels: Readonly<Record<AssumptionFix['action'], string>> = {
 interface FixButtonProps {
   readonly fix: AssumptionFix;
   readonly title?: string;
-  readonly primary?: boolean;
 }
 
 export function FixButton({ fix, ...look }: FixButtonProps): VNode | null {

@@ -1,4 +1,4 @@
-/** The views *Single Points* and *Availability*: a verdict, and the list that it follows from. */
+/** The view *Single Points*: a verdict, and the list that it follows from. */
 import type { VNode } from 'preact';
 import type { ToleranceFact, ToleranceList } from '../../src/protocol/tolerance';
 import { Assumptions, FixButton } from '../shared/Assumptions';
@@ -14,16 +14,11 @@ interface FactProps extends Pick<TableProps, 'send'> {
   readonly isOpen: boolean;
 }
 
-function Fact({ fact: { name, text, share, causes, cell, fix }, isOpen, send }: FactProps): VNode {
+function Fact({ fact: { name, text, causes, cell, fix }, isOpen, send }: FactProps): VNode {
   return (
     <details open={isOpen}>
       <summary>
         <b>{name}</b>
-        {share !== null && (
-          <span class="bar" aria-hidden="true">
-            <span style={{ width: `${Math.round(share * 100)}%` }} />
-          </span>
-        )}
         <span>{text}</span>
       </summary>
       <ul>
@@ -48,13 +43,9 @@ export function FactList({ list, table, send }: TableProps & { readonly list: To
       <div class="sheet narrow">
         <VerdictLine verdict={list.verdict} />
         <Assumptions assumptions={list.assumptions} />
-        {list.fix ? (
-          <FixButton fix={list.fix} primary />
-        ) : (
-          <OptionsFold title="Options" table={table}>
-            <FailingKinds table={table} send={send} />
-          </OptionsFold>
-        )}
+        <OptionsFold title="Options" table={table}>
+          <FailingKinds table={table} send={send} />
+        </OptionsFold>
         <div class="facts">
           {list.facts.map((fact, index) => (
             <Fact key={`${index} ${fact.name}`} fact={fact} isOpen={index < maxOpen} send={send} />

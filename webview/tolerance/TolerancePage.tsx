@@ -5,6 +5,7 @@ import type { PlanningView } from '../../src/protocol/pages';
 import type { FromTolerancePage, ToTolerancePage } from '../../src/protocol/tolerance';
 import { usePageState, type PageHost } from '../shared/host';
 import { NotVerified, Notice, Outdated, WorkStatus } from '../shared/parts';
+import { Availability } from './Availability';
 import { FailureTable } from './FailureTable';
 import { FactList } from './FactList';
 import { initialToleranceState, reduceTolerance } from './state';
@@ -15,7 +16,7 @@ interface TolerancePageProps {
   readonly view: PlanningView;
 }
 
-/** Shows what each failure does to each role, or one of the two lists that follow from it. */
+/** Shows what each failure does to each role, or one of the two views that follow from it. */
 export function TolerancePage({ host, view }: TolerancePageProps): VNode {
   const [state, dispatch] = usePageState(host, reduceTolerance, initialToleranceState);
   const { send } = host;
@@ -27,7 +28,6 @@ export function TolerancePage({ host, view }: TolerancePageProps): VNode {
 
   const again = (): void => send({ type: 'again' });
   const isRefused = refused.length > 0 || failed !== undefined;
-  const list = view === 'singlePoints' ? table?.singlePoints : view === 'availability' ? table?.downtimes : undefined;
   return (
     <>
       <WorkStatus
@@ -42,8 +42,13 @@ export function TolerancePage({ host, view }: TolerancePageProps): VNode {
         <NotVerified refused={refused} failed={failed} goTo={(place) => send({ type: 'place', ...place })} />
       )}
       {!isRefused && !table && <Notice>Reading the design…</Notice>}
-      {table && list && <FactList key={view} list={list} table={table} send={send} />}
-      {table && !list && <FailureTable state={state} table={table} send={send} dispatch={dispatch} />}
+      {table && view === 'singlePoints' && <FactList list={table.singlePoints} table={table} send={send} />}
+      {table && view === 'availability' && (
+        <Availability view={table.downtimes} refusals={state.refusals} send={send} />
+      )}
+      {table && view !== 'singlePoints' && view !== 'availability' && (
+        <FailureTable state={state} table={table} send={send} dispatch={dispatch} />
+      )}
     </>
   );
 }

@@ -6,6 +6,7 @@ import type {
   ToleranceDetails,
   ToleranceTable,
 } from '../../src/protocol/tolerance';
+import type { RateRefusal } from '../../src/protocol/availability';
 import type { Refusal } from '../../src/protocol/jobs';
 
 /** The results, and the selection and search of the user. */
@@ -17,6 +18,8 @@ export interface ToleranceState {
   readonly selected: ToleranceCellAt | undefined;
   readonly details: (ToleranceCellAt & { readonly details: ToleranceDetails }) | undefined;
   readonly words: string;
+  /** The typed failure rates that cannot be read. */
+  readonly refusals: readonly RateRefusal[];
 }
 
 /** A message from the extension, or an action of the user. */
@@ -34,6 +37,7 @@ export const initialToleranceState: ToleranceState = {
   selected: undefined,
   details: undefined,
   words: '',
+  refusals: [],
 };
 
 function hasCell({ rows, columns }: ToleranceTable, cell: ToleranceCellAt | undefined): boolean {
@@ -73,6 +77,8 @@ export function reduceTolerance(state: ToleranceState, action: ToleranceAction):
       return { ...initialToleranceState, refused: action.problems };
     case 'failed':
       return { ...initialToleranceState, failed: action.message };
+    case 'ratesRefused':
+      return { ...state, refusals: action.refusals };
     case 'outdated':
       return { ...state, outdated: true };
     case 'details': {

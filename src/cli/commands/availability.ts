@@ -1,14 +1,17 @@
 /** `hacluster availability` and `hacluster cutsets`: how often services are down, and which faults cause it. */
 
-import {
-  availabilityAssumptions as assumptions,
-  estimateAvailability,
-  type Availability,
-  type ExpectedDowntime,
-} from '../../analysis/availability/availability';
+import { findAllCutSets, type AllCutSets } from '../../analysis/availability/all-cut-sets';
+import { estimateAvailability, type Availability } from '../../analysis/availability/availability';
 import { findCutSets as search, type CutSets } from '../../analysis/availability/cut-sets';
+import type { ExpectedDowntime } from '../../analysis/availability/downtime';
+import { availabilityAssumptions as assumptions } from '../../analysis/availability/rates';
+import type { Fault } from '../../analysis/failures/faults';
 import { FailureSimulator } from '../../analysis/failures/simulator';
-import { availabilityText, cutSetsText } from '../../presentation/availability';
+import type { Cluster } from '../../model/cluster';
+import { designAssumptions } from '../../presentation/assumptions';
+import { availabilityText, availabilityView } from '../../presentation/availability';
+import { allCutSetsText, cutSetsText } from '../../presentation/cut-sets';
+import { distinct } from '../../util/arrays';
 import {
   printedOutcome,
   formatJson,
@@ -31,6 +34,10 @@ function minutes(downtime_ms: number): number {
   return rounded(downtime_ms / minute_ms, 3);
 }
 
+function faultNames(faults: readonly Fault[]): readonly string[] {
+  return faults.map(({ kind, name }) => `${kind} ${name}`);
+}
+
 function subjectReport({ subject, downtime_ms, contributions }: ExpectedDowntime): unknown {
   return {
     kind: subject.kind,
@@ -47,16 +54,21 @@ function subjectReport({ subject, downtime_ms, contributions }: ExpectedDowntime
 }
 
 /** Creates the JSON output. */
-function report({ subjects, unrated, untested }: Availability): unknown {
+function report(cluster: Cluster, found: Availability): unknown {
+  const { subjects, rated, withoutMttr, unrated, notCounted, untested, dataAtRisk } = found;
   return {
     version: 1,
     subjects: subjects.map(subjectReport),
+    not_counted: notCounted.map(({ fault }) => namedJson(fault)),
     assumptions: {
       faults: 'independent',
       faults_at_once: assumptions.together,
       mttr_minutes_where_left_out: minutes(assumptions.mttr_ms),
       minutes_until_an_administrator_acts: minutes(assumptions.administrator_ms),
-      never_failing: unrated.map(({ kind, name }) => `${kind} ${name}`),
+      never_failing: faultNames(unrated),
+      without_mttr: faultNames(withoutMttr),
+      may_lose_data: dataAtRisk,
+      design: designAssumptions(cluster, distinct(rated.map(({ kind }) => kind))).map(({ text }) => text),
     },
     not_tested: untested.map(untestedJson),
   };
@@ -73,40 +85,55 @@ export function availabilityCommand(call: AvailabilityCall, stdin: Uint8Array, o
     onProgress,
   );
   return printedOutcome(
-    call.format === 'json' ? formatJson(report(found)) : withDesignErrors(availabilityText(cluster, found), design),
+    call.format === 'json'
+      ? formatJson(report(cluster, found))
+      : withDesignErrors(availabilityText(availabilityView(cluster, found)), design),
     true,
   );
 }
 
 /** Creates the JSON output. Every combination up to the order is checked, so the list is complete. */
 function describeCutSets({ of, order, sets, untested }: CutSets): unknown {
-  const named = sets.map((set) => set.map(({ kind, name }) => `${kind} ${name}`));
   return {
     version: 1,
     of: { kind: of.kind, name: of.name },
     order,
     complete: true,
-    cut_sets: named,
+    cut_sets: sets.map(faultNames),
     not_tested: untested.map(untestedJson),
   };
 }
 
-/** `hacluster cutsets`: lists the smallest combinations of faults that make an element unavailable. The exit status is always 0. */
+function describeAllCutSets({ order, alike, untested }: AllCutSets): unknown {
+  return {
+    version: 1,
+    order,
+    complete: true,
+    alike: alike.map(({ services, sets }) => ({ services: services.map(namedJson), cut_sets: sets.map(faultNames) })),
+    not_tested: untested.map(untestedJson),
+  };
+}
+
+/** `hacluster cutsets`: lists the smallest combinations of faults that keep one element, or each service, down. The exit status is always 0. */
 export function cutSetsCommand(call: CutSetsCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   const { design, errors } = readToRun(readSource(call.file, stdin));
   const { cluster, documents } = design;
   if (errors.length > 0) return notRunOutcome(call.format, documents[0]?.file ?? call.file, errors);
   const { order, kinds } = call;
+  const simulator = new FailureSimulator(cluster);
+  const printed = (json: () => unknown, text: () => string): CommandOutcome =>
+    printedOutcome(call.format === 'json' ? formatJson(json()) : withDesignErrors(text(), design), true);
+  if (call.of === undefined) {
+    const all = runWithProgress(findAllCutSets(simulator, { order, kinds }), 'combinations checked', onProgress);
+    return printed(
+      () => describeAllCutSets(all),
+      () => allCutSetsText(cluster, all, kinds),
+    );
+  }
   const of = subjectOfText(cluster, call.of, call.file);
-  const found = runWithProgress(
-    search(new FailureSimulator(cluster), { of, order, kinds }),
-    'combinations checked',
-    onProgress,
-  );
-  return printedOutcome(
-    call.format === 'json'
-      ? formatJson(describeCutSets(found))
-      : withDesignErrors(cutSetsText(cluster, found, kinds), design),
-    true,
+  const found = runWithProgress(search(simulator, { of, order, kinds }), 'combinations checked', onProgress);
+  return printed(
+    () => describeCutSets(found),
+    () => cutSetsText(cluster, found, kinds),
   );
 }

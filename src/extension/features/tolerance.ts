@@ -1,6 +1,8 @@
 /** *Verify Failure Tolerance*: simulates each failure. The same results give the single points of failure and the availability. */
 import * as vscode from 'vscode';
-import { isPosition, isStringList } from '../../protocol/parse';
+import { addRatesRequest, type TypedRate } from '../../protocol/availability';
+import { outdatedText } from '../../protocol/files';
+import { isPosition, isRecord, isStringList } from '../../protocol/parse';
 import {
   stopToleranceNotification,
   toleranceDetailsRequest,
@@ -31,8 +33,15 @@ function parseChoice({ failures, kinds }: Readonly<Record<string, unknown>>): To
   };
 }
 
+function parseRate(value: unknown): readonly TypedRate[] {
+  if (!isRecord(value)) return [];
+  const { kind, keys, mtbf, mttr } = value;
+  const isRate = typeof kind === 'string' && isStringList(keys) && typeof mtbf === 'string' && typeof mttr === 'string';
+  return isRate ? [{ kind, keys, mtbf, mttr }] : [];
+}
+
 const parseFromTolerance: PageParser<FromTolerancePage> = (message) => {
-  const { type, row, column, words } = message;
+  const { type, row, column, words, rates } = message;
   switch (type) {
     case 'stop':
     case 'again':
@@ -45,6 +54,8 @@ const parseFromTolerance: PageParser<FromTolerancePage> = (message) => {
     case 'simulate':
     case 'save':
       return typeof row === 'string' && typeof column === 'string' ? { type, row, column } : undefined;
+    case 'addRates':
+      return Array.isArray(rates) ? { type, rates: rates.flatMap(parseRate) } : undefined;
     case 'place':
       return parsePlace(message);
     default:
@@ -141,6 +152,17 @@ export const tolerancePage: PlanningPage<ToTolerancePage> = ({ log, server, hist
     save: {
       task: 'save the scenario',
       run: async (cell) => appendScenario(history, uri, (await requireDetails(cell)).scenario),
+    },
+    addRates: {
+      task: 'add the failure rates',
+      run: async ({ rates }) => {
+        await vscode.workspace.openTextDocument(uri);
+        const result = await server.request(addRatesRequest, { uri: uri.toString(), rates });
+        if (!result) throw new UserError('The design no longer has these elements. Verify again first.');
+        if ('refusals' in result) return channel.post({ type: 'ratesRefused', refusals: result.refusals });
+        if (!(await history.apply(result.files))) throw new UserError(outdatedText);
+        await update();
+      },
     },
     place: placeHandler,
   });

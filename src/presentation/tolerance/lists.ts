@@ -1,22 +1,21 @@
-/** The views *Single Points* and *Availability*: each has a verdict and a list, from the results of failure tolerance. */
-import { ratedFaults } from '../../analysis/availability/availability';
-import { possibleFaults, type Fault } from '../../analysis/failures/faults';
+/** The views *Single Points* and *Availability*: both follow from the results of failure tolerance. */
+import type { Fault } from '../../analysis/failures/faults';
 import { describeReason } from '../../analysis/failures/losses';
 import { worstFirst } from '../../analysis/failures/outcome';
-import { untestedAmong } from '../../analysis/failures/untested';
 import { outcomeRow } from '../../analysis/failures/wording';
 import { singlePointAdvice } from '../../analysis/rules/design/single-point-of-failure';
 import { servicesDown, type TableOutcome } from '../../analysis/tolerance/effects';
 import { partsOfPoints, singlePointsAmong } from '../../analysis/tolerance/single-faults';
+import type { AvailabilityView } from '../../protocol/availability';
 import type { ToleranceFact, ToleranceList, ToleranceVerdict } from '../../protocol/tolerance';
-import { distinct, present } from '../../util/arrays';
+import { present } from '../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../util/text';
-import { availabilityVerdict, describeCauses, estimateAssumptions, formatDowntime } from '../availability';
+import { availabilityView } from '../availability';
 import { faultLabel, faultName, formatFault } from '../verdict';
 import type { TableGrouping } from './grouping';
 import { describeParts, toleranceAssumptions, unselectedKinds, untestedIn, type ToleranceResults } from './verdict';
 
-const maxShown = { facts: 50, names: 3, causes: 8 } as const;
+const maxShown = { facts: 50, names: 3 } as const;
 
 type SinglePoint = TableOutcome & {
   readonly fault: Fault;
@@ -44,7 +43,6 @@ function pointFact(results: ToleranceResults, { columns }: TableGrouping, point:
   return {
     name: fault.kind === 'link' ? faultLabel(cluster, fault) : fault.name,
     text: `${outcomeRow(point, plan.services.length)}${isAccepted ? ' · accepted' : ''}`,
-    share: null,
     causes: first
       ? [
           `After the loss of ${formatFault(fault)}${parts && ` ${parts}`}, ${first.service.name} is down: ${describeReason([first])}.`,
@@ -93,23 +91,12 @@ export function singlePointList(
   return {
     verdict: pointsVerdict(results, points, overall),
     assumptions: toleranceAssumptions({ ...results, failures: 1 }),
-    fix: null,
     facts: points.slice(0, maxShown.facts).map((point) => pointFact(results, grouping, point)),
     notes: more > 0 ? [`The table under Tolerance has the other ${formatNumber(more)}.`] : [],
   };
 }
 
 const noEstimate = {
-  'no mtbf': {
-    state: 'information',
-    title: 'No element has a failure rate yet',
-    detail: 'The estimate needs mtbf, the mean time between two failures of an element.',
-  },
-  unselected: {
-    state: 'information',
-    title: 'No selected element has a failure rate',
-    detail: 'Select other kinds of elements.',
-  },
   'too many combinations': {
     state: 'information',
     title: 'Too many elements for an estimate here',
@@ -119,68 +106,13 @@ const noEstimate = {
   stopped: { state: 'paused', title: 'Stopped before the estimate', detail: 'Repeat the verification to get it.' },
 } as const;
 
-/** Returns the view of the expected downtime of each role in a year. */
-export function downtimeList(results: ToleranceResults, overall: ToleranceVerdict): ToleranceList {
-  const { cluster, kinds, downtimes, state } = results;
-  const without = (verdict: ToleranceVerdict): ToleranceList => ({
-    verdict,
-    assumptions: [],
-    fix: null,
-    facts: [],
-    notes: [],
-  });
-  if (typeof state === 'object' || results.plan.services.length === 0) return without(overall);
-  if (downtimes === undefined) return without(noEstimate[state === 'working' ? state : 'stopped']);
-  const faultsOf = (some: typeof kinds): readonly Fault[] =>
-    possibleFaults(
-      cluster,
-      some.map(({ kind }) => kind),
-    );
-  if (downtimes === 'no mtbf') {
-    if (ratedFaults(cluster, faultsOf(kinds)).length > 0) return without(noEstimate.unselected);
-    return {
-      ...without(noEstimate[downtimes]),
-      fix: { action: 'addFailureRates', kind: 'cluster', name: cluster.name },
-      notes: [
-        'The starting values for nodes and switches are estimates from large data centers. They are written into the design with their sources; none is known for storage arrays.',
-      ],
-    };
-  }
-  if (typeof downtimes === 'string') return without(noEstimate[downtimes]);
-  const [worst] = downtimes;
-  if (!worst) return without(overall);
-  const facts = downtimes.slice(0, maxShown.facts).map((downtime) => {
-    const { subject, downtime_ms } = downtime;
-    const all = describeCauses(downtime);
-    const more = all.length - maxShown.causes;
-    const causes = all.slice(0, maxShown.causes);
-    return {
-      name: subject.name,
-      text: `${formatDowntime(downtime_ms)} a year`,
-      share: downtime_ms / Math.max(1, worst.downtime_ms),
-      causes:
-        more > 0
-          ? [...causes, formatCount(more, 'more cause')]
-          : causes.length > 0
-            ? causes
-            : ['No failure adds a second or more.'],
-      cell: null,
-      fix: null,
-    };
-  });
-  const faults = faultsOf(kinds.filter(({ isChosen }) => isChosen));
-  const rated = new Set(ratedFaults(cluster, faults).map(({ fault }) => fault));
-  const basis = {
-    unrated: faults.filter((fault) => !rated.has(fault)),
-    ratedKinds: distinct([...rated].map(({ kind }) => kind)),
-    untested: untestedAmong(cluster, [...rated]),
-  };
-  const more = downtimes.length - facts.length;
-  return {
-    verdict: { state: 'information', ...availabilityVerdict(worst) },
-    assumptions: [...estimateAssumptions(cluster, basis), ...unselectedKinds(results)],
-    fix: null,
-    facts,
-    notes: more > 0 ? [`${formatNumber(more)} more are down for less time.`] : [],
-  };
+/** Returns the view of the expected downtime in a year, or of the reason why there is none yet. */
+export function downtimeView(
+  { cluster, downtimes, state }: ToleranceResults,
+  overall: ToleranceVerdict,
+): AvailabilityView {
+  if (typeof downtimes === 'object') return availabilityView(cluster, downtimes);
+  const verdict =
+    typeof state === 'object' ? overall : noEstimate[downtimes ?? (state === 'working' ? state : 'stopped')];
+  return { verdict, missing: [], rows: [], note: '', assumptions: [] };
 }

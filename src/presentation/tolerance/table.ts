@@ -17,7 +17,7 @@ import { groupBy, present } from '../../util/arrays';
 import { formatNumber } from '../../util/text';
 import { faultLabel } from '../verdict';
 import { groupTable, type TableGrouping } from './grouping';
-import { downtimeList, singlePointList, singlePointsIn } from './lists';
+import { downtimeView, singlePointList, singlePointsIn } from './lists';
 import { pluralOfKind, toleranceAssumptions, toleranceVerdict, untestedIn, type ToleranceResults } from './verdict';
 
 const maxRows = 500;
@@ -177,7 +177,7 @@ export function toleranceTable(
     columns: grouping.columns.map((column) => columnOf(plan, column)),
     rows: rowsOf(results, grouping),
     singlePoints: singlePointList(results, grouping, points, verdict),
-    downtimes: downtimeList(results, verdict),
+    downtimes: downtimeView(results, verdict),
     notes: notesOf(grouping),
   };
   return { table, grouping };

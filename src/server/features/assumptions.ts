@@ -1,7 +1,6 @@
 /** Answers the buttons beside assumptions and single points of failure with the quick fixes of the checks, or with the place to edit. */
 import { elementOfLinkFindings, singlePointCode } from '../../analysis/rules/design/single-point-of-failure';
 import { siteFixes } from '../../analysis/rules/design/site-missing';
-import { addFailureRates } from '../../checks/edits/failure-rates';
 import { blockHeaderOf, type Finding, type Fix, type Place } from '../../language/declaration';
 import { collectionOfKind } from '../../model/kinds';
 import { assumptionEditsRequest } from '../../protocol/assumptions';
@@ -23,11 +22,7 @@ function fixesOf(findings: readonly Finding[], test: (finding: Finding) => boole
 }
 
 function offerOf({ design, findings }: Analysis, { action, kind, name }: AssumptionFix): Offer | undefined {
-  const { cluster, documents } = design;
-  if (action === 'addFailureRates') {
-    const edits = addFailureRates(documents);
-    return edits[0] && { question: '', fixes: [{ title: 'Add mtbf', preferred: false, edits }], place: edits[0].place };
-  }
+  const { cluster } = design;
   const known = kinds.find((one) => one === kind);
   const ofLink = kind === 'link' ? elementOfLinkFindings(cluster) : undefined;
   const element = known ? collectionOfKind(cluster, known).get(name.toLowerCase()) : (ofLink ?? cluster.settings);

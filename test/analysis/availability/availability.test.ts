@@ -1,12 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import {
-  estimateAvailability,
-  type Availability,
-  type DowntimeContribution,
-} from '../../../src/analysis/availability/availability';
+import { estimateAvailability, type Availability } from '../../../src/analysis/availability/availability';
 import { faultKinds, type FaultKind } from '../../../src/model/kinds';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import { describeContribution } from '../../../src/presentation/availability';
 import { runToEnd } from '../../../src/util/slices';
 import { soundDesign } from '../../cli/run';
 import { clusterOf } from '../../support/design';
@@ -103,10 +98,10 @@ describe('expected availability', () => {
   it.each<readonly [string, string, string, readonly (readonly [string, number])[]]>([
     ['a role', 'group VM1 { owner = A  generic_service Share { } }', '', [['A', 0.4]]],
     [
-      'an assumed hour after the repair for what only an administrator starts',
+      'an assumed hour, and the start, for what only an administrator starts',
       'group VM1 { owner = A  priority = no_auto_start  state = online  virtual_machine VM1 { memory = 4GB } }',
       '',
-      [['A', 300]],
+      [['A', 61.3]],
     ],
     [
       'the worse of the placement as written and the balanced one',
@@ -131,19 +126,52 @@ ${other}`;
   });
 });
 
-const host = { kind: 'node', name: 'HV-01', key: 'hv-01' } as const;
-const storage = { kind: 'storage', name: 'SAN', key: 'san' } as const;
+/** Orders has a replica in another site, which only an administrator can put into service. */
+function twoSites(main: string, spare = '', network = ''): string {
+  return `cluster C { version = "2022"  quorum { witness = "account" } }
+site Main { ${main} }
+site DR
+network LAN
+network Spare { role = cluster  ${network} }
+network Heartbeat { role = cluster }
+node SQL1 { memory = 64GB  site = Main }
+node SQL2 { memory = 64GB  site = Main }
+node SQL3 { memory = 64GB  site = DR  node_weight = 0  ${spare} }
+group VM1 { owner = SQL1  availability_group VM1 { replica SQL1  replica SQL2  replica SQL3 { mode = asynchronous } } }`;
+}
 
-describe('the causes of a downtime', () => {
-  it.each<readonly [string, Omit<DowntimeContribution, 'needsAdministrator'>]>([
-    ['1 min 30 s from node HV-01 (once a year, 1 min 30 s each)', { faults: [host], downtime_ms: 90_000, times: 1 }],
-    ['3 min from node HV-01 (2 times a year, 1 min 30 s each)', { faults: [host], downtime_ms: 180_000, times: 2 }],
+describe('a failure that an administrator can end', () => {
+  it.each<readonly [string, string, readonly (readonly [string, number])[]]>([
+    ['counts for an hour and the steps', twoSites('mtbf = 365d  mttr = 14d'), [['Main', 65.2]]],
+    ['counts until the repair if that is sooner', twoSites('mtbf = 365d  mttr = 10m'), [['Main', 10.2]]],
     [
-      '4 s from node HV-01 and storage SAN (once in 1800 years, 2 h each)',
-      { faults: [host, storage], downtime_ms: 4000, times: 1 / 1800 },
+      // The site first: 14 / 365 times a year for a day, 55.3 min. The node first: 1 / 365 times for 22.4 h, 3.7 min.
+      'counts until the repair together with the node that takes over',
+      twoSites('mtbf = 365d  mttr = 14d', 'mtbf = 365d  mttr = 1d'),
+      [
+        ['Main', 65.2],
+        ['SQL3 Main', 59],
+      ],
     ],
-    ['365 d from the start: it does not come online', { faults: [], downtime_ms: 365 * 86_400_000, times: 0 }],
-  ])('%s', (text, contribution) => {
-    expect(describeContribution({ ...contribution, needsAdministrator: false })).toBe(text);
+    [
+      'makes no pair with a failure that the recovery survives',
+      twoSites('mtbf = 365d  mttr = 14d', '', 'mtbf = 365d  mttr = 1d'),
+      [['Main', 65.2]],
+    ],
+  ])('%s', (_, text, contributions) => {
+    expect(causes(estimate(text, faultKinds))).toEqual(contributions);
+  });
+});
+
+describe('single points of failure without a rate', () => {
+  const rate = 'mtbf = 3650d';
+  it.each<readonly [string, string, readonly FaultKind[], readonly string[]]>([
+    ['a storage stands for its disks', soundDesign, faultKinds, ['SAN']],
+    ['so does its rate', designWith({ 'storage "SAN"': rate }), faultKinds, []],
+    ['the rate of a disk is not that of its storage', designWith({ 'disk "LUN1"   ': rate }), faultKinds, ['SAN']],
+    ['disks, if storages are left out', soundDesign, ['disk'], ['LUN1', 'LUN2']],
+    ['a site that needs an administrator', twoSites(''), ['node', 'site'], ['Main']],
+  ])('%s', (_, text, kinds, names) => {
+    expect(estimate(text, kinds).notCounted.map(({ fault }) => fault.name)).toEqual(names);
   });
 });

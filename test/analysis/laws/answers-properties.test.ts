@@ -45,7 +45,7 @@ it('a design has one answer', () => {
       words: '',
       isAccepted: () => false,
     };
-    const page = toleranceTable(1, { ...results, downtimes: 'no mtbf', state: 'done' }).table.verdict;
+    const page = toleranceTable(1, { ...results, downtimes: 'too many combinations', state: 'done' }).table.verdict;
     const [sideBar] = failureVerdicts(cluster, failures, verdict, () => false);
     const report = clusterReport(cluster, failures, []);
     expect([page.title, page.state, sideBar?.tone, report.mark, report.verdict]).toEqual([

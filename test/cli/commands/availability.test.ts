@@ -11,22 +11,33 @@ const tooLarge = soundDesign.replaceAll('memory        = 2GB', 'memory        = 
 
 describe('hacluster availability', () => {
   it.each<readonly [string, string, RegExp]>([
-    ['nothing has mtbf', soundDesign, /^No element has mtbf, so no failure can be estimated\. Add [^\n]*\n$/],
-    ['it does not start', tooLarge, /^No element has mtbf[^]*VM1: 0 %[^]*VM2: 0 %/],
+    [
+      'nothing has mtbf',
+      soundDesign,
+      /^The downtime is not known\.\n.*\nAdd rates to the node and storage blocks, such as mtbf = 730d {2}mttr = 4h\.\n$/,
+    ],
+    ['it does not start', tooLarge, /^VM1 and VM2 do not run even without a failure\./],
     [
       'some elements have none',
       withNode('HostA', 'mtbf = 876h'),
-      /^Estimated availability: 99\.99\d\d %\.\nVM1 is down longest[^]*- Node HostB, .* have no mtbf, so they count as never failing\.\n$/,
+      /^Down about 14 min a year, not counting SAN\.\n[^]*\nA year +Down +Available +Mostly because of\nVM1 +14 min +99\.9972 % +a node, 10 times a year\n/,
     ],
     [
-      'a downtime of seconds',
-      withNode('HostA', 'mtbf = 9000d'),
-      /\nVM1: 99\.9999 %, down \d+ s a year\n(?![^]*\b0 s from)/,
+      'nothing runs',
+      'cluster "C" { version = "2022" }',
+      /^Nothing to lose\.\nThe design runs no virtual machine or role\.\n$/,
     ],
-    ['nothing runs', 'cluster "C" { version = "2022" }', /^The design runs no virtual machine or role\.\n$/],
   ])('prints only the values that it can calculate: %s', async (_, text, expected) => {
     const { stdout, status } = await run(['availability', put(folder, 'a.hacluster', text)]);
     expect(stdout).toMatch(expected);
     expect(status).toBe(0);
+  });
+
+  it('lists what it does not count in JSON', async () => {
+    const file = put(folder, 'b.hacluster', withNode('HostA', 'mtbf = 876h'));
+    expect(JSON.parse((await run(['availability', file, '--format', 'json'])).stdout)).toMatchObject({
+      not_counted: [{ kind: 'storage', name: 'SAN' }],
+      assumptions: { without_mttr: ['node HostA'] },
+    });
   });
 });

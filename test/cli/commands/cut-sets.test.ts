@@ -59,6 +59,17 @@ describe('hacluster cutsets', () => {
     );
   });
 
+  it('answers for all services without --of', async () => {
+    const args = ['cutsets', sound, '--order', '1', '--kinds', 'disk,storage'];
+    expect((await run(args)).stdout).toMatch(
+      /^2 VMs stay down after the loss of:\n {2}storage SAN\n\nVM1 also stays down after the loss of:\n {2}disk LUN1\n\nVM2 also/,
+    );
+    const { stdout } = await run(['cutsets', sound, '--kinds', 'node', '--format', 'json']);
+    expect(JSON.parse(stdout)).toMatchObject({
+      alike: [{ services: [machine, { ...machine, name: 'VM2' }], cut_sets: [['node HostA', 'node HostB']] }],
+    });
+  });
+
   it('says what the failure of a storage with several copies means', async () => {
     const args = ['--of', 'DESKTOPS-01', '--order', '1', '--kinds', 'storage'];
     const { stdout } = await run(['cutsets', 'examples/hyper-converged.hacluster', ...args]);
@@ -69,7 +80,6 @@ describe('hacluster cutsets', () => {
 
   it.each([
     ['an unknown element', [sound, '--of', 'VM9'], 2, /has no element 'VM9'\. Specify a virtual machine/],
-    ['no subject', [sound], 2, /--of/],
     ['a design that is not clear', [invalidDesign, '--of', 'VM1'], 1, /^$/],
   ])('refuses %s', async (_, args, status, stderr) => {
     const outcome = await run(['cutsets', ...args]);

@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { checkDesign } from '../../../src/checks/check';
 import { createDocument } from '../../../src/language/document';
 import { assumptionEditsRequest, type AssumptionEdits } from '../../../src/protocol/assumptions';
 import type { PlannedFile } from '../../../src/protocol/files';
 import type { AssumptionFix } from '../../../src/protocol/pages';
-import { clusterOf, designOf } from '../../support/design';
 import { startClient } from '../client';
 
 const uri = 'file:///designs/assumptions.hacluster';
@@ -74,36 +72,5 @@ ${machine('B')}
     const texts = async (): Promise<readonly string[] | undefined> =>
       (await client.request(assumptionEditsRequest, { uri, fix }))?.choices.map(({ files }) => applied(full, files));
     await expect.poll(texts, { timeout: 20_000 }).toContainEqual(expect.stringMatching(written));
-  });
-});
-
-describe('starting values for mtbf', () => {
-  it.each([
-    ['no defaults', design],
-    ['CR LF', design.replaceAll('\n', '\r\n')],
-    ['defaults for something else', `${design}defaults { virtual_machine { memory = 2GB } }`],
-    ['defaults for nodes on one line', `${design}defaults { node { processors = 8 } } # all alike`],
-    ['defaults for both', `${design}defaults {\n  node { mttr = 2h }\n}\ndefaults {\n  switch { mttr = 1h }\n}\n`],
-  ])('reach every node and switch of a design with %s', async (_, text) => {
-    const edits = await editsOf(text, { action: 'addFailureRates', kind: 'cluster', name: 'C' });
-    const changed = applied(text, edits?.choices[0]?.files);
-    const { nodes, switches } = clusterOf(changed);
-    const days = [...nodes.all, ...switches.all].map(({ values }) => (values.mtbf ?? 0) / 86_400_000);
-    expect(days).toEqual([660, 660, 4600]);
-    expect(changed).toMatch(/# mtbf: estimates.*\(Google, 2008\).*\(Singh, 2021\)/s);
-    expect(/(?<!\r)\n/.test(changed)).toBe(!text.includes('\r'));
-    const codesOf = (one: string): readonly string[] => checkDesign(designOf(one)).map(({ code }) => code);
-    expect(codesOf(changed)).toEqual(codesOf(text));
-  });
-
-  it.each([
-    [`${design}defaults { node { mtbf = 100d } }`, [100, 100, 4600], 'Google'],
-    [design.replace('switch Core', 'switch Core { mtbf = 9d }'), [660, 660, 9], 'Singh'],
-  ])('leave what is stated (%#)', async (text, days, unusedSource) => {
-    const edits = await editsOf(text, { action: 'addFailureRates', kind: 'cluster', name: 'C' });
-    const changed = applied(text, edits?.choices[0]?.files);
-    const { nodes, switches } = clusterOf(changed);
-    expect([...nodes.all, ...switches.all].map(({ values }) => (values.mtbf ?? 0) / 86_400_000)).toEqual(days);
-    expect(changed).not.toContain(unusedSource);
   });
 });

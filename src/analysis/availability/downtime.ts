@@ -1,0 +1,249 @@
+/** Adds up the downtime that single faults and pairs cause in a year, from their rates and from simulated outages. */
+import type { TimedAction } from '../../run/input';
+import type { Run, Subject } from '../../run/trace';
+import { structureOf } from '../../simulation/structure/structure';
+import { faultAction, repairAction, type Fault } from '../failures/faults';
+import { SurvivalProof } from '../failures/proof';
+import { timeAfter, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
+import { findRecovery } from '../recovery/recovery';
+import { withRecovery } from '../tolerance/recoverable';
+import { availabilityAssumptions, type RatedFault } from './rates';
+
+const { year_ms, administrator_ms } = availabilityAssumptions;
+
+/** The downtime that some faults cause in a year. */
+export interface DowntimeContribution {
+  readonly faults: readonly Fault[];
+  readonly downtime_ms: number;
+  /** How often that happens in a year; 0 if the subject is down from the start. */
+  readonly times: number;
+  /** Whether it includes the assumed wait for an administrator. */
+  readonly needsAdministrator: boolean;
+}
+
+/** How long a service or workload is expected to be down in a year. */
+export interface ExpectedDowntime {
+  readonly subject: Subject;
+  readonly downtime_ms: number;
+  /** The largest first. */
+  readonly contributions: readonly DowntimeContribution[];
+}
+
+function keyOf({ kind, name }: Subject | Fault): string {
+  return `${kind} ${name}`;
+}
+
+/** Returns the keys of the subjects that are down at the end of a run. */
+function downAtEnd({ outages }: Run): ReadonlySet<string> {
+  return new Set(outages.filter(({ to_ms }) => to_ms === null).map(({ subject }) => keyOf(subject)));
+}
+
+/** Returns the total outage of each subject in ms, by its key. An outage that does not end counts until `end_ms`. */
+function outageLengths({ outages }: Run, end_ms: number): ReadonlyMap<string, number> {
+  const lengths = new Map<string, number>();
+  for (const { subject, from_ms, to_ms } of outages)
+    lengths.set(keyOf(subject), (lengths.get(keyOf(subject)) ?? 0) + Math.max(0, (to_ms ?? end_ms) - from_ms));
+  return lengths;
+}
+
+/** What one fault does alone. */
+interface SingleFailure {
+  /** The steps with which an administrator ends outages before the repair, with their times after the fault. */
+  readonly steps: readonly TimedAction[];
+  /** When the cluster is at rest again. */
+  readonly settled_ms: number;
+  /** The subjects that stay down until the repair. */
+  readonly down: ReadonlySet<string>;
+}
+
+/** Adds up the downtime of each subject, for faults that happen in one of the start states of a simulator. */
+export class DowntimeEstimate {
+  /** The disks and availability groups that may lose data in a recovery that is counted. */
+  readonly dataAtRisk = new Set<string>();
+  /** By the key of the subject. */
+  readonly #contributions = new Map<string, DowntimeContribution[]>();
+  readonly #downAnyway: ReadonlySet<string>;
+  readonly #lengthsAtRest: ReadonlyMap<string, number>;
+  /** By the key of the fault. */
+  readonly #alone = new Map<string, SingleFailure>();
+
+  constructor(
+    readonly simulator: FailureSimulator,
+    readonly subjects: readonly Subject[],
+    readonly start_ms: number,
+  ) {
+    this.#downAnyway = downAtEnd(simulator.atRest.run);
+    this.#lengthsAtRest = outageLengths(simulator.atRest.run, 0);
+    for (const key of this.#downAnyway)
+      this.#add(key, { faults: [], downtime_ms: year_ms, times: 0, needsAdministrator: false });
+  }
+
+  /** Both orders of a pair are one contribution. */
+  #add(key: string, added: DowntimeContribution): void {
+    if (added.downtime_ms <= 0) return;
+    const own = this.#contributions.get(key) ?? [];
+    const isSame = ({ faults }: DowntimeContribution): boolean =>
+      faults[0] === added.faults[1] && faults[1] === added.faults[0];
+    const at = added.faults.length === 2 ? own.findIndex(isSame) : -1;
+    const other = own[at];
+    if (other) {
+      own[at] = {
+        faults: other.faults,
+        downtime_ms: other.downtime_ms + added.downtime_ms,
+        times: other.times + added.times,
+        needsAdministrator: other.needsAdministrator || added.needsAdministrator,
+      };
+    } else own.push(added);
+    this.#contributions.set(key, own);
+  }
+
+  /** Adds the downtime of a single fault: its outages until the repair or, if that is sooner, until the recovery. */
+  *addSingle<Progress>(rated: RatedFault, progress: Progress): Generator<Progress, void, undefined> {
+    const { simulator, start_ms } = this;
+    const { fault, mtbf_ms, mttr_ms } = rated;
+    const outcome = simulator.failAt([fault], start_ms);
+    const { recovery, dataAtRisk } = yield* withRecovery(simulator, outcome, progress);
+    const found = recovery && findRecovery(simulator.cluster, outcome.run);
+    const untilRecovery = found && this.#untilRecovery(found.run, found.steps[0]?.action.time_ms ?? start_ms);
+    const times = year_ms / mtbf_ms;
+    let isRecovered = false;
+    for (const [key, { length, waits }] of this.#untilRepair(outcome, rated)) {
+      if (this.#downAnyway.has(key)) continue;
+      const recovered = untilRecovery?.get(key) ?? Infinity;
+      const isSooner = recovered < length;
+      const each_ms = Math.min(recovered, length) - (this.#lengthsAtRest.get(key) ?? 0);
+      isRecovered ||= isSooner;
+      this.#add(key, { faults: [fault], downtime_ms: each_ms * times, times, needsAdministrator: waits || isSooner });
+    }
+    if (isRecovered) for (const name of dataAtRisk) this.dataAtRisk.add(name);
+    const { run, steps } = found && isRecovered && mttr_ms > administrator_ms ? found : { run: outcome.run, steps: [] };
+    this.#alone.set(keyOf(fault), {
+      steps: steps.map(({ action }) => ({ ...action, time_ms: action.time_ms - start_ms })),
+      settled_ms: timeAfter(run),
+      down: downAtEnd(run),
+    });
+  }
+
+  /** Returns the outages until the cluster has settled after the repair. What it does not start then waits for an administrator. */
+  #untilRepair(
+    { actions }: FailureOutcome,
+    { fault, mttr_ms }: RatedFault,
+  ): readonly (readonly [string, { readonly length: number; readonly waits: boolean }])[] {
+    const repair_ms = this.start_ms + mttr_ms;
+    const run = this.simulator.run([...actions, repairAction(fault, repair_ms)]);
+    const waiting = run.bounded ? new Set() : downAtEnd(run);
+    return [...outageLengths(run, repair_ms)].map(([key, length]) => {
+      const waits = waiting.has(key);
+      return [key, { length: length + (waits ? administrator_ms : 0), waits }];
+    });
+  }
+
+  /** Returns the outages that the steps in a run end, if the first step comes when an administrator has reacted. */
+  #untilRecovery(run: Run, firstStep_ms: number): ReadonlyMap<string, number> {
+    const delay_ms = Math.max(0, this.start_ms + administrator_ms - firstStep_ms);
+    const down = downAtEnd(run);
+    const ended = new Set(
+      run.outages.filter(({ to_ms }) => to_ms !== null && to_ms >= firstStep_ms).map(({ subject }) => keyOf(subject)),
+    );
+    const lengths = [...outageLengths(run, 0)].filter(([key]) => ended.has(key) && !down.has(key));
+    return new Map(lengths.map(([key, length]) => [key, length + delay_ms]));
+  }
+
+  /** Checks whether a fault alone keeps a subject down until its repair. */
+  keepsDown(fault: Fault, subject: Subject): boolean {
+    return this.#alone.get(keyOf(fault))?.down.has(keyOf(subject)) === true;
+  }
+
+  #stopsAll({ fault }: RatedFault): boolean {
+    return this.subjects.every((subject) => this.keepsDown(fault, subject));
+  }
+
+  /** Returns a fault at some time, and the steps that recover from it alone. */
+  #withSteps({ fault }: RatedFault, time_ms: number): readonly TimedAction[] {
+    const steps = this.#alone.get(keyOf(fault))?.steps ?? [];
+    return [faultAction(fault, time_ms), ...steps.map((step) => ({ ...step, time_ms: time_ms + step.time_ms }))];
+  }
+
+  /**
+   * Adds the downtime of each other fault while `first` waits for its repair, and yields after each. Call `addSingle`
+   * for all faults first.
+   */
+  *addPairs(first: RatedFault, all: readonly RatedFault[]): Generator<undefined, void, undefined> {
+    const { simulator, start_ms } = this;
+    const alone = this.#stopsAll(first) ? undefined : this.#alone.get(keyOf(first.fault));
+    const second_ms = Math.min(alone?.settled_ms ?? 0, start_ms + first.mttr_ms);
+    const isSettled = alone?.steps.length === 0 && second_ms === alone.settled_ms;
+    const proof = isSettled ? SurvivalProof.after(simulator, simulator.failAt([first.fault], start_ms)) : undefined;
+    for (const second of all) {
+      if (second === first) continue;
+      if (alone && !this.#stopsAll(second) && !proof?.addsNoLoss([second.fault]))
+        this.#addPair(first, second, second_ms);
+      yield;
+    }
+  }
+
+  #addPair(first: RatedFault, second: RatedFault, second_ms: number): void {
+    const { simulator, start_ms } = this;
+    const faults = [first.fault, second.fault];
+    const failures = [...this.#withSteps(first, start_ms), ...this.#withSteps(second, second_ms)];
+    const keys = [...downAtEnd(simulator.run(failures))].filter(
+      (key) => !faults.some((fault) => this.#alone.get(keyOf(fault))?.down.has(key)),
+    );
+    if (keys.length === 0) return;
+    const repairs = [first, second].map(({ fault, mttr_ms }) => repairAction(fault, second_ms + mttr_ms));
+    const repaired = simulator.run([...failures, ...repairs]);
+    const waiting = repaired.bounded ? new Set() : downAtEnd(repaired);
+    const early = this.#duringCatchUp(first, second);
+    for (const key of keys) {
+      const length = early?.lengths.get(key);
+      // A server that has returned counts as failed until its data is up to date.
+      const window_ms = early && length !== undefined ? early.window_ms : first.mttr_ms;
+      const times = (year_ms / first.mtbf_ms) * (window_ms / second.mtbf_ms);
+      const overlap_ms = length ?? (first.mttr_ms * second.mttr_ms) / (first.mttr_ms + second.mttr_ms);
+      const needsAdministrator = waiting.has(key);
+      const each_ms = overlap_ms + (needsAdministrator ? administrator_ms : 0);
+      this.#add(key, { faults, downtime_ms: times * each_ms, times, needsAdministrator });
+    }
+  }
+
+  /**
+   * Simulates the second fault while a pool or a replica catches up after the first. Returns the time from the first fault until the data
+   * is up to date, and the outages that last until the second is repaired; undefined if no data needs a repair.
+   */
+  #duringCatchUp(
+    first: RatedFault,
+    second: RatedFault,
+  ): { readonly window_ms: number; readonly lengths: ReadonlyMap<string, number> } | undefined {
+    const { simulator, start_ms } = this;
+    const { pools, infrastructure } = structureOf(simulator.cluster);
+    if (pools.length + infrastructure.replicatedDisks.length + infrastructure.availabilityGroups.length === 0)
+      return undefined;
+    const repair_ms = start_ms + first.mttr_ms;
+    const actions = [...this.#withSteps(first, start_ms), repairAction(first.fault, repair_ms)];
+    const times = simulator
+      .run(actions)
+      .events.filter(
+        ({ kind, subject, node }) => (kind === 'storage' && node !== undefined) || subject.kind === 'replica',
+      )
+      .filter(({ time_ms }) => time_ms >= repair_ms)
+      .map(({ time_ms }) => time_ms);
+    const [begins_ms = 0, ends_ms = 0] = [times[0], times.at(-1)];
+    if (ends_ms === begins_ms) return undefined;
+    const second_ms = begins_ms + 1000;
+    const end_ms = second_ms + second.mttr_ms;
+    const run = simulator.run([...actions, ...this.#withSteps(second, second_ms), repairAction(second.fault, end_ms)]);
+    const lasting = run.outages.filter(
+      ({ from_ms, to_ms }) => from_ms >= second_ms && to_ms !== null && to_ms > end_ms,
+    );
+    const lengths = new Map(lasting.map(({ subject, from_ms, to_ms }) => [keyOf(subject), (to_ms ?? 0) - from_ms]));
+    return { window_ms: ends_ms - start_ms, lengths };
+  }
+
+  /** Returns the result for a subject. */
+  resultOf(subject: Subject): ExpectedDowntime {
+    const own = this.#contributions.get(keyOf(subject)) ?? [];
+    const total = own.reduce((sum, { downtime_ms }) => sum + downtime_ms, 0);
+    const contributions = own.toSorted((one, other) => other.downtime_ms - one.downtime_ms);
+    return { subject, downtime_ms: Math.min(total, year_ms), contributions };
+  }
+}

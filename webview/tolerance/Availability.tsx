@@ -1,0 +1,110 @@
+/** The view *Availability*: the downtime in a year, and fields for the failure rates that it lacks. */
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { AvailabilityView, MissingRate, RateRefusal, RateTexts } from '../../src/protocol/availability';
+import { Assumptions } from '../shared/Assumptions';
+import { Button } from '../shared/controls';
+import { VerdictLine } from '../shared/parts';
+import type { TableProps } from './Options';
+import './availability.css';
+
+interface AvailabilityProps extends Pick<TableProps, 'send'> {
+  readonly view: AvailabilityView;
+  readonly refusals: readonly RateRefusal[];
+}
+
+function RateFields({ view: { missing }, refusals, send }: AvailabilityProps): VNode {
+  const [texts, setTexts] = useState<Readonly<Record<string, string>>>({});
+  const textOf = (kind: string, field: keyof RateTexts): string => texts[`${kind}-${field}`] ?? '';
+  const add = (): void => {
+    const rates = missing.map(({ kind, keys }) => ({
+      kind,
+      keys,
+      mtbf: textOf(kind, 'mtbf'),
+      mttr: textOf(kind, 'mttr'),
+    }));
+    send({ type: 'addRates', rates });
+  };
+  const fieldOf = ({ kind, name, examples }: MissingRate, field: keyof RateTexts): VNode => {
+    const id = `${kind}-${field}`;
+    const refusal = refusals.find((one) => one.kind === kind && one.field === field);
+    return (
+      <label key={id} class={`number ${field}`}>
+        <span>{field === 'mtbf' ? `${name} fails once in` : 'and is repaired in'}</span>
+        <input
+          type="text"
+          maxLength={64}
+          value={textOf(kind, field)}
+          placeholder={`for example ${examples[field]}`}
+          aria-invalid={refusal !== undefined}
+          aria-describedby={refusal && id}
+          onInput={({ currentTarget: { value } }) => setTexts((all) => ({ ...all, [id]: value }))}
+          onKeyDown={({ key }) => key === 'Enter' && add()}
+        />
+      </label>
+    );
+  };
+  return (
+    <div class="rates">
+      {missing.map((rate) => (
+        <div key={rate.kind} class="rate">
+          {fieldOf(rate, 'mtbf')}
+          {fieldOf(rate, 'mttr')}
+          {rate === missing.at(-1) && <Button onClick={add}>Add to Design</Button>}
+          {refusals
+            .filter(({ kind }) => kind === rate.kind)
+            .map(({ kind, field, message }) => (
+              <p key={field} id={`${kind}-${field}`} class={field} role="alert">
+                {message}
+              </p>
+            ))}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+export function Availability(props: AvailabilityProps): VNode {
+  const { verdict, missing, rows, note, assumptions } = props.view;
+  return (
+    <main>
+      <div class="sheet narrow availability">
+        <VerdictLine verdict={verdict} />
+        {missing.length > 0 && <RateFields {...props} />}
+        {rows.length > 0 && (
+          <>
+            <h3>A year</h3>
+            <table>
+              <thead>
+                <tr>
+                  <td />
+                  <th scope="col" class="end">
+                    Down
+                  </th>
+                  <th scope="col" class="end">
+                    Available
+                  </th>
+                  <th scope="col">Mostly because of</th>
+                </tr>
+              </thead>
+              <tbody>
+                {rows.map(({ name, members, down, available, cause }) => (
+                  <tr key={members}>
+                    <th scope="row" title={members}>
+                      {name}
+                    </th>
+                    <td class="end">{down}</td>
+                    <td class="end">{available}</td>
+                    <td>{cause}</td>
+                  </tr>
+                ))}
+              </tbody>
+            </table>
+          </>
+        )}
+        {note !== '' && <p class="quiet">{note}</p>}
+        <Assumptions assumptions={assumptions} />
+      </div>
+    </main>
+  );
+}
