@@ -113,7 +113,7 @@ function downtimeRows(all: readonly ExpectedDowntime[]): readonly DowntimeRow[] 
 
 /** Returns a list of points as the beginning of a sentence. A name keeps its spelling. */
 function beginning([first]: Availability['notCounted'], list: string): string {
-  return first && formatFailed(first.fault) === first.fault.name ? list : capitalised(list);
+  return first && formatFailed(first.fault) !== first.fault.name ? capitalised(list) : list;
 }
 
 /** Says what stays down without the single points of failure that have no rate. */

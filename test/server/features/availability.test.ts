@@ -12,7 +12,7 @@ async function withRates(body: string, rates: readonly TypedRate[]): Promise<unk
   const text = head + body;
   client.open(uri, text);
   const result = await client.request(addRatesRequest, { uri, rates });
-  if (!result || 'refusals' in result) return result && result.refusals.map(({ kind, field }) => `${kind} ${field}`);
+  if (!result || 'refusals' in result) return result?.refusals.map(({ kind, field }) => `${kind} ${field}`) ?? null;
   const document = createDocument(uri, text);
   return result.files
     .flatMap(({ edits }) => edits)
