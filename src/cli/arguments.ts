@@ -309,7 +309,11 @@ function addExport(program: Command, onCall: OnCall): void {
         .makeOptionMandatory(),
     )
     .option('-o, --output <file>', 'write to a file instead of standard output')
-    .option('--growth <percent>', 'markdown, html: size the cluster for this growth, for example 20', parsePercentage)
+    .option(
+      '--growth <percent>',
+      'markdown, html: size the cluster for this growth (default: growth in the design)',
+      parsePercentage,
+    )
     .action((file: string, { to, output, growth }: Omit<ExportCall, 'command' | 'file'>, command: Command) => {
       if (growth !== undefined && to !== 'markdown' && to !== 'html')
         command.error('error: --growth is for reports: use --to markdown or html');

@@ -121,6 +121,8 @@ export interface CapacityCall {
   readonly hostReserve: number | undefined;
   /** Per cent. */
   readonly growth: number | undefined;
+  /** Per cent. */
+  readonly freeSpace: number | undefined;
   /** A host and the memory that it would have, bytes. */
   readonly replace: { readonly host: string; readonly memory: number } | undefined;
 }

@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import {
   parseCores,
   parseFaultKinds,
+  parseFreeSpace,
   parseHostAndMemory,
   parseMemory,
   parsePerCore,
@@ -50,14 +51,19 @@ export function withCapacityOptions(command: Command): Command {
     )
     .option(
       '--per-core <count>',
-      'virtual processors for each core (default: processor_ratio in the design; 4 for new nodes)',
+      'virtual processors for each core (default: processors_per_core in the design)',
       parsePerCore,
     )
     .option('--host-reserve <size>', 'memory that each of them keeps for itself (default: as in the design)', parseSize)
     .option(
       '--growth <percent>',
-      'count the nodes and storage needed after this growth, for example 20',
+      'count the nodes and storage needed after this growth (default: growth in the design)',
       parsePercentage,
+    )
+    .option(
+      '--free-space <percent>',
+      'part of each volume that stays empty (default: free_space in the design, or 20)',
+      parseFreeSpace,
     )
     .option(
       '--replace <node=size>',

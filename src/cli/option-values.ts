@@ -2,6 +2,7 @@
 
 import { InvalidArgumentError } from 'commander';
 import { faultKinds, isFaultKind, type FaultKind } from '../model/kinds';
+import { blocks } from '../language/schema/schema';
 import { bytesOf, knownUnit, millisecondsOf } from '../language/schema/units';
 import type { CapacityCall } from './call';
 
@@ -88,9 +89,21 @@ export function parsePerCore(text: string): number {
   return count;
 }
 
+function percentIn(text: string): number {
+  return Number(/^(\d{1,4}(?:\.\d{1,2})?) ?%?$/.exec(text)?.[1]);
+}
+
 /** Reads a growth such as `20` or `20%`. */
 export function parsePercentage(text: string): number {
-  const percent = Number(/^(\d{1,4}(?:\.\d{1,2})?) ?%?$/.exec(text)?.[1]);
+  const percent = percentIn(text);
   if (!(percent <= 1000)) throw new InvalidArgumentError('Expected 0 to 1000 per cent, for example 20.');
+  return percent;
+}
+
+/** Reads the part of a volume that stays empty, such as `20` or `20%`. */
+export function parseFreeSpace(text: string): number {
+  const { max } = blocks.cluster.attributes.free_space;
+  const percent = percentIn(text);
+  if (!(percent <= max)) throw new InvalidArgumentError(`Expected 0 to ${max} per cent, for example 20.`);
   return percent;
 }

@@ -11,9 +11,13 @@ export function freeSpaceOf({ settings }: Pick<Cluster, 'settings'>): number {
   return settings?.values.free_space ?? usualFreeSpace;
 }
 
+/** Returns the space of which `contents` leave `freeSpace` per cent empty. */
+export function withFreeSpace(contents: number, freeSpace: number): number {
+  return (contents * 100) / (100 - freeSpace);
+}
+
 /** Returns the smallest size, in bytes of whole GB, of which `contents` bytes leave `freeSpace` per cent empty. */
 export function volumeSizeFor(contents: number, freeSpace = usualFreeSpace): number {
-  const gb = (contents * 100) / (100 - freeSpace) / sizeUnits.GB;
   // A size such as 2.4 TB is a fraction of a byte off, which must not cost a further GB.
-  return Math.ceil(Number(gb.toPrecision(10))) * sizeUnits.GB;
+  return Math.ceil(Number((withFreeSpace(contents, freeSpace) / sizeUnits.GB).toPrecision(10))) * sizeUnits.GB;
 }

@@ -58,10 +58,19 @@ export function lacksProcessors(node: ClusterNode, machine: VirtualMachine): boo
   return machine.values.processors > (logicalProcessorsOf(node.values) ?? Infinity);
 }
 
-/**
- * Returns the maximum number of virtual processors per logical processor. The default is the limit of Windows Server
- * 2008 and 2008 R2.
- */
-export function processorRatio({ settings }: Pick<Cluster, 'settings'>): number {
-  return settings?.values.processor_ratio ?? 8;
+/** How many virtual processors may share a node: `perCore` for each core or, without it, `ratio` for each logical processor. */
+export interface ProcessorLimit {
+  readonly perCore?: number | undefined;
+  readonly ratio: number;
+}
+
+/** Returns the limit of a design. The default ratio is the maximum of Windows Server 2008 and 2008 R2. */
+export function processorLimitOf({ settings }: Pick<Cluster, 'settings'>): ProcessorLimit {
+  return { perCore: settings?.values.processors_per_core, ratio: settings?.values.processor_ratio ?? 8 };
+}
+
+/** Returns the virtual processors that a node may run; undefined if it declares no processors. */
+export function allowedProcessors(node: Processors, { perCore, ratio }: ProcessorLimit): number | undefined {
+  const count = perCore === undefined ? logicalProcessorsOf(node) : coresOf(node);
+  return count && count * (perCore ?? ratio);
 }

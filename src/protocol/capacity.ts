@@ -1,7 +1,7 @@
 /** The values, answers and buttons of the page *Capacity*. Memory is in GB. Its requests are in planning.ts. */
 
 import type { Assumption } from './assumptions';
-import type { PlanAnswer, PlanReason, Explained } from './pages';
+import type { PageVerdictView, PlanReason } from './pages';
 
 /** The kinds of elements whose loss new nodes can be sized for. */
 export type SizedKind = 'node' | 'site' | 'rack';
@@ -27,19 +27,16 @@ export interface SizingForm {
   }[];
   readonly failures: number;
   readonly kinds: readonly SizedKind[];
-  /** For new nodes, unless the user types another number. */
+  /** The limit that applies unless the user types another number. */
   readonly perCore: number;
-  /** Null if the nodes declare no processors. */
-  readonly perCoreToday: number | null;
+  /** The load of the hosts that are imported; null if they declare no processors. */
+  readonly perCoreToday?: number | null;
 }
 
 /** The values that the user has chosen. The server fills in the missing ones. */
 export interface CapacityValues extends SizingValues {
   /** Memory of each additional virtual machine. */
   readonly vmMemory?: number;
-  /** The node that is replaced, and the memory of the new one. */
-  readonly host?: string;
-  readonly hostMemory?: number;
   /** The selected size of new nodes. Without memory, the nodes are like those of the design; without cores, they get enough. */
   readonly newMemory?: number | undefined;
   readonly newCores?: number | undefined;
@@ -48,47 +45,19 @@ export interface CapacityValues extends SizingValues {
   readonly otherCores?: number | undefined;
 }
 
-/** Memory of a node after a failure, as shares of the whole. */
-export interface HostBar {
-  readonly host: string;
-  readonly used: number;
-  readonly added: number;
-  /** `16 GB free` */
-  readonly free: Explained;
-}
-
 /** How many more virtual machines fit. */
-export interface CapacityMore extends PlanAnswer {
+export interface CapacityMore {
   readonly part: 'more';
-  /** `PROD-HV, 4 nodes, 38 VMs` */
-  readonly about: string;
+  readonly answer: string;
+  readonly why: PlanReason;
   readonly vmMemory: number;
   readonly more: number;
   /** The number with which the design no longer survives. */
   readonly tooMany: number;
-  /** The owners that they need; null if the cluster can place them. */
-  readonly placement: string | null;
-  /** Whether the virtual machines that are stopped now could be started instead; null: everything runs. */
-  readonly stopped: string | null;
   /** Whether the failure that prevents one more can be simulated in a copy of the design. */
   readonly canStepThrough: boolean;
   /** Virtual machines of different sizes, to choose one like them. */
   readonly like: readonly { readonly name: string; readonly memory: number }[];
-  /** `Memory with 4 more VMs, after the failover from HV-01` */
-  readonly title: string;
-  readonly bars: readonly HostBar[];
-  /** Nodes that are not among the bars. */
-  readonly others: number;
-}
-
-/** How many more fit if a node is replaced. */
-export interface CapacityReplaced extends PlanAnswer {
-  readonly part: 'replaced';
-  readonly host: string;
-  readonly hostMemory: number;
-  readonly hosts: readonly string[];
-  /** The first is the design as it is, the second the one with the new node. */
-  readonly rows: readonly { readonly label: string; readonly more: number; readonly why: PlanReason | null }[];
 }
 
 /** The demand for memory, processors or storage, and the supply after the loss of nodes. */
@@ -116,34 +85,27 @@ export interface NodeSizeView {
   readonly cores: number | null;
 }
 
-export interface RemarkView {
-  readonly title: string;
-  readonly text: string;
-}
-
 /** Which nodes and storage are needed. */
-export interface CapacityHosts extends PlanAnswer {
+export interface CapacityHosts {
   readonly part: 'hosts';
+  readonly verdict: PageVerdictView;
   /** The values for which this was calculated. */
   readonly values: CapacityValues;
-  /** What the loss of a site or rack leaves running today, and would not with these nodes. */
-  readonly givenUp: RemarkView | null;
   readonly form: SizingForm;
+  /** What the design states. */
+  readonly settings: Readonly<Record<'growth' | 'freeSpace' | 'perCore', number | undefined>>;
   readonly size: NodeSizeView;
+  /** False if a load is unknown, so that only the number of nodes is calculated. */
+  readonly isSized: boolean;
+  readonly hasMachines: boolean;
   /** Whether some number of these nodes is enough. */
   readonly isEnough: boolean;
-  /** `With 6 nodes, after the loss of one` */
+  /** `6 nodes, after the loss of a site` */
   readonly title: string;
-  /** Beside the title: the ratio of the design, if new nodes have another. */
-  readonly ratio: string | null;
   readonly resources: readonly ResourceRow[];
   readonly pools: readonly PoolSteps[];
-  /** What the design lacks with its own nodes. */
-  readonly today: PlanReason | null;
-  /** What decides the number of nodes, and what a realistic reserve or ratio would change. */
-  readonly remarks: readonly RemarkView[];
-  /** That smaller nodes would do. */
-  readonly note: string | null;
+  /** What the design lacks, what decides the number of nodes, and what would change it. */
+  readonly remarks: readonly string[];
   readonly assumptions: readonly Assumption[];
 }
 
@@ -158,7 +120,6 @@ export interface AlternativeRow {
   readonly memory: string;
   readonly cores: string;
   readonly licensed: string;
-  readonly total: string;
   readonly limit: string;
 }
 
@@ -172,7 +133,8 @@ export interface CapacityAlternatives {
 }
 
 /** An answer on the capacity page. */
-export type CapacityResult = CapacityMore | CapacityReplaced | CapacityHosts | CapacityAlternatives;
+export type CapacityResult = CapacityMore | CapacityHosts | CapacityAlternatives;
 
-/** The buttons of the capacity page. */
-export type CapacityAction = 'useNodes' | 'showNodes' | 'addMachines' | 'stepThroughMore' | 'changeHost';
+/** The buttons of the capacity page, and its fields that edit the design. */
+export type CapacityAction =
+  'useNodes' | 'showNodes' | 'addMachines' | 'stepThroughMore' | 'setGrowth' | 'setFreeSpace' | 'setPerCore';

@@ -47,10 +47,17 @@ export interface PlanActionParams {
   readonly uri: string;
   readonly action: PlanAction;
   readonly values: PlanValues;
+  /** The number in a field that edits the design; undefined if it is empty. */
+  readonly typed?: number | undefined;
 }
 export type PlanActionResult =
-  /** `summary`: the message that is shown afterwards. */
-  | { readonly kind: 'edit'; readonly files: readonly PlannedFile[]; readonly summary?: string }
+  /** `summary`: the message that is shown afterwards. `isTyped`: the focus stays in the field. */
+  | {
+      readonly kind: 'edit';
+      readonly files: readonly PlannedFile[];
+      readonly summary?: string;
+      readonly isTyped?: true;
+    }
   /** The new texts of files, to be shown beside the current ones. */
   | {
       readonly kind: 'compare';
@@ -82,7 +89,7 @@ export type FromPlanPage =
   | { readonly type: 'change'; readonly values: PlanValues }
   | { readonly type: 'stop' | 'again' }
   /** `host`: only the plan for this host. */
-  | { readonly type: 'act'; readonly action: PlanAction; readonly host?: string };
+  | { readonly type: 'act'; readonly action: PlanAction; readonly host?: string; readonly typed?: number | undefined };
 
 /** Plans capacity or maintenance. */
 export const planRequest = new RequestType<PlanParams, PlanRequestResult, void>('hacluster/plan');

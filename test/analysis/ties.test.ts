@@ -1,5 +1,5 @@
 /** Every verdict knows what ties a virtual machine to a node. */
-import { nodeAssumptions } from '../../src/presentation/capacity/verdict';
+import { nodeAssumptions } from '../../src/presentation/capacity/assumptions';
 import { runOf } from '../simulation/support';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -23,18 +23,17 @@ describe('planning capacity', () => {
     await runCommand(page, 'HA Cluster: Plan Capacity');
     frame = panel(page);
     await frame.getByText('How many more VMs fit').click();
-    await frame.getByRole('heading', { name: '6 more VMs', exact: true }).first().waitFor();
+    await frame.getByText(/^6 more VMs/).waitFor();
     await frame.getByText('Why not 7?').first().waitFor();
     await screenshot(page, 'capacity');
     await frame.getByRole('spinbutton', { name: 'Memory of each GB' }).fill('16');
-    await frame.getByRole('heading', { name: '3 more VMs', exact: true }).first().waitFor();
+    await frame.getByText(/^3 more VMs/).waitFor();
   });
 
   it('follows the text, and adds the virtual machines to it', async () => {
     const { page } = window();
     await frame.getByRole('button', { name: 'Add 3 VMs to Design' }).click();
-    await frame.getByRole('heading', { name: 'No more VMs', exact: true }).first().waitFor();
-    await frame.getByText('LAB-CLUSTER, 3 nodes, 7 VMs').waitFor();
+    await frame.getByText(/^No more VMs/).waitFor();
     await screenshot(page, 'capacity after a change');
   });
 
@@ -47,8 +46,19 @@ describe('planning capacity', () => {
     await page.locator('.monaco-diff-editor').first().waitFor();
     await screenshot(page, 'capacity with its change');
     await frame.getByRole('button', { name: 'Use These Nodes' }).click();
-    await frame.getByText('LAB-CLUSTER, 2 nodes, 7 VMs').waitFor();
+    await frame.getByText('With them, the design survives any one node.').waitFor();
     await screenshot(page, 'capacity with other nodes');
+  });
+
+  it('writes the growth into the design, and takes it back with one Undo', async () => {
+    const { page } = window();
+    const field = frame.getByRole('spinbutton', { name: 'Growth %' });
+    await field.pressSequentially('25');
+    await frame.getByText(/^With 25% growth\./).waitFor();
+    await focusEditor(page, name);
+    await runCommand(page, 'Undo');
+    await frame.getByText(/^With \d+% growth\./).waitFor({ state: 'detached' });
+    assert.equal(await field.inputValue(), '');
   });
 });
 

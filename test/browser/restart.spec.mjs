@@ -64,7 +64,9 @@ describe('a restart', () => {
     await runCommand(page, 'HA Cluster: Plan Capacity');
     await panel(page).getByText('How many more VMs fit').click();
     await panel(page).getByRole('spinbutton', { name: 'Memory of each GB' }).fill('16');
-    await panel(page).getByRole('heading', { name: '3 more VMs', exact: true }).first().waitFor();
+    await panel(page)
+      .getByText(/^3 more VMs/)
+      .waitFor();
 
     await focusEditor(page, lab);
     await openFile(page, reserve);
@@ -99,7 +101,7 @@ describe('a restart', () => {
   it('keeps the values of a capacity plan', async () => {
     const frame = await show('Planning: three-node-lab');
     await frame.getByText('How many more VMs fit').click({ timeout: restartMs });
-    await frame.getByRole('heading', { name: '3 more VMs', exact: true }).first().waitFor({ timeout: restartMs });
+    await frame.getByText(/^3 more VMs/).waitFor({ timeout: restartMs });
   });
 
   it('compares the same designs again', async () => {

@@ -15,8 +15,8 @@ const planner = new CapacityPlanner(design);
 /** Returns the answers of the server for some values. */
 function answersTo(values: PlanValues): readonly PlanResult[] {
   const { nodes } = planner;
-  const works = [nodes.hosts(values), nodes.alternatives(values), planner.more(values), planner.replaced(values)];
-  return works.flatMap((work) => runToEnd<unknown, PlanResult | undefined>(work) ?? []);
+  const works = [nodes.hosts(values), nodes.alternatives(values), planner.more(values)];
+  return works.map((work) => runToEnd<unknown, PlanResult>(work));
 }
 
 describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/workbench)', () => {
@@ -29,7 +29,7 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
   const open = async (theme?: string, width?: number): Promise<Page> => {
     const page = await blank(theme, width);
     await answer(page, {});
-    await page.getByText('If a node is replaced').waitFor();
+    await page.getByText('How many more VMs fit').waitFor();
     await page.locator('details').evaluateAll((all) => all.forEach((one) => one.setAttribute('open', '')));
     return page;
   };
@@ -42,7 +42,10 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
 
   it.each(allThemes)('is accessible in the %s theme', async (theme) => {
     const page = await open(theme);
-    await page.getByText('6 more VMs', { exact: true }).first().waitFor();
+    await page
+      .getByText(/^6 more VMs/)
+      .first()
+      .waitFor();
     await page
       .getByText(/After the loss of LAB-02, BUILD-01 would need/)
       .first()
@@ -51,15 +54,12 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
     await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 
-  it('offers the nodes only for the values that they were counted with', async () => {
+  it('edits the design once for a number that is typed', async () => {
     const page = await open();
-    const offer = page.getByText('Show Change');
-    await offer.waitFor();
     await page.locator('input[placeholder="0"]').focus();
-    await page.keyboard.type('20');
-    await expect.poll(() => offer.count()).toBe(0);
-    await answer(page, { growth: 20 });
-    await offer.waitFor();
+    await page.keyboard.type('25');
+    await page.keyboard.press('Enter');
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'act', action: 'setGrowth', typed: 25 });
   });
 
   it('sends each value that is changed', async () => {
@@ -70,15 +70,8 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
     await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values: { vmMemory: 16 } });
     await page.locator('.sizing select').focus();
     await page.keyboard.press('ArrowUp');
-    await page.locator('input[placeholder="0"]').focus();
-    await page.keyboard.type('20');
-    const values = { vmMemory: 16, failures: 0, kinds: [], growth: 20 };
+    const values = { vmMemory: 16, failures: 0, kinds: [] };
     await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values });
-    await answer(page, values);
-    await page
-      .getByText(/With 20% growth, you need/)
-      .first()
-      .waitFor();
   });
 
   it('takes the alternative that is selected, once the verdict is about it', async () => {
@@ -104,28 +97,5 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
     await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values });
     await answer(page, values);
     await page.locator('.alternatives .chosen:has-text("your size")').waitFor();
-  });
-
-  it('explains the number that is selected', async () => {
-    const page = await open();
-    const reason = page.locator('[aria-label="If a node is replaced"] .why');
-    const reasons = new Set<string | null>();
-    for (const name of [/^As it is/, /^One more node/]) {
-      await page.getByRole('button', { name }).click();
-      reasons.add(await reason.evaluate(({ textContent }) => textContent));
-    }
-    expect(reasons.size).toBe(2);
-  });
-
-  it('explains each figure that is selected', async () => {
-    const page = await open();
-    const count = await page.locator('.figure').evaluateAll((all) => {
-      for (const figure of all) (figure as HTMLElement).click();
-      return all.length;
-    });
-    const textsOf = (): Promise<readonly string[]> =>
-      page.locator('.reason').evaluateAll((all) => all.map(({ textContent }) => textContent));
-    await expect.poll(async () => (await textsOf()).length).toBe(count);
-    expect((await textsOf()).join()).toMatch(/GB for VMs, of which .* are in use/);
   });
 });

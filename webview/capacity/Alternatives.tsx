@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import type { AlternativeRow, CapacityAlternatives, CapacityHosts, CapacityValues } from '../../src/protocol/capacity';
 import { Button, LinkButton } from '../shared/controls';
 import { OptionalNumber } from '../shared/SizingFields';
-import { sizes, type PartProps } from './Question';
+import { maxMemory, type PartProps } from './part';
 
 interface AlternativesProps extends PartProps {
   readonly hosts: CapacityHosts;
@@ -16,20 +16,20 @@ const numberColumns = [
   ['memory', 'Memory', 'of each'],
   ['cores', 'Cores', 'of each'],
   ['licensed', 'Cores to', 'license'],
-  ['total', 'Memory', 'in all'],
 ] as const;
 
 /** The size of the design stands for itself in the table, unless the same size is there as new nodes too. */
 function selectedRow({ part, values, hosts }: AlternativesProps): AlternativeRow | undefined {
   const { newMemory, newCores = hosts.size.cores } = values;
   const rows = part?.rows ?? [];
-  if (newMemory === undefined) return rows.find(({ origin }) => origin === 'design');
-  const same = rows.filter(({ size }) => size.memory === newMemory && size.cores === newCores);
+  const own = newMemory === undefined && rows.find(({ origin }) => origin === 'design');
+  if (own) return own;
+  const same = rows.filter(({ size }) => size.memory === (newMemory ?? hosts.size.memory) && size.cores === newCores);
   return same.find(({ origin }) => origin !== 'design') ?? same[0];
 }
 
-function sizingKey({ failures, kinds, growth, perCore, newMemory, newCores }: CapacityValues): string {
-  return JSON.stringify([failures, kinds ?? [], growth, perCore, newMemory, newCores]);
+function sizingKey({ failures, kinds, newMemory, newCores }: CapacityValues): string {
+  return JSON.stringify([failures, kinds ?? [], newMemory, newCores]);
 }
 
 function OtherSize({ values, change }: PartProps): VNode {
@@ -42,7 +42,7 @@ function OtherSize({ values, change }: PartProps): VNode {
         label="Memory of each node"
         unit="GB"
         usual=""
-        range={[1, sizes.max]}
+        range={[1, maxMemory]}
         value={otherMemory}
         onChange={(memory) => choose(memory, otherCores)}
       />

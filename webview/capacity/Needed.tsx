@@ -1,29 +1,23 @@
-/** What the selected nodes mean for memory, processors and storage, what decides their number, and how it is calculated. */
+/** What the selected nodes mean for memory, processors and storage, and what decides their number. */
 import type { VNode } from 'preact';
-import type { CapacityHosts, PoolSteps, RemarkView } from '../../src/protocol/capacity';
+import type { CapacityHosts, PoolSteps } from '../../src/protocol/capacity';
 import { Icon } from '../shared/icons';
 import { Fold } from '../shared/parts';
-import { WhyNot } from '../shared/planning';
 
-export function Remark({ title, text }: RemarkView): VNode {
+export function Remark({ text }: { readonly text: string }): VNode {
   return (
-    <div class="remark">
+    <p class="remark">
       <Icon name="idea" />
-      <div>
-        <b>{title}</b>
-        <p>{text}</p>
-      </div>
-    </div>
+      <span>{text}</span>
+    </p>
   );
 }
 
 /** Shows how full the nodes are after the loss. */
-export function Resources({ title, ratio, resources, remarks }: CapacityHosts): VNode {
+export function Resources({ title, resources }: CapacityHosts): VNode {
   return (
     <section class="needed">
-      <h3>
-        {title} {ratio !== null && <span>{ratio}</span>}
-      </h3>
+      <h3>{title}</h3>
       <table class="bars resources">
         <tbody>
           {resources.map(({ name, needed, available, share, why, isLimit }) => (
@@ -41,17 +35,13 @@ export function Resources({ title, ratio, resources, remarks }: CapacityHosts): 
           ))}
         </tbody>
       </table>
-      {remarks.map((remark) => (
-        <Remark key={remark.title} {...remark} />
-      ))}
     </section>
   );
 }
 
-function Pool({ title, steps }: PoolSteps): VNode {
+export function Pool({ title, steps }: PoolSteps): VNode {
   return (
-    <figure class="pool">
-      <figcaption>{title}</figcaption>
+    <Fold class="pool" title={title}>
       <table>
         <tbody>
           {steps.map(({ name, size, why }) => (
@@ -63,25 +53,6 @@ function Pool({ title, steps }: PoolSteps): VNode {
           ))}
         </tbody>
       </table>
-    </figure>
-  );
-}
-
-/** The reasons behind the number of nodes and the figures, folded. */
-export function Calculation({ today, why, resources, pools, note }: CapacityHosts): VNode {
-  return (
-    <Fold class="calculation" title="How this is calculated">
-      {today && <WhyNot why={today} />}
-      {why && <WhyNot why={why} />}
-      {resources.map((one) => (
-        <p key={one.name}>
-          <b>{one.name}.</b> {one.why}
-        </p>
-      ))}
-      {pools.map((pool) => (
-        <Pool key={pool.title} {...pool} />
-      ))}
-      {note !== null && <p>{note}</p>}
     </Fold>
   );
 }

@@ -73,63 +73,20 @@ export function ExplainedValue({ text, why }: Explained): VNode {
   );
 }
 
-interface RowProps {
-  /** Cells before the explained value. */
-  readonly children: ComponentChildren;
-  readonly explained: Explained | null;
-  readonly columns: number;
-  readonly class?: string | undefined;
-}
-
-/** A row of a table that ends with a value, and shows its explanation when the value is selected. */
-export function ExplainedRow({ children, explained, columns, ...look }: RowProps): VNode {
-  const [isOpen, setOpen] = useState(false);
-  return (
-    <>
-      <tr {...look}>
-        {children}
-        <td class="end">
-          {explained && (
-            <button
-              type="button"
-              class="figure"
-              title={`Why ${explained.text}?`}
-              aria-expanded={isOpen}
-              onClick={() => setOpen(!isOpen)}
-            >
-              {explained.text}
-            </button>
-          )}
-        </td>
-      </tr>
-      {isOpen && explained && (
-        <tr>
-          <td class="reason" colSpan={columns}>
-            {explained.why}
-          </td>
-        </tr>
-      )}
-    </>
-  );
-}
-
 interface NumberFieldProps {
   readonly label: string;
   readonly unit: string;
   readonly value: number;
   readonly max: number;
   readonly onChange: (value: number) => void;
-  /** Values of a slider beside the field. */
-  readonly steps?: readonly number[];
 }
 
 /** A number with its unit. `onChange` is only called for valid numbers, and other text stays in the field. */
-export function NumberField({ label, unit, value, max, onChange, steps }: NumberFieldProps): VNode {
+export function NumberField({ label, unit, value, max, onChange }: NumberFieldProps): VNode {
   const [text, setText] = useState(String(value));
   useEffect(() => {
     setText((typed) => (Number(typed) === value ? typed : String(value)));
   }, [value]);
-  const step = steps?.findLastIndex((one) => one <= value) ?? 0;
   return (
     <div class="amount">
       <InputField
@@ -142,17 +99,6 @@ export function NumberField({ label, unit, value, max, onChange, steps }: Number
           if (Number(typed) > 0 && Number(typed) <= max) onChange(Number(typed));
         }}
       />
-      {steps && (
-        <input
-          type="range"
-          aria-label={label}
-          aria-valuetext={`${value} ${unit}`}
-          min={0}
-          max={steps.length - 1}
-          value={Math.max(0, step)}
-          onInput={({ currentTarget }) => onChange(steps[Number(currentTarget.value)] ?? value)}
-        />
-      )}
     </div>
   );
 }

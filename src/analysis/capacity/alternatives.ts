@@ -7,8 +7,9 @@ import { initiallyRunningMachines, servicesOf } from '../failures/services';
 import type { Progress } from '../progress';
 import { hostsNeeded, limitingFactorOf, type HostsNeeded, type SizingRequest } from './hosts-needed';
 import { protectedMb } from './node-counts';
-import { newNodesRequest, sharedProcessors, usualMemory, type SizingChoices } from './sizing';
+import { sharedProcessors, sizingRequest, usualMemory, type SizingChoices } from './sizing';
 import { demandTotalsOf, type DemandTotals } from './totals';
+import { isLoadKnown } from './uncounted';
 
 /** The sizes that the sizer of ODIN for Azure Local offers for a node, GB. */
 const usualMemoryGb = serverMemoryGb.filter((gb) => gb !== 96 && gb <= 4096);
@@ -34,9 +35,11 @@ interface Purchase {
   readonly memory: number;
 }
 
+export const minLicensedCores = 16;
+
 /** Windows Server is licensed for every core, in packs of two, and for at least 16 in a server. */
 export function licensedCores(cores: number): number {
-  return Math.max(16, cores + (cores % 2));
+  return Math.max(minLicensedCores, cores + (cores % 2));
 }
 
 function purchaseFor(nodes: number, memory: number, cores: number): Purchase {
@@ -91,14 +94,8 @@ export function perCoreOf({ node, ratio }: SizingRequest): number {
   return Number(((ratio * (logicalProcessorsOf(node) ?? threads)) / (coresOf(node) ?? 1)).toPrecision(12));
 }
 
-/** Completes choices with the reserve and the ratio of new nodes, so that they get the same answer as an alternative of their size. */
-export function asNewNodes(cluster: Cluster, choices: SizingChoices): SizingChoices {
-  const request = newNodesRequest(cluster, choices);
-  return { ...choices, reserve: request.node.reserve, perCore: perCoreOf(request) };
-}
-
 function requestFor(cluster: Cluster, choices: SizingChoices, memory: number, cores: number): SizingRequest {
-  return newNodesRequest(cluster, { ...choices, memory, cores, processors: cores * threads });
+  return sizingRequest(cluster, { ...choices, memory, cores, processors: cores * threads, isNew: true });
 }
 
 /** Returns the usual numbers of cores that can run the largest virtual machine, the smallest first. */
@@ -147,7 +144,7 @@ class LowerBounds {
     private readonly cluster: Cluster,
     private readonly choices: SizingChoices,
   ) {
-    this.#totals = demandTotalsOf(cluster, choices.growth);
+    this.#totals = demandTotalsOf(cluster, sizingRequest(cluster, choices));
     this.#protectedMb = protectedMb(cluster);
     this.#largestMb = initiallyRunningMachines(cluster).reduce((max, machine) => Math.max(max, machineMb(machine)), 0);
   }
@@ -195,7 +192,7 @@ export function* findAlternatives(
   cluster: Cluster,
   choices: SizingChoices,
 ): Generator<AlternativesProgress, readonly HostsNeeded[], undefined> {
-  if (servicesOf(cluster).length === 0) return [];
+  if (servicesOf(cluster).length === 0 || !isLoadKnown(cluster)) return [];
   const open = { ...choices, memory: undefined, cores: undefined, processors: undefined };
   const bounds = new LowerBounds(cluster, open);
   const fitting = usualMemoryGb.map((gb) => gb * sizeUnits.GB).filter((memory) => bounds.nodes(memory) < Infinity);

@@ -2,19 +2,18 @@
 import { setAttribute } from '../../checks/edits/text';
 import { editedDocument } from '../../checks/fix';
 import type { Document } from '../../language/document';
+import type { Cluster } from '../../model/cluster';
 import { readDesign, type Design, type DesignReader } from '../../model/design';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { shouldRun } from '../../model/owners';
-import { stoppedMachines } from '../failures/services';
+import { initiallyRunningMachines, stoppedMachines } from '../failures/services';
 import type { Progress } from '../progress';
-import type { Remarks } from './decisive';
-import { smallerServerMb, type HostsNeeded } from './hosts-needed';
+import { newNodesNeeded, proposeNodes } from './alternatives';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { capacityRequest, findCapacity, withNodeMemory, type Capacity, type CapacityRequest } from './more-machines';
-import { isAsToday, NodeCounts } from './node-counts';
-import { explainSizing, type Sizing, type SizingChoices } from './sizing';
+import { explainSizing, type ExplainedSizing, type SizingChoices } from './sizing';
 import type { Tolerance } from './tolerance';
-import { withWitness } from './variants';
+import { isLoadKnown } from './uncounted';
 
 /** The user's choices; the defaults of the others come from the design. Memory in bytes. */
 interface CapacityQuestions extends SizingChoices {
@@ -22,21 +21,6 @@ interface CapacityQuestions extends SizingChoices {
   readonly vmProcessors?: number | undefined;
   /** A node to try with a different amount of memory. */
   readonly replace?: { readonly node: ClusterNode; readonly memory: number } | undefined;
-}
-
-/** The nodes and storage that a design needs. */
-export interface SizingAnswers {
-  readonly sizing: Sizing;
-  readonly remarks: Remarks;
-  /**
-   * Less memory that can be ordered and with which the same number of nodes is enough, MB. Undefined if there is none,
-   * or if this number is not enough with the recommended reserve.
-   */
-  readonly smallestMb: number | undefined;
-  /** Undefined if no virtual machine is stopped, or the design does not survive as it is. */
-  readonly started: AllStartedResult | undefined;
-  /** Whether the nodes of the answer are enough with the stopped virtual machines. Undefined if they are those of the design. */
-  readonly areEnoughWithStopped: boolean | undefined;
 }
 
 /** How many more virtual machines fit. In a large design, this takes several times as long as the sizing. */
@@ -47,27 +31,37 @@ export interface MoreAnswers {
   readonly replaced: { readonly host: string; readonly memory: number; readonly capacity: Capacity } | undefined;
 }
 
-/** Answers which nodes and storage a design needs. */
-export function* answerSizing(design: Design, choices: SizingChoices): Generator<Progress, SizingAnswers, undefined> {
-  const { cluster } = design;
-  const { remarks, ...sizing } = yield* explainSizing(cluster, choices);
-  const started = sizing.limit ? undefined : yield* verifyAllStarted(design, sizing.needed);
-  const smallestMb = remarks.recommendedReserve ? undefined : yield* smallerServerMb(cluster, sizing.needed);
-  const areEnoughWithStopped = started && (yield* verifyWithStopped(design, sizing.needed));
-  return { sizing, remarks, started, areEnoughWithStopped, smallestMb };
+/** Checks whether a design without nodes says enough to size some. */
+export function canProposeNodes(cluster: Cluster): boolean {
+  return initiallyRunningMachines(cluster).length > 0 && isLoadKnown(cluster);
 }
 
-/** Checks whether the nodes of an answer are enough with the stopped virtual machines. Undefined if there are none, or the nodes are those of the design. */
-export function* verifyWithStopped(
-  design: Design,
-  needed: HostsNeeded,
-): Generator<Progress, boolean | undefined, undefined> {
-  const { count, withoutWitness } = needed;
-  const stopped = stoppedMachines(design.cluster);
-  if (count === undefined || stopped.length === 0 || isAsToday(design.cluster, count, needed)) return undefined;
-  const { cluster } = readDesign(withStarted(design, stopped));
-  const nodes = new NodeCounts(withoutWitness ? withWitness(cluster) : cluster, needed);
-  return !nodes.calculatedShortage(count) && !(yield* nodes.limitOf(count));
+const standIns = '\nnode "HV-01" { memory = 512GB }\nnode "HV-02" { memory = 512GB }\n';
+
+const withNodesByDesign = new WeakMap<Design, Design>();
+
+/** Returns a design that has nodes. A mere list of virtual machines gets two, which an answer can resize and copy. */
+export function withNodes(design: Design): Design {
+  const [first, ...included] = design.documents;
+  if (!first || design.cluster.nodes.all.length > 0) return design;
+  const end = first.positionAt(first.length);
+  const extended =
+    withNodesByDesign.get(design) ?? readDesign([first.change({ start: end, end }, standIns), ...included]);
+  withNodesByDesign.set(design, extended);
+  return extended;
+}
+
+/** Answers which nodes and storage a design needs. If it has no nodes, new ones are proposed. */
+export function* answerSizing(design: Design, choices: SizingChoices): Generator<Progress, ExplainedSizing, undefined> {
+  const { cluster } = withNodes(design);
+  if (cluster === design.cluster) return yield* explainSizing(cluster, choices);
+  const { memory } = choices;
+  const { node } = yield* memory === undefined
+    ? proposeNodes(cluster, choices)
+    : newNodesNeeded(cluster, choices, memory);
+  const size = (choices.processors ?? choices.cores) === undefined && { cores: node.cores };
+  const sizing = yield* explainSizing(cluster, { ...choices, ...size, memory: node.memory, isNew: true });
+  return { ...sizing, limit: undefined, shortages: [], countAsPlaced: undefined };
 }
 
 /** Answers how many more virtual machines fit. A `reader` that has read the design saves time. */
@@ -91,7 +85,7 @@ export function* answerMore(
   return { request, now, replaced };
 }
 
-export interface AllStartedResult {
+interface AllStartedResult {
   /** Number of virtual machines that are off or saved now. */
   readonly count: number;
   /** Undefined if the design still survives. */

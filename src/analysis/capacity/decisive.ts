@@ -2,7 +2,7 @@
 import { blocks } from '../../language/schema/schema';
 import type { Cluster } from '../../model/cluster';
 import { collectionOf } from '../../model/collection';
-import type { Group, VirtualMachine } from '../../model/elements';
+import type { VirtualMachine } from '../../model/elements';
 import { locationKinds } from '../../model/kinds';
 import { bytesPerMb, machineMb, recommendedReserve, runningMb } from '../../model/memory';
 import { isPool, type Resiliency } from '../../model/pools';
@@ -15,7 +15,7 @@ import { findGivenUp, fullRecoveries, type GivenUp } from './location-losses';
 import { NodeCounts } from './node-counts';
 import { resourceShortages } from './resources';
 import { otherKinds } from './tolerance';
-import { demandTotalsOf } from './totals';
+import { uncountedIn } from './uncounted';
 import { withGroupValues, withMachineValues, withPoolVolumeValues, withWitness } from './variants';
 
 type MachineNeed = 'memory' | 'processors' | 'devices';
@@ -28,8 +28,6 @@ export type Decisive = { readonly count: number } & (
       readonly needs: MachineNeed;
       /** Memory of the largest of them after growth, MB. */
       readonly memoryMb: number;
-      /** The nodes that are needed if their roles have a high priority; undefined unless that saves a node. */
-      readonly countWithPriority: number | undefined;
     }
   | { readonly kind: 'rule'; readonly rule: 'affinity_rule' | 'anti_affinity_class'; readonly name: string }
   /** `count` applies if all volumes in pools have the `other` resiliency. */
@@ -38,7 +36,7 @@ export type Decisive = { readonly count: number } & (
   | { readonly kind: 'volumes' }
   /** The loss of a site, a rack or another element. `count` survives only the loss of nodes. */
   | { readonly kind: 'locations' }
-  /** What the loss of a site or rack leaves running today. `count` gives that up. */
+  /** What a loss that is not asked for leaves running today. `count` gives that up. */
   | { readonly kind: 'kept'; readonly givenUp: readonly GivenUp[] }
   /** A site or rack has to be survived without an administrator. With `count`, one can bring everything back. */
   | { readonly kind: 'administrator' }
@@ -78,18 +76,6 @@ function withoutDemandOf(cluster: Cluster, machines: readonly VirtualMachine[]):
   return withMachineValues(cluster, (one) => (machines.includes(one) ? { ...one.values, ...least } : one.values));
 }
 
-function* countWithPriority(
-  cluster: Cluster,
-  needed: HostsNeeded,
-  machines: readonly VirtualMachine[],
-): Generator<Progress, number | undefined, undefined> {
-  const isRaised = ({ key, values }: Group): boolean =>
-    (values.priority === 'medium' || values.priority === 'low') && machines.some(({ group }) => group === key);
-  if (!cluster.profile.priorities || !cluster.groups.all.some(isRaised)) return undefined;
-  const raised = withGroupValues(cluster, (one) => (isRaised(one) ? { ...one.values, priority: 'high' } : one.values));
-  return yield* fewerNodes(raised, needed);
-}
-
 function* decisiveMachines(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
   const { machines, needs } = suspectedMachines(cluster, needed);
   const count = machines.length > 0 ? yield* fewerNodes(withoutDemandOf(cluster, machines), needed) : undefined;
@@ -100,7 +86,6 @@ function* decisiveMachines(cluster: Cluster, needed: HostsNeeded): ReturnType<Fi
     needs,
     memoryMb: Math.max(...machines.map(({ key }) => runningMb(present(needed.built.virtualMachines.get(key))))),
     count,
-    countWithPriority: needs === 'memory' ? yield* countWithPriority(cluster, needed, machines) : undefined,
   };
 }
 
@@ -148,8 +133,9 @@ function* decisiveResiliency(cluster: Cluster, needed: HostsNeeded): ReturnType<
 
 function* decisiveVolumes(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
   if (needed.shortage?.kind !== 'pool') return undefined;
-  const { byDisk, unsized } = demandTotalsOf(cluster);
-  if (unsized.length > 0) return undefined;
+  const { totals } = needed;
+  const { byDisk } = totals;
+  if (uncountedIn(cluster, totals).some(({ missing }) => missing === 'vhd_size')) return undefined;
   const shrunk = withPoolVolumeValues(cluster, ({ key, values }) => ({ ...values, size: byDisk.get(key) }));
   const count = yield* fewerNodes(shrunk, needed);
   return count === undefined ? undefined : { kind: 'volumes', count };
@@ -219,7 +205,7 @@ export interface Remarks {
 export function* findRemarks(
   cluster: Cluster,
   needed: HostsNeeded,
-  chosen: { readonly reserve?: number | undefined; readonly perCore?: number | undefined },
+  chosen: { readonly reserve?: number | undefined },
 ): Generator<Progress, Remarks, undefined> {
   const { node, count, built, totals } = needed;
   const decisive = yield* findDecisive(cluster, needed);
@@ -232,7 +218,7 @@ export function* findRemarks(
   const withReserve = isReserveLow ? yield* hostsNeeded(cluster, { ...needed, node: { ...node, reserve } }) : undefined;
 
   const usual = { ...needed, ratio: ratioFor(node, usualPerCore) };
-  const isRatioChosen = (chosen.perCore ?? cluster.settings?.values.processor_ratio) !== undefined;
+  const isRatioChosen = (needed.perCore ?? cluster.settings?.values.processor_ratio) !== undefined;
   const isRatioHigh = !isRatioChosen && resourceShortages(built, totals, usual).length > 0;
   const withRatio = isRatioHigh ? yield* hostsNeeded(cluster, usual) : undefined;
   return { decisive, recommendedReserve: ifMore(withReserve), usualRatio: ifMore(withRatio) };

@@ -5,11 +5,6 @@ import { writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { Design, DesignReader } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
-import { machineMb, nodeMb } from '../../model/memory';
-import { endState } from '../../run/state';
-import type { Fault } from '../failures/faults';
-import { FailureSimulator } from '../failures/simulator';
-import { machineHostKey, isMachineRunning } from '../placement/snapshot';
 
 /** The owner of each extra virtual machine; undefined if the cluster places it. */
 export type ExtraOwners = readonly (ClusterNode | undefined)[];
@@ -71,29 +66,4 @@ export function createExtender(
     written = lines;
     return reader.read([document, ...included]).cluster;
   };
-}
-
-/** Memory of a node in MB: used by the design, used by extra virtual machines, and free. */
-export interface MemoryUse {
-  readonly node: ClusterNode;
-  readonly usedMb: number;
-  readonly extraMb: number;
-  readonly freeMb: number;
-}
-
-/** Returns the use of memory on the remaining nodes after a failure. `before` is the design without the extra virtual machines. */
-export function memoryUseAfter(before: Cluster, cluster: Cluster, faults: readonly Fault[]): readonly MemoryUse[] {
-  const state = endState(new FailureSimulator(cluster).fail(faults).run);
-  const [used, extra] = [new Map<string, number>(), new Map<string, number>()];
-  for (const machine of cluster.virtualMachines.all) {
-    const host = isMachineRunning(state, machine.name) ? machineHostKey(state, machine) : undefined;
-    const sums = before.virtualMachines.get(machine.key) ? used : extra;
-    if (host !== undefined) sums.set(host, (sums.get(host) ?? 0) + machineMb(machine));
-  }
-  return cluster.nodes.all
-    .filter(({ name }) => state.get('node', name, 'state') === 'up')
-    .map((node) => {
-      const [usedMb, extraMb] = [used.get(node.key) ?? 0, extra.get(node.key) ?? 0];
-      return { node, usedMb, extraMb, freeMb: Math.max(0, nodeMb(node) - usedMb - extraMb) };
-    });
 }

@@ -3,12 +3,9 @@
  * been verified, placed by the cluster itself.
  */
 import type { Cluster } from '../../model/cluster';
-import { bytesPerMb, mbPerGb, nodeMb, serverMemoryGb } from '../../model/memory';
+import { bytesPerMb, mbPerGb, nodeMb } from '../../model/memory';
 import { quorumSetup } from '../../model/quorum';
-import { hasTies } from '../../model/ties';
 import { distinct } from '../../util/arrays';
-import { pack } from '../placement/packing';
-import { enforcedClasses, groupMemoryMb } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import type { CapacityLimit } from './limit';
 import { findGivenUp, lossesToday, type GivenUp } from './location-losses';
@@ -16,6 +13,7 @@ import { isAsToday, NodeCounts, type NodeShortage, type Requirements } from './n
 import { findBoundary, type SearchBoundary } from './search';
 import { spreadKinds, toleranceOf, type ToleranceRequest } from './tolerance';
 import type { DemandTotals } from './totals';
+import { isLoadKnown } from './uncounted';
 import { withWitness } from './variants';
 
 /** The size of the nodes to count, and the requirements that they must meet. */
@@ -39,17 +37,6 @@ export interface HostsNeeded extends Requirements {
   readonly withoutWitness: HostsNeeded | undefined;
   /** What the loss of a site or rack leaves running today, and would not with these nodes. */
   readonly givenUp: readonly GivenUp[];
-}
-
-function couldBePacked(cluster: Cluster, count: number, usableMb: number): boolean {
-  const { groups, virtualMachines } = cluster;
-  const isFree = groups.all.every(({ resources }) => resources.every(({ values }) => !values.possible_owners));
-  if (!isFree || groups.all.some(hasTies) || virtualMachines.all.some(({ group }) => group === '')) return false;
-  const classesOf = enforcedClasses(cluster);
-  const places = Array.from({ length: count }, (_, index) => index);
-  const items = groups.all.map((group) => ({ needsMb: groupMemoryMb(group), classes: classesOf(group), places }));
-  const nodes = places.map(() => ({ freeMb: usableMb, classes: new Set<string>() }));
-  return pack(items, nodes).fits === true;
 }
 
 /** Searches among ascending numbers of nodes, of which the one at the index `known` is enough or is beyond the end. */
@@ -82,12 +69,8 @@ function* countNodes(cluster: Cluster, requirements: Requirements): Generator<Pr
     count === undefined
       ? (counts.at(-1) ?? candidates.findLast((one) => !nodes.volumeShortage(one)) ?? candidates.at(-1))
       : candidates.findLast((one) => one < count);
-  const shortageOf = (one: number, limit: CapacityLimit | undefined): NodeShortage | undefined => {
-    if (!limit) return undefined;
-    const left = nodes.left(one);
-    const isPackable = limit.why === 'memory' && !limit.today && couldBePacked(largest, left, usableMb);
-    return { kind: 'failure', count: one, left, limit, couldBePacked: isPackable };
-  };
+  const shortageOf = (one: number, limit: CapacityLimit | undefined): NodeShortage | undefined =>
+    limit && { kind: 'failure', count: one, left: nodes.left(one), limit };
   const shortage =
     fewer === undefined ? undefined : (nodes.calculatedShortage(fewer) ?? shortageOf(fewer, found.failure));
   const built = nodes.build(count ?? cluster.nodes.all.length);
@@ -110,8 +93,8 @@ function* countWithWitness(cluster: Cluster, requirements: Requirements): Genera
  * what runs after the loss of a site or rack today, the answer does without that and lists it in `givenUp`.
  */
 export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generator<Progress, HostsNeeded, undefined> {
-  const { node, growth, ratio } = request;
-  const requirements = { node, growth, ratio, ...(yield* toleranceOf(cluster, request)) };
+  const { node, growth, freeSpace, ratio, perCore } = request;
+  const requirements = { node, growth, freeSpace, ratio, perCore, ...(yield* toleranceOf(cluster, request)) };
   let needed = yield* countWithWitness(cluster, requirements);
   while (needed.count === undefined && needed.kept?.length) {
     const limit = needed.shortage?.kind === 'failure' ? needed.shortage.limit : undefined;
@@ -128,7 +111,7 @@ export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generato
     ...needed,
     givenUp: yield* findGivenUp(
       built,
-      losses.filter((loss) => !kept?.includes(loss)),
+      distinct([...losses, ...(requirements.kept ?? [])]).filter((loss) => !kept?.includes(loss)),
     ),
   };
 }
@@ -175,21 +158,6 @@ export function isLimitedByQuorum({ count, shortage }: HostsNeeded): boolean {
   return count !== undefined && shortage?.kind === 'failure' && shortage.limit.why === 'quorum';
 }
 
-/** Finds the least memory that servers are sold with and with which as many nodes would do, MB; undefined unless that is less than they have. */
-export function* smallerServerMb(
-  cluster: Cluster,
-  needed: HostsNeeded,
-): Generator<Progress, number | undefined, undefined> {
-  const { count, node, usableMb, totals, withoutWitness, givenUp } = needed;
-  if (count === undefined || totals.running === 0 || givenUp.length > 0) return undefined;
-  const hostMb = node.memory / bytesPerMb;
-  const nodes = new NodeCounts(withoutWitness ? withWitness(cluster) : cluster, needed);
-  const leastMb = nodes.needsMb / Math.max(1, nodes.left(count)) + hostMb - usableMb;
-  for (const mb of serverMemoryGb.map((gb) => gb * mbPerGb).filter((one) => one >= leastMb && one < hostMb))
-    if (!(yield* nodes.limitOf(count, { ...node, memory: mb * bytesPerMb }))) return mb;
-  return undefined;
-}
-
 /** Resolution of the search for the least memory, as a share of a node's memory. The steps are whole GB. */
 const memoryResolution = 1 / 64;
 
@@ -208,7 +176,7 @@ export function* smallestHostMb(
   const known = Math.ceil(hostMb / stepMb);
   const nodes = new NodeCounts(withoutWitness ? withWitness(cluster) : cluster, needed);
   const last = Math.floor((nodes.needsMb / Math.max(1, nodes.left(count)) + hostMb - usableMb) / stepMb) + 1;
-  if (last >= known || totals.running === 0) return hostMb;
+  if (last >= known || totals.running === 0 || !isLoadKnown(cluster)) return hostMb;
   const { value } = yield* findBoundary({ known, last }, (steps) =>
     nodes.limitOf(count, { ...node, memory: steps * stepMb * bytesPerMb }),
   );

@@ -1,4 +1,4 @@
-/** What the loss of a site or rack leaves running today, by itself or after an administrator's steps, and what other nodes would lose of that. */
+/** What the loss of a site, a rack or a device that several nodes share leaves running today, by itself or after an administrator's steps, and what other nodes would lose of that. */
 import type { Cluster } from '../../model/cluster';
 import type { FaultKind } from '../../model/kinds';
 import { possibleFaults, type Fault } from '../failures/faults';
@@ -9,7 +9,7 @@ import type { Progress } from '../progress';
 import { findRecovery } from '../recovery/recovery';
 import { withRecovery } from '../tolerance/recoverable';
 
-/** The services that run after the loss of one site or rack, by keys that are the same in all variants of a design. */
+/** The services that run after the loss of one element, by keys that are the same in all variants of a design. */
 export interface LocationLoss {
   readonly fault: Fault;
   readonly running: ReadonlySet<string>;
@@ -23,7 +23,7 @@ function keysOf(services: readonly Service[]): ReadonlySet<string> {
   return new Set(services.map(keyOf));
 }
 
-function keyOf({ kind, name }: Service): string {
+function keyOf({ kind, name }: Pick<Service, 'kind' | 'name'>): string {
   return `${kind} ${name}`;
 }
 
@@ -73,6 +73,17 @@ export function* lossesToday(
 export function fullRecoveries(cluster: Cluster, kinds: readonly FaultKind[]): readonly LocationLoss[] {
   const restored = keysOf(servicesOf(cluster));
   return possibleFaults(cluster, kinds).map((fault) => ({ fault, running: new Set(), restored, isWanted: true }));
+}
+
+/** If everything comes back after a loss today, further virtual machines have to come back too. */
+export function withFurtherMachines(cluster: Cluster, loss: LocationLoss, names: readonly string[]): LocationLoss {
+  const { running, restored } = loss;
+  const comesBack = (service: Service): boolean => running.has(keyOf(service)) || restored.has(keyOf(service));
+  if (!servicesOf(cluster).every((service) => service.unprotected !== undefined || comesBack(service))) return loss;
+  const further = names.map((name) => keyOf({ kind: 'virtual_machine', name }));
+  return restored.size > 0
+    ? { ...loss, restored: new Set([...restored, ...further]) }
+    : { ...loss, running: new Set([...running, ...further]) };
 }
 
 /** A loss after which a variant of the design runs less than the design. `outcome.down` has only the difference. */

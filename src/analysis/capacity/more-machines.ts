@@ -7,7 +7,7 @@ import type { Cluster } from '../../model/cluster';
 import { createDesignReader, type Design, type DesignReader } from '../../model/design';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { bytesPerMb, machineOverheadMb, mbPerGb } from '../../model/memory';
-import { processorRatio, ratioFor } from '../../model/processors';
+import { coresOf, processorLimitOf } from '../../model/processors';
 import { faultCombinations } from '../failures/combinations';
 import { possibleFaults, type Fault } from '../failures/faults';
 import { initiallyRunningMachines } from '../failures/services';
@@ -15,16 +15,17 @@ import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { ownerIn, placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { proposeDistributions } from './distribution';
-import { nodeSizeOf } from './equal-nodes';
 import { createExtender, extraNames, type MachineSize, type ExtraOwners } from './extra-machines';
 import { createLimitFinder, type CapacityLimit } from './limit';
-import { processorSupply, virtualPerCore, type ProcessorSupply } from './resources';
+import { withFurtherMachines } from './location-losses';
+import { processorSupply, type ProcessorSupply } from './resources';
 import { findBoundary } from './search';
 import { locationLosses, nodeFailuresOf, toleranceOf, type Tolerance, type ToleranceRequest } from './tolerance';
 import { virtualProcessors } from './totals';
+import { isLoadKnown } from './uncounted';
 
 export interface CapacityRequest extends MachineSize, ToleranceRequest {
-  /** Virtual processors for each core; undefined: the ratio of the design. */
+  /** Virtual processors for each core; undefined: the limit of the design. */
   readonly perCore?: number | undefined;
 }
 
@@ -42,8 +43,8 @@ export interface Capacity extends Tolerance {
   /** What sets `bound`: the free memory after the worst loss, the ratio of processors, or the maximum of a cluster. */
   readonly boundBy: 'memory' | 'processors' | 'maximum';
   /**
-   * Why the design does not survive as it is, or with `tooMany`. Undefined if the limit is the maximum of a cluster, or
-   * `processors`.
+   * Why the design does not survive as it is, or with `tooMany`. Undefined if the limit is the maximum of a cluster,
+   * `processors`, or an unknown load.
    */
   readonly limit: CapacityLimit | undefined;
   /** Set if one more would exceed the ratio of processors. `used`: the virtual processors with `more`. */
@@ -90,7 +91,7 @@ export function capacityRequest(
   chosen: { readonly [Name in keyof CapacityRequest]?: CapacityRequest[Name] | undefined },
 ): CapacityRequest {
   const { kinds, perCore, vmMemory = usualMemory(cluster) } = chosen;
-  const areDeclared = virtualPerCore(cluster) !== undefined;
+  const areDeclared = cluster.nodes.all.every(({ values }) => values.state !== 'up' || coresOf(values) !== undefined);
   const { vmProcessors = areDeclared ? usualProcessors(cluster, vmMemory) : undefined } = chosen;
   return { failures: nodeFailuresOf(cluster, chosen), kinds, perCore, vmMemory, vmProcessors };
 }
@@ -157,14 +158,17 @@ export function* findCapacity(
 ): Generator<Progress, Capacity, undefined> {
   const design = reader.read(documents);
   const { cluster } = design;
-  const { vmProcessors = 1, perCore } = request;
+  const limit = processorLimitOf(cluster);
+  const { vmProcessors = 1, perCore = limit.perCore } = request;
   const tolerance = yield* toleranceOf(cluster, request);
-  const ratio = perCore === undefined ? processorRatio(cluster) : ratioFor(nodeSizeOf(cluster), perCore);
-  const supply = processorSupply(cluster, { ...tolerance, ratio });
+  const supply = processorSupply(cluster, { ...tolerance, ...limit, perCore });
   const used = virtualProcessors(cluster);
   const byProcessors = supply ? Math.max(0, Math.floor((supply.virtual - used) / vmProcessors)) : Infinity;
   const maxCount = Math.min(byProcessors, maxClusterMachines - cluster.virtualMachines.all.length);
-  const fitted = yield* fitMachines(design, { ...request, ...tolerance }, maxCount, reader);
+  const names = tolerance.kept?.length ? extraNames(cluster, maxCount) : [];
+  const kept = tolerance.kept?.map((loss) => withFurtherMachines(cluster, loss, names));
+  const offered = isLoadKnown(cluster) ? maxCount : 0;
+  const fitted = yield* fitMachines(design, { ...request, ...tolerance, kept }, offered, reader);
   const cap = maxCount === byProcessors ? 'processors' : 'maximum';
   const found: Capacity = { ...tolerance, ...fitted, boundBy: fitted.bound < maxCount ? 'memory' : cap };
   const isByProcessors = supply && !found.limit && found.more === byProcessors;

@@ -4,22 +4,20 @@ import { locationKinds, type LocationKind } from '../../model/kinds';
 import { machineMb, nodeMb } from '../../model/memory';
 import { poolsWithReplicas } from '../../model/pool-space';
 import { defaultResiliency, isPool, whyResiliencyUnsupported, type Resiliency } from '../../model/pools';
+import type { ProcessorLimit } from '../../model/processors';
 import { storagesOf } from '../../model/replicas';
 import { servicesOf } from '../failures/services';
 import type { Progress } from '../progress';
 import { equalNodes, nodeSizeOf, type EqualNodes, type NodeSize } from './equal-nodes';
 import { createLimitFinder, type CapacityLimit, type LimitFinder } from './limit';
 import { resourceShortages, type ResourceShortage } from './resources';
+import type { Margins } from './storage';
 import { afterWorstLoss, keptKinds, locationsWithNodes, type Tolerance } from './tolerance';
 import { demandTotalsOf, withGrownMemory, type DemandTotals } from './totals';
 
 /** The size of the nodes to count, and the requirements that they must meet. */
-export interface Requirements extends Tolerance {
+export interface Requirements extends Tolerance, Margins, ProcessorLimit {
   readonly node: NodeSize;
-  /** Per cent by which memory, processors and disk space of all virtual machines grow. */
-  readonly growth: number;
-  /** Virtual processors for each logical processor. */
-  readonly ratio: number;
 }
 
 /** Why a number of nodes is not enough. `left`: the nodes that remain after the worst loss. */
@@ -30,8 +28,7 @@ export type NodeShortage = { readonly count: number } & (
   | { readonly kind: 'volume'; readonly disk: string; readonly resiliency: Resiliency; readonly reason: string }
   /** The design names more nodes as possible owners, for replicas, or for virtual machines outside the cluster. */
   | { readonly kind: 'named' }
-  /** `couldBePacked`: the remaining nodes could hold all virtual machines if these were placed otherwise. */
-  | { readonly kind: 'failure'; readonly left: number; readonly limit: CapacityLimit; readonly couldBePacked: boolean }
+  | { readonly kind: 'failure'; readonly left: number; readonly limit: CapacityLimit }
 );
 
 /** Returns the memory of the virtual machines that have to run whichever nodes fail, MB. */
@@ -109,7 +106,7 @@ export class NodeCounts {
     this.#grown = equalNodes(withGrownMemory(cluster, growth), failures);
     this.#today = growth === 0 ? undefined : equalNodes(cluster, failures);
     this.#findLimit = createLimitFinder(requirements);
-    this.totals = demandTotalsOf(cluster, growth);
+    this.totals = demandTotalsOf(cluster, requirements);
     this.largest = this.build(maxNodes(cluster));
     this.needsMb = protectedMb(this.largest);
   }

@@ -2,45 +2,32 @@
 import type { Cluster } from '../../model/cluster';
 import type { Disk } from '../../model/elements';
 import { missingSpace, poolSpace, poolsWithReplicas, type PoolSpace } from '../../model/pool-space';
-import { coresOf, logicalProcessorsOf } from '../../model/processors';
+import { allowedProcessors, coresOf, type ProcessorLimit } from '../../model/processors';
 import { afterWorstLoss, type Remaining, type Tolerance } from './tolerance';
-import { virtualProcessors, type DemandTotals } from './totals';
+import type { DemandTotals } from './totals';
 
-/** The failures after which processors are counted, and the virtual processors for each logical one. */
-interface ProcessorRequirements extends Tolerance {
-  readonly ratio: number;
-}
+type ProcessorRequirements = Tolerance & ProcessorLimit;
 
 /** The processors of a cluster after its worst loss. */
 export interface ProcessorSupply extends Pick<Remaining, 'loss'> {
-  /** Logical processors of the remaining nodes. */
-  readonly logical: number;
   readonly cores: number;
-  readonly ratio: number;
-  /** The virtual processors that they can run at this ratio. */
+  /** The virtual processors that they may run. */
   readonly virtual: number;
 }
 
 /** Returns the processors that are left after the worst loss; undefined unless all nodes that are up declare theirs. */
 export function processorSupply(cluster: Cluster, requirements: ProcessorRequirements): ProcessorSupply | undefined {
-  const { ratio } = requirements;
   if (cluster.nodes.all.some(({ values }) => values.state === 'up' && coresOf(values) === undefined)) return undefined;
-  const remaining = afterWorstLoss(cluster, requirements, ({ values }) => logicalProcessorsOf(values) ?? 0);
-  const { nodes, amount: logical, loss } = remaining;
+  const remaining = afterWorstLoss(cluster, requirements, ({ values }) => allowedProcessors(values, requirements) ?? 0);
+  const { nodes, amount, loss } = remaining;
   const cores = nodes.reduce((sum, { values }) => sum + (coresOf(values) ?? 0), 0);
   // A ratio that comes from one for each core is not exact in binary.
-  const virtual = Math.floor(Number((logical * ratio).toPrecision(12)));
-  return nodes.length === 0 ? undefined : { logical, cores, ratio, virtual, loss };
+  const virtual = Math.floor(Number(amount.toPrecision(12)));
+  return nodes.length === 0 ? undefined : { cores, virtual, loss };
 }
 
-/** Returns the virtual processors for each core while no node fails; undefined unless all nodes that are up declare their processors. */
-export function virtualPerCore(cluster: Cluster): number | undefined {
-  const supply = processorSupply(cluster, { failures: 0, kinds: [], ratio: 1 });
-  return supply && virtualProcessors(cluster) / supply.cores;
-}
-
-/** Returns the size of a volume, or of its contents if these are larger. */
-export function volumeSize({ key, values }: Disk, { byDisk }: DemandTotals): number {
+/** Returns the size of a volume, or the size that it needs if that is more. */
+function volumeSize({ key, values }: Disk, { byDisk }: DemandTotals): number {
   return Math.max(values.size ?? 0, byDisk.get(key) ?? 0);
 }
 

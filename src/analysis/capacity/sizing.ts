@@ -1,9 +1,10 @@
 /** Compares the nodes that a design needs with those that it has, and proposes nodes for an inventory. */
 import { sizeUnits } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
+import { freeSpaceOf } from '../../model/free-space';
 import type { FaultKind } from '../../model/kinds';
 import { bytesPerMb, machineMb, recommendedReserve, serverMemoryGb } from '../../model/memory';
-import { logicalProcessorsOf, processorRatio, ratioFor, usualPerCore } from '../../model/processors';
+import { logicalProcessorsOf, processorLimitOf, ratioFor, usualPerCore } from '../../model/processors';
 import { initiallyRunningMachines } from '../failures/services';
 import type { Progress } from '../progress';
 import { findRemarks, type Remarks } from './decisive';
@@ -15,7 +16,7 @@ import { resourceShortages, type ResourceShortage } from './resources';
 import { afterWorstLoss, nodeFailuresOf, toleranceOf } from './tolerance';
 import { demandTotalsOf } from './totals';
 
-/** The user's choices for the sizing. Memory in bytes, growth in per cent. */
+/** The user's choices for the sizing. Memory in bytes, margins in per cent. */
 export interface SizingChoices {
   readonly failures?: number | undefined;
   /** Undefined: nodes, and the sites and racks that the design survives today. */
@@ -28,35 +29,28 @@ export interface SizingChoices {
   /** Virtual processors for each core. */
   readonly perCore?: number | undefined;
   readonly growth?: number | undefined;
+  readonly freeSpace?: number | undefined;
+  /** New nodes keep at least the recommended reserve and, unless a limit is stated, run the usual processors on a core. */
+  readonly isNew?: boolean | undefined;
 }
 
-/** Completes the choices with the largest node of the design, its ratio of processors, and its `tolerates`, but at least one failure. */
+/** Completes the choices with what the design states, its largest node, and at least one failure. */
 export function sizingRequest(cluster: Cluster, choices: SizingChoices = {}): SizingRequest {
   const own = nodeSizeOf(cluster);
-  const { memory = own.memory, growth = 0, perCore, kinds } = choices;
+  const stated = cluster.settings?.values;
+  const limit = processorLimitOf(cluster);
+  const { memory = own.memory, growth = stated?.growth ?? 0, freeSpace = freeSpaceOf(cluster), kinds, isNew } = choices;
   // A reserve that follows the recommendation grows with the node.
-  const { reserve = own.reserve === recommendedReserve(own.memory) ? recommendedReserve(memory) : own.reserve } =
-    choices;
+  const ownReserve = own.reserve === recommendedReserve(own.memory) ? recommendedReserve(memory) : own.reserve;
+  const { reserve = Math.max(ownReserve, isNew ? recommendedReserve(memory) : 0), perCore = limit.perCore } = choices;
   const source = logicalProcessorsOf(choices) === undefined ? own : choices;
   const node = { memory, reserve, processors: logicalProcessorsOf(source), cores: source.cores };
-  const ratio = perCore === undefined ? processorRatio(cluster) : ratioFor(node, perCore);
-  return { node, failures: nodeFailuresOf(cluster, choices), kinds, growth, ratio };
+  const planned = perCore ?? (isNew && stated?.processor_ratio === undefined ? usualPerCore : undefined);
+  const ratio = planned === undefined ? limit.ratio : ratioFor(node, planned);
+  return { node, failures: nodeFailuresOf(cluster, choices), kinds, growth, freeSpace, ratio, perCore };
 }
 
-/**
- * Completes the choices for new hardware: it keeps at least the recommended reserve and, unless the design states a ratio, has the usual
- * virtual processors for each core.
- */
-export function newNodesRequest(cluster: Cluster, choices: SizingChoices = {}): SizingRequest {
-  const { memory, reserve } = sizingRequest(cluster, choices).node;
-  return sizingRequest(cluster, {
-    ...choices,
-    reserve: choices.reserve ?? Math.max(reserve, recommendedReserve(memory)),
-    perCore: choices.perCore ?? (cluster.settings?.values.processor_ratio === undefined ? usualPerCore : undefined),
-  });
-}
-
-/** The nodes that are needed, and what the design lacks with its own nodes and without growth. */
+/** The nodes that are needed, and what the design lacks with its own nodes and without margins. */
 export interface Sizing {
   readonly needed: HostsNeeded;
   /** The loss that the design does not survive. */
@@ -92,8 +86,8 @@ export function* sizeCluster(
 ): Generator<Progress, Sizing, undefined> {
   const tolerance = yield* toleranceOf(cluster, request);
   const limit = yield* createLimitFinder({ ...tolerance, kept: [] })(cluster);
-  const ratio = processorRatio(cluster);
-  const shortages = resourceShortages(cluster, demandTotalsOf(cluster), { ...tolerance, ratio });
+  const allowed = { ...processorLimitOf(cluster), perCore: request.perCore };
+  const shortages = resourceShortages(cluster, demandTotalsOf(cluster), { ...tolerance, ...allowed });
   const needed = yield* hostsNeeded(cluster, request);
   const countAsPlaced = yield* findCountAsPlaced(cluster, needed, !limit && shortages.length === 0);
   return { needed, limit, shortages, countAsPlaced };

@@ -14,11 +14,11 @@ import { lossesToday, type LocationLoss } from './location-losses';
 export interface Tolerance {
   readonly failures: number;
   readonly kinds: readonly FaultKind[];
-  /** Losses of sites and racks that are not among `kinds`. What runs after them has to keep running. */
+  /** Losses that are not among `kinds`. What runs after them has to keep running. */
   readonly kept?: readonly LocationLoss[] | undefined;
 }
 
-/** What the user asks for. Without `kinds`, all that the loss of a site or rack leaves running today is kept. */
+/** What the user asks for. Without `kinds`, all that a loss of several nodes at once leaves running today is kept. */
 export interface ToleranceRequest extends Omit<Tolerance, 'kinds'> {
   readonly kinds?: readonly FaultKind[] | undefined;
 }
@@ -70,6 +70,12 @@ function* survivedLocationKinds(cluster: Cluster): Generator<Progress, readonly 
   return survived;
 }
 
+/** Returns the kinds of elements whose loss can move the roles of several nodes at once. A lost link moves no more than a lost site. */
+function movingKinds(cluster: Cluster): readonly FaultKind[] {
+  const hasReplica = cluster.disks.all.some(({ replica }) => replica);
+  return [...spreadKinds(cluster), ...(hasReplica ? (['storage'] as const) : []), 'switch'];
+}
+
 /** Completes a request with what the design survives today. Kinds of which it has no element are left out. */
 export function* toleranceOf(
   cluster: Cluster,
@@ -77,7 +83,7 @@ export function* toleranceOf(
 ): Generator<Progress, Tolerance, undefined> {
   const asked = kinds ?? (failures === 0 ? [] : yield* survivedLocationKinds(cluster));
   const others = [...new Set(asked)].filter((kind) => kind !== 'node' && possibleFaults(cluster, [kind]).length > 0);
-  const partly = kinds || failures === 0 ? [] : spreadKinds(cluster).filter((kind) => !others.includes(kind));
+  const partly = kinds || failures === 0 ? [] : movingKinds(cluster).filter((kind) => !others.includes(kind));
   return {
     failures,
     kinds: failures > 0 ? ['node', ...others] : others,

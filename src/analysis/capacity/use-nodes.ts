@@ -3,13 +3,15 @@ import { checkDesign } from '../../checks/check';
 import { replaceNodes, type ReplacedNodes } from '../../checks/edits/replace-nodes';
 import type { Refusal } from '../../checks/edits/templates';
 import type { Finding } from '../../language/declaration';
+import { blocks } from '../../language/schema/schema';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { Scenario } from '../../model/elements';
-import { groupBy } from '../../util/arrays';
+import { distinct, groupBy } from '../../util/arrays';
 import type { Progress } from '../progress';
 import { simulationFindings } from '../rules/rules';
 import { runScenario } from '../scenarios';
+import { perCoreOf } from './alternatives';
 import type { HostsNeeded } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { findGivenUp, lossesToday, type GivenUp } from './location-losses';
@@ -45,6 +47,13 @@ function isAboutCapacity({ code }: Finding): boolean {
   return code.startsWith('capacity/');
 }
 
+/** Returns the limit that the nodes were counted with, as a design can state it; undefined if processors were not counted. */
+function statedPerCore(needed: HostsNeeded): number | undefined {
+  const perCore = Math.ceil(Number((perCoreOf(needed) * 100).toPrecision(9))) / 100;
+  const isValid = perCore <= blocks.cluster.attributes.processors_per_core.max;
+  return isValid && needed.node.processors !== undefined ? perCore : undefined;
+}
+
 /** `before`: the findings of the design. Owners are not kept if they would cause a warning about capacity. */
 function* tryNodes(
   design: Design,
@@ -55,7 +64,7 @@ function* tryNodes(
   const replaced = replaceNodes(design, {
     target: needed.built,
     tolerates: needed.failures,
-    processorRatio: Math.ceil(needed.ratio),
+    perCore: statedPerCore(needed),
     keepsOwners,
   });
   if ('refused' in replaced) return replaced;
@@ -102,6 +111,9 @@ export function* useNodes(
   const broken = cluster.scenarios.all.filter(
     (one) => !passes(cluster, one) && passes(old, old.scenarios.get(one.key)),
   );
-  const givenUp = yield* findGivenUp(cluster, yield* lossesToday(old, spreadKinds(old)));
+  const givenUp = yield* findGivenUp(
+    cluster,
+    distinct([...(yield* lossesToday(old, spreadKinds(old))), ...(answer.kept ?? [])]),
+  );
   return { ...result, givenUp, brokenScenarios: broken.map(({ name }) => name) };
 }

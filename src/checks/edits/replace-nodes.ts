@@ -7,7 +7,7 @@ import { writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader, type Design } from '../../model/design';
 import type { ClusterNode, Scenario } from '../../model/elements';
-import { coresOf, processorRatio } from '../../model/processors';
+import { coresOf } from '../../model/processors';
 import { quorumSetup } from '../../model/quorum';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome } from '../../util/text';
@@ -26,7 +26,8 @@ interface NodeReplacement {
   /** A variant of its cluster with equal nodes. A further node has the block of the one that it copies. */
   readonly target: Cluster;
   readonly tolerates: number;
-  readonly processorRatio: number;
+  /** Virtual processors for each core; undefined: the limit of the design stays. */
+  readonly perCore: number | undefined;
   /** Whether only the roles of removed nodes get other owners. Otherwise the cluster places all roles. */
   readonly keepsOwners: boolean;
 }
@@ -187,18 +188,19 @@ const addWitness: Step = ({ cluster }, { target }) => {
   };
 };
 
-const changeSettings: Step = ({ cluster }, { tolerates, processorRatio: ratio }) => {
+const changeSettings: Step = ({ cluster }, { tolerates, perCore }) => {
+  const isOtherLimit = perCore !== undefined && perCore !== cluster.settings?.values.processors_per_core;
   const values = {
     ...(tolerates !== cluster.tolerates && { tolerates: String(tolerates) }),
-    ...(ratio !== processorRatio(cluster) && { processor_ratio: String(ratio) }),
+    ...(isOtherLimit && { processors_per_core: String(perCore), processor_ratio: undefined }),
   };
   const changes = [
     ...(values.tolerates ? [`tolerates from ${cluster.tolerates} to ${tolerates}`] : []),
-    ...(values.processor_ratio ? [`processor_ratio from ${processorRatio(cluster)} to ${ratio}`] : []),
+    ...(isOtherLimit ? [`processors_per_core to ${perCore}`] : []),
   ];
   return {
     edits: cluster.settings ? withValues(cluster.settings, values) : [],
-    note: `Changed ${formatList(changes)}.`,
+    note: `Set ${formatList(changes)}.`,
   };
 };
 

@@ -1,6 +1,13 @@
 /** `hacluster capacity`: says which nodes and how much storage are needed, and how many more virtual machines fit. */
-import { asNewNodes, findAlternatives, perCoreOf, purchaseOf } from '../../analysis/capacity/alternatives';
-import { answerMore, answerSizing, type MoreAnswers, type SizingAnswers } from '../../analysis/capacity/answers';
+import { findAlternatives, perCoreOf, purchaseOf } from '../../analysis/capacity/alternatives';
+import {
+  answerMore,
+  answerSizing,
+  canProposeNodes,
+  verifyAllStarted,
+  withNodes,
+  type MoreAnswers,
+} from '../../analysis/capacity/answers';
 import type { Decisive } from '../../analysis/capacity/decisive';
 import {
   hostsNeeded,
@@ -12,9 +19,11 @@ import {
 import type { CapacityLimit } from '../../analysis/capacity/limit';
 import { countsByNode, type Capacity } from '../../analysis/capacity/more-machines';
 import { poolSpaces, processorSupply } from '../../analysis/capacity/resources';
-import { newNodesRequest, sizingRequest, type SizingChoices } from '../../analysis/capacity/sizing';
+import { sizingRequest, type ExplainedSizing, type SizingChoices } from '../../analysis/capacity/sizing';
+import { isLoadKnown, uncountedIn } from '../../analysis/capacity/uncounted';
 import { useNodes } from '../../analysis/capacity/use-nodes';
 import { exemptServices } from '../../analysis/failures/services';
+import type { Progress } from '../../analysis/progress';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader, type Design } from '../../model/design';
 import { bytesPerMb } from '../../model/memory';
@@ -102,6 +111,10 @@ function resourcesReport(hosts: HostsNeeded): object {
     storage: {
       provisioned_mb: toMb(totals.provisioned),
       in_use_mb: totals.inUse === undefined ? null : toMb(totals.inUse),
+      to_buy_mb: toMb(totals.toBuy),
+      ...(built.sites.all.length > 0 && {
+        sites: totals.sites.map(({ site, toBuy }) => ({ site, to_buy_mb: toMb(toBuy) })),
+      }),
       pools,
     },
   };
@@ -126,14 +139,16 @@ function alternativeReport({ needed, origin }: Alternative): object {
 }
 
 /** The keys that describe the nodes are about `hosts_needed`, so about the design without an added witness. */
-function report(
-  cluster: Cluster,
-  { started, sizing: { needed }, remarks }: SizingAnswers,
+function* report(
+  design: Design,
+  { needed, limit, remarks }: ExplainedSizing,
   { request, now, replaced }: MoreAnswers,
-  smallestMb: number | undefined,
   alternatives: readonly Alternative[],
-): object {
+): Generator<Progress, object, undefined> {
+  const { cluster } = design;
   const hosts = needed.withoutWitness ?? needed;
+  const started = limit ? undefined : yield* verifyAllStarted(design, needed);
+  const smallestMb = yield* smallestHostMb(withNodes(design).cluster, hosts);
   return {
     version: 1,
     failures: request.failures,
@@ -152,6 +167,10 @@ function report(
     hosts_for_quorum: isLimitedByQuorum(hosts),
     limited_by: limitingFactorOf(hosts) ?? null,
     growth: hosts.growth,
+    free_space: hosts.freeSpace,
+    not_counted: uncountedIn(cluster, hosts.totals).flatMap(({ missing, elements }) =>
+      elements.map(({ kind, name }) => ({ kind, name, missing })),
+    ),
     host_memory: hosts.node.memory / bytesPerMb,
     host_reserve: hosts.node.reserve / bytesPerMb,
     host_processors: hosts.node.processors ?? null,
@@ -170,22 +189,17 @@ function firstTopic({ replace, vmMemory, vmProcessors }: CapacityCall): Capacity
   return (vmMemory ?? vmProcessors) === undefined ? 'hosts' : 'more';
 }
 
-/**
- * Checks whether the options describe new nodes in detail, or growth. The search for how many more virtual machines fit is
- * then skipped.
- */
-function isOnlySizing(call: CapacityCall): boolean {
-  return (
-    firstTopic(call) === 'hosts' &&
-    (call.hostProcessors ?? call.hostCores ?? call.hostReserve ?? call.growth) !== undefined
-  );
+/** Checks whether the text says how many more virtual machines fit. Options for new nodes or growth skip that search. */
+function asksForMore(cluster: Cluster, call: CapacityCall): boolean {
+  if (firstTopic(call) !== 'hosts') return true;
+  const isSizing = (call.hostProcessors ?? call.hostCores ?? call.hostReserve ?? call.growth) !== undefined;
+  return !isSizing && isLoadKnown(cluster);
 }
 
-function sizingChoices(cluster: Cluster, call: CapacityCall): SizingChoices {
-  const { failures, kinds, growth, perCore, hostMemory, hostReserve, hostProcessors, hostCores } = call;
+function sizingChoices(call: CapacityCall): SizingChoices {
+  const { failures, kinds, growth, freeSpace, perCore, hostMemory, hostReserve, hostProcessors, hostCores } = call;
   const size = { memory: hostMemory, reserve: hostReserve, processors: hostProcessors, cores: hostCores };
-  const choices = { failures, kinds, growth, perCore, ...size };
-  return hostCores === undefined ? choices : asNewNodes(cluster, choices);
+  return { failures, kinds, growth, freeSpace, perCore, ...size, isNew: hostCores !== undefined };
 }
 
 function isSizeTyped({ hostMemory, hostProcessors, hostCores }: CapacityCall): boolean {
@@ -193,34 +207,42 @@ function isSizeTyped({ hostMemory, hostProcessors, hostCores }: CapacityCall): b
 }
 
 /** A size in the options is planned as new nodes, as on the page. Only the headline keeps the reserve and ratio of the design. */
-function nodesToOrder(cluster: Cluster, call: CapacityCall, onProgress: OnProgress): HostsNeeded {
-  const choices = sizingChoices(cluster, call);
-  const request = isSizeTyped(call) ? newNodesRequest(cluster, choices) : sizingRequest(cluster, choices);
-  return runWithProgress(hostsNeeded(cluster, request), 'failures simulated', onProgress);
+function nodesToOrder(design: Design, call: CapacityCall, onProgress: OnProgress): HostsNeeded {
+  const { cluster } = design;
+  const choices = { ...sizingChoices(call), isNew: isSizeTyped(call) };
+  return cluster.nodes.all.length === 0
+    ? runWithProgress(answerSizing(design, choices), 'failures simulated', onProgress).needed
+    : runWithProgress(hostsNeeded(cluster, sizingRequest(cluster, choices)), 'failures simulated', onProgress);
 }
 
 /** A size in the options is always among the alternatives. */
 function compareSizes(
-  cluster: Cluster,
+  design: Design,
   call: CapacityCall,
-  { sizing, remarks }: SizingAnswers,
+  sizing: ExplainedSizing,
   onProgress: OnProgress,
 ): readonly Alternative[] {
-  if (!call.alternatives) return [];
-  const { failures, kinds, growth, perCore, hostReserve: reserve } = call;
-  const work = findAlternatives(cluster, { failures, kinds, growth, perCore, reserve });
+  const { cluster } = withNodes(design);
+  if (!call.alternatives || !isLoadKnown(cluster)) return [];
+  const { failures, kinds, growth, freeSpace, perCore, hostReserve: reserve } = call;
+  const work = findAlternatives(cluster, { failures, kinds, growth, freeSpace, perCore, reserve });
   const usual = runWithProgress(work, 'sizes of nodes simulated', onProgress);
-  if (!isSizeTyped(call)) return listAlternatives(usual, []);
-  const needed = call.hostCores === undefined ? nodesToOrder(cluster, call, onProgress) : sizing.needed;
-  const decisive = needed.count === sizing.needed.count ? remarks.decisive : [];
+  const proposed = cluster === design.cluster ? [] : [{ origin: 'usual', needed: sizing.needed } as const];
+  if (!isSizeTyped(call)) return listAlternatives(usual, proposed);
+  const needed = call.hostCores === undefined ? nodesToOrder(design, call, onProgress) : sizing.needed;
+  const decisive = needed.count === sizing.needed.count ? sizing.remarks.decisive : [];
   return listAlternatives(usual, [{ origin: 'typed', needed, decisive }]);
 }
 
 /** Prints or writes the design with the nodes that it needs. What has changed goes to standard error. */
 function designOutcome(call: CapacityCall, source: SourceFile, design: Design, onProgress: OnProgress): CommandOutcome {
-  const { cluster, documents } = design;
-  const needed = nodesToOrder(cluster, call, onProgress);
-  const used = runWithProgress(useNodes(design, needed), 'failures simulated with the new nodes', onProgress);
+  const { documents } = design;
+  const needed = nodesToOrder(design, call, onProgress);
+  const used = runWithProgress(
+    useNodes(withNodes(design), needed),
+    'failures simulated with the new nodes',
+    onProgress,
+  );
   const refuse = (why: string): CommandOutcome => ({ ...printedOutcome('', false), stderr: `${why}\n` });
   if (!('design' in used)) return refuse(describeNodesNotUsed(used));
   const stderr = `${describeUsedNodes(needed, used)}\n`;
@@ -258,26 +280,25 @@ export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgres
     return call.format === 'design' ? { ...outcome, stdout: '', stderr: outcome.stdout } : outcome;
   }
   const { cluster } = design;
-  if (cluster.nodes.all.length === 0)
+  const hasNodes = cluster.nodes.all.length > 0;
+  if (!hasNodes && !(canProposeNodes(cluster) && firstTopic(call) === 'hosts'))
     throw new UsageError(
       `${call.file} has no nodes, so nothing can run there. Add a node block, or import it again with --hosts and --host-memory.`,
     );
   if (call.format === 'design') return designOutcome(call, source, design, onProgress);
-  const choices = sizingChoices(cluster, call);
   const questions = {
     ...call,
     replace: call.replace && { node: hostNamed(cluster, call.replace.host), memory: call.replace.memory },
   };
-  const answers = runWithProgress(answerSizing(design, choices), 'failures simulated', onProgress);
-  const alternatives = compareSizes(cluster, call, answers, onProgress);
+  const sizing = runWithProgress(answerSizing(design, sizingChoices(call)), 'failures simulated', onProgress);
+  const alternatives = compareSizes(design, call, sizing, onProgress);
   const more = (): MoreAnswers =>
     runWithProgress(answerMore(design, questions, reader), 'failures simulated with more virtual machines', onProgress);
   if (call.format === 'json') {
-    const { needed } = answers.sizing;
-    const work = smallestHostMb(cluster, needed.withoutWitness ?? needed);
-    const smallestMb = runWithProgress(work, 'failures simulated', onProgress);
-    return printedOutcome(formatJson(report(cluster, answers, more(), smallestMb, alternatives)), true);
+    const work = report(design, sizing, more(), alternatives);
+    return printedOutcome(formatJson(runWithProgress(work, 'failures simulated', onProgress)), true);
   }
-  const text = capacityText(cluster, answers, isOnlySizing(call) ? undefined : more(), firstTopic(call), alternatives);
+  const further = hasNodes && asksForMore(cluster, call) ? more() : undefined;
+  const text = capacityText(cluster, sizing, further, firstTopic(call), alternatives);
   return printedOutcome(withDesignErrors(text, design), true);
 }

@@ -69,7 +69,7 @@ export function reportText(
   format: ReportFormat,
   today: string,
   onProgress: OnProgress,
-  growth = 0,
+  growth?: number,
 ): Promise<string> {
   const simulated = runWithProgress(simulateForReport(design, findings, new Set(), growth), simulating, onProgress);
   return writeReport({ ...simulated, origin: originOn(today) }, format, inlineLayout());

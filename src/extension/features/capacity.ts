@@ -8,7 +8,6 @@ const maxMemory = 1_048_576;
 
 const limits = {
   vmMemory: [1 / 64, maxMemory],
-  hostMemory: [1, maxMemory],
   newMemory: [1, maxMemory],
   newCores: [1, 1024],
   otherMemory: [1, maxMemory],
@@ -17,14 +16,11 @@ const limits = {
 
 /** The answers, buttons and values of the capacity page. */
 export const capacityPlan: PlanPageOptions = {
-  parts: ['hosts', 'alternatives', 'more', 'replaced'],
-  actions: ['useNodes', 'showNodes', 'addMachines', 'stepThroughMore', 'changeHost'],
-  parseValues: (values): CapacityValues => {
-    const { host } = values;
-    return {
-      ...parseSizingValues(values),
-      ...numbersWithin(values, limits),
-      ...(typeof host === 'string' && { host }),
-    };
-  },
+  parts: ['hosts', 'alternatives', 'more'],
+  actions: ['useNodes', 'showNodes', 'addMachines', 'stepThroughMore', 'setGrowth', 'setFreeSpace', 'setPerCore'],
+  // Growth and the limit for processors come from the design, also if an earlier release has saved others.
+  parseValues: ({ failures, kinds, ...values }): CapacityValues => ({
+    ...parseSizingValues({ failures, kinds }),
+    ...numbersWithin(values, limits),
+  }),
 };

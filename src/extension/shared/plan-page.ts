@@ -51,11 +51,12 @@ export function numbersWithin<Name extends string>(
 
 /** Returns the parser for the messages of a page. */
 export function planParser({ actions, parseValues }: PlanPageOptions): PageParser<FromPlanPage> {
-  return ({ type, values, action: name, host }) => {
+  return ({ type, values, action: name, host, typed }) => {
     if (type === 'stop' || type === 'again') return { type };
     if (type === 'change') return { type, values: parseValues(isRecord(values) ? values : {}) };
     const action = actions.find((one) => one === name);
-    return type === 'act' && action ? { type, action, ...(typeof host === 'string' && { host }) } : undefined;
+    if (type !== 'act' || !action) return undefined;
+    return { type, action, ...(typeof host === 'string' && { host }), ...(typeof typed === 'number' && { typed }) };
   };
 }
 
@@ -68,7 +69,7 @@ async function performAction({ history, changes }: Services, uri: vscode.Uri, re
       if (result.summary !== undefined) void vscode.window.showInformationMessage(result.summary);
       const [file] = result.files;
       const edit = file?.edits[0];
-      if (!file || !edit || !isTextVisible()) return;
+      if (!file || !edit || result.isTyped || !isTextVisible()) return;
       return revealLine(vscode.Uri.parse(file.uri), edit.range.start.line + edit.newText.search(/[^\n]/));
     }
     case 'compare':
@@ -164,8 +165,13 @@ export function planPage(options: PlanPageOptions): PlanningPage<ToPlanPage> {
       stop: { task: 'stop the calculation', run: stop },
       act: {
         task: 'use the plan',
-        run: async ({ action, host }) => {
-          const params = { uri: address, action, values: host === undefined ? values : { ...values, order: [host] } };
+        run: async ({ action, host, typed }) => {
+          const params = {
+            uri: address,
+            action,
+            typed,
+            values: host === undefined ? values : { ...values, order: [host] },
+          };
           await performAction(services, uri, await server.request(planActionRequest, params));
         },
       },

@@ -1,19 +1,25 @@
 /** The table of alternatives for the page, the command line and the report, and the words for taking one. */
-import { bestAlternatives, byFewestCores, perCoreOf, purchaseOf } from '../../analysis/capacity/alternatives';
+import {
+  bestAlternatives,
+  byFewestCores,
+  minLicensedCores,
+  perCoreOf,
+  purchaseOf,
+} from '../../analysis/capacity/alternatives';
 import type { Decisive } from '../../analysis/capacity/decisive';
-import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import type { NodesNotUsed, UsedNodes } from '../../analysis/capacity/use-nodes';
 import type { Progress } from '../../analysis/progress';
 import { sizeUnits } from '../../language/schema/units';
 import { bytesPerMb, formatMemory, recommendedReserve } from '../../model/memory';
-import { coresOf, processorRatio } from '../../model/processors';
+import { coresOf } from '../../model/processors';
 import type { AlternativeRow, CapacityAlternatives, NodeSizeView } from '../../protocol/capacity';
 import { distinct } from '../../util/arrays';
 import { formatCount, formatNumber, formatSome, paragraph } from '../../util/text';
 import { assumed } from '../assumptions';
 import type { ReportSection, ReportTable } from '../report/document';
-import { describeGivenUp, limitLabel, stoppedRemark } from './remarks';
-import { describeLimit, formatNodeSize, formatTolerated } from './sentences';
+import { describeGivenUp, describeStopped, limitLabel } from './remarks';
+import { describeLimit, describeUnknownLoad, formatNodeSize, formatTolerated } from './sentences';
 
 /** A row of the table. `origin`: a usual size, one that the user has typed, or that of the design. */
 export interface Alternative {
@@ -57,7 +63,7 @@ function formatSize(bytes: number): string {
   return bytes < sizeUnits.TB ? formatMemory(bytes / bytesPerMb) : `${Number((bytes / sizeUnits.TB).toFixed(2))} TB`;
 }
 
-const originLabels = { usual: '', typed: 'your size', design: 'today’s size' } as const;
+const originLabels = { usual: '', typed: 'your size', design: 'as in the design' } as const;
 
 /** Returns the size of the nodes of an answer, in GB. */
 export function nodeSizeView({ node }: HostsNeeded): NodeSizeView {
@@ -79,38 +85,35 @@ function alternativeRow({ needed, origin, decisive }: Alternative): AlternativeR
     memory: formatSize(node.memory),
     cores: cores === undefined ? '–' : formatNumber(cores),
     licensed: purchase && cores !== undefined ? formatNumber(purchase.licensedCores) : '–',
-    total: purchase ? formatSize(purchase.memory) : '–',
     limit: limitLabel(needed, decisive),
   };
 }
 
-/** Says what the rows assume. */
-export function describeAlternatives(alternatives: readonly Alternative[]): readonly string[] {
+/** Says what the rows assume. Their limit for processors is only named if it matters, and `shown` has another. */
+export function describeAlternatives(alternatives: readonly Alternative[], shown?: HostsNeeded): readonly string[] {
   const usual = alternatives.filter(({ origin }) => origin === 'usual').map(({ needed }) => needed);
   const [first] = usual;
   if (!first) return [];
-  const different = alternatives.filter(({ needed, origin }) => origin !== 'usual' && !isPlannedAsNew(needed, usual));
-  const reserves = alternatives
-    .filter((one) => one.origin !== 'design' && !different.includes(one))
-    .map(({ needed }) => needed.node.reserve / bytesPerMb);
+  const reserves = usual.map(({ node }) => node.reserve / bytesPerMb);
   const [least, most] = [formatMemory(Math.min(...reserves)), formatMemory(Math.max(...reserves))];
+  const isShown = shown?.node.processors !== undefined && perCoreOf(shown) === perCoreOf(first);
+  const matters = usual.some(
+    (one) => limitingFactorOf(one) === 'processors' || (one.node.cores ?? 0) > minLicensedCores,
+  );
+  const limit = matters && !isShown ? `, and runs ${perCoreOf(first)} virtual processors on a core` : '';
   return [
-    paragraph(
-      `The alternatives are new nodes: each keeps ${least === most ? least : `${least} to ${most}`} for itself, and runs up to ${perCoreOf(first)} virtual processors on a core.`,
-      ...different.map(({ needed, origin }) => {
-        const ratio = coresOf(needed.node) === undefined ? '' : `, and runs up to ${perCoreOf(needed)}`;
-        return `A node of ${origin === 'typed' ? 'your' : 'today’s'} size keeps ${formatMemory(needed.node.reserve / bytesPerMb)}${ratio}.`;
-      }),
-    ),
-    ...(usual.some(stoppedRemark)
-      ? ['Stopped VMs are not counted, and some of these nodes are too small for one of them.']
-      : []),
-    'Cores to license are those for Windows Server: every core, and at least 16 in a node.',
+    `A new node keeps ${least === most ? least : `${least} to ${most}`} for itself${limit}.`,
+    ...(usual.some(describeStopped) ? ['Some of these nodes are too small for a VM that is stopped.'] : []),
+    `Windows Server is licensed for every core, and at least ${minLicensedCores} in a node.`,
   ];
 }
 
 /** Returns the view of the page. `progress`: how many sizes have been tried, until all have. */
-export function alternativesView(alternatives: readonly Alternative[], progress?: Progress): CapacityAlternatives {
+export function alternativesView(
+  alternatives: readonly Alternative[],
+  selected: HostsNeeded,
+  progress?: Progress,
+): CapacityAlternatives {
   const order = alternatives.every(({ needed }) => needed.count !== undefined && needed.failures > 0)
     ? 'all survive; the fewest cores come first'
     : 'the fewest cores come first';
@@ -118,30 +121,31 @@ export function alternativesView(alternatives: readonly Alternative[], progress?
     part: 'alternatives',
     remark: progress ? `${progress.done} of ${formatCount(progress.total, 'size')} simulated…` : order,
     rows: alternatives.map(alternativeRow),
-    assumptions: describeAlternatives(alternatives).map(assumed),
+    assumptions: describeAlternatives(alternatives, selected).map(assumed),
   };
 }
 
 function alternativesTable(alternatives: readonly Alternative[]): ReportTable {
   const rows = alternatives
     .map(alternativeRow)
-    .map(({ nodes, remark, memory, cores, licensed, total, limit }) => [
+    .map(({ nodes, remark, memory, cores, licensed, limit }) => [
       remark === '' ? nodes : `${nodes} ${remark.startsWith('and') ? remark : `(${remark})`}`,
-      ...[memory, cores, licensed, total, limit],
+      ...[memory, cores, licensed, limit],
     ]);
-  const head = ['Nodes', 'Memory of each', 'Cores of each', 'Cores to license', 'Memory in all', 'Limit'];
-  return { head, numbers: [1, 2, 3, 4], rows };
+  const head = ['Nodes', 'Memory of each', 'Cores of each', 'Cores to license', 'Limit'];
+  return { head, numbers: [1, 2, 3], rows };
 }
 
 function describeSurvived([first]: readonly Alternative[]): string {
-  return first && first.needed.failures > 0 ? ` that survive ${formatTolerated(first.needed)}` : '';
+  if (!first) return '';
+  const { failures, growth } = first.needed;
+  return `${failures > 0 ? ` that survive ${formatTolerated(first.needed)}` : ''}${growth > 0 ? ` with ${growth}% growth` : ''}`;
 }
 
 /** Returns the section of the report; nothing without alternatives. */
 export function alternativesSections(alternatives: readonly Alternative[]): readonly ReportSection[] {
-  const growth = alternatives[0]?.needed.growth;
-  if (growth === undefined) return [];
-  const lead = `New nodes of usual sizes${describeSurvived(alternatives)}. Each row was simulated${growth > 0 ? ` with ${growth}% growth` : ''}, and the fewest cores come first.`;
+  if (alternatives.length === 0) return [];
+  const lead = `New nodes${describeSurvived(alternatives)}, the fewest cores first.`;
   return [
     {
       title: 'Alternatives',
@@ -166,19 +170,16 @@ export function alternativesText(alternatives: readonly Alternative[]): string {
 
 /** Says what has changed in the design. */
 export function describeUsedNodes(needed: HostsNeeded, used: UsedNodes): string {
-  const { node, ratio } = needed;
   const { design, notes, brokenScenarios, warnings, givenUp } = used;
-  const written = { ...needed, ratio: processorRatio(design.cluster) };
-  const stopped = stoppedRemark(needed);
+  const unknown = describeUnknownLoad(design.cluster);
   const codes = distinct(warnings.map(({ code }) => code));
   const broken = formatSome(brokenScenarios.map((name) => `“${name}”`));
   return paragraph(
-    `The design now has ${formatCount(design.cluster.nodes.all.length, 'node')} of ${formatNodeSize(node)}.`,
+    `The design now has ${formatCount(design.cluster.nodes.all.length, 'node')} of ${formatNodeSize(needed.node)}.`,
     ...notes,
-    written.ratio !== ratio &&
-      `processor_ratio is a whole number, so the design allows ${perCoreOf(written)} virtual processors for each core, although the nodes were counted with ${perCoreOf(needed)}.`,
+    unknown && `Their size is not checked: ${unknown}.`,
     describeGivenUp(givenUp),
-    stopped && `${stopped.title}.`,
+    describeStopped(needed),
     codes.length > 0 && `The design has new warnings: ${formatSome(codes)}.`,
     brokenScenarios.length === 1 && `The scenario ${broken} no longer passes.`,
     brokenScenarios.length > 1 && `The scenarios ${broken} no longer pass.`,

@@ -1,7 +1,6 @@
 /** What the form that Import and Capacity share offers for a design. */
 import { perCoreOf } from '../../analysis/capacity/alternatives';
-import { virtualPerCore } from '../../analysis/capacity/resources';
-import { newNodesRequest } from '../../analysis/capacity/sizing';
+import { sizingRequest } from '../../analysis/capacity/sizing';
 import { spreadKinds, type Tolerance } from '../../analysis/capacity/tolerance';
 import type { Cluster } from '../../model/cluster';
 import type { SizedKind, SizingForm } from '../../protocol/capacity';
@@ -20,12 +19,10 @@ export function sizingForm(cluster: Cluster, chosen: Tolerance): SizingForm {
     { failures: chosen.failures, kinds },
   ];
   const labeled = offered.map((one) => ({ ...one, label: one.failures === 0 ? 'no failure' : formatTolerated(one) }));
-  const today = virtualPerCore(cluster);
   return {
     tolerances: [...new Map(labeled.map((one) => [one.label, one])).values()],
     failures: chosen.failures,
     kinds,
-    perCore: perCoreOf(newNodesRequest(cluster, { cores: 1 })),
-    perCoreToday: today === undefined ? null : Math.round(today * 10) / 10,
+    perCore: perCoreOf(sizingRequest(cluster, { cores: 1, isNew: true })),
   };
 }

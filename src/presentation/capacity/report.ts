@@ -14,10 +14,11 @@ import { describeAssumption } from '../assumptions';
 import { sectionTitles, type ReportFigure, type ReportSection } from '../report/document';
 import { describeUncountedMemory } from '../verdict';
 import type { Alternative } from './alternatives';
-import { remarkLines, remarksOf } from './remarks';
+import { nodeAssumptions } from './assumptions';
+import { describeGivenUp, remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import { describeLimiting, reasonLines } from './sentences';
-import { describeNeedAlone, nodeAssumptions, sizingVerdict } from './verdict';
+import { describeNeedAlone, sizingVerdict } from './verdict';
 
 /** The nodes that a design needs, and new ones that would do. */
 export interface ReportedSizing extends ExplainedSizing {
@@ -57,9 +58,8 @@ function areAlike(losses: readonly NodeLoss[], valueOf: (loss: NodeLoss) => numb
 /** Returns the sentence about what is needed, for the top of the report; nothing if the design has no services. */
 export function sizingSentences(cluster: Cluster, sizing: ExplainedSizing | undefined): readonly string[] {
   if (!sizing || servicesOf(cluster).length === 0) return [];
-  const { needed, remarks } = sizing;
-  const titles = remarksOf(cluster, needed, remarks).map(({ title }) => `${title}.`);
-  return [paragraph(describeNeedAlone(cluster, sizing), describeLimiting(needed), ...titles)];
+  const { needed } = sizing;
+  return [paragraph(describeNeedAlone(cluster, sizing), describeLimiting(needed), describeGivenUp(needed.givenUp))];
 }
 
 /** Returns the section *What is needed*; nothing if the design has no services. */
@@ -78,11 +78,18 @@ export function sizingSections(cluster: Cluster, sizing: ExplainedSizing | undef
     rows: pool.steps.map(({ name, size, why }) => [name, size, why]),
   }));
   const list = [
-    ...remarkLines(cluster, needed, sizing.remarks),
+    ...remarksOf(needed, sizing.remarks),
     ...reasonLines(sizing),
     ...nodeAssumptions(cluster, needed).map(describeAssumption),
   ];
-  return [{ title: 'What is needed', lead: `${title}. ${detail}`, tables: [resources, ...pools], list }];
+  return [
+    {
+      title: 'What is needed',
+      lead: `${title}. ${detail}`,
+      tables: [...(resources.rows.length > 0 ? [resources] : []), ...pools],
+      list,
+    },
+  ];
 }
 
 function describeRebalanced(losses: readonly NodeLoss[]): readonly string[] {

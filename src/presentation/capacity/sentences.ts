@@ -15,21 +15,22 @@ import {
   type CapacityRequest,
 } from '../../analysis/capacity/more-machines';
 import type { NodeShortage } from '../../analysis/capacity/node-counts';
-import { poolSpaces, type ProcessorSupply, type ResourceShortage } from '../../analysis/capacity/resources';
+import type { ProcessorSupply, ResourceShortage } from '../../analysis/capacity/resources';
 import type { Sizing } from '../../analysis/capacity/sizing';
 import { locationsWithNodes, otherKinds, type Remaining, type Tolerance } from '../../analysis/capacity/tolerance';
-import { demandTotalsOf } from '../../analysis/capacity/totals';
-import type { AllStartedResult } from '../../analysis/capacity/answers';
+import { rolesOfUnknownLoad } from '../../analysis/capacity/uncounted';
 import { downReasonTexts } from '../../analysis/failures/reasons';
-import { exemptServices, servicesOf } from '../../analysis/failures/services';
+import { exemptServices } from '../../analysis/failures/services';
 import { afterSettling, formatAny, formatFailed, serviceNouns } from '../../analysis/failures/wording';
 import type { Cluster } from '../../model/cluster';
+import { isSqlServer } from '../../model/elements';
 import { locationKinds } from '../../model/kinds';
 import { bytesPerMb, formatMemory, machineOverheadMb, mbPerGb, serverMemoryGb } from '../../model/memory';
-import { formatSpace, limitingRacks, missingSpace, type PoolSpace } from '../../model/pool-space';
+import { formatSpace, limitingRacks, type PoolSpace } from '../../model/pool-space';
 import { coresOf } from '../../model/processors';
+import { hasAvailabilityGroup } from '../../model/replicas';
 import type { PlanReason } from '../../protocol/pages';
-import { formatCount, formatList, formatNumber, paragraph } from '../../util/text';
+import { formatCount, formatList, formatNumber, formatSome, paragraph } from '../../util/text';
 import { describeUnprotected } from '../verdict';
 
 /** The term for a virtual machine: in full on the command line, `VM` on pages. */
@@ -49,10 +50,12 @@ export function formatSurvives(cluster: Cluster, tolerance: Tolerance): string {
   return `survives ${formatTolerated(tolerance)}${describeUnprotected(exemptServices(cluster))}`;
 }
 
-/** Says that a design survives. */
-export function describeSurvival(cluster: Cluster, tolerance: Tolerance): string {
-  if (servicesOf(cluster).length === 0) return 'The design has no roles yet, so it has nothing to lose.';
-  return `The design ${formatSurvives(cluster, tolerance)}.`;
+/** Says whose load is unknown, as a part of a sentence; undefined if the design states all load. */
+export function describeUnknownLoad(cluster: Cluster): string | undefined {
+  const names = rolesOfUnknownLoad(cluster).map((group) =>
+    hasAvailabilityGroup(group) || group.resources.some(isSqlServer) ? 'SQL Server' : group.name,
+  );
+  return names.length > 0 ? `the design does not know the load of ${formatSome([...new Set(names)])}` : undefined;
 }
 
 /** Returns `HV-01 and HV-02`, or `site East`. */
@@ -85,41 +88,36 @@ export function describeLimit(limit: CapacityLimit): string {
   const name = service.kind === 'virtual_machine' ? service.name : `${serviceNouns[service.kind]} ${service.name}`;
   const more = paragraph(
     others > 0 && `${formatCount(others, 'other role')} would stay down too.`,
-    today && `Today ${others > 0 ? 'they run' : 'it runs'} after ${steps ? 'these steps' : 'that loss'}.`,
+    today && 'That is worse than today.',
   );
   if (why !== 'memory' || nodes?.length === 0 || largestFreeMb >= needsMb)
     return paragraph(
       `${when}, ${name} would ${after.length === 0 ? 'not run' : 'stay down'}: ${downReasonTexts[why]}.`,
       more,
     );
-  const needs = `${name} would need ${formatMemory(needsMb - machineOverheadMb)}, and ${formatMemory(machineOverheadMb)} for Hyper-V`;
   const free = formatMemory(largestFreeMb);
   const available =
     nodes?.length === 1
       ? `${nodes[0]?.name ?? ''}, the only node that could take it, has ${free} free`
       : `the most free memory on ${nodes ? 'a node that could take it' : 'one node'} is ${free}`;
-  return paragraph(`${when}, ${needs}; ${after.length > 0 ? 'after the failover, ' : ''}${available}.`, more);
+  return paragraph(
+    `${when}, ${name} would need ${formatMemory(needsMb - machineOverheadMb)}, and ${formatMemory(machineOverheadMb)} for Hyper-V; ${after.length > 0 ? 'after the failover, ' : ''}${available}.`,
+    more,
+  );
 }
-
-const boundTexts = {
-  memory: 'the free memory holds no more',
-  processors: 'the processors allow no more',
-  maximum: 'a cluster can have no more',
-} as const;
 
 /** Says why not one more virtual machine fits. */
 export function describeWhyNotMore(
-  { more, bound, boundBy, limit, processors }: Capacity,
+  { limit, processors }: Capacity,
   { failures, vmProcessors = 1 }: CapacityRequest,
 ): string {
   if (processors)
-    return `Processors are the limit. ${describeProcessorShortage(processors.supply, `${formatNumber(processors.used + vmProcessors)} would be`, failures)}`;
-  if (!limit) return `A cluster can have ${formatNumber(maxClusterMachines)} virtual machines.`;
-  const isOpen = more > 0 && more < bound && limit.why === 'memory';
-  return paragraph(
-    describeLimit(limit),
-    isOpen && `With another placement, up to ${formatNumber(bound)} might fit; ${boundTexts[boundBy]}.`,
-  );
+    return describeProcessorShortage(
+      processors.supply,
+      `${formatNumber(processors.used + vmProcessors)} would be`,
+      failures,
+    );
+  return limit ? describeLimit(limit) : `A cluster can have ${formatNumber(maxClusterMachines)} virtual machines.`;
 }
 
 /** Says which owners the extra virtual machines need, and how many fit without; undefined if they need none. */
@@ -132,21 +130,6 @@ export function describePlacement(found: Capacity): string | undefined {
       ? 'none fits'
       : `${formatNumber(withoutPlacement)} ${withoutPlacement === 1 ? 'fits' : 'fit'}`;
   return `This needs a certain placement: ${formatList(counts)}. If the cluster places them, ${without}.`;
-}
-
-/** Says whether the design would still survive with its stopped virtual machines running. `more`: the extra ones that are offered beside it. */
-export function describeAllStarted({ count, limit }: AllStartedResult, machine: MachineWord, more = 0): string {
-  const condition = `${formatIfStarted(count, machine)}${more > 0 ? ` and no ${machine} was added` : ''}`;
-  return limit
-    ? `${condition}, the design would not survive. ${describeLimit(limit)}`
-    : `${condition}, the design would still survive.`;
-}
-
-/** Returns `If the VM that is stopped now was started`. */
-export function formatIfStarted(count: number, machine: MachineWord): string {
-  const those =
-    count === 1 ? `${machine} that is stopped now was` : `${formatCount(count, machine)} that are stopped now were`;
-  return `If the ${those} started`;
 }
 
 /** A server reports up to this share less memory than it is sold with. */
@@ -166,20 +149,10 @@ export function formatMachineSize({ vmMemory, vmProcessors }: MachineSize): stri
   return `${formatMemory(vmMemory / bytesPerMb)}${processors}`;
 }
 
-/** Formats virtual processors for each core: `4`, `2.5`. Rounds up, so that too many never look like the limit. */
-export function formatPerCore(perCore: number): string {
-  return `${Math.ceil(Number((perCore * 10).toPrecision(9))) / 10}`;
-}
-
-/** Returns the virtual processors for each core that a supply allows. */
-export function formatAllowedPerCore({ logical, ratio, cores }: ProcessorSupply): string {
-  return formatPerCore((logical * ratio) / cores);
-}
-
 function describeProcessorShortage(supply: ProcessorSupply, needed: string, failures: number): string {
   const loss = formatLoss(supply.loss, failures);
   const nodes = loss === undefined ? 'The nodes' : `After the loss of ${loss}, the others`;
-  return `${nodes} have ${formatCount(supply.cores, 'core')}: enough for ${formatNumber(supply.virtual)} virtual processors at ${formatAllowedPerCore(supply)} for each, but ${needed} needed.`;
+  return `${nodes} have ${formatCount(supply.cores, 'core')}: enough for ${formatNumber(supply.virtual)} virtual processors, but ${needed} needed.`;
 }
 
 /** Says how many processors or how much pool space a cluster has, and how much it needs. */
@@ -200,23 +173,8 @@ export function formatUnequalRacks({ pool, volumes }: Pick<PoolSpace, 'pool' | '
   return racks && `drives that cannot be filled, because the racks have ${racks.join(' + ')} nodes`;
 }
 
-/** Says that further virtual machines have no disk space; undefined unless a pool is too small already. */
-export function describeFullPools(cluster: Cluster): string | undefined {
-  const names = poolSpaces(cluster, demandTotalsOf(cluster))
-    .filter((space) => missingSpace(space) > 0)
-    .map(({ pool }) => pool.storage.name);
-  if (names.length === 0) return undefined;
-  return `That leaves out disk space: ${names.length === 1 ? 'pool' : 'pools'} ${formatList(names)} ${names.length === 1 ? 'is' : 'are'} too small already.`;
-}
-
-/** Says that further virtual machines have no disks; undefined if the design has no sizes that suggest otherwise. */
-export function describeUncountedSpace(cluster: Cluster): string | undefined {
-  const { provisioned, unsized } = demandTotalsOf(cluster);
-  return provisioned > 0 || unsized.length > 0 ? 'Their disk space is not counted.' : undefined;
-}
-
 /** Says why a number of nodes is not enough. */
-function describeShortage(shortage: NodeShortage, { needed: { failures }, countAsPlaced }: Sizing): string {
+function describeShortage(shortage: NodeShortage, failures: number): string {
   const remaining = (left: number): string => {
     if (left === shortage.count) return formatCount(left, 'node');
     return left === 1 ? 'The remaining node' : `The ${left} remaining nodes`;
@@ -232,24 +190,8 @@ function describeShortage(shortage: NodeShortage, { needed: { failures }, countA
     case 'named':
       return 'The design needs these nodes as possible owners, for replicas, or for virtual machines outside the cluster.';
     case 'failure':
-      return paragraph(
-        describeLimit(shortage.limit),
-        shortage.couldBePacked &&
-          countAsPlaced === undefined &&
-          `${remaining(shortage.left)} could hold all virtual machines, but the cluster does not place them that way.`,
-      );
+      return describeLimit(shortage.limit);
   }
-}
-
-/** Says that smaller nodes would do; undefined if they would not. */
-export function describeSmaller({ count }: HostsNeeded, smallestMb: number | undefined): string | undefined {
-  if (count === undefined || smallestMb === undefined) return undefined;
-  return `${formatCount(count, 'node')} of ${formatMemory(smallestMb)} would be enough too.`;
-}
-
-/** Marks a sentence about the design as it is written, if the nodes were counted with growth. */
-export function withoutGrowth({ growth }: Pick<HostsNeeded, 'growth'>, text: string): string {
-  return growth > 0 ? `Without growth, ${text.charAt(0).toLowerCase()}${text.slice(1)}` : text;
 }
 
 const limits = {
@@ -282,27 +224,19 @@ function describeHalves({ count, shortage, built }: HostsNeeded): string | undef
 }
 
 /** Says why the next smaller cluster is not enough; undefined if no smaller cluster tolerates the failures at all. */
-export function whyNotFewer(sizing: Sizing): PlanReason | undefined {
-  const { needed, countAsPlaced } = sizing;
-  const { shortage, count } = needed;
+export function whyNotFewer({ needed }: Sizing): PlanReason | undefined {
+  const { shortage, count, growth } = needed;
   if (!shortage) return undefined;
   return {
-    question: `Why not ${count === undefined ? 'even ' : ''}${shortage.count}?`,
-    text: paragraph(
-      countAsPlaced !== undefined &&
-        'This is about the placement that the cluster chooses itself, not the one in the design.',
-      describeLimiting(needed),
-      describeShortage(shortage, sizing),
-      describeNested(needed),
-      describeHalves(needed),
-    ),
+    question: `Why not ${count === undefined ? 'even ' : ''}${shortage.count}${growth > 0 ? ' with growth' : ''}?`,
+    text: paragraph(describeShortage(shortage, needed.failures), describeNested(needed), describeHalves(needed)),
   };
 }
 
 /** Says what the design lacks with its own nodes; undefined if nothing, or if `whyNotFewer` says the same. */
 export function whyNotToday(sizing: Sizing): PlanReason | undefined {
   const { needed, limit, shortages, countAsPlaced } = sizing;
-  const said = countAsPlaced === undefined ? (whyNotFewer(sizing)?.text ?? '') : '';
+  const said = countAsPlaced === undefined && needed.growth === 0 ? (whyNotFewer(sizing)?.text ?? '') : '';
   const sentences = [
     ...(limit ? [describeLimit(limit)] : []),
     ...shortages.map((one) => describeResourceShortage(one, needed.failures)),

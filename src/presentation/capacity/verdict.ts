@@ -8,24 +8,19 @@ import {
   type Sizing,
   type SizingChoices,
 } from '../../analysis/capacity/sizing';
-import { keptKinds, otherKinds, spreadKinds } from '../../analysis/capacity/tolerance';
-import { withGroupValues } from '../../analysis/capacity/variants';
-import { possibleFaults } from '../../analysis/failures/faults';
+import { tooSmallDisks } from '../../analysis/capacity/storage';
+import { spreadKinds } from '../../analysis/capacity/tolerance';
+import { isLoadKnown, uncountedIn } from '../../analysis/capacity/uncounted';
 import { servicesOf } from '../../analysis/failures/services';
-import { untestedAmong } from '../../analysis/failures/untested';
 import type { Progress } from '../../analysis/progress';
 import { withoutMemory } from '../../analysis/tolerance/compare';
-import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import { formatSpace } from '../../model/pool-space';
-import type { Assumption } from '../../protocol/assumptions';
 import type { PageVerdictView } from '../../protocol/interchange';
-import { distinct, groupBy } from '../../util/arrays';
-import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
-import { assumed, designAssumptions, untestedFailures } from '../assumptions';
-import { remarkLines } from './remarks';
-import { formatMissingStorage } from './resources';
-import { describeFailure, describeSurvival, formatNodeSize, formatSurvives, whyNotFewer } from './sentences';
+import { distinct } from '../../util/arrays';
+import { capitalised, countOf, formatCount, formatList, formatSome, paragraph } from '../../util/text';
+import { describeSmallDisks, remarksOf } from './remarks';
+import { areSitesAlike, buyingSites, formatToBuy } from './resources';
+import { describeFailure, describeUnknownLoad, formatNodeSize, formatSurvives, whyNotFewer } from './sentences';
 
 /** The nodes of more sites or racks do not fit into a headline. */
 const maxListed = 6;
@@ -44,21 +39,35 @@ function formatSpread({ built }: HostsNeeded): string | undefined {
     : `spread over ${locations.length} ${kind}s${isComplete && locations.length <= maxListed ? ` as ${locations.map(({ count }) => count).join(' + ')}` : ''}`;
 }
 
-/** Returns `you need 6 nodes of 768 GB and 64 cores, and 142 TB of storage`. */
-function formatNeed(needed: HostsNeeded): string {
-  const { count, node, totals, withoutWitness } = needed;
-  const size = formatNodeSize(node);
+/** Returns `142 TB of storage` or `7.5 TB in each site`; undefined if the design states no sizes. */
+function formatStorage({ built, totals }: HostsNeeded): string | undefined {
+  if (totals.toBuy === 0) return undefined;
+  const isPartial = uncountedIn(built, totals).some(({ missing }) => missing === 'vhd_size' || missing === 'disk_size');
+  const sites = buyingSites(totals);
+  const amounts = sites.map(({ site, toBuy }) => `${formatToBuy(toBuy)} in ${site}`);
+  const inAll = sites.length === 2 ? formatList(amounts) : `${formatToBuy(totals.toBuy)} of storage`;
+  const amount = sites[0] && areSitesAlike(sites) ? `${formatToBuy(sites[0].toBuy)} in each site` : inAll;
+  return `${isPartial ? 'at least ' : ''}${amount}`;
+}
+
+/** Returns `you need 6 nodes of 768 GB and 64 cores, and 142 TB of storage`; only the number of nodes if a load is unknown. */
+export function formatNeed(needed: HostsNeeded): string {
+  const { count, node, built, withoutWitness } = needed;
+  const size = isLoadKnown(built) ? formatNodeSize(node) : undefined;
   if (count === undefined) {
     const lacksDevice = needed.shortage?.kind === 'failure' && needed.shortage.limit.why === 'no_device';
     const devices = lacksDevice ? limitingDevices(needed) : [];
-    return `no number of nodes of ${size} is enough${devices.length > 0 ? ` without more devices (${formatList(devices)})` : ''}`;
+    return `no number of ${size ? `nodes of ${size}` : 'these nodes'} is enough${devices.length > 0 ? ` without more devices (${formatList(devices)})` : ''}`;
   }
-  const nodes = formatCount(count, 'node');
-  const atLeast = totals.uncounted + totals.diskless > 0 ? 'at least ' : '';
+  const nodes = `${formatCount(count, 'node')}${withoutWitness ? ' and a witness' : ''}`;
+  const spread = formatSpread(needed);
+  if (size === undefined) return `you need ${nodes}${spread ? `: ${spread}` : ''}`;
+  const storage = formatStorage(needed);
+  const isEven = distinct(nodesByLocation(built, 'site').map((one) => one.count)).length === 1;
   const parts = [
-    withoutWitness ? `${nodes} and a witness, with ${size} in each node` : `${nodes} of ${size}`,
-    formatSpread(needed),
-    totals.provisioned > 0 && `and ${atLeast}${formatSpace(totals.provisioned, Math.ceil)} of storage`,
+    withoutWitness ? `${nodes}, with ${size} in each node` : `${nodes} of ${size}`,
+    !(isEven && areSitesAlike(buyingSites(needed.totals))) && spread,
+    storage && `and ${storage}`,
   ];
   return `you need ${parts.filter(Boolean).join(', ')}`;
 }
@@ -70,62 +79,20 @@ export function describeNeed(needed: HostsNeeded): string {
 
 const ifClusterPlaces = 'if the cluster places the roles itself';
 
+/** Says that the nodes have no size; undefined if they have one. */
+export function describeUnsized(cluster: Cluster): string | undefined {
+  const why = describeUnknownLoad(cluster);
+  return why && `Their size is not calculated: ${why}.`;
+}
+
 /** Says what is needed in a sentence that can be read without the verdict. */
 export function describeNeedAlone(cluster: Cluster, { needed, countAsPlaced }: Sizing): string {
-  if (countAsPlaced === undefined) return `${describeNeed(needed)}.`;
+  if (countAsPlaced === undefined) return paragraph(`${describeNeed(needed)}.`, describeUnsized(cluster));
   const enough = countAsPlaced > cluster.nodes.all.length ? 'One more node is' : `Your ${countAsPlaced} nodes are`;
-  return `${enough} enough as the roles are placed now, but ${ifClusterPlaces}, ${formatNeed(needed)}.`;
-}
-
-/** Further nodes are simulated as copies of an existing one, which a direct cable does not allow. */
-function describeDirectCables(cluster: Cluster, { count = 0 }: HostsNeeded): readonly string[] {
-  return count > cluster.nodes.all.length && adaptersOf(cluster).some(({ values }) => !values.switch)
-    ? [
-        'The cabling of the further nodes is not checked: a direct cable has only two ends, so they need more adapters and cables, or switches.',
-      ]
-    : [];
-}
-
-/** Returns `2 × GPU and NVMe`. */
-function formatDevices(devices: readonly string[]): string {
-  return formatList(
-    [...groupBy(devices, (name) => name)].map(([name, { length }]) => (length > 1 ? `${length} × ${name}` : name)),
+  return paragraph(
+    `${enough} enough as the roles are placed now, but ${ifClusterPlaces}, ${formatNeed(needed)}.`,
+    describeUnsized(cluster),
   );
-}
-
-/** The nodes of the answer keep their devices, and further ones only get those that every node has. */
-function describeDevices(cluster: Cluster, { built }: HostsNeeded): readonly string[] {
-  if (!cluster.virtualMachines.all.some(({ values }) => values.assigned_devices?.length)) return [];
-  const equipped = built.nodes.all.filter(({ values }) => values.devices?.length);
-  const kinds = groupBy(equipped, ({ values }) => values.devices?.join('\n').toLowerCase());
-  const parts = [...kinds.values()].map(
-    (nodes) => `${formatCount(nodes.length, 'node')} with ${formatDevices(nodes[0].values.devices ?? [])}`,
-  );
-  return [`This counts on ${formatList(parts) || 'nodes without devices'}; more devices are not tried.`];
-}
-
-/** Lists what the number of nodes assumes about their devices, cables and locations, and the failures that it leaves out. */
-export function nodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly Assumption[] {
-  const kinds = otherKinds(needed);
-  const kept = needed.givenUp.length === 0 && needed.count !== undefined ? keptKinds(needed) : [];
-  const ignored = spreadKinds(cluster).filter((kind) => ![...kinds, ...kept].includes(kind));
-  // The nodes were counted without owners, which the design may well have.
-  const owned = withGroupValues(needed.built, ({ key, values }) => cluster.groups.get(key)?.values ?? values);
-  const texts = [
-    ...describeDevices(cluster, needed),
-    ...describeDirectCables(cluster, needed),
-    ...(kept.length > 0
-      ? [
-          `The design does not survive the loss of every ${formatList(kept, 'or')}. These nodes keep what runs after such a loss today, by itself or with an administrator.`,
-        ]
-      : []),
-    ...(ignored.length > 0 ? [`The nodes are not counted for the loss of a ${formatList(ignored, 'or')}.`] : []),
-  ];
-  return [
-    ...texts.map(assumed),
-    ...(kinds.length > 0 ? designAssumptions(owned, kinds) : []),
-    ...untestedFailures(untestedAmong(cluster, possibleFaults(cluster, kinds))),
-  ];
 }
 
 function hasOnly({ nodes }: Cluster, size: NodeSize): boolean {
@@ -141,14 +108,14 @@ function isEnoughToday({ limit, shortages }: Sizing): boolean {
 type OwnVerb = 'have' | 'plan';
 
 /** Returns `You have 4 nodes`, with their size if it is not that of the answer. */
-function describeOwnNodes(cluster: Cluster, { node, withoutWitness }: HostsNeeded, verb: OwnVerb): string {
+function describeOwnNodes(cluster: Cluster, { node, growth, withoutWitness }: HostsNeeded, verb: OwnVerb): string {
   const nodes = cluster.nodes.all;
   const own = nodeSizeOf(cluster);
   const size = hasOnly(cluster, node) ? '' : ` of ${hasOnly(cluster, own) ? formatNodeSize(own) : 'different sizes'}`;
   const away = nodes
     .filter(({ values }) => values.state !== 'up')
     .map(({ name, values }) => `${name} is ${values.state}`);
-  return `You ${verb} ${formatCount(nodes.length, 'node')}${size}${withoutWitness ? ' without a witness' : ''}${away.length > 0 ? `, of which ${formatList(away)}` : ''}`;
+  return `${growth > 0 ? 'Today you' : 'You'} ${verb} ${formatCount(nodes.length, 'node')}${size}${withoutWitness ? ' without a witness' : ''}${away.length > 0 ? `, of which ${formatList(away)}` : ''}`;
 }
 
 const lacking = { processors: 'too few processors', pool: 'too little space in the pool' } as const;
@@ -160,10 +127,9 @@ function describeLacking({ shortages }: Sizing): string {
 /** Says in one sentence how the design does with its own nodes, and why these can be enough although more are needed, or the reverse. */
 function describeToday(cluster: Cluster, sizing: Sizing, verb: OwnVerb): string {
   const { needed, limit, shortages, countAsPlaced } = sizing;
-  const { count = Infinity, node, growth } = needed;
+  const { count = Infinity, node } = needed;
   const nodes = cluster.nodes.all;
   const have = describeOwnNodes(cluster, needed, verb);
-  const today = growth > 0 ? 'without growth ' : '';
   const survives = `the design ${formatSurvives(cluster, needed)}`;
   if (countAsPlaced !== undefined) {
     const otherwise = `${count === Infinity ? 'no number is enough' : `you need ${count}`} ${ifClusterPlaces}`;
@@ -176,35 +142,41 @@ function describeToday(cluster: Cluster, sizing: Sizing, verb: OwnVerb): string 
     const areAlike = hasOnly(cluster, node) && nodes.every(({ values }) => values.state === 'up');
     return isByOwners && areAlike && count <= nodes.length
       ? `${have}, but as the roles are placed now, ${describeFailure(limit)}.`
-      : `${have}, and ${growth > 0 && limit.after.length > 0 ? 'even ' : ''}${today}${describeFailure(limit)}.`;
+      : `${have}, and ${describeFailure(limit)}.`;
   }
-  return shortages.length > 0 ? `${have}, ${describeLacking(sizing)}.` : `${have}, and ${today}${survives}.`;
+  return shortages.length > 0 ? `${have}, ${describeLacking(sizing)}.` : `${have}, and ${survives}.`;
 }
 
-/** Returns `5 nodes are needed` if the nodes of the design are only enough without growth. */
-function describeNodesForGrowth(cluster: Cluster, sizing: Sizing): string | undefined {
-  const { count = 0, growth, node } = sizing.needed;
-  const isByGrowth = growth > 0 && isEnoughToday(sizing) && sizing.countAsPlaced === undefined;
-  if (!isByGrowth || count <= cluster.nodes.all.length) return undefined;
-  return `${formatCount(count, 'node')}${hasOnly(cluster, node) ? '' : ` of ${formatNodeSize(node)}`} are needed`;
+/** Says how the design compares with the answer. If it has these nodes, or none, the sentence is about the answer. */
+function describeOutcome(cluster: Cluster, sizing: Sizing, verb: OwnVerb): string {
+  const { needed } = sizing;
+  const { count, node, built, withoutWitness } = needed;
+  const have = cluster.nodes.all.length;
+  const isAsDesigned = count === have && hasOnly(cluster, node) && !withoutWitness && isEnoughToday(sizing);
+  const unsized = describeUnsized(cluster);
+  if (have > 0 && !isAsDesigned) return paragraph(unsized, describeToday(cluster, sizing, verb));
+  if (count === undefined) return 'Choose another size.';
+  return unsized ?? `With ${count === 1 ? 'it' : 'them'}, the design ${formatSurvives(built, needed)}.`;
 }
 
-/** Returns what is needed as the title, and how the design compares as the detail. It is `pending` if only the growth needs more nodes, storage is missing, or the answer gives something up. */
+function hasEnoughStorage({ built, totals }: HostsNeeded): boolean {
+  return tooSmallDisks(built, totals).length === 0;
+}
+
+/**
+ * Returns what is needed as the title, and how the design compares as the detail. It is `pending` if only the margins need
+ * more nodes or storage, the answer gives something up, or a load is unknown.
+ */
 export function sizingVerdict(cluster: Cluster, sizing: Sizing, verb: OwnVerb = 'have'): PageVerdictView {
   const { needed } = sizing;
   if (servicesOf(cluster).length === 0 && isEnoughToday(sizing))
-    return { state: 'pending', title: 'Nothing to size yet', detail: describeSurvival(cluster, needed) };
-  const isShort = (needed.count ?? Infinity) > cluster.nodes.all.length;
-  const missing = needed.count === undefined ? undefined : formatMissingStorage(needed);
-  const isComplete = !isShort && needed.givenUp.length === 0 && missing === undefined;
-  const today = describeToday(cluster, sizing, verb);
-  const lacks = [describeNodesForGrowth(cluster, sizing), missing && `${missing} of storage is missing`]
-    .filter(Boolean)
-    .join(' and ');
+    return { state: 'pending', title: 'Nothing to size yet', detail: 'The design has no roles yet.' };
+  const isShort = (needed.count ?? Infinity) > (cluster.nodes.all.length || needed.built.nodes.all.length);
+  const isComplete = !isShort && needed.givenUp.length === 0 && hasEnoughStorage(needed) && isLoadKnown(cluster);
   return {
     state: isEnoughToday(sizing) ? (isComplete ? 'online' : 'pending') : 'failed',
     title: describeNeed(needed),
-    detail: lacks === '' ? today : today.replace(/\.$/, `; ${needed.growth > 0 ? 'with growth, ' : ''}${lacks}.`),
+    detail: describeOutcome(cluster, sizing, verb),
   };
 }
 
@@ -212,18 +184,18 @@ function shortTitle(cluster: Cluster, sizing: Sizing): string {
   const { needed, countAsPlaced } = sizing;
   const { count } = needed;
   const have = cluster.nodes.all.length;
+  const grown = needed.growth > 0 ? ' with growth' : '';
   if (countAsPlaced === have)
     return count === undefined ? 'Enough only as placed now' : `Enough as placed, else needs ${count} nodes`;
   if (countAsPlaced !== undefined)
     return `Needs ${countAsPlaced} nodes as placed${count === undefined ? '' : `, else ${count}`}; has ${have}`;
-  if (count === undefined) return 'No number of these nodes is enough';
-  if (needed.withoutWitness && !isEnoughToday(sizing))
-    return count > have ? `Needs ${count} nodes and a witness, has ${have}` : 'Needs a witness';
-  if (count > have) return `Needs ${count} nodes, has ${have}`;
-  if (isEnoughToday(sizing) && formatMissingStorage(needed) !== undefined) return 'Enough nodes, too little storage';
-  return isEnoughToday(sizing)
-    ? `${formatCount(count, 'node')}${needed.withoutWitness ? ' and a witness' : ''} ${count === 1 ? 'is' : 'are'} enough${count < have ? `, has ${have}` : ''}`
-    : 'Not enough as it is now';
+  if (count === undefined) return `No number of these nodes is enough${grown}`;
+  const nodes = `${formatCount(count, 'node')}${needed.withoutWitness ? ' and a witness' : ''}`;
+  if (count > have) return `Needs ${nodes}${grown}, has ${have}`;
+  if (!isEnoughToday(sizing)) return needed.withoutWitness ? 'Needs a witness' : 'Not enough as it is now';
+  if (!isLoadKnown(cluster)) return `Needs ${nodes}, size not calculated`;
+  if (!hasEnoughStorage(needed)) return `Enough nodes, too little storage${grown}`;
+  return `${nodes} ${count === 1 ? 'is' : 'are'} enough${grown}${count < have ? `, has ${have}` : ''}`;
 }
 
 /** Returns the verdict on the capacity of a design with a title of a few words, for the side bar. */
@@ -232,7 +204,11 @@ export function* capacitySummary(cluster: Cluster): Generator<Progress, PageVerd
   const sizing = yield* sizeCluster(cluster);
   const verdict = sizingVerdict(cluster, sizing);
   if (servicesOf(cluster).length === 0 && isEnoughToday(sizing)) return verdict;
-  return { ...verdict, title: shortTitle(cluster, sizing), detail: `${verdict.title}. ${verdict.detail}` };
+  return {
+    ...verdict,
+    title: shortTitle(cluster, sizing),
+    detail: paragraph(`${verdict.title}.`, verdict.detail, describeSmallDisks(sizing.needed)),
+  };
 }
 
 /** Says what a design lacks for a verdict; undefined if nothing. */
@@ -261,11 +237,12 @@ export function* reviewVerdict(
   if (incomplete) return { verdict: incomplete, reasons: [] };
   if (nodes === 'kept') {
     const sizing = yield* sizeCluster(cluster, sizingRequest(cluster, choices));
-    return { verdict: sizingVerdict(cluster, sizing), reasons: [] };
+    const disks = describeSmallDisks(sizing.needed);
+    return { verdict: sizingVerdict(cluster, sizing), reasons: disks ? [disks] : [] };
   }
   const sizing = yield* explainSizing(cluster, choices);
   const verdict = sizingVerdict(cluster, sizing, 'plan');
-  const reasons = remarkLines(cluster, sizing.needed, sizing.remarks);
+  const reasons = remarksOf(sizing.needed, sizing.remarks);
   if (sizing.needed.count !== undefined) return { verdict, reasons };
   const why = whyNotFewer(sizing);
   const standIn = `Until you choose other nodes, the design gets ${cluster.nodes.all.length} of these.`;

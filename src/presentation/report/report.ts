@@ -41,7 +41,7 @@ interface ReportSource {
   readonly origin: string;
 }
 
-function* sizeForReport(cluster: Cluster, growth: number): Generator<Progress, ReportedSizing, undefined> {
+function* sizeForReport(cluster: Cluster, growth: number | undefined): Generator<Progress, ReportedSizing, undefined> {
   const sizing = yield* explainSizing(cluster, { growth });
   return { ...sizing, alternatives: listAlternatives(yield* findAlternatives(cluster, { growth }), []) };
 }
@@ -54,7 +54,7 @@ export function* simulateForReport(
   design: Design,
   found: readonly Finding[],
   hidden: ReadonlySet<string> = new Set(),
-  growth = 0,
+  growth?: number,
 ): Generator<Progress, Omit<ReportSource, 'origin'>, undefined> {
   const { cluster, documents } = design;
   const simulator = new FailureSimulator(cluster);

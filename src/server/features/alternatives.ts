@@ -1,9 +1,10 @@
 /** Runs the analyses behind the upper part of the page *Plan Capacity*: the nodes that are needed, their alternatives, and the edit that takes them. */
-import { asNewNodes, findAlternatives, newNodesNeeded } from '../../analysis/capacity/alternatives';
-import { verifyWithStopped } from '../../analysis/capacity/answers';
-import { smallerServerMb, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
-import { explainSizing, type ExplainedSizing, type SizingChoices } from '../../analysis/capacity/sizing';
+import { findAlternatives, newNodesNeeded } from '../../analysis/capacity/alternatives';
+import { answerSizing, withNodes } from '../../analysis/capacity/answers';
+import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import type { ExplainedSizing, SizingChoices } from '../../analysis/capacity/sizing';
 import { toleranceOf } from '../../analysis/capacity/tolerance';
+import { isLoadKnown } from '../../analysis/capacity/uncounted';
 import { useNodes, type NodesNotUsed, type UsedNodes } from '../../analysis/capacity/use-nodes';
 import type { Document } from '../../language/document';
 import { sizeUnits } from '../../language/schema/units';
@@ -41,8 +42,6 @@ interface NodesChange {
 /** The answers about nodes for one version of a design. Each analysis runs once for the same values. */
 export class NodesPlanner {
   readonly #sizings = createCache<ExplainedSizing>();
-  readonly #smallest = createCache<number | undefined>();
-  readonly #withStopped = createCache<boolean | undefined>();
   readonly #usual = createCache<readonly HostsNeeded[]>();
   readonly #used = createCache<UsedNodes | NodesNotUsed>();
 
@@ -50,33 +49,27 @@ export class NodesPlanner {
 
   /** `gb`: the memory of new nodes; undefined for nodes like those of the design. */
   *#sizing(values: SizingValues, gb?: number, chosenCores?: number): PlanWork<ExplainedSizing> {
-    const { cluster } = this.design;
-    const form = yield* formValues(cluster, values);
+    const { design } = this;
+    const form = yield* formValues(design.cluster, values);
     return yield* this.#sizings([form, gb, gb && chosenCores], function* () {
-      if (gb === undefined) return yield* explainSizing(cluster, form);
+      if (gb === undefined) return yield* answerSizing(design, form);
       const memory = Math.round(gb * 1024) * sizeUnits.MB;
-      const cores = chosenCores ?? (yield* newNodesNeeded(cluster, form, memory)).node.cores;
-      return yield* explainSizing(cluster, asNewNodes(cluster, { ...form, memory, cores: cores && Math.floor(cores) }));
+      const cores = chosenCores ?? (yield* newNodesNeeded(withNodes(design).cluster, form, memory)).node.cores;
+      return yield* answerSizing(design, { ...form, memory, cores: cores && Math.floor(cores), isNew: true });
     });
   }
 
   #selected(values: CapacityValues): PlanWork<ExplainedSizing> {
-    return this.#sizing(values, values.newMemory, values.newCores);
+    // A size can have been selected before the design got a role of unknown load.
+    return this.#sizing(values, isLoadKnown(this.design.cluster) ? values.newMemory : undefined, values.newCores);
   }
 
   *hosts(values: CapacityValues): PlanWork<CapacityHosts> {
-    const { cluster } = this.design;
-    const sizing = yield* this.#selected(values);
-    const key = [yield* formValues(cluster, values), sizing.needed.node, sizing.needed.ratio];
-    const smallestMb = sizing.remarks.recommendedReserve
-      ? undefined
-      : yield* this.#smallest(key, () => smallerServerMb(cluster, sizing.needed));
-    const areEnoughWithStopped = yield* this.#withStopped(key, () => verifyWithStopped(this.design, sizing.needed));
-    return hostsNeededView(cluster, sizing, { smallestMb, areEnoughWithStopped }, values);
+    return hostsNeededView(this.design.cluster, yield* this.#selected(values), values);
   }
 
   *alternatives(values: CapacityValues): PlanWork<CapacityAlternatives> {
-    const { cluster } = this.design;
+    const { cluster } = withNodes(this.design);
     const { otherMemory, otherCores } = values;
     const rowOf = (origin: Alternative['origin'], { needed, remarks }: ExplainedSizing): Alternative => ({
       origin,
@@ -85,7 +78,7 @@ export class NodesPlanner {
     });
     const own = [
       ...(otherMemory === undefined ? [] : [rowOf('typed', yield* this.#sizing(values, otherMemory, otherCores))]),
-      rowOf('design', yield* this.#sizing(values)),
+      rowOf(cluster === this.design.cluster ? 'design' : 'usual', yield* this.#sizing(values)),
     ];
     const selected = rowOf('typed', yield* this.#selected(values));
     // A selected row stays, also if other values have made another size better.
@@ -101,10 +94,10 @@ export class NodesPlanner {
       for (let next = work.next(); ; next = work.next()) {
         if (next.done) return next.value;
         const { found, ...progress } = next.value;
-        yield found ? { ...progress, answer: alternativesView(rowsWith(found), progress) } : progress;
+        yield found ? { ...progress, answer: alternativesView(rowsWith(found), selected.needed, progress) } : progress;
       }
     });
-    return alternativesView(rowsWith(usual));
+    return alternativesView(rowsWith(usual), selected.needed);
   }
 
   /** Writes the selected nodes into the text of the design. */
@@ -112,7 +105,7 @@ export class NodesPlanner {
     const { design } = this;
     const { needed } = yield* this.#selected(values);
     const key = [yield* formValues(design.cluster, values), needed.node, needed.ratio];
-    const used = yield* this.#used(key, () => useNodes(design, needed));
+    const used = yield* this.#used(key, () => useNodes(withNodes(design), needed));
     if (!('design' in used)) return { refused: describeNodesNotUsed(used) };
     const files = design.documents.flatMap((document, index) => {
       const changed = used.design.documents[index];

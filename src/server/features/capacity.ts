@@ -1,34 +1,29 @@
 /** Runs the analyses behind the page *Plan Capacity*. */
-import {
-  createExtender,
-  memoryUseAfter,
-  extraMachines,
-  type ExtraOwners,
-} from '../../analysis/capacity/extra-machines';
+import { extraMachines, type ExtraOwners } from '../../analysis/capacity/extra-machines';
 import {
   findCapacity,
   capacityRequest,
-  withNodeMemory,
   type Capacity,
   type CapacityRequest,
 } from '../../analysis/capacity/more-machines';
-import { toleranceOf } from '../../analysis/capacity/tolerance';
-import { verifyAllStarted, type AllStartedResult } from '../../analysis/capacity/answers';
-import { addOwnerNode } from '../../analysis/remedies/capacity';
-import { setAttribute } from '../../checks/edits/text';
-import { editedDocument } from '../../checks/fix';
-import type { Document } from '../../language/document';
-import { writeSize } from '../../language/schema/units';
-import type { Cluster } from '../../model/cluster';
+import { inLineBreaksOf, withValues } from '../../checks/edits/new-blocks';
+import { blocks } from '../../language/schema/schema';
 import { createDesignReader, type Design } from '../../model/design';
-import type { ClusterNode } from '../../model/elements';
-import { bytesPerMb, mbPerGb, nodeMb } from '../../model/memory';
-import { moreMachinesView, replacedNodeView } from '../../presentation/capacity/plan';
+import { bytesPerMb, mbPerGb } from '../../model/memory';
+import { moreMachinesView } from '../../presentation/capacity/plan';
 import { formatAction } from '../../presentation/verdict';
-import type { CapacityMore, CapacityReplaced, CapacityAction, CapacityValues } from '../../protocol/capacity';
+import type { CapacityMore, CapacityAction, CapacityValues } from '../../protocol/capacity';
+import type { PlanActionResult } from '../../protocol/planning';
 import { editsTo, placedEdits } from '../lsp/edits';
 import { chosenKinds, NodesPlanner } from './alternatives';
-import { appendDeclarations, createCache, planOutdated, type PlanActions, type PlanWork } from './planner';
+import {
+  appendDeclarations,
+  createCache,
+  planOutdated,
+  type PlanActionContext,
+  type PlanActions,
+  type PlanWork,
+} from './planner';
 
 const bytesPerGb = mbPerGb * bytesPerMb;
 
@@ -37,21 +32,11 @@ function ownersOf({ more, placement }: Capacity): ExtraOwners {
   return Array.from({ length: more }, (_, index) => placement[index]);
 }
 
-/** Returns the node that is replaced, by default the smallest, and the memory of the new one in bytes. */
-function replacementOf(
-  { nodes }: Cluster,
-  { host, hostMemory }: CapacityValues,
-): { readonly node: ClusterNode; readonly memory: number } | undefined {
-  const node = nodes.get(host?.toLowerCase()) ?? nodes.all.toSorted((one, other) => nodeMb(one) - nodeMb(other))[0];
-  return node && { node, memory: hostMemory === undefined ? 2 * (node.values.memory ?? 0) : hostMemory * bytesPerGb };
-}
-
 /** The answers for one version of a design. Each analysis runs once for the same values. */
 export class CapacityPlanner {
   /** Variants of a design differ in a few declarations, and one reader converts only those again. */
   readonly #reader = createDesignReader();
   readonly #capacities = createCache<Capacity>();
-  readonly #starts = createCache<AllStartedResult | undefined>();
   readonly nodes: NodesPlanner;
 
   constructor(readonly design: Design) {
@@ -68,59 +53,32 @@ export class CapacityPlanner {
   }
 
   /** The capacity of the design as it is. */
-  capacity(values: CapacityValues): PlanWork<Capacity> {
-    return this.#capacityOf(values, [], () => this.design.documents);
-  }
-
-  *#capacityOf(
-    values: CapacityValues,
-    variant: readonly unknown[],
-    documents: () => readonly Document[],
-  ): PlanWork<Capacity> {
-    const asked = this.request({ ...values, kinds: yield* chosenKinds(this.design.cluster, values) });
-    const request = { ...asked, ...(yield* toleranceOf(this.design.cluster, asked)) };
-    return yield* this.#capacities([request, variant], () => findCapacity(documents(), request, this.#reader));
+  *capacity(values: CapacityValues): PlanWork<Capacity> {
+    const { cluster, documents } = this.design;
+    const request = this.request({ ...values, kinds: yield* chosenKinds(cluster, values) });
+    return yield* this.#capacities(request, () => findCapacity(documents, request, this.#reader));
   }
 
   *more(values: CapacityValues): PlanWork<CapacityMore> {
-    const { design } = this;
-    const { cluster } = design;
-    const request = this.request(values);
-    const found = yield* this.capacity(values);
-    const started = found.survives
-      ? yield* this.#starts([found.failures, found.kinds], () => verifyAllStarted(design, found))
-      : undefined;
-    const after = found.limit?.after ?? [];
-    const extended = found.more === 0 ? cluster : createExtender(design, request, this.#reader)(ownersOf(found));
-    return moreMachinesView(cluster, {
-      request,
-      found,
-      started,
-      today: memoryUseAfter(cluster, cluster, []),
-      afterLoss: memoryUseAfter(cluster, extended, after),
-      // A copy has no place from which it could include other files.
-      canStepThrough: found.survives && after.length > 0 && design.documents.length === 1,
-    });
-  }
-
-  *replaced(values: CapacityValues): PlanWork<CapacityReplaced | undefined> {
     const { cluster, documents } = this.design;
-    const replacement = replacementOf(cluster, values);
-    if (!replacement) return undefined;
-    const { node, memory } = replacement;
-    const extra = addOwnerNode(this.design, []);
-    const extended = documents.map((document) => editedDocument(document, extra.edits));
-    const size = this.#reader.read(extended).cluster.nodes.get(extra.name.toLowerCase())?.values.memory ?? 0;
-    const now = yield* this.capacity(values);
-    const replaced = yield* this.#capacityOf(values, [node.key, memory], () => withNodeMemory(documents, node, memory));
-    const added = yield* this.#capacityOf(values, [extra.name], () => extended);
-    return replacedNodeView(cluster, {
-      request: this.request(values),
-      now,
-      replaced: { node, memory, found: replaced },
-      added: { memory: size, found: added },
-    });
+    const found = yield* this.capacity(values);
+    // A copy has no place from which it could include other files.
+    const canStepThrough = found.survives && Boolean(found.limit?.after.length) && documents.length === 1;
+    return moreMachinesView(cluster, this.request(values), found, canStepThrough);
   }
+}
+
+/** Returns the action of a field: it sets an attribute of the cluster, or removes it if the field is empty. */
+function setting(name: 'growth' | 'free_space' | 'processors_per_core') {
+  return ({ design }: CapacityPlanner, { typed, edit }: PlanActionContext): PlanActionResult => {
+    const { min, max } = blocks.cluster.attributes[name];
+    if (typed !== undefined && !(typed >= min && typed <= max)) return { refused: `${name} must be ${min} to ${max}.` };
+    const { settings } = design.cluster;
+    const values = { [name]: typed === undefined ? undefined : String(Number(typed.toFixed(2))) };
+    const edits = settings && placedEdits(inLineBreaksOf(design, withValues(settings, values)), design.documents);
+    const result = edits ? edit(edits) : planOutdated;
+    return 'files' in result && result.kind === 'edit' ? { ...result, isTyped: true } : result;
+  };
 }
 
 /** The buttons of the page. */
@@ -154,10 +112,7 @@ export const capacityActions: PlanActions<CapacityAction, CapacityPlanner> = {
       actions: limit?.actions.map(formatAction) ?? [],
     };
   },
-  changeHost({ design: { cluster, documents } }, { values, edit }) {
-    const replacement = replacementOf(cluster, values);
-    const edits =
-      replacement && placedEdits([setAttribute(replacement.node, 'memory', writeSize(replacement.memory))], documents);
-    return edits ? edit(edits) : planOutdated;
-  },
+  setGrowth: setting('growth'),
+  setFreeSpace: setting('free_space'),
+  setPerCore: setting('processors_per_core'),
 };

@@ -22,6 +22,8 @@ export function createCache<T>(): (key: unknown, work: () => PlanWork<T>) => Pla
 /** The input of a button on a page. */
 export interface PlanActionContext {
   readonly values: PlanValues;
+  /** The number in a field that edits the design; undefined if it is empty. */
+  readonly typed?: number | undefined;
   /** The first file of the design. */
   readonly document: Document;
   /** Converts edits to the form in which the extension applies them. */

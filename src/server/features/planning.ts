@@ -1,4 +1,5 @@
 /** Answers the requests of the capacity and maintenance pages, in slices, and cancels work that a newer request replaces. */
+import { canProposeNodes } from '../../analysis/capacity/answers';
 import type { CapacityAction } from '../../protocol/capacity';
 import {
   planProgressNotification,
@@ -40,7 +41,7 @@ interface Planners {
 
 function answerTo({ capacity, maintenance }: Planners, { part, values }: PlanParams): PlanWork<PlanResult | undefined> {
   if (part === 'maintenance') return maintenance.view(values);
-  return part === 'hosts' || part === 'alternatives' ? capacity.nodes[part](values) : capacity[part](values);
+  return part === 'hosts' || part === 'alternatives' ? capacity.nodes[part](values) : capacity.more(values);
 }
 
 function isCapacityAction(action: PlanAction): action is CapacityAction {
@@ -71,15 +72,18 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
     known.set(analysis, planners);
     return planners;
   };
-  const read = async (uri: string): Promise<Analysis | { readonly refused: string }> => {
+  /** Capacity proposes nodes for a mere list of virtual machines. */
+  const read = async (uri: string, isCapacity: boolean): Promise<Analysis | { readonly refused: string }> => {
     await workspace.ready(uri);
     const open = workspace.get(uri);
     const analysis = open && workspace.analyse(open);
     if (!analysis) return { refused: 'The design is not open.' };
     const problem = simulationProblemOf(analysis);
     if (problem !== undefined) return { refused: problem };
-    const hasNodes = analysis.design.cluster.nodes.all.length > 0;
-    return hasNodes ? analysis : { refused: 'The design has no nodes, so nothing can run there. Add a node block.' };
+    const { cluster } = analysis.design;
+    return cluster.nodes.all.length > 0 || (isCapacity && canProposeNodes(cluster))
+      ? analysis
+      : { refused: 'The design has no nodes, so nothing can run there. Add a node block.' };
   };
 
   /** Reports what some work has found so far, and its progress unless it ends soon. */
@@ -100,7 +104,7 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
     plan: async (params) => {
       const key = `${params.part} ${params.uri}`;
       newest.set(key, params);
-      const analysis = await read(params.uri);
+      const analysis = await read(params.uri, params.part !== 'maintenance');
       if ('refused' in analysis) return analysis;
       const result = await inSlices(
         () => reporting(params, answerTo(plannersOf(analysis), params)),
@@ -112,13 +116,14 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
     stop: ({ uri, parts }) => {
       for (const part of parts) newest.delete(`${part} ${uri}`);
     },
-    act: async ({ uri, action, values }) => {
-      const analysis = await read(uri);
+    act: async ({ uri, action, values, typed }) => {
+      const analysis = await read(uri, isCapacityAction(action));
       if ('refused' in analysis) return analysis;
       const [document] = analysis.design.documents;
       if (!document) return planOutdated;
       const context: PlanActionContext = {
         values,
+        typed,
         document,
         edit: (edits, summary) => ({
           kind: 'edit',

@@ -3,7 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { answerMore, answerSizing } from '../../../src/analysis/capacity/answers';
 import type { NodeSize } from '../../../src/analysis/capacity/equal-nodes';
 import { extraMachines, type ExtraOwners } from '../../../src/analysis/capacity/extra-machines';
+import { smallestHostMb } from '../../../src/analysis/capacity/hosts-needed';
 import type { Tolerance } from '../../../src/analysis/capacity/tolerance';
+import { isLoadKnown } from '../../../src/analysis/capacity/uncounted';
 import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { findService } from '../../../src/analysis/failures/services';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
@@ -89,35 +91,36 @@ describe('capacity', () => {
         const design = designOf(text);
         const { cluster } = design;
         const vmMemory = gb * sizeUnits.GB;
-        const answers = runToEnd(answerSizing(design, { failures }));
+        const sizing = runToEnd(answerSizing(design, { failures }));
         const more = runToEnd(answerMore(design, { failures, vmMemory }));
         const { now, request } = more;
-        const { sizing, smallestMb } = answers;
         const hosts = sizing.needed.withoutWitness ?? sizing.needed;
         const extended = (owners: ExtraOwners): string =>
           `${text}\n${extraMachines(cluster, owners, request).join('')}`;
         const unplaced = (length: number): ExtraOwners => Array.from({ length }, () => undefined);
 
         expect(now.survives).toBe(passesVerify(cluster, { failures, kinds: ['node'] }));
-        if (now.limit)
+        if (now.limit && !now.limit.today)
           expect(staysDown(clusterOf(extended(now.tooMany)), now.limit.actions)).toContain(now.limit.service.name);
-        if (now.survives) {
+        if (now.survives && isLoadKnown(cluster)) {
           expect([now.placement.length || now.withoutPlacement, now.tooMany.length]).toEqual([now.more, now.more + 1]);
           expectSurvival(extended(now.placement), now);
           expectSurvival(extended(unplaced(now.withoutPlacement)), now);
         } else expect(now.more).toBe(0);
         seen[now.survives ? 'fits' : 'fails'] += 1;
 
-        const smaller = hosts === sizing.needed && smallestMb !== undefined ? [smallestMb] : [];
-        for (const memoryMb of hosts.count === undefined ? [] : [hosts.node.memory / sizeUnits.MB, ...smaller]) {
+        const smallestMb = runToEnd(smallestHostMb(cluster, hosts));
+        for (const memoryMb of new Set(
+          smallestMb === undefined ? [] : [hosts.node.memory / sizeUnits.MB, smallestMb],
+        )) {
           const built = withEqualNodes(text, hosts.count ?? 0, { ...hosts.node, memory: memoryMb * sizeUnits.MB });
           if (built === undefined) continue;
           expectSurvival(built, hosts);
           seen.built += 1;
         }
 
-        const said = capacityText(cluster, answers, more, 'hosts', []);
-        expect(/design survives|nothing to lose/.test(said), said).toBe(now.survives);
+        const said = capacityText(cluster, sizing, more, 'hosts', []);
+        expect(/design does not (?:survive|run)/.test(said), said).toBe(!now.survives);
       }),
       { numRuns: propertyRuns(30) },
     );

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { nodesByLocation } from '../../../src/analysis/capacity/equal-nodes';
 import { capacityRequest, findCapacity } from '../../../src/analysis/capacity/more-machines';
-import { explainSizing, newNodesRequest, type SizingChoices } from '../../../src/analysis/capacity/sizing';
+import { explainSizing, sizingRequest, type SizingChoices } from '../../../src/analysis/capacity/sizing';
 import { sizeUnits } from '../../../src/language/schema/units';
-import { remarkLines } from '../../../src/presentation/capacity/remarks';
-import { resourceRows } from '../../../src/presentation/capacity/resources';
+import { remarksOf } from '../../../src/presentation/capacity/remarks';
 import { describeNeed } from '../../../src/presentation/capacity/verdict';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
@@ -49,10 +48,10 @@ describe('what an answer keeps', () => {
     ['a site that is asked for', stretched([28, 28, 28, 28, 28]), { kinds: ['node', 'site'] }, 'node site', '6 nodes of 64 GB, 3 in each site'],
     ['no kind that the design lacks', design(['', ''], [8]), { kinds: ['node', 'rack'] }, 'node', '2 nodes of 64 GB'],
     ['the processors after the loss of a site', design(twoAndTwo('site', 'cores = 2'), [2, 2, 2, 2], 'site A\nsite B', 'processors = 4'), { perCore: 3 }, 'node site', '6 nodes of 64 GB and 2 cores, 3 in each site'],
-    ['the racks, and four copies', pooled(twoAndTwo('rack'), '', 'rack A\nrack B'), {}, 'node rack', '4 nodes of 64 GB, 2 in each rack, and 1 TB of storage'],
-    ['a three-way mirror that is the default', pooled(['', '', '']), {}, 'node', '3 nodes of 64 GB, and 1 TB of storage'],
-    ['two servers in each replicated pool', replicated, { kinds: ['node'] }, 'node', '4 nodes of 64 GB, 2 in each site, and 1 TB of storage'],
-    ['every replica', design(['', '', '', ''], [], `group AG { availability_group AG { ${replicas.join('  ')} } }`), {}, 'node', '4 nodes of 64 GB'],
+    ['the racks, and four copies', pooled(twoAndTwo('rack'), '', 'rack A\nrack B'), {}, 'node rack', '4 nodes of 64 GB, 2 in each rack, and 1.3 TB of storage'],
+    ['a three-way mirror that is the default', pooled(['', '', '']), {}, 'node', '3 nodes of 64 GB, and 1.3 TB of storage'],
+    ['two servers in each replicated pool', replicated, { kinds: ['node'] }, 'node', '4 nodes of 64 GB, and 1.3 TB in each site'],
+    ['every replica', design(['', '', '', ''], [], `group AG { availability_group AG { ${replicas.join('  ')} } }`), {}, 'node', '4 nodes'],
     ['a witness in place of a node', withoutWitness(design(['', ''], [8])), {}, 'node', '2 nodes and a witness, with 64 GB in each node'],
     ['no witness that saves nothing', withoutWitness(design(['', '', ''], [40, 40])), {}, 'node', '3 nodes of 64 GB'],
     ['a witness for the loss of a site', withoutWitness(stretched([8])), { kinds: ['node', 'site'] }, 'node site', '2 nodes and a witness, with 64 GB in each node, 1 in each site'],
@@ -76,11 +75,6 @@ describe('what an answer keeps', () => {
     const { cluster, documents } = designOf(stretched([24, 24, 24, 24]));
     expect(runToEnd(findCapacity(documents, capacityRequest(cluster, { kinds }))).more).toBe(more);
   });
-
-  it('does not count the pool of a replica as further space', () => {
-    const rows = resourceRows(runToEnd(explainSizing(clusterOf(replicated))).needed);
-    expect(rows.at(-1)).toMatchObject({ needed: '1 TB', available: '6 TB' });
-  });
 });
 
 describe('the headline', () => {
@@ -100,23 +94,24 @@ describe('the remarks on an answer', () => {
 
   it.each<readonly [string, string, SizingChoices, readonly RegExp[]]>([
     ['nothing if all are alike', smallDesign(3, ['24', '24', '24']), {}, []],
-    ['one virtual machine', design(['', '', ''], [44, ...small]), {}, [/^V1 \(44 GB\) decides .* Without it, 3 nodes would do instead of \d/]],
-    ['one that no node holds', design(['', ''], [70, 8]), {}, [/^V1 \(70 GB\) is why no number is enough\..* 2 nodes would do\.$/]],
-    ['an affinity rule', enforced(design(['', '', '', ''], [4, 4, 4], apart)), {}, [/^The affinity rule Apart decides .* 2 nodes would do instead of 4/]],
-    ['a class', enforced(design(['', '', '', ''], [4, 4, 4])).replaceAll('{ virtual', '{ anti_affinity_class_names = ["DC"]  virtual'), {}, [/^The anti-affinity class DC decides .* 2 nodes/]],
-    ['the sites', stretched([24, 24, 24, 24]), {}, [/^The loss of one site decides .* 3 nodes would do instead of 4/]],
-    ['the default resiliency', pooled(['', '', '']), {}, [/two_way_mirror, 2 nodes would do instead of 3, but/]],
-    ['a resiliency that allows no more nodes', pooled(['', ''], 'size = 4TB  resiliency = nested_two_way_mirror'), {}, [/is why no number is enough\. With resiliency = three_way_mirror, 3 nodes/, /^The size of the volumes/]],
-    ['empty space in volumes', pooled(['', '', ''], 'size = 10TB'), {}, [/^The size of the volumes .* 1 TB, 3 nodes would do instead of 5/]],
-    ['a large reserve', design(['', ''], [28, 28]), { reserve: 10 * sizeUnits.GB }, [/^The reserve of 10 GB .* 2 nodes would do instead of 3/]],
-    ['a small reserve', design(['', ''], [30, 30]), {}, [/^With the recommended reserve of 6 GB, you need 3 nodes/]],
+    ['one virtual machine', design(['', '', ''], [44, ...small]), {}, [/^Without V1 \(44 GB\), 3 nodes would do\.$/]],
+    ['one that no node holds', design(['', ''], [70, 8]), {}, [/^Without V1 \(70 GB\), 2 nodes/]],
+    ['an affinity rule', enforced(design(['', '', '', ''], [4, 4, 4], apart)), {}, [/^Without the affinity rule Apart, 2 nodes/]],
+    ['a class', enforced(design(['', '', '', ''], [4, 4, 4])).replaceAll('{ virtual', '{ anti_affinity_class_names = ["DC"]  virtual'), {}, [/^Without the anti-affinity class DC, 2 nodes/]],
+    ['the sites', stretched([24, 24, 24, 24]), {}, [/^If no site could fail, 3 nodes/]],
+    ['the default resiliency', pooled(['', '', '']), {}, [/two_way_mirror, 2 nodes would do, but/]],
+    ['a resiliency that allows no more nodes', pooled(['', ''], 'size = 4TB  resiliency = nested_two_way_mirror'), {}, [/^With resiliency = three_way_mirror, 3 nodes/, /^With volumes no larger/]],
+    ['empty space in volumes', pooled(['', '', ''], 'size = 10TB'), {}, [/^With volumes no larger than they need to be, 3 nodes/]],
+    ['a large reserve', design(['', ''], [28, 28]), { reserve: 10 * sizeUnits.GB }, [/^With a memory_reserve of only 2 GB instead of 10 GB, 2 nodes/]],
+    ['a small reserve', design(['', ''], [30, 30]), {}, [/^With the recommended memory_reserve of 6 GB, you need 3 nodes/]],
     ['no reserve that is chosen', design(['', ''], [30, 30]), { reserve: 2 * sizeUnits.GB }, []],
-    ['the usual ratio', busy, {}, [/^With the usual 4 .* you need 3 nodes\..* carries 8 after a failure; today it carries 4\.$/]],
+    ['the usual ratio', busy, {}, [/^With the usual 4 .* you need 3 nodes: set processors_per_core\.$/]],
+    ['no limit that is stated', busy.replace('quorum', 'processors_per_core = 8  quorum'), {}, []],
     ['no ratio that is stated', busy.replace('quorum', 'processor_ratio = 8  quorum'), {}, []],
   ])('name %s', (_, text, choices, expected) => {
     const cluster = clusterOf(text);
     const { needed, remarks } = runToEnd(explainSizing(cluster, choices));
-    expect(remarkLines(cluster, needed, remarks)).toEqual(expected.map((one): unknown => expect.stringMatching(one)));
+    expect(remarksOf(needed, remarks)).toEqual(expected.map((one): unknown => expect.stringMatching(one)));
   }); // prettier-ignore
 });
 
@@ -126,8 +121,13 @@ describe('new nodes', () => {
     ['', { cores: 16, processors: 16 }, 4],
     ['', { cores: 16, perCore: 3 }, 1.5],
     ['processor_ratio = 5', { cores: 16 }, 5],
+    ['processor_ratio = 5  processors_per_core = 3', { cores: 16 }, 1.5],
+    ['processors_per_core = 3', { cores: 16, perCore: 6 }, 3],
   ])('keep the recommended reserve, and in a design with "%s" and %o have the ratio %d', (setting, choices, ratio) => {
     const cluster = clusterOf(design(['', ''], [8]).replace('quorum', `${setting}  quorum`));
-    expect(newNodesRequest(cluster, choices)).toMatchObject({ ratio, node: { reserve: 6 * sizeUnits.GB } });
+    expect(sizingRequest(cluster, { ...choices, isNew: true })).toMatchObject({
+      ratio,
+      node: { reserve: 6 * sizeUnits.GB },
+    });
   });
 });

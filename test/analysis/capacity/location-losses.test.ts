@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { explainSizing, type SizingChoices } from '../../../src/analysis/capacity/sizing';
 import { sizeUnits } from '../../../src/language/schema/units';
-import { remarkLines } from '../../../src/presentation/capacity/remarks';
+import { remarksOf } from '../../../src/presentation/capacity/remarks';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
 
@@ -29,33 +29,39 @@ describe('what the loss of a site leaves running today', () => {
       mixed,
       {},
       4,
-      /^What runs after .* 3 nodes would do instead of 4\. With so few: after the loss of site Leeds, V0 would stay down/,
+      /^3 nodes would do, but less would come back after the loss of site Leeds/,
     ],
-    ['is kept on larger nodes', mixed, { memory: 512 * sizeUnits.GB, reserve: 0 }, 4, /^What runs after/],
+    [
+      'is kept on larger nodes',
+      mixed,
+      { memory: 512 * sizeUnits.GB, reserve: 0 },
+      4,
+      /^3 nodes would do, but less would come back after the loss of site Leeds/,
+    ],
     [
       'is kept if it needs an administrator',
       recovery,
       {},
       4,
-      /^What runs after .* an administrator could no longer bring back/,
+      /^3 nodes would do, but less would come back after the loss of site Leeds/,
     ],
     [
       'is named if other kinds give it up',
       mixed,
       { kinds: ['node'] },
       3,
-      /^These nodes keep less running .* site Leeds, V0 would stay down/,
+      /^After the loss of site Leeds, V0 would stay down/,
     ],
     [
       'can be completed by an administrator with more nodes',
       stretched(['synchronous', 'synchronous', 'asynchronous'], ['Y1']),
       { kinds: ['node', 'site'] },
       undefined,
-      /^With the steps of an administrator, [4-9] nodes would do/,
+      /^With the steps of an administrator after such a loss, [4-9] nodes would do/,
     ],
   ])('%s', (_, text, choices, count, remark) => {
     const cluster = clusterOf(text);
     const { needed, remarks } = runToEnd(explainSizing(cluster, choices));
-    expect([needed.count, remarkLines(cluster, needed, remarks)[0]]).toEqual([count, expect.stringMatching(remark)]);
+    expect([needed.count, remarksOf(needed, remarks)[0]]).toEqual([count, expect.stringMatching(remark)]);
   });
 });

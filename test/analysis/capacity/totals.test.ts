@@ -14,52 +14,66 @@ const machine = (name: string, inner: string): string =>
   `group ${name} { virtual_machine ${name} { memory = 1GB  ${inner} } }\n`;
 
 describe('the disk space of a design', () => {
-  it.each<readonly [string, string, provisionedGb: number, inUseGb: number | undefined, uncounted: number]>([
-    ['leaves out a disk that nothing uses, and the witness', '', 0, undefined, 0],
-    ['counts the disk of another role whole', 'group FS { physical_disk Data  file_server FS }', 500, undefined, 0],
-    ['counts a pass-through disk whole', machine('V', 'passthrough_disk Data'), 500, undefined, 0],
+  it.each<readonly [string, string, provisionedGb: number, inUseGb: number | undefined]>([
+    ['leaves out a disk that nothing uses, and the witness', '', 0, undefined],
+    ['counts the disk of another role whole', 'group FS { physical_disk Data  file_server FS }', 500, undefined],
+    ['counts a pass-through disk whole', machine('V', 'passthrough_disk Data'), 500, undefined],
     [
       'counts the files of stopped virtual machines',
       machine('V', 'state = off  vhd "F:\\v.vhdx" { size = 40GB }'),
       40,
       undefined,
-      0,
     ],
     [
       'counts a shared file once',
       ['V', 'W'].map((name) => machine(name, 'vhd "F:\\s.vhds" { size = 40GB }')).join(''),
       40,
       undefined,
-      0,
     ],
     [
       'counts a file as full unless its use is known',
       machine('V', 'vhd "F:\\a.vhdx" { size = 40GB  used_size = 10GB }  vhd "F:\\b.vhdx" { size = 5GB }'),
       45,
       15,
-      0,
     ],
-    ['takes the use of a file without a size', machine('V', 'vhd "F:\\a.vhdx" { used_size = 10GB }'), 10, 10, 0],
-    ['never takes the size of a volume for that of its files', machine('V', 'vhd "F:\\a.vhdx"'), 0, undefined, 1],
+    ['takes the use of a file without a size', machine('V', 'vhd "F:\\a.vhdx" { used_size = 10GB }'), 10, 10],
+    ['never takes the size of a volume for that of its files', machine('V', 'vhd "F:\\a.vhdx"'), 0, undefined],
     [
       'nor for a configuration',
       'virtual_machine V { host = A  memory = 1GB  configuration_path = "F:\\V" }',
       0,
       undefined,
-      0,
     ],
     [
-      'reports a file that it cannot count',
+      'leaves out a file without a size',
       machine('V', 'vhd "F:\\a.vhdx" { size = 40GB }  vhd "F:\\b.vhdx"'),
       40,
       undefined,
-      1,
     ],
-  ])('%s', (_, machines, provisionedGb, inUseGb, uncounted) => {
+  ])('%s', (_, machines, provisionedGb, inUseGb) => {
     expect(demandTotalsOf(clusterOf(head + machines))).toMatchObject({
       provisioned: provisionedGb * sizeUnits.GB,
       inUse: inUseGb && inUseGb * sizeUnits.GB,
-      uncounted,
     });
+  });
+});
+
+describe('the storage to buy', () => {
+  const sites = `site E\nsite W\nstorage SE { site = E }\nstorage SW { site = W }\n`;
+  const onDisk = (inDisk: string): string =>
+    `${sites}disk D { ${inDisk}  volume "G:" }\n${machine('V', 'vhd "G:\\v.vhdx" { size = 80GB }')}`;
+  const onShare = `site E\nstorage NAS { kind = smb  site = E }\n${machine('V', String.raw`vhd "\\NAS\s\v.vhdx" { size = 80GB }`)}`;
+
+  it.each<readonly [string, string, growth: number, toBuyGb: number, sites: string]>([
+    ['keeps the free space', onDisk('storage = SAN'), 0, 100, ''],
+    ['grows', onDisk('storage = SE'), 50, 150, 'E 150'],
+    ['has each replica', onDisk('storage = SE  replica SW'), 0, 200, 'E 100, W 100'],
+    ['has a replica without a site', onDisk('storage = SE  replica SAN'), 0, 200, 'E 100'],
+    ['is in the site of a share', onShare, 0, 100, 'E 100'],
+    ['has a whole disk as it is', machine('V', 'passthrough_disk Data'), 50, 500, ''],
+  ])('%s', (_, blocks, growth, toBuyGb, inSites) => {
+    const totals = demandTotalsOf(clusterOf(head + blocks), { growth, freeSpace: 20 });
+    const said = totals.sites.map(({ site, toBuy }) => `${site} ${toBuy / sizeUnits.GB}`).join(', ');
+    expect([totals.toBuy / sizeUnits.GB, said]).toEqual([toBuyGb, inSites]);
   });
 });

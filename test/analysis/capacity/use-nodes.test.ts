@@ -39,14 +39,14 @@ describe('using the nodes of an answer', () => {
       'C1',
     );
     const after = textOf(
-      'cluster C {\n\tversion = "2025" # soon\n\tprocessor_ratio = 2\n\tquorum { witness = "cloud" }\n}',
+      'cluster C {\n\tversion = "2025" # soon\n\tprocessors_per_core = 4\n\tquorum { witness = "cloud" }\n}',
       'node A {\n\tmemory = 128GB # full\n\tmemory_reserve = 11GB\n\tprocessors = 32\n\tcores = 16\n}\n' +
         'node B { memory = 128GB  memory_reserve = 11GB  processors = 32  cores = 16 }\n# borrowed',
       'A',
     );
     expect(use([before], 128)).toEqual({
       texts: [after],
-      said: 'The design now has 2 nodes of 128 GB and 16 cores. Deleted C1. Changed processor_ratio from 8 to 2.',
+      said: 'The design now has 2 nodes of 128 GB and 16 cores. Deleted C1. Set processors_per_core to 4.',
     });
   });
 
@@ -143,14 +143,14 @@ describe('using the nodes of an answer', () => {
       64,
       { kinds: ['site'] },
       /tolerates = 1/,
-      /Changed processor_ratio/,
+      /Set processors_per_core/,
     ],
     [
       'a ratio that cannot be written',
       [head, threeNodes, storage, ...large],
       128,
       { perCore: 3 },
-      /processor_ratio = 2/,
+      /processors_per_core = 4/,
       /allows 4 .* counted with 3\./,
     ],
     [
@@ -176,7 +176,7 @@ describe('using the nodes of an answer', () => {
       /group W2 \{ owner = A/,
       /Deleted C1/,
     ],
-    ['another ratio', [head, threeNodes, storage, ...large], 128, { perCore: 6 }, /processor_ratio = 3/, /2 nodes/],
+    ['another ratio', [head, threeNodes, storage, ...large], 128, { perCore: 6 }, /processors_per_core = 6/, /2 nodes/],
     [
       'a paused node',
       [head, threeNodes.replace('64GB', '64GB  state = paused'), storage, machine('V1', 8)],

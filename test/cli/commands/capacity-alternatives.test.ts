@@ -33,9 +33,9 @@ describe('the alternatives of hacluster capacity', () => {
     expect(stdout).toMatch(
       /Alternatives that survive any one node, the fewest cores first:\n {2}Nodes +Memory of each/,
     );
-    expect(stdout).toMatch(/\n {2}7 \(your size\) +100 GB +10 +112 +700 GB {2}memory\n/);
+    expect(stdout).toMatch(/\n {2}7 \(your size\) +100 GB +10 +112 {2}memory\n/);
     const report = await run(['export', design, '--to', 'markdown']);
-    expect(report.stdout).toMatch(/## Alternatives\n[^#]*\| 2 \| 768 GB \| 48 \| 96 \| 1\\?\.5 TB \|/);
+    expect(report.stdout).toMatch(/## Alternatives\n[^#]*\| 2 \| 768 GB \| 48 \| 96 \| fewest possible \|/);
   });
 
   it('are each the answer for their size, and give a design that passes check and verify', async () => {
@@ -46,9 +46,19 @@ describe('the alternatives of hacluster capacity', () => {
       expect(await answerTo(...size, '--no-alternatives')).toMatchObject({ hosts_needed: hosts, alternatives: [] });
       const { stdout } = await run(['capacity', design, '--format', 'design', ...size]);
       expect(stdout.match(new RegExp(`^node .*cores = ${cores}`, 'gm'))).toHaveLength(hosts ?? 0);
-      expect(stdout).toContain('processor_ratio = 2');
+      expect(stdout).toContain('processors_per_core = 4');
       for (const command of ['check', 'verify']) expect((await run([command, '-'], stdout)).status).toBe(0);
     }
+  });
+
+  it('are there for a mere list of virtual machines', async () => {
+    const list = put(folder, 'list.hacluster', [head, machines, ''].join('\n'));
+    const { stdout } = await run(['capacity', list, '--format', 'json']);
+    expect(JSON.parse(stdout)).toMatchObject({
+      alternatives: expect.arrayContaining([...(await answerTo()).alternatives]) as unknown,
+    });
+    const written = await run(['capacity', list, '--format', 'design']);
+    expect((await run(['verify', '-'], written.stdout)).status).toBe(0);
   });
 
   it('include a typed size of which no number is enough', async () => {
@@ -74,6 +84,7 @@ describe('the alternatives of hacluster capacity', () => {
     [['--format', 'design', '--host-memory', '16GB'], 1, /No number of these nodes is enough/],
     [['--write'], 2, /--write needs --format design/],
     [['--per-core', '0'], 2, /Expected 1 to 64 virtual processors/],
+    [['--free-space', '100'], 2, /Expected 0 to 90 per cent/],
     [['--host-cores', '0'], 2, /Expected 1 to 1024 cores/],
   ])('print nothing for %j', async (options, status, message) => {
     const outcome = await run(['capacity', design, ...options]);

@@ -1,8 +1,8 @@
-/** Finds nodes with more virtual processors for each logical processor than the ratio allows, at the start or after failures. */
+/** Finds nodes with more virtual processors than the design allows, at the start or after failures. */
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode } from '../../../model/elements';
-import { logicalProcessorsOf, processorRatio } from '../../../model/processors';
+import { allowedProcessors, coresOf, logicalProcessorsOf, processorLimitOf } from '../../../model/processors';
 import { sum } from '../../../util/arrays';
 import { countOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
@@ -25,7 +25,7 @@ function onNodes(declaration: BoundDeclaration, design: Checked): readonly Found
     if (!node || !exceedsRatio(design, node)) return [];
     return [
       {
-        message: `The virtual machines that start on ${node.name} have ${countOf(virtualOn(design, node), 'processor')} for its ${logicalOf(node) ?? 0}, more than ${formatRatio(design.cluster)} for each: busy virtual machines have to wait for each other.`,
+        message: `The virtual machines that start on ${node.name} have ${countOf(virtualOn(design, node), 'processor')} for its ${formatShared(design.cluster, [node])}, more than ${formatRatio(design.cluster)} for each: busy virtual machines have to wait for each other.`,
         place: writtenValueOf(node, node.values.processors === undefined ? 'cores' : 'processors'),
       },
     ];
@@ -38,35 +38,42 @@ function afterFailures(declaration: BoundDeclaration, design: Checked): readonly
   const settings = elementsIn(declaration, 'cluster').find((one) => one === cluster.settings);
   if (!settings || cluster.tolerates === 0) return [];
   const nodes = cluster.nodes.all.filter((node) => isUpAtStart(node));
-  const sizes = nodes.map(logicalOf).filter((size) => size !== undefined);
-  if (sizes.length < nodes.length || sizes.length <= cluster.tolerates) return [];
+  const allowed = (node: ClusterNode): number => allowedOn(cluster, node) ?? 0;
+  if (nodes.some((node) => allowed(node) === 0) || nodes.length <= cluster.tolerates) return [];
   if (nodes.some((node) => exceedsRatio(design, node))) return [];
-  const lost = sizes.toSorted((one, other) => other - one).slice(0, cluster.tolerates);
-  const logical = sum(sizes) - sum(lost);
+  const left = nodes.toSorted((one, other) => allowed(other) - allowed(one)).slice(cluster.tolerates);
   const virtual = sum(nodes.map((node) => virtualOn(design, node))) + sum(design.facts.unownedProcessors(anyKey));
-  if (virtual <= logical * processorRatio(cluster)) return [];
+  if (virtual <= sum(left.map(allowed))) return [];
   return [
     {
-      message: `After ${countOf(cluster.tolerates, 'node failure')} the virtual machines have ${countOf(virtual, 'processor')} for the ${logical} of the remaining nodes, more than ${formatRatio(cluster)} for each: everything runs, but slowly.`,
+      message: `After ${countOf(cluster.tolerates, 'node failure')} the virtual machines have ${countOf(virtual, 'processor')} for the ${formatShared(cluster, left)} of the remaining nodes, more than ${formatRatio(cluster)} for each: everything runs, but slowly.`,
       place: writtenValueOf(settings, 'tolerates'),
     },
   ];
 }
 
+/** Returns the cores or logical processors that the limit refers to. */
+function formatShared(cluster: Cluster, nodes: readonly ClusterNode[]): string {
+  return processorLimitOf(cluster).perCore === undefined
+    ? `${sum(nodes.map(({ values }) => logicalProcessorsOf(values) ?? 0))}`
+    : countOf(sum(nodes.map(({ values }) => coresOf(values) ?? 0)), 'core');
+}
+
 function formatRatio(cluster: Cluster): string {
-  const isSet = cluster.settings?.values.processor_ratio !== undefined;
-  return `the ${isSet ? 'processor_ratio of' : 'recommended'} ${processorRatio(cluster)}`;
+  const { perCore, ratio } = processorLimitOf(cluster);
+  if (perCore !== undefined) return `the processors_per_core of ${perCore}`;
+  return `the ${cluster.settings?.values.processor_ratio === undefined ? 'recommended' : 'processor_ratio of'} ${ratio}`;
 }
 
 function exceedsRatio(design: Checked, node: ClusterNode): boolean {
-  const logical = logicalOf(node);
-  return logical !== undefined && virtualOn(design, node) > logical * processorRatio(design.cluster);
+  const allowed = allowedOn(design.cluster, node);
+  return allowed !== undefined && virtualOn(design, node) > allowed;
 }
 
 function virtualOn({ facts }: Checked, { key }: ClusterNode): number {
   return facts.virtualProcessors(key)[0] ?? 0;
 }
 
-function logicalOf({ values }: ClusterNode): number | undefined {
-  return logicalProcessorsOf(values);
+function allowedOn(cluster: Cluster, { values }: ClusterNode): number | undefined {
+  return allowedProcessors(values, processorLimitOf(cluster));
 }

@@ -5,18 +5,21 @@ import type { Disk } from '../../../model/elements';
 import { formatSpace, missingSpace, poolSpace, poolsWithReplicas, type PoolSpace } from '../../../model/pool-space';
 import { isPool } from '../../../model/pools';
 import { setAttribute } from '../../edits/text';
+import type { Checked } from '../../facts/types';
 import { hasSyntaxErrors, writtenValueOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
+import { leastDiskSize } from './volume-overfull';
 
 export const poolOverfull: DesignRule = {
   code: 'storage/pool-overfull',
   severity: 'error',
-  checkAll: ({ cluster }) => {
+  checkAll: (design) => {
+    const { cluster } = design;
     // Without this test, the rule would read all disks, and run again whenever one changes.
     if (!cluster.storages.all.some((one) => isPool(one) && one.values.drives !== undefined)) return [];
     return poolsWithReplicas(cluster).flatMap((pool) => {
       const space = poolSpace(pool);
-      return space && pool.servers.length > 0 && missingSpace(space) > 0 ? [overfull(space)] : [];
+      return space && pool.servers.length > 0 && missingSpace(space) > 0 ? [overfull(design, space)] : [];
     });
   },
 };
@@ -26,10 +29,10 @@ function sizeOf({ values }: Disk): number {
 }
 
 /** The finding is at the largest volume if that alone can make up for the missing space, and otherwise at the drives. */
-function overfull(space: PoolSpace): Found {
+function overfull(design: Checked, space: PoolSpace): Found {
   const { pool, raw, reserve, footprint, usable } = space;
   const { storage } = pool;
-  const smaller = smallerVolume(space);
+  const smaller = smallerVolume(design, space);
   const takes = `The volumes of pool ${storage.name} take ${formatSpace(footprint, Math.ceil)} with their copies`;
   const has = formatSpace(raw, Math.floor);
   const problem =
@@ -66,14 +69,14 @@ function moreDrives(space: PoolSpace): readonly Fix[] {
   ];
 }
 
-function smallerVolume(space: PoolSpace): { readonly disk: Disk; readonly fix: Fix } | undefined {
+function smallerVolume(design: Checked, space: PoolSpace): { readonly disk: Disk; readonly fix: Fix } | undefined {
   const [disk] = space.volumes.flatMap(({ disks }) => disks).sort((one, other) => sizeOf(other) - sizeOf(one));
   const alike = disk && space.volumes.find(({ disks }) => disks.includes(disk));
   if (!disk || !alike || hasSyntaxErrors(disk.declaration)) return undefined;
   const fitting = sizeOf(disk) - (missingSpace(space) * alike.size) / alike.footprint;
   const unit = fitting >= 10 * sizeUnits.TB ? sizeUnits.TB : sizeUnits.GB;
   const size = Math.floor(fitting / unit) * unit;
-  if (!(size > 0)) return undefined;
+  if (!(size > 0) || size < leastDiskSize(design, disk)) return undefined;
   const edits = [setAttribute(disk, 'size', writeSize(size))];
   return { disk, fix: { title: `Reduce ${disk.name} to ${writeSize(size)}`, preferred: false, edits } };
 }

@@ -3,6 +3,7 @@
 import type { Fix } from '../../../language/declaration';
 import { formatSize, writeSize } from '../../../language/schema/units';
 import type { Disk } from '../../../model/elements';
+import { freeSpaceOf, volumeSizeFor } from '../../../model/free-space';
 import type { PathValue } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
 import { setAttribute } from '../../edits/text';
@@ -45,27 +46,38 @@ function filesOn({ facts }: Checked, { key }: Disk): readonly StoredFile[] {
   ];
 }
 
+/** Several virtual machines can share a file. */
+function distinctFiles(files: readonly StoredFile[]): readonly StoredFile[] {
+  return [...new Map(files.map((vhd) => [vhd.path.text.toLowerCase(), vhd])).values()];
+}
+
+/** Returns the size that a disk needs for its files and its free space. */
+export function leastDiskSize(design: Checked, disk: Disk): number {
+  return volumeSizeFor(sizeOf(distinctFiles(filesOn(design, disk))), freeSpaceOf(design.cluster));
+}
+
 function overfull(design: Checked, disk: Disk): readonly Found[] {
   const { size } = disk.values;
   if (size === undefined) return [];
   const stored = filesOn(design, disk);
   // Files that two virtual machines share are counted twice here. Usually there is enough space anyway.
   if (sizeOf(stored) <= size) return [];
-  const vhds = [...new Map(stored.map((vhd) => [vhd.path.text.toLowerCase(), vhd])).values()];
+  const vhds = distinctFiles(stored);
   const fixed = vhds.filter(({ isFixed }) => isFixed);
   const taken = sizeOf(fixed);
   const max = sizeOf(vhds);
   const place = writtenValueOf(disk, 'size');
   if (taken > size) {
     const message = `The virtual hard disks on disk ${disk.name} need ${formatSize(taken)}, but it has only ${formatSize(size)}.`;
-    return [{ message, place, related: largest(fixed), fixes: [enlarge(disk, max)] }];
+    return [{ message, place, related: largest(fixed), fixes: [enlarge(design, disk)] }];
   }
   if (max <= size) return [];
   const message = `The virtual hard disks on disk ${disk.name} can grow to ${formatSize(max)}, but it has only ${formatSize(size)}: when it is full, the virtual machines on it are paused.`;
-  return [{ message, place, related: largest(vhds), severity: 'info', fixes: [enlarge(disk, max)] }];
+  return [{ message, place, related: largest(vhds), severity: 'info', fixes: [enlarge(design, disk)] }];
 }
 
-function enlarge(disk: Disk, bytes: number): Fix {
+function enlarge(design: Checked, disk: Disk): Fix {
+  const bytes = leastDiskSize(design, disk);
   const edits = [setAttribute(disk, 'size', writeSize(bytes))];
   return { title: `Enlarge disk ${disk.name} to ${formatSize(bytes)}`, preferred: false, edits };
 }

@@ -226,6 +226,14 @@ export function machineMemoryMb(answers: NewDesignAnswers): number {
   return [4096, 2048, 1024].find((size) => machinesThatFit(answers, size) >= answers.machines) ?? smallestMachineMb;
 }
 
+const usualPerCore = 4;
+
+/** Returns the virtual processors to plan for each core: the usual number, unless the virtual machines need more. */
+export function processorsPerCore(answers: NewDesignAnswers): number {
+  const onOneNode = Math.ceil(answers.machines / nodesLeft(answers)) * machineProcessors;
+  return Math.max(usualPerCore, Math.ceil(onOneNode / (nodeProcessors(answers) / 2)));
+}
+
 /** More virtual machines than this come from an import. */
 const maxNewMachines = 500;
 

@@ -5,6 +5,7 @@ import {
   machineMemoryMb,
   machineProcessors,
   nodeProcessors,
+  processorsPerCore,
   reserveGb,
   roleAddress,
   roleComputerNames,
@@ -53,9 +54,11 @@ export function witnessOf(answers: NewDesignAnswers): WitnessKind | undefined {
 export function clusterBlock(answers: NewDesignAnswers, more: Readonly<Record<string, string>> = {}): Paragraph {
   const witness = witnessOf(answers);
   const values = { disk: 'Quorum', share: `"${answers.witnessShare}"`, cloud: `"${answers.cloudAccount}"` };
+  const hasMachines = answers.kind === 'hyper-v' || answers.kind === 'storage-replica';
+  const limit = hasMachines && { processors_per_core: processorsPerCore(answers) };
   return block(
     `cluster "${answers.name}"`,
-    { version: `"${answers.release.version}"`, tolerates: '1  # nodes that may fail', ...more },
+    { version: `"${answers.release.version}"`, tolerates: '1  # nodes that may fail', ...limit, ...more },
     witness === undefined ? 'quorum { model = node_majority }' : `quorum { witness = ${values[witness]} }`,
   );
 }

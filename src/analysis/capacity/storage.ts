@@ -1,0 +1,153 @@
+/** The disk space that a design needs: on each disk, in each site, and in all. Sizes in bytes. */
+import type { Cluster } from '../../model/cluster';
+import type { Disk, VirtualMachine } from '../../model/elements';
+import { volumeSizeFor, withFreeSpace } from '../../model/free-space';
+import { filePathsOf, providersOf, providersOfPath, type StorageProvider } from '../../model/needs/storage';
+import { resolvePath } from '../../model/paths';
+import { storagesOf } from '../../model/replicas';
+import { siteOf } from '../../model/sites';
+import { groupBy, sumBy } from '../../util/arrays';
+
+/** What a purchase adds to today's demand, in per cent. */
+export interface Margins {
+  /** More memory, processors and disk space for all virtual machines. */
+  readonly growth: number;
+  /** The part of each volume that stays empty. */
+  readonly freeSpace: number;
+}
+
+export const noMargins: Margins = { growth: 0, freeSpace: 0 };
+
+/** Storage to buy, with every replica. */
+export interface StoragePurchase {
+  /** What it holds after growth. */
+  readonly contents: number;
+  readonly toBuy: number;
+}
+
+export interface StorageTotals extends StoragePurchase {
+  /** The sizes of all virtual hard disks after growth, and of the `whole` disks, without replicas. */
+  readonly provisioned: number;
+  /** The same with `used_size` where it is declared; undefined if it is declared nowhere. */
+  readonly inUse: number | undefined;
+  /** The part of the purchase in each site. Storage without a site is in none. */
+  readonly sites: readonly (StoragePurchase & { readonly site: string })[];
+  /** The size that each disk needs, by its key. */
+  readonly byDisk: ReadonlyMap<string, number>;
+  /** Pass-through disks and the disks of other roles. They count with their size, because their contents are unknown. */
+  readonly whole: readonly Disk[];
+}
+
+export function grow(amount: number, percent: number): number {
+  return Math.ceil(amount + (amount * percent) / 100);
+}
+
+function diskKeys(providers: readonly StorageProvider[]): ReadonlySet<string> {
+  return new Set(providers.flatMap(({ kind, key }) => (kind === 'disk' ? key : [])));
+}
+
+/** Returns the disks that are in use, and hold no file of a virtual machine. */
+function wholeDisks(cluster: Cluster, candidates: readonly Disk[]): readonly Disk[] {
+  if (candidates.length === 0) return [];
+  const machines = cluster.virtualMachines.all;
+  const users = [...cluster.resources.all, ...machines.filter(({ group }) => group === '')];
+  const inUse = diskKeys(users.flatMap((user) => providersOf(cluster, user)));
+  const withFiles = diskKeys(
+    machines.flatMap((one) =>
+      filePathsOf(cluster, one).flatMap(({ text }) => providersOfPath(cluster, text, one.group)),
+    ),
+  );
+  return candidates.filter(({ key }) => inUse.has(key) && !withFiles.has(key));
+}
+
+/** Returns the site of each copy of a disk. */
+function sitesOfDisk(cluster: Cluster, disk: Disk): readonly (string | undefined)[] {
+  const storages = storagesOf(cluster, disk);
+  return storages.length === 0 ? [undefined] : storages.map((storage) => siteOf(cluster, storage));
+}
+
+/** Returns the site of each copy of a file that is on a share or on the drive of a node. */
+function sitesOfFile(
+  cluster: Cluster,
+  { group, values }: VirtualMachine,
+  path: string,
+): readonly (string | undefined)[] {
+  const providers = providersOfPath(cluster, path, group);
+  const holder = providers.find(({ kind }) => kind === 'disk') ?? providers[0] ?? cluster.nodes.get(values.host?.key);
+  if (holder?.kind === 'disk') return sitesOfDisk(cluster, holder);
+  const hasPlace = holder?.kind === 'storage' || holder?.kind === 'server' || holder?.kind === 'node';
+  return [hasPlace ? siteOf(cluster, holder) : undefined];
+}
+
+function sizedFiles(cluster: Cluster) {
+  const files = cluster.virtualMachines.all.flatMap((machine) =>
+    machine.vhds.flatMap(({ path: { text: path }, values: { used_size: used, size = used } }) => {
+      const found = resolvePath(cluster, path);
+      const disk = found.kind === 'volume' ? found.disk : undefined;
+      // Several virtual machines can share a file, but the same path on the local drives of two hosts is two files.
+      const id = `${!disk && machine.group === '' ? machine.key : ''} ${path.toLowerCase()}`;
+      return size === undefined ? [] : [[id, { machine, path, disk, size, used }] as const];
+    }),
+  );
+  return [...new Map(files).values()];
+}
+
+export function storageTotals(cluster: Cluster, { growth, freeSpace }: Margins): StorageTotals {
+  const files = sizedFiles(cluster);
+  const onDisks = groupBy(files, ({ disk }) => disk);
+  const witness = cluster.quorum?.values.witness?.key;
+  const whole = wholeDisks(
+    cluster,
+    cluster.disks.all.filter((disk) => !onDisks.has(disk) && disk.key !== witness),
+  );
+  const grown = (some: readonly { readonly size: number }[]): number =>
+    grow(
+      sumBy(some, ({ size }) => size),
+      growth,
+    );
+  const ofFiles = (some: typeof files, sites: readonly (string | undefined)[]) =>
+    sites.map((site) => ({ site, contents: grown(some), toBuy: withFreeSpace(grown(some), freeSpace) }));
+  const copies = [
+    ...[...onDisks].flatMap(([disk, some]) =>
+      disk
+        ? ofFiles(some, sitesOfDisk(cluster, disk))
+        : some.flatMap((file) => ofFiles([file], sitesOfFile(cluster, file.machine, file.path))),
+    ),
+    ...whole.flatMap((disk) => {
+      const { size = 0 } = disk.values;
+      return sitesOfDisk(cluster, disk).map((site) => ({ site, contents: size, toBuy: size }));
+    }),
+  ];
+  const purchaseOf = (some: readonly StoragePurchase[]): StoragePurchase => ({
+    contents: sumBy(some, ({ contents }) => contents),
+    toBuy: sumBy(some, ({ toBuy }) => toBuy),
+  });
+  const fixed = sumBy(whole, ({ values }) => values.size);
+  const inUse = files.map(({ size, used = size }) => ({ size: used }));
+  return {
+    ...purchaseOf(copies),
+    provisioned: grown(files) + fixed,
+    inUse: files.some(({ used }) => used !== undefined) ? grown(inUse) + fixed : undefined,
+    sites: cluster.sites.all
+      .map(({ key, name }) => ({ site: name, ...purchaseOf(copies.filter(({ site }) => site === key)) }))
+      .filter(({ toBuy }) => toBuy > 0),
+    byDisk: new Map([
+      ...[...onDisks].flatMap(([disk, some]) =>
+        disk ? [[disk.key, freeSpace === 0 ? grown(some) : volumeSizeFor(grown(some), freeSpace)] as const] : [],
+      ),
+      ...whole.map(({ key, values }) => [key, values.size ?? 0] as const),
+    ]),
+    whole,
+  };
+}
+
+/** Returns the disks that are smaller than they need to be, each with that size. */
+export function tooSmallDisks(
+  { disks }: Cluster,
+  { byDisk }: StorageTotals,
+): readonly { readonly name: string; readonly size: number }[] {
+  return disks.all.flatMap(({ key, name, values }) => {
+    const size = byDisk.get(key) ?? 0;
+    return size > (values.size ?? Infinity) ? { name, size } : [];
+  });
+}

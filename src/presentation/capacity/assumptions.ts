@@ -1,0 +1,87 @@
+/** What an answer of `capacity` assumes, and what it does not count. */
+import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { keptKinds, otherKinds, spreadKinds } from '../../analysis/capacity/tolerance';
+import { isLoadKnown, uncountedIn, type Uncounted } from '../../analysis/capacity/uncounted';
+import { withGroupValues } from '../../analysis/capacity/variants';
+import { possibleFaults } from '../../analysis/failures/faults';
+import { untestedAmong } from '../../analysis/failures/untested';
+import { adaptersOf } from '../../model/cabling';
+import type { Cluster } from '../../model/cluster';
+import type { Assumption } from '../../protocol/assumptions';
+import { groupBy } from '../../util/arrays';
+import { formatCount, formatList, formatSome } from '../../util/text';
+import { assumed, designAssumptions, untestedFailures } from '../assumptions';
+
+/** Further nodes are simulated as copies of an existing one, which a direct cable does not allow. */
+function describeDirectCables(cluster: Cluster, { count = 0 }: HostsNeeded): readonly string[] {
+  return count > cluster.nodes.all.length && adaptersOf(cluster).some(({ values }) => !values.switch)
+    ? [
+        'The cabling of the further nodes is not checked: a direct cable has only two ends, so they need more adapters and cables, or switches.',
+      ]
+    : [];
+}
+
+/** Returns `2 × GPU and NVMe`. */
+function formatDevices(devices: readonly string[]): string {
+  return formatList(
+    [...groupBy(devices, (name) => name)].map(([name, { length }]) => (length > 1 ? `${length} × ${name}` : name)),
+  );
+}
+
+/** The nodes of the answer keep their devices, and further ones only get those that every node has. */
+function describeDevices(cluster: Cluster, { built }: HostsNeeded): readonly string[] {
+  if (!cluster.virtualMachines.all.some(({ values }) => values.assigned_devices?.length)) return [];
+  const equipped = built.nodes.all.filter(({ values }) => values.devices?.length);
+  const kinds = groupBy(equipped, ({ values }) => values.devices?.join('\n').toLowerCase());
+  const parts = [...kinds.values()].map(
+    (nodes) => `${formatCount(nodes.length, 'node')} with ${formatDevices(nodes[0].values.devices ?? [])}`,
+  );
+  return [`This counts on ${formatList(parts) || 'nodes without devices'}; more devices are not tried.`];
+}
+
+/** The verdict itself names an unknown load. */
+const gaps: Readonly<Record<Exclude<Uncounted['missing'], 'load'>, readonly [text: string, advice: string]>> = {
+  vhd_size: ['Storage is not fully counted for', 'Give each virtual hard disk a size.'],
+  disk_size: ['No storage is counted for disk', 'Set size.'],
+  volume_size: ['In the pool, only the files are counted of', 'Set size.'],
+  drives: ['The space is not checked in pool', 'Set drives and drive_size.'],
+  processors: ['One virtual processor is counted for', 'Set processors.'],
+  cores: ['Processors are not counted on', 'Set cores.'],
+};
+
+function describeUncounted(cluster: Cluster, { totals }: HostsNeeded): readonly Assumption[] {
+  // Without a size, only what can change the number of nodes matters.
+  const isSized = isLoadKnown(cluster);
+  return uncountedIn(cluster, totals).flatMap(({ missing, elements }): readonly Assumption[] => {
+    const [first] = elements;
+    if (!first || missing === 'load' || (!isSized && (missing === 'vhd_size' || missing === 'disk_size'))) return [];
+    const [text, advice] = gaps[missing];
+    const fix = { action: 'goToText', kind: first.kind, name: first.name } as const;
+    return [{ text: `${text} ${formatSome(elements.map(({ name }) => name))}.`, advice, untested: 0, fix }];
+  });
+}
+
+/** Lists what an answer does not count, what it assumes about devices, cables and locations, and the failures that it leaves out. */
+export function nodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly Assumption[] {
+  const kinds = otherKinds(needed);
+  const kept = needed.givenUp.length === 0 && needed.count !== undefined ? keptKinds(needed) : [];
+  const ignored = spreadKinds(cluster).filter((kind) => ![...kinds, ...kept].includes(kind));
+  // The nodes were counted without owners, which the design may well have.
+  const owned = withGroupValues(needed.built, ({ key, values }) => cluster.groups.get(key)?.values ?? values);
+  const texts = [
+    ...describeDevices(cluster, needed),
+    ...describeDirectCables(cluster, needed),
+    ...(kept.length > 0
+      ? [
+          `After the loss of a ${formatList(kept, 'or')}, only what comes back today does, perhaps with an administrator.`,
+        ]
+      : []),
+    ...(ignored.length > 0 ? [`The nodes are not counted for the loss of a ${formatList(ignored, 'or')}.`] : []),
+  ];
+  return [
+    ...describeUncounted(cluster, needed),
+    ...texts.map(assumed),
+    ...(kinds.length > 0 ? designAssumptions(owned, kinds) : []),
+    ...untestedFailures(untestedAmong(cluster, possibleFaults(cluster, kinds))),
+  ];
+}

@@ -1,0 +1,55 @@
+/** The folded answer to how many more virtual machines fit. */
+import type { VNode } from 'preact';
+import type { CapacityMore } from '../../src/protocol/capacity';
+import { formatCount, formatNumber } from '../../src/util/text';
+import { Button, LinkButton } from '../shared/controls';
+import { Fold } from '../shared/parts';
+import { NumberField, SelectField, WhyNot } from '../shared/planning';
+import { maxMemory, type PartProps } from './part';
+
+const title = 'How many more VMs fit';
+
+export function More({ part, values, change, act }: PartProps & { readonly part: CapacityMore }): VNode {
+  const { like, more } = part;
+  const memory = values.vmMemory ?? part.vmMemory;
+  const alike = like.find((one) => one.memory === memory);
+  return (
+    <Fold title={title}>
+      <section class="question" aria-label={title}>
+        <div class="fields">
+          {like.length > 0 && (
+            <SelectField
+              label="Like"
+              value={alike?.name ?? ''}
+              options={[
+                ...(alike ? [] : [{ value: '', label: 'another size' }]),
+                ...like.map((one) => ({ value: one.name, label: `${one.name}, ${one.memory} GB` })),
+              ]}
+              onChange={(name) => {
+                const chosen = like.find((one) => one.name === name);
+                if (chosen) change({ vmMemory: chosen.memory });
+              }}
+            />
+          )}
+          <NumberField
+            label="Memory of each"
+            unit="GB"
+            value={memory}
+            max={maxMemory}
+            onChange={(vmMemory) => change({ vmMemory })}
+          />
+        </div>
+        <p role="status">{part.answer}</p>
+        <WhyNot why={part.why} />
+        <div class="actions">
+          {more > 0 && <Button onClick={() => act('addMachines')}>{`Add ${formatCount(more, 'VM')} to Design`}</Button>}
+          {part.canStepThrough && (
+            <LinkButton
+              onClick={() => act('stepThroughMore')}
+            >{`Step Through with ${formatNumber(part.tooMany)}`}</LinkButton>
+          )}
+        </div>
+      </section>
+    </Fold>
+  );
+}
