@@ -95,7 +95,7 @@ describe('verdicts about a TPM or a device', () => {
 
   it('capacity says which devices it counts on', () => {
     const cluster = clusterOf(withGpus([cad]));
-    expect(nodeAssumptions(cluster, runToEnd(sizeCluster(cluster)).needed)[0]?.text).toContain(
+    expect(nodeAssumptions(cluster, runToEnd(sizeCluster(cluster)).needed).at(-1)?.text).toContain(
       'This counts on 2 nodes with GPU',
     );
   });

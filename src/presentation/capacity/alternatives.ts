@@ -63,7 +63,7 @@ function formatSize(bytes: number): string {
   return bytes < sizeUnits.TB ? formatMemory(bytes / bytesPerMb) : `${Number((bytes / sizeUnits.TB).toFixed(2))} TB`;
 }
 
-const originLabels = { usual: '', typed: 'your size', design: 'as in the design' } as const;
+const originLabels = { usual: '', typed: 'your size', design: 'today’s size' } as const;
 
 /** Returns the size of the nodes of an answer, in GB. */
 export function nodeSizeView({ node }: HostsNeeded): NodeSizeView {

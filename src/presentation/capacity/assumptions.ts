@@ -45,8 +45,8 @@ const gaps: Readonly<Record<Exclude<Uncounted['missing'], 'load'>, readonly [tex
   disk_size: ['No storage is counted for disk', 'Set size.'],
   volume_size: ['In the pool, only the files are counted of', 'Set size.'],
   drives: ['The space is not checked in pool', 'Set drives and drive_size.'],
-  processors: ['One virtual processor is counted for', 'Set processors.'],
-  cores: ['Processors are not counted on', 'Set cores.'],
+  processors: ['One virtual processor each is assumed for', 'Set processors.'],
+  cores: ['No limit for processors is checked on', 'Set cores.'],
 };
 
 function describeUncounted(cluster: Cluster, { totals }: HostsNeeded): readonly Assumption[] {

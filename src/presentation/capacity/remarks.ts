@@ -99,12 +99,13 @@ function describeTooFewProcessors({ built, node }: HostsNeeded): string | undefi
   return `A node has only ${formatCount(processors, 'logical processor')}, too few for ${formatSome(names)}.`;
 }
 
-/** Returns all remarks on an answer: first what it lacks, then what would need more nodes, then what would need fewer. */
+/** Returns all remarks on an answer: first what it lacks, then what would need more nodes, then what would save the most. */
 export function remarksOf(
   needed: HostsNeeded,
   { decisive, recommendedReserve, usualRatio }: Remarks,
 ): readonly string[] {
   const { givenUp, withoutWitness } = needed;
+  const [strongest] = decisive.toSorted((one, other) => one.count - other.count);
   return [
     describeGivenUp(givenUp),
     describeStopped(needed),
@@ -115,7 +116,7 @@ export function remarksOf(
     recommendedReserve &&
       `With the recommended memory_reserve of ${formatMemory(recommendedReserve.node.reserve / bytesPerMb)}, ${formatOtherNeed(recommendedReserve)}.`,
     describeTooFewProcessors(needed),
-    ...decisive.map((one) => describeDecisive(needed, one)),
+    strongest && describeDecisive(needed, strongest),
   ].flatMap((text) => (text ? [text] : []));
 }
 

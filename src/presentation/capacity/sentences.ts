@@ -23,7 +23,7 @@ import { downReasonTexts } from '../../analysis/failures/reasons';
 import { exemptServices } from '../../analysis/failures/services';
 import { afterSettling, formatAny, formatFailed, serviceNouns } from '../../analysis/failures/wording';
 import type { Cluster } from '../../model/cluster';
-import { isSqlServer } from '../../model/elements';
+import { isAvailabilityGroup, isSqlServer } from '../../model/elements';
 import { locationKinds } from '../../model/kinds';
 import { bytesPerMb, formatMemory, machineOverheadMb, mbPerGb, serverMemoryGb } from '../../model/memory';
 import { formatSpace, limitingRacks, type PoolSpace } from '../../model/pool-space';
@@ -173,8 +173,18 @@ export function formatUnequalRacks({ pool, volumes }: Pick<PoolSpace, 'pool' | '
   return racks && `drives that cannot be filled, because the racks have ${racks.join(' + ')} nodes`;
 }
 
+/** Says why the design can do without none of its nodes. */
+function describeNamed({ resources, nodes }: Cluster): string {
+  const names = resources.all.flatMap((one) =>
+    isAvailabilityGroup(one) && one.replicas.length === nodes.all.length ? one.name : [],
+  );
+  return names.length > 0
+    ? `${formatSome(names)} ${names.length === 1 ? 'has' : 'have'} a replica on each node.`
+    : 'The design needs these nodes as possible owners, for replicas, or for virtual machines outside the cluster.';
+}
+
 /** Says why a number of nodes is not enough. */
-function describeShortage(shortage: NodeShortage, failures: number): string {
+function describeShortage(shortage: NodeShortage, { failures, built }: HostsNeeded): string {
   const remaining = (left: number): string => {
     if (left === shortage.count) return formatCount(left, 'node');
     return left === 1 ? 'The remaining node' : `The ${left} remaining nodes`;
@@ -188,7 +198,7 @@ function describeShortage(shortage: NodeShortage, failures: number): string {
     case 'volume':
       return `Disk ${shortage.disk} cannot be a ${shortage.resiliency}: ${shortage.reason}.`;
     case 'named':
-      return 'The design needs these nodes as possible owners, for replicas, or for virtual machines outside the cluster.';
+      return describeNamed(built);
     case 'failure':
       return describeLimit(shortage.limit);
   }
@@ -224,12 +234,12 @@ function describeHalves({ count, shortage, built }: HostsNeeded): string | undef
 }
 
 /** Says why the next smaller cluster is not enough; undefined if no smaller cluster tolerates the failures at all. */
-export function whyNotFewer({ needed }: Sizing): PlanReason | undefined {
+export function whyNotFewer({ needed, countAsPlaced }: Sizing): PlanReason | undefined {
   const { shortage, count, growth } = needed;
   if (!shortage) return undefined;
   return {
-    question: `Why not ${count === undefined ? 'even ' : ''}${shortage.count}${growth > 0 ? ' with growth' : ''}?`,
-    text: paragraph(describeShortage(shortage, needed.failures), describeNested(needed), describeHalves(needed)),
+    question: `Why not ${count === undefined ? 'even ' : ''}${shortage.count}${growth > 0 ? ' with growth' : ''}${countAsPlaced === undefined ? '' : ', if the cluster places the roles'}?`,
+    text: paragraph(describeShortage(shortage, needed), describeNested(needed), describeHalves(needed)),
   };
 }
 

@@ -100,7 +100,7 @@ describe('the remarks on an answer', () => {
     ['a class', enforced(design(['', '', '', ''], [4, 4, 4])).replaceAll('{ virtual', '{ anti_affinity_class_names = ["DC"]  virtual'), {}, [/^Without the anti-affinity class DC, 2 nodes/]],
     ['the sites', stretched([24, 24, 24, 24]), {}, [/^If no site could fail, 3 nodes/]],
     ['the default resiliency', pooled(['', '', '']), {}, [/two_way_mirror, 2 nodes would do, but/]],
-    ['a resiliency that allows no more nodes', pooled(['', ''], 'size = 4TB  resiliency = nested_two_way_mirror'), {}, [/^With resiliency = three_way_mirror, 3 nodes/, /^With volumes no larger/]],
+    ['a resiliency that allows no more nodes', pooled(['', ''], 'size = 4TB  resiliency = nested_two_way_mirror'), {}, [/^With volumes no larger than they need to be, 2 nodes/]],
     ['empty space in volumes', pooled(['', '', ''], 'size = 10TB'), {}, [/^With volumes no larger than they need to be, 3 nodes/]],
     ['a large reserve', design(['', ''], [28, 28]), { reserve: 10 * sizeUnits.GB }, [/^With a memory_reserve of only 2 GB instead of 10 GB, 2 nodes/]],
     ['a small reserve', design(['', ''], [30, 30]), {}, [/^With the recommended memory_reserve of 6 GB, you need 3 nodes/]],

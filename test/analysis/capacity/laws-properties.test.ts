@@ -29,7 +29,7 @@ const anySizedDesign = fc
     const far = ['W1', 'W2'].slice(0, remote);
     const node = (site: string) => (name: string) => `node ${name} { memory = 64GB  cores = ${cores}  site = ${site} }`;
     return [
-      'cluster C { version = "2022"  quorum { witness = "cloud" } }\nnetwork LAN\nsite E',
+      'cluster C { version = "2022"  quorum { witness = "cloud" } }\nnetwork LAN\nnetwork HB { role = cluster }\nsite E',
       ...['E1', 'E2'].map(node('E')),
       'storage SE { site = E  nodes = [E1, E2] }',
       ...(remote > 0 ? ['site W', ...far.map(node('W')), `storage SW { site = W  nodes = [${far.join(', ')}] }`] : []),

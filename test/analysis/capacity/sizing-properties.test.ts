@@ -67,7 +67,9 @@ describe('a cluster that is built to the answer of capacity', () => {
     fc.assert(
       fc.property(inventory, fc.constantFrom(0, 0, 25, 50), (plan, growth) => {
         const cluster = clusterOf(designText(plan, 4, 0));
-        const { count, shortage, totals } = runToEnd(sizeCluster(cluster, sizingRequest(cluster, { growth }))).needed;
+        const { count, shortage, totals } = runToEnd(
+          sizeCluster(cluster, sizingRequest(cluster, { growth, freeSpace: 0 })),
+        ).needed;
         const diskGb = plan.machines.reduce((sum, one) => sum + one.diskGb, 0);
         expect(totals.provisioned).toBe(diskGb * (1 + growth / 100) * sizeUnits.GB);
         if (count === undefined) return;

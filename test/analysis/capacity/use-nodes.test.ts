@@ -130,7 +130,7 @@ describe('using the nodes of an answer', () => {
       128,
       { failures: 2 },
       /tolerates = 2/,
-      /Changed tolerates from \d to 2/,
+      /Set tolerates from \d to 2/,
     ],
     [
       'fewer failures than the nodes survive',
@@ -146,12 +146,12 @@ describe('using the nodes of an answer', () => {
       /Set processors_per_core/,
     ],
     [
-      'a ratio that cannot be written',
+      'a limit that is no whole ratio',
       [head, threeNodes, storage, ...large],
       128,
       { perCore: 3 },
-      /processors_per_core = 4/,
-      /allows 4 .* counted with 3\./,
+      /processors_per_core = 3/,
+      /Set processors_per_core to 3\./,
     ],
     [
       'a stopped virtual machine that is too large',
@@ -159,7 +159,7 @@ describe('using the nodes of an answer', () => {
       64,
       {},
       /memory_reserve = 6GB/,
-      /Big could not start on any of these nodes/,
+      /Big is stopped, and too large/,
     ],
     [
       'roles that should be apart',

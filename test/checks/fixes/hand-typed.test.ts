@@ -316,7 +316,11 @@ describe('a mistake', () => {
       { role: tied.replace('virtual', 'preferred_owners = [HV1]  virtual') },
       tied,
     ],
-    ['Enlarge disk CSV1 to 3 TB', { role: parts.role.replace(file, `${file} { size = 3TB }`) }, 'SAN  size = 3TB'],
+    [
+      'Enlarge disk CSV1 to 3840 GB',
+      { role: parts.role.replace(file, `${file} { size = 3TB }`) },
+      'SAN  size = 3840GB',
+    ],
   ])('has the fix %s, which leaves no error', (title, typed, meant) => {
     const { document, findings } = findingsOf(design(typed));
     const fix = findings.flatMap(({ fixes }) => fixes).find((one) => one.title === title);

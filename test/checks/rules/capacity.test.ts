@@ -210,6 +210,15 @@ const processors: readonly Row[] = [
   },
   {
     code: 'capacity/processors',
+    what: 'more for each core than the design states',
+    text:
+      sharedVolume(four, ['tolerates = «1»', 'processors_per_core = 2.5']) +
+      group('MAIL', { owner: 'HostA', processors: 3 }) +
+      group('ERP', { processors: 3 }),
+    says: ['6 processors for the 2 cores of the remaining nodes, more than the processors_per_core of 2.5'],
+  },
+  {
+    code: 'capacity/processors',
     what: 'eight for each, also after a node failure',
     besides: 'vm/too-many-processors',
     text: sharedVolume(four) + group('MAIL', { owner: 'HostA', processors: 32 }),

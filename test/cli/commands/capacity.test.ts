@@ -55,8 +55,9 @@ describe('hacluster capacity', () => {
       storage: {
         provisioned_mb: 6 * tb,
         in_use_mb: 1.5 * tb,
+        to_buy_mb: 7.5 * tb,
         pools: [
-          { name: 'POOL', nodes: 4, raw_mb: 32 * tb, reserve_mb: 8 * tb, footprint_mb: 18 * tb, usable_mb: 8 * tb },
+          { name: 'POOL', nodes: 4, raw_mb: 32 * tb, reserve_mb: 8 * tb, footprint_mb: 22.5 * tb, usable_mb: 8 * tb },
         ],
       },
     });
@@ -72,7 +73,7 @@ describe('hacluster capacity', () => {
       '50',
     ]);
     expect(stdout.slice(0, stdout.indexOf('\n## '))).toContain(
-      'With 50% growth, you need 4 nodes of 64 GB and 4 cores, and 6 TB of storage.',
+      'With 50% growth, you need 4 nodes of 64 GB and 4 cores, and 7.5 TB of storage.',
     );
   });
 
@@ -100,32 +101,32 @@ describe('hacluster capacity', () => {
       'that processors are short although the design survives',
       sized.replace('processor_ratio = 2', 'processor_ratio = 1').replaceAll('processors = 6', 'processors = 8'),
       [],
-      /^You need 5 nodes .*\nYou have 4 nodes, with too few processors\.\n\nWhy not 4\? Processors are the limit\. .* enough for 24 virtual processors at 2 for each, but 32 are needed\.[^]*^With the nodes that you have: No more virtual machines of 4 GB and 8 processors fit\.\nProcessors/m,
+      /^You need 5 nodes .*\nYou have 4 nodes, with too few processors\.[^]*^Why not 4\? .* enough for 24 virtual processors, but 32 are needed\.[^]*^On today’s nodes, no more virtual machines of 4 GB and 8 processors fit\./m,
     ],
     [
       'each step from the drives to the usable space',
       sized,
       [],
-      /Drives +24 TB .*\n +Reserve +6 TB .*\n +Volumes +12 TB .*\n +Free +6 TB .*\n +Usable +6 TB /,
+      /Drives +24 TB .*\n +Reserve +6 TB .*\n +Volumes +15 TB .*\n +Free +3 TB .*\n +Usable +6 TB /,
     ],
-    ['the storage in use', sized, [], /Storage +4 TB of 6 TB +As provisioned.* 1 TB in use\./],
+    ['the storage to buy', sized, ['--free-space', '50'], /Storage(?: \(limit\))? +4 TB of 8 TB\n/],
     [
       'first what was asked: more virtual machines',
       soundDesign,
       ['--vm-memory', '512MB'],
-      /^3 more virtual machines of 512 MB fit: the design still survives any one node\. Their disk space is not counted\.\nWhy not 4\? /,
+      /^On today’s nodes, 3 more virtual machines of 512 MB fit, not counting disk space\.\nWhy not 4\? /,
     ],
     [
       'first what was asked: other nodes',
       soundDesign,
       ['--host-memory', '16GB'],
-      /^You need 2 nodes of 16 GB, and 80 GB of storage\.\nYou have 2 nodes of 8 GB, /,
+      /^You need 2 nodes of 16 GB, and 100 GB of storage\.\nYou have 2 nodes of 8 GB, /,
     ],
     [
       'the placement that they need, and the number without it',
       smallDesign(3, ['48@H1']),
       ['--vm-memory', '8GB'],
-      /^7 more .* This needs a certain placement: 1 on H1 and 6 on H3\. If the cluster places them, 3 fit\.$/m,
+      /, 7 more .* This needs a certain placement: 1 on H1 and 6 on H3\. If the cluster places them, 3 fit\.$/m,
     ],
     [
       'first whether the nodes are enough',
@@ -134,22 +135,22 @@ describe('hacluster capacity', () => {
       /^You need 2 nodes of 8 GB, .*\nYou have 3 nodes, and the design survives any one node\.\n/,
     ],
     [
-      'how many are needed as the cluster places the groups, and a better packing as a remark',
+      'how many are needed as the cluster places the groups',
       smallDesign(3, ['24', '24', '40']),
       [],
-      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes, and the design does not survive the loss of H3\.\n\n.*\nWhy not 3\? Memory is the limit\. .* could hold all virtual machines, but the cluster does not place them that way\.$/m,
+      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes, and the design does not survive the loss of H3\.\n\n.*\nWhy not 3\? After the loss of H3/m,
     ],
     [
       'that the nodes are only enough with these owners',
       smallDesign(3, ['24@H1', '24@H1', '40@H2']),
       [],
-      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes: as the roles are placed now, the design survives any one node, but you need 4 if the cluster places the roles itself\.\n\n.*\nWhy not 3\? This is about the placement that the cluster chooses itself/,
+      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes: as the roles are placed now, the design survives any one node, but you need 4 if the cluster places the roles itself\.\n\n.*\nWhy not 3, if the cluster places the roles\?/,
     ],
     [
       'that one more node is only enough with these owners',
       smallDesign(2, ['24@H1', '24@H1', '40@H2']),
       [],
-      /^You need 4 nodes of 64 GB\.\nYou have 2 nodes, .*: 3 are enough as the roles are placed now, but you need 4 if the cluster places the roles itself\.\n\n.*\nWhat is missing today\? .*\nWhy not 3\? This is about the placement/,
+      /^You need 4 nodes of 64 GB\.\nYou have 2 nodes, .*: 3 are enough as the roles are placed now, but you need 4 if the cluster places the roles itself\.\n\n.*\nWhat is missing today\? .*\nWhy not 3, if/,
     ],
     [
       'that sites, and not the placement, rule out one more node',
@@ -176,55 +177,49 @@ group E { owner = N1  virtual_machine E { memory = 16GB  vhd "C:\\ClusterStorage
       'that there is nothing to lose',
       smallDesign(2, []),
       [],
-      /^Nothing to size yet\.\nThe design has no roles[^]*^7 more virtual machines of 8 GB fit/m,
+      /^Nothing to size yet\.\nThe design has no roles[^]*, 7 more virtual machines of 8 GB fit/m,
     ],
     [
       'that a role needs quorum, and that a witness saves a node',
       smallDesign(2, [], 'group FS { owner = H1  file_server Files { } }').replace(/quorum \{.*?\}/, ''),
       [],
-      /^You need 2 nodes and a witness, with 64 GB in each node\.\nYou have 2 nodes without a witness, .*\n\nWithout a witness, you need 3 nodes\. .*\nWhat is missing today\? .* role FS would stay down: the cluster has lost quorum\.\n\n/,
+      /^You need 2 nodes and a witness\.\nTheir size is not calculated: .* of FS\. You have 2 nodes without a witness, .*\n\nWithout a witness, you need 3 nodes\.\nWhat is missing today\? .* role FS would stay down: the cluster has lost quorum\.\n$/,
     ],
     [
-      'that what is off would fit',
-      soundDesign.replace('memory        = 2GB', 'memory = 1GB  state = off'),
-      [],
-      /^If the virtual machine that is stopped now was started, the design would still survive\.$/m,
-    ],
-    [
-      'that what is off would not fit',
+      'what is off, and not counted',
       soundDesign.replace('memory        = 2GB', 'memory = 5GB  state = off'),
       [],
-      /^If the virtual machine that is stopped now was started, the design would not survive\. After the loss of HostA, /m,
+      /1 virtual machine does not run: started, it needs another 5\.1 GB\./,
     ],
     [
       'how many more fit today, beside other nodes',
       smallDesign(2, ['8']),
       ['--host-memory', '128GB'],
-      /^With the nodes that you have: 6 more virtual machines of 8 GB fit/m,
+      /^On today’s nodes, 6 more virtual machines of 8 GB fit/m,
     ],
     [
       'that new nodes with the recommended reserve need one more',
       smallDesign(3, ['60', '60', '60', '60']),
       ['--host-memory', '128GB'],
-      /^You need 3 nodes of 128 GB\.\n.*\n\nWith the recommended reserve of 11 GB, you need 5 nodes\. .* only 2 GB for itself/m,
+      /^You need 3 nodes of 128 GB\.\n.*\n\nWith the recommended memory_reserve of 11 GB, you need 5 nodes\./m,
     ],
     [
       'how many are needed with another reserve',
       smallDesign(3, ['60', '60', '60', '60']),
       ['--host-memory', '128GB', '--host-reserve', '11GB'],
-      /^You need 5 nodes of 128 GB\.\n[^]*\nWhy not 4\? Memory is the limit/,
+      /^You need 5 nodes of 128 GB\.\n[^]*\nWhy not 4\? /,
     ],
     [
       'that direct cables of further nodes are not checked',
       smallDesign(2, ['40', '40']).replaceAll('64GB', '64GB  adapter NIC { networks = [LAN, HB] }'),
       [],
-      /^You need 3 nodes [^]*\nWhat this assumes:\n {2}- The cabling of the further nodes is not checked/,
+      /^You need 3 nodes [^]*\nWhat this assumes:\n[^]*- The cabling of the further nodes is not checked/,
     ],
     [
       'the size of the volumes if they decide the number of nodes',
       sized.replace('size = 4TB', 'size = 12TB'),
       [],
-      /^You need 6 nodes .*, and 4 TB of storage\.\n[^]*Why not 5\? The volumes in the pool are the limit[^]*the volumes have 12 TB/,
+      /^You need 6 nodes .*, and 5 TB of storage\.\n[^]*With volumes no larger than they need to be, 3 nodes/,
     ],
     [
       'what two nodes lack if a nested volume allows no more',
@@ -233,20 +228,19 @@ group E { owner = N1  virtual_machine E { memory = 16GB  vhd "C:\\ClusterStorage
         .replace('ratio = 2', 'ratio = 4')
         .replace('4TB  resiliency = three', '2TB  resiliency = nested_two'),
       ['--growth', '100'],
-      /^Why not even 2\? .* With 2 nodes, pool POOL has 12 TB beside its reserve, but .* need 16 TB\. V is a nested_two_way_mirror, which allows only two nodes\.$/m,
+      /^Why not even 2 with growth\? With 2 nodes, pool POOL has 12 TB beside its reserve, but .* need 20 TB\. V is a nested_two_way_mirror, which allows only two nodes\.$/m,
     ],
-    ['grown storage without an error of rounding', sized, ['--growth', '20'], /, and 4\.8 TB of storage\./],
     [
-      'that disks without used_size count as full',
-      sized.replace('  used_size = 256GB', ''),
-      [],
-      /1\.8 TB in use, if disks without used_size are full\./,
+      'grown storage without an error of rounding',
+      sized,
+      ['--growth', '20'],
+      /, and 6 TB of storage\.[^]* 4\.8 TB of 6 TB/,
     ],
     [
       'how many nodes a volume needs',
       pooled,
       [],
-      /^You need 4 nodes .*\n.*\n\n.* With resiliency = three_way_mirror, 3 nodes would do instead of 4\.\nWhy not 3\? Disk V cannot be a dual_parity: it requires at least 4 servers\.$/m,
+      /^You need 4 nodes .*\n.*\n\nWith resiliency = three_way_mirror, 3 nodes would do\.\nWhy not 3\? Disk V cannot be a dual_parity: it requires at least 4 servers\.$/m,
     ],
     [
       'that nodes with a device are missing, not memory',
@@ -257,7 +251,13 @@ node P { memory = 64GB }
 group CAD { owner = G1  virtual_machine CAD { memory = 40GB  assigned_devices = ["GPU"] } }
 group CAM { owner = G2  virtual_machine CAM { memory = 40GB  assigned_devices = ["GPU"] } }`,
       [],
-      /Why not even 64\? Nodes with GPU are the limit\.[^]*counts on 2 nodes with 2 × GPU/,
+      /Without CAD \(assigned devices\), 2 nodes would do\.[^]*counts on 2 nodes with 2 × GPU/,
+    ],
+    [
+      'no further virtual machines beside an unknown load',
+      smallDesign(2, ['8'], 'group DB { resource Engine { type = "SQL Server" } }'),
+      ['--vm-memory', '8GB'],
+      /^On today’s nodes, further virtual machines are not counted: the design does not know the load of SQL Server\./,
     ],
     [
       'which possible owner lacks memory',

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { readDesign } from '../../../src/model/design';
 import type { CapacityAction, CapacityAlternatives } from '../../../src/protocol/capacity';
 import type { PlanValues } from '../../../src/protocol/planning';
 import { capacityActions, CapacityPlanner } from '../../../src/server/features/capacity';
 import type { PlanActionContext } from '../../../src/server/features/planner';
-import { present } from '../../../src/util/arrays';
 import { runToEnd } from '../../../src/util/slices';
-import { designOf } from '../../support/design';
+import { designOf, documentOf } from '../../support/design';
 import { designWith } from './planning-design';
 
 describe('the answers of Plan Capacity', () => {
@@ -54,11 +54,11 @@ describe('the answers of Plan Capacity', () => {
     ['setPerCore', 'processors_per_core = 4', undefined, ''],
     ['setFreeSpace', '', 100, 'free_space must be 0 to 90.'],
   ])('%s in a cluster with "%s" and the number %s', (action, before, typed, after) => {
-    const design = designOf(`cluster C { tolerates = 1  ${before} }`);
-    const document = present(design.documents[0]);
+    const document = documentOf(`cluster C { tolerates = 1  ${before} }`);
+    const design = readDesign([document]);
     let text = '';
     const edit: PlanActionContext['edit'] = (edits) => {
-      text = edits.reduce((changed, { range, newText }) => changed.change(range, newText), document).text();
+      text = edits.reduce((one, { range, newText }) => one.change(range, newText), document).text();
       return { kind: 'edit', files: [] };
     };
     const result = capacityActions[action](new CapacityPlanner(design), { values: {}, typed, document, edit });
@@ -69,16 +69,16 @@ describe('the answers of Plan Capacity', () => {
     rows.map(({ nodes, remark, memory, cores }) => `${nodes} × ${memory}, ${cores} ${remark}`.trim());
 
   it.each<readonly [PlanValues, readonly string[]]>([
-    [{}, ['2 × 128 GB, 16', '3 × 64 GB, 16', '4 × 32 GB, – as in the design']],
-    [{ newMemory: 64, newCores: 16 }, ['2 × 128 GB, 16', '3 × 64 GB, 16', '4 × 32 GB, – as in the design']],
-    [{ otherMemory: 96 }, ['2 × 96 GB, 16 your size', '4 × 32 GB, – as in the design']],
+    [{}, ['2 × 128 GB, 16', '3 × 64 GB, 16', '4 × 32 GB, – today’s size']],
+    [{ newMemory: 64, newCores: 16 }, ['2 × 128 GB, 16', '3 × 64 GB, 16', '4 × 32 GB, – today’s size']],
+    [{ otherMemory: 96 }, ['2 × 96 GB, 16 your size', '4 × 32 GB, – today’s size']],
     [
       { otherMemory: 8, newMemory: 512, newCores: 24 },
       [
         '2 × 128 GB, 16',
         '2 × 512 GB, 24 your size',
         '3 × 64 GB, 16',
-        '4 × 32 GB, – as in the design',
+        '4 × 32 GB, – today’s size',
         'none × 8 GB, 16 your size',
       ],
     ],

@@ -70,7 +70,7 @@ describe('the review of an import', () => {
       const { nodes } = new CapacityPlanner(designOf(result.text));
       for (const size of [{}, { newMemory: 256 }]) {
         const { verdict, form } = runToEnd(nodes.hosts({ ...sizing, ...size }));
-        expect(verdict.title).toBe(result.verdict.title);
+        expect(result.verdict.title).toContain(verdict.title.slice(1));
         expect(verdict.title).toContain(`ou need ${result.hosts?.count ?? 0} nodes`);
         expect({ ...form, perCoreToday: null }).toEqual(result.form);
       }
@@ -122,7 +122,7 @@ describe('the review of an import', () => {
   });
 
   it.each<readonly [HostChoice, detail: RegExp, note: RegExp]>([
-    [hosts(null, 64), /^Until you choose other nodes, the design gets 2 of these/, /^SQL \(128 GB\) is why no number/],
+    [hosts(null, 64), /^Until you choose other nodes, the design gets 2 of these/, /^Without SQL \(128 GB\), 2 nodes/],
     [hosts(3, 64), /^You plan 3 nodes/, /^SQL \(128 GB\) is why no number/],
     [hosts(null, 256, { cores: 4 }), /^Until you choose/, /SQL/],
   ])('names the virtual machine for which the nodes are too small: %o', (chosen, detail, note) => {

@@ -103,7 +103,10 @@ describe('the verdicts', () => {
   it('list the single points of failure, and the results of the scenarios', async () => {
     client.open(uri, lab);
     expect((await settled()).map(({ page }) => page).slice(0, 3)).toEqual(['tolerance', 'singlePoints', 'capacity']);
-    expect((await lines()).slice(1, 3)).toEqual(['1 single point of failure | SAN', '2 nodes are enough | ']);
+    expect((await lines()).slice(1, 3)).toEqual([
+      '1 single point of failure | SAN',
+      'Needs 2 nodes, size not calculated | ',
+    ]);
     expect(await lines('singlePoints')).toEqual([
       expect.stringMatching(/^SAN \| with its .*disks?.* · 3 services stay down$/),
     ]);
