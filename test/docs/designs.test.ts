@@ -50,7 +50,7 @@ describe('the design of docs/first-design.md', () => {
   });
 
   it.each<readonly [string, string, string, RegExp]>([
-    ['a virtual machine that is too large', 'memory     = 4GB', 'memory     = 60GB', /:39:\d+: error: .*\[capacity\//],
+    ['a virtual machine that is too large', 'memory     = 4GB', 'memory     = 60GB', /:40:\d+: error: .*\[capacity\//],
     ['an expectation that is too strict', 'below 10m', 'below 4m', /expected outage of VM-01 below 4m/],
   ])('reports %s', async (name, before, after, output) => {
     const file = put(folder, `${name}.hacluster`, design.replace(before, after));

@@ -105,7 +105,10 @@ export function remarksOf(
   { decisive, recommendedReserve, usualRatio }: Remarks,
 ): readonly string[] {
   const { givenUp, withoutWitness } = needed;
-  const [strongest] = decisive.toSorted((one, other) => one.count - other.count);
+  // With an administrator, the loss that is asked for is still covered.
+  const strongest =
+    decisive.find(({ kind }) => kind === 'administrator') ??
+    decisive.toSorted((one, other) => one.count - other.count)[0];
   return [
     describeGivenUp(givenUp),
     describeStopped(needed),
