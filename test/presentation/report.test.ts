@@ -100,13 +100,15 @@ describe('the report of a design', () => {
       ['HV-03 is paused and takes no virtual machines until it is resumed.'],
     ],
   ])('says %s', (_, design, sentences) => {
-    expect(answerOf(reported(design), 'Failover')).toContain(sentences.join(' '));
+    expect(answerOf(reported(design), 'Failover today')).toContain(sentences.join(' '));
   });
 
   it('has the answers directly after the verdict', () => {
     const report = reported(designOf(3, ['4GB', '4GB']));
-    expect(htmlReport(report, [], '')).toMatch(/<\/h1>\s*<dl>\s*<dt>Failover<\/dt>\s*<dd>When one of the 3 nodes /);
-    expect(markdownReport(report, '')).toMatch(/\.\*\*\n\n- \*\*Failover:\*\* When one of the 3 nodes /);
+    expect(htmlReport(report, [], '')).toMatch(
+      /<\/h1>\s*<dl>\s*<dt>Failover today<\/dt>\s*<dd>When one of the 3 nodes /,
+    );
+    expect(markdownReport(report, '')).toMatch(/\.\*\*\n\n- \*\*Failover today:\*\* When one of the 3 nodes /);
   });
 
   it('names a role that is down without a failure in every row of what was tested', () => {
@@ -237,7 +239,7 @@ group Files { owner = HV-01  physical_disk Data { possible_owners = [HV-01] }  g
       designOf(3, ['4GB', '4GB']).replace(/owner = \S+/g, '$& priority = no_auto_start state = online'),
     );
     expect(report.verdict).toBe('C does not survive the loss of HV-01 or HV-02, nor of SAN');
-    expect(answerOf(report, 'Failover')).not.toContain('Any two');
+    expect(answerOf(report, 'Failover today')).not.toContain('Any two');
   });
 
   it('lists a network as not tested if no virtual machine names its switch', () => {
@@ -274,7 +276,7 @@ storage FS { kind = smb  nodes = [N1, N2, N3] }
 disk S1 { storage = FS  volume "\\\\fs\\vms" { } }
 ${machines.join('\n')}`);
     expect(report.verdict).toBe('C does not survive the loss of N1, N2 or N3, nor of FS');
-    expect(answerOf(report, 'Failover')).toContain(
+    expect(answerOf(report, 'Failover today')).toContain(
       'VM1 cannot start at once on its node in the design; the cluster starts it later.',
     );
     expect(rowsOf(report, 'What was tested')).toContainEqual([

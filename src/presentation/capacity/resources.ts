@@ -56,7 +56,7 @@ function processorsRow(needed: HostsNeeded): Row {
   };
 }
 
-/** Formats storage to buy, or what it has to hold. */
+/** Formats storage to buy, which is rounded up. */
 export function formatToBuy(bytes: number): string {
   return formatSpace(bytes, Math.ceil);
 }
@@ -86,7 +86,7 @@ function storageRows({ totals, freeSpace }: HostsNeeded): readonly Row[] {
     .filter(({ toBuy }) => toBuy > 0)
     .map(({ name, contents, toBuy }) => ({
       name,
-      needed: formatToBuy(contents),
+      needed: formatSpace(contents, Math.round),
       available: formatToBuy(toBuy),
       share: shareOf(contents, toBuy),
       why,

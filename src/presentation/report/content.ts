@@ -187,10 +187,16 @@ export function clusterReport(
   const { mark, predicate } = verdictOnFailures(cluster, failures);
   const failedScenarios = describeFailedScenarios(scenarios);
   const isDoubtful = mark === 'none' || (mark === 'green' && failedScenarios.length > 0);
+  const hasNodes = cluster.nodes.all.length > 0;
   const exempt = exemptServices(cluster);
   const unprotected = exempt.length > 0 && `${describeServices('unprotected', exempt, maxNames)}.`;
   const answers: readonly ReportAnswer[] = [
-    ['Failover', paragraph(...describeFailures(cluster, failures), unprotected, ...describeStart(cluster, failures))],
+    [
+      'Failover today',
+      hasNodes
+        ? paragraph(...describeFailures(cluster, failures), unprotected, ...describeStart(cluster, failures))
+        : '',
+    ],
     ['What to buy', paragraph(...sizingSentences(cluster, sizing))],
     ['Single points of failure', describeSinglePoints(cluster, failures)],
     ['To correct', paragraph(...describeProblems(diagnostics), ...failedScenarios)],
@@ -208,9 +214,9 @@ export function clusterReport(
       ...sizingSections(cluster, sizing),
       ...alternativesSections(sizing?.alternatives ?? []),
       ...singlePointsSections(cluster, failures),
-      ...(failures.results.length > 0 ? [testsSection(cluster, failures)] : []),
+      ...(hasNodes ? [testsSection(cluster, failures)] : []),
       ...longestFailoverSections(failures),
-      ...(cluster.nodes.all.length > 0 ? [placementSection(cluster, failures)] : []),
+      ...(hasNodes ? [placementSection(cluster, failures)] : []),
       ...(failures.hosts.size > 0 ? [capacitySection(cluster, failures)] : []),
       ...(runbook && hasSteps(runbook) ? [runbook] : []),
       ...scenarioSections(scenarios),

@@ -1,6 +1,6 @@
 /** Creates the report of a design: runs its simulations, and writes it as HTML or Markdown. Its runbook is also written alone. */
 import { findAlternatives } from '../../analysis/capacity/alternatives';
-import { explainSizing } from '../../analysis/capacity/sizing';
+import { answerSizing } from '../../analysis/capacity/answers';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import { simulationFindings } from '../../analysis/rules/rules';
@@ -33,7 +33,7 @@ import { reportedScenarios, type ReportedScenario } from './scenarios';
 interface ReportSource {
   readonly cluster: Cluster;
   readonly failures: ReportedFailures;
-  /** Undefined if the design has no nodes. */
+  /** Undefined if the design has no services. */
   readonly sizing: ReportedSizing | undefined;
   readonly scenarios: readonly ReportedScenario[];
   readonly runbook: ReportSection;
@@ -41,9 +41,9 @@ interface ReportSource {
   readonly origin: string;
 }
 
-function* sizeForReport(cluster: Cluster, growth: number | undefined): Generator<Progress, ReportedSizing, undefined> {
-  const sizing = yield* explainSizing(cluster, { growth });
-  return { ...sizing, alternatives: listAlternatives(yield* findAlternatives(cluster, { growth }), []) };
+function* sizeForReport(design: Design, growth: number | undefined): Generator<Progress, ReportedSizing, undefined> {
+  const sizing = yield* answerSizing(design, { growth });
+  return { ...sizing, alternatives: listAlternatives(yield* findAlternatives(design.cluster, { growth }), []) };
 }
 
 /**
@@ -60,7 +60,7 @@ export function* simulateForReport(
   const simulator = new FailureSimulator(cluster);
   const failures = yield* reportedFailures(simulator);
   const runbook = yield* runbookSection(simulator, failures);
-  const sizing = cluster.nodes.all.length > 0 ? yield* sizeForReport(cluster, growth) : undefined;
+  const sizing = simulator.services.length > 0 ? yield* sizeForReport(design, growth) : undefined;
   const scenarios = yield* reportedScenarios(cluster);
   const simulated = yield* simulationFindings(design, found);
   const isKnown = ({ code, place }: Finding): boolean =>

@@ -10,6 +10,7 @@ import {
 } from './choices';
 import {
   adaptersOf,
+  assumed,
   block,
   clusterBlock,
   fileServer,
@@ -80,8 +81,8 @@ const storageReplica: Layout = (answers, nodes) => {
       block(`storage ${site}SAN`, { kind: answers.connection, site, nodes: `[${names.join(', ')}]`, networks }),
     ),
     ...disks,
-    block('network LAN', { subnet: '"10.0.0.0/24"', role: 'cluster_and_client', virtual_switches: '["LAN"]' }),
-    block('network Replication', { subnet: '"192.168.50.0/24"', role: 'cluster', speed: '10Gbps' }),
+    assumed(block('network LAN', { subnet: '"10.0.0.0/24"', role: 'cluster_and_client', virtual_switches: '["LAN"]' })),
+    assumed(block('network Replication', { subnet: '"192.168.50.0/24"', role: 'cluster', speed: '10Gbps' })),
     ...storageNetworks(answers),
     scenario('node', main[0] ?? '', firstRole),
     scenario('site', mainSite, firstRole),
@@ -121,8 +122,8 @@ const availabilityGroup: Layout = (answers, [primary = '', partner = '', remote 
     ],
     group,
     ...[mainSite, secondSite].flatMap((site, index) => [
-      block(`network ${site}-LAN`, { subnet: `"10.${index}.0.0/24"`, role: 'cluster_and_client' }),
-      block(`network ${site}-Cluster`, { subnet: `"10.${index}.1.0/24"`, role: 'cluster' }),
+      assumed(block(`network ${site}-LAN`, { subnet: `"10.${index}.0.0/24"`, role: 'cluster_and_client' })),
+      assumed(block(`network ${site}-Cluster`, { subnet: `"10.${index}.1.0/24"`, role: 'cluster' })),
     ]),
     scenario('node', primary, 'AG1'),
     block(

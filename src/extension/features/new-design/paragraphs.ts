@@ -35,6 +35,11 @@ export function block(
   return [`${header} {`, ...[...written, ...lines].map((line) => (line === '' ? '' : `  ${line}`)), '}'];
 }
 
+/** Marks a block that the user was not asked about, so that a report does not show it as a fact. */
+export function assumed([first = '', ...rest]: Paragraph): Paragraph {
+  return [`${first}  # assumed`, ...rest];
+}
+
 /** Returns names such as `VM-01` and `VM-02`, with numbers of equal length. */
 export function numberedNames(prefix: string, count: number): readonly string[] {
   const digits = Math.max(2, String(count).length);
@@ -122,17 +127,19 @@ export function storageBlock(answers: NewDesignAnswers): Paragraph {
 
 export function storageNetworks(answers: NewDesignAnswers): readonly Paragraph[] {
   return storagePaths(answers).map(({ network, subnet }) =>
-    block(`network ${network}`, { ...(subnet && { subnet }), role: 'none' }),
+    assumed(block(`network ${network}`, { ...(subnet && { subnet }), role: 'none' })),
   );
 }
 
 export function networksOf(answers: NewDesignAnswers): readonly Paragraph[] {
   const paths = storagePaths(answers);
   return [
-    block('network LAN', { subnet: '"10.0.0.0/24"', role: 'cluster_and_client' }),
-    block('network Heartbeat', { subnet: '"192.168.50.0/24"', role: 'cluster' }),
+    assumed(block('network LAN', { subnet: '"10.0.0.0/24"', role: 'cluster_and_client' })),
+    assumed(block('network Heartbeat', { subnet: '"192.168.50.0/24"', role: 'cluster' })),
     ...storageNetworks(answers),
-    ['Switch1', 'Switch2', ...paths.flatMap((path) => path.switch ?? [])].map((name) => `switch ${name}`),
+    ['Switch1', 'Switch2', ...paths.flatMap((path) => path.switch ?? [])].flatMap((name) =>
+      assumed([`switch ${name}`]),
+    ),
   ];
 }
 
@@ -167,7 +174,7 @@ interface Disk {
 }
 
 function diskOnSan(name: string, lun: number, size: string, volume: string): Paragraph {
-  return block(`disk ${name}`, { storage: 'SAN', lun, size }, `volume ${volume}`);
+  return assumed(block(`disk ${name}`, { storage: 'SAN', lun, size }, `volume ${volume}`));
 }
 
 const vhdGb = 40;
@@ -180,7 +187,7 @@ function volumeSize(machines: number): string {
 function fileShare(answers: NewDesignAnswers): readonly Disk[] {
   const { storageShare: path, machines } = answers;
   const attributes = { storage: storageName(answers), size: volumeSize(machines) };
-  return [{ path, lines: block('disk VMs', attributes, `volume "${path}"`) }];
+  return [{ path, lines: assumed(block('disk VMs', attributes, `volume "${path}"`)) }];
 }
 
 /** The names of two sites. The roles start in the first. */
@@ -196,7 +203,9 @@ function sharedVolumes({ kind, nodes, machines, storage }: NewDesignAnswers): re
     const place = storage === 'direct' ? { storage: 'Pool' } : { storage: san, lun: index + 1 };
     return {
       path,
-      lines: block(`disk CSV${index + 1}`, { ...place, size, shared_volume: 'true' }, `volume "${path}"`, ...replica),
+      lines: assumed(
+        block(`disk CSV${index + 1}`, { ...place, size, shared_volume: 'true' }, `volume "${path}"`, ...replica),
+      ),
     };
   });
 }
@@ -229,7 +238,7 @@ export function virtualMachines(answers: NewDesignAnswers, nodes: readonly strin
     const file = `${disks[index % disks.length]?.path ?? ''}\\${name}\\os.${format}`;
     const vhd = block(`vhd "${file}"`, { size: `${vhdGb}GB` });
     const machine = block(`virtual_machine ${name}`, { memory, processors: machineProcessors, ...generation }, ...vhd);
-    return block(`group ${name}`, { owner: nodes[index % nodes.length] ?? '' }, '', ...machine);
+    return block(`group ${name}`, { owner: nodes[index % nodes.length] ?? '' }, '', ...assumed(machine));
   });
   return { disks: disks.map(({ lines }) => lines), groups, firstRole: names[0] };
 }
