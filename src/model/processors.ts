@@ -42,9 +42,6 @@ export function hasFewerProcessorsThanCores({ processors = Infinity, cores = 0 }
 /** Virtual processors for each core with which new hardware is planned: the default of the sizer of ODIN for Azure Local. */
 export const usualPerCore = 4;
 
-/** The same as a `processor_ratio`, for nodes with two logical processors in each core. */
-export const usualRatio = usualPerCore / threadsPerCore;
-
 /** Converts virtual processors for each core to those for each logical processor of a node. */
 export function ratioFor(node: Processors, perCore: number): number {
   return (perCore * (coresOf(node) ?? 1)) / (logicalProcessorsOf(node) ?? threadsPerCore);

@@ -14,7 +14,7 @@ import type { ToleranceVerdict } from '../protocol/tolerance';
 import type { Subject } from '../run/trace';
 import { distinct, groupBy, sumBy } from '../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, formatSome, paragraph, withArticle } from '../util/text';
-import { assumed, assumptionLines, designAssumptions, untestedFailures } from './assumptions';
+import { assumed, assumptionLines, designAssumptions, skippedKinds, untestedFailures } from './assumptions';
 import { formatFault } from './verdict';
 
 const { year_ms, administrator_ms, mttr_ms } = availabilityAssumptions;
@@ -189,6 +189,7 @@ export function estimateAssumptions(cluster: Cluster, availability: Availability
   ];
   return [
     ...sentences.flatMap((text) => (text === false ? [] : assumed(text))),
+    ...skippedKinds(availability.skipped, 'they were not asked for'),
     ...designAssumptions(cluster, distinct(rated.map(({ kind }) => kind))),
     ...untestedFailures(untested),
   ];

@@ -1,5 +1,5 @@
 /** The expected downtime of every service and workload in a year, and what that figure does not count. */
-import type { FaultKind } from '../../model/kinds';
+import { faultKinds, type FaultKind } from '../../model/kinds';
 import type { Subject } from '../../run/trace';
 import { distinct } from '../../util/arrays';
 import { isCabledNetwork, isRedundant, possibleFaults, type Fault } from '../failures/faults';
@@ -26,6 +26,8 @@ export interface Availability {
   /** Elements without `mtbf`: they are assumed never to fail. */
   readonly unrated: readonly Fault[];
   readonly notCounted: readonly UncountedPoint[];
+  /** Kinds of faults that the design has, and that were not asked for. */
+  readonly skipped: readonly FaultKind[];
   /** Faults that may keep further services down. With an `mtbf` they may add downtime; without, they may be single points. */
   readonly untested: readonly UntestedFaults[];
   /** The disks and availability groups that may lose data in a recovery that is counted. */
@@ -107,6 +109,7 @@ export function* estimateAvailability(
     withoutMttr: failing.filter((fault) => elementToRate(cluster, fault)?.values.mttr === undefined),
     unrated,
     notCounted,
+    skipped: faultKinds.filter((kind) => !kinds.includes(kind) && possibleFaults(cluster, [kind]).length > 0),
     untested: [
       ...untestedAmong(cluster, failing).filter(mayAddDowntime),
       ...unrated.flatMap((fault) => (named.has(fault) ? [] : untestedAmong(cluster, [fault]))),

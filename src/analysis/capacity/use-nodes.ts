@@ -7,6 +7,7 @@ import { blocks } from '../../language/schema/schema';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { Scenario } from '../../model/elements';
+import { processorLimitOf } from '../../model/processors';
 import { distinct, groupBy } from '../../util/arrays';
 import type { Progress } from '../progress';
 import { simulationFindings } from '../rules/rules';
@@ -47,8 +48,11 @@ function isAboutCapacity({ code }: Finding): boolean {
   return code.startsWith('capacity/');
 }
 
-/** Returns the limit that the nodes were counted with, as a design can state it; undefined if processors were not counted. */
-function statedPerCore(needed: HostsNeeded): number | undefined {
+/** Returns the limit that the nodes were counted with, as a design can state it; undefined if processors were not counted, or nobody chose the limit. */
+function statedPerCore({ settings }: Cluster, needed: HostsNeeded): number | undefined {
+  const isDefault =
+    settings?.values.processor_ratio === undefined && needed.ratio === processorLimitOf({ settings }).ratio;
+  if (isDefault && needed.perCore === undefined) return undefined;
   const perCore = Math.ceil(Number((perCoreOf(needed) * 100).toPrecision(9))) / 100;
   const isValid = perCore <= blocks.cluster.attributes.processors_per_core.max;
   return isValid && needed.node.processors !== undefined ? perCore : undefined;
@@ -64,7 +68,9 @@ function* tryNodes(
   const replaced = replaceNodes(design, {
     target: needed.built,
     tolerates: needed.failures,
-    perCore: statedPerCore(needed),
+    perCore: statedPerCore(design.cluster, needed),
+    growth: needed.growth,
+    freeSpace: needed.freeSpace,
     keepsOwners,
   });
   if ('refused' in replaced) return replaced;

@@ -8,6 +8,7 @@ import type { Cluster } from '../../model/cluster';
 import { createDesignReader, type Design } from '../../model/design';
 import type { ClusterNode, Scenario } from '../../model/elements';
 import { coresOf } from '../../model/processors';
+import { freeSpaceOf } from '../../model/free-space';
 import { quorumSetup } from '../../model/quorum';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome } from '../../util/text';
@@ -28,6 +29,9 @@ interface NodeReplacement {
   readonly tolerates: number;
   /** Virtual processors for each core; undefined: the limit of the design stays. */
   readonly perCore: number | undefined;
+  /** Per cent. */
+  readonly growth: number;
+  readonly freeSpace: number;
   /** Whether only the roles of removed nodes get other owners. Otherwise the cluster places all roles. */
   readonly keepsOwners: boolean;
 }
@@ -188,15 +192,19 @@ const addWitness: Step = ({ cluster }, { target }) => {
   };
 };
 
-const changeSettings: Step = ({ cluster }, { tolerates, perCore }) => {
+const changeSettings: Step = ({ cluster }, { tolerates, perCore, growth, freeSpace }) => {
   const isOtherLimit = perCore !== undefined && perCore !== cluster.settings?.values.processors_per_core;
   const values = {
     ...(tolerates !== cluster.tolerates && { tolerates: String(tolerates) }),
     ...(isOtherLimit && { processors_per_core: String(perCore), processor_ratio: undefined }),
+    ...(growth !== (cluster.settings?.values.growth ?? 0) && { growth: String(growth) }),
+    ...(freeSpace !== freeSpaceOf(cluster) && { free_space: String(freeSpace) }),
   };
   const changes = [
     ...(values.tolerates ? [`tolerates from ${cluster.tolerates} to ${tolerates}`] : []),
     ...(isOtherLimit ? [`processors_per_core to ${perCore}`] : []),
+    ...(values.growth ? [`growth to ${growth}`] : []),
+    ...(values.free_space ? [`free_space to ${freeSpace}`] : []),
   ];
   return {
     edits: cluster.settings ? withValues(cluster.settings, values) : [],

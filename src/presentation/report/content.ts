@@ -136,7 +136,11 @@ function inventorySection(cluster: Cluster, { hosts, owners }: ReportedFailures)
     {
       head: ['Disk', 'Size', 'Storage'],
       numbers: [1],
-      rows: disks.all.map((disk) => [nameOf(disk), formatSize(disk.values.size), disk.values.storage?.name ?? '']),
+      rows: disks.all.map((disk) => [
+        nameOf(disk),
+        formatSize(disk.values.size),
+        markAssumed(disk.values.storage?.name ?? '', isElementAssumed(cluster.storages.get(disk.values.storage?.key))),
+      ]),
     },
     {
       head: ['Virtual machine', 'Memory', 'Node', 'Disks', 'Priority'],

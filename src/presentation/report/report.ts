@@ -1,6 +1,6 @@
 /** Creates the report of a design: runs its simulations, and writes it as HTML or Markdown. Its runbook is also written alone. */
 import { findAlternatives } from '../../analysis/capacity/alternatives';
-import { answerSizing } from '../../analysis/capacity/answers';
+import { answerSizing, withNodes } from '../../analysis/capacity/answers';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import { simulationFindings } from '../../analysis/rules/rules';
@@ -43,7 +43,10 @@ interface ReportSource {
 
 function* sizeForReport(design: Design, growth: number | undefined): Generator<Progress, ReportedSizing, undefined> {
   const sizing = yield* answerSizing(design, { growth });
-  return { ...sizing, alternatives: listAlternatives(yield* findAlternatives(design.cluster, { growth }), []) };
+  return {
+    ...sizing,
+    alternatives: listAlternatives(yield* findAlternatives(withNodes(design).cluster, { growth }), []),
+  };
 }
 
 /**

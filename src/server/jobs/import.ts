@@ -3,6 +3,8 @@ import { newNodesNeeded, proposeNodes } from '../../analysis/capacity/alternativ
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { sizingRequest } from '../../analysis/capacity/sizing';
 import { toleranceOf } from '../../analysis/capacity/tolerance';
+import { isLoadKnown } from '../../analysis/capacity/uncounted';
+import { coresOf } from '../../model/processors';
 import { checkDesign } from '../../checks/check';
 import {
   describeTotals,
@@ -81,17 +83,24 @@ const inBytes = (gigabytes: number | null): number | undefined =>
  */
 const placeholder = { count: 2, memory: 512 * gigabyte, processors: undefined } as const;
 
+function largestNodeIn(imported: ImportedBlocks): Pick<NewHosts, 'memory' | 'cores'> {
+  const nodes = designIn(writeImport(imported)).cluster.nodes.all.map(({ values }) => values);
+  const [largest] = nodes.toSorted((one, other) => (other.memory ?? 0) - (one.memory ?? 0));
+  return { memory: largest?.memory ?? placeholder.memory, cores: largest && coresOf(largest) };
+}
+
 /** Completes the choice of the user with the nodes that the virtual machines need. `importWith` imports them on the given hosts. */
-function completeHosts(choice: HostChoice, importWith: (hosts: NewHosts) => ImportedBlocks): NewHosts {
+function completeHosts(choice: HostChoice, importWith: (hosts: NewHosts | undefined) => ImportedBlocks): NewHosts {
   const { failures, perCore, growth } = choice.sizing;
   const planning = { tolerates: failures, perCore, growth };
   const size = { memory: inBytes(choice.memory), reserve: inBytes(choice.reserve), cores: choice.cores ?? undefined };
   const propose = (): HostsNeeded => {
     const { cluster } = designIn(writeImport(importWith({ ...placeholder, ...planning })));
-    const choices = { ...choice.sizing, ...size };
-    return runToEnd(
-      size.memory === undefined ? proposeNodes(cluster, choices) : newNodesNeeded(cluster, choices, size.memory),
-    );
+    // No size can be calculated for a load that is unknown, so it stays that of today.
+    const today = isLoadKnown(cluster) ? undefined : largestNodeIn(importWith(undefined));
+    const memory = size.memory ?? today?.memory;
+    const choices = { ...choice.sizing, ...size, cores: size.cores ?? today?.cores };
+    return runToEnd(memory === undefined ? proposeNodes(cluster, choices) : newNodesNeeded(cluster, choices, memory));
   };
   const proposed = choice.count === null || choice.memory === null || choice.cores === null ? propose() : undefined;
   const memory = size.memory ?? proposed?.node.memory ?? placeholder.memory;

@@ -28,6 +28,11 @@ const threeNodes = 'node A { memory = 64GB }\nnode B { memory = 64GB }\nnode C1 
 const large = [machine('V1', 40, 'owner = A  '), machine('V2', 40, 'owner = B  ')];
 
 describe('using the nodes of an answer', () => {
+  it('states the growth and the free space that they were counted with', () => {
+    const { texts } = use([[head, threeNodes, storage, ...large].join('\n')], 256, { growth: 50, freeSpace: 30 });
+    expect(texts[0]).toMatch(/growth = 50 .*free_space = 30/);
+  });
+
   it.each(['\n', '\r\n'])('keeps comments and layout, with the line break %j', (lineBreak) => {
     const textOf = (cluster: string, nodes: string, owner: string): string =>
       ['# The lab', cluster, nodes, storage, machine('V1', 40, `owner = ${owner}  `), '']

@@ -23,6 +23,7 @@ describe('a longer header', () => {
     ['SSD tier (GB),HDD tier (GB),Total of disk tiers (GB)', '50,150,200', 'A:200'],
     ['Storage-OS Disk Size (GB),Storage-Data Disk Size (GB)', '50,150', 'A:50 A:150'],
     ['SSD tier (GB),HDD tier (GB)', '50,150', ''],
+    ['Boot volume (GB),Database (GB),Logs (GB)', '50,900,100', ''],
     ['Backup storage (GB),Number of disks,Storage-Disks', '200,2,2', ''],
   ])('%s with %s gives %j', (columns, cells, disks) => {
     expect(disksIn(imported([csvOf('list', `Name,RAM GB,${columns} / A,8,${cells}`)]))).toBe(disks);

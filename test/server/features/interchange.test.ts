@@ -154,6 +154,13 @@ describe('the review of an import', () => {
     expect(review(files, { hosts: hosts(null, 256) })).toMatchObject({ hostsInFiles: 2, hosts: { memory: 256 } });
   });
 
+  it('proposes no smaller nodes for SQL Server than those of the files', () => {
+    const Nodes = [1, 2].map((id) => node(`DB${id}`, id, { MemoryCapacity: 256 * 1024 ** 3 }));
+    const Resources = [{ Name: 'Engine', ResourceType: 'SQL Server', OwnerGroup: 'SQL' }];
+    const files = [fileOf('cluster.json', JSON.stringify(collected({ Nodes, Resources, VMs: [] })))];
+    expect(review(files, { hosts: hosts(null, null) })).toMatchObject({ hosts: { memory: 256 } });
+  });
+
   it('leaves out the virtual machines that the user names', () => {
     expect(review([six], { exclude: 'vm0, VM?1; *5,' })).toMatchObject({
       totals: expect.arrayContaining([{ amount: '4', what: 'virtual machines', detail: '4 running' }]) as unknown,

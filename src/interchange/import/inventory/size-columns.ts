@@ -17,15 +17,20 @@ const otherFigures =
 
 const isSize = ({ key }: ColumnHeader): boolean => !otherThings.test(key) && !otherFigures.test(key);
 
+const isTotal = ({ key }: ColumnHeader): boolean => /total|gesamt/.test(key);
+
 /** Returns the only column, or the only total among several; none in doubt. */
 function onlyOne<T extends ColumnHeader>(columns: readonly T[]): readonly T[] {
-  const found = columns.length > 1 ? columns.filter(({ key }) => /total|gesamt/.test(key)) : columns;
+  const found = columns.length > 1 ? columns.filter(isTotal) : columns;
   return found.length === 1 ? found : [];
 }
 
 /** Returns the column with the size of all disks in a list of virtual machines, if there is no doubt about it. */
 export function storageColumn<T extends ColumnHeader>(columns: readonly T[]): readonly T[] {
-  return onlyOne(columns.filter((one) => one.unit !== undefined && diskWords.test(one.key) && isSize(one)));
+  const sizes = columns.filter((one) => one.unit !== undefined && isSize(one));
+  const ofDisks = sizes.filter(({ key }) => diskWords.test(key));
+  // Beside other sizes, such as those of databases, a column for a drive is only a part.
+  return onlyOne(sizes.length > ofDisks.length ? ofDisks.filter(isTotal) : ofDisks);
 }
 
 /** Returns the column with the size in a list of disks, if there is no doubt about it. */
