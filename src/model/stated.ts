@@ -30,14 +30,13 @@ export function isAssumed({ values }: { readonly values: object }, attribute = '
   return 'assumed' in values && Array.isArray(values.assumed) && values.assumed.includes(attribute);
 }
 
-const assumedComment = /^(?:#|\/\/)\s*assumed\b/;
+const assumedComment = /^(?:#|\/\/)\s*assumed\b:?\s*(.*)/;
 
-/** Whether a comment `# assumed` is in the block of an element, or ends its last line. Scripts apply such an element. */
-export function hasAssumedComment({ block, declaration: { comments, text } }: AnyElement): boolean {
+/** Returns what follows `# assumed:` in each such comment in the block of an element, or at the end of its last line. */
+export function assumedCommentsOf({ block, declaration: { comments, text } }: AnyElement): readonly string[] {
   const end = endOfLine(text, block.span.end);
-  return comments.some(
-    (one) => one.span.start > block.span.start && one.span.start < end && assumedComment.test(one.text),
-  );
+  const own = comments.filter(({ span }) => span.start > block.span.start && span.start < end);
+  return own.flatMap((one) => assumedComment.exec(one.text)?.[1]?.trim() ?? []);
 }
 
 /** Whether an attribute is written in the block of an element or in the `defaults` of its file, and is not assumed. */

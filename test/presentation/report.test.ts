@@ -132,7 +132,9 @@ describe('the report of a design', () => {
     expect(markdownReport(reported(withoutMachines), '')).toContain('| Node | Other roles |\n');
   });
 
-  const madeUp = `cluster C { quorum { witness = "\\\\FS\\W"  assumed = ["witness"] } }
+  const madeUp = `cluster C {
+  # assumed: no growth
+  quorum { witness = "\\\\FS\\W"  assumed = ["witness"] } }
 defaults { node { memory = 64GB  adapter NIC { switch = S  networks = [LAN] } } }
 node A
 node B
@@ -145,7 +147,7 @@ group V { virtual_machine V { memory = 1GB  assumed = ["memory"] } }`;
 
   it('names what is assumed on the first page', () => {
     expect(answerOf(reported(madeUp), 'Assumed')).toBe(
-      'Confirm these before you order: Windows Server 2025; the witness \\\\FS\\W; switch S; server FS; the memory of VM V.',
+      'Confirm these before you order: no growth; Windows Server 2025; the witness \\\\FS\\W; switch S; server FS; the memory of VM V.',
     );
     expect(answerOf(reported(designOf(2, ['4GB'])), 'Assumed')).toBeUndefined();
   });

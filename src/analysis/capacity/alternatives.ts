@@ -169,19 +169,19 @@ class LowerBounds {
   }
 }
 
-/** Proposes new nodes of a usual size. No usual size with less memory is enough with as many nodes and cores. */
+/** Proposes new nodes of a usual size. No other usual size is enough with as few nodes, cores and memory in all. */
 export function* proposeNodes(cluster: Cluster, choices: SizingChoices): Generator<Progress, HostsNeeded, undefined> {
-  const first = yield* newNodesNeeded(cluster, choices, usualMemory(cluster, choices));
-  const { count, node, givenUp } = first;
-  if (count === undefined) return first;
-  const { cores } = node;
+  let best = yield* newNodesNeeded(cluster, choices, usualMemory(cluster, choices));
   const bounds = new LowerBounds(cluster, choices);
   for (const memory of usualMemoryGb.map((gb) => gb * sizeUnits.GB)) {
-    if (memory >= node.memory || bounds.nodes(memory, cores) > count) continue;
-    const smaller = yield* newNodesNeeded(cluster, { ...choices, cores }, memory);
-    if ((smaller.count ?? Infinity) <= count && smaller.givenUp.length <= givenUp.length) return smaller;
+    const purchase = purchaseOf(best);
+    if (!purchase || memory === best.node.memory) continue;
+    const cores = choices.cores === undefined ? bounds.cores : [choices.cores];
+    if (!cores.some((one) => isAsGood(purchaseFor(bounds.nodes(memory, one), memory, one), purchase))) continue;
+    const other = yield* newNodesNeeded(cluster, choices, memory);
+    if (isAsGood(purchaseOf(other), purchase) && other.givenUp.length <= best.givenUp.length) best = other;
   }
-  return first;
+  return best;
 }
 
 /**

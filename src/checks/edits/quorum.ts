@@ -13,8 +13,13 @@ export function setQuorum(
   { quorum, element }: Pick<QuorumScope, 'quorum' | 'element'>,
   model: QuorumModel,
   witness: string | undefined,
+  isAssumed = false,
 ): readonly Edit[] {
-  const written = { model, ...(witness === undefined ? {} : { witness }) };
+  const written = {
+    model,
+    ...(witness === undefined ? {} : { witness }),
+    ...(isAssumed && { assumed: '["witness"]' }),
+  };
   if (!quorum) {
     const lines = Object.entries(written).map(([name, value]) => `  ${name.padEnd('witness'.length)} = ${value}`);
     return [insertStatements(element, [['quorum {', ...lines, '}'].join('\n')], element.block.items.at(-1))];

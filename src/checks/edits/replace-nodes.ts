@@ -186,9 +186,9 @@ const addWitness: Step = ({ cluster }, { target }) => {
   return {
     edits: [
       ...withValues(cluster.settings, { witness_site: undefined }),
-      ...setQuorum({ quorum: cluster.quorum, element: cluster.settings }, model, written),
+      ...setQuorum({ quorum: cluster.quorum, element: cluster.settings }, model, written, true),
     ],
-    note: `Added the witness ${written}: replace it with your own, which must not fail together with a node.`,
+    note: `Added the witness ${written}: replace it with your own, which must not fail together with a node, and remove assumed.`,
   };
 };
 

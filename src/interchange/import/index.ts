@@ -20,7 +20,7 @@ import { InputReader, type InputFile } from './read/inputs';
 import { ImportError, ImportReport, type Remark } from './remark';
 import { withStoppedMemory } from './stopped';
 import { coresOfHosts, totalsOfImport, type ImportTotals } from './totals';
-import { flawIn, withoutUnusable } from './unusable';
+import { flawIn, withoutUnusable, withUnusableNoted } from './unusable';
 
 export type { NewHosts } from './hosts';
 export type { InputFile } from './read/inputs';
@@ -116,7 +116,7 @@ export function importBlocks(files: readonly InputFile[], options: ImportOptions
     hosts: oldHosts,
     cores: coresOfHosts(found),
     totals: totalsOfImport(drafts, listed),
-    ...withNewCluster(withStoppedMemory(drafts, report), report.remarks(), planned),
+    ...withNewCluster(withUnusableNoted(withStoppedMemory(drafts, report), report), report.remarks(), planned),
   };
 }
 

@@ -18,6 +18,8 @@ interface RemarkDetails {
   readonly option?: string | undefined;
   /** It is about patterns of `--exclude` that match nothing. */
   readonly isUnmatched?: true;
+  /** It names rows that make no sense. */
+  readonly isUnusable?: true;
 }
 
 /** An input that cannot be imported. The message names the cause, the place and what to do. */

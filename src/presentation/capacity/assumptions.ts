@@ -72,9 +72,7 @@ export function nodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly
     ...describeDevices(cluster, needed),
     ...describeDirectCables(cluster, needed),
     ...(kept.length > 0
-      ? [
-          `After the loss of a ${formatList(kept, 'or')}, only what comes back today does, perhaps with an administrator.`,
-        ]
+      ? [`For the loss of a ${formatList(kept, 'or')}, the nodes keep room for the roles that can be recovered today.`]
       : []),
     ...(ignored.length > 0 ? [`The nodes are not counted for the loss of a ${formatList(ignored, 'or')}.`] : []),
   ];

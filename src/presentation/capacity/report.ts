@@ -1,6 +1,6 @@
 /** Capacity in the report of a design: what is needed, and the memory of each node today and after the loss of one node. */
 import type { ExplainedSizing } from '../../analysis/capacity/sizing';
-import { servicesOf } from '../../analysis/failures/services';
+import { servicesOf, stoppedMachines } from '../../analysis/failures/services';
 import type { FreeMemory } from '../../analysis/placement/snapshot';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
 import type { Cluster } from '../../model/cluster';
@@ -57,7 +57,11 @@ function areAlike(losses: readonly NodeLoss[], valueOf: (loss: NodeLoss) => numb
 export function sizingSentences(cluster: Cluster, sizing: ExplainedSizing | undefined): readonly string[] {
   if (!sizing || servicesOf(cluster).length === 0) return [];
   const { needed } = sizing;
-  return [paragraph(describeNeedAlone(cluster, sizing), describeLimiting(needed), describeGivenUp(needed.givenUp))];
+  const stopped = stoppedMachines(cluster).map(({ name }) => name);
+  const off = stopped.length > 0 && `No memory is counted for what is switched off: ${formatSome(stopped)}.`;
+  return [
+    paragraph(describeNeedAlone(cluster, sizing), describeLimiting(needed), describeGivenUp(needed.givenUp), off),
+  ];
 }
 
 /** Returns the section *What is needed*; nothing if the design has no services. */

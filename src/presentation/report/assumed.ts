@@ -3,7 +3,7 @@ import type { Fault } from '../../analysis/failures/faults';
 import type { Cluster } from '../../model/cluster';
 import { collectionOfKind } from '../../model/kinds';
 import { quorumSetup } from '../../model/quorum';
-import { hasAssumedComment, isAssumed, isStated, type AnyElement } from '../../model/stated';
+import { assumedCommentsOf, isAssumed, isStated, type AnyElement } from '../../model/stated';
 import { formatSome, pluralOf } from '../../util/text';
 
 export function markAssumed(text: string, isMarked: boolean): string {
@@ -12,7 +12,7 @@ export function markAssumed(text: string, isMarked: boolean): string {
 
 /** Whether an element itself is made up, not only one of its values. */
 export function isElementAssumed(element: AnyElement | undefined): boolean {
-  return element !== undefined && (isAssumed(element) || hasAssumedComment(element));
+  return element !== undefined && (isAssumed(element) || assumedCommentsOf(element).length > 0);
 }
 
 export function isReleaseAssumed(cluster: Cluster): boolean {
@@ -20,7 +20,7 @@ export function isReleaseAssumed(cluster: Cluster): boolean {
 }
 
 function isWitnessAssumed({ quorum }: Cluster): boolean {
-  return quorum !== undefined && (isAssumed(quorum, 'witness') || hasAssumedComment(quorum));
+  return quorum !== undefined && (isAssumed(quorum, 'witness') || assumedCommentsOf(quorum).length > 0);
 }
 
 /** An adapter is as certain as the switch that it is cabled to. */
@@ -48,6 +48,7 @@ export function describeAssumed(cluster: Cluster): string {
   };
   const { witness } = quorumSetup(cluster);
   const parts = [
+    ...(cluster.settings ? assumedCommentsOf(cluster.settings).filter(Boolean) : []),
     ...(isReleaseAssumed(cluster) ? [`Windows Server ${cluster.version}`] : []),
     ...(witness !== undefined && isWitnessAssumed(cluster) ? [`the witness ${witness}`] : []),
     ...Object.entries(elements).flatMap(([noun, { all }]) => named(noun, all.filter(isElementAssumed))),

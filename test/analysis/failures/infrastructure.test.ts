@@ -132,7 +132,10 @@ group VM { owner = A  virtual_machine VM { memory = 4GB } }`;
 describe('what the design leaves open', () => {
   it.each([
     ['switch Core', ['Core has no site, so no failure of a site affects it.']],
-    ['switch Core { site = North }', []],
+    [
+      'switch Core { site = North }',
+      ['NorthSAN and SouthSAN count as connected to every switch that carries their networks.'],
+    ],
   ])('a verdict about sites with "%s" says %j', (line, expected) => {
     expect(designAssumptions(clusterOf(`${stretched}${line}`), ['site']).map(({ text }) => text)).toEqual(expected);
   });

@@ -72,6 +72,7 @@ node "esx1" { memory = 128GB  processors = 32  cores = 16 }
 node "esx2" { memory = 128GB  processors = 32  cores = 16 }
 
 storage "Storage" {
+  # assumed: one storage for all disks
   # kind: not in the input
 }
 

@@ -13,7 +13,7 @@ import { CapacityPlanner } from '../../../src/server/features/capacity';
 import { compareDesign } from '../../../src/server/jobs/compare';
 import { decodeImportedText, reviewImport } from '../../../src/server/jobs/import';
 import { runToEnd } from '../../../src/util/slices';
-import { collected, group, machineResources } from '../../interchange/import/collected';
+import { collected, group, machineResources, node } from '../../interchange/import/collected';
 import { designOf } from '../../support/design';
 
 function fileOf(name: string, content: string): ChosenFile {
@@ -60,6 +60,13 @@ describe('the review of an import', () => {
       verdict: { title: expect.stringContaining(`ou need 2 nodes of ${nodes.memory ?? 0} GB`) as string },
       hosts: nodes,
     });
+  });
+
+  it('proposes larger nodes if they take fewer cores and no more memory', () => {
+    const rows = [128, 96, 96, 64, 48, 16, 12, 8, 8, 4].map((gb, index) => `VM${index},7,${gb}`);
+    const files = [fileOf('vms.csv', ['Name,vCPU,RAM GB', ...rows].join('\n'))];
+    const chosen = hosts(null, null, { sizing: { growth: 50 } });
+    expect(review(files, { hosts: chosen })).toMatchObject({ hosts: { count: 3, memory: 512, cores: 16 } });
   });
 
   it.each<SizingValues>([{}, { growth: 60 }, { failures: 2 }, { perCore: 1, growth: 900 }])(
