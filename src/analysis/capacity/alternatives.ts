@@ -113,7 +113,7 @@ export function* newNodesNeeded(
 ): Generator<Progress, HostsNeeded, undefined> {
   if (choices.cores !== undefined)
     return yield* hostsNeeded(cluster, requestFor(cluster, choices, memory, choices.cores));
-  const options = coresToTry(demandTotalsOf(cluster));
+  const options = coresToTry(demandTotalsOf(cluster, sizingRequest(cluster, choices)));
   const most = Math.max(...options);
   const largest = yield* hostsNeeded(cluster, requestFor(cluster, choices, memory, most));
   const cores = options.find((one) => one * threads >= sharedProcessors(largest)) ?? most;

@@ -29,7 +29,10 @@ export function demandTotalsOf(cluster: Cluster, margins = noMargins): DemandTot
     running: running.length,
     memoryMb: running.reduce((sum, machine) => sum + machineMb(grownMachine(machine, growth)), 0),
     processors: grow(virtualProcessors(cluster), growth),
-    maxProcessors: running.reduce((max, { values }) => Math.max(max, values.processors), 0),
+    maxProcessors: grow(
+      running.reduce((max, { values }) => Math.max(max, values.processors), 0),
+      growth,
+    ),
     ...storageTotals(cluster, margins),
   };
 }

@@ -20,7 +20,7 @@ import { InputReader, type InputFile } from './read/inputs';
 import { ImportError, ImportReport, type Remark } from './remark';
 import { withStoppedMemory } from './stopped';
 import { coresOfHosts, totalsOfImport, type ImportTotals } from './totals';
-import { flawIn, withoutUnusable, withUnusableNoted } from './unusable';
+import { flawIn, withoutUnusable } from './unusable';
 
 export type { NewHosts } from './hosts';
 export type { InputFile } from './read/inputs';
@@ -116,8 +116,12 @@ export function importBlocks(files: readonly InputFile[], options: ImportOptions
     hosts: oldHosts,
     cores: coresOfHosts(found),
     totals: totalsOfImport(drafts, listed),
-    ...withNewCluster(withUnusableNoted(withStoppedMemory(drafts, report), report), report.remarks(), planned),
+    ...withNewCluster(withNotes(withStoppedMemory(drafts, report), report.notes()), report.remarks(), planned),
   };
+}
+
+function withNotes(drafts: readonly Draft[], notes: readonly string[]): readonly Draft[] {
+  return drafts.map((one) => (one.keyword === 'cluster' ? { ...one, notes: [...(one.notes ?? []), ...notes] } : one));
 }
 
 /** Converts one of the clusters that the files describe. Throws `ImportError` if there are several and none is named. */
@@ -158,7 +162,7 @@ function convertInventory(
   const chosen = chooseClusters(inventory, wanted, hosts !== undefined, report);
   const kept = withoutExcluded(chosen.machines, ({ name }) => name, exclude, report);
   const usable = withoutUnusable(kept, 'Virtual machines', (machine) => machine, report);
-  const listed = hosts ? withProvisionedDisks(usable) : usable;
+  const listed = hosts || chosen.hosts.length === 0 ? withProvisionedDisks(usable) : usable;
   const oldHosts = hosts
     ? chosen.hosts
     : withoutUnusable(

@@ -18,8 +18,6 @@ interface RemarkDetails {
   readonly option?: string | undefined;
   /** It is about patterns of `--exclude` that match nothing. */
   readonly isUnmatched?: true;
-  /** It names rows that make no sense. */
-  readonly isUnusable?: true;
 }
 
 /** An input that cannot be imported. The message names the cause, the place and what to do. */
@@ -36,10 +34,20 @@ export class ImportError extends Error {
 /** Names that are written out in one remark. */
 const maxNames = 5;
 
-interface Collected extends RemarkDetails {
+interface CollectOptions extends RemarkDetails {
+  /** Words for a comment `# assumed:` in the design, so that its report says this, too. */
+  readonly toConfirm?: ((subjects: string) => string) | undefined;
+}
+
+interface Collected extends CollectOptions {
   readonly kind: Remark['kind'];
   readonly subjects: string[];
   readonly sentence: (subjects: string) => string;
+}
+
+function formatSubjects(subjects: readonly string[]): string {
+  const rest = subjects.length - maxNames;
+  return formatList(rest > 1 ? [...subjects.slice(0, maxNames), countOf(rest, 'other')] : subjects);
 }
 
 /** The import report while it is written. */
@@ -52,7 +60,7 @@ export class ImportReport {
   }
 
   /** Adds a subject to the remark with this sentence, so that thousands of virtual machines with one gap make one line. */
-  collect(kind: Remark['kind'], subject: string, sentence: Collected['sentence'], details?: RemarkDetails): void {
+  collect(kind: Remark['kind'], subject: string, sentence: Collected['sentence'], details?: CollectOptions): void {
     const key = sentence('');
     const known = this.#collected.get(key);
     if (known) {
@@ -69,17 +77,22 @@ export class ImportReport {
     this.#entries = this.#entries.filter((one) => one.kind !== kind || one.subjects.join() !== subject);
   }
 
+  /** Returns the comments for the cluster block. */
+  notes(): readonly string[] {
+    return this.#entries.flatMap(({ subjects, toConfirm }) =>
+      toConfirm ? `assumed: ${toConfirm(formatSubjects(subjects))}` : [],
+    );
+  }
+
   remarks(): readonly Remark[] {
-    return this.#entries.map(({ kind, subjects, sentence, ...details }) => {
-      const rest = subjects.length - maxNames;
-      const names = rest > 1 ? [...subjects.slice(0, maxNames), countOf(rest, 'other')] : subjects;
-      const subject = formatList(names);
+    return this.#entries.map(({ kind, subjects, sentence, option, firstName = subjects[0], isUnmatched }) => {
+      const subject = formatSubjects(subjects);
       const withoutOption = plainText(sentence(subject));
       return {
         kind,
         subject: plainText(subject),
-        text: paragraph(withoutOption, details.option),
-        details: { firstName: subjects[0], ...details, withoutOption },
+        text: paragraph(withoutOption, option),
+        details: { firstName, option, ...(isUnmatched && { isUnmatched }), withoutOption },
       };
     });
   }

@@ -1,5 +1,4 @@
 /** Leaves out the rows of a list that make no sense, so that one of them cannot block the answer for all others. */
-import type { Draft } from './draft';
 import type { ImportReport } from './remark';
 
 const terabyte = 1024 ** 4;
@@ -50,19 +49,7 @@ export function withoutUnusable<T>(
         'left_out',
         name,
         (names) => `${what} that are left out because ${reasons[flaw]}: ${names}. To count one, correct its row.`,
-        { isUnusable: true },
+        { toConfirm: (names) => `leaving out ${names} (${flaw === 'noMemory' ? 'no memory' : `impossible ${flaw}`})` },
       );
   return usable;
-}
-
-/** Notes in the cluster block what was left out, so that a report of the design says it, too. */
-export function withUnusableNoted(drafts: readonly Draft[], report: ImportReport): readonly Draft[] {
-  const notes = report
-    .remarks()
-    .flatMap(({ subject, details }) =>
-      details.isUnusable ? `assumed: leaving out ${subject}, whose figures make no sense` : [],
-    );
-  return drafts.map((draft) =>
-    draft.keyword === 'cluster' ? { ...draft, notes: [...(draft.notes ?? []), ...notes] } : draft,
-  );
 }

@@ -49,7 +49,7 @@ const gaps: Readonly<Record<Exclude<Uncounted['missing'], 'load'>, readonly [tex
   cores: ['No limit for processors is checked on', 'Set cores.'],
 };
 
-function describeUncounted(cluster: Cluster, { totals }: HostsNeeded): readonly Assumption[] {
+export function describeUncounted(cluster: Cluster, { totals }: HostsNeeded): readonly Assumption[] {
   // Without a size, only what can change the number of nodes matters.
   const isSized = isLoadKnown(cluster);
   return uncountedIn(cluster, totals).flatMap(({ missing, elements }): readonly Assumption[] => {

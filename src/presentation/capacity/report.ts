@@ -12,7 +12,7 @@ import { describeAssumption } from '../assumptions';
 import type { ReportSection } from '../report/document';
 import { describeUncountedMemory } from '../verdict';
 import type { Alternative } from './alternatives';
-import { nodeAssumptions } from './assumptions';
+import { describeUncounted, nodeAssumptions } from './assumptions';
 import { describeGivenUp, remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import { describeLimiting, reasonLines } from './sentences';
@@ -58,9 +58,16 @@ export function sizingSentences(cluster: Cluster, sizing: ExplainedSizing | unde
   if (!sizing || servicesOf(cluster).length === 0) return [];
   const { needed } = sizing;
   const stopped = stoppedMachines(cluster).map(({ name }) => name);
+  const uncounted = describeUncounted(cluster, needed).map(({ text }) => text);
   const off = stopped.length > 0 && `No memory is counted for what is switched off: ${formatSome(stopped)}.`;
   return [
-    paragraph(describeNeedAlone(cluster, sizing), describeLimiting(needed), describeGivenUp(needed.givenUp), off),
+    paragraph(
+      describeNeedAlone(cluster, sizing),
+      describeLimiting(needed),
+      describeGivenUp(needed.givenUp),
+      ...uncounted,
+      off,
+    ),
   ];
 }
 

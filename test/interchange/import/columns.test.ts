@@ -274,7 +274,7 @@ describe('the storage of an inventory', () => {
           [...row, 102_400],
         ],
       },
-      ['disk "Volume1" { storage = Storage  size = 125GB'],
+      ['disk1.vhdx" { size = 100GB }', '# assumed: disks as large as the provisioned storage'],
     ],
     [
       'thick and thin disks',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ImportedDesign } from '../../../src/interchange/import';
 import { fileOf, imported, reportOf } from './collected';
-import { importSheets, vDatastore, whole, type Rows } from './workbooks';
+import { importSheets, vDatastore, vHost, whole, type Rows } from './workbooks';
 
 /** Makes rows of `a,b / c,d`. */
 const rowsOf = (text: string): Rows => text.split(' / ').map((line) => line.split(','));
@@ -191,9 +191,14 @@ describe('the disks of an inventory', () => {
   });
 
   it('can be missing, and the virtual machines still need the storage', () => {
-    const result = importRows('VM,Powerstate,CPUs,Memory,Provisioned MiB / A,on,1,1024,10240', 'RVTools_tabvInfo.csv');
+    const vInfo = rowsOf('VM,Powerstate,CPUs,Memory,Provisioned MiB,Cluster / A,on,1,1024,10240,PROD');
+    const result = importSheets({ vInfo, vHost });
     expect(result.text).toContain(String.raw`"A Configuration" { path = "C:\ClusterStorage\Volume1\A" }`);
     expect(result.text).toMatch(/configuration += "A Configuration"/);
+  });
+
+  it('are in another file than vInfo, which the report says', () => {
+    const result = importRows('VM,Powerstate,CPUs,Memory / A,on,1,1024', 'RVTools_tabvInfo.csv');
     expect(reportOf(result)).toContain('choose all its files together');
   });
 

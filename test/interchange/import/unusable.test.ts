@@ -20,7 +20,7 @@ describe('a row that makes no sense', () => {
   ])('is named and left out: %s', (cells, reason) => {
     const result = importRows(`Name,State,vCPU,RAM GB,Disk GB / A,on,4,16,100 / BAD,${cells}`);
     expect(result.totals).toMatchObject({ vms: 1, memory: 16_384, processors: 4, storage: 102_400 });
-    expect(result.text).toContain('# assumed: leaving out BAD, whose figures make no sense');
+    expect(result.text).toContain('# assumed: leaving out BAD (');
     expect(reportOf(result).match(/.*BAD.*/g)).toEqual([
       `left_out: Virtual machines that are left out because ${reason}: BAD. To count one, correct its row.`,
     ]);

@@ -60,7 +60,8 @@ const notes = {
 } as const satisfies Readonly<Record<string, InventoryNote>>;
 
 function reportNotes(name: string, all: readonly (InventoryNote | false)[], report: ImportReport): void {
-  for (const note of all) if (note) report.collect(note[0], name, note[1], { option: note[2] });
+  for (const [kind, sentence, option, toConfirm] of all.filter((note) => note !== false))
+    report.collect(kind, name, sentence, { option, toConfirm });
 }
 
 /** Returns the names of the nodes: those of the hosts without their domain, unless two would be the same. */

@@ -3,7 +3,12 @@ import type { Remark } from '../remark';
 import type { Flaw } from '../unusable';
 
 /** A remark about a host or virtual machine. It only reaches the report if its cluster is imported. */
-export type InventoryNote = readonly [kind: Remark['kind'], sentence: (names: string) => string, option?: string];
+export type InventoryNote = readonly [
+  kind: Remark['kind'],
+  sentence: (names: string) => string,
+  option?: string | undefined,
+  toConfirm?: (names: string) => string,
+];
 
 /** The location of a host or virtual machine in an inventory. */
 export interface InventoryLocation {

@@ -55,11 +55,15 @@ const notes = {
     'assumed',
     (names) =>
       `The single disks of ${names} are not in the input: each virtual machine gets one disk as large as its Provisioned storage, which can include swap files and snapshots. The sheet vDisk of RVTools has the real sizes.`,
+    undefined,
+    () => 'disks as large as the provisioned storage, which can include swap files and snapshots',
   ],
   partitionsDisk: [
     'assumed',
     (names) =>
       `The input only has the partitions of ${names}: each virtual machine gets one disk of their sum. That is less than its disks if the guest does not report all partitions.`,
+    undefined,
+    () => 'disks as large as the partitions',
   ],
   impossibleDisk: [
     'left_out',
@@ -69,6 +73,8 @@ const notes = {
   usedDisk: [
     'assumed',
     (names) => `The input only has the storage in use of ${names}: each virtual machine gets one disk of that size.`,
+    undefined,
+    () => 'disks as large as the storage in use',
   ],
 } as const satisfies Readonly<Record<string, InventoryNote>>;
 
