@@ -56,7 +56,7 @@ describe('planning capacity', () => {
     await field.pressSequentially('25');
     await frame.getByText(/^With 25% growth\./).waitFor();
     await focusEditor(page, name);
-    await runCommand(page, 'Undo');
+    await page.keyboard.press('Control+z');
     await frame.getByText(/^With \d+% growth\./).waitFor({ state: 'detached' });
     assert.equal(await field.inputValue(), '');
   });
