@@ -86,7 +86,7 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
   const sides: ComparedSide[] = [];
   for (const name of call.files) {
     if (name !== standardInput && isImportInput(name)) {
-      const options = { cluster: call.cluster, hosts: undefined };
+      const options = { cluster: call.cluster, hosts: undefined, isCompared: true };
       sides.push(importedSide(readAndImport(importBlocks, readInputs([name], stdin), options)));
       refuseInputAsOutput(call.output, designFilesIn(name));
       continue;

@@ -40,6 +40,8 @@ export interface ImportOptions {
   /** Names of virtual machines to leave out, with the wildcards `*` and `?`. */
   readonly exclude?: readonly string[];
   readonly planned?: NewClusterOptions;
+  /** Set for a comparison, which must not take provisioned storage for the size of a disk. */
+  readonly isCompared?: boolean;
 }
 
 /** An imported design, with the report on what is missing, left out or assumed. */
@@ -156,13 +158,14 @@ function refuseTooLarge(characters: number): void {
 function convertInventory(
   inventory: Inventory,
   wanted: readonly string[],
-  { hosts, exclude = [] }: ImportOptions,
+  { hosts, exclude = [], isCompared }: ImportOptions,
   report: ImportReport,
 ): Converted {
   const chosen = chooseClusters(inventory, wanted, hosts !== undefined, report);
   const kept = withoutExcluded(chosen.machines, ({ name }) => name, exclude, report);
   const usable = withoutUnusable(kept, 'Virtual machines', (machine) => machine, report);
-  const listed = hosts || chosen.hosts.length === 0 ? withProvisionedDisks(usable) : usable;
+  const isPlanned = hosts !== undefined || (chosen.hosts.length === 0 && !isCompared);
+  const listed = isPlanned ? withProvisionedDisks(usable) : usable;
   const oldHosts = hosts
     ? chosen.hosts
     : withoutUnusable(

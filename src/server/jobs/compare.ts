@@ -59,7 +59,10 @@ function otherSide({ files, other }: Compared, { name }: Cluster): ChosenImport<
   const [first] = inputs;
   if (inputs.length !== 1 || !first?.name.toLowerCase().endsWith('.hacluster'))
     return importChosen(
-      (one) => importedSide(importBlocks(inputs, { decode: decodeImportedText, cluster: one, hosts: undefined })),
+      (one) =>
+        importedSide(
+          importBlocks(inputs, { decode: decodeImportedText, cluster: one, hosts: undefined, isCompared: true }),
+        ),
       other,
       name,
     );
