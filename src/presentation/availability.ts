@@ -37,7 +37,7 @@ export function formatDowntime(downtime_ms: number): string {
   return `${Number(count.toFixed(count < found.decimalBelow ? 1 : 0))} ${found.unit}`;
 }
 
-/** Returns the share of a year without downtime, rounded down to as many decimals as an estimate bears. */
+/** Returns the share of a year without downtime, rounded down to as many decimals as are meaningful. */
 function formatAvailability(downtime_ms: number): string {
   if (downtime_ms === 0 || downtime_ms === year_ms) return downtime_ms === 0 ? '100 %' : '0 %';
   const down = (100 * downtime_ms) / year_ms;
@@ -63,7 +63,7 @@ function mainCauses({ contributions }: ExpectedDowntime): readonly DowntimeContr
   return byKinds.sort((one, other) => total(other) - total(one))[0] ?? [];
 }
 
-/** Returns `a node, once in 1.8 years`. With `name`, that stands in place of the kind. */
+/** Returns `a node, once in 1.8 years`. A `name` replaces the kind. */
 function describeCauses(causes: readonly DowntimeContribution[], name?: string): string {
   if (!causes[0]) return '';
   const [kind, other] = kindsIn(causes[0]);

@@ -72,7 +72,9 @@ export function nodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly
     ...describeDevices(cluster, needed),
     ...describeDirectCables(cluster, needed),
     ...(kept.length > 0
-      ? [`For the loss of a ${formatList(kept, 'or')}, the nodes keep room for the roles that can be recovered today.`]
+      ? [
+          `For the loss of a ${formatList(kept, 'or')}, the nodes keep capacity for the roles that can be recovered today.`,
+        ]
       : []),
     ...(ignored.length > 0 ? [`The nodes are not counted for the loss of a ${formatList(ignored, 'or')}.`] : []),
   ];

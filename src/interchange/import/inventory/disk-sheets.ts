@@ -12,7 +12,7 @@ import {
   type Column,
   type InventorySheet,
 } from './sheets';
-import { diskWords, mayHoldSizes, otherThings } from './size-columns';
+import { diskWords, mayHoldSizes, nonDiskWords } from './size-columns';
 
 function hasNumbers({ sheet }: InventorySheet, { index }: Column): boolean {
   return sheet.rows.some((row) => numberInCell(row[index], '.', undefined));
@@ -71,10 +71,10 @@ function withOwners(table: InventorySheet, lists: readonly InventorySheet[]): In
 /** Snapshots and backups also have a virtual machine and a size, so something must say that the rows are disks. */
 function isAboutDisks({ sheet, headers }: InventorySheet): boolean {
   const title = columnKey(sheetTitle(sheet));
-  if (otherThings.test(title)) return false;
+  if (nonDiskWords.test(title)) return false;
   if (diskWords.test(title)) return true;
   const has = (words: RegExp): boolean => headers.some(({ key }) => words.test(key));
-  return (has(diskWords) || has(/capacity|mount/)) && !has(otherThings);
+  return (has(diskWords) || has(/capacity|mount/)) && !has(nonDiskWords);
 }
 
 /** Checks whether the unit of the sizes is beyond doubt. */

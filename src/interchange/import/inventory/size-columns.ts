@@ -7,15 +7,15 @@ export const diskWords =
 const sizeWords =
   /size|space|capaci|provisioned|allocated|total|gr(?:oe?ss|o|oe)e|kapazitat|taille|taman|dimension|grootte|rozmiar/;
 
-/** Things that have a size, but are not the disks. */
-export const otherThings =
+/** Words for sizes other than those of disks. */
+export const nonDiskWords =
   /snapshot|checkpoint|backup|sicherung|sauvegarde|replica|swap|cache|mem|^v?ram|ram$|(?:arbeits|haupt)speicher|cpu/;
 
 /** Other figures of disks than their size. */
 const otherFigures =
   /use|usage|usad|utili|consum|commit|free|avail|remain|percent|belegt|nutz|frei|libre|occup|iops|read|writ|throughput|persec|datastore|block|sector|growth|avg|average|largest|count|num/;
 
-const isSize = ({ key }: ColumnHeader): boolean => !otherThings.test(key) && !otherFigures.test(key);
+const isSize = ({ key }: ColumnHeader): boolean => !nonDiskWords.test(key) && !otherFigures.test(key);
 
 const isTotal = ({ key }: ColumnHeader): boolean => /total|gesamt/.test(key);
 
@@ -42,5 +42,5 @@ export function diskSizeColumn<T extends ColumnHeader>(columns: readonly T[]): r
 
 /** Checks whether a column is worth naming to someone who looks for the sizes of disks. */
 export function mayHoldSizes({ key, unit }: ColumnHeader): boolean {
-  return !otherThings.test(key) && (unit !== undefined || diskWords.test(key) || sizeWords.test(key));
+  return !nonDiskWords.test(key) && (unit !== undefined || diskWords.test(key) || sizeWords.test(key));
 }
