@@ -6,7 +6,7 @@ import { endState } from '../run/state';
 import { waysOf } from './failures/faults';
 import type { Loss } from './failures/losses';
 import { allDown, narrowOutcome } from './failures/outcome';
-import type { FailureOutcome, FailureSimulator } from './failures/simulator';
+import type { FailureSimulator } from './failures/simulator';
 import { lossesDespiteQuorum } from './obstacles';
 import type { Progress } from './progress';
 import { findRecovery, lossesDespiteFailover, type Recovery } from './recovery/recovery';
@@ -25,14 +25,13 @@ export interface FailureCase extends SingleFault {
   readonly despiteFailover?: readonly Loss[];
   /** What forced quorum would not bring back, and why. Only set if no step helps. */
   readonly despiteQuorum?: readonly Loss[];
-  /** The site that can keep quorum in place of `continuingSite`, and whether services stay down then. */
-  readonly otherwise?: { readonly site: string; readonly keepsDown: boolean };
+  /** Another site can keep quorum in place of `continuingSite`. */
+  readonly hasOtherOutcome?: boolean;
 }
 
-/** A failure that steps recover. It holds two runs, and should not be kept. */
+/** A failure that steps recover. It holds a run, and should not be kept. */
 export interface RecoverableFailure {
   readonly failure: FailureCase;
-  readonly outcome: FailureOutcome;
   readonly recovery: Recovery;
 }
 
@@ -70,13 +69,10 @@ function casesOf(simulator: FailureSimulator, single: SingleFault): readonly Fai
     return { ...single, ...narrowOutcome(outcome, runsAtRest), fault, continuingSite: site.name };
   });
   if (!one || !other || one.continuingSite === other.continuingSite) return [single];
-  return [
-    { ...one, otherwise: { site: other.continuingSite, keepsDown: allDown(other).length > 0 } },
-    { ...other, otherwise: { site: one.continuingSite, keepsDown: allDown(one).length > 0 } },
-  ];
+  return [one, other].map((way) => ({ ...way, hasOtherOutcome: true }));
 }
 
-/** Searches the steps for each failure. `read` takes what is needed from the runs of a recoverable one. */
+/** Searches the steps for each failure. `read` takes what is needed from the run of a recoverable one. */
 export function* sortByRecovery<T>(
   simulator: FailureSimulator,
   failures: readonly SingleFault[],
@@ -96,7 +92,7 @@ export function* sortByRecovery<T>(
     const outcome = simulator.evaluate(simulator.run(single.actions), single.faults);
     const failure = { ...single, despiteFailover: lossesDespiteFailover(cluster, outcome.run) };
     const recovery = findRecovery(cluster, outcome.run);
-    if (recovery?.restores.some(runsAtRest)) recoverable.push(read({ failure, outcome, recovery }));
+    if (recovery?.restores.some(runsAtRest)) recoverable.push(read({ failure, recovery }));
     else if (outcome.run.bounded) cutShort.push(failure);
     else withoutSteps.push({ ...failure, despiteQuorum: lossesDespiteQuorum(simulator, outcome) });
   }

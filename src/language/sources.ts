@@ -61,13 +61,13 @@ export const sources = {
     title: 'Perform a planned manual failover of an availability group',
     url: `${availabilityGroups}/perform-a-planned-manual-failover-of-an-availability-group-sql-server`,
   },
-  resumeDatabase: {
-    title: 'Resume an availability database',
-    url: `${availabilityGroups}/resume-an-availability-database-sql-server`,
+  addReplica: {
+    title: 'Add a secondary replica',
+    url: `${availabilityGroups}/add-a-secondary-replica-to-an-availability-group-sql-server`,
   },
-  availabilityMode: {
-    title: 'Change the availability mode of an availability replica',
-    url: `${availabilityGroups}/change-the-availability-mode-of-an-availability-replica-sql-server`,
+  storageReplicaIssues: {
+    title: 'Known issues with Storage Replica',
+    url: `${learn}/windows-server/storage/storage-replica/storage-replica-known-issues`,
   },
   forcedQuorum: {
     title: 'Recover a failover cluster without quorum',

@@ -11,6 +11,9 @@ import {
 } from './elements';
 import type { Ref } from './values';
 
+/** How many replicas of an availability group can be synchronous, the primary included. A design does not name its SQL Server. */
+export const maxSynchronousReplicas = { beforeSql2019: 3, fromSql2019: 5 } as const;
+
 /** Returns the availability group among the resources of a group. */
 export function availabilityGroupOf({ resources }: Group): AvailabilityGroup | undefined {
   return resources.find(isAvailabilityGroup);

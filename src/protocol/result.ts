@@ -28,18 +28,38 @@ export interface ResultView {
 }
 
 /** One step for an administrator. Empty texts have nothing to say. */
-export interface InstructionRow {
+export interface Instruction {
   readonly title: string;
-  readonly precondition: string;
-  readonly loss: string;
-  readonly mayLoseData: boolean;
+  /** Which data can be lost. */
+  readonly warning: string;
+  readonly text: string;
   /** Where the commands are typed. */
   readonly where: string;
   readonly language: 'powershell' | 'sql';
+  /** None if the step is only described in words. */
   readonly commands: readonly string[];
-  readonly note: string;
+  /** What shows that it has worked. */
+  readonly expect: string;
   /** Microsoft's description of the step. */
   readonly page?: { readonly title: string; readonly url: string };
+}
+
+/** One simulated step, or several alike, with the checks before and after. */
+export interface StepView {
+  /** `1`, or `2–4` for several. */
+  readonly number: string;
+  readonly title: string;
+  /** What must be known before the instructions are read; can be empty. */
+  readonly caution: string;
+  readonly mayLoseData: boolean;
+  readonly instructions: readonly Instruction[];
+}
+
+/** Instructions that follow a recovery. They are not simulated. */
+export interface FollowUp {
+  readonly title: string;
+  readonly lead: string;
+  readonly steps: readonly Instruction[];
 }
 
 /** The steps that bring back what stays down. */
@@ -47,9 +67,7 @@ interface RecoveryPlan {
   /** They take the place of those of the last phase. */
   readonly headline: string;
   readonly sentence: string;
-  /** For example `simulated: Sales is back 13 s after step 2`. */
-  readonly outcome: string;
-  readonly steps: readonly InstructionRow[];
+  readonly steps: readonly StepView[];
   /** The steps as actions with their times, such as `5m force quorum on node DR`. */
   readonly actions: readonly string[];
 }
@@ -60,10 +78,10 @@ export interface RecoveryView {
   readonly plan: RecoveryPlan | null;
   /** What stays down in spite of any steps, and has to be repaired; empty if nothing. */
   readonly repairs: string;
-  /** The run has one failure and otherwise only forced steps, so that the runbook covers it. */
+  /** The run has one failure and otherwise only steps of its recovery, so that the runbook covers it. */
   readonly isInRunbook: boolean;
-  /** What follows the repair, after the forced steps of the run and of the plan. It can have no steps. */
-  readonly wayBack: { readonly title: string; readonly steps: readonly InstructionRow[] };
+  /** What to do until the repair, and the way back, after the forced steps of the run and those of the plan. */
+  readonly followUps: readonly FollowUp[];
 }
 
 /** A change that would have prevented or shortened the outages of this run. */

@@ -9,6 +9,7 @@ import type { Outage, Run, TraceEvent } from '../run/trace';
 import { runToEnd } from '../util/slices';
 import { planActions } from './actions';
 import { possibleInterventions, type Intervention } from './cluster/interventions';
+import { nextMoveForRoom, type MoveForRoom } from './cluster/making-room';
 import { balancePeriodically } from './cluster/load-balancing';
 import { reactToTask } from './consequences';
 import { timings } from './rules';
@@ -167,6 +168,11 @@ export class StepwiseRun {
   /** Returns what an administrator could order now without being refused. */
   interventions(): readonly Intervention[] {
     return possibleInterventions(this.#started.engine);
+  }
+
+  /** Returns the first of at most `maxMoves` live migrations that would make room for a waiting role. */
+  moveForRoom(maxMoves: number): MoveForRoom | undefined {
+    return nextMoveForRoom(this.#started.engine, maxMoves);
   }
 
   /** Runs up to the last of these actions. They must be later than `now_ms`, unless nothing has run yet. */

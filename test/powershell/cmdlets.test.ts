@@ -8,8 +8,18 @@ import { compareSettings, designSide, fixScript } from '../../src/interchange/co
 import { maintenanceChecklist } from '../../src/interchange/export/checklist';
 import { buildScript } from '../../src/interchange/export/powershell/script';
 import { isAtLeast, versions, type Version } from '../../src/language/schema/version';
+import { writeRunbook } from '../../src/presentation/report/report';
 import { runToEnd } from '../../src/util/slices';
 import { attributes, designWith } from '../interchange/compare/every-attribute';
+import {
+  databaseDesign,
+  instructionsIn,
+  memoryDesign,
+  rackDesign,
+  recoveryAfter,
+  replicaDesign,
+  witnessIn,
+} from '../presentation/recovery/designs';
 import { clusterOf, designOf } from '../support/design';
 import { collector, isInstalled, runScript, writeFiles } from './powershell';
 
@@ -41,6 +51,25 @@ group Instance { priority = high  resource Engine { type = "SQL Server"  restart
 virtual_machine Outside { host = B  memory = 1GB  processor_compatibility = true  generation = 2  virtual_tpm = local }`;
 }
 
+/** The PowerShell of some runbooks, and of the steps that no single failure needs. */
+function recoveryCommands(version: Version): readonly string[] {
+  const listener = 'owner = DB1  ip_address IP { address = "10.1.0.5" }  network_name Listener { depends_on = IP }';
+  const designs = [
+    witnessIn('London', databaseDesign({ version })).replace('owner = DB1', listener),
+    rackDesign(version),
+    memoryDesign('S:96 | A:40 | B:50', version),
+    ...(isAtLeast(version, '2016') ? [replicaDesign({ version }), replicaDesign({ version, disk: '' })] : []),
+  ];
+  const runbooks = designs.map((design) => runToEnd(writeRunbook(clusterOf(design), '')));
+  const steps = [
+    recoveryAfter(rackDesign(version, 'F*'), '0s offline group "F*"; 0s stop virtual_machine Local'),
+    recoveryAfter(rackDesign(version).replace('type =', 'possible_owners = [A]  type ='), '0s stop node A'),
+  ].flatMap(instructionsIn);
+  const scripts = runbooks.map((text) => text.match(/(?<=^```powershell\n)[^]*?(?=^```)/gm)?.join('') ?? '');
+  expect(scripts).not.toContain('');
+  return [...scripts, steps.flatMap(({ commands }) => commands).join('\n')];
+}
+
 function scriptsFor(version: Version): Readonly<Record<string, string>> {
   const witnesses = ['model = node_majority', String.raw`witness = "\\FS\W"`, 'witness = "account"'];
   const empty = `cluster C { version = "${version}" }\nnode A { memory = 64GB }`;
@@ -65,14 +94,15 @@ function scriptsFor(version: Version): Readonly<Record<string, string>> {
       buildScript(designOf(design)).text.replaceAll('Set-Property Cluster', "Set-Property ''"),
     ),
     ...fixes,
+    ...recoveryCommands(version),
     maintenanceChecklist(cluster, runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 60_000 })), []),
     readFileSync(collector, 'utf8'),
   ];
   return Object.fromEntries(scripts.map((script, index) => [`${index}.ps1`, script]));
 }
 
-/** The table of the tool lacks these cmdlets of virtual TPMs, which exist from 2016 on. It reports them as missing, and cannot check them. */
-const notInTable = [/: (?:Get-VMSecurity|[GS]et-VMKeyProtector|Enable-VMTPM) does not exist in (?!2012)/];
+/** Commands of runbooks that the reference has for no release. They are only parsed. */
+const unchecked = ['Get-Service', 'Set-Service', 'Stop-Service', 'Test-NetConnection', 'Set-SRPartnership', 'sqlcmd'];
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-cmdlets-'));
 afterAll(() => {
@@ -86,7 +116,7 @@ describe.runIf(isInstalled && hasTool)('the scripts', () => {
       writeFiles(path.join(folder, version), scriptsFor(version));
     const { stdout, stderr } = runScript(tool, folder);
     const lines = (stdout + stderr).trim().split(/\r?\n/);
-    const others = lines.filter((line) => !notInTable.some((gap) => gap.test(line)));
-    expect(others).toEqual([expect.stringMatching(`^\\d{4,} passed, ${lines.length - others.length} failed$`)]);
+    expect(lines.pop()).toMatch(/^\d{4,} passed, /);
+    expect(lines.filter((line) => !unchecked.some((name) => line.includes(`: ${name} does not exist`)))).toEqual([]);
   }, 900_000);
 });

@@ -20,16 +20,16 @@ describe('the way back', () => {
   const viewOf = (statements: string) => runToEnd(recoveryView(...runOf(sales, statements)));
 
   it.each([`${london}; at 5m force quorum on node DR`, recovered])('stays the same after “%s”', (statements) => {
-    expect(viewOf(statements)?.wayBack).toEqual(viewOf(london)?.wayBack);
+    expect(viewOf(statements)?.followUps).toEqual(viewOf(london)?.followUps);
   });
 
   it('begins after what the repair has done', () => {
-    const [join, ...rest] = viewOf(london)?.wayBack.steps.map(({ title }) => title) ?? [];
-    const wayBack = viewOf(`${recovered}; at 20m repair site London`)?.wayBack;
-    expect(join).toBe('Let DB1 and DB2 join the running cluster');
-    expect(wayBack?.title).toBe('The way back');
-    expect(wayBack?.steps.map(({ title }) => title)).toEqual(rest);
-    expect(wayBack?.steps[0]?.precondition).toContain('The simulation takes this step as done');
+    const titles = (statements: string) =>
+      viewOf(statements)?.followUps.flatMap(({ steps }) => steps.map(({ title }) => title)) ?? [];
+    const all = titles(london);
+    expect(titles(`${recovered}; at 20m repair site London`)).toEqual(
+      all.slice(all.indexOf('Let DB1 and DB2 join') + 1),
+    );
   });
 
   it.each([
@@ -41,21 +41,10 @@ describe('the way back', () => {
 });
 
 describe('what to do about a run', () => {
-  it('names the step after which each service is back', () => {
-    const design = edited(manual, ['replica SouthSAN }', 'replica SouthSAN { mode = asynchronous } }']);
-    expect(runToEnd(recoveryView(...runOf(design, 'at 0s fail site North')))?.plan?.outcome).toMatch(
-      /^simulated: ERP is back .* after step 1; Sales is back 10 s after step 2$/,
-    );
-  });
-
   it.each<readonly [design: string, statements: string, ...words: string[]]>([
     [sales, 'at 0s fail node DB1'],
-    [sales, london, 'Sales stays down until an administrator acts', 'simulated: Sales is back 10 s after step 2', ''],
-    [
-      sales,
-      `${london}; at 0s fail node DR`,
-      'No step of an administrator was found. Moving or stopping other roles was not tried. Repair site London or node DR. After the repair of node DR, an administrator still has to act: simulate the repair to see the steps.',
-    ],
+    [sales, london, 'Sales stays down until an administrator acts. Data may be lost', ''],
+    [sales, `${london}; at 0s fail node DR`, 'Repair site London.'],
     [
       guests,
       'at 0s fail disk D1',
@@ -64,13 +53,12 @@ describe('what to do about a run', () => {
     [
       manual,
       'at 0s fail disk CSV1; at 0s fail node N1',
-      'ERP and Sales stay down; an administrator can bring back Sales',
-      'simulated: Sales is back 10 s after the step',
+      'ERP and Sales stay down; an administrator can bring back Sales. Data may be lost',
       'ERP still stays down: disk CSV1 is unavailable. Repair disk CSV1.',
     ],
   ])('case %#', (design, statements, ...words) => {
     const view = runToEnd(recoveryView(...runOf(design, statements)));
-    const plan = view?.plan ? [view.plan.headline, view.plan.outcome] : [];
+    const plan = view?.plan ? [view.plan.headline] : [];
     expect(view ? [...plan, view.repairs] : []).toEqual(words);
   });
 });

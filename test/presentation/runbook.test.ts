@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { clusterReport } from '../../src/presentation/report/content';
 import { htmlReport, markdownReport } from '../../src/presentation/report/render';
@@ -53,19 +54,18 @@ const automaticGroup = databaseDesign({ mode: 'synchronous' }).replace('node_wei
 describe('the runbook', () => {
   it.each<readonly [string, string, RegExp]>([
     [
-      'has the four parts for a lost site',
+      'numbers the steps through its parts',
       databaseDesign(),
-      /\n## Site London fails\n\n### How to recognize it\n[^#]*event 1177[^#]*### Steps\n[^#]*### What is lost\n[^#]*Sales may be lost[^#]*### When London is back\n/,
+      /## Prepare beforehand\n[^#]*logins[^#]*## Site London fails\n[^#]*1177[^]*### While London stays away\n[^#]*#### 7\. [^]*### The way back\n[^#]*#### 8\. /,
     ],
     ['says that nothing was run', databaseDesign(), /come from Microsoft’s documentation and were not run/],
-    ['warns that a link looks like a site', databaseDesign(), /a failed link can look the same/],
-    ['has an index', databaseDesign(), /\| Site London fails \| Role \| 2 \| may be lost \|/],
-    ['warns against needless forced quorum', replicaDesign(), /still has quorum on S1\. Do not force quorum/],
+    ['lists its sections if it has several', bothWays, /\n- Site North.*\n- Site South/],
+    ['warns against needless forced quorum', replicaDesign(), /S1 is Up in the cluster: do not force quorum/],
     ['merges equal failures', rackInSite, /\n## Site London or rack R1 fails\n(?![^]*\n## Rack)/],
     [
       'says what stays down after the steps',
       rackDesign().replace('host = D', 'host = A'),
-      /; Local even after the steps \|[^]*Local still stays down: .*not clustered.* Repair rack R1/,
+      /Local still stays down: .*not clustered.* Repair rack R1/,
     ],
     [
       'names the obstacle that forced quorum leaves, and its fix',
@@ -75,14 +75,12 @@ describe('the runbook', () => {
     [
       'has a section for each site that can keep quorum',
       bothWays,
-      /fails, and North keeps quorum\n[^]*?shows N1 as Up\. If South keeps it, see[^]*?Force Mail to[^]*fails, and South keeps quorum\n[^]*?shows S1 as Up[^]*?Force Data to/,
+      /## Site North, link .*if South keeps quorum.*, storage NorthSAN or node N1 fails\n[^]*Bring Data online[^]*## Site South, link .*if North keeps[^]*Bring Mail online/,
     ],
-    ['counts both outcomes of a link as one failure', bothWays, /\n7 single failures need an administrator/],
-    ['says if the other outcome needs no step', replicaDesign(), /If North keeps it, no role stays down/],
     [
-      'has one section for a link if the witness decides',
+      'names no outcome of a link if the witness decides',
       replicaDesign().replace('version =', 'witness_site = South  version ='),
-      /^(?![^]*Either site)[^]*\n## Link North to South fails\n/,
+      /\n## Site North, link North to South, storage/,
     ],
     [
       'says for which outcome of a link a repair is needed',
@@ -92,15 +90,11 @@ describe('the runbook', () => {
     [
       'has the way back of a disk that fails over by itself',
       replicaDesign({ replica: '' }),
-      /## The way back after an automatic failover\n[^#]*Move-ClusterSharedVolume -Name 'Data' -Node 'N1'[^#]*Return the roles/,
+      /## The way back after an automatic failover\n[^]*Move-ClusterSharedVolume -Name 'Data' -Node 'N1'[^]*Move ERP back/,
     ],
-    ['has that of an availability group', automaticGroup, /automatic failover\n[^#]*Fail Sales back to DB1/],
+    ['has that of an availability group', automaticGroup, /automatic failover\n[^]*Fail Sales back to DB1/],
     ['has none if nothing changes its site by itself', databaseDesign(), /^(?![^]*automatic failover)/],
-    [
-      'says what the failure of a replicated disk means',
-      replicaDesign(),
-      /disk Data is in several places\. .*takes all copies at once.* fail its storage/,
-    ],
+    ['does not claim to cover a destroyed volume', replicaDesign(), /Not covered[^]*all copies of disk Data/],
     ['lists repairs', withDisks(1), /\| Storage SAN.* \| G0 stays down: .* \| Repair .*restore it from a backup/],
     ['names what is not protected', rackDesign(), /\| Node D \| Local stays down \(not protected\)/],
     ['lists any number of lost disks', withDisks(101), /\| Disk D100 \| G100 stays down/],
@@ -117,17 +111,22 @@ describe('the runbook', () => {
     expect(runbookOf(design)).toMatch(expected);
   });
 
+  it.each(['sql-two-sites', 'storage-replica'])('of %s has at most 900 words of prose', (name) => {
+    const prose = runbookOf(readFileSync(`examples/${name}.hacluster`, 'utf8')).replace(/^```\w+\n[^]*?^```$/gm, '');
+    expect(prose.split(/\s+/).filter((word) => /\p{L}/u.test(word)).length).toBeLessThanOrEqual(900);
+  });
+
   it('is a chapter of the report', () => {
     const report = reportOf(databaseDesign());
-    expect(markdownReport(report, '')).toMatch(/\n## Runbook\n[^]*\n### Site London fails\n\n#### How to recognize it/);
+    expect(markdownReport(report, '')).toMatch(/\n## Runbook\n[^]*\n### Site London fails\n[^#]*#### 1\. /);
     expect(htmlReport(report, [], '')).toMatch(/ Runbook<\/h2>[^]*<h3>Site London fails[^]*<pre>Stop-ClusterNode/);
   });
 
   it('keeps names as text', () => {
     const design = databaseDesign({ dr: '<b>|[x](y)', name: '```<script>' });
     const markdown = runbookOf(design);
-    expect(markdown).toContain('````sql\n   ALTER AVAILABILITY GROUP [```<script>] FORCE');
-    const prose = markdown.replace(/^ +(`{3,})\w+\n[^]*?^ +\1$/gm, '');
+    expect(markdown).toContain('````sql\nUSE master;\nALTER AVAILABILITY GROUP [```<script>] FORCE');
+    const prose = markdown.replace(/^(`{3,})\w+\n[^]*?^\1$/gm, '');
     expect(prose).toContain(String.raw`\<b\>\|\[x\]\(y\)`);
     expect(prose).not.toMatch(/<b>|<script>|``|\[x\]/);
     expect(htmlReport(reportOf(design), [], '')).not.toMatch(/<script|<b>\|/);

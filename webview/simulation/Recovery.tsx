@@ -1,37 +1,25 @@
 /** What an administrator does about a result in which services stay down. */
 
 import type { VNode } from 'preact';
-import type { InstructionRow, RecoveryView } from '../../src/protocol/result';
+import type { Instruction, RecoveryView, StepView } from '../../src/protocol/result';
 import { countOf } from '../../src/util/text';
 import type { SendFromPanel } from '../diagram/host';
 import { Button } from '../shared/controls';
+import { Icon } from '../shared/icons';
 import { Disclosure } from './parts';
 
-function Instructions({
-  steps,
-  first = 1,
-}: {
-  readonly steps: readonly InstructionRow[];
-  readonly first?: number;
-}): VNode {
+function Instructions({ steps }: { readonly steps: readonly Instruction[] }): VNode {
   return (
-    <ol class="instructions" start={first}>
-      {steps.map(({ title, precondition, loss, mayLoseData, where, commands, note, page }, index) => (
+    <ol class="instructions">
+      {steps.map(({ title, warning, text, where, commands, expect, page }, index) => (
         <li key={index}>
-          <span class="number" aria-hidden="true">
-            {first + index}
-          </span>
           <b>{title}</b>
-          {precondition !== '' && <p class="quiet">{precondition}</p>}
-          {loss !== '' && <p class={mayLoseData ? 'loss' : 'quiet'}>{loss}</p>}
-          {commands.length > 0 && (
-            <figure>
-              <figcaption class="quiet">{where}</figcaption>
-              <pre>{commands.join('\n')}</pre>
-            </figure>
-          )}
-          {note !== '' && <p class="quiet">{note}</p>}
-          {page && commands.length === 0 && (
+          {warning !== '' && <p class="loss">{warning}</p>}
+          {text !== '' && <p>{text}</p>}
+          {where !== '' && <p class="quiet">{where}</p>}
+          {commands.length > 0 && <pre>{commands.join('\n')}</pre>}
+          {expect !== '' && <p>{expect}</p>}
+          {page && (
             <p>
               <a href={page.url}>{page.title}</a>
             </p>
@@ -39,6 +27,22 @@ function Instructions({
         </li>
       ))}
     </ol>
+  );
+}
+
+function Step({ number, title, caution, mayLoseData, instructions }: StepView): VNode {
+  return (
+    <details class="recovery-step">
+      <summary>
+        <span class="number">{number}</span>
+        <span>
+          <b>{title}</b>
+          <span class={mayLoseData ? 'loss' : 'quiet'}>{caution}</span>
+        </span>
+        <Icon name="right" />
+      </summary>
+      <Instructions steps={instructions} />
+    </details>
   );
 }
 
@@ -50,16 +54,29 @@ interface RecoveryProps {
   readonly send: SendFromPanel;
 }
 
-export function Recovery({ recovery: { plan, repairs, isInRunbook, wayBack }, send }: RecoveryProps): VNode {
-  const later = plan?.steps.slice(maxSteps) ?? [];
+export function Recovery({ recovery: { plan, repairs, isInRunbook, followUps }, send }: RecoveryProps): VNode {
+  const steps = plan?.steps.map((step) => <Step key={step.number + step.title} {...step} />) ?? [];
   return (
     <section class="recovery">
       {(plan !== null || repairs !== '') && (
         <h2>
           {'To recover '}
-          <span>{plan?.outcome}</span>
+          {plan && <span>select a step for its checks and commands</span>}
         </h2>
       )}
+      {steps.slice(0, maxSteps)}
+      {steps.length > maxSteps && (
+        <Disclosure title="Further steps" isOpen={false}>
+          {steps.slice(maxSteps)}
+        </Disclosure>
+      )}
+      {repairs !== '' && <p class="repairs">{repairs}</p>}
+      {followUps.map((one) => (
+        <Disclosure key={one.title} title={one.title} note={countOf(one.steps.length, 'step')} isOpen={false}>
+          {one.lead !== '' && <p class="lead">{one.lead}</p>}
+          <Instructions steps={one.steps} />
+        </Disclosure>
+      ))}
       {plan && (
         <div class="actions">
           <Button primary title="Add these steps to the simulation" onClick={() => send({ type: 'recover' })}>
@@ -76,18 +93,6 @@ export function Recovery({ recovery: { plan, repairs, isInRunbook, wayBack }, se
             </Button>
           )}
         </div>
-      )}
-      {plan && <Instructions steps={plan.steps.slice(0, maxSteps)} />}
-      {later.length > 0 && (
-        <Disclosure title="Further steps" note={countOf(later.length, 'step')} isOpen={false}>
-          <Instructions steps={later} first={maxSteps + 1} />
-        </Disclosure>
-      )}
-      {repairs !== '' && <p class="repairs">{repairs}</p>}
-      {wayBack.steps.length > 0 && (
-        <Disclosure title={wayBack.title} note={countOf(wayBack.steps.length, 'step')} isOpen={false}>
-          <Instructions steps={wayBack.steps} />
-        </Disclosure>
       )}
     </section>
   );

@@ -6,10 +6,15 @@ import type { Cluster } from '../../model/cluster';
 import { findGroup, guestOf } from '../../model/guest-clusters';
 import type { TimedAction } from '../../run/input';
 import type { Run } from '../../run/trace';
-import type { ForcedFailover, ForcedQuorum, Intervention } from '../../simulation/cluster/interventions';
+import {
+  isFailover,
+  type Failover,
+  type ForcedQuorum,
+  type Intervention,
+} from '../../simulation/cluster/interventions';
 import type { RuleId } from '../../simulation/rules';
 import { StepwiseRun } from '../../simulation/simulate';
-import { groupBy, unique } from '../../util/arrays';
+import { groupBy, present, unique } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import type { Loss } from '../failures/losses';
 import { needsAnyDisk } from '../failures/reasons';
@@ -29,8 +34,6 @@ export interface Recovery {
   readonly restores: readonly Service[];
   readonly staysDown: readonly Service[];
   readonly mayLoseData: boolean;
-  /** The time of the run at which each of `restores` is back. */
-  readonly back_ms: ReadonlyMap<Service, number>;
   /** The run with the steps. */
   readonly run: Run;
 }
@@ -65,10 +68,19 @@ const sequence: readonly Intervention['kind'][] = [
   'start node',
   'force quorum',
   'resume node',
+  'planned failover',
   'force failover',
   'start virtual_machine',
   'online group',
+  'move group',
 ];
+
+/** Maximum number of running roles that are moved to make room. */
+const maxMoves = 3;
+
+function preferPlanned(order: Intervention): Intervention {
+  return order.kind === 'force failover' && order.canBePlanned ? { ...order, kind: 'planned failover' } : order;
+}
 
 function keyOf(order: Intervention): string {
   return interventionAction(order, 0).text;
@@ -76,7 +88,7 @@ function keyOf(order: Intervention): string {
 
 /** Returns a key for all orders that do the same with another target: on any node, or to any replica. */
 function keyOfAnyTarget(order: Intervention): string {
-  if (order.kind === 'force failover') return `${order.kind}\n${order.name}`;
+  if (isFailover(order)) return `failover\n${order.name}`;
   return order.kind === 'force quorum' ? order.kind : keyOf(order);
 }
 
@@ -91,9 +103,8 @@ function bestOfEachSide(orders: readonly ForcedQuorum[]): readonly ForcedQuorum[
 }
 
 /** Negative if the first of two targets has the newer data: it has kept up better or, if both are outdated, for longer. */
-function compareData(one: ForcedFailover, other: ForcedFailover): number {
-  const rank = ({ risk }: ForcedFailover): number =>
-    [undefined, 'unconfirmed', 'asynchronous', 'outdated'].indexOf(risk);
+function compareData(one: Failover, other: Failover): number {
+  const rank = ({ risk }: Failover): number => [undefined, 'unconfirmed', 'asynchronous', 'outdated'].indexOf(risk);
   return Math.sign(
     rank(one) - rank(other) ||
       (other.outdatedSince_ms ?? 0) - (one.outdatedSince_ms ?? 0) ||
@@ -102,7 +113,7 @@ function compareData(one: ForcedFailover, other: ForcedFailover): number {
 }
 
 /** Returns the target with the newest data for each disk and availability group. */
-export function bestTargets(orders: readonly ForcedFailover[]): readonly ForcedFailover[] {
+export function bestTargets(orders: readonly Failover[]): readonly Failover[] {
   return [...groupBy(orders, ({ name }) => name).values()].map((all) =>
     all.reduce((best, one) => (compareData(one, best) < 0 ? one : best)),
   );
@@ -124,7 +135,7 @@ interface Attempt extends Recovery {
 
 /** Negative if, of the failovers that two attempts both force, more go to newer data in the first. */
 function compareTargets(one: Attempt, other: Attempt): number {
-  const failovers = ({ steps }: Attempt) => steps.filter((step) => step.kind === 'force failover');
+  const failovers = ({ steps }: Attempt) => steps.filter(isFailover);
   const others = new Map(failovers(other).map((step) => [step.name, step]));
   return failovers(one).reduce((sum, step) => sum + compareData(step, others.get(step.name) ?? step), 0);
 }
@@ -177,11 +188,11 @@ class RecoverySearch {
       const other = attempt && (yield* this.#shorten(attempt));
       if (other && isBetter(other, best)) best = other;
     }
-    const { steps, restores, staysDown, mayLoseData, back_ms, run } = best;
+    const { steps, restores, staysDown, mayLoseData, run } = best;
     const helps = staysDown.length < this.#down.size;
     return {
-      recovery: helps ? { steps, restores, staysDown, mayLoseData, back_ms, run } : undefined,
-      forced: first.steps.some(({ kind }) => kind === 'force failover') ? first.run : undefined,
+      recovery: helps ? { steps, restores, staysDown, mayLoseData, run } : undefined,
+      forced: first.steps.some(isFailover) ? first.run : undefined,
       withoutPartner: [...this.#withoutPartner],
     };
   }
@@ -194,12 +205,12 @@ class RecoverySearch {
       return service && all.has(service) ? [service] : [];
     };
     if (order.kind === 'start virtual_machine') return named('virtual_machine', order.machine);
-    if (order.kind !== 'online group' && order.kind !== 'force failover') return undefined;
+    if (order.kind !== 'online group' && order.kind !== 'move group' && !isFailover(order)) return undefined;
     if (order.kind === 'force failover' && order.of === 'disk') {
       const disks = new Set([order.name.toLowerCase()]);
       return [...all].filter((service) => needsAnyDisk(cluster, service, disks));
     }
-    const group = findGroup(cluster, order.role?.toLowerCase());
+    const group = findGroup(cluster, (order.kind === 'move group' ? order.waiting : order.role)?.toLowerCase());
     const guest = guestOf(cluster, group);
     if (guest) return named('guest_cluster', guest.name);
     return [
@@ -217,15 +228,16 @@ class RecoverySearch {
     while (steps.length < maxSteps) {
       const time_ms = this.#start_ms + steps.length * stepInterval_ms;
       yield* run.runInSlices(time_ms - 1);
-      const orders = this.#openOrders(run.interventions(), taken);
+      const move = run.moveForRoom(maxMoves - steps.filter(({ kind }) => kind === 'move group').length);
+      const orders = this.#openOrders([...run.interventions().map(preferPlanned), ...present(move)], taken);
       const sides = bestOfEachSide(orders.filter((one) => one.kind === 'force quorum'));
       const order = sides.find(({ node }) => node === choices.quorumOn) ?? sides[0] ?? orders[0];
       if (!order) break;
       if (sides.length > 0) otherSides = sides.slice(1).map(({ node }) => node);
       const action = interventionAction(order, time_ms);
       steps.push({ ...order, action, mayLoseData: order.kind === 'force failover' && order.risk !== undefined });
-      // A second forced failover would undo the first, and could lose more.
-      taken.add(order.kind === 'force failover' ? keyOfAnyTarget(order) : action.text);
+      // A second failover would undo the first, and could lose more.
+      taken.add(isFailover(order) ? keyOfAnyTarget(order) : action.text);
       run.perform([action]);
       yield;
     }
@@ -234,8 +246,7 @@ class RecoverySearch {
     const finished = run.finish();
     const failures = finished.events.filter(({ details }) => details?.['rule'] === ('no-partner' satisfies RuleId));
     for (const step of steps)
-      if (step.kind === 'force failover' && failures.some(({ node }) => node === step.to))
-        this.#withoutPartner.add(step.to);
+      if (isFailover(step) && failures.some(({ node }) => node === step.to)) this.#withoutPartner.add(step.to);
     return { ...this.#evaluate(finished, steps), choices, otherSides };
   }
 
@@ -245,8 +256,7 @@ class RecoverySearch {
       const open = possible.filter(
         (one) => one.kind === kind && !taken.has(keyOf(one)) && !taken.has(keyOfAnyTarget(one)),
       );
-      const failovers = open.filter((one) => one.kind === 'force failover').filter(({ isDown }) => isDown);
-      const orders = kind === 'force failover' ? bestTargets(failovers) : open;
+      const orders = open.every(isFailover) ? bestTargets(open.filter(({ isDown }) => isDown)) : open;
       if (kind === 'force quorum' && orders.length > 0) return orders;
       const order = orders.find((one) => this.#servicesFor(one, this.#down)?.length !== 0);
       if (order) return [order];
@@ -257,14 +267,9 @@ class RecoverySearch {
   #evaluate(run: Run, steps: readonly RecoveryStep[]): Recovery {
     const staysDown = servicesDownIn(this.cluster, run);
     const left = new Set(staysDown);
-    const restored = new Set([...this.#down].filter((service) => !left.has(service)));
-    const back_ms = new Map<Service, number>();
-    for (const { subject, to_ms } of run.outages) {
-      const service = findService(this.cluster, subject);
-      if (service && restored.has(service)) back_ms.set(service, Math.max(back_ms.get(service) ?? 0, to_ms ?? 0));
-    }
+    const restores = [...this.#down].filter((service) => !left.has(service));
     const mayLoseData = steps.some((step) => step.mayLoseData);
-    return { steps, restores: [...restored], staysDown, mayLoseData, back_ms, run };
+    return { steps, restores, staysDown, mayLoseData, run };
   }
 
   /**
@@ -294,15 +299,16 @@ class RecoverySearch {
 }
 
 /**
- * Checks whether the other steps may do without one: a step for a node, a start that would have come by itself, or a
+ * Checks whether the other steps may do without one: a step for a node, a move, a start that would have come by itself, or a
  * forced step beside one that can make it needless.
  */
-function mayBeNeedless({ kind }: RecoveryStep, steps: readonly RecoveryStep[]): boolean {
+function mayBeNeedless(order: RecoveryStep, steps: readonly RecoveryStep[]): boolean {
+  const { kind } = order;
   const isForNode = (one: Intervention['kind']): boolean => one === 'start node' || one === 'resume node';
   const isStart = (one: Intervention['kind']): boolean => one === 'online group' || one === 'start virtual_machine';
-  if (isForNode(kind)) return steps.length > 1;
+  if (isForNode(kind) || kind === 'move group') return steps.length > 1;
   if (isStart(kind)) return steps.some((step) => !isStart(step.kind));
-  return steps.some((step) => isForNode(step.kind) || (kind === 'force failover' && isStart(step.kind)));
+  return steps.some((step) => isForNode(step.kind) || (isFailover(order) && isStart(step.kind)));
 }
 
 const known = new WeakMap<Run, SearchResult>();

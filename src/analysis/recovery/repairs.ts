@@ -69,6 +69,7 @@ interface Repaired {
   readonly failures: readonly TimedAction[];
   readonly down: number;
   readonly needsSteps: boolean;
+  readonly mayLoseData: boolean;
   readonly retrying: readonly string[];
 }
 
@@ -81,10 +82,10 @@ function* afterRepairs(cluster: Cluster, run: Run, failures: readonly TimedActio
   const recovery = alone > 0 ? yield* findRecoveryInSlices(cluster, repaired) : undefined;
   const down = Math.min(alone, recovery?.staysDown.length ?? alone);
   const retrying = down < alone ? [] : rolesAwaitingRetry(cluster, repaired, timeAfter(run));
-  return { failures, down, needsSteps: down < alone, retrying };
+  return { failures, down, needsSteps: down < alone, mayLoseData: recovery?.mayLoseData === true, retrying };
 }
 
-/** Returns the fewest repairs that bring back as much as all do; undefined if none helps. */
+/** Returns the fewest repairs that bring back as much as all do, if possible without loss of data; undefined if none helps. */
 export function* findRepairs(cluster: Cluster, run: Run): Generator<undefined, Repairs | undefined> {
   const down = isCutShort(cluster, run) ? 0 : servicesDownIn(cluster, run).length;
   const failures = down > 0 ? failuresInEffect(run) : [];
@@ -102,7 +103,8 @@ export function* findRepairs(cluster: Cluster, run: Run): Generator<undefined, R
     const without = others.length > 1 ? yield* afterRepairs(cluster, run, others) : undefined;
     if (without && without.down <= best.down) best = without;
   }
-  const found = enough.length > 0 ? enough : [best];
+  const lossless = enough.filter(({ mayLoseData }) => !mayLoseData);
+  const found = [lossless, enough].find((some) => some.length > 0) ?? [best];
   return {
     failures: found.flatMap((one) => one.failures),
     any: enough.length > 0,

@@ -22,6 +22,17 @@ export function interventionAction(order: Intervention, time_ms: number): TimedA
       return naming('GROUP', order.role);
     case 'start virtual_machine':
       return naming('VIRTUAL_MACHINE', order.machine);
+    case 'planned failover':
+    case 'move group': {
+      const { role = '', to } = order;
+      return action(
+        `move group ${writeName(role)} to ${writeName(to)}`,
+        actionPhrase('move group', [
+          ['GROUP', role],
+          ['NODE', to],
+        ]),
+      );
+    }
     case 'force failover':
       return action(
         `force failover of ${writeName(order.name)} to ${writeName(order.to)}`,

@@ -8,7 +8,16 @@ import { faultKinds } from '../../model/kinds';
 import { historyOf } from '../../run/history';
 import { candidatesOf } from '../../run/placements';
 import { endState, type ClusterState } from '../../run/state';
-import { eventOf, formOf, subjectKey, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import {
+  actionBehind,
+  eventOf,
+  formOf,
+  subjectKey,
+  type Outage,
+  type Run,
+  type Subject,
+  type TraceEvent,
+} from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { distinct, groupBy } from '../../util/arrays';
 import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
@@ -90,10 +99,20 @@ function refusedActions(run: Run): readonly RefusedAction[] {
 
 const startingForms = ['online group', 'online resource', 'start virtual_machine'];
 
-/** Checks whether an action forces quorum or a failover, ends a quarantine, or starts what a failure has stopped. */
+/** Checks whether a move is made during an outage after a failure that it, or a later move, ends. */
+function isMoveToRecover({ events, outages }: Run, move: TraceEvent): boolean {
+  return outages.some(({ began, ended }) => {
+    const [first, last] = [actionBehind(events, began), actionBehind(events, ended)];
+    const isMove = (action: TraceEvent | undefined): boolean => action !== undefined && formOf(action) === 'move group';
+    return (began ?? 0) < move.id && move.id <= (last?.id ?? 0) && isMove(last) && !isMove(first);
+  });
+}
+
+/** Checks whether an action forces quorum or a failover, ends a quarantine, or brings back what a failure has stopped. */
 function isRecoveryStep(run: Run, action: TraceEvent): boolean {
   const form = formOf(action);
   if (form === 'force quorum' || form === 'force failover') return true;
+  if (form === 'move group') return isMoveToRecover(run, action);
   if (form !== 'start node') return startingForms.includes(form) && endsOutageOfFailure(run, action);
   return historyOf(run).at(action.id).get('node', action.subject.name, 'state') === 'quarantined';
 }

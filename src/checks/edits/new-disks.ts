@@ -4,6 +4,7 @@ import { sizeUnits, writeSize } from '../../language/schema/units';
 import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { isAvailabilityGroup, type ClusterNode, type Replica, type Storage } from '../../model/elements';
+import { maxSynchronousReplicas } from '../../model/replicas';
 import { reaches } from '../../model/owners';
 import { missingSpace, poolSpace, poolsWithReplicas } from '../../model/pool-space';
 import { isPool } from '../../model/pools';
@@ -175,9 +176,6 @@ export const volumeTemplate: TemplateOf = ({ cluster, parent, offered }) => {
   };
 };
 
-/** SQL Server 2019 and later allow this many synchronous replicas, the primary included. */
-export const maxSynchronousReplicas = 5;
-
 /** A copy of a disk on another storage, or of an availability group on another node. */
 export const replicaTemplate: TemplateOf = ({ cluster, parent }) => {
   const disk = parent?.block.keyword.text === 'disk' ? cluster.disks.get(keyOf(parent)) : undefined;
@@ -194,7 +192,7 @@ export const replicaTemplate: TemplateOf = ({ cluster, parent }) => {
   if (nameChoices.length === 0) {
     return { refused: disk ? 'Add a second storage for the replica first.' : 'Every node already has a replica.' };
   }
-  const isFull = replicas.filter(({ isSynchronous }) => isSynchronous).length >= maxSynchronousReplicas;
+  const isFull = replicas.filter(({ isSynchronous }) => isSynchronous).length >= maxSynchronousReplicas.beforeSql2019;
   return {
     name: nameChoices[0],
     nameChoices,

@@ -5,20 +5,14 @@ import { sizeUnits, writeSize } from '../../language/schema/units';
 import { writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { isAvailabilityGroup, isDiskResource, type ClusterNode, type Group, type Network } from '../../model/elements';
+import { maxSynchronousReplicas } from '../../model/replicas';
 import { findGroup } from '../../model/guest-clusters';
 import { carriesClients, isConnected } from '../../model/networks';
 import { reaches } from '../../model/owners';
 import { areInDifferentSites } from '../../model/sites';
 import { writeTerm } from './dependency';
 import { withValues, type NewBlock, type NewTopBlock, type WrittenValues } from './new-blocks';
-import {
-  diskBlocks,
-  fittingSize,
-  limitedOwners,
-  nodesWithPathToNewDisk,
-  maxSynchronousReplicas,
-  usualStorage,
-} from './new-disks';
+import { diskBlocks, fittingSize, limitedOwners, nodesWithPathToNewDisk, usualStorage } from './new-disks';
 import {
   attributesOf,
   field,
@@ -183,7 +177,7 @@ function replicaBlocks(cluster: Cluster, names: readonly string[]): readonly New
   return names.map((label, index) => {
     const node = nodes[index];
     const isFar = primary && node && areInDifferentSites(cluster, primary, node);
-    const mode = (isFar ?? false) || index >= maxSynchronousReplicas ? 'asynchronous' : undefined;
+    const mode = (isFar ?? false) || index >= maxSynchronousReplicas.beforeSql2019 ? 'asynchronous' : undefined;
     return { keyword: 'replica', label, attributes: { mode } };
   });
 }

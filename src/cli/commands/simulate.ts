@@ -6,8 +6,9 @@ import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
 import { resultToJson, runToJson, type Locate } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration, formatRounded } from '../../model/duration';
-import { describeRecovery } from '../../presentation/recovery/recovery';
-import { instructionLines } from '../../presentation/recovery/text';
+import { stepInstruction } from '../../presentation/recovery/recovery';
+import { situationAfter } from '../../presentation/recovery/situation';
+import { recoveryLines } from '../../presentation/recovery/text';
 import { describeResult } from '../../presentation/result/headline';
 import { describeOutageReason, formatOutageTotal } from '../../presentation/result/reasons';
 import { recoveryView } from '../../presentation/result/recovery';
@@ -59,14 +60,14 @@ export function simulateCommand(call: SimulateCall, stdin: Uint8Array): CommandO
   return printedOutcome(text, isSuccess);
 }
 
-function recoveryJson(cluster: Cluster, run: Run, recovery: Recovery): object {
-  const instructions = describeRecovery(cluster, run, recovery).steps;
+function recoveryJson(cluster: Cluster, recovery: Recovery): object {
+  const situation = situationAfter(cluster, recovery.run, recovery.restores);
   return {
-    steps: recovery.steps.map(({ action, mayLoseData }, index) => ({
-      action: action.text,
-      time_ms: action.time_ms,
-      commands: instructions[index]?.commands ?? [],
-      data_loss: mayLoseData,
+    steps: recovery.steps.map((step) => ({
+      action: step.action.text,
+      time_ms: step.action.time_ms,
+      commands: stepInstruction(situation, [step]).commands,
+      data_loss: step.mayLoseData,
     })),
     restores: recovery.restores.map(({ name }) => name),
     stays_down: recovery.staysDown.map(({ name }) => name),
@@ -80,7 +81,7 @@ function runJson(cluster: Cluster, run: Run, locate: Locate): string {
     ...runToJson(cluster, run, locate),
     result: resultToJson(result, describeResult(cluster, run, recovery).headline),
     data_loss: [...new Set(result.dataLoss.map(({ subject }) => subject.name))],
-    recovery: recovery ? recoveryJson(cluster, run, recovery) : null,
+    recovery: recovery ? recoveryJson(cluster, recovery) : null,
   });
 }
 
@@ -110,16 +111,6 @@ function section(title: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : ['', title, ...lines];
 }
 
-function recoveryLines(cluster: Cluster, run: Run): readonly string[] {
-  const { plan, repairs = '', wayBack } = runToEnd(recoveryView(cluster, run)) ?? {};
-  const indented = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
-  const lines = [...instructionLines(plan?.steps ?? []), ...(repairs === '' ? [] : [repairs])];
-  return [
-    ...section(plan ? `To recover (${plan.outcome}):` : 'To recover:', indented(lines)),
-    ...(wayBack ? section(`${wayBack.title}:`, indented(instructionLines(wayBack.steps))) : []),
-  ];
-}
-
 /** Formats a run as text: the events, each with its number and that of its cause, then the result, outages, recovery, expectations and assumptions. */
 function runText(cluster: Cluster, run: Run): string {
   const { input, events, verdicts, waiting, end_ms, bounded } = run;
@@ -142,7 +133,7 @@ function runText(cluster: Cluster, run: Run): string {
       'Outages:',
       affected.map((one) => outageLine(one, describeOutageReason(run, one, reasonOf(one)))),
     ),
-    ...recoveryLines(cluster, run),
+    ...recoveryLines(runToEnd(recoveryView(cluster, run))),
     ...section(
       'Repeats indefinitely:',
       waiting.map((text) => `  ${text}`),

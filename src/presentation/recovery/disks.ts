@@ -1,84 +1,175 @@
 /** The instructions for disks with Storage Replica: a forced failover, and the way back to their first storage. */
+import { needsAnyDisk } from '../../analysis/failures/reasons';
+import { servicesOf, type Service } from '../../analysis/failures/services';
 import { literal } from '../../interchange/export/powershell/text';
 import { isAtLeast } from '../../language/schema/version';
 import { sources } from '../../language/sources';
 import type { Cluster } from '../../model/cluster';
-import type { Disk } from '../../model/elements';
+import type { Disk, Group } from '../../model/elements';
 import { reaches } from '../../model/owners';
-import type { ForcedFailover } from '../../simulation/cluster/interventions';
-import { formatList, formatSome, paragraph } from '../../util/text';
-import { describeOutdated, inPowerShell, instruction, onElement, type Instruction } from './instruction';
+import type { Instruction } from '../../protocol/result';
+import type { Failover } from '../../simulation/cluster/interventions';
+import { distinct } from '../../util/arrays';
+import { formatSome, paragraph } from '../../util/text';
+import { inPowerShell, instruction, maxNames, namesWithVerb, onElement } from './instruction';
+import type { Situation } from './situation';
 
-/** No command for this step could be confirmed. */
-export function forceDiskInstruction(cluster: Cluster, step: ForcedFailover): Instruction {
-  const { name, from, to, risk } = step;
-  const canBePaused =
-    isAtLeast(cluster.version, '2016') &&
-    cluster.virtualMachines.all.length > 0 &&
-    cluster.disks.get(name.toLowerCase())?.values.shared_volume === true;
-  const why = risk === 'asynchronous' ? 'is asynchronous' : describeOutdated(step);
-  const page = sources.stretchedClusters;
-  return instruction({
-    title: `Force ${name} to fail over to ${to}`,
-    precondition: paragraph(
-      `Only if ${from}, or the connection to it, cannot be repaired in time, and nothing writes to ${name} there any more.`,
-      risk !== undefined &&
-        canBePaused &&
-        `If virtual machines on ${name} are paused, it is safer to turn them off first: their memory can be newer than the replica, which can corrupt files. The simulation lets them resume, and counts no time to boot.`,
-    ),
-    loss:
-      risk === undefined
-        ? `No data is lost if the replica on ${to} was in sync until the failure.`
-        : `Data may be lost: the replica on ${to} ${why}. Writes that have not reached it will be missing, and are overwritten on ${from} when the replication resumes. If you need them, keep ${from} from contact with the cluster until you have copied ${name} there.`,
-    mayLoseData: risk !== undefined,
-    note: `Bring the replica of ${name} on ${to} online by hand, on a node that uses ${to}. No command for this is confirmed: read Microsoft’s “${page.title}”, which is written for Azure Local, and rehearse the step. Then bring the roles online that do not start by themselves.`,
-    page,
-  });
+/** Returns the disks among what fails over. */
+export function disksOf({ disks }: Cluster, failovers: readonly Failover[]): readonly Disk[] {
+  return failovers.flatMap(({ of, name }) => (of === 'disk' ? (disks.get(name.toLowerCase()) ?? []) : []));
 }
 
-/** Returns the reminder to copy the writes that only the old source has. All `steps` have the same one. */
-export function saveWritesInstruction(steps: readonly [ForcedFailover, ...ForcedFailover[]]): Instruction {
-  const [{ from }] = steps;
-  const disks = formatList(steps.map(({ name }) => name));
-  return instruction({
-    title: `Save the unsent writes on ${from}`,
-    loss: `The writes to ${disks} that only ${from} has are overwritten once it has contact with the cluster.`,
-    mayLoseData: true,
-    note: `If you need them, copy ${disks} there before you reconnect ${from} or its nodes.`,
-  });
+function namesOf(some: readonly { readonly name: string }[]): string {
+  return formatSome(
+    some.map(({ name }) => name),
+    maxNames,
+  );
 }
 
-function moveCommand(cluster: Cluster, disk: Disk, node: string): readonly string[] {
-  const role = cluster.groups.get(cluster.diskResources.get(disk.key)?.group);
-  const to = `-Node ${literal(node)}`;
-  if (disk.values.shared_volume) return [`${onElement('Move', 'ClusterSharedVolume', disk.name)} ${to}`];
-  return role ? [`${onElement('Move', 'ClusterGroup', role.name)} ${to}`] : [];
+function usersOf(cluster: Cluster, disks: readonly Disk[], services = servicesOf(cluster)): readonly Service[] {
+  const keys = new Set(disks.map(({ key }) => key));
+  return services.filter((service) => needsAnyDisk(cluster, service, keys));
 }
 
-/** Returns the instruction that makes the own storage of some disks their source again; none if no node uses it. */
-export function diskFailbackInstructions(cluster: Cluster, disks: readonly Disk[]): readonly Instruction[] {
-  const storage = cluster.storages.get(disks[0]?.values.storage?.key);
-  const node = cluster.nodes.all.find((one) => one.values.state === 'up' && reaches(one, storage));
-  if (!storage || !node) return [];
-  const commands = [...new Set(disks.flatMap((disk) => moveCommand(cluster, disk, node.name)))];
-  if (commands.length === 0) return [];
-  const namesOf = (some: readonly Disk[]): string => formatSome(some.map(({ name }) => name));
-  const asynchronous = disks.filter(({ replica }) => !replica?.isSynchronous);
-  const hasAsynchronous = asynchronous.length > 0;
-  const note = hasAsynchronous ? 'Then start the roles that you have stopped.' : '';
+/** Returns the role that a disk belongs to; undefined for a Cluster Shared Volume. */
+export function roleOfDisk({ groups, diskResources }: Cluster, disk: Disk): Group | undefined {
+  return disk.values.shared_volume ? undefined : groups.get(diskResources.get(disk.key)?.group);
+}
+
+/** Returns the nodes that use a storage. */
+export function nodesOfStorage({ nodes, storages }: Cluster, storage: string): readonly string[] {
+  const found = storages.get(storage.toLowerCase());
+  return nodes.all.filter((node) => node.values.state !== 'down' && reaches(node, found)).map(({ name }) => name);
+}
+
+/** A copy of a disk: its storage, and a node that uses it. */
+interface Copy {
+  readonly storage: string;
+  readonly node: string;
+}
+
+function copyOn(cluster: Cluster, storage: string, running: readonly string[] = []): Copy {
+  const nodes = nodesOfStorage(cluster, storage);
+  return { storage, node: nodes.find((name) => running.includes(name)) ?? nodes[0] ?? `a node of ${storage}` };
+}
+
+/** The design does not name replication groups. */
+function reverseCommands(disk: Disk, from: Copy, to: Copy): readonly string[] {
+  const group = ({ storage }: Copy): string => literal(`<group of ${disk.name} on ${storage}>`);
+  return [
+    'Get-SRPartnership   # lists the groups to fill in below',
+    `Set-SRPartnership -NewSourceComputerName ${literal(to.node)} -SourceRGName ${group(to)} -DestinationComputerName ${literal(from.node)} -DestinationRGName ${group(from)}`,
+  ];
+}
+
+/** Only virtual machines on Cluster Shared Volumes pause without their storage. */
+export function turnOffInstructions(cluster: Cluster, disks: readonly Disk[]): readonly Instruction[] {
+  const volumes = disks.filter(({ values }) => values.shared_volume);
+  const machines = usersOf(cluster, volumes).filter(({ machine }) => machine);
+  if (machines.length === 0) return [];
   return [
     instruction({
-      title: `Move ${namesOf(disks)} back to ${storage.name}`,
-      precondition: paragraph(
-        `Wait until ${node.name} is Up, and the replication to ${storage.name} is complete.`,
-        hasAsynchronous &&
-          `Then stop the roles that write to ${namesOf(asynchronous)}, and wait for their last writes.`,
-      ),
-      loss: hasAsynchronous
-        ? `Asynchronous writes that have not reached ${storage.name} by then can be lost.`
-        : 'No data is lost, but the roles that use the disks can be interrupted.',
-      ...inPowerShell(cluster.version, node.name, commands, note),
-      page: sources.stretchCluster,
+      title: 'Turn off paused virtual machines',
+      text: `Their memory can be newer than the replica, which corrupts files. In Hyper-V Manager on each node that runs, turn off ${namesOf(machines)} if paused.`,
+      expect: `nothing on ${namesOf(volumes)} is paused.`,
     }),
   ];
+}
+
+/** `disks` are all Cluster Shared Volumes, or none is. */
+export function forceDisksInstruction(
+  { cluster, running }: Situation,
+  disks: readonly Disk[],
+  step: Failover,
+): Instruction {
+  const [from, to] = [copyOn(cluster, step.from), copyOn(cluster, step.to, running)];
+  const mayBeOnline = isAtLeast(cluster.version, '2019') || disks.some(({ replica }) => replica?.isSynchronous);
+  const look = mayBeOnline && 'Look in Failover Cluster Manager first, and skip a disk that has come online by itself.';
+  const common = {
+    title: `Bring ${namesOf(disks)} online on ${to.storage}`,
+    expect: `${namesWithVerb(
+      disks.map(({ name }) => name),
+      'is',
+      'are',
+    )} Online on a node of ${to.storage}.`,
+  };
+  if (disks.some(({ values }) => values.shared_volume)) {
+    const byHand = `No command is documented for a Cluster Shared Volume: on ${to.node}, bring its replica online under Storage, Disks. Microsoft’s page below is written for Azure Local.`;
+    return instruction({ ...common, text: paragraph(look, byHand), page: sources.stretchedClusters });
+  }
+  return instruction({
+    ...common,
+    text: paragraph(look, 'With the source lost, Microsoft shows this command only for two single servers.'),
+    ...inPowerShell(to.node, distinct(disks.flatMap((disk) => reverseCommands(disk, from, to)))),
+    page: sources.storageReplicaIssues,
+  });
+}
+
+/** Returns the instruction that starts those of some services that use the disks; none if there are none. */
+export function startUsersInstructions(
+  cluster: Cluster,
+  disks: readonly Disk[],
+  services?: readonly Service[],
+): readonly Instruction[] {
+  const users = usersOf(cluster, disks, services);
+  const roles = distinct(users.flatMap(({ group }) => group?.name ?? []));
+  if (users.length === 0) return [];
+  return [
+    instruction({
+      title: `Start ${formatSome(users.map(({ name }) => name))}`,
+      ...(roles.length > 0 && roles.length <= maxNames
+        ? inPowerShell(
+            'a node that is Up',
+            roles.map((role) => onElement('Start', 'ClusterGroup', role)),
+          )
+        : { text: `Start everything that uses ${namesOf(disks)}.` }),
+      expect: 'a client can connect and write.',
+    }),
+  ];
+}
+
+export function saveWritesInstruction(disks: readonly Disk[], { from, to }: Failover): Instruction {
+  return instruction({
+    title: `Save the unsent writes on ${from}`,
+    warning: `Replication overwrites what ${to} never received, as soon as the cluster reaches ${from} again.`,
+    text: `If those writes matter, keep ${from} disconnected from the cluster until you have copied ${namesOf(disks)} from it.`,
+  });
+}
+
+function moveCommands(cluster: Cluster, disk: Disk, to: Copy): readonly string[] {
+  const [role, node] = [roleOfDisk(cluster, disk), `-Node ${literal(to.node)}`];
+  if (disk.values.shared_volume) return [`${onElement('Move', 'ClusterSharedVolume', disk.name)} ${node}`];
+  // On 2016, a role with an asynchronous disk cannot be moved to the other site (Known issues with Storage Replica).
+  if (role && (disk.replica?.isSynchronous || isAtLeast(cluster.version, '2019')))
+    return [`${onElement('Move', 'ClusterGroup', role.name)} ${node}`];
+  return reverseCommands(disk, copyOn(cluster, disk.replica?.name ?? ''), to);
+}
+
+/** Returns the instructions that make the own storage of some disks, which is the same for all, their source again. */
+export function diskFailbackInstructions(cluster: Cluster, disks: readonly [Disk, ...Disk[]]): readonly Instruction[] {
+  const to = copyOn(cluster, disks[0].values.storage?.name ?? '');
+  const asynchronous = disks.filter(({ replica }) => !replica?.isSynchronous);
+  const writers = usersOf(cluster, asynchronous);
+  const remaining = inPowerShell(to.node, [
+    '(Get-SRGroup).Replicas | Format-Table DataVolume, ReplicationStatus, NumOfBytesRemaining',
+  ]);
+  const wait = instruction({
+    title: `Wait for the replication to ${to.storage}`,
+    ...remaining,
+    expect: 'ContinuouslyReplicating, and NumOfBytesRemaining is 0.',
+  });
+  const stop = instruction({
+    title: `Stop writing to ${namesOf(asynchronous)}`,
+    text: `Otherwise the move loses the last writes. Shut down ${namesOf(writers)}, but leave the disks online.`,
+    ...remaining,
+    expect: 'NumOfBytesRemaining is 0 again.',
+  });
+  const move = instruction({
+    title: `Move ${namesOf(disks)} back to ${to.storage}`,
+    text: paragraph(asynchronous.length < disks.length && 'This can interrupt the roles that run there.'),
+    ...inPowerShell(to.node, distinct(disks.flatMap((disk) => moveCommands(cluster, disk, to)))),
+    expect: `Online on ${to.node}.`,
+    page: sources.stretchCluster,
+  });
+  return [wait, ...(writers.length > 0 ? [stop] : []), move];
 }

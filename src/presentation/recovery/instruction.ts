@@ -2,63 +2,48 @@
 import { findByName } from '../../interchange/compare/command';
 import { commentText, literal } from '../../interchange/export/powershell/text';
 import type { Version } from '../../language/schema/version';
-import type { Source } from '../../language/sources';
-import { formatRounded } from '../../model/duration';
-import type { ForcedFailover } from '../../simulation/cluster/interventions';
+import type { Instruction } from '../../protocol/result';
+import { formatSome } from '../../util/text';
 
-/** All texts are plain text on one line. Those that are empty have nothing to say. */
-export interface Instruction {
-  readonly title: string;
-  /** What must be true before the step. */
-  readonly precondition: string;
-  /** What can be lost. */
-  readonly loss: string;
-  readonly mayLoseData: boolean;
-  /** Where the commands are typed. */
-  readonly where: string;
-  readonly language: 'powershell' | 'sql';
-  /** None if the step is only described in words. */
-  readonly commands: readonly string[];
-  /** What follows the commands, or takes their place. */
-  readonly note: string;
-  /** Microsoft's description of the step. */
-  readonly page?: Source;
-}
+/** The parts of an instruction that say what to type, and where. */
+type Commands = Partial<Pick<Instruction, 'where' | 'language' | 'commands'>>;
 
-/** The parts of an instruction that say what to do. */
-export type Procedure = Partial<Pick<Instruction, 'where' | 'language' | 'commands' | 'note'>>;
+/** Roles, disks or failures that are named in a sentence. */
+export const maxNames = 12;
 
 /** Completes an instruction. Control characters in names become spaces. */
 export function instruction(parts: Pick<Instruction, 'title'> & Partial<Instruction>): Instruction {
-  const { title, precondition = '', loss = '', where = '', note = '' } = parts;
+  const { title, warning = '', text = '', where = '', expect = '' } = parts;
   return {
     language: 'powershell',
     commands: [],
-    mayLoseData: false,
     ...parts,
     title: commentText(title),
-    precondition: commentText(precondition),
-    loss: commentText(loss),
+    warning: commentText(warning),
+    text: commentText(text),
     where: commentText(where),
-    note: commentText(note),
+    expect: commentText(expect && `Expect: ${expect}`),
   };
 }
 
-/**
- * Commands for a node of a cluster. Windows Server 2008 has no cmdlets for clusters, and 2008 R2 does not load them by
- * itself. PowerShell 7 only gets copies of the objects of a cluster, so that assignments would be lost.
- */
-export function inPowerShell(version: Version, node: string, commands: readonly string[], note = ''): Procedure {
-  if (version === '2008') return { note: 'Do this in Failover Cluster Management: this release has no cmdlets.' };
-  return {
-    where: `In Windows PowerShell on ${node}, as administrator`,
-    commands: version === '2008R2' ? ['Import-Module FailoverClusters', ...commands] : commands,
-    note,
-  };
+/** PowerShell 7 only gets copies of the objects of a cluster, so that assignments would be lost. */
+export function inPowerShell(computer: string, commands: readonly string[]): Commands {
+  return { where: `Windows PowerShell on ${computer}:`, commands };
 }
 
-export function inSqlServer(node: string, commands: readonly string[], note = ''): Procedure {
-  return { where: `In SQL Server on ${node}`, language: 'sql', commands, note };
+/** Windows Server 2008 has no cmdlets for clusters, and 2008 R2 does not load them by itself. */
+export function inCluster(version: Version, node: string, commands: readonly string[]): Commands {
+  if (version === '2008') return { where: `Use Failover Cluster Management on ${node}.` };
+  return inPowerShell(node, version === '2008R2' ? ['Import-Module FailoverClusters', ...commands] : commands);
+}
+
+export function inSqlServer(node: string, commands: readonly string[]): Commands {
+  return { where: `SQL Server on ${node}:`, language: 'sql', commands };
+}
+
+/** Returns `A is` or `A and B are`. */
+export function namesWithVerb(names: readonly string[], singular: string, plural: string): string {
+  return `${formatSome(names, maxNames)} ${names.length === 1 ? singular : plural}`;
 }
 
 /** Returns a command such as `Start-ClusterGroup -Name 'A'`. A name that could be taken for a pattern is looked up first. */
@@ -98,14 +83,4 @@ export function sqlIdentifier(name: string): string {
 /** Writes a text as a Unicode string of Transact-SQL. */
 export function sqlString(text: string): string {
   return `N'${withoutControls(text).replaceAll("'", "''")}'`;
-}
-
-/** Returns `became outdated 10 s into the run, 5 h before the primary was lost`. */
-export function describeOutdated({ of, outdatedSince_ms = 0, primaryLost_ms = 0 }: ForcedFailover): string {
-  if (outdatedSince_ms === 0) return 'became outdated before the run began';
-  const since = `became outdated ${formatRounded(outdatedSince_ms)} into the run`;
-  const gap_ms = primaryLost_ms - outdatedSince_ms;
-  return gap_ms > 0
-    ? `${since}, ${formatRounded(gap_ms)} before the ${of === 'disk' ? 'source' : 'primary'} was lost`
-    : since;
 }

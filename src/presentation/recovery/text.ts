@@ -1,18 +1,38 @@
-/** Instructions as lines for the terminal. */
-import type { Instruction } from './instruction';
+/** A recovery as lines for the terminal. */
+import type { Instruction, RecoveryView } from '../../protocol/result';
 
-/** Returns numbered instructions. Each command has a line of its own, so that it can be copied. */
-export function instructionLines(steps: readonly Instruction[]): readonly string[] {
-  return steps.flatMap(({ title, precondition, loss, where, commands, note, page }, index) => {
-    const number = `${index + 1}. `;
-    const details = [
-      precondition,
-      loss,
-      where && `${where}:`,
-      ...commands.map((command) => `  ${command}`),
-      note,
-      commands.length === 0 ? (page?.url ?? '') : '',
-    ];
-    return [number + title, ...details.filter((line) => line !== '').map((line) => ' '.repeat(number.length) + line)];
-  });
+function indented(lines: readonly string[]): readonly string[] {
+  return lines.filter((line) => line !== '').map((line) => `  ${line}`);
+}
+
+/** Each command has a line of its own, so that it can be copied. */
+function detailLines({ warning, text, where, commands, expect, page }: Instruction): readonly string[] {
+  return indented([
+    warning,
+    text,
+    where,
+    ...indented(commands),
+    expect,
+    commands.length === 0 ? (page?.url ?? '') : '',
+  ]);
+}
+
+function instructionLines(steps: readonly Instruction[]): readonly string[] {
+  return steps.flatMap((step) => [`- ${step.title}`, ...detailLines(step)]);
+}
+
+/** Returns the steps, the repairs and what follows them. Each part begins with an empty line. */
+export function recoveryLines(view: RecoveryView | null): readonly string[] {
+  if (!view) return [];
+  const steps = (view.plan?.steps ?? []).flatMap(({ number, title, caution, instructions }) => [
+    `${number}. ${title}`,
+    ...(instructions.length > 1
+      ? indented([caution, ...instructionLines(instructions)])
+      : instructions.flatMap(detailLines)),
+  ]);
+  const recovery = indented([...steps, view.repairs]);
+  return [
+    ...(recovery.length > 0 ? ['', 'To recover:', ...recovery] : []),
+    ...view.followUps.flatMap((one) => ['', `${one.title}:`, ...indented([one.lead, ...instructionLines(one.steps)])]),
+  ];
 }

@@ -1,5 +1,6 @@
 /** A report as plain text in parts. HTML and Markdown are both written from it. */
-import type { Instruction } from '../recovery/instruction';
+import type { FollowUp, Instruction, StepView } from '../../protocol/result';
+import { sumBy } from '../../util/arrays';
 
 /** A table; `numbers` are the columns that are aligned to the right. A column without any text is left out. */
 export interface ReportTable {
@@ -19,12 +20,24 @@ export interface ReportSection {
   readonly hasDiagram?: true;
   /** Numbered steps, after the list. */
   readonly steps?: readonly Instruction[];
+  /** The number of the first step; 1 by default. */
+  readonly firstStep?: number;
   readonly sections?: readonly ReportSection[];
 }
 
 /** Returns a section in which all other parts are empty. */
 export function reportSection(title: string, parts: Partial<ReportSection>): ReportSection {
   return { title, lead: '', tables: [], list: [], ...parts };
+}
+
+/** Returns the parts of a section for a recovery. Its steps and those that follow are numbered as one list. */
+export function recoveryParts(views: readonly StepView[], followUps: readonly FollowUp[]): Partial<ReportSection> {
+  const steps = views.flatMap(({ instructions }) => instructions);
+  const sections = followUps.map((followUp, index) => {
+    const firstStep = 1 + steps.length + sumBy(followUps.slice(0, index), (one) => one.steps.length);
+    return reportSection(followUp.title, { ...followUp, firstStep });
+  });
+  return { steps, sections };
 }
 
 /** A number at the top of a report. */

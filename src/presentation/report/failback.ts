@@ -1,18 +1,16 @@
 /** The section of the runbook for the way back after the cluster has failed over to another site by itself. */
 import type { FailureSimulator } from '../../analysis/failures/simulator';
 import type { SingleFault } from '../../analysis/tolerance/single-faults';
-import type { Cluster } from '../../model/cluster';
 import { isAvailabilityGroup } from '../../model/elements';
 import { hasAvailabilityGroup, usableReplicaOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
 import { replicaSubject } from '../../run/subjects';
-import { groupBy } from '../../util/arrays';
-import { groupFailbackInstructions } from '../recovery/availability-groups';
-import { diskFailbackInstructions } from '../recovery/disks';
-import { instruction, type Instruction } from '../recovery/instruction';
+import { distinct } from '../../util/arrays';
+import { failbackInstructions } from '../recovery/follow-ups';
+import type { ChangedPrimary } from '../recovery/situation';
 import { reportSection, type ReportSection } from './document';
 
-function groupSteps({ cluster, atRest }: FailureSimulator): readonly Instruction[] {
+function automaticFailovers({ cluster, atRest }: FailureSimulator): readonly ChangedPrimary[] {
   const siteOfNode = (key: string): string | undefined => {
     const node = cluster.nodes.get(key);
     return node && siteOf(cluster, node);
@@ -23,24 +21,11 @@ function groupSteps({ cluster, atRest }: FailureSimulator): readonly Instruction
       ({ name }) => atRest.run.initial.get('replica', replicaSubject(group.name, name).name, 'state') === 'primary',
     );
     const remote = primary && automatic.find(({ key }) => siteOfNode(key) !== siteOfNode(primary.key));
-    return primary && remote ? groupFailbackInstructions(group, remote.name, primary.name) : [];
+    return primary && remote ? { group, first: primary.name, now: remote.name } : [];
   });
 }
 
-function diskSteps(cluster: Cluster): readonly Instruction[] {
-  const automatic = cluster.disks.all.filter((disk) => usableReplicaOf(cluster, disk)?.isAutomatic);
-  const byStorage = groupBy(automatic, ({ values }) => values.storage?.key);
-  return [...byStorage.values()].flatMap((disks) => diskFailbackInstructions(cluster, disks));
-}
-
-const roleStep = instruction({
-  title: 'Return the roles to where they ran',
-  loss: 'A move interrupts a role, unless it is a live migration.',
-  note: 'In Failover Cluster Manager, move each role that has not returned by itself.',
-});
-
-const lead =
-  'The cluster can fail over to another site without an administrator. Take these steps once all nodes are Up again, and leave out what has not moved or has returned by itself. They were not simulated, and their commands were not run. After a forced step, follow the way back in its own section first.';
+const lead = 'Begin once all nodes are Up again. Leave out what has not moved.';
 
 /** Returns the section; none if the design has one site, or nothing fails over to another by itself. */
 export function failbackSections(
@@ -49,11 +34,15 @@ export function failbackSections(
 ): readonly ReportSection[] {
   const { cluster } = simulator;
   if (cluster.sites.all.length < 2) return [];
-  const movesRoles = failures.some(
-    ({ fault, interrupted }) =>
-      (fault.kind === 'site' || fault.kind === 'link') &&
-      interrupted.some(({ service: { group } }) => group && !hasAvailabilityGroup(group)),
-  );
-  const steps = [...groupSteps(simulator), ...diskSteps(cluster), ...(movesRoles ? [roleStep] : [])];
+  const roles = failures
+    .filter(({ fault }) => fault.kind === 'site' || fault.kind === 'link')
+    .flatMap(({ interrupted }) => interrupted.flatMap(({ service: { group } }) => group ?? []))
+    .filter((group) => !hasAvailabilityGroup(group));
+  const steps = failbackInstructions({
+    cluster,
+    changedPrimaries: automaticFailovers(simulator),
+    reversedDisks: cluster.disks.all.filter((disk) => usableReplicaOf(cluster, disk)?.isAutomatic),
+    movedRoles: distinct(roles),
+  });
   return steps.length > 0 ? [reportSection('The way back after an automatic failover', { lead, steps })] : [];
 }

@@ -1,8 +1,9 @@
 /** Writes a report as HTML or Markdown. All text from a design is escaped here. */
 import { element as h, escapeXml, toSvgText, type Tree } from '../../diagram/paint/tree';
 import { plainMarkdown as plain } from '../../model/markdown';
+import type { Instruction } from '../../protocol/result';
+import { unique } from '../../util/arrays';
 import { capitalised } from '../../util/text';
-import type { Instruction } from '../recovery/instruction';
 import type { ReportAnswer, ReportDocument, ReportFigure, ReportSection, ReportTable } from './document';
 
 const lightColors =
@@ -130,21 +131,29 @@ function listTrees(list: readonly string[]): readonly Tree[] {
   return items.length > 0 ? [h('ul', {}, items)] : [];
 }
 
-function stepTree({ title, precondition, loss, mayLoseData, where, commands, note, page }: Instruction): Tree {
-  const paragraph = (text: string, style?: string): readonly Tree[] => (text ? [h('p', { class: style }, [text])] : []);
+function pagesOf(steps: readonly Instruction[]) {
+  return unique(
+    steps.flatMap(({ page }) => page ?? []),
+    ({ url }) => url,
+  );
+}
+
+function stepTree({ title, warning, text, where, commands, expect }: Instruction): Tree {
+  const paragraph = (words: string, style?: string): readonly Tree[] =>
+    words ? [h('p', { class: style }, [words])] : [];
   return h('li', {}, [
     h('b', {}, [title]),
-    ...paragraph(precondition),
-    ...paragraph(loss, mayLoseData ? 'risk' : undefined),
-    ...(commands.length > 0 ? [...paragraph(`${where}:`), h('pre', {}, [commands.join('\n')])] : []),
-    ...paragraph(note),
-    ...paragraph(page ? `Microsoft: ${page.title}, ${page.url}` : '', 'lead'),
+    ...paragraph(warning, 'risk'),
+    ...paragraph(text),
+    ...paragraph(where),
+    ...(commands.length > 0 ? [h('pre', {}, [commands.join('\n')])] : []),
+    ...paragraph(expect),
   ]);
 }
 
 /** `heading` has the level of the section. Those of its own sections are one deeper. */
 function sectionTree(
-  { lead, tables, list, hasDiagram, steps = [], sections = [] }: ReportSection,
+  { lead, tables, list, hasDiagram, steps = [], firstStep = 1, sections = [] }: ReportSection,
   heading: Tree,
   diagrams: readonly Tree[],
 ): Tree {
@@ -155,7 +164,8 @@ function sectionTree(
     ...(hasDiagram ? diagrams.map((diagram) => h('div', { class: 'picture' }, [diagram])) : []),
     ...tablesOf(tables).map(tableTree),
     ...listTrees(list),
-    ...(steps.length > 0 ? [h('ol', {}, steps.map(stepTree))] : []),
+    ...(steps.length > 0 ? [h('ol', { start: firstStep }, steps.map(stepTree))] : []),
+    ...pagesOf(steps).map(({ title, url }) => h('p', { class: 'lead' }, [`Microsoft: ${title}, ${url}`])),
     ...sections.map((section) => sectionTree(section, h(deeper, {}, [section.title]), diagrams)),
   ]);
 }
@@ -227,30 +237,30 @@ function codeLines({ language, commands }: Instruction): readonly string[] {
   return [fence + language, ...commands, fence];
 }
 
-function stepLines(step: Instruction, index: number): readonly string[] {
-  const { title, precondition, loss, mayLoseData, where, commands, note, page } = step;
-  const number = `${index + 1}. `;
-  const paragraph = (text: string): readonly (readonly string[])[] => (text ? [[plain(text)]] : []);
+function stepLines(step: Instruction, number: number, level: number): readonly string[] {
+  const { title, warning, text, where, commands, expect } = step;
   const blocks = [
-    ...paragraph(precondition),
-    ...(mayLoseData ? [[`**${plain(loss)}**`]] : paragraph(loss)),
-    ...(commands.length > 0 ? [...paragraph(`${where}:`), codeLines(step)] : []),
-    ...paragraph(note),
-    ...(page ? [[`Microsoft: [${page.title}](${page.url})`]] : []),
+    `${'#'.repeat(level)} ${number}. ${plain(title)}`,
+    warning && `> **${plain(warning)}**`,
+    plain(text),
+    plain(where),
+    commands.length > 0 ? codeLines(step).join('\n') : '',
+    plain(expect),
   ];
-  const indented = blocks.flatMap((lines) => [...lines.map((line) => ' '.repeat(number.length) + line), '']);
-  return [`${number}**${plain(title.trim())}**`, '', ...indented];
+  return blocks.flatMap((block) => (block ? [block, ''] : []));
 }
 
 function sectionLines(section: ReportSection, level: number): readonly string[] {
-  const { title, lead, tables, list, steps = [], sections = [] } = section;
+  const { title, lead, tables, list, steps = [], firstStep = 1, sections = [] } = section;
+  const links = pagesOf(steps).map((page) => `[${page.title}](${page.url})`);
   return [
     `${'#'.repeat(level)} ${plain(title)}`,
     '',
     ...(lead ? [plain(lead), ''] : []),
     ...tablesOf(tables).flatMap(tableLines),
     ...(list.length > 0 ? [...list.map((text) => `- ${plain(text)}`), ''] : []),
-    ...steps.flatMap(stepLines),
+    ...steps.flatMap((step, index) => stepLines(step, firstStep + index, level + 1)),
+    ...(links.length > 0 ? [`Microsoft: ${links.join(', ')}.`, ''] : []),
     ...sections.flatMap((one) => sectionLines(one, level + 1)),
   ];
 }

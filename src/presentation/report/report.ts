@@ -21,7 +21,7 @@ import type { LayoutEngine } from '../../diagram/layout/engine';
 import { listAlternatives } from '../capacity/alternatives';
 import type { ReportedSizing } from '../capacity/report';
 import { distinct } from '../../util/arrays';
-import { describeAssumption, designAssumptions, redundantData } from '../assumptions';
+import { describeAssumption, designAssumptions } from '../assumptions';
 import { sourceAtStart } from '../diagram-source';
 import { clusterReport } from './content';
 import { reportSection, type ReportSection } from './document';
@@ -102,10 +102,9 @@ export function* writeRunbook(cluster: Cluster, origin: string): Generator<Progr
   const simulator = new FailureSimulator(cluster);
   const failures = yield* listSingleFaults(simulator, faultKinds);
   const runbook = yield* runbookSection(simulator, failures);
-  const kinds = distinct(failures.results.map(({ fault }) => fault.kind));
-  const list = [...designAssumptions(cluster, kinds), ...redundantData(cluster, failures.redundant)].map(
-    describeAssumption,
-  );
+  // The runbook has both outcomes of a link, and assumes neither.
+  const kinds = distinct(failures.results.map(({ fault }) => fault.kind)).filter((kind) => kind !== 'link');
+  const list = designAssumptions(cluster, kinds).map(describeAssumption);
   const sections = [...(runbook.sections ?? []), ...(list.length > 0 ? [reportSection('Assumptions', { list })] : [])];
   const title = `${cluster.name}: runbook for Windows Server ${cluster.version}`;
   return markdownSection({ ...runbook, title, sections }, origin);

@@ -282,9 +282,7 @@ function describeRed(
   if (stop) {
     const more = describeReturned(cluster, run, stop);
     const words = describeStop(cluster, run, stop, down.length > 0 && !recovery ? headline : '');
-    return recovery
-      ? { ...words, headline, sentence: `${words.headline}. ${words.sentence}`, more }
-      : { ...words, more };
+    return recovery ? { ...words, headline, sentence: `${words.headline}.`, more } : { ...words, more };
   }
   if (down.length === 0) {
     const sentence = `${capitalised(downReasonTexts.quorum)}.`;
@@ -301,8 +299,9 @@ function describeRed(
 }
 
 /** Ends a headline about what stays down. The data that may be lost is named, because it can be that of another role. */
-function describeAlsoLost({ dataAtRisk }: Outcome): string {
-  return dataAtRisk.length > 0 ? `, and data may be lost in ${formatSome(dataAtRisk, 2)}` : '';
+function describeAlsoLost({ dataAtRisk }: Outcome, recovery: Recovery | undefined): string {
+  if (dataAtRisk.length > 0) return `, and data may be lost in ${formatSome(dataAtRisk, 2)}`;
+  return recovery?.mayLoseData ? '. Data may be lost' : '';
 }
 
 /** Returns `Sales is back on DR`, or `All roles are back`. */
@@ -325,7 +324,7 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
     const open = outcome.notTested.length > 0 ? `; ${withVerb(outcome.notTested, 'is', 'are')} not tested` : '';
     const notes = [...more.map((text): ResultNote => ({ mark, text })), ...notesOf(cautions)];
     const failed = result.failedExpectations > 0 ? `; ${describeFailedExpectations(run, result)}` : '';
-    return { ...words, mark, headline: headline + describeAlsoLost(outcome) + open + failed, notes };
+    return { ...words, mark, headline: headline + describeAlsoLost(outcome, recovery) + open + failed, notes };
   }
   const [first, ...others] = cautions;
   const back = describeBack(

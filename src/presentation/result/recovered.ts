@@ -37,6 +37,7 @@ export function describeSteps(run: Run, steps: readonly TraceEvent[]): string {
   const parts = [
     ['ended the quarantine of', formatSome(namesOf('start node'))],
     ['forced', formatList(forced)],
+    ['moved', formatSome(namesOf('move group'))],
     ['started', formatSome(namesOf('online group', 'online resource', 'start virtual_machine'))],
   ];
   const done = parts.flatMap(([verb, what]) => (what ? `${verb} ${what}` : [])).join(', and ');

@@ -10,7 +10,7 @@ import {
   type Recovery,
 } from '../../analysis/recovery/recovery';
 import { failuresInEffect, findRepairs, type Repairs, forcedSteps } from '../../analysis/recovery/repairs';
-import { simulatorOf } from '../../analysis/result/result';
+import { runResult, simulatorOf } from '../../analysis/result/result';
 import { writeDuration } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import type { RecoveryView } from '../../protocol/result';
@@ -19,7 +19,9 @@ import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { formatList, formatSome, paragraph } from '../../util/text';
 import { describeGuestQuorumIn, describeLeftDown, describeMissingAddressesIn } from '../recovery/left-down';
-import { describeRecovery, describeReturn, describeWayBack } from '../recovery/recovery';
+import { describeFollowUps } from '../recovery/follow-ups';
+import { describeRecovery } from '../recovery/recovery';
+import { situationAfter } from '../recovery/situation';
 import { describeResult } from './headline';
 
 /** Returns what a failure has broken: `node DB1`, `the link between London and Leeds`. */
@@ -46,8 +48,6 @@ function describeRepairs({ failures, any, needSteps, awaitRetry }: Repairs): str
   );
 }
 
-const noStep = 'No step of an administrator was found. Moving or stopping other roles was not tried.';
-
 /** Names the assumption by which a forced failover does not help; empty if it plays no part. */
 function describeNoPartner(cluster: Cluster, run: Run): string {
   const targets = targetsWithoutPartner(cluster, run);
@@ -61,14 +61,14 @@ function describeOtherSide(cluster: Cluster, run: Run): string {
   const isCutOff = failuresInEffect(run).some(({ phrase }) => phrase.form === 'disconnect site');
   const isRunning = state.get('cluster', cluster.name, 'state') !== 'stopped';
   if (!isCutOff || !isRunning || !lossesIn(cluster, run).some(({ why }) => why === 'no_replica')) return '';
-  return 'Switching off the nodes that have quorum, and then forcing quorum and the failover in the other site, was not tried either: simulate the failure of the site that has quorum to see those steps.';
+  return 'To recover in the other site instead, simulate the failure of the site that has quorum.';
 }
 
 function describeWhatIsLeft(cluster: Cluster, run: Run, recovery?: Recovery, repairs?: Repairs): string {
   const what = repairs && describeRepairs(repairs);
   const futile = describeFutileFailover(lossesDespiteFailover(cluster, run));
   if (recovery) return paragraph(describeLeftDown(cluster, recovery.run), futile, what);
-  const notTried = what && paragraph(noStep, futile === '' && describeOtherSide(cluster, run));
+  const notTried = what && futile === '' && describeOtherSide(cluster, run);
   const addresses = describeMissingAddressesIn(cluster, run);
   const simulator = simulatorOf(cluster);
   return paragraph(
@@ -85,21 +85,18 @@ export function* recoveryView(cluster: Cluster, run: Run): Generator<undefined, 
   const recovery = yield* findRecoveryInSlices(cluster, run);
   const recovered = recovery?.run ?? run;
   const repairs = describeWhatIsLeft(cluster, run, recovery, yield* findRepairs(cluster, recovered));
-  const wayBack = describeWayBack(cluster, recovered, [
-    ...(yield* forcedSteps(cluster, run)),
-    ...(recovery?.steps ?? []),
-  ]);
-  const causes = run.input.actions.filter(({ phrase }) => phrase.verb !== 'force');
-  const isInRunbook = causes.length === 1 && failuresInEffect(run).length === 1;
+  const situation = situationAfter(cluster, recovered, recovery?.restores ?? []);
+  const followUps = describeFollowUps(situation, [...(yield* forcedSteps(cluster, run)), ...(recovery?.steps ?? [])]);
+  const causes = run.input.actions.length - runResult(cluster, run).recoverySteps.length;
+  const isInRunbook = causes === 1 && failuresInEffect(run).length === 1;
   if (!recovery)
-    return repairs === '' && wayBack.steps.length === 0 ? null : { plan: null, repairs, isInRunbook, wayBack };
+    return repairs === '' && followUps.length === 0 ? null : { plan: null, repairs, isInRunbook, followUps };
   const { headline, sentence } = describeResult(cluster, run, recovery);
   const plan = {
     headline,
     sentence,
-    outcome: `simulated: ${describeReturn(cluster, run, recovery)}`,
-    steps: describeRecovery(cluster, run, recovery).steps,
+    steps: describeRecovery(situation, recovery.steps),
     actions: recovery.steps.map(({ action }) => `${writeDuration(action.time_ms)} ${action.text}`),
   };
-  return { plan, repairs, isInRunbook, wayBack };
+  return { plan, repairs, isInRunbook, followUps };
 }

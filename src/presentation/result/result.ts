@@ -14,6 +14,7 @@ import { causesOf, type Run, type TraceEvent } from '../../run/trace';
 import { assumptionsIn } from '../../simulation/rules';
 import { countOf, formatNumber } from '../../util/text';
 import {
+  recoveryParts,
   reportSection,
   type ReportDocument,
   type ReportFigure,
@@ -151,12 +152,8 @@ function section(title: string, table: ReportTable, list: readonly string[] = []
   return table.rows.length > 0 ? [{ title, lead: '', tables: [table], list }] : [];
 }
 
-function recoverySections({ plan, repairs, wayBack }: RecoveryView): readonly ReportSection[] {
-  const list = repairs === '' ? [] : [repairs];
-  return [
-    ...(plan || list.length > 0 ? [reportSection('To recover', { steps: plan?.steps ?? [], list })] : []),
-    ...(wayBack.steps.length > 0 ? [reportSection(wayBack.title, { steps: wayBack.steps })] : []),
-  ];
+function recoverySection({ plan, repairs, followUps }: RecoveryView): ReportSection {
+  return reportSection('To recover', { lead: repairs, ...recoveryParts(plan?.steps ?? [], followUps) });
 }
 
 function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]): readonly ReportSection[] {
@@ -221,7 +218,7 @@ export function resultReport(
     verdict: headline,
     sentences: [sentence, ...notes.map(({ text }) => text)],
     figures: figuresOf(run, runResult(cluster, run)),
-    sections: [...(recovery ? recoverySections(recovery) : []), ...sectionsOf(cluster, run, remedies)],
+    sections: [...(recovery ? [recoverySection(recovery)] : []), ...sectionsOf(cluster, run, remedies)],
   };
   return format === 'markdown' ? markdownReport(report, origin) : htmlReport(report, [], origin);
 }

@@ -1,5 +1,6 @@
 /** What an administrator can order when the cluster does not help itself. Only orders that would be carried out are listed. */
 import { mayForceGroupFailover, riskOfGroupFailover } from '../groups/availability-groups';
+import { mayMove } from '../groups/moves';
 import { staysOffline } from '../questions/groups';
 import { inContact } from '../questions/networks';
 import { isBooting, isUp, waitsToJoin } from '../questions/nodes';
@@ -10,6 +11,7 @@ import type { Engine } from '../state/engine';
 import type { ReplicaRun, ReplicaSet } from '../state/infrastructure';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 import { whyNotForced } from '../storage/replicated-disks';
+import type { MoveForRoom } from './making-room';
 
 export interface ForcedQuorum {
   readonly kind: 'force quorum';
@@ -44,7 +46,11 @@ export interface ForcedFailover {
   readonly alternatives: readonly string[];
   /** The disk has no source, or the availability group does not serve, and would not if it were brought online. */
   readonly isDown: boolean;
+  /** A planned failover to the target would be carried out too. */
+  readonly canBePlanned: boolean;
 }
+
+export type Failover = ForcedFailover | (Omit<ForcedFailover, 'kind'> & { readonly kind: 'planned failover' });
 
 /** Starts a cluster service that was stopped, ends a quarantine, or switches on a node that was shut down. */
 export interface StartedNode {
@@ -56,12 +62,17 @@ export interface StartedNode {
 /** Names are as declared. */
 export type Intervention =
   | ForcedQuorum
-  | ForcedFailover
+  | Failover
+  | MoveForRoom
   | StartedNode
   | { readonly kind: 'resume node'; readonly node: string }
   | { readonly kind: 'online group'; readonly role: string }
   /** For a virtual machine outside the cluster. */
   | { readonly kind: 'start virtual_machine'; readonly machine: string };
+
+export function isFailover<T extends Intervention>(order: T): order is T & Failover {
+  return order.kind === 'force failover' || order.kind === 'planned failover';
+}
 
 function isReady(node: NodeRun): boolean {
   return node.powered && !isBooting(node) && !node.shuttingDown;
@@ -126,6 +137,7 @@ function diskFailovers(engine: Engine): readonly ForcedFailover[] {
       ...ageOf(set, set.destination),
       alternatives: [],
       isDown: engine.faults.withoutSource.has(set.disk.key),
+      canBePlanned: false,
     }));
 }
 
@@ -152,6 +164,11 @@ function groupFailovers(engine: Engine): readonly ForcedFailover[] {
       ...ageOf(set, replica),
       alternatives: targets.filter((one) => one !== replica).map(({ name }) => name),
       isDown: (group.state !== 'online' || isCutOff) && !onlyAwaitsOrder,
+      canBePlanned: mayMove(engine, group, {
+        target: engine.nodes.get(replica.key),
+        mode: 'quick',
+        failoverMode: 'planned',
+      }),
     }));
   });
 }

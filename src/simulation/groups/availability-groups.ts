@@ -20,7 +20,7 @@ export function reviewAvailabilityGroups(engine: Engine, cause: number): void {
     const primary = replicaOn(engine, group, owner);
     if (!owner || !primary) continue;
     const last = primary.state === 'primary' ? cause : promote(engine, set, primary, cause);
-    const primaryNodes = isUp(owner) ? [owner] : [];
+    const primaryNodes = isUp(owner) && !set.needsForcedFailover ? [owner] : [];
     for (const replica of set.replicas) {
       const node = engine.nodes.get(replica.key);
       const hasContact = node !== undefined && isUp(node) && inContact(engine, owner, node);
@@ -74,6 +74,8 @@ export function forceGroupFailover(engine: Engine, group: GroupRun, target: Node
     sets: stays ? stopWaiting(group) : [],
   });
   set.needsForcedFailover = false;
-  if (stays) restartOnOwner(engine, group, event);
-  else moveGroup(engine, group, forcedMoveTo(target), event);
+  if (stays) {
+    restartOnOwner(engine, group, event);
+    engine.infrastructure.replicasChanged = event;
+  } else moveGroup(engine, group, forcedMoveTo(target), event);
 }

@@ -18,7 +18,6 @@ import { stopWaiting } from './waiting';
 function setWanted(engine: Engine, resource: ResourceRun, wanted: boolean, cause: number): void {
   resource.wanted = wanted;
   resource.stoppedBy = wanted ? undefined : cause;
-  resource.offlineWith = undefined;
   resource.awaitsStorage = false;
   cancel(resource.retry);
   resource.halted = false;
@@ -99,7 +98,7 @@ function whyNoEffect(
   const able = online ? resources.filter((one) => !staysOffline(one)) : resources;
   if (able.length === 0 && resources.length > 0)
     return `cannot be brought online: ${owner?.subject.name ?? 'its node'} cannot own it or a resource it depends on`;
-  const isSo = able.every((one) => one.state === state && one.wanted === online && !one.offlineWith);
+  const isSo = able.every((one) => one.state === state && one.wanted === online);
   return isSo && !queued && !move ? `is already ${state}` : undefined;
 }
 
@@ -128,26 +127,11 @@ export function orderGroup(engine: Engine, group: GroupRun, online: boolean, cau
   if (online) placeForOrder(engine, group, cause);
 }
 
-/**
- * Returns the resources that come online with this one: its providers, and resources that went offline only because of
- * one of them.
- */
-function broughtWith(resource: ResourceRun): readonly ResourceRun[] {
-  const needed = [resource, ...allProvidersOf(resource)];
-  const taken = ({ offlineWith }: ResourceRun): boolean => offlineWith !== undefined && needed.includes(offlineWith);
-  return [...needed, ...resource.group.resources.filter(taken)];
-}
-
-/**
- * Brings a resource online with its providers, or takes it offline with its dependents, on order of an administrator.
- * The dependents come back with it, because nobody has ordered them offline.
- */
+/** Brings a resource online with its providers, or takes it offline with its dependents, on order of an administrator. */
 export function orderResource(engine: Engine, resource: ResourceRun, online: boolean, cause: number): void {
   if (refuseIfNoEffect(engine, resource, [resource], { online, cause })) return;
-  const also = online ? broughtWith(resource) : dependentsThatStop(resource, isActive);
-  const taken = online ? [] : also.filter(({ wanted }) => wanted);
+  const also = online ? allProvidersOf(resource) : dependentsThatStop(resource, isActive);
   for (const one of new Set([resource, ...also])) setWanted(engine, one, online, cause);
-  for (const one of taken) one.offlineWith = resource;
   afterOrder(engine, resource.group, cause);
   if (online && resource.group.queued) reportIfStillWaiting(engine, resource.group, cause);
   // A waiting group may find a node now that it needs less memory.

@@ -187,7 +187,6 @@ function resourceRun(part: ResourcePart, group: GroupRun, state: ResourceState):
     // The first test only saves reading the virtual machine.
     saved: !part.startsOnline && part.machine?.values.state === 'saved' && !hasDevices(part.machine),
     savedOn: group.owner,
-    offlineWith: undefined,
     awaitsStorage: false,
   };
 }

@@ -323,8 +323,6 @@ export interface ResourceRun {
   /** The node on which its state was saved: only processors of the same manufacturer can restore it. */
   savedOn: NodeRun | undefined;
   lastEvent: number | null;
-  /** The resource that an administrator took offline, and this one with it: they come back together. */
-  offlineWith: ResourceRun | undefined;
   /** A virtual machine that was turned off without its storage: it starts when that is available. */
   awaitsStorage: boolean;
 }

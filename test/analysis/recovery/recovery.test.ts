@@ -2,7 +2,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { findRecovery } from '../../../src/analysis/recovery/recovery';
 import { findRepairs } from '../../../src/analysis/recovery/repairs';
+import { runResult } from '../../../src/analysis/result/result';
 import { runToEnd } from '../../../src/util/slices';
+import { memoryDesign } from '../../presentation/recovery/designs';
 import { headOf, machineGroup } from '../../simulation/support';
 import { edited, replicatedDesign } from '../../support/infrastructure';
 import { runOf, salesDesign as sales } from '../../support/result';
@@ -139,6 +141,12 @@ describe('the steps of a recovery', () => {
       'at 0s shutdown node DB2; at 10m fail site London',
       'force quorum on node DR, force failover of AG to DR! | Sales |',
     ],
+    [
+      'a manual replica that is synchronized',
+      edited(sales, ['replica DB2', 'replica DB2 { failover_mode = manual }']),
+      'at 0s fail node DB1',
+      'move group Sales to DB2 | Sales |',
+    ],
     ['a replicated disk', metro, 'at 0s fail site North', 'force failover of CSV1 to SouthSAN! | ERP |'],
     ['a disk that has failed itself', metro, 'at 0s fail disk CSV1', 'none'],
     ['a lost witness', pair(), 'at 0s fail witness; at 0s fail node HV-01', 'force quorum on node HV-02 | VM1 |'],
@@ -155,11 +163,31 @@ describe('the steps of a recovery', () => {
     expect(recoveryOf(design, statements)).toBe(expected);
   });
 
-  it('are 5 minutes apart, and say when the services are back', () => {
+  it('are 5 minutes apart', () => {
     const recovery = findRecovery(...runOf(sales, 'at 1m fail site London'));
     const last_ms = 11 * 60_000;
     expect(recovery?.steps.map(({ action }) => action.time_ms)).toEqual([6 * 60_000, last_ms]);
-    expect(recovery?.run.outages.map(({ to_ms }) => to_ms)).toEqual([...(recovery?.back_ms.values() ?? [])]);
+  });
+});
+
+describe('moves that make room', () => {
+  const failure = 'at 0s fail node H1';
+  const three = memoryDesign('S:96 | A:40 | B:50');
+
+  it.each<readonly [what: string, design: string, moves: number]>([
+    ['one is enough', three, 1],
+    ['two are needed', memoryDesign('S:110 | A:20 B:20 | C:25 D:25'), 2],
+    ['each takes longer than a step', memoryDesign('S:110 | A:20 B:20 | C:25 D:25').replace('10Gbps', '100Mbps'), 2],
+    ['two change places', memoryDesign('S:60 | A:70 B:20 | C:50 D:45'), 2],
+    ['four would be needed', memoryDesign('S:118 | A:10 B:10 C:10 D:10 | E:10 F:10 G:10 H:10'), 0],
+    ['the memory is not there', memoryDesign('S:96 | A:90 | B:90'), 0],
+    ['they are to be kept apart', three.replace(/owner = H[23]/g, '$&  anti_affinity_class_names = ["X"]'), 0],
+  ])('%s', (_, design, moves) => {
+    const [cluster, run] = runOf(design, failure);
+    const recovery = findRecovery(cluster, run);
+    const { recoverySteps, down } = runResult(cluster, recovery?.run ?? run);
+    expect(recovery?.steps.map(({ kind }) => kind) ?? []).toEqual(Array(moves).fill('move group'));
+    expect([recoverySteps.length, down.length]).toEqual([moves, moves > 0 ? 0 : 1]);
   });
 });
 
@@ -170,9 +198,9 @@ describe('what has to be repaired', () => {
     [
       metro,
       'at 0s fail disk CSV1; at 1m repair disk CSV1; at 5m fail storage NorthSAN; at 5m fail storage SouthSAN',
-      'fail storage NorthSAN or fail storage SouthSAN',
+      'fail storage NorthSAN',
     ],
-    [sales, `${london}; at 0s fail node DR`, 'fail site London or fail node DR'],
+    [sales, `${london}; at 0s fail node DR`, 'fail site London'],
     [
       metro,
       'at 0s fail disk CSV1; at 0s fail resource ERP permanently',

@@ -1,10 +1,9 @@
 /** Designs that need an administrator, and the instructions for their runs. */
-import { findRecovery } from '../../../src/analysis/recovery/recovery';
 import { writeString } from '../../../src/language/tokens';
-import { describeRecovery, type RecoveryInstructions } from '../../../src/presentation/recovery/recovery';
-import { inputOfScenario } from '../../../src/run/input';
-import { simulate } from '../../../src/simulation/simulate';
-import { clusterOf } from '../../support/design';
+import { recoveryView } from '../../../src/presentation/result/recovery';
+import type { RecoveryView } from '../../../src/protocol/result';
+import { runToEnd } from '../../../src/util/slices';
+import { runOf } from '../../support/result';
 
 /** An availability group whose main site has all votes. `dr` and `name` are those of the third node and of the group. */
 export function databaseDesign({ version = '2022', dr = 'DR', name = 'Sales', mode = 'asynchronous' } = {}): string {
@@ -37,9 +36,13 @@ network LAN { subnet = "10.1.0.0/24" }
 server DC { site = London }`;
 
 /** A virtual machine on a replicated disk, and a witness that keeps quorum for either site. */
-export function replicaDesign({ disk = 'shared_volume = true', replica = 'mode = asynchronous' } = {}): string {
+export function replicaDesign({
+  version = '2022',
+  disk = 'shared_volume = true',
+  replica = 'mode = asynchronous',
+} = {}): string {
   const folder = disk === '' ? 'V:' : String.raw`C:\ClusterStorage\Volume1`;
-  return String.raw`cluster Metro { version = "2022"  quorum { witness = "account" } }
+  return String.raw`cluster Metro { version = "${version}"  quorum { witness = "account" } }
 site North
 site South
 defaults { node { memory = 64GB } }
@@ -49,6 +52,12 @@ storage NorthSAN { site = North  nodes = [N1] }
 storage SouthSAN { site = South  nodes = [S1] }
 disk Data { storage = NorthSAN  ${disk}  volume "${folder}"  replica SouthSAN { ${replica} } }
 group ERP { owner = N1  virtual_machine ERP { memory = 8GB  vhd "${folder}\erp.vhdx" } }`;
+}
+
+export function witnessIn(site: string, design: string): string {
+  return design
+    .replace('quorum { witness = "account" }', '')
+    .replace('version =', String.raw`witness_site = ${site}  quorum { witness = "\\FS\W" }  version =`);
 }
 
 /** An availability group with a listener, whose sites have different subnets. `listener`: its addresses and its name. */
@@ -73,13 +82,28 @@ group ${writeString(role)} { owner = A  resource Service { type = "Generic Servi
 virtual_machine Local { host = D  memory = 1GB }`;
 }
 
-/** Returns the instructions after some actions, which are separated by semicolons. */
-export function instructionsAfter(design: string, actions: string): RecoveryInstructions {
-  const lines = actions.split('; ').map((action) => `at ${action}`);
-  const cluster = clusterOf(`${design}\nscenario S {\n${lines.join('\n')}\n}`);
-  const [scenario] = cluster.scenarios.all;
-  const run = scenario && simulate(cluster, inputOfScenario(scenario));
-  const recovery = run && findRecovery(cluster, run);
-  if (!recovery) throw new Error(`No step helps after ${actions}.`);
-  return describeRecovery(cluster, run, recovery);
+/** Nodes H1, H2… with 128 GB each, and virtual machines such as `A:40`, in GB. `|` separates the nodes. */
+export function memoryDesign(placement: string, version = '2022'): string {
+  const nodes = placement.split(' | ').flatMap((machines, index) => [
+    `node H${index + 1} { memory = 128GB }`,
+    ...machines.split(' ').map((machine) => {
+      const [name = '', gb = ''] = machine.split(':');
+      return `group ${name} { owner = H${index + 1}  virtual_machine ${name} { memory = ${gb}GB } }`;
+    }),
+  ]);
+  return [`cluster C { version = "${version}" }`, 'network LAN { speed = 10Gbps }', ...nodes].join('\n');
+}
+
+/** Returns what to do after some actions, which are separated by semicolons. */
+export function recoveryAfter(design: string, actions: string): RecoveryView {
+  const view = runToEnd(recoveryView(...runOf(design, `at ${actions.replaceAll('; ', '; at ')}`)));
+  if (!view) throw new Error(`There is nothing to do after ${actions}.`);
+  return view;
+}
+
+export function instructionsIn({ plan, followUps }: RecoveryView) {
+  return [
+    ...(plan?.steps.flatMap(({ instructions }) => instructions) ?? []),
+    ...followUps.flatMap(({ steps }) => steps),
+  ];
 }

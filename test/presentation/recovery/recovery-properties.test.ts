@@ -2,37 +2,34 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { findRecovery } from '../../../src/analysis/recovery/recovery';
-import { describeRecovery } from '../../../src/presentation/recovery/recovery';
-import { instructionLines } from '../../../src/presentation/recovery/text';
-import { endState } from '../../../src/run/state';
+import { recoveryLines } from '../../../src/presentation/recovery/text';
+import { recoveryView } from '../../../src/presentation/result/recovery';
+import { runToEnd } from '../../../src/util/slices';
 import { anyDesign, anyDesignWithInfrastructure } from '../../analysis/any-design';
 import { anyActions } from '../../analysis/any-scenario';
 import { clusterOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { runOf } from '../../support/result';
+import { instructionsIn } from './designs';
 
-it('says for each step what to do, on a node that runs, and whether data may be lost', { timeout: 600_000 }, () => {
+it('says for each step what to do, and warns before data can be lost', { timeout: 600_000 }, () => {
   let described = 0;
   const property = fc.property(fc.oneof(anyDesign, anyDesignWithInfrastructure), anyActions, (design, actionsFor) => {
     const [cluster, run] = runOf(design, actionsFor(clusterOf(design)).join(';'));
     const recovery = findRecovery(cluster, run);
-    if (!recovery) return;
+    const view = recovery && runToEnd(recoveryView(cluster, run));
+    if (!view?.plan) return;
     described += 1;
-    const { steps, wayBack } = describeRecovery(cluster, run, recovery);
-    const all = [...steps, ...wayBack.steps];
-    const state = endState(recovery.run);
-    const down = cluster.nodes.all.filter(({ name }) => state.get('node', name, 'state') === 'down');
-    const onClusterNodes = steps.filter(({ commands }) => !commands.some((command) => command.includes('Start-VM')));
+    const { steps } = view.plan;
+    const instructions = steps.flatMap((step) => step.instructions);
+    const warning = instructions.findIndex((one) => one.warning !== '');
+    const early = instructions.slice(0, Math.max(0, warning)).flatMap(({ commands }) => commands);
 
-    expect(steps.map(({ loss }) => loss.startsWith('Data may be lost'))).toEqual(
-      recovery.steps.map(({ mayLoseData }) => mayLoseData),
-    );
-    expect(steps.filter(({ mayLoseData, loss }) => mayLoseData !== loss.startsWith('Data may be lost'))).toEqual([]);
-    expect(all.filter(({ commands, where, note }) => (commands.length > 0 ? where : note) === '')).toEqual([]);
-    expect(onClusterNodes.filter(({ where }) => down.some(({ name }) => where.includes(` on ${name},`)))).toEqual([]);
-    expect([wayBack.title, ...instructionLines(all)].filter((line) => /undefined|null|\w {2}\w/.test(line))).toEqual(
-      [],
-    );
+    expect(steps.some(({ mayLoseData }) => mayLoseData)).toBe(recovery?.mayLoseData);
+    expect(warning >= 0).toBe(recovery?.steps.some(({ kind }) => kind === 'force failover'));
+    expect(early.filter((command) => /FORCE|Quorum|Set-SR/.test(command))).toEqual([]);
+    expect(instructionsIn(view).filter(({ where, text }) => where + text === '')).toEqual([]);
+    expect(recoveryLines(view).filter((line) => /undefined|null|\w {2}\w| [.:,]|\w $/.test(line))).toEqual([]);
   });
   fc.assert(property, { numRuns: propertyRuns(100) });
   expect(described).toBeGreaterThan(0);

@@ -1,218 +1,182 @@
-import { existsSync } from 'node:fs';
-import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { Instruction } from '../../../src/presentation/recovery/instruction';
-import { instructionLines } from '../../../src/presentation/recovery/text';
-import { temporaryFolder } from '../../cli/run';
-import { isInstalled, runScript, writeFiles } from '../../powershell/powershell';
-import { databaseDesign, instructionsAfter, rackDesign, replicaDesign } from './designs';
+import { recoveryLines } from '../../../src/presentation/recovery/text';
+import {
+  databaseDesign,
+  instructionsIn,
+  memoryDesign,
+  rackDesign,
+  recoveryAfter,
+  replicaDesign,
+  subnetDesign,
+  witnessIn,
+} from './designs';
 
-const london = '0s fail site London';
+const [london, north, rack] = ['0s fail site London', '0s fail site North', '0s fail rack R1'];
+const forced = `${london}; 5m force quorum on node DR; 10m force failover of Sales to DR`;
 const drOlder = '0s fail node DR; 4h fail node DB2; 5h fail node DB1; 6h repair node DR';
-const southOlder = '0s fail site South; 5h fail site North; 6h repair site South';
-const witnessIn = (site: string, design: string): string =>
-  design
-    .replace('quorum { witness = "account" }', '')
-    .replace('version =', `witness_site = ${site}  quorum { witness = "\\\\FS\\W" }  version =`);
-const withWitness = witnessIn('London', databaseDesign());
-const listNodes = 'Get-ClusterNode | Format-Table Name, State, NodeWeight';
-
-/** Each title with its commands; `!` marks a possible loss of data. */
-function outline(steps: readonly Instruction[]): readonly string[] {
-  return steps.flatMap(({ title, mayLoseData, commands }) => [`# ${title}${mayLoseData ? '!' : ''}`, ...commands]);
-}
-
-function onlyOnA(version: string): string {
-  return rackDesign(version).replace('type =', 'possible_owners = [A]  type =');
-}
+const sql = databaseDesign();
+const synchronous = databaseDesign({ mode: 'synchronous' });
+const withWitness = witnessIn('London', sql);
+const manual = withWitness.replace('replica DB2', 'replica DB2 { failover_mode = manual }');
+const threeInLondon = `${sql.replace('replica DB2', 'replica DB2  replica DB3')}\nnode DB3 { site = London }`;
+const twoInLeeds = `${sql.replace('replica DB2', 'replica DB2  replica DR2')}\nnode DR2 { site = Leeds  node_weight = 0 }`;
+const twoGroups = `${sql}\ngroup Two { owner = DB1  availability_group Stock { replica DB1  replica DR { mode = asynchronous } } }`;
+const listener = subnetDesign(
+  'ip_address IPB { network = B  address = "10.2.0.5" }  network_name Listener { computer_name = "SQL1"  depends_on = IPA or IPB }',
+).replace('network = A', 'network = A  address = "10.1.0.5"');
+const roleDisk = (version: string): string => replicaDesign({ version, disk: '' });
 
 describe('the instructions of a recovery', () => {
-  it('force quorum and an availability group, and lead back to the design', () => {
-    const { steps, wayBack } = instructionsAfter(databaseDesign(), london);
-    expect(outline(steps)).toEqual([
-      '# Force quorum on DR',
-      "Stop-ClusterNode -Name 'DR'",
-      "Start-ClusterNode -Name 'DR' -ForceQuorum",
-      "(Get-ClusterNode -Name 'DR').NodeWeight = 1",
-      "Get-ClusterNode -Name 'DB1', 'DB2' | ForEach-Object { $_.NodeWeight = 0 }",
-      listNodes,
-      '# Force Sales to fail over to DR!',
-      'ALTER AVAILABILITY GROUP [Sales] FORCE_FAILOVER_ALLOW_DATA_LOSS;',
-    ]);
-    expect(wayBack.title).toBe('When London is back');
-    expect(outline(wayBack.steps)).toEqual([
-      '# Let DB1 and DB2 join the running cluster',
-      "Start-ClusterNode -Name 'DB1', 'DB2' -PreventQuorum",
-      listNodes,
-      '# Resume the databases of Sales on DB1 and DB2!',
-      'ALTER DATABASE [name of the database] SET HADR RESUME;',
-      '# Make Sales synchronous on DR',
-      "ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'DR' WITH (AVAILABILITY_MODE = SYNCHRONOUS_COMMIT);",
-      '# Fail Sales back to DB1',
-      'ALTER AVAILABILITY GROUP [Sales] FAILOVER;',
-      '# Make Sales asynchronous on DR',
-      "ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'DR' WITH (AVAILABILITY_MODE = ASYNCHRONOUS_COMMIT);",
-      '# Restore the votes of the design',
-      "Get-ClusterNode -Name 'DB1', 'DB2' | ForEach-Object { $_.NodeWeight = 1 }",
-      "(Get-ClusterNode -Name 'DR').NodeWeight = 0",
-      listNodes,
-    ]);
-    const places = wayBack.steps.map(({ where }) => / on ([^,]*)/.exec(where)?.[1]);
-    expect(places).toEqual(['DR', 'DB1 and DB2', 'DR', 'DB1', 'DB1', 'DR']);
+  // `!` marks a warning about data.
+  it.each<readonly [string, string, string, readonly string[]]>([
+    [
+      'an availability group',
+      withWitness,
+      london,
+      [
+        'Stop if London still serves Role',
+        'Keep DB1 and DB2 off!',
+        'Force quorum on DR',
+        'List the databases',
+        'Force Sales to DR',
+        'Connect to DR',
+        'Remove the lost witness',
+        'Only if a log disk would fill: remove the lost replicas',
+        'Let DB1 and DB2 join',
+        'Resume the databases on DB1 and DB2!',
+        'Make DR synchronous',
+        'Fail Sales back to DB1',
+        'Restore votes and witness',
+        'Connect to DB1',
+      ],
+    ],
+    [
+      'a planned failover',
+      manual,
+      '0s fail node DB1',
+      [
+        'Fail Sales over to DB2',
+        'Connect to DB2',
+        'Only if a log disk would fill: remove the lost replicas',
+        'Fail Sales back to DB1',
+        'Connect to DB1',
+      ],
+    ],
+    [
+      'a replicated volume',
+      replicaDesign(),
+      north,
+      [
+        'Stop if North still serves ERP',
+        'Turn off paused virtual machines!',
+        'Bring Data online on SouthSAN',
+        'Start ERP',
+        'Save the unsent writes on NorthSAN!',
+        'Wait for the replication to NorthSAN',
+        'Stop writing to Data',
+        'Move Data back to NorthSAN',
+        'Move ERP back',
+        'Start ERP',
+      ],
+    ],
+    ['a role that was stopped', rackDesign(), '0s offline group Files', ['Bring Files online']],
+  ])('come in order for %s', (_, design, actions, expected) => {
+    const all = instructionsIn(recoveryAfter(design, actions));
+    expect(all.map(({ title, warning }) => title + (warning && '!'))).toEqual(expected);
   });
 
   it.each<readonly [string, string, string, RegExp]>([
-    ['the nodes that must be off', databaseDesign(), london, /Only if DB1 and DB2 are really off/],
-    ['how to stop the other nodes', databaseDesign(), london, /stop Cluster Service, and set its startup type/],
-    ['a repair before a loss', databaseDesign(), london, /If DB1, or the connection to it, can be repaired in time/],
-    ['the last writes on the old source', replicaDesign(), '0s fail site North', /until you have copied Data there/],
-    ['paused virtual machines', replicaDesign(), '0s fail storage NorthSAN', /on Data are paused, it is safer to turn/],
-    ['why data may be lost', databaseDesign(), london, /Data may be lost: the replica on DR is asynchronous/],
     [
-      'a synchronous replica',
-      databaseDesign({ mode: 'synchronous' }),
+      'the service disabled, and enabled again',
+      sql,
       london,
-      /if is_failover_ready is 1 .* Otherwise data may be lost/,
+      /StartupType Disabled[^]*-ForceQuorum[^]*StartupType Automatic/,
     ],
     [
-      'the last primary',
-      databaseDesign().replace('node_weight = 0', ''),
-      '0s fail node DB2; 0s fail node DR',
-      /DB1 has the last primary/,
-    ],
-    [
-      'the age of a replica',
-      withWitness,
-      drOlder,
-      /on DR became outdated 10 s into the run, 5 h before the primary was lost/,
-    ],
-    [
-      'the age of a disk',
-      replicaDesign(),
-      southOlder,
-      /on SouthSAN became outdated 10 s into the run, 5 h before the source was lost/,
-    ],
-    [
-      'a replica that was down from the start',
-      databaseDesign().replace('node_weight = 0', 'node_weight = 0  state = down'),
-      `${london}; 1h repair node DR`,
-      /on DR became outdated before the run began/,
-    ],
-    [
-      'a newer replica that is down',
-      withWitness,
-      drOlder,
-      /^(?![^]*end_of_log_lsn)[^]*If DB2 can take over in time, prefer that/,
-    ],
-    [
-      'how to compare replicas',
-      withWitness,
-      `${drOlder}; 6h repair node DB2`,
-      /Compare end_of_log_lsn .* on DB2 and DR first/,
-    ],
-    [
-      'a lost witness',
-      withWitness,
+      'votes given before others are taken',
+      sql,
       london,
-      /without its witness, so the loss or restart of DR can stop it: .* Set-ClusterQuorum[^]*\n2\. /,
+      /'DR'\)\.NodeWeight = 1\n.*'DB2'.* = 0[^]*'DB2'.* = 1 }\n.*'DR'\)\.NodeWeight = 0/,
     ],
+    ['a warning for a synchronous replica', synchronous, london, /Data may be lost from here on/],
+    ['no change of its mode', synchronous, london, /^(?![^]*MODIFY)[^]*\] FAILOVER;/],
+    ['no force with a planned failover', manual, '0s fail node DB1', /^(?![^]*(FORCE|RESUME))/],
     [
-      'a lost witness of two nodes',
-      witnessIn('North', `${replicaDesign()}\nnode S2 { site = South }`),
-      '0s fail site North',
-      /the loss or restart of S1 or S2 can stop it/,
+      'only the address of the lost site',
+      listener,
+      london,
+      /^(?![^]*10\.2\.0\.5)[^]*Test-NetConnection .*'10\.1\.0\.5'/,
     ],
+    ['the listener by its name on the network', listener, london, /tcp:SQL1,1433[^]*MultiSubnetFailover/],
+    [
+      'at most three synchronous replicas',
+      threeInLondon,
+      london,
+      /'DB3'.*MANUAL.*\n.*'DB3'.*= ASYNC.*\n.*'DR'.*= SYNC[^]*'DR'.*= ASYNC.*\n.*'DB3'.*= SYNC.*\n.*'DB3'.*AUTOMATIC/,
+    ],
+    ['a running replica resumed at once', twoInLeeds, london, /Resume the databases on DR\n[^]*The way back/],
+    ['alike failovers together', twoGroups, london, /2–3\. Force Sales and Stock to DR/],
+    [
+      'the new primary repaired first',
+      sql,
+      `${forced}; 1h fail node DR`,
+      /Repair node DR\.[^]*If DR has failed since, repair it first/,
+    ],
+    ['the age of a replica, and a newer one', withWitness, drOlder, /repair of DB1 or DB2[^]*on DR is 5 h behind/],
+    ['how to compare replicas', withWitness, `${drOlder}; 6h repair node DB2`, /on DR\. If end_of_log_lsn/],
+    ['the witness set again', withWitness, london, /-NoWitness[^]*-NodeAndFileShareMajority '\\\\FS\\W'/],
     [
       'a lost witness without forced quorum',
       replicaDesign(),
       '0s fail witness; 10m fail storage NorthSAN',
-      /^1\. Force Data[^]*without its witness/,
+      /replace the witness/,
     ],
-    ['no word about a witness that works', replicaDesign(), '0s fail site North', /^(?![^]*witness)/],
-    ['the other nodes that run', rackDesign(), '0s fail rack R1', /Start-ClusterNode -Name 'E' -PreventQuorum/],
-    ['the switch of 2012', rackDesign('2012'), '0s fail rack R1', /-Name 'D' -FixQuorum/],
-    ['a page for 2008 R2', rackDesign('2008R2'), '0s fail rack R1', /^(?![^]*ClusterNode)[^]*forced quorum[^]*https:/],
-    ['a page for a disk', replicaDesign(), '0s fail site North', /Data on SouthSAN online by hand[^]*https:/],
-    ['a role', rackDesign(), '0s offline group Files', /on A, as administrator:\n +Start-ClusterGroup -Name 'Files'/],
+    ['no word about a witness that works', replicaDesign(), north, /^(?![^]*witness)/],
+    [
+      'a page for a volume',
+      replicaDesign(),
+      north,
+      /No command is documented[^]*https:[^]*Move-ClusterSharedVolume -Name 'Data' -Node 'N1'/,
+    ],
+    [
+      'the disk of a role on 2019',
+      roleDisk('2019'),
+      north,
+      /online by itself[^]*-NewSourceComputerName 'S1'[^]*Move-ClusterGroup -Name 'ERP' -Node 'N1'/,
+    ],
+    [
+      'the same on 2016',
+      roleDisk('2016'),
+      north,
+      /^(?![^]*(by itself|Move-ClusterGroup))[^]*-NewSourceComputerName 'N1'/,
+    ],
+    [
+      'a move that makes room',
+      memoryDesign('S:96 | A:40 | B:50'),
+      '0s fail node H1',
+      /'A' \| Move-ClusterVirtualMachineRole -Node 'H3'/,
+    ],
+    ['the other nodes that run', rackDesign(), rack, /Start-ClusterNode -Name 'E' -PreventQuorum/],
+    ['the switch of 2012', rackDesign('2012'), rack, /-Name 'D' -FixQuorum/],
+    ['a page for 2008 R2', rackDesign('2008R2'), rack, /^(?![^]*ClusterNode)[^]*forced quorum[^]*https:/],
     ['the module of 2008 R2', rackDesign('2008R2'), '0s offline group Files', /Import-Module FailoverClusters/],
     ['no cmdlet for 2008', rackDesign('2008'), '0s offline group Files', /^(?![^]*Start-)[^]*Cluster Management/],
-    ['a stopped node', onlyOnA('2022'), '0s stop node A', /on B, as administrator:\n +Start-ClusterNode -Name 'A'$/m],
-    ['a virtual machine', rackDesign(), '0s stop virtual_machine Local', /on D, .*\n +Start-VM -Name 'Local'/],
+    [
+      'a stopped node',
+      rackDesign().replace('type =', 'possible_owners = [A]  type ='),
+      '0s stop node A',
+      /Start-ClusterNode -Name 'A'$/m,
+    ],
+    ['a virtual machine', rackDesign(), '0s stop virtual_machine Local', /on D:\n +Start-VM -Name 'Local'/],
     [
       'a name like a pattern',
       rackDesign('2022', 'F*'),
       '0s offline group "F*"',
-      /Get-ClusterGroup \| Where-Object Name -eq 'F\*' \| Start-ClusterGroup/,
+      /Name -eq 'F\*' \| Start-ClusterGroup/,
     ],
-    ['quotes in PowerShell', databaseDesign({ dr: "D'R’$x" }), london, /Stop-ClusterNode -Name 'D''R’’\$x'/],
+    ['quotes', databaseDesign({ dr: "D'R’$x" }), london, /-Name 'D''R’’\$x'[^]*REPLICA ON N'D''R’\$x' WITH/],
     ['a bracket in SQL', databaseDesign({ name: 'a]; DROP b' }), london, /GROUP \[a\]\]; DROP b\] FORCE/],
   ])('have %s', (_, design, actions, expected) => {
-    expect(instructionLines(instructionsAfter(design, actions).steps).join('\n')).toMatch(expected);
+    expect(recoveryLines(recoveryAfter(design, actions)).join('\n')).toMatch(expected);
   });
-
-  it.each<readonly [string, string, string, RegExp]>([
-    [
-      'a volume',
-      replicaDesign(),
-      '0s fail site North',
-      /stop the roles[^]*Move-ClusterSharedVolume -Name 'Data' -Node 'N1'/,
-    ],
-    [
-      'the disk of a role',
-      replicaDesign({ disk: '' }),
-      '0s fail site North',
-      /Move-ClusterGroup -Name 'ERP' -Node 'N1'/,
-    ],
-    ['a snapshot of a synchronous replica', databaseDesign({ mode: 'synchronous' }), london, /database snapshot/],
-    ['a snapshot of every newer replica', withWitness, drOlder, /what only DB1 and DB2 have received/],
-    [
-      'unsent writes before any contact',
-      witnessIn('North', replicaDesign()),
-      '0s fail site North',
-      /^1\. Save the unsent writes on NorthSAN[^]*copy Data there before[^]*\n2\. Let N1 join/,
-    ],
-    [
-      'no unsent writes of a synchronous disk',
-      replicaDesign({ replica: 'failover_mode = manual' }),
-      '0s fail site North',
-      /^1\. Move Data back/,
-    ],
-    ['the witness before the votes', withWitness, london, /Check the witness[^]*Restore the votes/],
-    ['other roles', rackDesign(), '0s fail rack R1', /Return Files to where it ran/],
-    ['a quote in SQL', databaseDesign({ dr: "D'R" }), london, /REPLICA ON N'D''R' WITH/],
-    [
-      'no change of a synchronous replica',
-      databaseDesign({ mode: 'synchronous' }),
-      london,
-      /^(?![^]*MODIFY)[^]*FAILOVER;/,
-    ],
-    ['nothing after the start of a role', rackDesign(), '0s offline group Files', /^$/],
-  ])('lead back: %s', (_, design, actions, expected) => {
-    expect(instructionLines(instructionsAfter(design, actions).wayBack.steps).join('\n')).toMatch(expected);
-  });
-});
-
-const tool = path.resolve(import.meta.dirname, '../../../../shared/tools/cmdlets/Test-Cmdlets.ps1');
-const hasTool = existsSync(tool);
-if (!hasTool) process.stderr.write(`${tool} is missing, so recoveries are not held against the cmdlet reference.\n`);
-
-describe.runIf(isInstalled && hasTool)('the commands of a recovery', () => {
-  const folder = temporaryFolder();
-
-  it('only use cmdlets and parameters that their release has', () => {
-    for (const version of ['2012', '2012R2', '2016', '2025']) {
-      const all = [
-        instructionsAfter(databaseDesign({ version }), london),
-        instructionsAfter(rackDesign(version), '0s fail rack R1'),
-        instructionsAfter(rackDesign(version, 'F*'), '0s offline group "F*"; 0s stop virtual_machine Local'),
-        instructionsAfter(onlyOnA(version), '0s stop node A'),
-        instructionsAfter(replicaDesign(), '0s fail site North'),
-        instructionsAfter(replicaDesign({ disk: '' }), '0s fail site North'),
-      ].flatMap(({ steps, wayBack }) => [...steps, ...wayBack.steps]);
-      const commands = all.flatMap((step) => (step.language === 'powershell' ? step.commands : []));
-      writeFiles(path.join(folder, version), { 'recovery.ps1': commands.join('\n') });
-    }
-    const { stdout, stderr } = runScript(tool, folder);
-    expect((stdout + stderr).trim()).toMatch(/^\d{2,} passed, 0 failed$/);
-  }, 300_000);
 });

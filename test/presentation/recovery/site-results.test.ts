@@ -115,7 +115,7 @@ group Sales {
   it.each([
     [subnets, 'at 0s fail network A', 'A forced failover to DR is assumed not to help'],
     [onlyController, 'at 0s fail site London', 'Forcing quorum would not bring back Role: no domain controller'],
-    [northWitness, `${link}; at 5m fail storage NorthSAN`, 'forcing quorum and the failover in the other site'],
+    [northWitness, `${link}; at 5m fail storage NorthSAN`, 'To recover in the other site'],
   ])('is named where no step is found (%#)', (design, statements, expected) => {
     expect(runToEnd(recoveryView(...runOf(design, statements)))?.repairs).toContain(expected);
   });
@@ -144,18 +144,13 @@ describe('a listener without an address for the remaining site', () => {
       const design = `${subnetDesign()}\n${other}`;
       const runbook = runToEnd(writeRunbook(clusterOf(design), ''));
       expect(runbook).toContain('no IP address in network B');
-      expect(runbook).not.toContain('backup');
+      expect(runbook).not.toContain('restore it from a backup');
       expect(runToEnd(recoveryView(...runOf(design, london)))?.repairs).toContain('no IP address in network B');
     },
   );
 });
 
 describe('the words about a lost storage', () => {
-  it('say how long a virtual machine stays paused', () => {
-    const view = runToEnd(recoveryView(...runOf(replicaDesign(), 'at 0s fail storage NorthSAN')));
-    expect(view?.plan?.outcome).toContain('after a pause of 30 min, ERP is turned off and must boot first');
-  });
-
   it('ask to bring a role online after the repair', () => {
     const design = `cluster C { version = "2022" }\nnode A\nnode B\nstorage SAN\ndisk D { storage = SAN }
 group Files { owner = A  physical_disk D  generic_service S { depends_on = D } }`;

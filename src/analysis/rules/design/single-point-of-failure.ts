@@ -139,7 +139,8 @@ export function isAcceptedPoint(design: Design, fault: Fault): boolean {
   return shownSimulationFindings(design, [singlePointFinding('', blockHeaderOf(element))]).length === 0;
 }
 
-const automaticReplicas = 'Only a synchronous replica with failover_mode = automatic takes over by itself.';
+const automaticReplicas =
+  'A failover is only automatic with quorum, between synchronized copies that are both synchronous and automatic.';
 
 /** Checks whether there are nodes outside a site or rack, and none of them has a vote, as in a site for manual recovery. */
 function hasAllVotes(cluster: Cluster, location: Fault): boolean {

@@ -11,6 +11,7 @@ import {
   type Group,
   type Replica,
 } from '../../../model/elements';
+import { maxSynchronousReplicas } from '../../../model/replicas';
 import { attributeIn, removeStatement, setAttribute } from '../../edits/text';
 import { allGroupsIn, disksIn } from '../../queries/elements';
 import { hasSyntaxErrors, blockLabelOf, writtenValueOf } from '../../queries/syntax';
@@ -63,15 +64,15 @@ function automaticAsynchronous(replica: Replica, product: string): readonly Foun
   ];
 }
 
-/** The limits of SQL Server 2019 and later, the primary included. Earlier versions have lower ones. */
+/** The primary included. */
 const maxReplicas = 9;
-const maxSynchronous = 5;
+const { beforeSql2019, fromSql2019 } = maxSynchronousReplicas;
 
 function inGroup(group: Group): readonly Found[] {
   const [first, ...others] = group.resources.filter(isAvailabilityGroup);
   if (!first) return [];
   const synchronous = first.replicas.filter(({ isSynchronous }) => isSynchronous);
-  const [beyondAll, beyondSynchronous] = [first.replicas[maxReplicas], synchronous[maxSynchronous]];
+  const [beyondAll, beyondSynchronous] = [first.replicas[maxReplicas], synchronous[fromSql2019]];
   const tooMany = (replica: Replica | undefined, what: string): readonly Found[] =>
     replica ? [{ message: `An availability group can have at most ${what}.`, place: blockHeaderOf(replica) }] : [];
   return [
@@ -82,7 +83,7 @@ function inGroup(group: Group): readonly Found[] {
     ...withoutReplicas(first),
     ...first.replicas.flatMap((replica) => automaticAsynchronous(replica, 'SQL Server')),
     ...tooMany(beyondAll, `${maxReplicas} replicas`),
-    ...tooMany(beyondSynchronous, `${maxSynchronous} synchronous replicas`),
+    ...tooMany(beyondSynchronous, `${fromSql2019} synchronous replicas, or ${beforeSql2019} before SQL Server 2019`),
     ...writtenOwners(first, 'possible_owners', first),
     ...writtenOwners(group, 'preferred_owners', first),
   ];

@@ -46,12 +46,14 @@ export const poolAdvice = [
   'Disable each device, and run Dismount-VMHostAssignableDevice -LocationPath PATH.',
   'From 2025 on, also run New-VMResourcePool -ResourcePoolType PciExpress -Name POOL once on each node, and',
   'Add-VMHostAssignableDevice -HostAssignableDevice (Get-VMHostAssignableDevice -LocationPath PATH) -ResourcePoolName POOL.',
+  'The GPUs of a pool must have the same make and model on every node.',
 ].join(' ');
 
 /** How a virtual machine gets its devices. */
 export const assignmentAdvice = [
   'While the virtual machine is off, run Set-VM -VM VM -AutomaticStopAction TurnOff, and for each device',
   'Add-VMAssignableDevice -VM VM -ResourcePoolName POOL (before 2025: -LocationPath PATH).',
+  'Ask the vendor of the device whether it needs Set-VM -GuestControlledCacheTypes, -LowMemoryMappedIoSpace and -HighMemoryMappedIoSpace.',
 ].join(' ');
 
 /** The lines under "Not in this script" for certificates and devices. */

@@ -1,0 +1,138 @@
+/** What follows a forced quorum or a failover: the time until the repair, and the way back to the design. */
+import { commentText } from '../../interchange/export/powershell/text';
+import type { FollowUp, Instruction } from '../../protocol/result';
+import {
+  isFailover,
+  type Failover,
+  type ForcedQuorum,
+  type Intervention,
+} from '../../simulation/cluster/interventions';
+import { distinct, groupBy } from '../../util/arrays';
+import { formatList, formatSome, paragraph } from '../../util/text';
+import {
+  connectInstruction,
+  groupFailbackInstructions,
+  groupsOf,
+  removeReplicaInstructions,
+  resumeInstructions,
+} from './availability-groups';
+import { diskFailbackInstructions, disksOf, roleOfDisk, saveWritesInstruction, startUsersInstructions } from './disks';
+import { instruction, namesWithVerb } from './instruction';
+import { missingNodes, rejoinInstruction, restoreQuorumInstructions, witnessInstructions } from './quorum';
+import { siteOrNodes, type Situation } from './situation';
+
+/** The last forced quorum, and the last failover of each disk and availability group. */
+interface Taken {
+  readonly quorum: ForcedQuorum | undefined;
+  /** The nodes that have not joined the forced cluster yet. */
+  readonly missing: readonly string[];
+  readonly failovers: readonly Failover[];
+  readonly forced: readonly Failover[];
+}
+
+/**
+ * Returns the instructions that move availability groups, disks and other roles back to where they were at first.
+ * `beforeTest` come before clients are tested.
+ */
+export function failbackInstructions(
+  {
+    cluster,
+    changedPrimaries,
+    reversedDisks,
+    movedRoles,
+  }: Pick<Situation, 'cluster' | 'changedPrimaries' | 'reversedDisks' | 'movedRoles'>,
+  beforeTest: readonly Instruction[] = [],
+): readonly Instruction[] {
+  const primaries = [...groupBy(changedPrimaries, ({ first, now }) => `${first}\n${now}`).values()].map((alike) => ({
+    ...alike[0],
+    groups: alike.map(({ group }) => group),
+  }));
+  const byStorage = groupBy(reversedDisks, ({ values }) => values.storage?.key);
+  const withDisk = new Set(reversedDisks.map((disk) => roleOfDisk(cluster, disk)));
+  const roles = movedRoles.filter((role) => !withDisk.has(role)).map(({ name }) => name);
+  const ofRoles = instruction({
+    title: `Move ${formatSome(roles)} back`,
+    text: 'In Failover Cluster Manager, move what has not returned by itself. Only a live migration causes no outage.',
+  });
+  return [
+    ...primaries.flatMap(({ groups, first, now }) => groupFailbackInstructions(groups, now, first)),
+    ...[...byStorage.values()].flatMap((disks) => diskFailbackInstructions(cluster, disks)),
+    ...(roles.length > 0 ? [ofRoles] : []),
+    ...startUsersInstructions(
+      cluster,
+      reversedDisks.filter(({ replica }) => !replica?.isSynchronous),
+    ),
+    ...beforeTest,
+    ...primaries.map(({ groups, first, now }) => connectInstruction(cluster, groups, now, first)),
+  ];
+}
+
+function byTarget(failovers: readonly Failover[]) {
+  return [...groupBy(failovers, ({ to }) => to)];
+}
+
+function untilRepair(situation: Situation, { quorum, missing, failovers, forced }: Taken): FollowUp {
+  const { cluster, absent, running, divergedDisks } = situation;
+  const runs = ({ to }: Failover): boolean => running.length > 0 && !absent.has(to.toLowerCase());
+  const unsent = [...groupBy(forced, ({ from }) => from).values()].flatMap((some) => {
+    const disks = disksOf(cluster, some).filter((disk) => divergedDisks.includes(disk));
+    return disks.length > 0 ? saveWritesInstruction(disks, some[0]) : [];
+  });
+  const away = siteOrNodes(
+    cluster,
+    cluster.nodes.all.filter(({ key }) => absent.has(key)).map(({ name }) => name),
+  );
+  const onlyCopies = forced.filter(runs).map(({ name }) => name);
+  return {
+    title: away.length > 0 ? commentText(`While ${namesWithVerb(away, 'stays', 'stay')} away`) : 'After the recovery',
+    lead: paragraph(
+      missing.length > 0 && `Keep ${formatList(missing)} off.`,
+      onlyCopies.length > 0 && `${namesWithVerb(onlyCopies, 'has', 'have')} only one current copy: take a backup now.`,
+    ),
+    steps: [
+      ...unsent,
+      ...(running.length > 0 ? witnessInstructions(situation, quorum) : []),
+      ...byTarget(forced.filter(runs)).flatMap(([to, some]) =>
+        resumeInstructions(groupsOf(cluster, some), to, ({ key }) => !absent.has(key)),
+      ),
+      ...byTarget(failovers.filter(runs)).flatMap(([to, some]) =>
+        removeReplicaInstructions(groupsOf(cluster, some), to, absent),
+      ),
+    ],
+  };
+}
+
+function wayBack(situation: Situation, { quorum, missing, forced }: Taken): FollowUp {
+  const { cluster, absent } = situation;
+  const holders = distinct(forced.length > 0 ? forced.map(({ to }) => to) : quorum ? [quorum.node] : []);
+  const logs = groupsOf(cluster, forced).length > 0 ? ' and back up the logs' : '';
+  return {
+    title: 'The way back',
+    lead: paragraph(
+      'Begin once the failure is repaired.',
+      holders.length > 0 &&
+        `If ${formatList(holders, 'or')} has failed since, repair it first: it has the latest changes.`,
+      quorum && `If the cluster then stays down, repeat the recovery${logs}.`,
+    ),
+    steps: [
+      ...(quorum && missing.length > 0 ? [rejoinInstruction(cluster, quorum.node, missing)] : []),
+      ...byTarget(forced).flatMap(([to, some]) =>
+        resumeInstructions(groupsOf(cluster, some), to, ({ key }) => absent.has(key) || absent.has(to.toLowerCase())),
+      ),
+      ...failbackInstructions(situation, quorum && restoreQuorumInstructions(situation, quorum)),
+    ],
+  };
+}
+
+/** Returns what follows some steps; nothing unless they force quorum or fail something over. */
+export function describeFollowUps(situation: Situation, steps: readonly Intervention[]): readonly FollowUp[] {
+  const { cluster, absent } = situation;
+  const quorum = steps.findLast((step) => step.kind === 'force quorum');
+  const failovers = [...new Map(steps.filter(isFailover).map((step) => [step.name, step])).values()];
+  if (!quorum && failovers.length === 0) return [];
+  const missing = quorum ? missingNodes(cluster, quorum).filter((name) => absent.has(name.toLowerCase())) : [];
+  const taken = { quorum, missing, failovers, forced: failovers.filter(({ kind }) => kind === 'force failover') };
+  return [untilRepair(situation, taken), wayBack(situation, taken)]
+    .filter((followUp) => followUp.steps.length > 0)
+    .map((followUp) => ({ ...followUp, lead: commentText(followUp.lead) }));
+}
