@@ -193,14 +193,6 @@ describe('the result of a run', () => {
       'Sales was forced to fail over to a replica that may lack data.',
       'An administrator forced quorum and the failover.',
     ],
-    [
-      sales,
-      'at 0s fail witness; at 1h fail node DB2; at 1h fail node DB1; at 2h repair node DB2',
-      'red',
-      'The cluster stopped: 0 of 3 votes, 2 needed',
-      expect.any(String) as string,
-      'DB2 runs again, but that is not enough to form the cluster.',
-    ],
   ])('%#: is marked and worded as the run went', (design, statements, ...expected) => {
     const { mark, headline, sentence, notes } = describeResult(...runOf(design, statements));
     expect([mark, headline, sentence, ...notes.map(({ text }) => text)]).toEqual(expected);

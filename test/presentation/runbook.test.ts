@@ -5,7 +5,7 @@ import { htmlReport, markdownReport } from '../../src/presentation/report/render
 import { simulateForReport, writeRunbook } from '../../src/presentation/report/report';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf } from '../support/design';
-import { databaseDesign, onlyController, rackDesign, replicaDesign } from './recovery/designs';
+import { databaseDesign, onlyController, rackDesign, replicaDesign, witnessIn } from './recovery/designs';
 
 function runbookOf(design: string): string {
   return runToEnd(writeRunbook(clusterOf(design), ''));
@@ -61,6 +61,11 @@ describe('the runbook', () => {
     ['says that nothing was run', databaseDesign(), /come from Microsoft’s documentation and were not run/],
     ['lists its sections if it has several', bothWays, /\n- Site North.*\n- Site South/],
     ['warns against needless forced quorum', replicaDesign(), /S1 is Up in the cluster: do not force quorum/],
+    [
+      'removes no replica that runs',
+      `${witnessIn('Leeds', databaseDesign()).replace('node_weight = 0', '').replace('replica DB2', '').replace('asynchronous }', '$& replica DB2 { mode = asynchronous }')}\nnode DR2 { site = Leeds }`,
+      /\n## Node DB1 fails\n(?![^]*REMOVE REPLICA ON N'DB2')/,
+    ],
     ['merges equal failures', rackInSite, /\n## Site London or rack R1 fails\n(?![^]*\n## Rack)/],
     [
       'says what stays down after the steps',

@@ -202,7 +202,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'what went offline with a resource comes back with it, but not what was taken offline itself',
+    says: 'starting a resource starts what it needs, not what needs it',
     design: [
       headOf({ version: '2022', nodes: 1, quorum: none }),
       'group "G" { owner = HV-01',
@@ -213,9 +213,9 @@ const examples: readonly Example[] = [
     ].join('\n'),
     lines: [
       'at 0s offline resource P',
-      'at 1m offline resource E',
       'expect D offline at 5m',
-      'at 10m online resource P',
+      'at 10m online resource D',
+      'expect P online',
       'expect D online',
       'expect E offline',
     ],

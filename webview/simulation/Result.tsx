@@ -97,8 +97,9 @@ export function Result({ run: { currentStep, view, result, remedies, recovery },
       )}
       {wait && (
         <section>
-          <h2>{wait.title}</h2>
-          <CandidateList candidates={wait.candidates} />
+          <Disclosure title={wait.title} isOpen={false}>
+            <CandidateList candidates={wait.candidates} />
+          </Disclosure>
         </section>
       )}
       {hasOutages && <Remedies remedies={remedies} isDown={isDown} hasAdvice={hasAdvice} send={send} />}

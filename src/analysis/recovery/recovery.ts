@@ -78,7 +78,7 @@ const sequence: readonly Intervention['kind'][] = [
 /** Maximum number of running roles that are moved to make room. */
 const maxMoves = 3;
 
-function preferPlanned(order: Intervention): Intervention {
+export function preferPlanned(order: Intervention): Intervention {
   return order.kind === 'force failover' && order.canBePlanned ? { ...order, kind: 'planned failover' } : order;
 }
 

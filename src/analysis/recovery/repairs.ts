@@ -6,7 +6,7 @@ import type { Intervention } from '../../simulation/cluster/interventions';
 import { StepwiseRun } from '../../simulation/simulate';
 import { timeAfter } from '../failures/simulator';
 import { runResult } from '../result/result';
-import { findRecoveryInSlices, isCutShort, servicesDownIn } from './recovery';
+import { findRecoveryInSlices, isCutShort, preferPlanned, servicesDownIn } from './recovery';
 import { interventionAction, interventionsAt } from './steps';
 
 /** The verb that undoes each verb of a failure. */
@@ -114,18 +114,21 @@ export function* findRepairs(cluster: Cluster, run: Run): Generator<undefined, R
 }
 
 /**
- * Returns the forced steps that were carried out since the first failure that is still in effect; all of them once
- * everything is repaired. Each takes one run.
+ * Returns the forced steps, and the planned failovers of a recovery, since the first failure that is still in effect;
+ * all of them once everything is repaired. Each takes one run.
  */
-export function* forcedSteps(cluster: Cluster, run: Run): Generator<undefined, readonly Intervention[]> {
+export function* takenSteps(cluster: Cluster, run: Run): Generator<undefined, readonly Intervention[]> {
   const since_ms = failuresInEffect(run)[0]?.time_ms ?? 0;
   const actions = run.input.actions.toSorted((one, other) => one.time_ms - other.time_ms);
   const steps: Intervention[] = [];
   for (const [index, action] of actions.entries()) {
     const { phrase, time_ms } = action;
-    if (phrase.verb !== 'force' || time_ms < since_ms || time_ms > run.end_ms) continue;
+    const isMove =
+      phrase.verb === 'move' && runResult(cluster, run).recoverySteps.some((step) => step.action === action);
+    if (!(phrase.verb === 'force' || isMove) || time_ms < since_ms || time_ms > run.end_ms) continue;
     const possible = yield* interventionsAt(cluster, { ...run.input, actions: actions.slice(0, index) }, time_ms);
-    steps.push(...possible.filter((one) => keyOfAction(interventionAction(one, 0)) === keyOfAction(action)));
+    const orders = isMove ? possible.map(preferPlanned) : possible;
+    steps.push(...orders.filter((one) => keyOfAction(interventionAction(one, 0)) === keyOfAction(action)));
   }
   return steps;
 }

@@ -19,7 +19,7 @@ type Groups = readonly AvailabilityGroup[];
 const defaultPort = 1433;
 
 /** Returns the availability groups among what fails over. */
-export function groupsOf({ resources }: Cluster, failovers: readonly Failover[]): Groups {
+export function groupsOf({ resources }: Cluster, failovers: readonly Pick<Failover, 'of' | 'name'>[]): Groups {
   return failovers
     .flatMap(({ of, name }) => (of === 'disk' ? [] : (resources.get(name.toLowerCase()) ?? [])))
     .filter(isAvailabilityGroup);
@@ -55,10 +55,9 @@ const states = 'DB_NAME(s.database_id) AS name, s.synchronization_state_desc, s.
 /** Returns what has to be done before any of some failovers is needed. */
 export function groupPreparations(cluster: Cluster, failovers: readonly Failover[]): readonly string[] {
   const groups = groupsOf(cluster, failovers);
-  const targets = distinct(failovers.filter(({ of }) => of !== 'disk').map(({ to }) => to));
   if (groups.length === 0) return [];
   return [
-    `Copy logins and Agent jobs to ${formatList(targets)}.`,
+    'Copy logins and Agent jobs to every replica.',
     ...(groups.some((group) => hasSeveralSubnets(cluster, group)) ? ['Give clients MultiSubnetFailover=True.'] : []),
     'Correct instance names and ports below.',
   ];
@@ -83,7 +82,7 @@ export function listDatabasesInstruction(groups: Groups, { to, risk, newer, alte
     title: 'List the databases',
     text: paragraph(
       rivals.length > 0 &&
-        `Also run this on ${formatList(rivals)}. If end_of_log_lsn is higher there and clients reach that node, swap it with ${to} in the SQL Server steps.`,
+        `Also run this on ${formatList(rivals)}. If end_of_log_lsn is higher there and clients reach that node, swap it with ${to} from here on.`,
     ),
     ...inSqlServer(to, query(groups, rivals.length > 0 ? `${states}, s.end_of_log_lsn` : states)),
     expect: 'none is REVERTING or INITIALIZING. After the next step, such a database would need a restore from backup.',

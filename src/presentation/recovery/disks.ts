@@ -8,14 +8,30 @@ import type { Cluster } from '../../model/cluster';
 import type { Disk, Group } from '../../model/elements';
 import { reaches } from '../../model/owners';
 import type { Instruction } from '../../protocol/result';
-import type { Failover } from '../../simulation/cluster/interventions';
+import type { Failover, Intervention } from '../../simulation/cluster/interventions';
 import { distinct } from '../../util/arrays';
 import { formatSome, paragraph } from '../../util/text';
 import { inPowerShell, instruction, maxNames, namesWithVerb, onElement } from './instruction';
 import type { Situation } from './situation';
 
+export type Takeover = Pick<Failover, 'of' | 'name' | 'from' | 'to'>;
+
+/** Returns the forced failovers among some steps, and the disks that fail over by themselves once quorum is forced. */
+export function forcedTakeovers({ reversedDisks }: Situation, steps: readonly Intervention[]): readonly Takeover[] {
+  const automatic = (steps.some(({ kind }) => kind === 'force quorum') ? reversedDisks : []).map(
+    ({ name, values, replica }): Takeover => ({
+      of: 'disk',
+      name,
+      from: values.storage?.name ?? '',
+      to: replica?.name ?? '',
+    }),
+  );
+  const all = [...automatic, ...steps.filter((step) => step.kind === 'force failover')];
+  return [...new Map(all.map((one) => [one.name, one])).values()];
+}
+
 /** Returns the disks among what fails over. */
-export function disksOf({ disks }: Cluster, failovers: readonly Failover[]): readonly Disk[] {
+export function disksOf({ disks }: Cluster, failovers: readonly Takeover[]): readonly Disk[] {
   return failovers.flatMap(({ of, name }) => (of === 'disk' ? (disks.get(name.toLowerCase()) ?? []) : []));
 }
 
@@ -70,7 +86,7 @@ export function turnOffInstructions(cluster: Cluster, disks: readonly Disk[]): r
   return [
     instruction({
       title: 'Turn off paused virtual machines',
-      text: `Their memory can be newer than the replica, which corrupts files. In Hyper-V Manager on each node that runs, turn off ${namesOf(machines)} if paused.`,
+      text: `The memory of a paused one can be newer than the replica, which corrupts files. In Hyper-V Manager on each node that runs, turn off ${namesOf(machines)} if paused.`,
       expect: `nothing on ${namesOf(volumes)} is paused.`,
     }),
   ];
@@ -80,7 +96,7 @@ export function turnOffInstructions(cluster: Cluster, disks: readonly Disk[]): r
 export function forceDisksInstruction(
   { cluster, running }: Situation,
   disks: readonly Disk[],
-  step: Failover,
+  step: Takeover,
 ): Instruction {
   const [from, to] = [copyOn(cluster, step.from), copyOn(cluster, step.to, running)];
   const mayBeOnline = isAtLeast(cluster.version, '2019') || disks.some(({ replica }) => replica?.isSynchronous);
@@ -128,7 +144,7 @@ export function startUsersInstructions(
   ];
 }
 
-export function saveWritesInstruction(disks: readonly Disk[], { from, to }: Failover): Instruction {
+export function saveWritesInstruction(disks: readonly Disk[], { from, to }: Takeover): Instruction {
   return instruction({
     title: `Save the unsent writes on ${from}`,
     warning: `Replication overwrites what ${to} never received, as soon as the cluster reaches ${from} again.`,

@@ -16,7 +16,15 @@ import {
   removeReplicaInstructions,
   resumeInstructions,
 } from './availability-groups';
-import { diskFailbackInstructions, disksOf, roleOfDisk, saveWritesInstruction, startUsersInstructions } from './disks';
+import {
+  diskFailbackInstructions,
+  disksOf,
+  forcedTakeovers,
+  roleOfDisk,
+  saveWritesInstruction,
+  startUsersInstructions,
+  type Takeover,
+} from './disks';
 import { instruction, namesWithVerb } from './instruction';
 import { missingNodes, rejoinInstruction, restoreQuorumInstructions, witnessInstructions } from './quorum';
 import { siteOrNodes, type Situation } from './situation';
@@ -27,7 +35,7 @@ interface Taken {
   /** The nodes that have not joined the forced cluster yet. */
   readonly missing: readonly string[];
   readonly failovers: readonly Failover[];
-  readonly forced: readonly Failover[];
+  readonly forced: readonly Takeover[];
 }
 
 /**
@@ -67,13 +75,13 @@ export function failbackInstructions(
   ];
 }
 
-function byTarget(failovers: readonly Failover[]) {
+function byTarget(failovers: readonly Takeover[]) {
   return [...groupBy(failovers, ({ to }) => to)];
 }
 
 function untilRepair(situation: Situation, { quorum, missing, failovers, forced }: Taken): FollowUp {
   const { cluster, absent, running, divergedDisks } = situation;
-  const runs = ({ to }: Failover): boolean => running.length > 0 && !absent.has(to.toLowerCase());
+  const runs = ({ to }: Takeover): boolean => running.length > 0 && !absent.has(to.toLowerCase());
   const unsent = [...groupBy(forced, ({ from }) => from).values()].flatMap((some) => {
     const disks = disksOf(cluster, some).filter((disk) => divergedDisks.includes(disk));
     return disks.length > 0 ? saveWritesInstruction(disks, some[0]) : [];
@@ -82,12 +90,11 @@ function untilRepair(situation: Situation, { quorum, missing, failovers, forced 
     cluster,
     cluster.nodes.all.filter(({ key }) => absent.has(key)).map(({ name }) => name),
   );
-  const onlyCopies = forced.filter(runs).map(({ name }) => name);
   return {
     title: away.length > 0 ? commentText(`While ${namesWithVerb(away, 'stays', 'stay')} away`) : 'After the recovery',
     lead: paragraph(
       missing.length > 0 && `Keep ${formatList(missing)} off.`,
-      onlyCopies.length > 0 && `${namesWithVerb(onlyCopies, 'has', 'have')} only one current copy: take a backup now.`,
+      forced.some(runs) && 'Take a backup now: there may be no other current copy.',
     ),
     steps: [
       ...unsent,
@@ -131,7 +138,7 @@ export function describeFollowUps(situation: Situation, steps: readonly Interven
   const failovers = [...new Map(steps.filter(isFailover).map((step) => [step.name, step])).values()];
   if (!quorum && failovers.length === 0) return [];
   const missing = quorum ? missingNodes(cluster, quorum).filter((name) => absent.has(name.toLowerCase())) : [];
-  const taken = { quorum, missing, failovers, forced: failovers.filter(({ kind }) => kind === 'force failover') };
+  const taken = { quorum, missing, failovers, forced: forcedTakeovers(situation, steps) };
   return [untilRepair(situation, taken), wayBack(situation, taken)]
     .filter((followUp) => followUp.steps.length > 0)
     .map((followUp) => ({ ...followUp, lead: commentText(followUp.lead) }));

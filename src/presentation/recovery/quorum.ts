@@ -31,7 +31,7 @@ function changedVotes(cluster: Cluster, step: ForcedQuorum): Record<'given' | 't
 export function keepOffInstruction(missing: readonly string[]): Instruction {
   return instruction({
     title: `Keep ${formatList(missing)} off`,
-    text: 'Otherwise a second cluster can form when power or network returns. Pull the power cords of a node that is off. If nobody can get there, block all access to it in the network.',
+    text: 'Lost nodes can form a second cluster when power or network returns. Pull the power cords of a node that is off. If nobody can get there, block all access to it in the network.',
     ...inPowerShell(`the console of ${formatList(missing)}, if running`, [
       'Set-Service -Name ClusSvc -StartupType Disabled',
       'Stop-Service -Name ClusSvc',

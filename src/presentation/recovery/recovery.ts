@@ -17,7 +17,15 @@ import {
   listenerTests,
   plannedFailoverInstruction,
 } from './availability-groups';
-import { disksOf, forceDisksInstruction, nodesOfStorage, startUsersInstructions, turnOffInstructions } from './disks';
+import {
+  disksOf,
+  forceDisksInstruction,
+  forcedTakeovers,
+  nodesOfStorage,
+  startUsersInstructions,
+  turnOffInstructions,
+  type Takeover,
+} from './disks';
 import { inCluster, inPowerShell, instruction, namesWithVerb, onElement } from './instruction';
 import { forceQuorumInstruction, keepOffInstruction, missingNodes } from './quorum';
 import { siteOrNodes, type Situation } from './situation';
@@ -104,6 +112,11 @@ export function stepInstruction(situation: Situation, alike: Alike): Instruction
   }
 }
 
+/** Equal for disks that are brought online in the same way. */
+function keyOfDisk(cluster: Cluster, takeover: Takeover): string {
+  return JSON.stringify([takeover.from, takeover.to, disksOf(cluster, [takeover])[0]?.values.shared_volume]);
+}
+
 /** Returns the instructions of some alike steps among `all`, with those that come before and after them. */
 function withChecks(
   situation: Situation,
@@ -113,19 +126,32 @@ function withChecks(
 ): readonly Instruction[] {
   const { cluster, restored } = situation;
   const [step] = alike;
-  const missing = step.kind === 'force quorum' ? missingNodes(cluster, step) : [];
-  if (missing.length > 0) return [keepOffInstruction(missing), main];
-  if (!isFailover(step)) return [main];
-  if (step.of === 'disk') {
-    // A role can have disks in several steps.
-    const failovers = all.filter(isFailover).filter(({ of }) => of === 'disk');
-    const disks = disksOf(cluster, failovers);
+  // A role can have disks in several steps, so it starts after the last.
+  const ofDisks = all.filter(isFailover).filter(({ of }) => of === 'disk');
+  const start = () => startUsersInstructions(cluster, disksOf(cluster, forcedTakeovers(situation, all)), restored);
+  if (step.kind === 'force quorum') {
+    const missing = missingNodes(cluster, step);
+    // A disk that has fallen behind does not follow by itself.
+    const automatic = forcedTakeovers(situation, [step]).filter(
+      ({ name }) => !ofDisks.some((one) => one.name === name),
+    );
+    const online = [...groupBy(automatic, (one) => keyOfDisk(cluster, one)).values()].map((some) =>
+      forceDisksInstruction(situation, disksOf(cluster, some), some[0]),
+    );
     return [
-      ...(step === failovers[0] ? turnOffInstructions(cluster, disks) : []),
+      ...(missing.length > 0 ? [keepOffInstruction(missing)] : []),
       main,
-      ...(alike.at(-1) === failovers.at(-1) ? startUsersInstructions(cluster, disks, restored) : []),
+      ...online,
+      ...(ofDisks.length === 0 ? start() : []),
     ];
   }
+  if (!isFailover(step)) return [main];
+  if (step.of === 'disk')
+    return [
+      ...(step === ofDisks[0] ? turnOffInstructions(cluster, disksOf(cluster, ofDisks)) : []),
+      main,
+      ...(alike.at(-1) === ofDisks.at(-1) ? start() : []),
+    ];
   const groups = groupsOf(cluster, alike.filter(isFailover));
   const list = step.kind === 'force failover' ? [listDatabasesInstruction(groups, step)] : [];
   return [...list, main, connectInstruction(cluster, groups, step.from, step.to)];
@@ -157,10 +183,13 @@ function stopInstructions({ cluster, restored }: Situation, steps: readonly Inte
 }
 
 /** The reader cannot know whether the other side went on writing, so this holds for synchronous replicas too. */
-function describeLoss(failovers: readonly Failover[]): string {
-  if (failovers.length === 0) return '';
-  const targets = namesWithVerb(distinct(failovers.map(({ to }) => to)), 'has', 'have');
-  const newer = distinct(failovers.flatMap((step) => (step.risk && step.of !== 'disk' ? [step.from, ...step.newer] : [])));
+function describeLoss(situation: Situation, steps: readonly Intervention[]): string {
+  const [forced, failovers] = [forcedTakeovers(situation, steps), steps.filter(isFailover)];
+  if (forced.length === 0) return '';
+  const targets = namesWithVerb(distinct(forced.map(({ to }) => to)), 'has', 'have');
+  const newer = distinct(
+    failovers.flatMap((step) => (step.risk && step.of !== 'disk' ? [step.from, ...step.newer] : [])),
+  );
   return paragraph(
     `Data may be lost from here on: every change that ${targets} not received. No query shows how much.`,
     `Go on only if the repair${newer.length > 0 ? ` of ${formatList(newer, 'or')}` : ''} would take too long.`,
@@ -182,8 +211,12 @@ function describeRisk({ from, to, risk, outdatedSince_ms = 0, primaryLost_ms = 0
 function cautionOf(cluster: Cluster, step: Intervention): string {
   if (step.kind === 'force failover') return describeRisk(step);
   if (step.kind === 'move group') return `Live, to make room for ${step.waiting}.`;
-  const missing = step.kind === 'force quorum' ? missingNodes(cluster, step) : [];
-  return missing.length > 0 ? `First keep ${formatSome(missing)} off: otherwise two clusters can run.` : '';
+  if (step.kind !== 'force quorum') return '';
+  const missing = missingNodes(cluster, step);
+  return paragraph(
+    !step.hasLatestConfiguration && `Prefer repairing the node that ran last: ${step.node} lacks its changes.`,
+    missing.length > 0 && `First keep ${formatSome(missing)} off: otherwise two clusters can run.`,
+  );
 }
 
 /** Groups the failovers that differ only in what fails over, unless another kind of step comes between them. */
@@ -191,15 +224,13 @@ function groupAlike(cluster: Cluster, steps: readonly Intervention[]): readonly 
   let others = 0;
   const keyOf = (step: Intervention): string => {
     if (!isFailover(step)) return String((others += 1));
-    const isShared = disksOf(cluster, [step])[0]?.values.shared_volume;
     return JSON.stringify([
       others,
       step.kind,
       step.to,
       step.from === step.to,
-      step.risk,
-      isShared,
-      step.of === 'disk' && step.from,
+      step.risk && [step.risk, step.alternatives],
+      step.of === 'disk' && keyOfDisk(cluster, step),
     ]);
   };
   return [...groupBy(steps, keyOf).values()];
@@ -211,7 +242,7 @@ export function describeRecovery(situation: Situation, steps: readonly Intervent
   const grouped = groupAlike(cluster, steps);
   const all = grouped.flat();
   const firstForced = all.find(({ kind }) => kind === 'force quorum' || kind === 'force failover');
-  const warning = commentText(describeLoss(all.filter((step) => step.kind === 'force failover')));
+  const warning = commentText(describeLoss(situation, all));
   return grouped.map((alike) => {
     const [step] = alike;
     const main = stepInstruction(situation, alike);

@@ -18,7 +18,7 @@ import { isFailover } from '../../simulation/cluster/interventions';
 import { distinct, groupBy, unique } from '../../util/arrays';
 import { capitalised, formatList, formatSome, paragraph } from '../../util/text';
 import { describeAssumption, skippedKinds, untestedFailures } from '../assumptions';
-import { groupPreparations } from '../recovery/availability-groups';
+import { groupPreparations, groupsOf } from '../recovery/availability-groups';
 import { describeFollowUps } from '../recovery/follow-ups';
 import { maxNames, namesWithVerb } from '../recovery/instruction';
 import { describeGuestQuorum, describeLeftDown, describeMissingAddresses } from '../recovery/left-down';
@@ -113,6 +113,15 @@ function describeSigns({ cluster, restored, running }: Situation, steps: Recover
   );
 }
 
+/** Equal for procedures with the same steps. Which replicas are resumed or removed depends on which still run. */
+function keyOfSteps({ steps, situation: { cluster, absent } }: Procedure): string {
+  const replicas = groupsOf(cluster, steps.filter(isFailover)).flatMap((group) => group.replicas);
+  return JSON.stringify([
+    steps.map((step) => [step.action.text, step.kind === 'force quorum' && step.joining]),
+    replicas.map(({ key }) => absent.has(key)),
+  ]);
+}
+
 /** Returns one section for failures with the same steps. */
 function procedureSection(alike: readonly [Procedure, ...Procedure[]]): ReportSection {
   const [{ steps }] = alike;
@@ -197,9 +206,7 @@ export function* runbookSection(
 ): Generator<Progress, ReportSection, undefined> {
   const { cluster } = simulator;
   const found = yield* sortByRecovery(simulator, failures.results, (one) => procedureOf(cluster, one));
-  const alike = groupBy(found.recoverable, ({ steps }) =>
-    JSON.stringify(steps.map((step) => [step.action.text, step.kind === 'force quorum' && step.joining])),
-  );
+  const alike = groupBy(found.recoverable, keyOfSteps);
   const gaps =
     simulator.services.length > 0 ? gapsOf(failures, found.notSearched) : ['The design has no role that runs.'];
   const withSteps = [...[...alike.values()].map(procedureSection), ...failbackSections(simulator, failures.results)];

@@ -10,7 +10,6 @@ import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { ResultNote } from '../../protocol/result';
 import { historyOf } from '../../run/history';
-import { lastStops, shownNodeState } from '../../run/node-stops';
 import { endState } from '../../run/state';
 import { locationOfSubject } from '../../run/subjects';
 import { formOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
@@ -26,7 +25,7 @@ import {
   describeResumed,
   describeSteps,
   describeWaits,
-  isPlannedFailover,
+  isForcedWithoutOutage,
 } from './recovered';
 
 interface ResultWords {
@@ -130,7 +129,7 @@ export function cautionsIn(run: Run, result: RunResult, first = 1, last = Infini
   const refused = result.refused.filter(({ action }) => isIn(action));
   const steps = result.recoverySteps.filter(isIn);
   const isForced = steps.some((step) => formOf(step) === 'force quorum');
-  const otherSteps = isPlannedFailover(run, steps) ? 'a failover was forced' : 'an administrator had to step in';
+  const otherSteps = isForcedWithoutOutage(run, steps) ? 'a failover was forced' : 'an administrator had to step in';
   return [
     ...(losses.length === 0
       ? []
@@ -252,20 +251,6 @@ function describeHelp(recovery: Recovery | undefined): string {
     : `; an administrator can bring back ${formatSubjects(restores)}`;
 }
 
-/** Names the nodes that were off when the cluster stopped, and run again at the end; empty if there are none. */
-function describeReturned(cluster: Cluster, run: Run, stop: TraceEvent): readonly string[] {
-  const [before, after] = [lastStops(run, stop.id - 1), lastStops(run, run.events.length)];
-  const state = historyOf(run).at(stop.id - 1);
-  const names = cluster.nodes.all
-    .filter((node) => shownNodeState(node, String(state.get('node', node.name, 'state')), before) === 'down')
-    .filter((node) => shownNodeState(node, 'down', after) !== 'down')
-    .map(({ name }) => name);
-  if (names.length === 0) return [];
-  return [
-    `${formatSome(names)} ${names.length === 1 ? 'runs' : 'run'} again, but that is not enough to form the cluster.`,
-  ];
-}
-
 function describeRed(
   cluster: Cluster,
   run: Run,
@@ -280,9 +265,8 @@ function describeRed(
     ? `${withVerb(subjects, 'is', 'are')} still down at ${formatRounded(run.end_ms)}`
     : `${describeState('down', formatSubjects(subjects), subjects.length)}${describeHelp(recovery)}`;
   if (stop) {
-    const more = describeReturned(cluster, run, stop);
     const words = describeStop(cluster, run, stop, down.length > 0 && !recovery ? headline : '');
-    return recovery ? { ...words, headline, sentence: `${words.headline}.`, more } : { ...words, more };
+    return recovery ? { ...words, headline, sentence: `${words.headline}.`, more: [] } : { ...words, more: [] };
   }
   if (down.length === 0) {
     const sentence = `${capitalised(downReasonTexts.quorum)}.`;
@@ -344,7 +328,7 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
   const headline = `${back}, but ${first.brief}`;
   const { recoverySteps, dataLoss, refused } = result;
   const [longest] = affected;
-  if (recoverySteps.length === 0 || refused.length > 0 || !longest || isPlannedFailover(run, recoverySteps))
+  if (recoverySteps.length === 0 || refused.length > 0 || !longest || isForcedWithoutOutage(run, recoverySteps))
     return { ...words, label, headline };
   const steps = describeSteps(run, recoverySteps);
   const length = `${affected.length > 1 ? 'up to ' : ''}${formatRounded(longest.outage_ms)}`;

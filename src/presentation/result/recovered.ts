@@ -13,7 +13,7 @@ import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome } from '../../util/text';
 
 /** Checks whether the steps are only forced failovers while nothing was down, such as the way back to a repaired site. */
-export function isPlannedFailover(run: Run, steps: readonly TraceEvent[]): boolean {
+export function isForcedWithoutOutage(run: Run, steps: readonly TraceEvent[]): boolean {
   return steps.every((step) => {
     const isWithFailure = run.input.actions
       .filter(({ time_ms }) => time_ms === step.time_ms)
@@ -41,7 +41,7 @@ export function describeSteps(run: Run, steps: readonly TraceEvent[]): string {
     ['started', formatSome(namesOf('online group', 'online resource', 'start virtual_machine'))],
   ];
   const done = parts.flatMap(([verb, what]) => (what ? `${verb} ${what}` : [])).join(', and ');
-  return `An administrator ${done}${isPlannedFailover(run, steps) ? ' while nothing was down' : ''}.`;
+  return `An administrator ${done}${isForcedWithoutOutage(run, steps) ? ' while nothing was down' : ''}.`;
 }
 
 /** Nobody notices a failure and acts in less time. */

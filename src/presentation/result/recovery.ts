@@ -9,7 +9,7 @@ import {
   targetsWithoutPartner,
   type Recovery,
 } from '../../analysis/recovery/recovery';
-import { failuresInEffect, findRepairs, type Repairs, forcedSteps } from '../../analysis/recovery/repairs';
+import { failuresInEffect, findRepairs, type Repairs, takenSteps } from '../../analysis/recovery/repairs';
 import { runResult, simulatorOf } from '../../analysis/result/result';
 import { writeDuration } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
@@ -86,7 +86,7 @@ export function* recoveryView(cluster: Cluster, run: Run): Generator<undefined, 
   const recovered = recovery?.run ?? run;
   const repairs = describeWhatIsLeft(cluster, run, recovery, yield* findRepairs(cluster, recovered));
   const situation = situationAfter(cluster, recovered, recovery?.restores ?? []);
-  const followUps = describeFollowUps(situation, [...(yield* forcedSteps(cluster, run)), ...(recovery?.steps ?? [])]);
+  const followUps = describeFollowUps(situation, [...(yield* takenSteps(cluster, run)), ...(recovery?.steps ?? [])]);
   const causes = run.input.actions.length - runResult(cluster, run).recoverySteps.length;
   const isInRunbook = causes === 1 && failuresInEffect(run).length === 1;
   if (!recovery)

@@ -170,6 +170,18 @@ describe('the steps of a recovery', () => {
   });
 });
 
+describe('outdated replicas after forced quorum', () => {
+  const forced =
+    'at 0s fail node DR; at 1h fail witness; at 1h fail node DB2; at 2h force quorum on node DB1; at 3h repair node DR';
+
+  it.each([
+    [forced, false],
+    [`${forced}; at 4h force failover of AG to DB1`, true],
+  ])('only catch up with a primary: %s', (statements, expected) => {
+    expect(runOf(sales, statements)[1].events.some(({ code }) => code === 'catching_up')).toBe(expected);
+  });
+});
+
 describe('moves that make room', () => {
   const failure = 'at 0s fail node H1';
   const three = memoryDesign('S:96 | A:40 | B:50');

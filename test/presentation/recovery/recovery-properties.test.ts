@@ -26,7 +26,7 @@ it('says for each step what to do, and warns before data can be lost', { timeout
     const early = instructions.slice(0, Math.max(0, warning)).flatMap(({ commands }) => commands);
 
     expect(steps.some(({ mayLoseData }) => mayLoseData)).toBe(recovery?.mayLoseData);
-    expect(warning >= 0).toBe(recovery?.steps.some(({ kind }) => kind === 'force failover'));
+    if (recovery?.steps.some(({ kind }) => kind === 'force failover')) expect(warning).toBeGreaterThanOrEqual(0);
     expect(early.filter((command) => /FORCE|Quorum|Set-SR/.test(command))).toEqual([]);
     expect(instructionsIn(view).filter(({ where, text }) => where + text === '')).toEqual([]);
     expect(recoveryLines(view).filter((line) => /undefined|null|\w {2}\w| [.:,]|\w $/.test(line))).toEqual([]);

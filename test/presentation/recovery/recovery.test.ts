@@ -99,6 +99,24 @@ describe('the instructions of a recovery', () => {
       /'DR'\)\.NodeWeight = 1\n.*'DB2'.* = 0[^]*'DB2'.* = 1 }\n.*'DR'\)\.NodeWeight = 0/,
     ],
     ['a warning for a synchronous replica', synchronous, london, /Data may be lost from here on/],
+    [
+      'the same for a disk that follows forced quorum',
+      witnessIn('North', replicaDesign({ replica: '' })),
+      north,
+      /Data may be lost from here on[^]*Bring Data online[^]*Start ERP[^]*Save the unsent writes[^]*Let N1 join/,
+    ],
+    [
+      'the way back after a planned failover',
+      manual,
+      '0s fail node DB1; 5m move group Role to DB2',
+      /Fail Sales back to DB1/,
+    ],
+    [
+      'a repair before old nodes are forced',
+      sql.replace('node_weight = 0', ''),
+      `${forced}; 1h fail node DR; 2h repair site London`,
+      /1\. Force quorum on DB1\n +Prefer repairing/,
+    ],
     ['no change of its mode', synchronous, london, /^(?![^]*MODIFY)[^]*\] FAILOVER;/],
     ['no force with a planned failover', manual, '0s fail node DB1', /^(?![^]*(FORCE|RESUME))/],
     [
