@@ -113,7 +113,7 @@ describe('the instructions of a recovery', () => {
     ],
     [
       'a repair before old nodes are forced',
-      sql.replace('node_weight = 0', ''),
+      withWitness.replace('node_weight = 0', ''),
       `${forced}; 1h fail node DR; 2h repair site London`,
       /1\. Force quorum on DB1\n +Prefer repairing/,
     ],
