@@ -26,6 +26,13 @@ describe('searching the command palette', () => {
     expect(found.map(({ command }) => command)).toContain(id);
   });
 
+  it('leaves the buttons of the side bar out, except the two most common additions', () => {
+    const found = commands.filter(
+      ({ command, title }) => !hidden.has(command) && /^(Add|Undo|Save Design)/.test(title),
+    );
+    expect(found.map(({ title }) => title)).toEqual(['Add Node', 'Add Virtual Machine…']);
+  });
+
   it('needs no text editor for any command', () => {
     const needEditor = menus.commandPalette.filter(
       ({ when = '' }) => when.includes('editorLangId') && !when.includes('|| hacluster.hasDesign'),
