@@ -11,7 +11,7 @@ import {
 } from '@vscode/debugadapter';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { formatDuration } from '../model/duration';
-import { clusterThread, textChangedEvent } from '../protocol/simulation';
+import { actionsChangedEvent, clusterThread, textChangedEvent, type LaunchActions } from '../protocol/simulation';
 import type { TraceEvent } from '../run/trace';
 import type { RunProgress } from '../simulation/simulate';
 import type { BoundBreakpoint } from './breakpoints/breakpoints';
@@ -73,6 +73,11 @@ export function breakpointEvent(bound: BoundBreakpoint): Event {
 /** Reports that the design has changed since the run started. */
 export function textChanged(uri: string): Event {
   return new Event(textChangedEvent, { uri });
+}
+
+/** Reports the actions of the run after the user has changed them. */
+export function actionsChanged(actions: LaunchActions): Event {
+  return new Event(actionsChangedEvent, actions);
 }
 
 /** Reports the progress of a long simulation. */

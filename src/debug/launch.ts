@@ -1,6 +1,6 @@
 /** Reads the arguments of a launch request. */
 
-import { isRecord } from '../protocol/parse';
+import { isRecord, isStringList } from '../protocol/parse';
 import { stopGranularities, type LaunchSettings } from '../protocol/simulation';
 
 /** An error that the user can fix. The message is shown unchanged. */
@@ -19,6 +19,11 @@ function optionalText(value: unknown, name: string): string | undefined {
   return value;
 }
 
+function actionList(value: unknown, name: string): readonly string[] {
+  if (value === undefined || isStringList(value)) return value ?? [];
+  throw new DebugUserError(`“${name}” in the launch configuration must be a list such as ["0s fail node HostA"].`);
+}
+
 function optionalStep(value: unknown): number | undefined {
   if (value === undefined) return undefined;
   if (typeof value === 'number' && Number.isInteger(value) && value >= 0) return value;
@@ -31,17 +36,15 @@ export function parseLaunch(given: unknown): LaunchSettings {
   const program = optionalText(settings['program'], 'program');
   if (program === undefined)
     throw new DebugUserError('Set “program” in the launch configuration to a .hacluster file.');
-  const { faults = [], stopAt = 'event' } = settings;
-  if (!Array.isArray(faults) || !faults.every((fault) => typeof fault === 'string')) {
-    throw new DebugUserError('“faults” in the launch configuration must be a list such as ["0s fail node HostA"].');
-  }
+  const { stopAt = 'event' } = settings;
   const granularity = stopGranularities.find((known) => known === stopAt);
   if (!granularity)
     throw new DebugUserError(`“stopAt” in the launch configuration must be one of ${stopGranularities.join(', ')}.`);
   return {
     program,
     scenario: optionalText(settings['scenario'], 'scenario'),
-    faults,
+    faults: actionList(settings['faults'], 'faults'),
+    injected: actionList(settings['injected'], 'injected'),
     until: optionalText(settings['until'], 'until'),
     stopAt: granularity,
     startAt: optionalStep(settings['startAt']),

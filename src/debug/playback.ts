@@ -4,7 +4,9 @@ import { blockHeaderOf, type Declaration, type Finding, type Place } from '../la
 import type { Document } from '../language/document';
 import type { Range } from '../language/span';
 import type { Cluster } from '../model/cluster';
+import { waitingTimeAfter } from '../presentation/timeline/phases';
 import type { LaunchSettings } from '../protocol/simulation';
+import type { RunPosition } from '../protocol/timeline';
 import { historyOf, type History } from '../run/history';
 import type { ClusterState } from '../run/state';
 import { causesOf, type Run, type Subject, type TraceEvent } from '../run/trace';
@@ -18,6 +20,9 @@ export interface Playback {
   /** The number of events that have happened, and the total number. */
   readonly step: number;
   readonly steps: number;
+  /** The time that is shown: that of the current event, or a later one during a wait. */
+  readonly time_ms: number;
+  readonly isWaiting: boolean;
   readonly state: ClusterState;
   /** The current event; undefined before the first one. */
   readonly event: TraceEvent | undefined;
@@ -26,15 +31,18 @@ export interface Playback {
 }
 
 /** Returns the playback at a step. Steps beyond the ends of the run are limited to them. */
-export function playbackAt(recording: Recording, settings: LaunchSettings, wanted: number): Playback {
+export function playbackAt(recording: Recording, settings: LaunchSettings, wanted: RunPosition): Playback {
   const { events } = recording.run;
-  const step = Math.min(Math.max(0, Math.trunc(wanted)), events.length);
+  const step = Math.min(Math.max(0, Math.trunc(wanted.step)), events.length);
   const event = events[step - 1];
+  const waiting_ms = wanted.isWaiting ? waitingTimeAfter(recording.run, step) : undefined;
   return {
     recording,
     settings,
     step,
     steps: events.length,
+    time_ms: waiting_ms ?? event?.time_ms ?? 0,
+    isWaiting: waiting_ms !== undefined,
     state: recording.observe(step).state,
     event,
     chain: event ? causesOf(events, event) : [],
@@ -131,6 +139,9 @@ export interface PausedStep {
   /** The number of events that have happened, and the total number. */
   readonly step: number;
   readonly steps: number;
+  /** The time that is shown: that of the current event, or a later one during a wait. */
+  readonly time_ms: number;
+  readonly isWaiting: boolean;
   /** The current event; undefined before the first one. */
   readonly event: TraceEvent | undefined;
   readonly state: ClusterState;

@@ -1,10 +1,16 @@
-/** Controls the run of one debug session: launching, stepping, stopping at breakpoints, and adding actions. */
+/** Controls the run of one debug session: launching, stepping, stopping at breakpoints, and changing actions. */
 
 import { InitializedEvent, type Event } from '@vscode/debugadapter';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { formatDuration } from '../model/duration';
 import { phaseStop } from '../presentation/timeline/phases';
+import { changedActionStop, type LaunchSettings } from '../protocol/simulation';
+import type { ActionChange, RunPosition } from '../protocol/timeline';
 import { sharedSteps } from '../run/history';
+import type { RunInput } from '../run/input';
+import type { Run } from '../run/trace';
+import { simulateInSlices } from '../simulation/simulate';
+import { appendActions, changeAction, injectActions, launchActionsOf, refuseInvalid, refuseProblems } from './actions';
 import {
   createBreakpoints,
   type Breakpoints,
@@ -12,19 +18,10 @@ import {
   type BreakpointRequest,
 } from './breakpoints/breakpoints';
 import { createConsole, describeConsequences, firstConsequence, injectedEvent } from './console';
-import { breakpointEvent, stoppedEvent, textChanged, type StopInfo } from './events';
+import { actionsChanged, breakpointEvent, stoppedEvent, textChanged, type StopInfo } from './events';
 import { parseLaunch, DebugUserError } from './launch';
 import { playbackAt, recordingOf, type Playback, type SessionHost } from './playback';
-import {
-  createRunMaker,
-  currentDesign,
-  launchedBy,
-  repeatRun,
-  runWith,
-  runWithAll,
-  type Launched,
-  type RunCallback,
-} from './runs';
+import { createRunMaker, launchedBy, type Launched, type RunCallback } from './runs';
 import { isBackwards, stepsBeforeActions, stepTarget, type Movement } from './stepping';
 
 /** Plays a run for one debug session. Debugger buttons, console and panel all control the run through it. */
@@ -35,21 +32,23 @@ export interface Player {
   playing(): Playback;
   breakpoints(): Breakpoints;
   launch(given: unknown, done: RunCallback<void>): void;
-  /** Starts again with the current design. `given`: new launch settings, if any. */
+  /** Starts again with the current design and all actions, unless the launch settings in `given` name other ones. */
   restart(given: unknown, done: RunCallback<void>): void;
-  /** Repeats the run, with its added actions, in the current design, and goes to its end. */
+  /** Like `restart`, but goes to the end of the run. */
   repeat(done: RunCallback<void>): void;
   /** Goes to the first stop. */
   begin(): void;
   move(movement: Movement): void;
   /** Goes to a step. `reason`: why the session stops there, for the debug client. */
-  goTo(step: number, reason: 'goto' | 'pause'): void;
+  goTo(position: RunPosition, reason: 'goto' | 'pause'): void;
   /** Presents the current position again, after the user looked at another session. */
   show(): void;
-  /** Adds an action at the current time and goes to its first consequence. The answer describes the consequences. */
-  inject(action: string, done: RunCallback<string>): void;
+  /** Adds actions at the current time and goes to the first consequence of the last. The answer describes the consequences. */
+  inject(actions: readonly string[], done: RunCallback<string>): void;
   /** Adds actions with their times, which can be before the current one, and goes to the first. */
   append(actions: readonly string[], done: RunCallback<void>): void;
+  /** Gives an action another time or removes it, and goes to the end of the new run. */
+  change(change: ActionChange, done: RunCallback<void>): void;
   /** Where the session is paused, and why. */
   readonly stopInfo: StopInfo | undefined;
   /** Reports, only once, that the design has changed since the run started. */
@@ -74,10 +73,18 @@ interface Loaded {
 const changedText = 'The design has changed since this run started. Restart to use the current design.';
 
 const savedRunDiffers =
-  'This is a saved run. With the current design the events before this point are different, so no action can be added. ' +
-  'Use “HA Cluster: Rerun Trace with Current Design” and add the action to that run.';
+  'This is a saved run. With the current design the events before this point are different. Select Run Again first.';
 
 const savedRunEnds = 'The saved run ends here. From here on the simulation uses the current design.';
+
+/** Returns the settings that simulate the actions of a run again, also those of a saved one. */
+function settingsToRepeat({ settings, recording: { design, run } }: Playback): LaunchSettings {
+  return { ...settings, ...launchActionsOf(design.cluster, run.input), trace: undefined };
+}
+
+function actionsKeyOf({ program, scenario, faults, injected, until, trace, branchOf }: LaunchSettings): string {
+  return JSON.stringify([program, scenario, faults, injected, until, trace, branchOf]);
+}
 
 /** Creates a player without a run. */
 export function createPlayer(host: SessionHost, { send, showsProgress, end }: PlayerListener): Player {
@@ -86,13 +93,15 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
   let loaded: Loaded | undefined;
   let stopInfo: StopInfo | undefined;
   let isOutdated = false;
+  /** Identifies the actions of the launch configuration. A client sends them again with each restart. */
+  let configured = '';
 
   const requireLoaded = (): Loaded => {
     if (!loaded) throw new DebugUserError('The simulation has not been started.');
     return loaded;
   };
-  const load = ({ recording, settings }: Launched, step: number): void => {
-    const playback = playbackAt(recording, settings, step);
+  const load = ({ recording, settings }: Launched, position: RunPosition): void => {
+    const playback = playbackAt(recording, settings, position);
     if (!loaded) {
       loaded = { playback, breakpoints: createBreakpoints(recording) };
       return;
@@ -101,15 +110,60 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     for (const bound of loaded.breakpoints.bindTo(recording)) send(breakpointEvent(bound));
   };
   const show = (): void => {
-    const { recording, step, steps, event, state } = requireLoaded().playback;
+    const { recording, step, steps, time_ms, isWaiting, event, state } = requireLoaded().playback;
     const { design, run, history, locate } = recording;
-    host.present({ design, run, history, scenario: run.input.scenario, step, steps, event, state, locate });
+    host.present({
+      design,
+      run,
+      history,
+      scenario: run.input.scenario,
+      step,
+      steps,
+      time_ms,
+      isWaiting,
+      event,
+      state,
+      locate,
+    });
   };
   const pauseAt = (playback: Playback, next: StopInfo): void => {
     requireLoaded().playback = playback;
     stopInfo = next;
     show();
     send(stoppedEvent(next));
+  };
+  const runAgain = (settings: LaunchSettings, done: RunCallback<void>, then: () => void): void => {
+    launchedBy(host, make, settings, (launched) => {
+      done(() => {
+        load(launched(), { step: 0 });
+        console.forgetAfter(0);
+        isOutdated = false;
+        then();
+      });
+    });
+  };
+  /** Simulates other actions in the design of the run. That of a saved run was never checked. */
+  const simulateWith = <T>(input: RunInput, done: RunCallback<T>, use: (next: Run) => T): void => {
+    const { cluster, blockingErrors } = requireLoaded().playback.recording.design;
+    refuseInvalid(blockingErrors);
+    refuseProblems(cluster, input);
+    make(simulateInSlices(cluster, input), done, use);
+  };
+  /** Replaces the run by one with other actions, which leave its first `kept` events as they are. */
+  const replaceRun = (next: Run, kept: number, position: RunPosition, reason = 'step'): void => {
+    const { recording, settings } = requireLoaded().playback;
+    const { design, run } = recording;
+    if (settings.trace !== undefined) {
+      // A saved run can come from another design or another version of this program.
+      if (sharedSteps(run, next) < kept) throw new DebugUserError(savedRunDiffers);
+      console.write({ text: savedRunEnds, category: 'important' });
+    }
+    load({ recording: recordingOf(design, next), settings: { ...settings, trace: undefined } }, position);
+    const { playback } = requireLoaded();
+    console.forgetAfter(kept);
+    console.writeFrom(playback, kept, []);
+    send(actionsChanged(launchActionsOf(design.cluster, next.input)));
+    pauseAt(playback, { ...stopInfoAt(playback, undefined), reason });
   };
 
   return {
@@ -122,40 +176,37 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       return stopInfo;
     },
     launch: (given, done) => {
-      launchedBy(host, make, parseLaunch(given), (launched) => {
+      const settings = parseLaunch(given);
+      configured = actionsKeyOf(settings);
+      launchedBy(host, make, settings, (answer) => {
         done(() => {
-          load(launched(), 0);
+          const launched = answer();
+          load(launched, { step: launched.settings.startAt ?? 0, isWaiting: launched.isWaiting });
           send(new InitializedEvent());
         });
       });
     },
     restart: (given, done) => {
-      const own = requireLoaded().playback.settings;
-      const settings = given === undefined ? own : parseLaunch(given);
+      const { playback } = requireLoaded();
+      const parsed = given === undefined ? undefined : parseLaunch(given);
+      const key = parsed ? actionsKeyOf(parsed) : configured;
       // Restarting a branch starts only this branch, with its own settings.
-      launchedBy(host, make, settings.branchOf === undefined ? settings : own, (launched) => {
-        done(() => {
-          load(launched(), 0);
-          console.forgetAfter(0);
-          isOutdated = false;
-        });
+      const settings = parsed && parsed.branchOf === undefined ? parsed : playback.settings;
+      runAgain(key === configured ? settingsToRepeat({ ...playback, settings }) : settings, done, () => {
+        configured = key;
       });
     },
     repeat: (done) => {
-      const { settings, recording } = requireLoaded().playback;
-      const design = currentDesign(host, settings);
-      make(repeatRun(design, recording.run), done, (run) => {
-        load({ recording: recordingOf(design, run), settings }, run.events.length);
-        console.forgetAfter(0);
-        isOutdated = false;
-        const { playback } = requireLoaded();
-        pauseAt(playback, stopInfoAt(playback, undefined));
+      runAgain(settingsToRepeat(requireLoaded().playback), done, () => {
+        const { recording, settings, steps } = requireLoaded().playback;
+        const last = playbackAt(recording, settings, { step: steps });
+        pauseAt(last, stopInfoAt(last, undefined));
       });
     },
     begin: () => {
       const { playback } = requireLoaded();
-      const { settings, steps, recording } = playback;
-      const at = (step: number): Playback => playbackAt(recording, settings, step);
+      const { settings, steps, recording, isWaiting } = playback;
+      const at = (step: number): Playback => playbackAt(recording, settings, { step, isWaiting });
       if (settings.noDebug) {
         console.writeRun(at(steps));
         end();
@@ -168,46 +219,44 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       }
     },
     move: moveFrom,
-    goTo: (step, reason) => {
+    goTo: (position, reason) => {
       const { playback } = requireLoaded();
-      const next = playbackAt(playback.recording, playback.settings, step);
+      const next = playbackAt(playback.recording, playback.settings, position);
       pauseAt(next, { ...stopInfoAt(next, undefined), reason });
     },
     show,
     inject: (written, done) => {
-      const { recording, settings, step, event } = requireLoaded().playback;
-      const { design, run } = recording;
-      const { action, slices } = runWith(design.cluster, run, written, event?.time_ms ?? 0);
-      make(slices, done, (next) => {
-        // A saved run can come from another design or another version of this program. If its events so far differ from
-        // those of the new run, what follows would not fit.
-        if (settings.trace !== undefined && sharedSteps(run, next) < step) throw new DebugUserError(savedRunDiffers);
+      const { recording, settings, step, time_ms, isWaiting } = requireLoaded().playback;
+      const { action, input } = injectActions(recording.design.cluster, recording.run.input, written, time_ms);
+      simulateWith(input, done, (next) => {
         const own = injectedEvent(next, action);
-        const isNow = own?.time_ms === (event?.time_ms ?? 0);
-        const consequence = isNow ? firstConsequence(next, own) : step;
-        const target = isNow && settings.stopAt === 'phase' ? phaseStop(next, consequence - 1, 1) : consequence;
-        load({ recording: recordingOf(design, next), settings }, target);
-        const { playback } = requireLoaded();
-        console.forgetAfter(step);
-        if (settings.trace !== undefined) console.write({ text: savedRunEnds, category: 'important' });
-        console.writeFrom(playback, step, []);
-        pauseAt(playback, stopInfoAt(playback, undefined));
+        if (own?.time_ms === time_ms) {
+          const first = firstConsequence(next, own);
+          replaceRun(
+            next,
+            step,
+            settings.stopAt === 'phase' ? phaseStop(next, { step: first - 1 }, 1) : { step: first },
+          );
+        } else replaceRun(next, step, { step, isWaiting });
         const said = own ? describeConsequences(next, own) : 'The run ends before that.';
         return settings.trace === undefined ? said : `${said}\n${savedRunEnds}`;
       });
     },
     append: (written, done) => {
-      const { recording, settings } = requireLoaded().playback;
-      const { design, run } = recording;
-      const { action, slices } = runWithAll(design.cluster, run, written);
-      make(slices, done, (next) => {
-        const before = (injectedEvent(next, action)?.id ?? 1) - 1;
-        if (settings.trace !== undefined && sharedSteps(run, next) < before) throw new DebugUserError(savedRunDiffers);
-        load({ recording: recordingOf(design, next), settings }, phaseStop(next, before, 1));
-        const { playback } = requireLoaded();
-        console.forgetAfter(before);
-        console.writeFrom(playback, before, []);
-        pauseAt(playback, stopInfoAt(playback, undefined));
+      const { design, run } = requireLoaded().playback.recording;
+      const { action, input } = appendActions(design.cluster, run.input, written);
+      simulateWith(input, done, (next) => {
+        const step = (injectedEvent(next, action)?.id ?? 1) - 1;
+        replaceRun(next, step, phaseStop(next, { step }, 1));
+      });
+    },
+    change: (change, done) => {
+      const { design, run } = requireLoaded().playback.recording;
+      const { input, from_ms } = changeAction(design.cluster, run.input, change);
+      simulateWith(input, done, (next) => {
+        // Without its last action, a run can end before the events that only repeat.
+        const kept = run.events.findLastIndex(({ time_ms }) => time_ms < from_ms && time_ms <= next.end_ms) + 1;
+        replaceRun(next, kept, { step: next.events.length }, changedActionStop);
       });
     },
     noteTextChange: () => {
@@ -231,11 +280,11 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       end();
       return;
     }
-    const target = stepTarget(recording, Math.max(step, past), movement, settings.stopAt);
+    const target = stepTarget(recording, past > step ? { step: past } : playback, movement, settings.stopAt);
     const hit = breakpoints.nearest(step, direction);
-    const isHit = hit !== undefined && (hit.step - target) * direction <= 0;
+    const isHit = hit !== undefined && (hit.step - target.step) * direction <= 0;
     const reached: BreakpointHit | undefined = isHit ? hit : undefined;
-    const next = playbackAt(recording, settings, reached?.step ?? target);
+    const next = playbackAt(recording, settings, reached ?? target);
     if (direction > 0) console.writeFrom(next, step, breakpoints.logged(step, next.step));
     pauseAt(next, stopInfoAt(next, reached));
   }

@@ -1,174 +1,17 @@
-/**
- * Computes the runs of a debug session in slices: the first from the launch settings, and a new one for each added
- * action.
- */
+/** Provides the runs of a debug session. New ones are computed in slices, so that they can be canceled. */
 
 import type { DebugProtocol } from '@vscode/debugprotocol';
-import { parseAction } from '../language/parser/parse';
-import type { AtStatement, NumberValue } from '../language/tree';
-import type { Cluster } from '../model/cluster';
-import { durationOf, formatDuration } from '../model/duration';
-import type { Scenario } from '../model/elements';
 import type { LaunchSettings } from '../protocol/simulation';
 import { historyInSlices } from '../run/history';
-import { inputOfScenario, problemsOfInput, type RunInput, type TimedAction } from '../run/input';
 import type { Run } from '../run/trace';
 import { simulateInSlices, type RunProgress } from '../simulation/simulate';
-import { formatList } from '../util/text';
+import { inputOfLaunch } from './actions';
 import { progressEvents } from './events';
-import { DesignError, DebugUserError } from './launch';
+import { DebugUserError } from './launch';
 import { recordingOf, type Recording, type SessionHost, type SimulatedDesign } from './playback';
 
 /** A run that is being computed: yields its progress and returns the run. */
 type RunSlices = Generator<RunProgress, Run>;
-
-function timeOf(time: NumberValue, written: string): number {
-  const ms = durationOf(time);
-  if (ms === undefined) throw new DebugUserError(`“${written}” is not a valid time. Enter a time such as “2h”.`);
-  return ms;
-}
-
-/** A negative time, optionally after `at`. */
-const negative = /^\s*(?:at\s+)?(-\d\S*)/;
-
-/** Reports negative times. The parser would only say that they are not valid. */
-function refuseNegative(written: string): void {
-  const time = negative.exec(written)?.[1];
-  if (time !== undefined)
-    throw new DebugUserError(`“${time}” is before the start of the run. The first possible time is 0s.`);
-}
-
-interface Typed {
-  readonly action: Omit<TimedAction, 'time_ms'>;
-  /** undefined if the user typed no time. */
-  readonly time_ms: number | undefined;
-}
-
-function typedAction(written: string): Typed {
-  refuseNegative(written);
-  const { statement, problems }: { statement: AtStatement; problems: readonly { message: string }[] } =
-    parseAction(written);
-  const [problem] = problems;
-  if (problem) throw new DebugUserError(`“${written}” cannot be read. ${problem.message}`);
-  const { action, time } = statement;
-  if (!action)
-    throw new DebugUserError(`“${written}” is not a valid action. Enter an action such as “fail node HostA”.`);
-  const text = written.slice(action.span.start, action.span.end);
-  return { action: { phrase: action, text, place: undefined }, time_ms: time && timeOf(time, time.text) };
-}
-
-function endOf(until: string): number {
-  refuseNegative(until);
-  const { time } = parseAction(until).statement;
-  if (time?.text !== until.trim())
-    throw new DebugUserError(`“${until}” is not a valid time. Enter a time such as “2h”.`);
-  return timeOf(time, until);
-}
-
-function scenarioNamed({ scenarios }: Cluster, name: string): Scenario {
-  const found = scenarios.get(name.toLowerCase());
-  if (found) return found;
-  const known = scenarios.all.map((scenario) => `“${scenario.name}”`);
-  throw new DebugUserError(
-    known.length > 0
-      ? `The design has no scenario “${name}”. It has ${formatList(known)}.`
-      : 'The design has no scenarios.',
-  );
-}
-
-function timedAction(written: string): TimedAction {
-  const { action, time_ms } = typedAction(written);
-  return { ...action, time_ms: time_ms ?? 0 };
-}
-
-function inputFor(cluster: Cluster, { scenario, faults }: LaunchSettings): RunInput {
-  if (scenario !== undefined) return inputOfScenario(scenarioNamed(cluster, scenario));
-  const [only, ...others] = cluster.scenarios.all;
-  if (faults.length === 0 && only && others.length === 0) return inputOfScenario(only);
-  if (faults.length === 0) throw new DebugUserError('Set “scenario” or “faults” in the launch configuration.');
-  const actions = faults.map(timedAction).sort((one, other) => one.time_ms - other.time_ms);
-  const name = actions.map(({ text }) => text).join(', ');
-  return { scenario: name, seed: 1, actions, expectations: [], until_ms: undefined };
-}
-
-function refuseProblems(cluster: Cluster, input: RunInput): void {
-  const problems = problemsOfInput(cluster, input);
-  if (problems.length > 0) throw new DebugUserError(problems.map(({ message }) => message).join(' '));
-}
-
-/** Maximum number of errors in the message that refuses a design. */
-const maxErrors = 10;
-
-function refuseInvalid(blockingErrors: readonly string[]): void {
-  if (blockingErrors.length === 0) return;
-  const more = blockingErrors.length - maxErrors;
-  const listed = [...blockingErrors.slice(0, maxErrors), ...(more > 0 ? [`… and ${more} more.`] : [])];
-  throw new DesignError(`Fix these errors before you simulate the design:\n${listed.join('\n')}`);
-}
-
-/**
- * Starts the run that the launch settings describe. Throws a DebugUserError if the design has errors or the settings are
- * incomplete.
- */
-export function startRun(design: SimulatedDesign, settings: LaunchSettings): RunSlices {
-  const { cluster } = design;
-  refuseInvalid(design.blockingErrors);
-  const input = inputFor(cluster, settings);
-  if (settings.scenario !== undefined || settings.faults.length === 0)
-    refuseInvalid(design.scenarioErrors(input.scenario));
-  refuseProblems(cluster, input);
-  const until_ms = settings.until === undefined ? undefined : endOf(settings.until);
-  return simulateInSlices(cluster, until_ms === undefined ? input : { ...input, until_ms });
-}
-
-/** Starts a run again in another version of its design, with all the actions that were added to it. */
-export function repeatRun({ cluster, blockingErrors }: SimulatedDesign, { input }: Run): RunSlices {
-  refuseInvalid(blockingErrors);
-  refuseProblems(cluster, input);
-  return simulateInSlices(cluster, input);
-}
-
-/** An action that was added to a run, and the new run with it. */
-interface Injected {
-  readonly action: TimedAction;
-  readonly slices: RunSlices;
-}
-
-/**
- * Starts a new run that has one more action, at the current time or at a later time written before it. Earlier events
- * stay the same. Throws a DebugUserError if the action is not possible.
- */
-export function runWith(cluster: Cluster, { input }: Run, written: string, now_ms: number): Injected {
-  const typed = typedAction(written.trim());
-  const time_ms = typed.time_ms ?? now_ms;
-  if (time_ms < now_ms) {
-    const [then, now] = [formatDuration(time_ms), formatDuration(now_ms)];
-    throw new DebugUserError(`${then} has passed: the simulation is at ${now}. Step back first, or omit the time.`);
-  }
-  if (input.until_ms !== undefined && time_ms > input.until_ms)
-    throw new DebugUserError(`The run ends before that, at ${formatDuration(input.until_ms)}.`);
-  const action: TimedAction = { ...typed.action, time_ms, apart: true };
-  refuseProblems(cluster, { ...input, actions: [action], expectations: [] });
-  // A run without a scenario is named after its actions.
-  const isNamed = cluster.scenarios.get(input.scenario.toLowerCase()) !== undefined;
-  const scenario = isNamed ? input.scenario : `${input.scenario}, ${action.text}`;
-  return { action, slices: simulateInSlices(cluster, { ...input, scenario, actions: [...input.actions, action] }) };
-}
-
-/**
- * Starts a new run with further actions, each with its time, and returns the first of them with it. The run goes on to
- * its end, and has no expectations: those were written for the run without the actions.
- */
-export function runWithAll(cluster: Cluster, { input }: Run, written: readonly string[]): Injected {
-  const added = written.map(timedAction);
-  const [action] = added;
-  if (!action) throw new DebugUserError('Enter actions with their times, such as “5m force quorum on node HostB”.');
-  refuseProblems(cluster, { ...input, actions: added, expectations: [] });
-  const actions = [...input.actions, ...added];
-  const scenario = actions.map(({ text }) => text).join(', ');
-  const slices = simulateInSlices(cluster, { ...input, scenario, actions, expectations: [], until_ms: undefined });
-  return { action, slices };
-}
 
 /** Receives a function that returns the run, or throws if the run failed or was canceled. Must not throw itself. */
 type RunConsumer = (run: () => Run) => void;
@@ -240,9 +83,11 @@ function createRunWork(defer: (work: () => void) => void): RunWork {
 export interface Launched {
   readonly recording: Recording;
   readonly settings: LaunchSettings;
+  /** Whether a branch starts during a wait. */
+  readonly isWaiting?: boolean;
 }
 
-export function currentDesign(host: SessionHost, { program }: LaunchSettings): SimulatedDesign {
+function currentDesign(host: SessionHost, { program }: LaunchSettings): SimulatedDesign {
   const design = host.open(program);
   if (!design) throw new DebugUserError('The design is not open. Open it in an editor and start again.');
   return design;
@@ -258,11 +103,12 @@ function ofTrace(host: SessionHost, design: SimulatedDesign, trace: string): Rec
 function ofBranch(host: SessionHost, settings: LaunchSettings, session: string): Launched {
   const other = host.playbackOf(session);
   if (!other) throw new DebugUserError('The simulation to branch from has ended. Start a new simulation.');
-  const { scenario, faults, until, trace } = other.settings;
+  const { scenario, faults, injected, until, trace } = other.settings;
   const startAt = settings.startAt ?? other.step;
   return {
     recording: other.recording,
-    settings: { ...settings, scenario, faults, until, trace, startAt, branchOf: undefined },
+    isWaiting: other.isWaiting,
+    settings: { ...settings, scenario, faults, injected, until, trace, startAt, branchOf: undefined },
   };
 }
 
@@ -287,7 +133,10 @@ export function launchedBy(
     done(() => ({ recording, settings }));
     return;
   }
-  make(startRun(design, settings), done, (run) => ({ recording: recordingOf(design, run), settings }));
+  make(simulateInSlices(design.cluster, inputOfLaunch(design, settings)), done, (run) => ({
+    recording: recordingOf(design, run),
+    settings,
+  }));
 }
 
 /** Receives a function that returns the result, or throws if an error occurred. */

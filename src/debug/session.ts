@@ -124,7 +124,8 @@ export class SimulationSession extends DebugSession {
       id: 1,
       format: '{_words}',
       variables: { _words: words },
-      showUser: true,
+      // The panel shows a refused change at its field.
+      showUser: response.command !== 'changeAction',
       ...help,
     });
   }

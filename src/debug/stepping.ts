@@ -4,6 +4,7 @@ import type { Cluster } from '../model/cluster';
 import { findGroup } from '../model/guest-clusters';
 import { phaseStop } from '../presentation/timeline/phases';
 import type { StopAt } from '../protocol/simulation';
+import type { RunPosition } from '../protocol/timeline';
 import { countUpTo } from '../run/history';
 import { causesOf, type StateValue, type Subject, type TraceEvent } from '../run/trace';
 import type { Recording } from './playback';
@@ -90,29 +91,35 @@ function nearest({ run: { events } }: Recording, from: number, direction: 1 | -1
   return direction > 0 ? events.length : 0;
 }
 
-/** Returns the step to which a movement leads without breakpoints. */
-export function stepTarget(recording: Recording, from: number, movement: Movement, stopAt: StopAt): number {
+/** Returns the position to which a movement leads without breakpoints. */
+export function stepTarget(
+  recording: Recording,
+  position: RunPosition,
+  movement: Movement,
+  stopAt: StopAt,
+): RunPosition {
+  const from = position.step;
   const { run } = recording;
   const direction = isBackwards(movement) ? -1 : 1;
   switch (movement) {
     case 'stepIn':
-      return nearest(recording, from, direction, isShown(recording));
+      return { step: nearest(recording, from, direction, isShown(recording)) };
     case 'stepOut': {
       const event = run.events[from - 1];
       const accepts = event ? outsideOf(run.events, event) : granularities.action(recording);
-      return settledStep(recording, from) ?? nearest(recording, from, direction, accepts);
+      return { step: settledStep(recording, from) ?? nearest(recording, from, direction, accepts) };
     }
     case 'continue':
-      return run.events.length;
+      return { step: run.events.length };
     case 'reverseContinue':
-      return 0;
+      return { step: 0 };
     case 'nextPhase':
     case 'previousPhase':
-      return phaseStop(run, from, direction);
+      return phaseStop(run, position, direction);
     case 'next':
     case 'stepBack':
-      if (stopAt === 'phase') return phaseStop(run, from, direction);
-      return nearest(recording, from, direction, granularities[stopAt](recording));
+      if (stopAt === 'phase') return phaseStop(run, position, direction);
+      return { step: nearest(recording, from, direction, granularities[stopAt](recording)) };
   }
 }
 

@@ -26,10 +26,12 @@ interface ShapeDetails {
 
 /** One step of a simulation, as the panel shows it. */
 export interface Step {
-  /** Id of the run. It changes when the session is restarted or the user adds an action. */
+  /** Id of the run. It changes when the session is restarted or its actions change. */
   readonly run: string;
   readonly scenario: string;
   readonly step: number;
+  /** Whether the time is that of a wait after the current event. */
+  readonly isWaiting?: true | undefined;
   readonly steps: number;
   readonly time_ms: number;
   readonly text: string;

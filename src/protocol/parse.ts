@@ -111,7 +111,14 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
     }
     case 'problem':
       return typeof value['message'] === 'string' ? { type, message: value['message'] } : undefined;
-    case 'goToStep':
+    case 'changeAction': {
+      const { time } = value;
+      return typeof id === 'string' && (time === null || typeof time === 'string') ? { type, id, time } : undefined;
+    }
+    case 'goToStep': {
+      const { step, isWaiting } = value;
+      return isPosition(step) ? { type, step, ...(isWaiting === true && { isWaiting }) } : undefined;
+    }
     case 'event':
       return isPosition(value['step']) ? { type, step: value['step'] } : undefined;
     case 'events': {

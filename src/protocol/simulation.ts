@@ -79,6 +79,12 @@ export const clusterThread = 1;
 /** Custom event of a session: its design has changed since the run started. The body contains the `uri`. */
 export const textChangedEvent = 'hacluster/textChanged';
 
+/** Custom event of a session: the user has added, changed or removed an action. The body is a `LaunchActions`. */
+export const actionsChangedEvent = 'hacluster/actionsChanged';
+
+/** The reason of the stop that follows the custom request `changeAction`. */
+export const changedActionStop = 'changed action';
+
 /**
  * Answer to the custom request `why`. Its arguments are { subject } or { source, line } with the line from 0; without
  * arguments, the current event is explained.
@@ -109,6 +115,8 @@ export interface LaunchSettings {
   readonly scenario: string | undefined;
   /** Actions without `at`, for example `0s fail node HostA`. */
   readonly faults: readonly string[];
+  /** Actions that were added to the scenario or the faults. Each follows everything else at its time. */
+  readonly injected: readonly string[];
   /** Simulated time at which the run ends, for example `2h`. undefined: when nothing more will happen. */
   readonly until: string | undefined;
   readonly stopAt: StopAt;
@@ -122,6 +130,9 @@ export interface LaunchSettings {
   /** Run without pausing. VS Code sets this for "Run Without Debugging". */
   readonly noDebug: boolean;
 }
+
+/** The attributes of a launch configuration that say what happens in a run. */
+export type LaunchActions = Pick<LaunchSettings, 'scenario' | 'faults' | 'injected' | 'until'>;
 
 /** Returns those of the `others` that belong to the same design as `uri`. */
 interface SameDesignParams {
@@ -213,6 +224,7 @@ export interface OpenedTrace {
   readonly written: boolean;
   /** The actions, as in a launch configuration. */
   readonly faults: readonly string[];
+  readonly injected: readonly string[];
   /** End of the run, as in a launch configuration; null: when nothing more happens. */
   readonly until: string | null;
   readonly events: number;

@@ -5,9 +5,37 @@
  */
 
 import { RequestType } from 'vscode-jsonrpc';
+import type { ShapeKind } from '../diagram/diagram';
 import type { Assumption } from '../simulation/rules';
 import type { RunParams, CandidateRow, ExpectationRow } from './common';
 import type { RecoveryView, ResultView, RemedyRow } from './result';
+
+/** A position in a run: at an event or, with `isWaiting`, in the middle of the wait that follows it. */
+export interface RunPosition {
+  readonly step: number;
+  readonly isWaiting?: boolean | undefined;
+}
+
+/** One row of the list of actions. */
+export interface ActionRow {
+  /** The action as in a launch configuration: `2m repair node HostA`. */
+  readonly id: string;
+  readonly time: string;
+  readonly kind: ShapeKind;
+  /** For example `HostA is repaired`. */
+  readonly text: string;
+}
+
+/** Gives an action another time, as the user has typed it. null removes the action. */
+export interface ActionChange {
+  readonly id: string;
+  readonly time: string | null;
+}
+
+/** A change that was not made, and why. */
+export interface RefusedChange extends ActionChange {
+  readonly reason: string;
+}
 
 /** A state of a row, from a step until the next bar begins. A bar can have no duration. */
 export interface TimelineBar {
@@ -52,6 +80,8 @@ export interface PhaseView {
   readonly first: number;
   readonly last: number;
   readonly stop: number;
+  /** Whether it is shown during the wait before its first event. */
+  readonly isWaiting: boolean;
   /** For example `Fails over` and `4 min 10 s`. */
   readonly label: string;
   readonly when: string;
@@ -65,12 +95,14 @@ export interface PhaseView {
 
 /** A run as the panel shows it. */
 export interface RunView {
-  /** Id of the run. It changes when the session is restarted or the user adds an action. */
+  /** Id of the run. It changes when the session is restarted or its actions change. */
   readonly run: string;
   /** Id of the debug session. */
   readonly session: string;
   /** The name of the scenario, or what the actions do. */
   readonly title: string;
+  /** In the order in which they happen. */
+  readonly actions: readonly ActionRow[];
   readonly end_ms: number;
   /** Time of each event. */
   readonly times: readonly number[];
@@ -165,6 +197,7 @@ export type RunToPanel =
   | { readonly type: 'keyboard' }
   /** The complete run. Sent once for each run. */
   | { readonly type: 'run'; readonly run: RunView }
+  | { readonly type: 'refusedChange'; readonly change: RefusedChange }
   | { readonly type: 'events'; readonly page: EventPage }
   | { readonly type: 'event'; readonly details: EventDetails }
   | { readonly type: 'result'; readonly result: ResultView }
@@ -177,8 +210,8 @@ export type SessionAction =
 
 /** Messages from a panel that shows a run. */
 export type RunFromPanel =
-  /** Go to the position after this number of events. */
-  | { readonly type: 'goToStep'; readonly step: number }
+  | ({ readonly type: 'goToStep' } & RunPosition)
+  | ({ readonly type: 'changeAction' } & ActionChange)
   /** Request a page of the filtered events. */
   | { readonly type: 'events'; readonly words: string; readonly first: number; readonly count: number }
   /** Request the details of the position after this number of events. */

@@ -3,6 +3,7 @@
  * simulation.
  */
 import type { Place } from '../language/declaration';
+import { writeDuration } from '../language/schema/units';
 import type { ActionPhrase, AtStatement, ExpectStatement, ExpectTerm, SubjectPhrase } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { durationOf } from '../model/duration';
@@ -111,6 +112,16 @@ export function isSameAction(one: TimedAction | undefined, other: TimedAction | 
   const keyOf = ({ time_ms, phrase: { form, options, arguments: slots } }: TimedAction): string =>
     JSON.stringify([time_ms, form, options, slots.map(({ words }) => words.map(({ text }) => text.toLowerCase()))]);
   return one === other || (one !== undefined && other !== undefined && keyOf(one) === keyOf(other));
+}
+
+/** Formats an action as in a launch configuration: `2m repair node HostA`. */
+export function writeAction({ time_ms, text }: Pick<TimedAction, 'time_ms' | 'text'>): string {
+  return `${writeDuration(time_ms)} ${text}`;
+}
+
+/** Sorts actions as they are carried out. At one time, those that were added afterwards come last. */
+export function inOrderOfTime(actions: readonly TimedAction[]): TimedAction[] {
+  return actions.toSorted((one, other) => one.time_ms - other.time_ms || (one.apart ? 1 : 0) - (other.apart ? 1 : 0));
 }
 
 /** Returns the link between the two sites that an action names; undefined for any other action. */

@@ -103,8 +103,7 @@ describe('a design whose text is closed', () => {
     const { page, folder } = window();
     /** @param {string} part */
     const savedWith = async (part) => {
-      await page.locator('.sidebar .pane-header').first().hover();
-      await page.getByRole('button', { name: 'Save Design' }).click();
+      await treeRow(page, 'LAB-01').press('Control+S');
       await until(part, () => readFileSync(path.join(folder, name), 'utf8').includes(part));
     };
     await addToSection(page, 'Roles', 'Virtual machine');

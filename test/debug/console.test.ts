@@ -105,15 +105,6 @@ describe('an action in the console', () => {
     expect(session.body('inject', { action: 'fail node HostA' }).text).toContain('HostA already has no power');
   });
 
-  it('is forgotten after a restart', () => {
-    session.start(failHostA);
-    const before = beginning(session, Infinity);
-    session.body('inject', { action: 'fail node HostB' });
-    expect(beginning(session, Infinity)).not.toBe(before);
-    session.ask('restart');
-    expect(beginning(session, Infinity)).toBe(before);
-  });
-
   it('updates breakpoints to the new course of the run', () => {
     session.start({ ...failHostA, stopOnEntry: true });
     session.body('setFunctionBreakpoints', { breakpoints: [{ name: 'VM1' }] });

@@ -197,7 +197,7 @@ describe('a branch', () => {
     expect(other.reported).toEqual([]);
   });
 
-  it('becomes an independent run after a restart, without the actions of the other session', () => {
+  it('keeps the actions of the other session after a restart', () => {
     session.start(scenario);
     session.body('inject', { action: 'fail node HostB' });
     const other = sessionOver(() => twoNodes, { others: { first: () => session.playback() } });
@@ -205,7 +205,7 @@ describe('a branch', () => {
     session.ask('disconnect');
     expect(other.ask('restart', { arguments: { program: uri, branchOf: 'first' } }).success).toBe(true);
     other.move('continue');
-    expect(other.evaluate('HostB.state')).toBe('up');
+    expect(other.evaluate('HostB.state')).toBe('down');
     other.dispose();
   });
 

@@ -42,7 +42,8 @@ function sessionAt(session: string, name: string, wanted?: number): RunningSimul
   const step = wanted ?? steps;
   const design = { cluster } as RunningSimulation['presentation']['design'];
   const locate = (): undefined => undefined;
-  const now = { step, steps, event: run.events[step - 1], state: history.at(step) };
+  const event = run.events[step - 1];
+  const now = { step, steps, event, time_ms: event?.time_ms ?? 0, isWaiting: false, state: history.at(step) };
   return { session, run: session, presentation: { design, run, history, scenario: name, ...now, locate } };
 }
 

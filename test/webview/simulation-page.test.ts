@@ -5,7 +5,7 @@ import { clusterOf } from '../support/design';
 import { salesDesign } from '../support/result';
 import { hasBrowser, type Page } from './harness/browser.mjs';
 import { allThemes, accessibilityProblems } from './accessibility';
-import { exampleText, lastOf, unreadable, usePanels } from './panel-page';
+import { exampleText, lastOf, send, unreadable, usePanels } from './panel-page';
 
 const lab = exampleText('three-node-lab');
 const failover = ['0s fail node LAB-02'];
@@ -13,13 +13,17 @@ const failover = ['0s fail node LAB-02'];
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const textsOf = (page: Page, selector: string) => page.locator(selector).allInnerTexts();
 const stepOf = (page: Page) => page.locator('.headline').getAttribute('data-step');
+const positionOf = async (page: Page) => [
+  await stepOf(page),
+  await page.locator('.headline').getAttribute('data-time'),
+];
 
 /** Goes to the next phase; false at the end. */
 async function next(page: Page): Promise<boolean> {
   if ((await page.locator('.result').count()) > 0) return false;
-  const before = await stepOf(page);
+  const before = await positionOf(page);
   await button(page, 'Next').click();
-  await expect.poll(() => stepOf(page)).not.toBe(before);
+  await expect.poll(() => positionOf(page)).not.toEqual(before);
   return true;
 }
 
@@ -129,14 +133,22 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
 
   it('plays the phases until it is paused', async () => {
     const page = await open(lab, { faults: failover });
-    await button(page, 'Play').click();
+    await button(page, 'More actions').click();
+    await page.getByRole('menuitem', { name: 'Play' }).click();
     await page.getByText('The heartbeats of LAB-02 are missed').waitFor();
     await button(page, 'Pause').click();
-    await button(page, 'Play').waitFor();
+    await button(page, 'Pause').waitFor({ state: 'detached' });
   });
 
   it.each(allThemes)('is accessible in the %s theme', async (theme) => {
     const page = await open(lab, { theme, faults: failover });
+    await button(page, /^Change the actions/).click();
+    await send(page, {
+      type: 'refusedChange',
+      change: { id: '0s fail node LAB-02', time: 'x', reason: 'Type a time.' },
+    });
+    await page.getByText('Type a time.').waitFor();
+    await button(page, /events in this phase/).click();
     await page.locator('.events li').first().waitFor();
     expect(await accessibilityProblems(page)).toEqual([]);
     await button(page, /^Fails over/).click();

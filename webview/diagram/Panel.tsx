@@ -8,6 +8,7 @@ import type { ToPanel } from '../../src/protocol/diagram-panel';
 import { menuContext } from '../../src/protocol/element-menu';
 import { Button, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
+import { RunActions } from '../simulation/RunActions';
 import { RunControls } from '../simulation/RunControls';
 import { Headline, layoutOf, Simulation } from '../simulation/Simulation';
 import { Drawing } from './Drawing';
@@ -185,6 +186,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
   const lacksSwitches = diagram?.view === 'network' && !diagram.shapes.some(({ kind }) => kind === 'outside');
   const failure = problem?.type === 'failed' && <Failure message={problem.message} send={send} />;
   const onView = (next: typeof view): void => act({ type: 'view', view: next });
+  const toggleActions = (): void => act({ type: 'toggleActions' });
   const onFind = (): void => act({ type: 'search', search: '' });
   return (
     <div
@@ -197,8 +199,13 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
         ) : (
           <SearchField search={search} diagram={diagram} act={act} />
         )}
-        {run ? <RunControls run={run} onFind={onFind} send={send} /> : <DesignControls onFind={onFind} send={send} />}
+        {run ? (
+          <RunControls run={run} onFind={onFind} onTitle={toggleActions} send={send} />
+        ) : (
+          <DesignControls onFind={onFind} send={send} />
+        )}
       </header>
+      {run?.showsActions && <RunActions run={run} onClose={toggleActions} send={send} />}
       {run ? (
         <Simulation
           run={run}

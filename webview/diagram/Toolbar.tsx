@@ -46,7 +46,7 @@ export function ViewTabs({ view, asList, onView }: ViewTabsProps): VNode {
 }
 
 /** A text field has Cut, Copy and Paste instead of the menu of the diagram. */
-const textMenu = JSON.stringify({ preventDefaultContextMenuItems: false, haclusterMenu: '' });
+export const textMenu = JSON.stringify({ preventDefaultContextMenuItems: false, haclusterMenu: '' });
 
 interface SearchFieldProps {
   readonly search: string;

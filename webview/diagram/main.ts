@@ -8,6 +8,7 @@ import '../styles/page.css';
 import '../styles/bars.css';
 import './panel.css';
 import '../simulation/simulation.css';
+import '../simulation/run-actions.css';
 import '../simulation/phases.css';
 import '../simulation/events.css';
 import '../simulation/timeline.css';

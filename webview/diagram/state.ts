@@ -4,13 +4,17 @@ import type { Diagram, ShapeDetailsResult, Step } from '../../src/protocol/diagr
 import type { ToPanel, ViewName } from '../../src/protocol/diagram-panel';
 import type { FindingsView, SingleFaultsView } from '../../src/protocol/overview';
 import type { RecoveryView, RemedyRow, ResultView } from '../../src/protocol/result';
-import type { EventDetails, EventPage, RunView } from '../../src/protocol/timeline';
+import type { EventDetails, EventPage, RefusedChange, RunView } from '../../src/protocol/timeline';
 import type { SavedPageState } from './host';
 
 /** A simulation. Its step is always that of the diagram; the rest arrives later, or on request. */
 export interface RunState {
   readonly currentStep: Step;
   readonly view?: RunView;
+  /** The view of the run before. Title and actions stay until the new view arrives, so that they keep the focus. */
+  readonly earlierView?: RunView | undefined;
+  readonly showsActions?: boolean | undefined;
+  readonly refusedChange?: RefusedChange;
   readonly page?: EventPage;
   readonly details?: EventDetails;
   readonly result?: ResultView;
@@ -43,6 +47,7 @@ export interface PanelState extends SavedPageState {
 export type PanelAction =
   | ToPanel
   | { readonly type: 'select'; readonly id: string | undefined }
+  | { readonly type: 'toggleActions' }
   | { readonly type: 'toggle'; readonly id: string }
   | { readonly type: 'search'; readonly search: string | undefined };
 
@@ -76,12 +81,17 @@ export function reducePanel(state: PanelState, action: PanelAction): PanelState 
       const others = state.unfolded.filter((id) => id !== action.id);
       return { ...state, unfolded: others.length < state.unfolded.length ? others : [...others, action.id] };
     }
+    case 'toggleActions':
+      return { ...state, run: state.run && { ...state.run, showsActions: !state.run.showsActions } };
+    case 'refusedChange':
+      return { ...state, run: state.run && { ...state.run, refusedChange: action.change } };
     case 'search':
       return { ...state, search: action.search };
     case 'diagram': {
       const { version, diagram, currentStep } = action;
       const isSameRun = currentStep?.run === state.run?.currentStep.run;
-      const run = currentStep && { ...(isSameRun && state.run), currentStep };
+      const kept = { earlierView: state.run?.view ?? state.run?.earlierView, showsActions: state.run?.showsActions };
+      const run = currentStep && { ...(isSameRun ? state.run : kept), currentStep };
       return { ...state, version, diagram, run, problem: undefined, ...(!isSameRun && { selection: undefined }) };
     }
     case 'unreadable':

@@ -11,7 +11,7 @@ interface PhasesProps {
   readonly view: RunView;
   /** The current phase. */
   readonly phase: PhaseView;
-  readonly goTo: (step: number) => void;
+  readonly goTo: (step: number, isWaiting: boolean) => void;
 }
 
 /** Least width of a phase in the stepper, in px. */
@@ -42,7 +42,11 @@ export function Stepper(props: PhasesProps & { readonly width: number }): VNode 
     <ol class="phases stepper" aria-label="Phases">
       {around(props, Math.max(3, Math.floor((width - 32) / phaseWidth))).map((one) => (
         <li key={one.first} class={classesOf(one, props)}>
-          <button type="button" aria-current={one === phase ? 'step' : undefined} onClick={() => goTo(one.stop)}>
+          <button
+            type="button"
+            aria-current={one === phase ? 'step' : undefined}
+            onClick={() => goTo(one.stop, one.isWaiting)}
+          >
             <span class="phase-label">{one.label}</span>
             <span class="when">{one.when}</span>
           </button>
@@ -57,19 +61,20 @@ export function PhaseList(props: PhasesProps & { readonly children: ComponentChi
   const { phase, goTo, children } = props;
   return (
     <ol class="phases listed">
-      {around(props, maxListed).map((one) => {
-        const count = one.last - one.first + 1;
-        return (
-          <li key={one.first} class={classesOf(one, props)}>
-            <button type="button" aria-current={one === phase ? 'step' : undefined} onClick={() => goTo(one.stop)}>
-              <span class="phase-label">{one.label}</span>
-              <span class="when">{`${one.when} · ${count} ${count === 1 ? 'event' : 'events'}`}</span>
-              <span class="quiet">{one.sentence}</span>
-            </button>
-            {one === phase && children}
-          </li>
-        );
-      })}
+      {around(props, maxListed).map((one) => (
+        <li key={one.first} class={classesOf(one, props)}>
+          <button
+            type="button"
+            aria-current={one === phase ? 'step' : undefined}
+            onClick={() => goTo(one.stop, one.isWaiting)}
+          >
+            <span class="phase-label">{one.label}</span>
+            <span class="when">{one.when}</span>
+            {one.headline !== one.label && <span class="quiet">{one.headline}</span>}
+          </button>
+          {one === phase && children}
+        </li>
+      ))}
     </ol>
   );
 }
@@ -82,32 +87,21 @@ interface ExplanationProps {
 
 /**
  * Explains a phase: its decisions with the nodes that were considered, and its events. At the stop of a phase, its first
- * decision is open. Otherwise, and if it has none, its events are.
+ * decision is open. At any other step, its events are.
  */
 export function PhaseExplanation({ run, phase, send }: ExplanationProps): VNode {
   const { decisions, first, last, stop } = phase;
-  const opensDecision = decisions.length > 0 && run.currentStep.step === stop;
+  const isAtStop = run.currentStep.step === stop;
   const count = last - first + 1;
   return (
     <div class="explanation">
       {decisions.map(({ event, question, candidates }, index) => (
-        <Disclosure key={event} title={question} isOpen={index === 0 && opensDecision}>
+        <Disclosure key={event} title={question} isOpen={index === 0 && isAtStop}>
           <CandidateList candidates={candidates} />
         </Disclosure>
       ))}
-      <Disclosure
-        title="What happens in this phase"
-        note={`${count} ${count === 1 ? 'event' : 'events'}`}
-        isOpen={!opensDecision}
-      >
-        <EventList
-          run={run}
-          words=""
-          first={first - 1}
-          count={count}
-          follows={run.currentStep.step !== stop}
-          send={send}
-        />
+      <Disclosure title={`${count} ${count === 1 ? 'event' : 'events'} in this phase`} isOpen={!isAtStop}>
+        <EventList run={run} words="" first={first - 1} count={count} follows={!isAtStop} send={send} />
       </Disclosure>
     </div>
   );

@@ -15,12 +15,16 @@ const phase_ms = 2500;
 interface RunControlsProps {
   readonly run: RunState;
   readonly onFind: () => void;
+  /** Opens or closes the list of actions. */
+  readonly onTitle: () => void;
   readonly send: SendFromPanel;
 }
 
 /** The right part of the row of controls during a simulation. */
-export function RunControls({ run: { currentStep, view }, onFind, send }: RunControlsProps): VNode {
-  const { step, steps } = currentStep;
+export function RunControls({ run, onFind, onTitle, send }: RunControlsProps): VNode {
+  const { currentStep, view, earlierView, showsActions = false } = run;
+  const { step, steps, isWaiting } = currentStep;
+  const title = (view ?? earlierView)?.title ?? '';
   const [isPlaying, setPlaying] = useState(false);
   const isOver = step >= steps;
   useEffect(() => {
@@ -28,7 +32,7 @@ export function RunControls({ run: { currentStep, view }, onFind, send }: RunCon
     if (!isPlaying || isOver) return undefined;
     const timer = setTimeout(() => send({ type: 'session', action: 'nextPhase' }), phase_ms);
     return () => clearTimeout(timer);
-  }, [isPlaying, step, isOver]);
+  }, [isPlaying, step, isWaiting, isOver]);
   const act = (action: SessionAction) => (): void => {
     setPlaying(false);
     send({ type: 'session', action });
@@ -36,23 +40,30 @@ export function RunControls({ run: { currentStep, view }, onFind, send }: RunCon
   const goTo = (target: number) => (): void => send({ type: 'goToStep', step: Math.max(0, Math.min(steps, target)) });
   return (
     <>
-      <b class="run-title" title={view?.title}>
-        {view?.title}
-      </b>
+      <button
+        type="button"
+        class="run-title"
+        title={`Change the actions: ${title}`}
+        aria-label={`Change the actions: ${title}`}
+        aria-expanded={showsActions}
+        onClick={onTitle}
+      >
+        <b>{title}</b>
+        <Icon name="down" size={14} />
+      </button>
       <ToolButton title="Inject Failure…" icon={<Icon name="inject" />} disabled={!view} onClick={act('injectFault')}>
         Inject Failure…
       </ToolButton>
-      <IconButton
-        title={isPlaying ? 'Pause' : 'Play'}
-        disabled={!view || isOver}
-        onClick={() => setPlaying(!isPlaying)}
-      >
-        <Icon name={isPlaying ? 'pause' : 'play'} />
-      </IconButton>
+      {isPlaying && (
+        <IconButton title="Pause" onClick={() => setPlaying(false)}>
+          <Icon name="pause" />
+        </IconButton>
+      )}
       <Menu
         items={[
+          ...(isOver || isPlaying ? [] : [['Play', () => setPlaying(true)] as const]),
           ['Next Event', goTo(step + 1)],
-          ['Previous Event', goTo(step - 1)],
+          ['Previous Event', goTo(isWaiting ? step : step - 1)],
           ...(isOver ? [] : [['Continue to Breakpoint or End', act('continue')] as const]),
           ['Run Again', act('runAgain')],
           ['Branch Here', act('branchHere')],
@@ -60,7 +71,11 @@ export function RunControls({ run: { currentStep, view }, onFind, send }: RunCon
           ['Export Diagram…', () => send({ type: 'command', command: 'exportPicture' })],
         ]}
       />
-      <Button title="Previous phase" disabled={step <= (view?.phases[0]?.stop ?? step)} onClick={act('previousPhase')}>
+      <Button
+        title="Previous phase"
+        disabled={!isWaiting && step <= (view?.phases[0]?.stop ?? step)}
+        onClick={act('previousPhase')}
+      >
         <span class="with-icon">
           <Icon name="left" size={14} />
           <span class="label">Back</span>

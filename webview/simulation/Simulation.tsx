@@ -38,9 +38,9 @@ export function layoutOf({ width, height }: { readonly width: number; readonly h
   };
 }
 
-/** Returns the phase that contains the current event. Before the first event, that is the first phase. */
+/** Returns the phase that contains the current event, or the wait after it. Before the first event, that is the first phase. */
 function phaseOf({ view, currentStep }: RunState): PhaseView | undefined {
-  return view?.phases.find(({ last }) => currentStep.step <= last);
+  return view?.phases.find(({ last }) => currentStep.step + (currentStep.isWaiting ? 1 : 0) <= last);
 }
 
 /** Between the stops of two phases, the headline is the current event, because that is what the diagram shows. */
@@ -65,6 +65,7 @@ export function Headline({ run, send }: { readonly run: RunState; readonly send:
         class={['headline', reached ? '' : 'event', step === steps ? 'last' : ''].join(' ')}
         role="status"
         data-step={step}
+        data-time={time_ms}
       >
         {reached?.state === 'warning' ? (
           <Icon name="warning" size={20} />
@@ -99,7 +100,7 @@ export function Simulation({ run, layout, send, children, below }: SimulationPro
   const [showsAll, setShowsAll] = useState(false);
   const phase = phaseOf(run);
   const isResult = currentStep.step === currentStep.steps;
-  const goTo = (step: number): void => send({ type: 'goToStep', step });
+  const goTo = (step: number, isWaiting = false): void => send({ type: 'goToStep', step, isWaiting });
   const toggleAll = (
     <LinkButton onClick={() => setShowsAll(!showsAll)}>
       {currentStep.steps === 1
@@ -117,7 +118,12 @@ export function Simulation({ run, layout, send, children, below }: SimulationPro
   const footer = isResult ? <Result run={run} send={send} more={toggleAll} /> : <div class="actions">{toggleAll}</div>;
   const recovery = isResult && run.recovery && <Recovery recovery={run.recovery} send={send} />;
   const timeline = position && (
-    <Timeline {...position} isResult={isResult} onlyAffected={isCompact && !isWide && !isResult} />
+    <Timeline
+      {...position}
+      time_ms={currentStep.time_ms}
+      isResult={isResult}
+      onlyAffected={isCompact && !isWide && !isResult}
+    />
   );
   return (
     <div class="simulation">

@@ -77,6 +77,7 @@ function Scale({ axis, now }: { readonly axis: Axis; readonly now: number | unde
 interface TimelineProps {
   readonly view: RunView;
   readonly step: number;
+  readonly time_ms: number;
   readonly goTo: (step: number) => void;
   readonly isResult: boolean;
   /** Leaves out the nodes and the roles that the run does not affect. */
@@ -84,17 +85,17 @@ interface TimelineProps {
 }
 
 /** The bars of a run, with a marker at the current step. */
-export function Timeline({ view, step, goTo, isResult, onlyAffected }: TimelineProps): VNode {
+export function Timeline({ view, step, time_ms, goTo, isResult, onlyAffected }: TimelineProps): VNode {
   const scale = useRef<HTMLDivElement>(null);
   const { width } = useViewport(scale);
   const axis = useMemo(() => shrinkAxis(axisOf(view, width), width), [view, width]);
   const bars = useMemo(() => new Map(view.rows.map((row) => [row, barsOf(row, view, axis)])), [view, axis]);
   const services = view.rows.filter(({ kind }) => kind !== 'node' && (isResult || kind !== 'rest'));
   const rows = (isResult || onlyAffected) && services.length > 0 ? services : view.rows;
-  const now = isResult ? undefined : (view.times[step - 1] ?? 0);
+  const now = isResult ? undefined : time_ms;
   const onClick = ({ clientX }: MouseEvent): void => {
-    const time_ms = axis.timeAt(clientX - (scale.current?.getBoundingClientRect().left ?? 0));
-    goTo(view.times.findLastIndex((time) => time <= time_ms) + 1);
+    const clicked_ms = axis.timeAt(clientX - (scale.current?.getBoundingClientRect().left ?? 0));
+    goTo(view.times.findLastIndex((time) => time <= clicked_ms) + 1);
   };
   return (
     <section class={isResult ? 'timeline outages' : 'timeline'} aria-label={isResult ? 'Outages' : 'Time line'}>

@@ -39,8 +39,13 @@ const sorts: Readonly<Record<ReplCompletion['sort'], DebugProtocol.CompletionIte
   property: 'property',
 };
 
-function inject({ player }: RequestContext, action: string, reply: DebugReply, bodyOf: (text: string) => object): void {
-  player.inject(action, (answer) => {
+function inject(
+  { player }: RequestContext,
+  actions: readonly string[],
+  reply: DebugReply,
+  bodyOf: (text: string) => object,
+): void {
+  player.inject(actions, (answer) => {
     reply(() => ({ body: bodyOf(answer()) }));
   });
 }
@@ -49,7 +54,7 @@ function evaluate(context: RequestContext, fields: RequestFields, reply: DebugRe
   const { player, offered } = context;
   const written = textArgument(fields, 'expression') ?? '';
   if (fields['context'] === 'repl' && isAction(written)) {
-    inject(context, written, reply, (result) => ({ result, variablesReference: 0 }));
+    inject(context, [written], reply, (result) => ({ result, variablesReference: 0 }));
     return;
   }
   if (fields['context'] === 'hover') {
@@ -100,10 +105,18 @@ export function replHandlers(context: RequestContext): Handlers {
       evaluate: (fields, reply) => {
         evaluate(context, fields, reply);
       },
-      inject: (fields, reply) => {
-        const action = textArgument(fields, 'action');
-        if (action === undefined) throw new DebugUserError('Enter an action, such as “fail node HostB”.');
-        inject(context, action, reply, (text) => ({ text }));
+      inject: ({ action, actions = [action] }, reply) => {
+        inject(context, isStringList(actions) ? actions : [], reply, (text) => ({ text }));
+      },
+      changeAction: ({ id, time }, reply) => {
+        if (typeof id !== 'string' || (time !== null && typeof time !== 'string'))
+          throw new DebugUserError('“id” must be an action, and “time” a time or null.');
+        player.change({ id, time }, (answer) => {
+          reply(() => {
+            answer();
+            return {};
+          });
+        });
       },
       append: ({ actions }, reply) => {
         player.append(isStringList(actions) ? actions : [], (answer) => {

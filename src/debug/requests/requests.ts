@@ -3,6 +3,7 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { isRecord } from '../../protocol/parse';
 import { clusterThread } from '../../protocol/simulation';
+import type { RunPosition } from '../../protocol/timeline';
 import { countUpTo } from '../../run/history';
 import { filters, watchedSteps, watchedAt } from '../breakpoints/targets';
 import { DebugUserError } from '../launch';
@@ -153,11 +154,11 @@ function steppingHandlers({ player }: RequestContext): Handlers {
         },
       };
     };
-  const going = (step: number, reason: 'goto' | 'pause' = 'goto'): DebugAnswer => {
+  const going = (position: RunPosition, reason: 'goto' | 'pause' = 'goto'): DebugAnswer => {
     player.playing();
     return {
       then: () => {
-        player.goTo(step, reason);
+        player.goTo(position, reason);
       },
     };
   };
@@ -165,10 +166,10 @@ function steppingHandlers({ player }: RequestContext): Handlers {
     atOnce: {
       ...Object.fromEntries(movements.map((movement) => [movement, moving(movement)])),
       // A run never moves on its own, so there is nothing to pause.
-      pause: () => going(player.playing().step, 'pause'),
+      pause: () => going(player.playing(), 'pause'),
       gotoTargets: (fields) => ({ body: { targets: targetsAt(player.playing(), fields) } }),
-      goto: (fields) => going(numberArgument(fields, 'targetId')),
-      goToStep: (fields) => going(stepIn(fields)),
+      goto: (fields) => going({ step: numberArgument(fields, 'targetId') }),
+      goToStep: (fields) => going({ step: stepIn(fields), isWaiting: fields['isWaiting'] === true }),
       show: () => ({
         then: () => {
           player.show();

@@ -174,7 +174,7 @@ function row(name: string, value: string): string {
 
 function contentOf(uri: vscode.Uri, result: OpenTraceResult): string {
   if (result.kind === 'damaged') return `<h1>This trace cannot be shown</h1><p>${escaped(result.message)}</p>`;
-  const { cluster, file, stale, madeBy, scenario, faults, events, expectations } = result;
+  const { cluster, file, stale, madeBy, scenario, faults, injected, events, expectations } = result;
   const { passed, all } = expectations;
   const state = result.program === null ? 'not found' : stale ? 'changed since then' : 'unchanged';
   return [
@@ -182,7 +182,7 @@ function contentOf(uri: vscode.Uri, result: OpenTraceResult): string {
     '<table>',
     row('Cluster', cluster),
     row('Design', `${file} (${state})`),
-    row('Actions', faults.join(', ')),
+    row('Actions', [...faults, ...injected].join(', ')),
     row('Events', String(events)),
     ...(all > 0 ? [row('Expectations', `${passed} of ${all} passed`)] : []),
     row('Saved by', madeBy),
@@ -252,7 +252,7 @@ async function locateTrace(server: DesignServer, uri: vscode.Uri): Promise<Locat
  * Returns whether it has started.
  */
 async function startTrace({ uri, program, trace }: LocatedTrace, how: 'as it was' | 'again'): Promise<boolean> {
-  const { scenario, written, faults, until } = trace;
+  const { scenario, written, faults, injected, until } = trace;
   const what = written && how === 'again' ? { scenario } : { faults };
   const configuration = {
     type: languageId,
@@ -260,6 +260,7 @@ async function startTrace({ uri, program, trace }: LocatedTrace, how: 'as it was
     name: how === 'again' ? scenario : `${scenario} (${fileNameOfUri(uri)})`,
     program: program.toString(),
     ...what,
+    injected,
     ...(until !== null && { until }),
     ...(how === 'as it was' && { trace: uri.toString() }),
   };

@@ -4,7 +4,7 @@ import type { Place } from '../../language/declaration';
 import { parseAction } from '../../language/parser/parse';
 import type { Cluster } from '../../model/cluster';
 import { sharedSteps } from '../../run/history';
-import { inputOfScenario, isSameAction, type RunInput, type TimedAction } from '../../run/input';
+import { inOrderOfTime, inputOfScenario, isSameAction, type RunInput, type TimedAction } from '../../run/input';
 import { emptyState, overlay, type ClusterState } from '../../run/state';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
@@ -47,11 +47,9 @@ function actionOf({ time_ms, text, apart }: SavedAction, present: RunInput | und
   return [{ ...(present?.actions.find((one) => isSameAction(one, saved)) ?? saved), text, ...(apart && { apart }) }];
 }
 
-/** Returns the events with their codes and actions. At one time, actions that were added afterwards come last. */
+/** Returns the events with their codes and actions. */
 function eventsOf({ events }: SavedTrace, actions: readonly TimedAction[]): readonly TraceEvent[] {
-  const open = actions.toSorted(
-    (one, other) => one.time_ms - other.time_ms || (one.apart ? 1 : 0) - (other.apart ? 1 : 0),
-  );
+  const open = inOrderOfTime(actions);
   return events.map((event) => ({
     ...event,
     code: event.code ?? codeOfEarlierEvent(event),

@@ -3,6 +3,7 @@
  * available again. Each further action starts this sequence again. `story.ts` puts the phases into words.
  */
 
+import type { RunPosition } from '../../protocol/timeline';
 import { countWhile } from '../../run/columns';
 import { isAvailable } from '../../run/outages';
 import { causesOf, type Run, type TraceEvent } from '../../run/trace';
@@ -19,6 +20,8 @@ export interface Phase {
   readonly last: number;
   /** The step that shows the phase best. Stepping by phase stops there. */
   readonly stop: number;
+  /** The time at which a wait is shown. Its events end the wait, so its stop is the step before them. */
+  readonly waiting_ms?: number;
   /** The events from the action that led to this phase until the next action. */
   readonly episode: Range;
 }
@@ -161,6 +164,17 @@ function folded(phases: readonly Phase[]): readonly Phase[] {
   return kept;
 }
 
+const roundTimes_ms = [3_600_000, 600_000, 60_000, 10_000];
+
+/** Sets the stop of a wait to a round time near its middle, at which an action can still change how it ends. */
+function withStopInWait({ events }: Run, phase: Phase): Phase {
+  const [before, end] = [events[phase.first - 2], events[phase.first - 1]];
+  if (phase.kind !== 'waits' || !before || !end || end.kind === 'action') return phase;
+  const half_ms = (end.time_ms - before.time_ms) / 2;
+  const unit_ms = roundTimes_ms.find((one) => one <= half_ms) ?? 1;
+  return { ...phase, stop: before.id, waiting_ms: Math.round((before.time_ms + half_ms) / unit_ms) * unit_ms };
+}
+
 const known = new WeakMap<Run, readonly Phase[]>();
 
 /** Returns the phases of a run: at least one. Each event is in exactly one, and the last stops at the end of the run. */
@@ -168,14 +182,29 @@ export function phasesOf(run: Run): readonly Phase[] {
   const found = known.get(run);
   if (found) return found;
   const all = folded(episodesOf(run).flatMap((episode) => phasesOfEpisode(run, episode)));
-  const phases = all.map((phase) => (phase.last === run.events.length ? { ...phase, stop: phase.last } : phase));
+  const phases = all.map((phase) =>
+    phase.last === run.events.length ? { ...phase, stop: phase.last } : withStopInWait(run, phase),
+  );
   known.set(run, phases);
   return phases;
 }
 
+/** Returns the time at which the wait after a step is shown; undefined if none follows. */
+export function waitingTimeAfter(run: Run, step: number): number | undefined {
+  return phasesOf(run).find(({ first }) => first === step + 1)?.waiting_ms;
+}
+
 /** Returns the stop of the next or previous phase; the end or the start of the run if there is none. */
-export function phaseStop(run: Run, step: number, direction: 1 | -1): number {
+export function phaseStop(run: Run, from: RunPosition, direction: 1 | -1): RunPosition {
   const phases = phasesOf(run);
-  const passed = countWhile(phases.length, (index) => (phases[index]?.stop ?? 0) <= step - (direction > 0 ? 0 : 1));
-  return direction > 0 ? (phases[passed]?.stop ?? run.events.length) : (phases[passed - 1]?.stop ?? 0);
+  const stopAt = (index: number): RunPosition => ({
+    step: phases[index]?.stop ?? (index < 0 ? 0 : run.events.length),
+    isWaiting: phases[index]?.waiting_ms !== undefined,
+  });
+  const orderOf = ({ step, isWaiting }: RunPosition): number => 2 * step + (isWaiting ? 1 : 0);
+  const passed = countWhile(
+    phases.length,
+    (index) => orderOf(stopAt(index)) <= orderOf(from) - (direction > 0 ? 0 : 1),
+  );
+  return stopAt(direction > 0 ? passed : passed - 1);
 }

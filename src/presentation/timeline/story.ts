@@ -6,10 +6,11 @@ import { formatRounded } from '../../model/duration';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outages';
-import { formOf, subjectKey, subjectOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { subjectKey, subjectOf, type Run, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatList, formatSome } from '../../util/text';
 import { withVerb } from '../result/headline';
+import { actionVerbs, describeAction, describeRefused, subjectName, verbOf } from './actions';
 import { describeGuestStops, describePauses, pausesAt } from './interruptions';
 import { describeEnd, describeOutcome, outagesBeginningIn, subjectsIn, type PhaseWords } from './outcome';
 import {
@@ -22,51 +23,6 @@ import {
   type PhaseKind,
 } from './phases';
 
-/** By the first word of an action: what happens to its subject, and the state whose glyph is shown. */
-const verbs: Readonly<Record<string, readonly [words: string, state: string]>> = {
-  fail: ['fails', 'failed'],
-  crash: ['crashes', 'failed'],
-  isolate: ['is isolated', 'isolated'],
-  disconnect: ['is disconnected', 'isolated'],
-  repair: ['is repaired', 'pending'],
-  rejoin: ['rejoins', 'pending'],
-  connect: ['is connected', 'pending'],
-  stop: ['is stopped', 'offline'],
-  shutdown: ['shuts down', 'offline'],
-  start: ['starts', 'pending'],
-  restart: ['restarts', 'pending'],
-  pause: ['is paused', 'paused'],
-  drain: ['is drained', 'paused'],
-  resume: ['resumes', 'pending'],
-  move: ['is moved', 'pending'],
-};
-
-function verbOf({ action }: TraceEvent): (typeof verbs)[string] | undefined {
-  return verbs[action?.phrase.verb ?? ''];
-}
-
-function subjectName({ kind, name }: Subject): string {
-  return kind === 'witness' ? 'Witness' : name;
-}
-
-/** Returns `HostA fails` for the action `fail node HostA`. */
-function describeAction(action: TraceEvent): string {
-  const { subject, text } = action;
-  const verb = verbOf(action);
-  if (subject.kind === 'link') return `The link ${subject.name} ${verb === verbs['connect'] ? 'is repaired' : 'fails'}`;
-  if (formOf(action) === 'move witness') return `${subject.name} has the witness`;
-  const other = action.action?.phrase.arguments[1]?.words[0]?.text ?? '';
-  const target = verb === verbs['connect'] ? ` to ${other}` : verb === verbs['disconnect'] ? ` from ${other}` : '';
-  if (verb) return `${subjectName(subject)} ${verb[0]}${target}`;
-  if (formOf(action) === 'force quorum') return `Quorum is forced on ${subject.name}`;
-  if (formOf(action) === 'force failover') return `${subject.name} is forced to fail over`;
-  return formOf(action) === 'partition' ? 'The cluster is partitioned' : capitalised(text);
-}
-
-function describeRefused({ text }: TraceEvent): string {
-  return `“${text}” is refused`;
-}
-
 /** Returns `HostA and HostB fail`, or lists actions of different kinds. */
 function describeAll(actions: readonly TraceEvent[], { refused }: RunResult): string {
   const isRefused = (one: TraceEvent): boolean => refused.some(({ action }) => action === one);
@@ -75,7 +31,7 @@ function describeAll(actions: readonly TraceEvent[], { refused }: RunResult): st
       actions.map((one) => (isRefused(one) ? describeRefused(one) : describeAction(one))),
       2,
     );
-  const verb = ['fail', 'restart'].find((word) => actions.every((action) => verbOf(action) === verbs[word]));
+  const verb = ['fail', 'restart'].find((word) => actions.every((action) => verbOf(action) === actionVerbs[word]));
   if (actions.length < 2 || verb === undefined) return formatSome(actions.map(describeAction), 2);
   const names = actions.map(({ subject }) => subjectName(subject));
   return `${formatSome(names, 2)} ${verb}`;
@@ -96,7 +52,9 @@ export function describeActions(cluster: Cluster, run: Run): string {
 export function describeRun(cluster: Cluster, run: Run): string {
   const { scenario, actions } = run.input;
   const isNamed = actions.length === 0 || cluster.scenarios.get(scenario.toLowerCase()) !== undefined;
-  return isNamed ? scenario : describeActions(cluster, run);
+  if (!isNamed) return describeActions(cluster, run);
+  const injected = actions.filter(({ apart }) => apart).length;
+  return injected > 0 ? `${scenario} + ${countOf(injected, 'action')}` : scenario;
 }
 
 interface Context {
@@ -240,17 +198,14 @@ function describeWait({ run, phase, events }: Context): PhaseWords {
     return {
       label: 'Waits',
       state: 'queued',
-      headline: `${event.subject.name} has started`,
-      sentence: `${event.text}.`,
+      headline: `${event.subject.name} is starting`,
+      sentence: `Then: ${event.text}.`,
     };
   return {
     label: 'Waits',
     state: 'queued',
     headline: `The cluster waits for ${waitBefore(run, phase)}`,
-    sentence:
-      node === undefined
-        ? `Then: ${events[0]?.text ?? ''}.`
-        : `${node} may only have lost its network, but does not return.`,
+    sentence: node === undefined ? `Then: ${events[0]?.text ?? ''}.` : `${node} may only have lost its network.`,
   };
 }
 
@@ -303,12 +258,15 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
     const isRestart = starting.length > 0;
     const ends = rest.filter(({ id, subject }) => id > (first?.id ?? 0) && starting.includes(subject.name));
     const isInVain = ends.some(({ to }) => to === 'failed') && !ends.some(({ to }) => to === 'online');
+    const roles = events
+      .filter(({ kind, to }) => kind === 'group' && to === 'pending')
+      .map(({ subject }) => subject.name);
     const starts = isInVain ? 'tries to start' : 'starts';
     return {
       label: isRestart ? capitalised(starts) : 'No failover',
       state: isRestart ? 'pending' : 'failed',
       headline: isRestart
-        ? `The cluster ${starts} ${formatSome([...new Set(starting)], 2)}`
+        ? `The cluster ${starts} ${formatSome([...new Set(roles.length > 0 ? roles : starting)], 2)}`
         : `No other node takes ${formatSome(unplaced, 2)}`,
       sentence: `${first?.text ?? ''}.`,
     };
@@ -319,8 +277,7 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
   });
   const awaited = previous?.kind === 'waits' ? awaitedNode(run, previous.first) : undefined;
   const failure = rest.find(({ kind, to }) => kind === 'resource' && to === 'failed');
-  const usual =
-    isFailover && !failure ? 'Each role gets a new node and starts there.' : `${(failure ?? first)?.text ?? ''}.`;
+  const usual = isFailover && !failure ? undefined : `${(failure ?? first)?.text ?? ''}.`;
   const firstOwners = new Map([...owners, ...newOwners(moves.toReversed())]);
   const later = [
     ...new Set([...owners].filter(([name, node]) => firstOwners.get(name) !== node).map(([, node]) => node)),
@@ -380,6 +337,6 @@ export function describePhases(cluster: Cluster, run: Run): readonly Omit<PhaseV
     // A last phase that is not an outcome keeps its label, such as that of its action.
     const own = result && kind === 'outcome' ? result : describers[kind](context);
     const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : formatTimeOfPhase(context, own);
-    return { ...(result ?? own), label: own.label, when, first, last, stop };
+    return { ...(result ?? own), label: own.label, when, first, last, stop, isWaiting: phase.waiting_ms !== undefined };
   });
 }

@@ -4,6 +4,7 @@ import type { Cluster } from '../../model/cluster';
 import type { DecisionView, RunView } from '../../protocol/timeline';
 import type { Run, TraceEvent } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
+import { actionRows } from './actions';
 import { candidateRows } from './event-details';
 import { timelineRows } from './rows';
 import { describePhases, describeRun } from './story';
@@ -38,6 +39,7 @@ export function* timelineInSlices(
   const times = events.map(({ time_ms }) => time_ms);
   return {
     title: describeRun(cluster, run),
+    actions: actionRows(run),
     end_ms,
     times,
     phases,

@@ -82,9 +82,17 @@ function elementsOf(clusters: readonly Cluster[]): readonly (readonly [Kind, str
 function simulationAt(running: RunningSimulation, step: number): RunningSimulation {
   const { presentation } = running;
   const { run, history } = presentation;
+  const event = run.events[step - 1];
   return {
     ...running,
-    presentation: { ...presentation, step, event: run.events[step - 1], state: history.at(step) },
+    presentation: {
+      ...presentation,
+      step,
+      event,
+      time_ms: event?.time_ms ?? 0,
+      isWaiting: false,
+      state: history.at(step),
+    },
   };
 }
 

@@ -32,7 +32,7 @@ describe('the phases of a run', () => {
     ).toEqual([
       'Fails | … | LAB-02 fails | LAB-02 loses power. WEB-02 and BUILD-01 stop.',
       'Detected | … | The heartbeats of LAB-02 are missed | Quorum holds with 2 of 3 votes. LAB-03 takes CSV2.',
-      'Waits | for … | The cluster waits for … | LAB-02 may only have lost its network, but does not return.',
+      'Waits | for … | The cluster waits for … | LAB-02 may only have lost its network.',
       'Fails over | … | WEB-02 fails over to LAB-03, BUILD-01 to LAB-01 | LAB-02 did not come back within ….',
       'Available | … | All roles are back after … | For … of that, the cluster waited in case LAB-02 came back.',
     ]);
@@ -209,12 +209,18 @@ describe('in any run', () => {
       fc.property(anyRun, (actions) => {
         const run = runOf(lab, actions);
         const phases = phasesOf(run);
-        phases.forEach(({ first, stop, last }, index) => {
+        const stopAt = (index: number) => ({
+          step: phases[index]?.stop ?? 0,
+          isWaiting: phases[index]?.waiting_ms !== undefined,
+        });
+        phases.forEach(({ waiting_ms, first, stop, last }, index) => {
           const before = phases[index - 1];
           expect(first).toBe((before?.last ?? 0) + 1);
           expect(stop).toBeLessThanOrEqual(last);
-          expect(phaseStop(run, before?.stop ?? 0, 1)).toBe(stop);
-          expect(phaseStop(run, stop, -1)).toBe(before?.stop ?? 0);
+          expect(phaseStop(run, stopAt(index - 1), 1)).toEqual(stopAt(index));
+          expect(phaseStop(run, stopAt(index), -1)).toEqual(stopAt(index - 1));
+          if (waiting_ms !== undefined)
+            expect(run.events.filter(({ time_ms }) => time_ms <= waiting_ms)).toHaveLength(stop);
         });
         expect(phases.at(-1)?.stop).toBe(run.events.length);
       }),

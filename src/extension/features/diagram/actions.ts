@@ -13,12 +13,12 @@ import {
 } from '../../../protocol/result';
 import { languageId } from '../../../protocol/server';
 import { clusterThread } from '../../../protocol/simulation';
-import type { SessionAction } from '../../../protocol/timeline';
+import type { ActionChange, RunPosition, SessionAction } from '../../../protocol/timeline';
 import type { Disposable } from '../../shared/async';
 import { commands } from '../../shared/commands';
 import { requestFromSession } from '../../shared/debugging';
 import { revealLine, revealRange, toEditorRange } from '../../shared/designs';
-import { UserError } from '../../shared/errors';
+import { errorMessageOf, UserError } from '../../shared/errors';
 import type { EditHistory } from '../../shared/history';
 import { askForReportFile, reportOptions, saveReportFile } from '../../shared/save';
 import type { Services } from '../../shared/services';
@@ -131,11 +131,10 @@ export function createResultDocuments({
 
 /** Lets panels control the debug sessions of simulations. */
 export interface RunControl extends Disposable {
-  /**
-   * Goes to the position after this number of events. If further requests arrive before the session has moved, only the
-   * last one counts.
-   */
-  goToStep(session: string | undefined, step: number): Promise<void>;
+  /** If further requests arrive before the session has moved, only the last one counts. */
+  goToStep(session: string | undefined, position: RunPosition): Promise<void>;
+  /** Changes an action, after all earlier changes. Resolves to the reason if that is refused. */
+  changeAction(session: string | undefined, change: ActionChange): Promise<string | undefined>;
   /** Performs the action of a button in the panel. `uri`: the design of the panel. */
   act(session: string | undefined, action: SessionAction, uri: vscode.Uri): Promise<void>;
   /** Repeats the run of a session in the current design, and goes to its result. */
@@ -151,7 +150,8 @@ export interface RunControl extends Disposable {
 /** Starts to track the running sessions. */
 export function createRunControl(): RunControl {
   const sessions = new Map<string, vscode.DebugSession>();
-  const wanted = new Map<string, number>();
+  const wanted = new Map<string, RunPosition>();
+  let lastChange = Promise.resolve<string | undefined>(undefined);
   const listening = [
     vscode.debug.onDidStartDebugSession((session) => {
       if (session.type === languageId) sessions.set(session.id, session);
@@ -168,20 +168,27 @@ export function createRunControl(): RunControl {
   };
 
   return {
-    goToStep: async (id, step) => {
+    goToStep: async (id, position) => {
       const session = sessionOf(id);
       const isPending = wanted.has(session.id);
-      wanted.set(session.id, step);
+      wanted.set(session.id, position);
       if (isPending) return;
       try {
         for (let next = wanted.get(session.id); next !== undefined;) {
-          await session.customRequest('goToStep', { step: next });
+          await session.customRequest('goToStep', next);
           const last = wanted.get(session.id);
           next = last === next ? undefined : last;
         }
       } finally {
         wanted.delete(session.id);
       }
+    },
+    changeAction: (id, change) => {
+      const session = sessionOf(id);
+      lastChange = lastChange.then(() =>
+        session.customRequest('changeAction', change).then(() => undefined, errorMessageOf),
+      );
+      return lastChange;
     },
     act: async (id, action, uri) => {
       const session = sessionOf(id);
@@ -192,7 +199,7 @@ export function createRunControl(): RunControl {
           await session.customRequest(action, { threadId: clusterThread });
           return;
         case 'runAgain':
-          await session.customRequest('restart');
+          await requestFromSession(session, 'restart');
           return;
         case 'stop':
           await vscode.debug.stopDebugging(session);

@@ -140,7 +140,13 @@ export function createDiagramPanel(
         return;
       }
       case 'goToStep':
-        return runs.goToStep(run.session, message.step);
+        return runs.goToStep(run.session, message);
+      case 'changeAction': {
+        const change = { id: message.id, time: message.time };
+        const reason = await runs.changeAction(run.session, change);
+        if (reason !== undefined) page.post({ type: 'refusedChange', change: { ...change, reason } });
+        return;
+      }
       case 'session':
         return runs.act(run.session, message.action, uri);
       case 'showRemedy':
@@ -267,6 +273,7 @@ function createFocusKeeper(restoreFocus: () => void): FocusKeeper {
   return {
     onMessage: (message) => {
       if (isStep(message)) keeps = true;
+      else if (message.type === 'changeAction') keeps = false;
     },
     dispose: () => {
       for (const one of listening) one.dispose();

@@ -9,6 +9,7 @@ import {
   debugEndNotification,
   debugMessageNotification,
   stepNotification,
+  changedActionStop,
   clusterThread,
 } from '../../../protocol/simulation';
 import type { Disposable } from '../../shared/async';
@@ -102,6 +103,8 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
 
   /** Whether the debugger may show the line of the current stop. Otherwise a text that the user has closed stays closed. */
   private get showsText(): boolean {
+    // The editor would take the focus, and with it what the user types into the next field of the panel.
+    if (this.lastStop?.body.reason === changedActionStop) return false;
     return !this.mayKeepClosed || this.lastStop?.body.hitBreakpointIds !== undefined || isTextVisible();
   }
 

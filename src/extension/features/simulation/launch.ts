@@ -57,7 +57,9 @@ async function openedTrace(server: DesignServer, given: unknown): Promise<{ read
 }
 
 function specifiesActions(configuration: vscode.DebugConfiguration): boolean {
-  return ['scenario', 'faults', 'branchOf', 'trace'].some((setting) => configuration[setting] !== undefined);
+  return ['scenario', 'faults', 'injected', 'branchOf', 'trace'].some(
+    (setting) => configuration[setting] !== undefined,
+  );
 }
 
 /**

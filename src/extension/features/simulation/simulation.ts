@@ -6,7 +6,7 @@
 import * as vscode from 'vscode';
 import { isRecord, isStringList } from '../../../protocol/parse';
 import { languageId } from '../../../protocol/server';
-import { clusterThread, type WhyAnswer } from '../../../protocol/simulation';
+import { actionsChangedEvent, clusterThread, type WhyAnswer } from '../../../protocol/simulation';
 import { capitalised } from '../../../util/text';
 import { createDisposables } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
@@ -81,8 +81,8 @@ export const registerSimulation: Feature = (services) => {
   const moveGroup: Command = async (uri, group) => performAction(uri, await pickMove(uri, server, group));
   const injectFault: Command = async (uri, id) => {
     const session = await sessions.pick(uri, id);
-    for (const action of (await pickInjected(uri, server, session.id)) ?? [])
-      await requestFromSession(session, 'inject', { action });
+    const actions = (await pickInjected(uri, server, session.id)) ?? [];
+    if (actions.length > 0) await requestFromSession(session, 'inject', { actions });
   };
   const branchHere: Command = async (uri, id) => {
     const { id: branchOf, name } = await sessions.pick(uri, id);
@@ -138,9 +138,24 @@ export const registerSimulation: Feature = (services) => {
     vscode.debug.registerDebugAdapterDescriptorFactory(languageId, {
       createDebugAdapterDescriptor: (session) => {
         sessions.add(session);
-        lastRun.note(session);
+        lastRun.note(session.configuration);
         return new vscode.DebugAdapterInlineImplementation(adapters.create(session));
       },
+    }),
+  );
+  disposables.add(
+    vscode.debug.onDidReceiveDebugSessionCustomEvent(({ session, event, body }) => {
+      if (event !== actionsChangedEvent || !isRecord(body)) return;
+      const { scenario, faults, injected, until } = body;
+      lastRun.note({
+        ...session.configuration,
+        scenario,
+        faults,
+        injected,
+        until,
+        trace: undefined,
+        branchOf: undefined,
+      });
     }),
   );
   return disposables;
@@ -148,7 +163,7 @@ export const registerSimulation: Feature = (services) => {
 
 /** Remembers the last simulation of each design, even after the window was closed. */
 interface LastRun {
-  note(session: vscode.DebugSession): void;
+  note(configuration: vscode.DebugConfiguration): void;
   /**
    * Runs the last simulation of a design again, with its current text; without `uri`, the last one of all designs.
    * Throws a UserError if there is none.
@@ -177,7 +192,7 @@ function createLastRun(memory: vscode.Memento, server: DesignServer, sessions: S
   const remembered = (): readonly vscode.DebugConfiguration[] =>
     [memory.get<unknown>(key)].flat().filter(isConfiguration);
   return {
-    note: ({ configuration }) => {
+    note: (configuration) => {
       // A branch cannot be started again, because it needs the session from which it branches.
       if (configuration['branchOf'] !== undefined) return;
       const kept = Object.entries(configuration).filter(([name]) => !ofOneSession.test(name));

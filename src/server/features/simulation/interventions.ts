@@ -11,7 +11,7 @@ import { inSlices } from '../../jobs/scheduling';
 
 /** Returns what an administrator could order at the step of a simulation or, without one, at the start. */
 export async function interventionsIn(cluster: Cluster, step?: PausedStep): Promise<readonly Intervention[]> {
-  const work = () => interventionsAt(cluster, step?.run.input, step?.event?.time_ms ?? 0);
+  const work = () => interventionsAt(cluster, step?.run.input, step?.time_ms ?? 0);
   return (await inSlices(work, () => true)) ?? [];
 }
 

@@ -200,7 +200,7 @@ export function createSimulations(
  * started.
  */
 export function stepOf({ run, presentation }: RunningSimulation, outdated = false): Step {
-  const { event, scenario, step, steps } = presentation;
-  const [time_ms, text] = [event?.time_ms ?? 0, event?.text ?? 'Before the first event'];
-  return { run, scenario, step, steps, time_ms, text, ...(outdated && { outdated }) };
+  const { event, scenario, step, steps, time_ms, isWaiting } = presentation;
+  const text = event?.text ?? 'Before the first event';
+  return { run, scenario, step, steps, time_ms, text, ...(isWaiting && { isWaiting }), ...(outdated && { outdated }) };
 }

@@ -12,6 +12,7 @@ import {
   saveTraceRequest,
 } from '../../../protocol/simulation';
 import { runRequest, runEventsRequest, runEventRequest } from '../../../protocol/timeline';
+import { inOrderOfTime } from '../../../run/input';
 import { stackTraceOf } from '../../errors';
 import { inTurn } from '../../jobs/scheduling';
 import type { ServerContext } from '../../requests';
@@ -58,9 +59,10 @@ export function serveSimulation(context: ServerContext, files: FileReader): Simu
   requests.handle(faultsRequest, 'The list of failures', async ({ uri, session, group }) => {
     const running = session === undefined ? undefined : simulations.presentationIn(session)?.presentation;
     if (running) {
-      const { design, run, event, state } = running;
-      const now = event?.time_ms ?? 0;
-      const performed = run.input.actions.filter(({ time_ms }) => time_ms <= now).map(({ phrase }) => phrase);
+      const { design, run, time_ms: now, state } = running;
+      const performed = inOrderOfTime(run.input.actions)
+        .filter(({ time_ms }) => time_ms <= now)
+        .map(({ phrase }) => phrase);
       const interventions = await interventionsIn(design.cluster, running);
       return faultChoices(design.cluster, { state, performed, interventions }, group);
     }

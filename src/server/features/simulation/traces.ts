@@ -7,6 +7,7 @@ import { isStale, replayedRun } from '../../../interchange/hatrace/replay';
 import { savedTrace, writeTrace } from '../../../interchange/hatrace/write';
 import { writeDuration } from '../../../language/schema/units';
 import type { OpenTraceParams, OpenTraceResult, SaveTraceParams, SaveTraceResult } from '../../../protocol/simulation';
+import { writeAction } from '../../../run/input';
 import type { Run } from '../../../run/trace';
 import { fileKeyOf, isSameFile } from '../../../util/file-key';
 import type { FileReader } from '../../workspace/files';
@@ -68,7 +69,8 @@ export function createTraces(workspace: Workspace, files: FileReader): Traces {
         madeBy: trace.made_by,
         scenario: trace.scenario,
         written: trace.written,
-        faults: actions.map(({ time_ms, text }) => `${writeDuration(time_ms)} ${text}`),
+        faults: actions.filter(({ apart }) => !apart).map(writeAction),
+        injected: actions.filter(({ apart }) => apart).map(writeAction),
         until: until_ms === null ? null : writeDuration(until_ms),
         events: trace.events.length,
         expectations: { passed: expectations.filter(({ passed }) => passed).length, all: expectations.length },

@@ -1,0 +1,78 @@
+/** Puts single actions into words, lists those of a run, and reads the times that are typed for them. */
+
+import { readTyped, type TypedValue } from '../../checks/edits/properties/typed-values';
+import type { Cluster } from '../../model/cluster';
+import { formatDuration } from '../../model/duration';
+import type { ActionRow } from '../../protocol/timeline';
+import { inOrderOfTime, writeAction } from '../../run/input';
+import { formOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { capitalised } from '../../util/text';
+
+/** By the first word of an action: what happens to its subject, and the state whose glyph is shown. */
+export const actionVerbs: Readonly<Record<string, readonly [words: string, state: string]>> = {
+  fail: ['fails', 'failed'],
+  crash: ['crashes', 'failed'],
+  isolate: ['is isolated', 'isolated'],
+  disconnect: ['is disconnected', 'isolated'],
+  repair: ['is repaired', 'pending'],
+  rejoin: ['rejoins', 'pending'],
+  connect: ['is connected', 'pending'],
+  stop: ['is stopped', 'offline'],
+  shutdown: ['shuts down', 'offline'],
+  start: ['starts', 'pending'],
+  restart: ['restarts', 'pending'],
+  pause: ['is paused', 'paused'],
+  drain: ['is drained', 'paused'],
+  resume: ['resumes', 'pending'],
+  move: ['is moved', 'pending'],
+};
+
+export function verbOf({ action }: TraceEvent): (typeof actionVerbs)[string] | undefined {
+  return actionVerbs[action?.phrase.verb ?? ''];
+}
+
+export function subjectName({ kind, name }: Subject): string {
+  return kind === 'witness' ? 'Witness' : name;
+}
+
+/** Returns `HostA fails` for the action `fail node HostA`. */
+export function describeAction(action: TraceEvent): string {
+  const { subject, text } = action;
+  const verb = verbOf(action);
+  if (subject.kind === 'link')
+    return `The link ${subject.name} ${verb === actionVerbs['connect'] ? 'is repaired' : 'fails'}`;
+  if (formOf(action) === 'move witness') return `${subject.name} has the witness`;
+  const other = action.action?.phrase.arguments[1]?.words[0]?.text ?? '';
+  const target =
+    verb === actionVerbs['connect'] ? ` to ${other}` : verb === actionVerbs['disconnect'] ? ` from ${other}` : '';
+  if (verb) return `${subjectName(subject)} ${verb[0]}${target}`;
+  if (formOf(action) === 'force quorum') return `Quorum is forced on ${subject.name}`;
+  if (formOf(action) === 'force failover') return `${subject.name} is forced to fail over`;
+  return formOf(action) === 'partition' ? 'The cluster is partitioned' : capitalised(text);
+}
+
+export function describeRefused({ text }: TraceEvent): string {
+  return `“${text}” is refused`;
+}
+
+/** Lists all actions of a run, also those after its end. */
+export function actionRows({ input, events }: Run): readonly ActionRow[] {
+  const performed = new Map(events.filter(({ action }) => action).map((event) => [event.action, event]));
+  return inOrderOfTime(input.actions).map((action) => {
+    const event = performed.get(action);
+    // The short wording leaves out further names, such as the target of a move.
+    const isSimple = action.phrase.arguments.flatMap(({ words }) => words).length <= 1;
+    return {
+      id: writeAction(action),
+      time: formatDuration(action.time_ms),
+      kind: event?.subject.kind ?? 'cluster',
+      text: event && isSimple ? describeAction(event) : capitalised(action.text),
+    };
+  });
+}
+
+/** Reads a time as the Properties view does: `90 s`, `2m`, `1 h 30 min`. */
+export function readActionTime(cluster: Cluster, typed: string): TypedValue {
+  if (typed.trim() === '') return { refused: 'Type a time, such as 90 s or 4 min.' };
+  return readTyped(typed, { type: 'duration', doc: '' }, { cluster, keyword: 'scenario', candidates: [] });
+}
