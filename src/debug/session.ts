@@ -14,6 +14,9 @@ const defect = 'The simulation stopped because of an internal error. For details
 /** Requests that are still answered after the end, because clients send them to close a session. */
 const closing: ReadonlySet<string> = new Set(['disconnect', 'terminate']);
 
+/** Custom requests whose errors the extension shows. VS Code would show them a second time. */
+const reportedByExtension: ReadonlySet<string> = new Set(['inject', 'append', 'changeAction', 'runAgain', 'repeat']);
+
 /** The button next to the error message. Without it, VS Code offers to open launch.json, where the error is not. */
 const showProblems = { url: 'command:workbench.actions.view.problems', urlLabel: 'Show Problems' } as const;
 
@@ -124,8 +127,7 @@ export class SimulationSession extends DebugSession {
       id: 1,
       format: '{_words}',
       variables: { _words: words },
-      // The panel shows a refused change at its field.
-      showUser: response.command !== 'changeAction',
+      showUser: !reportedByExtension.has(response.command),
       ...help,
     });
   }

@@ -45,7 +45,8 @@ describe('the actions of a run', () => {
   /** Types into whatever has the focus. @param {string} time */
   const type = async (time, key = 'Enter') => {
     const { keyboard } = window().page;
-    await keyboard.press('Control+A');
+    await keyboard.press('End');
+    await keyboard.press('Shift+Home');
     await keyboard.type(time);
     await keyboard.press(key);
   };
@@ -63,6 +64,7 @@ describe('the actions of a run', () => {
     await openFile(page, name);
     frame = await showDiagram(page, 'overview');
     await frame.locator('.single-faults button', { hasText: 'HV-1' }).click();
+    await headline(frame, 'HV-1 fails');
     await goToPhase(frame, 'Waits');
     assert.equal(await frame.locator('.timeline .now').innerText(), '2 min');
     await screenshot(page, 'run actions waits');
@@ -138,8 +140,9 @@ describe('the actions of a run', () => {
     await typeOver(window(), name, { after: 'node HV-', old: '2', text: '3' });
     await frame.locator('.notice', { hasText: 'has changed' }).waitFor();
     await fromMenu(frame, 'Run Again');
-    await page.locator('.notification-toast', { hasText: '“fail node HV-2”' }).first().waitFor();
+    await page.locator('.notification-toast', { hasText: '“fail node HV-2”' }).waitFor();
     await screenshot(page, 'run actions gone');
+    assert.equal(await page.locator('.notification-toast', { hasText: 'HV-2' }).count(), 1);
     await list().getByRole('button', { name: 'Remove “HV-2 fails”' }).press('Enter');
     await shows('0 s: HV-1 fails');
     await hasFocus(timeOf('HV-1 fails'));

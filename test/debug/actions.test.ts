@@ -127,7 +127,7 @@ describe('running again', () => {
       const course = () => shown(session).run.events.map(({ time_ms, code, subject }) => [time_ms, code, subject]);
       const before = course();
       for (const [again, fields] of [
-        ['restart'],
+        ['runAgain'],
         ['repeat'],
         ['restart', { arguments: { program: uri, ...launch } }],
       ] as const) {

@@ -134,10 +134,10 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
   it('plays the phases until it is paused', async () => {
     const page = await open(lab, { faults: failover });
     await button(page, 'More actions').click();
-    await page.getByRole('menuitem', { name: 'Play' }).click();
+    await page.getByText('Play').click();
     await page.getByText('The heartbeats of LAB-02 are missed').waitFor();
     await button(page, 'Pause').click();
-    await button(page, 'Pause').waitFor({ state: 'detached' });
+    await expect.poll(() => button(page, 'Pause').count()).toBe(0);
   });
 
   it.each(allThemes)('is accessible in the %s theme', async (theme) => {

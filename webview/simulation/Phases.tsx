@@ -1,6 +1,7 @@
 /** The phases of a run: a stepper below the diagram or a list beside it, and the explanation of the current phase. */
 
 import type { ComponentChildren, VNode } from 'preact';
+import { useRef } from 'preact/hooks';
 import type { PhaseView, RunView } from '../../src/protocol/timeline';
 import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
@@ -70,7 +71,6 @@ export function PhaseList(props: PhasesProps & { readonly children: ComponentChi
           >
             <span class="phase-label">{one.label}</span>
             <span class="when">{one.when}</span>
-            {one.headline !== one.label && <span class="quiet">{one.headline}</span>}
           </button>
           {one === phase && children}
         </li>
@@ -92,6 +92,9 @@ interface ExplanationProps {
 export function PhaseExplanation({ run, phase, send }: ExplanationProps): VNode {
   const { decisions, first, last, stop } = phase;
   const isAtStop = run.currentStep.step === stop;
+  // The list stays open when the user reaches the stop event by event.
+  const showsEvents = useRef(false);
+  showsEvents.current ||= !isAtStop;
   const count = last - first + 1;
   return (
     <div class="explanation">
@@ -100,7 +103,7 @@ export function PhaseExplanation({ run, phase, send }: ExplanationProps): VNode 
           <CandidateList candidates={candidates} />
         </Disclosure>
       ))}
-      <Disclosure title={`${count} ${count === 1 ? 'event' : 'events'} in this phase`} isOpen={!isAtStop}>
+      <Disclosure title={`${count} ${count === 1 ? 'event' : 'events'} in this phase`} isOpen={showsEvents.current}>
         <EventList run={run} words="" first={first - 1} count={count} follows={!isAtStop} send={send} />
       </Disclosure>
     </div>

@@ -63,6 +63,18 @@ const capabilities: DebugProtocol.Capabilities = {
 /** Handles the requests that start, restart and end a session. */
 function lifecycleHandlers(context: RequestContext): Handlers {
   const { player, end } = context;
+  const restart = (fields: RequestFields, reply: DebugReply): void => {
+    player.restart(fields['arguments'], (ready) => {
+      reply(() => {
+        ready();
+        return {
+          then: () => {
+            player.begin();
+          },
+        };
+      });
+    });
+  };
   return {
     atOnce: {
       initialize: (fields) => {
@@ -102,18 +114,8 @@ function lifecycleHandlers(context: RequestContext): Handlers {
           });
         });
       },
-      restart: (fields, reply) => {
-        player.restart(fields['arguments'], (ready) => {
-          reply(() => {
-            ready();
-            return {
-              then: () => {
-                player.begin();
-              },
-            };
-          });
-        });
-      },
+      restart,
+      runAgain: restart,
     },
   };
 }

@@ -199,7 +199,7 @@ export function createRunControl(): RunControl {
           await session.customRequest(action, { threadId: clusterThread });
           return;
         case 'runAgain':
-          await requestFromSession(session, 'restart');
+          await requestFromSession(session, action);
           return;
         case 'stop':
           await vscode.debug.stopDebugging(session);

@@ -47,7 +47,7 @@ async function offerRunAgain(session: vscode.DebugSession, panel: DiagramPanel |
     'The design has changed since this run started.',
     'Run Again',
   );
-  if (choice) await requestFromSession(session, 'restart');
+  if (choice) await requestFromSession(session, 'runAgain');
 }
 
 export const registerDiagram: Feature = (services) => {
