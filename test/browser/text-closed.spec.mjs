@@ -103,7 +103,7 @@ describe('a design whose text is closed', () => {
     const { page, folder } = window();
     /** @param {string} part */
     const savedWith = async (part) => {
-      await runCommand(page, 'HA Cluster: Save Design');
+      await treeRow(page, 'LAB-01').press('Control+S');
       await until(part, () => readFileSync(path.join(folder, name), 'utf8').includes(part));
     };
     await addToSection(page, 'Roles', 'Virtual machine');

@@ -3,6 +3,7 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { isRecord } from '../../protocol/parse';
 import { clusterThread } from '../../protocol/simulation';
+import type { RunPosition } from '../../protocol/timeline';
 import { countUpTo } from '../../run/history';
 import { filters, watchedSteps, watchedAt } from '../breakpoints/targets';
 import { DebugUserError } from '../launch';
@@ -62,6 +63,18 @@ const capabilities: DebugProtocol.Capabilities = {
 /** Handles the requests that start, restart and end a session. */
 function lifecycleHandlers(context: RequestContext): Handlers {
   const { player, end } = context;
+  const restart = (fields: RequestFields, reply: DebugReply): void => {
+    player.restart(fields['arguments'], (ready) => {
+      reply(() => {
+        ready();
+        return {
+          then: () => {
+            player.begin();
+          },
+        };
+      });
+    });
+  };
   return {
     atOnce: {
       initialize: (fields) => {
@@ -101,18 +114,8 @@ function lifecycleHandlers(context: RequestContext): Handlers {
           });
         });
       },
-      restart: (fields, reply) => {
-        player.restart(fields['arguments'], (ready) => {
-          reply(() => {
-            ready();
-            return {
-              then: () => {
-                player.begin();
-              },
-            };
-          });
-        });
-      },
+      restart,
+      runAgain: restart,
     },
   };
 }
@@ -153,11 +156,11 @@ function steppingHandlers({ player }: RequestContext): Handlers {
         },
       };
     };
-  const going = (step: number, reason: 'goto' | 'pause' = 'goto'): DebugAnswer => {
+  const going = (position: RunPosition, reason: 'goto' | 'pause' = 'goto'): DebugAnswer => {
     player.playing();
     return {
       then: () => {
-        player.goTo(step, reason);
+        player.goTo(position, reason);
       },
     };
   };
@@ -165,10 +168,10 @@ function steppingHandlers({ player }: RequestContext): Handlers {
     atOnce: {
       ...Object.fromEntries(movements.map((movement) => [movement, moving(movement)])),
       // A run never moves on its own, so there is nothing to pause.
-      pause: () => going(player.playing().step, 'pause'),
+      pause: () => going(player.playing(), 'pause'),
       gotoTargets: (fields) => ({ body: { targets: targetsAt(player.playing(), fields) } }),
-      goto: (fields) => going(numberArgument(fields, 'targetId')),
-      goToStep: (fields) => going(stepIn(fields)),
+      goto: (fields) => going({ step: numberArgument(fields, 'targetId') }),
+      goToStep: (fields) => going({ step: stepIn(fields), isWaiting: fields['isWaiting'] === true }),
       show: () => ({
         then: () => {
           player.show();
