@@ -230,12 +230,12 @@ export function describeErrors(findings: readonly Finding[]): readonly string[] 
   ];
 }
 
-/** Says why some of these failures, each of which keeps a service down alone, are not reported by the checks. */
+/** Names the networks among these failures whose cabling is not declared, and may be redundant. */
 export function wholeNetworks(cluster: Cluster, faults: readonly Fault[]): readonly Assumption[] {
   return about(
     faults.filter((fault) => fault.kind === 'network' && !isCabledNetwork(cluster, fault)),
     (names, choose) =>
-      `${choose('Network', 'The networks')} ${names} ${choose('has', 'have')} no adapters, so ${choose('it fails', 'each fails')} as a whole. The checks do not call that a single point of failure, because the cabling may be redundant.`,
+      `${choose('Network', 'The networks')} ${names} ${choose('has', 'have')} no adapters, so ${choose('it fails', 'each fails')} as a whole.`,
     'Declare adapters and switches to test the cabling.',
   );
 }
@@ -257,5 +257,9 @@ export function describeAssumption({ text, advice }: Assumption): string {
 /** Returns the list that ends the text of a command, after an empty line; nothing if it is empty. */
 export function assumptionLines(assumptions: readonly Assumption[]): readonly string[] {
   if (assumptions.length === 0) return [];
-  return ['', 'What this assumes:', ...assumptions.map((one) => `  - ${describeAssumption(one)}`)];
+  // Neighbors with the same advice give it once.
+  const texts = assumptions.map((one, index) =>
+    one.advice === assumptions[index + 1]?.advice ? one.text : describeAssumption(one),
+  );
+  return ['', 'What this assumes:', ...texts.map((text) => `  - ${text}`)];
 }

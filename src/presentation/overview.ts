@@ -1,4 +1,4 @@
-/** The list *If it fails* below the Overview: each single fault with its outcome. */
+/** The verdict of the Overview, and its list *If it fails*: each single fault with its outcome. */
 
 import { FailureSimulator } from '../analysis/failures/simulator';
 import { isAcceptedPoint } from '../analysis/rules/design/single-point-of-failure';
@@ -7,7 +7,8 @@ import type { Design } from '../model/design';
 import type { SingleFaultsView } from '../protocol/overview';
 import type { VerdictRow } from '../protocol/side-bar';
 import { failureVerdicts } from './side-bar/verdicts';
-import { assumptionsOfFailures, singleFaultRows, verdictOnFailures } from './tolerance/single-faults';
+import { assumptionsOfFailures, kindsWithTooMany, singleFaultRows, verdictOnFailures } from './tolerance/single-faults';
+import { verdictView } from './tolerance/verdict';
 
 /** The Overview and the side bar use the same runs, so they cannot disagree. */
 export interface SingleFaultsAnswers {
@@ -20,13 +21,13 @@ export function* simulateSingleFaults(design: Design): Generator<unknown, Single
   const { cluster } = design;
   const found = yield* designFailures(new FailureSimulator(cluster));
   const verdict = verdictOnFailures(cluster, found);
-  const rows = singleFaultRows(cluster, found).map((row) =>
-    row.faults.length > 1 ? { ...row, label: `Any of ${row.label}` } : row,
+  // What is not tested is never folded: a failure has its own row, and a skipped kind a note.
+  const assumptions = assumptionsOfFailures(cluster, { ...found, skipped: [] }).filter(
+    ({ untested }) => untested === 0,
   );
-  // A failure that is not tested has its own row.
-  const notes = assumptionsOfFailures(cluster, found).flatMap(({ text, untested }) => (untested > 0 ? [] : [text]));
+  const notes = kindsWithTooMany(found.skipped).map(({ text }) => text);
   return {
-    overview: { verdict: `The cluster ${verdict.predicate}.`, rows, notes },
+    overview: { verdict: verdictView(verdict), rows: singleFaultRows(cluster, found), notes, assumptions },
     sideBar: failureVerdicts(cluster, found, verdict, (fault) => isAcceptedPoint(design, fault)),
   };
 }

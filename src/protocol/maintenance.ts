@@ -1,7 +1,7 @@
 /** The values, answer and buttons of the page *Maintenance*. Its requests are in planning.ts. */
 
 import type { Assumption } from './assumptions';
-import type { PlanAnswer, Explained } from './pages';
+import type { PageVerdictView } from './interchange';
 
 /** The values that the user has chosen. The server fills in the missing ones. */
 export interface MaintenanceValues {
@@ -40,16 +40,18 @@ export interface MaintenanceStepView {
   /** `saving SQL takes 27 min`; null if nothing is saved or restored in that part. */
   readonly savingInDrain: string | null;
   readonly savingInReturn: string | null;
+  /** `Sales to DB2, in SQL Server`; null if the node has no primary replica. */
+  readonly failovers: string | null;
   /** The live moves that give the drain its memory, and those that undo them; null if there are none. */
   readonly moveFirst: string | null;
   readonly moveBack: string | null;
-  readonly drain: Explained;
+  readonly drain: string;
   /** Updates and restart; at least as long as the host takes to start. */
-  readonly update: Explained;
+  readonly update: string;
   /** How long the host, or its virtual machines, take to return; null: no time. */
-  readonly back: Explained | null;
+  readonly back: string | null;
   /** How long the storage is repaired after that; null: it needs no repair. */
-  readonly repair: Explained | null;
+  readonly repair: string | null;
   readonly targets: readonly {
     readonly host: string;
     readonly machines: readonly { readonly name: string; readonly isInterrupted: boolean }[];
@@ -66,9 +68,11 @@ export interface MaintenanceStepView {
   readonly risk: { readonly text: string; readonly until_ms: number } | null;
 }
 
-export interface MaintenanceView extends PlanAnswer {
+export interface MaintenanceView {
   readonly part: 'maintenance';
-  readonly about: string;
+  readonly verdict: PageVerdictView;
+  /** What goes wrong beside what the verdict says; null if nothing does. */
+  readonly obstacles: string | null;
   /** What to do about an outage; null if the plan has none. */
   readonly advice: string | null;
   /** Whether a drain would find its memory with `moveFirst`. */
@@ -93,7 +97,7 @@ export interface MaintenanceView extends PlanAnswer {
     readonly why: string;
     /** Whether they would move live with a higher priority. */
     readonly canRaise: boolean;
-    readonly machines: readonly { readonly name: string; readonly duration: Explained }[];
+    readonly machines: readonly { readonly name: string; readonly duration: string }[];
     /** Number of services that are not listed. */
     readonly others: number;
   }[];

@@ -2,8 +2,9 @@
 
 import { RequestType } from 'vscode-jsonrpc';
 import type { ViewName } from '../diagram/diagram';
+import type { Assumption } from './assumptions';
 import type { ShapeFinding } from './diagram';
-import type { FailingKind } from './tolerance';
+import type { FailingKind, ToleranceVerdict } from './tolerance';
 
 /** `hacluster/findings` and `hacluster/singleFaults`. The answer is null if the design is not open, or has changed. */
 interface DesignParams {
@@ -23,7 +24,7 @@ export interface FindingsView {
   readonly count: number;
 }
 
-/** Faults of one kind with the same outcome. */
+/** Faults with the same outcome. */
 export interface SingleFaultRow {
   /** For example `HV-01` or `38 nodes`. */
   readonly label: string;
@@ -41,11 +42,13 @@ export interface SingleFaultRow {
 }
 
 export interface SingleFaultsView {
-  /** The verdict on the design, as a sentence; empty if it is not known. */
-  readonly verdict: string;
+  /** Null if the design cannot be simulated. */
+  readonly verdict: ToleranceVerdict | null;
+  /** The worst first. */
   readonly rows: readonly SingleFaultRow[];
-  /** Sentences about what the rows assume or leave out. */
+  /** Sentences about what was not simulated. */
   readonly notes: readonly string[];
+  readonly assumptions: readonly Assumption[];
 }
 
 /** `version` is that of the document. */

@@ -25,23 +25,10 @@ export interface PlaceMessage {
   readonly line: number;
 }
 
-/** A verdict, and the reason why it is not better. */
-export interface PlanAnswer {
-  readonly verdict: PageVerdictView;
-  /** `Why not 5?` and the reason; null where nothing limits it. */
-  readonly why: PlanReason | null;
-}
-
 /** A question such as `Why not 5?`, and its answer. */
 export interface PlanReason {
   readonly question: string;
   readonly text: string;
-}
-
-/** A value and its explanation. */
-export interface Explained {
-  readonly text: string;
-  readonly why: string;
 }
 
 /** What the button beside an assumption or a single point of failure can do. */

@@ -38,6 +38,7 @@ describe('finding single points of failure', () => {
     await frame.getByText(/^After the loss of storage SAN1 with its 3 disks, .* is down: disk CSV/).waitFor();
     await frame.getByRole('button', { name: 'Tolerance' }).click();
     await cellOf(frame, 'WARD-1', '1 min').first().click();
+    await frame.getByText('Why so long').click();
     await frame.getByRole('list', { name: 'Why so long' }).getByText('has booted').waitFor();
     await screenshot(page, 'tolerance outage');
   });

@@ -4,12 +4,12 @@ import { runToEnd } from '../../src/util/slices';
 import { headOf, machineGroup } from '../simulation/support';
 import { designOf } from '../support/design';
 
-/** Returns the texts of *If it fails* by their labels, for three virtual machines on HV-01 and none on HV-02. */
+/** Returns the texts of *If it fails* by their first element, for three virtual machines on HV-01 and none on HV-02. */
 function rowsOf(memory: string): Readonly<Record<string, string>> {
   const machines = ['P', 'Q', 'R'].map((name) => machineGroup({ name, group: 'owner = HV-01', memory }));
   const design = designOf([headOf({ nodes: 2, version: '2022' }), ...machines].join('\n'));
   const { rows } = runToEnd(simulateSingleFaults(design)).overview;
-  return Object.fromEntries(rows.map(({ label, text }) => [label, text]));
+  return Object.fromEntries(rows.map(({ faults, text }) => [faults[0]?.name ?? '', text]));
 }
 
 describe('a single point of failure in the side bar', () => {
@@ -27,6 +27,28 @@ describe('a single point of failure in the side bar', () => {
 });
 
 describe('If it fails', () => {
+  const shop = `cluster C { version = "2022"  quorum { witness = "cloud" } }
+node A { memory = 64GB }
+node B { memory = 64GB }
+storage SAN { kind = fibre_channel }
+disk D { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\D" }
+group V { owner = B  virtual_machine V { memory = 8GB  vhd "C:\\ClusterStorage\\D\\v.vhdx" } }
+`;
+  const second = `disk E { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\E" }
+group W { owner = B  virtual_machine W { memory = 8GB  vhd "C:\\ClusterStorage\\E\\w.vhdx" } }`;
+  it.each([
+    ['a disk that ends like its storage', shop, ['SAN or D', 'B', 'A', 'Witness']],
+    ['disks that take less down than their storage', shop + second, ['SAN', 'D', 'E', 'B', 'A', 'Witness']],
+    [
+      'a network that is not tested',
+      `${shop}network N1\nnetwork N2 { role = cluster }`,
+      ['SAN or D', 'N1', 'B', 'A', 'N2', 'Witness'],
+    ],
+  ])('lists the worst first, with %s', (_, design, labels) => {
+    const { rows } = runToEnd(simulateSingleFaults(designOf(design))).overview;
+    expect(rows.map(({ label }) => label)).toEqual(labels);
+  });
+
   it.each([
     ['an empty node that stays empty', '2GB', 'HV-02', /^No outage$/],
     ['an empty node that the load balancer fills', '9GB', 'HV-02', /^Worst after rebalancing: \w is back after/],
@@ -64,7 +86,7 @@ describe('If it fails', () => {
     const head = headOf({ nodes: 3, version: '2022' }).replace(/memory = 32GB/g, 'memory = 64GB  memory_reserve = 6GB');
     const { rows } = runToEnd(simulateSingleFaults(designOf([head, ...machines].join('\n')))).overview;
     expect(rows.find(({ label }) => label === 'HV-01')).toMatchObject({
-      text: 'Mail stays down; after rebalancing: Test stays down',
+      text: 'Mail stays down; after rebalancing: Test stays down: not enough memory',
       action: '0s fail node HV-01',
     });
   });
@@ -79,7 +101,7 @@ describe('If it fails', () => {
     );
     const design = designOf([headOf({ nodes: 2, version: '2022' }), ...machines].join('\n'));
     const { rows } = runToEnd(simulateSingleFaults(design)).overview;
-    expect(rows.find((row) => row.label === label)?.text).toMatch(text);
+    expect(rows.find((row) => row.faults[0]?.name === label)?.text).toMatch(text);
     expect(rows.filter(({ outcome }) => outcome !== 'staysDown')).toEqual([]);
   });
 });

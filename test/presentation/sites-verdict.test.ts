@@ -119,13 +119,13 @@ describe('the verdict on a design with sites', () => {
   });
 
   it.each<[readonly FaultKind[], string | undefined]>([
-    [['node'], 'Failures of sites and links are left out: add them with --kinds node,site,link.'],
-    [['site'], 'Failures of links are left out: add them with --kinds site,link.'],
+    [['node'], 'node,witness,site,link'],
+    [['link', 'node'], 'link,node,witness,site'],
     [['site', 'link'], undefined],
   ])('says what verify leaves out with the kinds %s', (kinds, sentence) => {
     const simulator = new FailureSimulator(clusterOf(sql));
     const verification = runToEnd(verifyTolerance(simulator, { failures: 1, kinds, ordered: false }));
-    expect(/Failures of .*/.exec(verificationText(simulator, verification, undefined, 'a'))?.[0]).toBe(sentence);
+    expect(/--kinds (.*)\./.exec(verificationText(simulator, verification, undefined, 'a'))?.[1]).toBe(sentence);
   });
 
   it.each([

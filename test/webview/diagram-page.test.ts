@@ -83,9 +83,18 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     const page = await open(lab);
     await button(page, /^Array.*stay down/).click();
     expect(await lastOf(page, 'simulate')).toEqual({ type: 'simulate', action: '0s fail storage Array' });
-    expect(await page.locator('.sentence').allInnerTexts()).toEqual([
-      expect.stringMatching(/^4 roles run on 3 nodes.* any one node/),
+    expect(await page.locator('.design-verdict h1').allInnerTexts()).toEqual([
+      expect.stringMatching(/^Survives any one node, but not/),
     ]);
+  });
+
+  it('has one row for the failures without an outage, which the keyboard unfolds', async () => {
+    const page = await open(lab);
+    await button(page, /^2 others.*No outage/).focus();
+    expect(await page.locator('.single-faults li:has-text("No outage")').count()).toBe(1);
+    await page.keyboard.press('Enter');
+    await button(page, /^Witness.*No outage/).click();
+    expect(await lastOf(page, 'simulate')).toEqual({ type: 'simulate', action: '0s fail witness' });
   });
 
   it('lists what needs the selected element, and offers its failure', async () => {

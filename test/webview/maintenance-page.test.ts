@@ -27,7 +27,8 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
   const open = async (theme?: string, width?: number): Promise<Page> => {
     const page = await blank(theme, width);
     await answer(page, {});
-    await page.getByText('all others move live.').waitFor();
+    await page.getByText('Steps and their order').click();
+    await page.getByText('Interruptions').click();
     return page;
   };
 
@@ -35,18 +36,6 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
     const page = await open('light', width);
     await page.screenshot({ path: `${screenshots}maintenance-${width}.png` });
     expect(await overflowOf(page)).toBe(0);
-  });
-
-  it('explains each figure that is selected', async () => {
-    const page = await open();
-    const count = await page.locator('.asked summary').evaluateAll((all) => {
-      for (const figure of all) (figure as HTMLElement).click();
-      return all.length;
-    });
-    const textsOf = (): Promise<readonly string[]> =>
-      page.locator('.asked[open] p').evaluateAll((all) => all.map(({ textContent }) => textContent));
-    await expect.poll(async () => (await textsOf()).length).toBe(count);
-    expect((await textsOf())[0]).toMatch(/^Live migrations over a network of /);
   });
 
   it('shows the first nodes of a long plan, and all on request', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { moveResultLetter, moveDetails, moveRowsInSlices, emptyMoveTable } from '../../src/presentation/moves';
 import type { FromMovesPage, MoveTable, ToMovesPage } from '../../src/protocol/moves';
-import { coverageOf, initialMovesState, verdictAt } from '../../webview/moves/state';
+import { describeUnverified, initialMovesState, verdictAt } from '../../webview/moves/state';
 import { cellAfter, type CellAt } from '../../webview/shared/Grid';
 import { headOf, machineGroup } from '../simulation/support';
 import { clusterOf } from '../support/design';
@@ -56,7 +56,7 @@ function large(): { readonly table: MoveTable; readonly cells: ToMovesPage } {
 describe('the note on moves that were not verified', () => {
   const progress = { done: 1, total: 1, run: 1, failed: 0, failedRows: 0 };
   it.each([
-    ['missing if all were verified', 'starts', 0, undefined],
+    ['missing if all were verified', 'starts', 0, ''],
     ['about nodes that may not own a role', 'barred', 0, 'Not verified: nodes that are not possible owners.'],
     [
       'about roles in which nothing runs',
@@ -66,13 +66,13 @@ describe('the note on moves that were not verified', () => {
     ],
   ] as const)('is %s', (_, cell, idle, words) => {
     const rows = [`${moveResultLetter('here')}${moveResultLetter(cell)}`];
-    const sentences = coverageOf({
+    const note = describeUnverified({
       ...initialMovesState,
       progress,
       rows,
       table: { ...table, nodes: ['A', 'B'], idle },
     });
-    expect(sentences).toEqual(['1 move was simulated.', ...(words === undefined ? [] : [words])]);
+    expect(note).toBe(words);
   });
 });
 
@@ -187,7 +187,6 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     await send(page, { ...first, rows: [], progress });
     await page.getByText('20 of 68 moves verified.').waitFor();
     await page.getByText('not verified yet').first().waitFor();
-    await page.getByText('12 moves were simulated; 8 more are equivalent to one of these.').waitFor();
     await page.getByRole('button', { name: 'Stop the verification' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'stop' });
     await send(page, { ...first, rows: [], progress, state: 'stopped' });

@@ -73,7 +73,6 @@ export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
         <div class="capacity">
           <Fields hosts={hosts} {...parts} />
           {hosts.isSized && <Alternatives hosts={hosts} part={alternatives} {...parts} />}
-          {hosts.isSized && <Resources {...hosts} />}
           {hosts.remarks.length > 0 && (
             <section class="remarks" aria-label="Remarks">
               {hosts.remarks.map((text) => (
@@ -81,6 +80,7 @@ export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
               ))}
             </section>
           )}
+          {hosts.isSized && <Resources {...hosts} />}
           <Assumptions assumptions={[...hosts.assumptions, ...(alternatives?.assumptions ?? [])]} />
           {hosts.pools.map((pool) => (
             <Pool key={pool.title} {...pool} />

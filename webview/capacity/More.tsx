@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import type { CapacityMore } from '../../src/protocol/capacity';
 import { formatCount, formatNumber } from '../../src/util/text';
 import { Button, LinkButton } from '../shared/controls';
-import { Fold } from '../shared/parts';
+import { Fold } from '../shared/Fold';
 import { NumberField, SelectField, WhyNot } from '../shared/planning';
 import { maxMemory, type PartProps } from './part';
 

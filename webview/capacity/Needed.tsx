@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { CapacityHosts, PoolSteps } from '../../src/protocol/capacity';
 import { Icon } from '../shared/icons';
-import { Fold } from '../shared/parts';
+import { Fold } from '../shared/Fold';
 
 export function Remark({ text }: { readonly text: string }): VNode {
   return (
@@ -16,8 +16,7 @@ export function Remark({ text }: { readonly text: string }): VNode {
 /** Shows how full the nodes are after the loss. */
 export function Resources({ title, resources }: CapacityHosts): VNode {
   return (
-    <section class="needed">
-      <h3>{title}</h3>
+    <Fold class="needed" title="How full they are" count={title}>
       <table class="bars resources">
         <tbody>
           {resources.map(({ name, needed, available, share, why, isLimit }) => (
@@ -35,7 +34,7 @@ export function Resources({ title, resources }: CapacityHosts): VNode {
           ))}
         </tbody>
       </table>
-    </section>
+    </Fold>
   );
 }
 

@@ -1,10 +1,14 @@
 /** The lists below a diagram: what happens if one element fails, and the findings with their fixes. */
 
 import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
 import type { ViewName } from '../../src/diagram/diagram';
 import type { ShapeFinding } from '../../src/protocol/diagram';
 import type { FindingsView, SingleFaultRow } from '../../src/protocol/overview';
+import { formatCount } from '../../src/util/text';
+import { Assumptions } from '../shared/Assumptions';
 import { KindIcon } from '../shared/drawing';
+import { Fold } from '../shared/Fold';
 import { Button, LinkButton } from '../shared/controls';
 import { Icon, type IconName } from '../shared/icons';
 import { faultOf } from './faults';
@@ -18,6 +22,29 @@ const outcomeIcons: Readonly<Record<SingleFaultRow['outcome'], IconName>> = {
   notTested: 'information',
 };
 
+function isHarmless({ outcome, mayLoseData }: SingleFaultRow): boolean {
+  return outcome === 'keepsRunning' && !mayLoseData;
+}
+
+function FaultItem({ row, send }: { readonly row: SingleFaultRow; readonly send: SendFromPanel }): VNode {
+  const { label, faults, outcome, text, detail, action, needsAdministrator, mayLoseData } = row;
+  return (
+    <li>
+      <button type="button" title={detail} onClick={() => send({ type: 'simulate', action })}>
+        <span class="with-icon name">
+          <KindIcon kind={faults[0]?.kind ?? 'resource'} />
+          {label}
+        </span>
+        <span class="with-icon">
+          <Icon name={needsAdministrator ? 'administrator' : mayLoseData ? 'warning' : outcomeIcons[outcome]} />
+          {text}
+        </span>
+        <Icon name="play" size={14} />
+      </button>
+    </li>
+  );
+}
+
 /** While the design is edited, the rows of the earlier version stay, so that nothing below them jumps. */
 export function SingleFaultList({
   state,
@@ -28,7 +55,11 @@ export function SingleFaultList({
 }): VNode | null {
   const { singleFaults, version = 0 } = state;
   const isCurrent = singleFaults !== undefined && singleFaults.version >= version;
-  const { rows = [], notes = [] } = singleFaults?.faults ?? {};
+  const { rows = [], notes = [], assumptions = [] } = singleFaults?.faults ?? {};
+  const [isOpen, setOpen] = useState(false);
+  const harmless = rows.filter(isHarmless);
+  const isFolded = harmless.length > 1;
+  const item = (row: SingleFaultRow): VNode => <FaultItem key={row.action} row={row} send={send} />;
   const hint = rows.length > 0 ? 'select a row to step through it' : '';
   return (
     <section class="single-faults" aria-busy={!isCurrent}>
@@ -36,27 +67,32 @@ export function SingleFaultList({
         If it fails <span>{isCurrent ? hint : 'simulating…'}</span>
       </h2>
       <ul class={isCurrent ? 'rows' : 'rows outdated'}>
-        {rows.map(({ label, faults, outcome, text, detail, action, needsAdministrator, mayLoseData }) => (
-          <li key={action}>
-            <button type="button" title={detail} onClick={() => send({ type: 'simulate', action })}>
+        {rows.filter((row) => !isFolded || !isHarmless(row)).map(item)}
+        {isFolded && (
+          <li>
+            <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
               <span class="with-icon name">
-                <KindIcon kind={faults[0]?.kind ?? 'resource'} />
-                {label}
+                <Icon name={isOpen ? 'down' : 'right'} />
+                {formatCount(
+                  harmless.flatMap(({ faults }) => faults).length,
+                  harmless.length < rows.length ? 'other' : 'element',
+                )}
               </span>
               <span class="with-icon">
-                <Icon name={needsAdministrator ? 'administrator' : mayLoseData ? 'warning' : outcomeIcons[outcome]} />
-                {text}
+                <Icon name="present" />
+                No outage
               </span>
-              <Icon name="play" size={14} />
             </button>
           </li>
-        ))}
+        )}
+        {isFolded && isOpen && harmless.map(item)}
       </ul>
       {notes.map((note) => (
         <p key={note} class="quiet">
           {note}
         </p>
       ))}
+      <Assumptions assumptions={assumptions} />
     </section>
   );
 }
@@ -115,21 +151,29 @@ interface FindingsProps {
   readonly send: SendFromPanel;
 }
 
-/** The most severe findings that concern a view. */
+/** The most severe findings that concern a view. Errors and warnings are open, and the rest is folded. */
 export function FindingList({ findings, view, send }: FindingsProps): VNode | null {
-  const listed = findings.listed.filter(({ views }) => views.includes(view));
-  const others = findings.count - listed.length;
   if (findings.count === 0) return null;
+  const listed = findings.listed.filter(({ views }) => views.includes(view));
+  const open = listed.filter(({ severity }) => severity === 'error' || severity === 'warning');
+  const folded = listed.filter((finding) => !open.includes(finding));
+  const others = findings.count - listed.length;
+  const list = (some: typeof listed): VNode => (
+    <ul>
+      {some.map((finding, index) => (
+        <FindingItem key={index} finding={finding} fails={finding.elementToFail} send={send} />
+      ))}
+    </ul>
+  );
   return (
     <section class="findings" aria-label="Findings">
-      <ul>
-        {listed.map((finding, index) => (
-          <FindingItem key={index} finding={finding} fails={finding.elementToFail} send={send} />
-        ))}
-      </ul>
-      {others > 0 && (
-        <p class="quiet">{`The Problems view lists ${others} other ${others === 1 ? 'finding' : 'findings'}.`}</p>
+      {list(open)}
+      {folded.length > 0 && (
+        <Fold title="Information" count={formatCount(folded.length, 'finding')}>
+          {list(folded)}
+        </Fold>
       )}
+      {others > 0 && <p class="quiet">{`The Problems view lists ${formatCount(others, 'other finding')}.`}</p>}
     </section>
   );
 }

@@ -13,9 +13,10 @@ import { Headline, layoutOf, Simulation } from '../simulation/Simulation';
 import { Drawing } from './Drawing';
 import { FindingList, SingleFaultList } from './Lists';
 import { SelectionDetails } from './Selection';
+import { Summary } from './Summary';
 import { DesignControls, SearchField, ViewTabs } from './Toolbar';
 import type { PanelHost, SendFromPanel } from './host';
-import { initialState, reducePanel, type PanelAction, type PanelState } from './state';
+import { initialState, reducePanel, type PanelAction } from './state';
 
 function useWindowSize(): { readonly width: number; readonly height: number } {
   const read = () => ({ width: window.innerWidth, height: window.innerHeight });
@@ -77,37 +78,6 @@ function Failure({
   );
 }
 
-/** The sentence above the diagram. A syntax error takes its place, so that nothing is covered. */
-function Sentence({ state, send }: { readonly state: PanelState; readonly send: SendFromPanel }): VNode | null {
-  const { uri, diagram, problem, singleFaults, version } = state;
-  if (problem?.type === 'unreadable') {
-    const { line, message } = problem;
-    return (
-      <p class="notice above-diagram" role="status" title={message}>
-        <Icon name="warning" />
-        <span>
-          <LinkButton onClick={() => send({ type: 'place', uri, line })}>{`Line ${line + 1}`}</LinkButton>
-          {' cannot be read, so the diagram may be outdated.'}
-        </span>
-      </p>
-    );
-  }
-  if (!diagram || diagram.shapes.length === 0) return null;
-  const { lead, rest } = diagram.sentence;
-  const verdict = singleFaults && ` ${singleFaults.faults.verdict}`;
-  const whole = diagram.view === 'overview' ? `${lead}.${verdict ?? ''}` : lead + rest;
-  return (
-    <p class="sentence above-diagram" title={whole}>
-      <b>{diagram.view === 'overview' ? `${lead}.` : lead}</b>
-      {diagram.view === 'overview' ? (
-        <span class={singleFaults?.version === version ? undefined : 'outdated'}>{verdict}</span>
-      ) : (
-        rest
-      )}
-    </p>
-  );
-}
-
 function Empty({ send }: { readonly send: SendFromPanel }): VNode {
   return (
     <div class="empty">
@@ -125,10 +95,7 @@ function Empty({ send }: { readonly send: SendFromPanel }): VNode {
 function NoSwitches({ send }: { readonly send: SendFromPanel }): VNode {
   return (
     <section class="no-switches">
-      <p class="quiet">
-        The design has no switches, so its networks count as independent of each other. Declare the cabling to see what
-        fails with a switch.
-      </p>
+      <p class="quiet">Without switches, the networks count as independent of each other.</p>
       <div class="actions">
         <Button onClick={() => send({ type: 'command', command: 'addSwitches' })}>Add Two Switches</Button>
         <LinkButton onClick={() => send({ type: 'manual', page: 'language.md#switch' })}>
@@ -214,7 +181,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
         <main key={`${uri} ${diagram?.view ?? ''}`} class="scroller">
           <div class="content" style={{ width: `${width}px` }}>
             {failure}
-            <Sentence state={state} send={send} />
+            <Summary state={state} send={send} />
             {drawing}
             <SelectionDetails state={state} act={act} send={send} />
             {diagram?.view === 'overview' && diagram.shapes.length > 0 && <SingleFaultList state={state} send={send} />}

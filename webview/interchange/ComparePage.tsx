@@ -7,7 +7,8 @@ import { Assumptions } from '../shared/Assumptions';
 import { StateGlyph } from '../shared/drawing';
 import { Button, FilterField, LinkButton, ToolButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { Fold, Notice, VerdictLine } from '../shared/parts';
+import { Fold } from '../shared/Fold';
+import { Notice, VerdictLine } from '../shared/parts';
 import { useContent, type PageProps, type SendFromPage } from './content';
 import { Designs } from './Designs';
 

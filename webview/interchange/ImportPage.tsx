@@ -1,8 +1,10 @@
-/** The page *Import*: the verdict, the totals, the choices and the report, beside the design that they give. */
+/** The page *Import*: the verdict, the totals, the choices and the report, and on request the text of the design. */
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { ImportChoices, ImportReview } from '../../src/protocol/interchange';
+import { formatCount } from '../../src/util/text';
 import { Button, LinkButton } from '../shared/controls';
+import { Fold } from '../shared/Fold';
 import { Icon } from '../shared/icons';
 import { Notice, VerdictLine } from '../shared/parts';
 import { useContent, type PageProps, type SendFromPage } from './content';
@@ -10,39 +12,44 @@ import { Preview, type ShownLine } from './Preview';
 import { RadioCard, ExcludeField, NewClusterFields, NodeFields } from './choices';
 
 const headings = [
-  ['missing', 'Not in the files', 'The design has a comment where each belongs.'],
-  ['left_out', 'Left out', ''],
-  ['assumed', 'Assumed', ''],
+  ['missing', 'Not in the files'],
+  ['left_out', 'Left out'],
 ] as const;
 
 interface RemarksProps extends Pick<ImportReview, 'remarks'> {
   readonly show: (line: number) => void;
 }
 
+/** What the answer does not count is open, and what it assumes is folded. */
 function Remarks({ remarks, show }: RemarksProps): VNode {
+  const ofKind = (kind: string): typeof remarks => remarks.filter((one) => one.kind === kind);
+  const list = (kind: string): VNode => (
+    <ul class={`remarks ${kind}`}>
+      {ofKind(kind).map(({ text, line }) => (
+        <li key={text}>
+          <Icon name={kind === 'missing' ? 'warning' : 'information'} />
+          <span>{text}</span>
+          {line !== null && <LinkButton onClick={() => show(line)}>{`line ${line + 1}`}</LinkButton>}
+        </li>
+      ))}
+    </ul>
+  );
+  const assumed = ofKind('assumed').length;
   return (
     <>
-      {headings.map(([kind, heading, note]) => {
-        const texts = remarks.filter((one) => one.kind === kind);
-        return (
-          texts.length > 0 && (
-            <section key={kind}>
-              <h3>
-                {heading} <span>{note}</span>
-              </h3>
-              <ul class={`remarks ${kind}`}>
-                {texts.map(({ text, line }) => (
-                  <li key={text}>
-                    <Icon name={kind === 'missing' ? 'warning' : 'information'} />
-                    <span>{text}</span>
-                    {line !== null && <LinkButton onClick={() => show(line)}>{`line ${line + 1}`}</LinkButton>}
-                  </li>
-                ))}
-              </ul>
-            </section>
-          )
-        );
-      })}
+      {headings
+        .filter(([kind]) => ofKind(kind).length > 0)
+        .map(([kind, heading]) => (
+          <section key={kind}>
+            <h3>{heading}</h3>
+            {list(kind)}
+          </section>
+        ))}
+      {assumed > 0 && (
+        <Fold title="What this assumes" count={formatCount(assumed, 'assumption')}>
+          {list('assumed')}
+        </Fold>
+      )}
     </>
   );
 }
@@ -133,7 +140,7 @@ function Review({ review, choices, send, show }: ReviewProps): VNode {
 export function ImportPage(props: PageProps): VNode {
   const { content, isWorking, refused } = useContent(props, 'review');
   const send: SendFromPage = (message) => props.host.send(message);
-  const [shown, setShown] = useState<ShownLine>({ line: undefined });
+  const [shown, setShown] = useState<ShownLine>();
   return (
     <div class="panel" aria-busy={isWorking}>
       <div class="toolbar" role="toolbar" aria-label="Import">
@@ -142,6 +149,9 @@ export function ImportPage(props: PageProps): VNode {
         <LinkButton onClick={() => send({ type: 'files' })}>Other Files…</LinkButton>
         <span class="space" />
         {isWorking && <span class="subtitle">Reading…</span>}
+        <LinkButton onClick={() => setShown(shown ? undefined : { line: 0 })}>
+          {shown ? 'Hide Text' : 'Show Text'}
+        </LinkButton>
         <Button
           primary
           disabled={isWorking || !content || refused !== undefined}
@@ -150,7 +160,7 @@ export function ImportPage(props: PageProps): VNode {
           Create Design
         </Button>
       </div>
-      <main class="split">
+      <main class={shown ? 'split' : 'split single'}>
         {refused !== undefined && <Notice>{refused}</Notice>}
         {refused === undefined && content && (
           <>
@@ -161,7 +171,7 @@ export function ImportPage(props: PageProps): VNode {
               send={send}
               show={(line) => setShown({ line })}
             />
-            <Preview text={content.review.text} shown={shown} />
+            {shown && <Preview text={content.review.text} shown={shown} />}
           </>
         )}
         {refused === undefined && !content && <Notice>Reading the files…</Notice>}

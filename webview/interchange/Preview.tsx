@@ -13,7 +13,7 @@ const kinds = ['comment', 'string', 'figure', 'keyword'] as const;
 
 /** The line that the user wants to see, from 0. Each click creates a new object, so that the preview scrolls again. */
 export interface ShownLine {
-  readonly line: number | undefined;
+  readonly line: number;
 }
 
 interface LineProps {
@@ -48,7 +48,7 @@ interface PreviewProps {
 
 /** Shows the beginning of the design, or the lines around the requested one. */
 export function Preview({ text, shown }: PreviewProps): VNode {
-  const { line = 0 } = shown;
+  const { line } = shown;
   const lines = text.trimEnd().split('\n');
   const start = line < maxLines ? 0 : line - maxLines / 2;
   const rest = lines.length - start - maxLines;

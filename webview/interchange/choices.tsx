@@ -94,7 +94,7 @@ export function NodeFields({ review: { hostsInFiles, hosts, form }, chosen, choo
   };
   return (
     <section>
-      <h3>Nodes {isNew && <span>Empty fields take the proposed value.</span>}</h3>
+      <h3>Nodes</h3>
       {hostsInFiles > 0 && (
         <div class="choices">
           <RadioCard

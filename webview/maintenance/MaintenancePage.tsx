@@ -7,8 +7,9 @@ import { formatNumber } from '../../src/util/text';
 import { InputField } from '../shared/Field';
 import { Assumptions } from '../shared/Assumptions';
 import { Button, IconButton, LinkButton } from '../shared/controls';
+import { Fold } from '../shared/Fold';
 import { Icon } from '../shared/icons';
-import { NumberField, ExplainedValue, PlanPage, WhyNot } from '../shared/planning';
+import { NumberField, PlanPage } from '../shared/planning';
 import { usePlan, type PlanHost } from '../shared/plan-state';
 import './maintenance.css';
 
@@ -64,9 +65,8 @@ function Bar({ from, to, all, kind }: { from: number; to: number; all: number; k
 }
 
 const phases = [
-  ['running', 'runs its roles'],
   ['draining', 'drains'],
-  ['away', 'updates and restart'],
+  ['away', 'updates'],
   ['returning', 'roles return'],
   ['repairing', 'data is brought up to date'],
 ] as const;
@@ -222,11 +222,12 @@ function Step({ step, index, order, catchUp, act, change }: StepProps): VNode {
       </header>
       <dl>
         <Off label="Stop first" list={step.stopFirst} why="memory needed for the drain" />
+        {step.failovers !== null && [<dt key="failover">Fail over first</dt>, <dd key="groups">{step.failovers}</dd>]}
         <Moves label="Move first" text={step.moveFirst} />
         <dt>Drain</dt>
         <dd>
           {load}
-          <ExplainedValue {...drain} />
+          <span>{drain}</span>
         </dd>
         <Saving text={step.savingInDrain} />
         {targets.map((target) => [
@@ -248,13 +249,13 @@ function Step({ step, index, order, catchUp, act, change }: StepProps): VNode {
         <dt>Update</dt>
         <dd>
           and restart
-          <ExplainedValue {...update} />
+          <span>{update}</span>
         </dd>
         {back !== null && [
           <dt key="return">Return</dt>,
           <dd key="return time">
             {step.returning}
-            <ExplainedValue {...back} />
+            <span>{back}</span>
           </dd>,
         ]}
         <Saving text={step.savingInReturn} />
@@ -263,7 +264,7 @@ function Step({ step, index, order, catchUp, act, change }: StepProps): VNode {
           <dt key="storage">Data</dt>,
           <dd key="storage time">
             {`${catchUp}, before the next node`}
-            <ExplainedValue {...repair} />
+            <span>{repair}</span>
           </dd>,
         ]}
       </dl>
@@ -278,17 +279,17 @@ function Step({ step, index, order, catchUp, act, change }: StepProps): VNode {
 }
 
 function Interrupted({ interrupted, act }: MaintenanceView & { readonly act: Act }): VNode | null {
-  if (interrupted.length === 0) return null;
+  const count = interrupted.reduce((sum, { machines, others }) => sum + machines.length + others, 0);
+  if (count === 0) return null;
   return (
-    <section aria-label="Interruptions">
-      <h2 class="heading">Interruptions</h2>
+    <Fold title="Interruptions" count={formatNumber(count)}>
       {interrupted.map(({ why, canRaise, machines, others }) => (
         <div key={why} class="interruptions">
           <p>{why}</p>
           <ul>
             {machines.map(({ name, duration }) => (
               <li key={name}>
-                <b title={name}>{name}</b> <ExplainedValue {...duration} />
+                <b title={name}>{name}</b> <span>{duration}</span>
               </li>
             ))}
             {others > 0 && <li>{`${formatNumber(others)} more`}</li>}
@@ -296,7 +297,7 @@ function Interrupted({ interrupted, act }: MaintenanceView & { readonly act: Act
           {canRaise && <Button onClick={() => act('raisePriority')}>Raise to Medium Priority</Button>}
         </div>
       ))}
-    </section>
+    </Fold>
   );
 }
 
@@ -307,6 +308,7 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
   const length = <Length count={order.length} isWhole={isWhole} setWhole={setWhole} />;
   return (
     <>
+      {plan.obstacles !== null && <p>{plan.obstacles}</p>}
       {plan.advice !== null && <p>{plan.advice}</p>}
       {plan.movesHelp && (
         <p>
@@ -319,7 +321,6 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
           <LinkButton onClick={() => change({ moveFirst: false })}>Plan Without Them</LinkButton>
         </p>
       )}
-      {plan.why && <WhyNot why={plan.why} />}
       <div class="actions">
         <Button primary onClick={() => act('stepThroughPlan')}>
           Step Through
@@ -334,36 +335,32 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
       <Fields plan={plan} values={values} change={change} />
       <TimeLine {...plan} shown={shown} />
       {length}
-      <h2 class="heading">
-        Steps{' '}
-        <span class="quiet">
-          {plan.order ?? 'One node at a time.'} Marked roles are interrupted, all others move live.
-        </span>
-      </h2>
       {plan.left.length > 0 && (
         <p>
           {`Left out: ${plan.left.join(', ')}. `}
           <LinkButton onClick={() => change({ order: [...order, ...plan.left] })}>Plan All Nodes</LinkButton>
         </p>
       )}
-      <ol class="steps">
-        {plan.steps.slice(0, shown).map((step, index) => (
-          <Step
-            key={step.host}
-            step={step}
-            index={index}
-            order={order}
-            change={change}
-            act={act}
-            catchUp={plan.catchUp}
-          />
-        ))}
-      </ol>
-      {length}
-      {plan.displaced !== null && <p>{plan.displaced}</p>}
       <Interrupted {...plan} act={act} />
+      <Fold title="Steps and their order" count={formatNumber(order.length)}>
+        <p class="quiet">{plan.order} Marked roles are interrupted, all others move live.</p>
+        <ol class="steps">
+          {plan.steps.slice(0, shown).map((step, index) => (
+            <Step
+              key={step.host}
+              step={step}
+              index={index}
+              order={order}
+              change={change}
+              act={act}
+              catchUp={plan.catchUp}
+            />
+          ))}
+        </ol>
+        {length}
+        {plan.displaced !== null && <p>{plan.displaced}</p>}
+      </Fold>
       <Assumptions assumptions={plan.assumptions} />
-      <p class="quiet">{plan.about}</p>
     </>
   );
 }

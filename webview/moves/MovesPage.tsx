@@ -10,7 +10,7 @@ import { Icon } from '../shared/icons';
 import { DeclarationLinks, NotVerified, Outdated, VerdictLine, WorkStatus } from '../shared/parts';
 import { StateGlyph } from '../shared/drawing';
 import {
-  coverageOf,
+  describeUnverified,
   movesVerdict,
   initialMovesState,
   reduceMoves,
@@ -89,7 +89,7 @@ function Details({ state, send }: PartProps): VNode {
   if (!selected || !table) {
     return (
       <section class="details" aria-label="Selected cell">
-        <p class="quiet">Select a cell to see the result of the move. Press Enter to step through it.</p>
+        <p class="quiet">Select a cell to see the reason.</p>
       </section>
     );
   }
@@ -175,6 +175,7 @@ export function MovesPage({ host }: { readonly host: PageHost<ToMovesPage, FromM
     return { title: `${group}, ${detail}`, content };
   };
 
+  const unverified = describeUnverified(state);
   const again = (): void => send({ type: 'again' });
 
   return (
@@ -211,11 +212,7 @@ export function MovesPage({ host }: { readonly host: PageHost<ToMovesPage, FromM
             {table && shown.length === 0 && <Nothing state={state} act={act} />}
           </main>
           <Details state={state} send={send} />
-          <div class="foot">
-            <span>{coverageOf(state).join(' ')}</span>
-            <span class="space" />
-            <span class="keys">Arrow keys cell · F next failure · Enter step through</span>
-          </div>
+          {unverified !== '' && <div class="foot">{unverified}</div>}
         </>
       )}
     </>

@@ -134,19 +134,13 @@ export function movesVerdict({ progress, work, table }: MovesState): PageVerdict
   };
 }
 
-/** Returns sentences about the moves that were simulated and those that were left out. */
-export function coverageOf({ progress, rows, table }: MovesState): readonly string[] {
-  if (!progress || !table) return [];
-  const { done, run } = progress;
-  const alike = done - run;
-  const isOrAre = alike === 1 ? 'is' : 'are';
+/** Says which moves were left out; empty if none was. */
+export function describeUnverified({ rows, table }: MovesState): string {
+  if (!table) return '';
   const barred = table.verdicts.findIndex(({ tone }) => tone === 'barred');
   const left = [
     ...(rows.some((row) => row.includes(verdictLetter(barred))) ? ['nodes that are not possible owners'] : []),
     ...(table.idle > 0 ? [`${formatCount(table.idle, 'role')} without a virtual machine that should run`] : []),
   ];
-  return [
-    `${formatCount(run, 'move was', 'moves were')} simulated${alike > 0 ? `; ${formatNumber(alike)} more ${isOrAre} equivalent to one of these` : ''}.`,
-    ...(left.length > 0 ? [`Not verified: ${left.join(', and ')}.`] : []),
-  ];
+  return left.length > 0 ? `Not verified: ${left.join(', and ')}.` : '';
 }

@@ -6,7 +6,7 @@ import type { AssumptionFix } from '../../src/protocol/pages';
 import { formatCount } from '../../src/util/text';
 import { Button } from './controls';
 import { Icon } from './icons';
-import { Fold } from './parts';
+import { Fold } from './Fold';
 
 /** Sends a fix to the extension. The planning tab provides it; other pages show no buttons. */
 export const FixAssumption = createContext<((fix: AssumptionFix) => void) | undefined>(undefined);

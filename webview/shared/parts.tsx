@@ -26,27 +26,6 @@ export function VerdictLine({ verdict: { state, title, detail } }: { readonly ve
   );
 }
 
-interface FoldProps {
-  readonly title: string;
-  /** Says how much is inside: `3`, or `2 assumptions`. */
-  readonly count?: string;
-  readonly class?: string;
-  readonly children: ComponentChildren;
-}
-
-/** A part of a page that is closed until its title is selected. */
-export function Fold({ title, count, class: name = '', children }: FoldProps): VNode {
-  return (
-    <details class={`fold ${name}`}>
-      <summary>
-        <Icon name="right" />
-        {title} <span class="quiet">{count}</span>
-      </summary>
-      {children}
-    </details>
-  );
-}
-
 interface WorkStatusProps {
   readonly isWorking: boolean;
   readonly progress: { readonly done: number; readonly total: number } | undefined;

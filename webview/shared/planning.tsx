@@ -1,7 +1,7 @@
-/** The frame, fields and explained values of the capacity and maintenance pages. */
+/** The frame and fields of the capacity and maintenance pages. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Explained, PlanReason } from '../../src/protocol/pages';
+import type { PlanReason } from '../../src/protocol/pages';
 import { InputField } from './Field';
 import { Icon } from './icons';
 import type { PlanHost, PlanState } from './plan-state';
@@ -60,16 +60,6 @@ export function WhyNot({ why }: { readonly why: PlanReason }): VNode {
         <b>{why.question}</b> {why.text}
       </span>
     </p>
-  );
-}
-
-/** A value that shows its explanation when it is selected. */
-export function ExplainedValue({ text, why }: Explained): VNode {
-  return (
-    <details class="asked">
-      <summary title={`Why ${text}?`}>{text}</summary>
-      <p>{why}</p>
-    </details>
   );
 }
 

@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import type { FromTolerancePage, ToleranceTable } from '../../src/protocol/tolerance';
 import { formatNumber } from '../../src/util/text';
 import { Icon } from '../shared/icons';
-import { Fold } from '../shared/parts';
+import { Fold } from '../shared/Fold';
 
 /** The results, and the function that sends a message to the extension. */
 export interface TableProps {

@@ -1,7 +1,8 @@
-/** The boxes beside the table of failures, which explain the selected cell. */
+/** The box beside the table of failures, which explains the selected cell. */
 import type { VNode } from 'preact';
 import type { ToleranceCellAt, ToleranceDetails } from '../../src/protocol/tolerance';
 import { Button, LinkButton } from '../shared/controls';
+import { Fold } from '../shared/Fold';
 import { DeclarationLinks } from '../shared/parts';
 import { failureCounts, verifyFailures, type TableProps } from './Options';
 import type { ToleranceState } from './state';
@@ -31,13 +32,15 @@ function CellDetails({ cell, details, send }: DetailsProps): VNode {
       ))}
       <DeclarationLinks links={links} goTo={(place) => send({ type: 'place', ...place })} />
       {steps.length > 0 && (
-        <ol class="outage" aria-label="Why so long">
-          {steps.map(({ time, text }, index) => (
-            <li key={index}>
-              <b>{time}</b> <span>{text}</span>
-            </li>
-          ))}
-        </ol>
+        <Fold title="Why so long">
+          <ol class="outage" aria-label="Why so long">
+            {steps.map(({ time, text }, index) => (
+              <li key={index}>
+                <b>{time}</b> <span>{text}</span>
+              </li>
+            ))}
+          </ol>
+        </Fold>
       )}
     </>
   );
@@ -48,8 +51,7 @@ function SmallestSets(props: DetailsProps): VNode {
   const { details, table } = props;
   const next = failureCounts.find((count) => count > table.failures);
   return (
-    <section class="box">
-      <h2>{`Smallest sets of failures that keep ${details.service} down`}</h2>
+    <Fold title={`What keeps ${details.service} down`}>
       {details.sets.length > 0 ? (
         <ul class="sets">
           {details.sets.map((set) => (
@@ -62,7 +64,7 @@ function SmallestSets(props: DetailsProps): VNode {
       {next && !table.isWorking && (
         <LinkButton onClick={() => verifyFailures(props, next)}>{`Find Sets of ${next}`}</LinkButton>
       )}
-    </section>
+    </Fold>
   );
 }
 
@@ -71,13 +73,13 @@ export function ToleranceSide({ state, table, send }: TableProps & { readonly st
   const { selected, details: last } = state;
   const isKnown = selected && last?.row === selected.row && last.column === selected.column;
   const known = isKnown ? { cell: selected, details: last.details, table, send } : undefined;
-  const hint = 'Select a cell to see the reason, step through the failure, or add it as a scenario.';
+  const hint = 'Select a cell to see the reason.';
   return (
     <aside class="side">
       <section class={selected ? 'box selected' : 'box'} aria-label="Selected cell" aria-live="polite">
         {known ? <CellDetails {...known} /> : <p class="quiet">{selected ? 'Simulating…' : hint}</p>}
+        {known && <SmallestSets {...known} />}
       </section>
-      {known && <SmallestSets {...known} />}
     </aside>
   );
 }

@@ -28,6 +28,7 @@ import type { Diagnostic } from '../../interchange/diagnostics';
 import { importBlocks } from '../../interchange/import';
 import type { Cluster } from '../../model/cluster';
 import { assumptionLines } from '../../presentation/assumptions';
+import { columnLines } from '../../presentation/columns';
 import { describeConsequence, importNames, kindText, mayDiffer, type SideNames } from '../../presentation/compare';
 import { designNames, designsVerdict } from '../../presentation/compare-designs';
 import { designsView } from '../../presentation/compare-table';
@@ -248,14 +249,13 @@ function designsText(safety: SafetyComparison, names: SideNames): OutcomeText {
   const { title, detail } = designsVerdict(safety, names);
   const { rows, failures, assumptions } = designsView(safety, names);
   const table = [['', names.a, names.b], ...rows.map(({ label, a, b }) => [label, a.text, b.text])];
-  const width = (column: number): number => Math.max(...table.map((cells) => cells[column]?.length ?? 0));
   const different = failures.map(({ kind, name, text }) => `  ${kind} ${name}: ${text}`);
   const rest = different.length - maxShown.failures;
   const lines = [
     `${title}.`,
     detail,
     '',
-    ...table.map((cells) => `  ${cells.map((cell, column) => cell.padEnd(width(column))).join('   ')}`.trimEnd()),
+    ...columnLines(table),
     ...(different.length > 0 ? ['', 'Failures that end differently:', ...different.slice(0, maxShown.failures)] : []),
     ...(rest > 0 ? [`  … and ${rest} more.`] : []),
   ];

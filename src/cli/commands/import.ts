@@ -1,7 +1,6 @@
-/** `hacluster import`: writes the design, and on standard error its report, its totals and the next step. */
+/** `hacluster import`: writes the design, and on standard error its totals, its report and the next step. */
 import { describeTotals, importFiles, type ImportedDesign, type Remark } from '../../interchange/import';
 import { writeSize } from '../../language/schema/units';
-import { countOf } from '../../util/text';
 import { printedOutcome, formatJson, type CommandOutcome, type ImportCall } from '../call';
 import { designFilesIn, readAndImport, readInputs, refuseInputAsOutput, standardInput } from '../io/read';
 import { keepReplaced } from '../io/write';
@@ -30,26 +29,13 @@ function totalsText({ totals }: ImportedDesign): string {
 
 /** Suggests the commands that test and size the new design. Without hosts, there is nothing to test. */
 function nextStep(output: string, { report }: ImportedDesign, hosts: ImportCall['hosts']): string {
+  const file = /^[\w./\\:-]+$/.test(output) ? output : `"${output}"`;
   if (report.some(({ kind, subject }) => kind === 'missing' && subject === 'hosts'))
-    return "Next: add the nodes with 'hacluster import … --hosts 6 --host-memory 768GB', with your own numbers.\n";
+    return `Next:\n  hacluster capacity ${file}\n`;
   if (hosts && hosts.memory === undefined)
     return "Next: add the memory of the nodes with '--host-memory 768GB', with your own number.\n";
-  const file = /^[\w./\\:-]+$/.test(output) ? output : `"${output}"`;
   const size = hosts?.memory === undefined ? '' : writeSize(hosts.memory);
-  const [tested, counted] = hosts
-    ? [`one of the ${countOf(hosts.count, 'node')}`, `how many nodes with ${size} are enough`]
-    : [
-        'a node',
-        'how many nodes like these are enough (for new nodes, add --host-memory 768GB --host-reserve 62GB, with your own numbers)',
-      ];
-  return [
-    'Next:',
-    `  hacluster verify ${file}`,
-    `    tests whether everything still runs after the failure of ${tested}`,
-    `  hacluster capacity ${file}${size && ` --host-memory ${size}`}`,
-    `    says ${counted}`,
-    '',
-  ].join('\n');
+  return `Next:\n  hacluster verify ${file}\n  hacluster capacity ${file}${size && ` --host-memory ${size}`}\n`;
 }
 
 /** `hacluster import`: a design from what PowerShell or an inventory tool has saved. */
@@ -64,7 +50,7 @@ export function importCommand(call: ImportCall, stdin: Uint8Array): CommandOutco
   const imported = importWith(call.hosts);
   const report = imported.report.map(({ kind, subject, text }) => ({ kind, subject, text }));
   const stdout = call.format === 'json' ? formatJson({ version: 1, ...imported, report }) : imported.text;
-  const stderr = call.format === 'json' ? '' : reportText(imported) + totalsText(imported);
+  const stderr = call.format === 'json' ? '' : totalsText(imported) + reportText(imported);
   if (call.output === undefined)
     return { ...printedOutcome(stdout, true), stderr, ...(call.format === 'text' && { isFileText: true }) };
   const { copies = [], note = '' } = keepReplaced(call.output, imported.text, () => importWith(undefined).text) ?? {};

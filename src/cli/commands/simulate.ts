@@ -15,6 +15,7 @@ import type { RunInput } from '../../run/input';
 import type { Run, TraceEvent } from '../../run/trace';
 import { assumptionsIn } from '../../simulation/rules';
 import { simulate as run } from '../../simulation/simulate';
+import { groupBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { formatSome } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type SimulateCall } from '../call';
@@ -99,11 +100,11 @@ function formatInstant(time_ms: number): string {
   return time_ms < 60_000 ? formatRounded(time_ms) : formatDuration(Math.round(time_ms / 1000) * 1000);
 }
 
-function outageLine({ subject, outages, outage_ms }: Affected, reason: string): string {
+function describeOutages({ outages, outage_ms }: Affected, reason: string): string {
   const periods = outages.map(
     ({ from_ms, to_ms }) => `from ${formatInstant(from_ms)}${to_ms === null ? '' : ` to ${formatInstant(to_ms)}`}`,
   );
-  return `  ${subject.name}: ${formatOutageTotal(outage_ms)}, ${formatSome(periods)}; ${reason}`;
+  return `${formatOutageTotal(outage_ms)}, ${formatSome(periods)}; ${reason}`;
 }
 
 function section(title: string, lines: readonly string[]): readonly string[] {
@@ -140,7 +141,9 @@ function runText(cluster: Cluster, run: Run): string {
     ),
     ...section(
       'Outages:',
-      affected.map((one) => outageLine(one, describeOutageReason(run, one, reasonOf(one)))),
+      [...groupBy(affected, (one) => describeOutages(one, describeOutageReason(run, one, reasonOf(one))))].map(
+        ([text, alike]) => `  ${alike.map(({ subject }) => subject.name).join(', ')}: ${text}`,
+      ),
     ),
     ...recoveryLines(cluster, run),
     ...section(

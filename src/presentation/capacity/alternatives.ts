@@ -17,6 +17,7 @@ import type { AlternativeRow, CapacityAlternatives, NodeSizeView } from '../../p
 import { distinct } from '../../util/arrays';
 import { formatCount, formatNumber, formatSome, paragraph } from '../../util/text';
 import { assumed } from '../assumptions';
+import { columnLines } from '../columns';
 import type { ReportSection, ReportTable } from '../report/document';
 import { describeGivenUp, describeStopped, limitLabel } from './remarks';
 import { describeLimit, describeUnknownLoad, formatNodeSize, formatTolerated } from './sentences';
@@ -160,11 +161,7 @@ export function alternativesSections(alternatives: readonly Alternative[]): read
 export function alternativesText(alternatives: readonly Alternative[]): string {
   if (alternatives.length === 0) return '';
   const table = alternativesTable(alternatives);
-  const rows = [table.head, ...table.rows];
-  const widths = table.head.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
-  const aligned = (cell: string, column: number): string =>
-    table.numbers.includes(column) ? cell.padStart(widths[column] ?? 0) : cell.padEnd(widths[column] ?? 0);
-  const lines = rows.map((row) => `  ${row.map(aligned).join('  ')}`.trimEnd());
+  const lines = columnLines([table.head, ...table.rows], table.numbers);
   return [`Alternatives${describeSurvived(alternatives)}, the fewest cores first:`, ...lines].join('\n');
 }
 

@@ -8,6 +8,7 @@ import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, formatMemory } from '../../model/memory';
 import { formatCount, formatNumber, paragraph } from '../../util/text';
 import { assumed, assumptionLines } from '../assumptions';
+import { columnLines } from '../columns';
 import { describeUncountedMemory } from '../verdict';
 import { alternativesText, describeAlternatives, type Alternative } from './alternatives';
 import { nodeAssumptions } from './assumptions';
@@ -26,28 +27,26 @@ import { sizingVerdict } from './verdict';
 /** The topic that is printed first. */
 export type CapacityTopic = 'hosts' | 'more' | 'replaced';
 
-/** Returns the end of a sentence, and its reason. */
-function moreText(cluster: Cluster, found: Capacity, request: CapacityRequest): string {
+/** Returns the end of a sentence, and the reason for the number if that was asked for. */
+function moreText(cluster: Cluster, found: Capacity, request: CapacityRequest, isAsked: boolean): string {
   const { more, survives, limit } = found;
   const size = formatMachineSize(request);
   const unknown = describeUnknownLoad(cluster);
   if (unknown) return `further virtual machines are not counted: ${unknown}.`;
   if (!survives && limit) return `no more virtual machines fit.\n${describeLimit(limit)}`;
-  if (more === 0) return `no more virtual machines of ${size} fit.\n${describeWhyNotMore(found, request)}`;
+  if (more === 0)
+    return `no more virtual machines of ${size} fit.${isAsked ? `\n${describeWhyNotMore(found, request)}` : ''}`;
   const answer = paragraph(
     `${formatCount(more, 'more virtual machine')} of ${size} ${more === 1 ? 'fits' : 'fit'}, not counting disk space.`,
     describePlacement(found),
   );
+  if (!isAsked) return answer;
   return `${answer}\nWhy not ${formatNumber(tooManyOf(found))}? ${describeWhyNotMore(found, request)}`;
 }
 
 /** Formats rows of a name, a value and an explanation in aligned columns; empty without rows. */
-function table(title: string, rows: readonly (readonly [string, string, string?])[]): string {
-  const [names = 0, values = 0] = [0, 1].map((column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
-  const lines = rows.map(([name, value, why = '']) =>
-    `  ${name.padEnd(names)}  ${value.padStart(values)}  ${why}`.trimEnd(),
-  );
-  return rows.length === 0 ? '' : [`${title}:`, ...lines].join('\n');
+function table(title: string, rows: readonly (readonly string[])[]): string {
+  return rows.length === 0 ? '' : [`${title}:`, ...columnLines(rows, [1])].join('\n');
 }
 
 function tables(needed: HostsNeeded): readonly string[] {
@@ -90,12 +89,12 @@ export function capacityText(
     hosts: hostsText(cluster, sizing, alternatives),
     more:
       more && (more.now.survives || first === 'more')
-        ? [`On today’s nodes${grown}, ${moreText(cluster, more.now, more.request)}`]
+        ? [`On today’s nodes${grown}, ${moreText(cluster, more.now, more.request, first === 'more')}`]
         : [],
     replaced:
       more && replaced
         ? [
-            `With ${formatMemory(replaced.memory / bytesPerMb)} in ${replaced.host}${grown}, ${moreText(cluster, replaced.capacity, more.request)}`,
+            `With ${formatMemory(replaced.memory / bytesPerMb)} in ${replaced.host}${grown}, ${moreText(cluster, replaced.capacity, more.request, true)}`,
           ]
         : [],
   };

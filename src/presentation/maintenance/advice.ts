@@ -23,14 +23,14 @@ function describeShortage(
   if (worst.missingMb > 0) {
     return [
       `While ${worst.host} is off, the other nodes lack ${formatMemory(worst.missingMb)} of memory`,
-      'Give them at least that much more, add a node, or stop virtual machines that you can spare, and plan again',
+      'Add memory or a node, or stop virtual machines',
     ];
   }
   return [
     `While ${worst.host} is off, the other nodes have enough free memory together, but no node that can take ${formatSome(worst.groups)} has enough`,
     worst.movesHelp === undefined
-      ? 'Live moves that free it were not tried: move roles yourself, or put this node earlier in the order, and plan again'
-      : 'No live moves were found that free it: add memory or a node, or distribute the roles differently, and plan again',
+      ? 'Live moves that free it were not tried: move roles yourself, or put this node earlier in the order'
+      : 'No live moves were found that free it: add memory or a node, or distribute the roles differently',
   ];
 }
 

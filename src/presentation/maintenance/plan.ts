@@ -1,13 +1,11 @@
 /** The content of the page *Plan Maintenance*. */
-import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
 import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import { machineNames } from '../../analysis/maintenance/update-host';
-import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/maintenance';
-import { countOf, formatList, paragraph } from '../../util/text';
+import { countOf, paragraph } from '../../util/text';
 import { describeAdvice } from './advice';
 import {
   catchUpLabel,
@@ -15,20 +13,17 @@ import {
   describeOutcome,
   describeObstacles,
   describeOrder,
-  describeMaintenanceTimes,
+  describeFailovers,
   describeMoves,
   describeRisk,
   describeSaving,
   formatInterruption,
-  formatLiveRate,
   formatMoved,
   formatSeconds,
   groupInterruptions,
-  hasReplicatedData,
   maintenanceAssumptions,
   megabitsPerGigabit,
   migrationSpeed,
-  savedRate,
   movesByTarget,
 } from './sentences';
 
@@ -67,79 +62,11 @@ function returningRoles({ profile }: Cluster, step: MaintenanceStep): string {
   return others.length === 0 ? 'the same roles' : 'what was drained or is off';
 }
 
-/** Says what the times of a step consist of. */
-function stepTimes(
-  cluster: Cluster,
-  step: MaintenanceStep,
-): Pick<MaintenanceStepView, 'drain' | 'update' | 'back' | 'repair'> {
-  const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, moves, atShutdown, movedFirst } = step;
-  const speed = `a network of ${migrationSpeed(cluster) / megabitsPerGigabit} Gbit/s`;
-  const live = moves.filter(({ mode }) => mode === 'live');
-  const movedAs = (wanted: MaintenanceMove['mode']): readonly string[] =>
-    [...moves, ...atShutdown].filter(({ mode }) => mode === wanted).map(({ machine }) => machine);
-  const saved = movedAs('saved');
-  const named = (label: string, all: readonly string[]): readonly string[] =>
-    all.length === 0 ? [] : [`${label}: ${all.length > 3 ? countOf(all.length, 'VM') : formatList(all)}.`];
-  const whyDrain = [
-    ...step.failovers.map(({ group, to }) => `${group} is failed over to ${to} first, in SQL Server.`),
-    ...named(
-      'Stopped first',
-      step.stoppedFirst.map(({ name }) => name),
-    ),
-    ...(live.length > 0
-      ? [
-          `Live migrations over ${speed}: ${countOf(live.length, 'VM')} with ${formatMoved(cluster, live)}, at ${formatLiveRate(cluster)}.`,
-        ]
-      : []),
-    ...named('Saved and restored on another node', saved),
-    ...named('Shut down and started on another node', movedAs('restarted')),
-    ...named('Off until the node is back', step.off),
-    ...(step.savingInDrain ? [savedRate] : []),
-  ];
-  const boot = cluster.nodes.get(host.toLowerCase())?.values.boot_time ?? 0;
-  const moveBack = (cluster.profile.drains && step.failsBack) || movedFirst.length > 0;
-  const whyBack = paragraph(
-    moveBack && moves.length + step.roleMoves.length > 0
-      ? `The drained roles move back over ${speed}.`
-      : 'The node joins the cluster again.',
-    step.savingInReturn && savedRate,
-  );
-  return {
-    drain: {
-      text: formatSeconds(drained_ms - from_ms),
-      why:
-        whyDrain.join(' ') ||
-        (step.roleMoves.length + step.rolesAtShutdown.length > 0
-          ? 'Its roles move to other nodes.'
-          : 'No running role has to leave the node.'),
-    },
-    update: {
-      text: formatSeconds(resumed_ms - drained_ms),
-      why: `Set above for updates and restart${boot > 0 ? `. The node needs ${formatSeconds(boot)} of it to start (boot_time)` : ''}.`,
-    },
-    back: returned_ms > resumed_ms ? { text: formatSeconds(returned_ms - resumed_ms), why: whyBack } : null,
-    repair:
-      to_ms > returned_ms
-        ? {
-            text: formatSeconds(to_ms - returned_ms),
-            why: `Data on ${host} is brought up to date (repair_time of its ${hasReplicatedData(cluster) ? 'replicas' : 'storage'}).`,
-          }
-        : null,
-  };
-}
-
-function riskOf(
-  { breakdowns }: Maintenance,
-  { host, from_ms, to_ms, risk }: MaintenanceStep,
-): MaintenanceStepView['risk'] {
+function riskOf({ breakdowns }: Maintenance, { host, to_ms, risk }: MaintenanceStep): MaintenanceStepView['risk'] {
   const broken = breakdowns.filter((one) => one.host === host).map(({ text }) => `${text}.`);
   if (broken.length > 0) return { until_ms: to_ms, text: paragraph(...broken) };
   if (!risk) return null;
-  const { until_ms } = risk;
-  return {
-    until_ms,
-    text: `No other node may fail for ${formatSeconds(until_ms - from_ms)}, counted from the start of the drain. ${describeRisk(risk, 'VM')}.`,
-  };
+  return { until_ms: risk.until_ms, text: `${describeRisk(risk, 'VM')}.` };
 }
 
 function stepView(cluster: Cluster, plan: Maintenance, start: string, step: MaintenanceStep): MaintenanceStepView {
@@ -167,7 +94,11 @@ function stepView(cluster: Cluster, plan: Maintenance, start: string, step: Main
     savingInReturn: step.savingInReturn ? describeSaving(step.savingInReturn) : null,
     moveFirst: describeMoves(step.memoryMoves) || null,
     moveBack: describeMoves(step.movesBack) || null,
-    ...stepTimes(cluster, step),
+    failovers: describeFailovers(step) ?? null,
+    drain: formatSeconds(drained_ms - from_ms),
+    update: formatSeconds(resumed_ms - drained_ms),
+    back: returned_ms > resumed_ms ? formatSeconds(returned_ms - resumed_ms) : null,
+    repair: to_ms > returned_ms ? formatSeconds(to_ms - returned_ms) : null,
     targets: movesByTarget(plan, moves, roleMoves).map(({ host: target, services }) => ({
       host: target,
       machines: services.slice(0, maxShown.names).map(({ name, mode }) => ({ name, isInterrupted: mode !== 'live' })),
@@ -208,24 +139,6 @@ function maintenanceVerdict(plan: Maintenance, start: string): PageVerdictView {
   };
 }
 
-function reasonOf(cluster: Cluster, plan: Maintenance): MaintenanceView['why'] {
-  if (plan.isPossible)
-    return plan.steps.length > 0
-      ? { question: 'Why not earlier?', text: describeMaintenanceTimes(cluster, plan) }
-      : null;
-  const [, ...others] = describeObstacles(plan);
-  return others.length > 0 ? { question: 'What else goes wrong?', text: `${others.join('. ')}.` } : null;
-}
-
-function interruptionRow(interruption: PlannedOutage): MaintenanceView['interrupted'][number]['machines'][number] {
-  const { service, why, during, staysDown } = interruption;
-  const parts = during.map(({ host, ms }) => `${formatSeconds(ms)} during the maintenance of ${host}`);
-  const explanation = staysDown
-    ? `From the maintenance of ${during.at(-1)?.host ?? ''} on.`
-    : paragraph(`${formatList(parts)}.`, why === 'saved' && savedRate);
-  return { name: service.name, duration: { text: formatInterruption(interruption), why: explanation } };
-}
-
 /** The plan as the page shows it. `start` is a time of day: `22:00`. */
 export function maintenanceView(
   cluster: Cluster,
@@ -234,11 +147,11 @@ export function maintenanceView(
   updateMinutes: number,
 ): MaintenanceView {
   const { steps } = plan;
+  const obstacles = plan.isPossible ? [] : describeObstacles(plan).slice(1);
   return {
     part: 'maintenance',
-    about: `${cluster.name}, ${countOf(steps.length, 'node')}`,
     verdict: maintenanceVerdict(plan, start),
-    why: reasonOf(cluster, plan),
+    obstacles: obstacles.length > 0 ? `${obstacles.join('. ')}.` : null,
     advice: plan.isPossible ? null : `${describeAdvice(plan).join('. ')}.`,
     movesHelp: steps.some(({ shortage }) => shortage?.movesHelp),
     displaced: describeDisplaced(plan) ?? null,
@@ -254,7 +167,9 @@ export function maintenanceView(
     interrupted: groupInterruptions(cluster, plan).map(({ explanation, hasLowPriority, interruptions }) => ({
       why: explanation,
       canRaise: hasLowPriority,
-      machines: interruptions.slice(0, maxShown.interrupted).map(interruptionRow),
+      machines: interruptions
+        .slice(0, maxShown.interrupted)
+        .map((one) => ({ name: one.service.name, duration: formatInterruption(one) })),
       others: Math.max(0, interruptions.length - maxShown.interrupted),
     })),
   };

@@ -236,11 +236,11 @@ function formatRate(mbPerSecond: number): string {
 }
 
 /** Returns how fast live migrations are: `12.3 s for each GB`. */
-export function formatLiveRate(cluster: Cluster): string {
+function formatLiveRate(cluster: Cluster): string {
   return formatRate((timings.liveRate * migrationSpeed(cluster)) / megabitsPerGigabit / (1 + timings.liveRecopyShare));
 }
 
-export const savedRate = `Saving and restoring take ${formatRate(timings.saveRate / 2)}, unless offline_action or offline_time is set.`;
+const savedRate = `Saving and restoring take ${formatRate(timings.saveRate / 2)}, unless offline_action or offline_time is set.`;
 
 /** Returns `saving A and restoring B take 3 min`. */
 export function describeSaving({ saved, restored, ms }: SaveTime): string {
@@ -355,18 +355,10 @@ export function describeLeftOut({ nodes }: Cluster, { steps }: Maintenance): str
   return `Not in this plan: ${names}.${away.length > 0 ? ` ${formatList(away)}: resume or start it first.` : ''}`;
 }
 
-/** Says what the time for all nodes consists of. */
-export function describeMaintenanceTimes(cluster: Cluster, { steps }: Maintenance): string {
-  const sum = (lengthOf: (step: MaintenanceStep) => number): number =>
-    steps.reduce((total, step) => total + lengthOf(step), 0);
-  const phases: readonly (readonly [string, number])[] = [
-    ['for drains', sum(({ from_ms, drained_ms }) => drained_ms - from_ms)],
-    ['for updates and restarts', sum(({ drained_ms, resumed_ms }) => resumed_ms - drained_ms)],
-    ['until the roles are back', sum(({ resumed_ms, returned_ms }) => returned_ms - resumed_ms)],
-    [`for ${catchUpLabel(cluster, 'storage repairs')}`, sum(({ returned_ms, to_ms }) => to_ms - returned_ms)],
-  ];
-  const parts = phases.filter(([, ms]) => ms >= 1000).map(([what, ms]) => `${formatSeconds(ms)} ${what}`);
-  return `One node at a time: ${formatList(parts)}.`;
+/** Returns `Sales to DB2, in SQL Server`; undefined if the node has no primary replica. */
+export function describeFailovers({ failovers }: MaintenanceStep): string | undefined {
+  const moves = failovers.map(({ group, to }) => `${group} to ${to}`);
+  return moves.length > 0 ? `${formatList(moves)}, in SQL Server` : undefined;
 }
 
 /** Names the time in which the data on a node that has returned is brought up to date; `repair` is the name for that of a pool. */
@@ -376,7 +368,7 @@ export function catchUpLabel(cluster: Cluster, repair: string): string {
 }
 
 /** Checks whether a design has replicas, which catch up after a node has returned. */
-export function hasReplicatedData({ groups, guestClusters, disks }: Cluster): boolean {
+function hasReplicatedData({ groups, guestClusters, disks }: Cluster): boolean {
   const roles = [...groups.all, ...guestClusters.all.flatMap((guest) => guest.groups)];
   return roles.some(availabilityGroupOf) || disks.all.some(({ replica }) => replica);
 }

@@ -1,10 +1,12 @@
 /** The text of `hacluster maintenance`: the verdict, the steps, the interruptions and the assumptions. */
+import { worstFirst } from '../../analysis/failures/outcome';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
-import { machineNames, type MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
-import { capitalised, formatCount, formatList } from '../../util/text';
+import { distinct, groupBy, present, sumBy } from '../../util/arrays';
+import { capitalised, formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { assumptionLines } from '../assumptions';
+import { columnLines } from '../columns';
 import { describeAdvice } from './advice';
 import {
   catchUpLabel,
@@ -12,13 +14,10 @@ import {
   describeObstacles,
   describeOutcome,
   describeLeftOut,
-  describeOrder,
-  describeMaintenanceTimes,
+  describeFailovers,
   describeMoves,
   describeRisk,
-  describeSaving,
   formatInterruption,
-  formatMoved,
   formatSeconds,
   groupInterruptions,
   maintenanceAssumptions,
@@ -28,74 +27,80 @@ import {
 } from './sentences';
 
 /** Maximum number of interrupted services in one list. */
-const maxListed = 20;
+const maxListed = 6;
 
-/** Returns `to HV-02: WEB, TEST (saved)`. */
-function targetLine({ host, services }: DrainTarget, when = ''): string {
-  return `    to ${host}${when}: ${services.map(({ name, mode }) => (mode === 'live' ? name : `${name} (${mode})`)).join(', ')}`;
-}
-
-function riskLine(risk: MaintenanceStep['risk']): Line {
-  return risk && `    ${describeRisk(risk, 'virtual machine')}.`;
-}
-
-/** Returns the memory behind the time of a drain: ` (152 GB live, 8 GB saved)`. */
-function loadText(cluster: Cluster, moves: readonly MaintenanceMove[]): string {
-  const parts = (['live', 'saved', 'restarted'] as const).flatMap((mode) => {
-    const own = moves.filter((move) => move.mode === mode);
-    return own.length > 0 ? [`${formatMoved(cluster, own)} ${mode}`] : [];
-  });
-  return parts.length > 0 ? ` (${parts.join(', ')})` : '';
-}
+/** More moves of one drain are counted. */
+const maxMoves = 4;
 
 type Line = string | false | undefined;
 
-/** Returns what a drain moves: `2 virtual machines (8 GB live) and 1 other role`. */
-function drainText(cluster: Cluster, step: MaintenanceStep): string {
-  const count = (moves: readonly MaintenanceMove[], roles: MaintenanceStep['roleMoves']): string =>
-    formatList([
-      ...(moves.length > 0 ? [`${formatCount(moves.length, 'virtual machine')}${loadText(cluster, moves)}`] : []),
-      ...(roles.length > 0 ? [formatCount(roles.length, moves.length > 0 ? 'other role' : 'role')] : []),
-    ]);
-  const late = count(step.atShutdown, step.rolesAtShutdown);
-  const parts = [count(step.moves, step.roleMoves), late && `${late} only when the node shuts down`].filter(Boolean);
-  const waits = step.stuck.length > 0 ? '; the node waits until its virtual machines have stopped' : '';
-  return parts.join('; ') || `no running role moves${waits}`;
-}
-
-function savingLine(saving: MaintenanceStep['savingInDrain']): Line {
-  return saving && `    ${capitalised(describeSaving(saving))} of this time.`;
-}
-
-function stepLines(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): readonly Line[] {
-  const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, moves, roleMoves, off } = step;
-  const [stoppedFirst, preempted] = [step.stoppedFirst.map(({ name }) => name), machineNames(step.preempted)];
-  const broken = plan.breakdowns.filter((one) => one.host === host);
-  const returns = (cluster.profile.drains && step.failsBack) || step.movedFirst.length > 0;
+/** Returns `WEB and TEST (saved) to HV-02`, or only numbers if many roles move. */
+function movesCell(plan: Maintenance, { moves, roleMoves, atShutdown, rolesAtShutdown }: MaintenanceStep): string {
+  const describe = (targets: readonly DrainTarget[], when: string): readonly string[] => {
+    const count = sumBy(targets, ({ services }) => services.length);
+    if (count > maxMoves) return [`${formatCount(count, 'role')} to ${formatCount(targets.length, 'node')}${when}`];
+    return targets.map(({ host, services }) => {
+      const names = services.map(({ name, mode }) => (mode === 'live' ? name : `${name} (${mode})`));
+      return `${formatList(names)} to ${host}${when}`;
+    });
+  };
   return [
-    `${host}: from ${formatSeconds(from_ms)} to ${formatSeconds(to_ms)}`,
-    `  Drain, ${formatSeconds(drained_ms - from_ms)}: ${drainText(cluster, step)}`,
-    stoppedFirst.length > 0 && `    Stop first, to free memory: ${formatList(stoppedFirst)}`,
-    ...step.failovers.map(({ group, to }) => `    Fail over ${group} to ${to} first, in SQL Server`),
-    step.memoryMoves.length > 0 && `    Move live first, so that all find memory: ${describeMoves(step.memoryMoves)}`,
-    ...movesByTarget(plan, moves, roleMoves).map((target) => targetLine(target)),
-    ...movesByTarget(plan, step.atShutdown, step.rolesAtShutdown).map((target) =>
-      targetLine(target, ` when ${host} shuts down`),
-    ),
-    preempted.length > 0 && `    Stopped to free memory for others: ${formatList(preempted)}`,
-    off.length > 0 && `    No other node can run ${formatList(off)}: off while ${host} restarts.`,
-    savingLine(step.savingInDrain),
-    `  Update and restart, ${formatSeconds(resumed_ms - drained_ms)}`,
-    broken.length === 0 && riskLine(step.risk),
-    ...broken.map(({ text }) => `    ${text}.`),
-    returned_ms > resumed_ms &&
-      `  ${returns ? 'Return of the roles' : 'Return to the cluster'}, ${formatSeconds(returned_ms - resumed_ms)}`,
-    step.movesBack.length > 0 && `    Move back live: ${describeMoves(step.movesBack)}`,
-    savingLine(step.savingInReturn),
-    to_ms > returned_ms &&
-      `  ${capitalised(catchUpLabel(cluster, 'storage repair'))}, ${formatSeconds(to_ms - returned_ms)}: no other node can restart before its end`,
-    to_ms > returned_ms && riskLine(step.repairRisk),
+    ...describe(movesByTarget(plan, moves, roleMoves), ''),
+    ...describe(movesByTarget(plan, atShutdown, rolesAtShutdown), ' at the shutdown'),
+  ].join(', ');
+}
+
+/** A row for each node. A phase that takes no time on any of them has no column. */
+function stepTable(cluster: Cluster, plan: Maintenance): readonly string[] {
+  if (plan.steps.length === 0) return [];
+  const all: readonly (readonly [string, (step: MaintenanceStep) => number])[] = [
+    ['Drain', (step) => step.drained_ms - step.from_ms],
+    ['Update', (step) => step.resumed_ms - step.drained_ms],
+    ['Return', (step) => step.returned_ms - step.resumed_ms],
+    [capitalised(catchUpLabel(cluster, 'storage repair')), (step) => step.to_ms - step.returned_ms],
   ];
+  const phases = all.filter(([, lengthOf]) => plan.steps.some((step) => lengthOf(step) > 0));
+  const rows = plan.steps.map((step) => [
+    step.host,
+    ...phases.map(([, lengthOf]) => formatSeconds(lengthOf(step))),
+    movesCell(plan, step),
+  ]);
+  const numbers = phases.map((_, index) => index + 1);
+  return columnLines([['Node', ...phases.map(([name]) => name), 'Moves'], ...rows], numbers);
+}
+
+/** Says what an administrator has to do beside a drain, and what breaks down. */
+function stepLines({ breakdowns }: Maintenance, step: MaintenanceStep): readonly Line[] {
+  const { host, stoppedFirst, memoryMoves, movesBack } = step;
+  const failovers = describeFailovers(step);
+  return [
+    stoppedFirst.length > 0 &&
+      `Before ${host}, stop ${formatList(stoppedFirst.map(({ name }) => name))} to free memory.`,
+    failovers && `Before ${host}, fail over ${failovers}.`,
+    memoryMoves.length > 0 && `Before ${host}, move live: ${describeMoves(memoryMoves)}.`,
+    movesBack.length > 0 && `After ${host}, move back live: ${describeMoves(movesBack)}.`,
+    ...breakdowns.filter((one) => one.host === host).map(({ text }) => `${host}: ${text}.`),
+  ];
+}
+
+/** Of the steps in which a second failure keeps roles down for the same reasons, only the worst is described. */
+function riskLines({ steps, breakdowns }: Maintenance): readonly string[] {
+  const risks = steps
+    .filter(({ host }) => !breakdowns.some((one) => one.host === host))
+    .flatMap(({ host, risk, repairRisk }) => [
+      ...present(risk).map((one) => ({ host, phase: 'Update', risk: one })),
+      ...present(repairRisk).map((one) => ({ host, phase: 'Synchronization', risk: one })),
+    ])
+    .toSorted((one, other) => worstFirst(one.risk, other.risk));
+  const alike = groupBy(risks, ({ phase, risk }) =>
+    [phase, risk.needsWitness, ...distinct(risk.lost.map(({ why }) => why))].join(),
+  );
+  return [...alike.values()].map(([{ host, phase, risk }, ...others]) =>
+    paragraph(
+      `${phase} of ${host}: ${describeRisk(risk, 'virtual machine')}.`,
+      others.length > 0 && `Similar for ${formatSome(others.map((one) => one.host))}.`,
+    ),
+  );
 }
 
 function interruptedLines({ explanation, interruptions }: InterruptionGroup): readonly string[] {
@@ -133,18 +138,18 @@ function verdictLines(plan: Maintenance): readonly Line[] {
 
 /** Formats a maintenance plan. */
 export function maintenanceText(cluster: Cluster, plan: Maintenance): string {
-  const { steps } = plan;
-  const order = describeOrder(plan);
   const lines: readonly Line[] = [
     ...verdictLines(plan),
     '',
-    ...steps.flatMap((step) => stepLines(cluster, plan, step)),
+    ...stepTable(cluster, plan),
     '',
+    ...plan.steps.flatMap((step) => stepLines(plan, step)),
+    plan.steps.some(({ returned_ms, to_ms }) => to_ms > returned_ms) &&
+      `The next node must wait for the ${catchUpLabel(cluster, 'storage repair')}.`,
+    ...riskLines(plan),
     ...groupInterruptions(cluster, plan).flatMap(interruptedLines),
     describeDisplaced(plan),
     describeLeftOut(cluster, plan),
-    steps.length > 1 && describeMaintenanceTimes(cluster, plan),
-    order && `${order} Use --order to change this.`,
     ...assumptionLines(maintenanceAssumptions(cluster, plan)),
   ];
   return `${lines

@@ -73,7 +73,7 @@ function describeTwoNodes(cluster: Cluster, { pairs }: ReportedFailures): readon
   if (!pairs) return [];
   if (!pairs.isComplete) return ['Not every pair of nodes was tested, because the design is too large for that here.'];
   const protectedOnly = exemptServices(cluster).length > 0 ? ' of a protected role' : '';
-  return [`Any two nodes can fail at once without a lasting outage${protectedOnly}.`];
+  return [`With today’s load, any two nodes can fail at once without a lasting outage${protectedOnly}.`];
 }
 
 /** Names the single points of failure, the worst first, for the first page. */

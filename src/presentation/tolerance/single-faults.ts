@@ -1,5 +1,12 @@
 /** Single faults in a few words: the verdict on the design, and a row for each fault or for those that end alike. */
-import { allDown, isFatal, untestedFaultsIn, worstOutcome, type Outcome } from '../../analysis/failures/outcome';
+import {
+  allDown,
+  isFatal,
+  untestedFaultsIn,
+  worstFirst,
+  worstOutcome,
+  type Outcome,
+} from '../../analysis/failures/outcome';
 import { exemptServices, servicesOf } from '../../analysis/failures/services';
 import { afterSettling, describeServices, outcomeRow } from '../../analysis/failures/wording';
 import {
@@ -12,7 +19,7 @@ import type { Cluster } from '../../model/cluster';
 import type { Assumption } from '../../protocol/assumptions';
 import type { SingleFaultRow } from '../../protocol/overview';
 import { distinct, groupBy, present } from '../../util/arrays';
-import { formatCount, formatSome } from '../../util/text';
+import { formatCount, formatList, formatSome } from '../../util/text';
 import { designAssumptions, redundantData, skippedKinds, untestedFailures, describeWhyUntested } from '../assumptions';
 import { faultLabel, formatAction } from '../verdict';
 import { designVerdict, type DesignVerdict } from './design-verdict';
@@ -33,6 +40,11 @@ export function verdictOnFailures(cluster: Cluster, { atRest, results, notTolera
   });
 }
 
+/** Says which kinds are not simulated because of their number. */
+export function kindsWithTooMany(skipped: SingleFaults['skipped']): readonly Assumption[] {
+  return skippedKinds(skipped, 'the design has too many');
+}
+
 /** Lists what the verdict on a design assumes and leaves out. */
 export function assumptionsOfFailures(
   cluster: Cluster,
@@ -41,7 +53,7 @@ export function assumptionsOfFailures(
   return [
     ...designAssumptions(cluster, distinct(results.map(({ fault }) => fault.kind))),
     ...redundantData(cluster, redundant),
-    ...skippedKinds(skipped, 'the design has too many'),
+    ...kindsWithTooMany(skipped),
     ...untestedFailures(untestedFaultsIn(results)),
   ];
 }
@@ -72,11 +84,17 @@ function describePlacement({ isAfterSettling, lostAsWritten }: SingleFault): str
   return isAfterSettling ? 'Worst after rebalancing: ' : '';
 }
 
+/** Other reasons follow from what has failed. Steps and lost data take the place of a reason. */
+function describeShortage({ lost, unprotected, recovery, dataAtRisk }: SingleFault): string {
+  const isMemory = lost.length > 0 && unprotected.length === 0 && lost.every(({ why }) => why === 'memory');
+  return isMemory && !recovery && dataAtRisk.length === 0 ? ': not enough memory' : '';
+}
+
 /** An outcome that needs the placement after load balancing says so, because the diagram shows the placement as written. */
 function describeResult(result: SingleFault, total: number): string {
   const stillDown = describeStillDown(result);
   const condition = result.continuingSite === undefined ? '' : ` (if ${result.continuingSite} keeps quorum)`;
-  return `${describePlacement(result)}${outcomeRow(result, total)}${describeOutdated(result)}${stillDown && `; ${stillDown}`}${condition}`;
+  return `${describePlacement(result)}${outcomeRow(result, total)}${describeShortage(result)}${describeOutdated(result)}${stillDown && `; ${stillDown}`}${condition}`;
 }
 
 function rowOf(cluster: Cluster, alike: readonly [SingleFault, ...SingleFault[]], total: number): SingleFaultRow {
@@ -87,7 +105,9 @@ function rowOf(cluster: Cluster, alike: readonly [SingleFault, ...SingleFault[]]
   const isSame = alike.every((one) => describeResult(one, total) === text);
   return {
     label:
-      alike.length > 1 ? formatCount(alike.length, fault.kind, pluralOfKind(fault.kind)) : faultLabel(cluster, fault),
+      alike.length > 1
+        ? `Any of ${formatCount(alike.length, fault.kind, pluralOfKind(fault.kind))}`
+        : faultLabel(cluster, fault),
     faults: alike.map(({ fault: { kind, name } }) => ({ kind, name })),
     outcome: alike.some(({ stillDown }) => stillDown.length > 0) ? 'staysDown' : levelOf(worst),
     text: isSame ? text : `${text} (worst: ${fault.name})`,
@@ -110,10 +130,18 @@ function isMerged(alike: readonly SingleFault[]): boolean {
   return alike.length > maxRowsAlike || alike.every(isSpare);
 }
 
-/** Returns the rows of *If it fails*. A part of a single point of failure says so, because it is not counted as one. */
-export function singleFaultRows(cluster: Cluster, found: SingleFaults): readonly SingleFaultRow[] {
-  const parts = partsOfPoints(cluster, found.results);
-  const alike = groupBy(found.results, (one) =>
+/** A fault that is not tested may keep services down, so it comes before mere interruptions. */
+function rankOf(outcome: Outcome): number {
+  if (allDown(outcome).length + outcome.dataAtRisk.length > 0) return 0;
+  return outcome.untested ? 1 : 2;
+}
+
+/** Returns the rows of *If it fails*, the worst first. A part of a single point of failure that ends alike shares its row. */
+export function singleFaultRows(cluster: Cluster, { results }: SingleFaults): readonly SingleFaultRow[] {
+  const total = servicesOf(cluster).length;
+  const parts = partsOfPoints(cluster, results);
+  const sorted = results.toSorted((one, other) => rankOf(one) - rankOf(other) || worstFirst(one, other));
+  const alike = groupBy(sorted, (one) =>
     [
       one.fault.kind,
       levelOf(one),
@@ -121,11 +149,16 @@ export function singleFaultRows(cluster: Cluster, found: SingleFaults): readonly
     ].join(),
   );
   const merged = new Map([...alike.values()].flatMap((all) => (isMerged(all) ? all.map((one) => [one, all]) : [])));
-  return found.results.flatMap((result) => {
-    const all = merged.get(result) ?? [result];
-    if (all[0] !== result) return [];
-    const row = rowOf(cluster, all, servicesOf(cluster).length);
-    const [whole, ...others] = distinct(all.map(({ fault }) => parts.get(fault)));
-    return [whole && others.length === 0 ? { ...row, text: `${row.text} (part of ${whole.name})` } : row];
+  const wholeOf = (part: SingleFault): SingleFault | undefined => {
+    const whole = results.find(({ fault }) => fault === parts.get(part.fault));
+    const isSame = whole && !merged.has(whole) && describeResult(whole, total) === describeResult(part, total);
+    return isSame ? whole : undefined;
+  };
+  const rows = groupBy(sorted, (one) => merged.get(one)?.[0] ?? wholeOf(one) ?? one);
+  return [...rows].map(([first, all]) => {
+    if (merged.has(first)) return rowOf(cluster, all, total);
+    const faults = distinct([first, ...all]).map(({ fault: { kind, name } }) => ({ kind, name }));
+    const labels = faults.map((fault) => faultLabel(cluster, fault));
+    return { ...rowOf(cluster, [first], total), label: formatList(labels, 'or'), faults };
   });
 }

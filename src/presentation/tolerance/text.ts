@@ -1,4 +1,4 @@
-/** The result of `hacluster verify` as text: the verdict first, then each counterexample with the command that shows it. */
+/** The result of `hacluster verify` as text: the verdict first, then the counterexamples. */
 import type { Outcome } from '../../analysis/failures/outcome';
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
@@ -8,15 +8,15 @@ import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { worseAfterSettling, type Verification } from '../../analysis/tolerance/verify';
 import { possibleFaults } from '../../analysis/failures/faults';
 import type { Finding } from '../../language/declaration';
+import type { Cluster } from '../../model/cluster';
+import { faultKinds, type FaultKind } from '../../model/kinds';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import {
   assumed,
   assumptionLines,
   describeErrors,
   designAssumptions,
-  kindsOfPlaces,
   redundantData,
-  skippedKinds,
   untestedFailures,
 } from '../assumptions';
 import { describeUncountedMemory, describeUnprotected, formatAction, formatFault } from '../verdict';
@@ -42,7 +42,7 @@ const reasonsOfMove: Readonly<Record<MoveFailure, string>> = {
 };
 
 /** Maximum number of counterexamples or moves in a list, and of services that are named for one reason. */
-const maxShown = 50;
+const maxShown = 20;
 const maxNames = 12;
 
 function describeRest({ length }: readonly unknown[], noun: string): readonly string[] {
@@ -82,6 +82,7 @@ function counterexampleLines(
   one: Outcome,
   ordered: boolean,
   file: string,
+  isFirst: boolean,
 ): readonly string[] {
   const faults = one.faults.map(formatFault);
   const loss = `After the loss of ${ordered ? faults.join(', then ') : formatList(faults)}`;
@@ -93,7 +94,8 @@ function counterexampleLines(
   const details = [
     ...lost,
     ...describePlacement(simulator, one),
-    ...(one.actions.length > 0 ? [commandLine(one, file)] : []),
+    // After the first command, only those with their own times say anything new.
+    ...(one.actions.some(({ time_ms }) => isFirst || time_ms > 0) ? [commandLine(one, file)] : []),
     ...(worse ? worseLines(worse, file) : []),
   ];
   return [`  ${heading}:`, ...details.map((line) => `    ${line}`)];
@@ -126,6 +128,12 @@ function verdictLines({ cluster, services }: FailureSimulator, verification: Ver
   return [`${cluster.name} ${predicate}.`, ...(cluster.nodes.all.length === 0 ? [verdict.sentence] : [])];
 }
 
+/** The editor tests every kind, so its verdict can name failures that this one has not tried. */
+function leftOutLines(cluster: Cluster, kinds: readonly FaultKind[]): readonly string[] {
+  const others = faultKinds.filter((kind) => !kinds.includes(kind) && possibleFaults(cluster, [kind]).length > 0);
+  return others.length > 0 ? [`Other failures are not tested: use --kinds ${[...kinds, ...others].join(',')}.`] : [];
+}
+
 /** Formats a verification. `file` is the name of the design, for the commands that show the counterexamples; `findings` are those of its checks. */
 export function verificationText(
   simulator: FailureSimulator,
@@ -136,13 +144,12 @@ export function verificationText(
 ): string {
   const { cluster } = simulator;
   const { counterexamples, checked, survived, failures, kinds, ordered, untested } = verification;
-  const shown = counterexamples.slice(0, maxShown).flatMap((one) => counterexampleLines(simulator, one, ordered, file));
+  const shown = counterexamples
+    .slice(0, maxShown)
+    .flatMap((one, index) => counterexampleLines(simulator, one, ordered, file, index === 0));
   const isBlamedOnBalancer = counterexamples.some(({ isAfterSettling }) => isAfterSettling) && simulator.isBalanced;
   const isChecked = checked > 0 && counterexamples[0]?.faults.length !== 0;
   const failedMoves = (moves ?? []).filter(({ why }) => why !== undefined).length;
-  const placesLeftOut = isChecked
-    ? kindsOfPlaces.filter((kind) => !kinds.includes(kind) && possibleFaults(cluster, [kind]).length > 0)
-    : [];
   const ofMoves = `${formatNumber(failedMoves)} of ${formatCount(moves?.length ?? 0, 'move')} in ${cluster.name} ${failedMoves === 1 ? 'fails' : 'fail'}.`;
   const sum = `${describeChecked(checked, failures, possibleFaults(cluster, kinds), ordered)}: ${formatNumber(survived)} survived.`;
   return [
@@ -153,18 +160,13 @@ export function verificationText(
       ? ['', 'What stays down:', ...shown, ...describeRest(counterexamples, 'counterexample'), '']
       : []),
     ...(isChecked ? [sum] : []),
+    ...(isChecked && counterexamples.length === 0 ? leftOutLines(cluster, kinds) : []),
     ...(isChecked && counterexamples.some(({ faults }) => faults.length < failures)
       ? ['Combinations that contain a listed one are not listed. They can keep more down.']
-      : []),
-    ...(isChecked && counterexamples.length === 0 && verification.unprotected.length > 0
-      ? [
-          'What is not protected stays down if its node fails. That counts as survived, and leaves the exit status at 0.',
-        ]
       : []),
     ...(moves ? moveLines(moves) : []),
     ...assumptionLines([
       ...designAssumptions(cluster, kinds),
-      ...skippedKinds(placesLeftOut, `add them with --kinds ${[...kinds, ...placesLeftOut].join(',')}`),
       ...redundantData(
         cluster,
         counterexamples.flatMap(({ faults }) => (faults.length === 1 ? faults : [])),

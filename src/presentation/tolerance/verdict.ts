@@ -14,7 +14,7 @@ import type { ToleranceTable, ToleranceVerdict } from '../../protocol/tolerance'
 import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
 import { assumed, designAssumptions, redundantData, skippedKinds, untestedFailures } from '../assumptions';
-import { designVerdict } from './design-verdict';
+import { designVerdict, type DesignVerdict } from './design-verdict';
 
 /** The results of a verification so far, and what the user searches for in them. */
 export interface ToleranceResults {
@@ -71,6 +71,11 @@ export function untestedIn({ cluster, plan, found, failures }: ToleranceResults)
 
 const states = { green: 'online', amber: 'pending', red: 'failed', none: 'offline' } as const;
 
+/** Returns a verdict as the head of a page shows it. */
+export function verdictView({ mark, headline, sentence }: DesignVerdict): ToleranceVerdict {
+  return { state: states[mark], title: headline, detail: sentence };
+}
+
 /** Returns the verdict on the design, or the state of the work on it. */
 export function toleranceVerdict(results: ToleranceResults): ToleranceVerdict {
   const { cluster, plan, failures, done, state, downtimes } = results;
@@ -85,7 +90,7 @@ export function toleranceVerdict(results: ToleranceResults): ToleranceVerdict {
   const detail = `${formatNumber(done)} of ${formatCount(plan.total, failures === 1 ? 'failure' : 'combination')} simulated.`;
   if (state === 'working' && isOpen) return { state: 'queued', title: 'Simulating failures…', detail };
   if (state === 'stopped' && isOpen) return { state: 'paused', title: 'Stopped before the end', detail };
-  const { mark, headline, sentence } = designVerdict(cluster, {
+  const verdict = designVerdict(cluster, {
     faults: plan.faults,
     // Nothing is claimed about combinations unless all were simulated.
     failures: plan.alone.length > 0 ? 1 : failures,
@@ -95,7 +100,7 @@ export function toleranceVerdict(results: ToleranceResults): ToleranceVerdict {
     untested: untestedIn(results),
     unprotected: plan.faults.some(({ kind }) => kind === 'node') ? exemptServices(cluster) : [],
   });
-  return { state: states[mark], title: headline, detail: sentence };
+  return verdictView(verdict);
 }
 
 /** Says which kinds of failures the user has not selected. */

@@ -57,7 +57,8 @@ export function serveOverview({ requests, workspace, createRunner, onShutdown }:
     const { version } = open;
     const analysis = workspace.analyse(open);
     const problem = simulationProblemOf(analysis);
-    if (problem !== undefined) return { version, faults: { verdict: '', rows: [], notes: [problem] } };
+    if (problem !== undefined)
+      return { version, faults: { verdict: null, rows: [], notes: [problem], assumptions: [] } };
     const faults = await singleFaultsOf(uri, analysis.design);
     return faults ? { version, faults: faults.overview } : null;
   });

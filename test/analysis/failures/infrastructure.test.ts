@@ -186,7 +186,7 @@ describe('the list of single faults', () => {
     expect(singleFaultRows(simulator.cluster, found).map(({ label, outcome }) => [label, outcome])).toEqual([
       ['Office', 'staysDown'],
       ['NIC1 on A', 'interrupted'],
-      ['5 adapters', 'keepsRunning'],
+      ['Any of 5 adapters', 'keepsRunning'],
     ]);
   });
 });

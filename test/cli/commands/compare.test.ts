@@ -17,11 +17,11 @@ describe('hacluster compare', () => {
     expect(stdout).toBe(`new.hacluster is less safe than old.hacluster.
 In it, VM2 is not protected; in old.hacluster, all are.
 
-                              old.hacluster           new.hacluster
-  Any one node                back after 1 min 27 s   VM2 is not protected
-  Single points of failure    1: SAN                  1: SAN
-  Nodes                       2 × 8 GB                2 × 8 GB
-  Memory after a node fails   1.9 GB free             1.9 GB free
+                             old.hacluster          new.hacluster
+  Any one node               back after 1 min 27 s  VM2 is not protected
+  Single points of failure   1: SAN                 1: SAN
+  Nodes                      2 × 8 GB               2 × 8 GB
+  Memory after a node fails  1.9 GB free            1.9 GB free
 
 Failures that end differently:
   node HostB: VM2 is not protected in new.hacluster only

@@ -20,7 +20,7 @@ describe('hacluster import', () => {
     const output = path.join(folder, 'design.hacluster');
     const { status, stdout, stderr } = await run(['import', input, '-o', output]);
     expect([status, stdout]).toEqual([0, '']);
-    expect(stderr).toMatch(/^Assumed:\n {2}- Each node keeps 2 GB/);
+    expect(stderr).toMatch(/^Assumed:\n {2}- Each node keeps 2 GB/m);
     expect((await run(['check', output])).status).toBe(0);
     const printed = await run(['import', input]);
     expect(printed.stdout).toBe(readFileSync(output, 'utf8'));
@@ -63,7 +63,7 @@ describe('hacluster import', () => {
   it('suggests commands that calculate how many of the chosen hosts are needed', async () => {
     const output = path.join(folder, 'next one.hacluster');
     const next = async (...hosts: readonly string[]): Promise<string | undefined> =>
-      /\nNext:\n[^]*\n {2}hacluster (capacity .*)\n {4}says (?:.*)\n$/.exec(
+      /\nNext:\n[^]*\n {2}hacluster (capacity .*)\n$/.exec(
         (await run(['import', input, '-o', output, ...hosts])).stderr,
       )?.[1];
     expect(await next()).toBe(`capacity "${output}"`);
@@ -72,20 +72,19 @@ describe('hacluster import', () => {
     expect(stdout).toMatch(/^You need 2 nodes of 96 GB/);
   });
 
-  it('leaves out virtual machines, and ends its report with the totals of the others', async () => {
+  it('leaves out virtual machines, and begins its report with the totals of the others', async () => {
     const list = put(
       folder,
       'list.csv',
       'Name,State,vCPU,RAM GB,Disk GB\nvcenter,on,4,24,500\nSQL,on,8,32,100\nOLD,off,2,4,50\n',
     );
     const { stderr } = await run(['import', list, '--exclude', 'vc*']);
-    expect(stderr.slice(stderr.indexOf('Totals:')).split('\n')).toEqual([
+    expect(stderr.split('\n', 5)).toEqual([
       'Totals:',
       '  2 virtual machines (1 running)',
       '  36 GB of memory (32 GB running)',
       '  10 virtual processors (8 running)',
       '  150 GB of storage',
-      '',
     ]);
   });
 
@@ -114,7 +113,9 @@ describe('hacluster import', () => {
     const servers = put(folder, 'servers.csv', '*Server name,*Cores,*Memory (In MB),*OS name\nAPP,4,8192,Linux\n');
     const output = path.join(folder, 'servers.hacluster');
     expect((await run(['check', servers])).stderr).toContain(`hacluster import "${servers}" -o cluster.hacluster`);
-    expect((await run(['import', servers, '-o', output])).stderr).toMatch(/\nNext: add the nodes with /);
+    expect((await run(['import', servers, '-o', output])).stderr).toMatch(
+      /--hosts 6 [^]*\nNext:\n {2}hacluster capacity /,
+    );
     expect(await run(['verify', output])).toMatchObject({
       status: 1,
       stdout: expect.stringMatching(/^Cluster has no nodes/) as string,

@@ -40,19 +40,14 @@ describe('hacluster maintenance', () => {
   });
 
   it.each<readonly [string, string, string]>([
-    ['the time of a drain', design, 'Drain, 50 s: 1 virtual machine (4 GB live)'],
+    ['the time of a drain', design, '  A 1    50 s  20 min    50 s  VM to B\n'],
     ['the speed of live migrations', design, 'a network of 1 Gbit/s and take 12.3 s for each GB.'],
     [
       'an interruption',
       design.replace('owner', 'priority = low  owner'),
       'Saving and restoring take 25.6 s for each GB, unless',
     ],
-    ['the order', design, 'The nodes are in the order of the design.'],
-    [
-      'another order',
-      design.replace('owner', 'priority = high  owner'),
-      'Nodes with the fewest roles of high priority come first.',
-    ],
+    ['many moves by their number', smallDesign(2, Array<string>(5).fill('1@H1')), '5 roles to 1 node\n'],
   ])('explains %s', async (_, text, expected) => {
     const { stdout } = await run(['maintenance', put(folder, 'explained.hacluster', text)]);
     expect(stdout).toContain(expected);
@@ -65,7 +60,7 @@ describe('hacluster maintenance', () => {
     const third = 'node "C" { memory = 32GB }\n';
     const { stdout } = await run(['maintenance', put(folder, 'full.hacluster', full + other + third)]);
     expect(stdout).toMatch(
-      /If B fails meanwhile, 1 virtual machine stays down: no node has enough free memory; C must not fail either\.$/m,
+      /If B fails meanwhile, 1 virtual machine stays down: no node has enough free memory; C must not fail either\. Similar for B and C\.$/m,
     );
   });
 
@@ -84,8 +79,8 @@ describe('hacluster maintenance', () => {
       'storage S { kind = storage_spaces_direct }\ndisk D { storage = S  shared_volume = true  volume "C:\\ClusterStorage\\D" }\n';
     const onPool = design.replace('4GB', '4GB  vhd "C:\\ClusterStorage\\D\\vm.vhdx"') + pool;
     const { stdout } = await run(['maintenance', put(folder, 'pool.hacluster', onPool)]);
-    expect(stdout).toMatch(/Storage repair, .*\n +If B fails meanwhile, 1 virtual machine stays down: disk D is/);
-    expect(stdout).toMatch(/^One node at a time: .* and 59 min 10 s for storage repairs\.$/m);
+    expect(stdout).toMatch(/Synchronization of A 1: If B fails meanwhile, 1 virtual machine stays down: disk D is/);
+    expect(stdout).toMatch(/^The next node must wait for the storage repair\.$/m);
   });
 
   it('stops other virtual machines before a drain that needs their memory', async () => {
@@ -93,8 +88,8 @@ describe('hacluster maintenance', () => {
     const other = 'group "VM 2" { owner = B  virtual_machine "VM 2" { memory = 20GB } }\n';
     const preempting = put(folder, 'preempt.hacluster', full + other);
     const { stdout, status } = await run(['maintenance', preempting]);
-    expect(stdout).toContain('    Stop first, to free memory: VM 2\n    to B: VM\n');
-    expect(stdout).toContain('    No other node can run VM 2: off while B restarts.\n');
+    expect(stdout).toContain('Before A 1, stop VM 2 to free memory.');
+    expect(stdout).toContain('VM 2 is off while a node restarts.');
     expect(status).toBe(1);
     const scenario = (await run(['maintenance', preempting, '--format', 'scenario'])).stdout;
     const planned = put(folder, 'preempt-planned.hacluster', full + other + scenario);
@@ -111,8 +106,8 @@ describe('hacluster maintenance', () => {
       0,
       [
         'No role is interrupted',
-        'Move live first, so that all find memory: V3 from H2 to H3, then V1 from H1 to H2\n',
-        'Move back live: V1 from H2 to H1, then V3 from H3 to H2\n',
+        'Before H1, move live: V3 from H2 to H3, then V1 from H1 to H2.\n',
+        'After H1, move back live: V1 from H2 to H1, then V3 from H3 to H2.\n',
       ],
       ['What to do', savedRate],
     ],
@@ -134,28 +129,28 @@ describe('hacluster maintenance', () => {
       'the time to save and restore what is stopped first',
       high(smallDesign(2, ['40@H1', '40@H2'])),
       1,
-      ['Saving V2 takes 8 min 33 s of this time.\n  Update', 'Restoring V2 takes 8 min 33 s of this time.', savedRate],
+      [savedRate],
       [],
     ],
     [
       'the same for a low priority',
       smallDesign(2, ['8@H1']).replace('owner', 'priority = low  owner'),
       0,
-      ['Saving and restoring V1 take 3 min 27 s of this time.', savedRate],
+      [savedRate],
       [],
     ],
     [
       'the same for one that is not clustered',
       smallDesign(2, [], 'virtual_machine P { host = H1  memory = 8GB }'),
       1,
-      ['Announce the outage of P', 'Saving P takes 1 min 43 s', 'Restoring P takes 1 min 43 s', savedRate],
+      ['Announce the outage of P', savedRate],
       ['While H1'],
     ],
     [
       'no saving for one that is shut down',
       smallDesign(2, ['40@H1', '40@H2']).replaceAll('40GB', '40GB  offline_action = shut_down'),
       1,
-      ['No other node can run V1'],
+      ['V1 is off while'],
       ['Saving'],
     ],
     [
@@ -164,8 +159,8 @@ describe('hacluster maintenance', () => {
         .replaceAll('64GB', '64GB  processor_generation = "Old"')
         .replace('30GB', '30GB  offline_action = shut_down'),
       1,
-      ['1 virtual machine (56 GB saved) only when the node shuts down', 'to H2 when H1 shuts down: V1 (saved)'],
-      ['No other node can run', 'role moves', 'is off while'],
+      ['V1 (saved) to H2 at the shutdown'],
+      ['is off while'],
     ],
   ])('names %s', async (_, text, status, present, absent) => {
     const result = await run([
@@ -191,7 +186,7 @@ describe('hacluster maintenance', () => {
     const witness = '"2008R2"  quorum { witness = "\\\\\\\\FILES\\\\Witness" }';
     const old = put(folder, 'r2.hacluster', design.replace('"2022"', witness));
     const { stdout } = await run(['maintenance', old]);
-    expect(stdout).toContain('    to B: VM\n');
+    expect(stdout).toContain('  VM to B\n');
     expect(stdout).toMatch(/^Both nodes are updated after .*\.\nNo role is interrupted, but /);
     expect(stdout).not.toContain('Afterwards');
   });
@@ -246,8 +241,9 @@ group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depen
 
   it('updates asynchronous replicas, then synchronous ones, then the primary', async () => {
     const { stdout } = await run(['maintenance', 'examples/availability-group.hacluster']);
-    expect(stdout.match(/^\w+(?=: from)/gm)).toEqual(['DR', 'DB2', 'DB1']);
+    expect(stdout.match(/(?<=^ {2})\w+(?= +\d)/gm)).toEqual(['DR', 'DB2', 'DB1']);
     expect(stdout).toContain('1 role is interrupted for 16 s, and for 1 h 40 min a second failure');
+    expect(stdout).toContain('Before DB1, fail over Sales to DB2, in SQL Server.');
     expect(stdout).toContain('Move availability groups only in SQL Server.');
     expect(stdout).not.toMatch(/0 virtual machines|live migration/);
   });
@@ -276,7 +272,7 @@ group G { owner = A  ${resource} }
 `;
     const { stdout, status } = await run(['maintenance', put(folder, 'stretched.hacluster', stretched)]);
     expect(stdout).toMatch(interrupted);
-    expect(stdout.match(/^ {2}(Return|Synchronization)[^:]*/gm)).toEqual(Array(2).fill('  Synchronization, 30 min'));
+    expect(stdout).toMatch(/Update {2}Synchronization.*(\n.* 30 min.*){2}/);
     expect(status).toBe(0);
   });
 
@@ -301,7 +297,7 @@ node C { memory = 64GB }
       `virtual_machine G1 { host = A  memory = 8GB }
 virtual_machine G2 { host = B  memory = 8GB }
 ${guest('group I { owner = G1  availability_group AG { replica G1  replica G2 } }')}`,
-      /Synchronization, 30 min/,
+      /Synchronization.*\n.* 30 min/,
       /storage repair/i,
     ],
     [

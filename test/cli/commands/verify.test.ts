@@ -72,7 +72,7 @@ describe('hacluster verify', () => {
 
   it('prints text', async () => {
     expect((await run(['verify', sound, '--moves'])).stdout).toBe(
-      'C survives any one node.\nChecked 2 single failures of nodes: 2 survived.\n2 moves tested, 0 failed.\n',
+      'C survives any one node.\nChecked 2 single failures of nodes: 2 survived.\nOther failures are not tested: use --kinds node,disk,storage,witness.\n2 moves tested, 0 failed.\n',
     );
     expect((await run(['verify', sound, '--failures', '0'])).stdout).toBe(
       'No failures were simulated. Use --failures 1 to simulate each single failure.\n',
@@ -106,7 +106,7 @@ describe('hacluster verify', () => {
       'virtual_machine "VM1" {\n    possible_owners = [HostA]',
     );
     expect((await run(['verify', put(folder, 'bound.hacluster', bound)])).stdout).toBe(
-      'C survives any one node, except 1 VM that is not protected: VM1.\nChecked 2 single failures of nodes: 2 survived.\nWhat is not protected stays down if its node fails. That counts as survived, and leaves the exit status at 0.\n',
+      'C survives any one node, except 1 VM that is not protected: VM1.\nChecked 2 single failures of nodes: 2 survived.\nOther failures are not tested: use --kinds node,disk,storage,witness.\n',
     );
     expect((await run(['verify', sound, '--kinds', 'site,rack'])).stdout).toBe(
       'The design has no site or rack that can fail.\n',

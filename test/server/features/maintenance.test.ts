@@ -40,9 +40,9 @@ describe('the answers of Plan Maintenance', () => {
     expect(viewOf(design, values).verdict).toMatchObject({ title, detail: expect.stringMatching(detail) as string });
   });
 
-  it('says from when no other node may fail', () => {
+  it('says what a second failure would do', () => {
     expect(viewOf(designWith([12, 12, 12]), {}).steps[0]?.risk?.text).toMatch(
-      /^No other node may fail for .*, counted from the start of the drain\. If /,
+      /^If HV-02 fails meanwhile, 1 VM stays down/,
     );
   });
 
@@ -71,7 +71,19 @@ describe('the answers of Plan Maintenance', () => {
         returning: 'what was drained or is off',
         savingInReturn: 'restoring V2 takes 8 min 33 s',
       },
-      expect.stringMatching(/^While H1 is off, the other nodes lack .* plan again\.$/) as string,
+      expect.stringMatching(/^While H1 is off, the other nodes lack .* stop virtual machines\.$/) as string,
+    ],
+    [
+      'the saving of a low priority',
+      smallDesign(2, ['8@H1']).replace('owner', 'priority = low  owner'),
+      { savingInDrain: 'saving and restoring V1 take 3 min 27 s' },
+      null,
+    ],
+    [
+      'the saving of what is not clustered',
+      smallDesign(2, [], 'virtual_machine P { host = H1  memory = 8GB }'),
+      { savingInDrain: 'saving P takes 1 min 43 s', savingInReturn: 'restoring P takes 1 min 43 s' },
+      expect.stringMatching(/^Announce the outage of P/) as string,
     ],
   ])('shows %s in a step', (_, text, step, advice) => {
     expect(viewOf(designOf(text), { order: ['H1'], moveFirst: true })).toMatchObject({ steps: [step], advice });

@@ -17,7 +17,7 @@ describe('the single faults of a design', () => {
     const answer = await client.request(singleFaultsRequest, { uri });
     expect(answer).toMatchObject({
       version: 1,
-      faults: { verdict: 'The cluster survives any one node, but not the loss of SAN1.' },
+      faults: { verdict: { state: 'pending', title: 'Survives any one node, but not the loss of SAN1' } },
     });
     expect(answer?.faults.rows.map(({ action, outcome }) => `${action}: ${outcome}`)).toEqual(
       expect.arrayContaining(['0s fail node HostA: interrupted', '0s fail storage SAN1: staysDown']),
@@ -30,14 +30,14 @@ describe('the single faults of a design', () => {
     const answer = await client.request(singleFaultsRequest, { uri });
     expect(answer).toMatchObject({
       version: 2,
-      faults: { verdict: 'The cluster does not survive the loss of HostA, nor of SAN1.' },
+      faults: { verdict: { state: 'failed', title: 'Does not survive the loss of HostA, nor of SAN1' } },
     });
   });
 
   it('have no verdict while the design has errors', async () => {
     client.change(uri, 2, [{ text: twoNodes.replace('[HostB, HostA]', '[HostB, Nobody]') }]);
     const answer = await client.request(singleFaultsRequest, { uri });
-    expect(answer?.faults).toEqual({ verdict: '', rows: [], notes: [expect.stringContaining('Nobody')] });
+    expect(answer?.faults).toMatchObject({ verdict: null, rows: [], notes: [expect.stringContaining('Nobody')] });
   });
 });
 

@@ -195,7 +195,7 @@ function reportNewCluster(
   needsWitness: boolean,
   report: ImportReport,
 ): void {
-  const option = 'To plan with new nodes, state their number and memory, for example: --hosts 6 --host-memory 768GB';
+  const option = 'Add nodes, for example with --hosts 6 --host-memory 768GB';
   const named = machines.some(({ host }) => host !== undefined) ? ', only their names, which are not used' : '';
   if (!newHosts && hosts.length === 0)
     report.add('missing', 'hosts', `The hosts are not in the input${named}.`, { option });

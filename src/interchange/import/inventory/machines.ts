@@ -54,7 +54,7 @@ const notes = {
   provisionedDisk: [
     'assumed',
     (names) =>
-      `The single disks of ${names} are not in the input: each virtual machine gets one disk as large as its Provisioned storage, which can include swap files and snapshots. The sheet vDisk of RVTools has the real sizes.`,
+      `For ${names}, one disk holds the Provisioned storage, which can include swap files and snapshots. The sheet vDisk of RVTools has the real sizes.`,
     undefined,
     () => 'disks as large as the provisioned storage, which can include swap files and snapshots',
   ],
