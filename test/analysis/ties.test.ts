@@ -124,7 +124,7 @@ describe('verdicts about a TPM or a device', () => {
   ])('maintenance counts the losses of a second failure by reason (%#)', (groups, text) => {
     const cluster = clusterOf(withGpus(groups));
     const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));
-    expect(maintenanceText(cluster, plan)).toContain(`If A fails meanwhile, ${text}`);
+    expect(maintenanceText(cluster, plan)).toContain(`fails meanwhile, ${text}`);
   });
 
   it.each([

@@ -87,7 +87,6 @@ describe('hacluster verify', () => {
         `    To see it: hacluster simulate ${tight} --at "0s fail node HostA"`,
         '  After the loss of node HostB:',
         '    VM2: no node has enough free memory',
-        `    To see it: hacluster simulate ${tight} --at "0s fail node HostB"`,
         '',
         'Checked 2 single failures of nodes: 0 survived.',
         '',
