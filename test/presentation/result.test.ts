@@ -113,7 +113,7 @@ describe('the result of a run', () => {
       'at 0s offline group VM1; at 5m online group VM1',
       'green',
       'VM1 is back after 5 min 54 s',
-      'It was down until “online group VM1”.',
+      'It waited until “online group VM1”.',
     ],
     [crowded, 'at 0s fail node HV-01; expect ERP offline', 'red', 'ERP stays down', 'No node has enough free memory.'],
     [
@@ -204,7 +204,7 @@ describe('the result of a run', () => {
       'at 0s fail node HV-01; at 30m repair node HV-01',
       { ERP: 'waited for memory until “repair node HV-01”' },
     ],
-    [sales, forced, { Sales: 'was down until “force failover of AG to DR”, then moved to DR' }],
+    [sales, forced, { Sales: 'waited until “force failover of AG to DR”, then moved to DR' }],
     [resilient, 'at 0s isolate node HV-01', { VM1: 'was unmonitored, then moved to HV-02' }],
     [
       resilient,
@@ -220,7 +220,7 @@ describe('the result of a run', () => {
       preempting,
       'at 0s fail node HV-01; at 30m repair node HV-01',
       {
-        FILE: 'was preempted by ERP and was down until “repair node HV-01”, then moved to HV-01',
+        FILE: 'was preempted by ERP and waited until “repair node HV-01”, then moved to HV-01',
         ERP: 'moved to HV-02, where another role was preempted',
       },
     ],

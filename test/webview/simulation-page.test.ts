@@ -56,11 +56,12 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
     while (await next(page));
     await expect
       .poll(() => textsOf(page, '.headline h1'), { timeout: 20_000 })
-      .toEqual(['Sales stays down until an administrator acts']);
-    expect(await textsOf(page, '.instructions b')).toEqual(['Force quorum on DR', 'Force AG to fail over to DR']);
-    expect(await textsOf(page, '.instructions .loss')).toEqual([expect.stringContaining('Data may be lost')]);
-    await button(page, /When London is back/).click();
-    expect(await page.locator('.instructions').count()).toBe(2);
+      .toEqual(['Sales stays down until an administrator acts. Data may be lost']);
+    expect(await textsOf(page, '.recovery summary b')).toEqual(['Force quorum on DR', 'Force AG to DR']);
+    expect(await page.locator('.instructions:visible').count()).toBe(0);
+    await page.locator('.recovery summary').first().press('Enter');
+    await button(page, /The way back/).click();
+    expect(await page.locator('.instructions:visible').count()).toBe(2);
     expect(await accessibilityProblems(page)).toEqual([]);
   });
 

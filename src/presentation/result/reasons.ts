@@ -63,7 +63,7 @@ function howItEnded(reason: Reason<'interrupted'>): string {
       ? 'was unmonitored'
       : undefined;
   const before = wait ?? state;
-  const waited = until ? `${before ?? 'was down'} until ${until}` : before;
+  const waited = until ? `${before ?? 'waited'} until ${until}` : before;
   const first = preemptedBy ? `was preempted by ${preemptedBy}${waited ? ` and ${waited}` : ''}` : waited;
   if (movedTo === undefined) return first ?? 'came back on the same node';
   const moved = `moved to ${movedTo}${waitFor('preempting') ? ', where another role was preempted' : ''}`;
