@@ -24,12 +24,12 @@ function failoverOf(cluster: Cluster, group: Group): Failover | undefined {
   return from && to ? { from, to } : undefined;
 }
 
-/** Returns `if HostA fails, VM2 cannot start on HostB`, or `VM2 cannot start` if there is no other node. */
+/** Returns `If HostA fails, VM2 cannot start on HostB.`, or `VM2 cannot start.` if there is no other node. */
 export function describeFailedStart(cluster: Cluster, group: Group, name: string): string {
   const failover = failoverOf(cluster, group);
   return failover
-    ? `if ${failover.from.name} fails, ${name} cannot start on ${failover.to.name}`
-    : `${name} cannot start`;
+    ? `If ${failover.from.name} fails, ${name} cannot start on ${failover.to.name}.`
+    : `${name} cannot start.`;
 }
 
 /** Returns `A, B and C`. From a long list, only the first names and the number of the others. */

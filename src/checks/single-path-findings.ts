@@ -49,9 +49,10 @@ export function wrongCableFindings(
     const others =
       models.length === 0
         ? ''
-        : ` ${formatNodes(models)} ${models.length > 1 ? 'have their' : 'has its'} ${adapter.name} on ${proposed.name}.`;
+        : `${formatNodes(models)} ${models.length > 1 ? 'have their' : 'has its'} ${adapter.name} on ${proposed.name}.`;
     return {
-      message: `${adapters.length > 2 ? 'All' : 'Both'} ${purpose} adapters of ${nodes} are on switch ${current.name}. If ${current.name} fails, ${describeEffect(nodes, group.length > 1)}.${others}`,
+      message: `${adapters.length > 2 ? 'All' : 'Both'} ${purpose} adapters of ${nodes} are on switch ${current.name}: if it fails, ${describeEffect(group.length > 1 ? 'these nodes' : nodes, group.length > 1)}.`,
+      detail: others,
       place: blockHeaderOf(adapter),
       related: [{ place: blockHeaderOf(current), message: `Switch ${current.name} is declared here.` }],
       fixes: [reconnect(cluster, group)],

@@ -7,6 +7,7 @@ import type { Block, ListValue, Value } from '../language/tree';
 import type { Design } from '../model/design';
 import type { RuleSettings } from '../model/elements';
 import { ofEach } from '../util/arrays';
+import { paragraph } from '../util/text';
 import { blocksSimulation, isSimulationCode, isFindingCode, languageFinding, nearestCode } from './codes';
 import { isBlank, removal, removeFromList, removeStatement, startOfNextLine } from './edits/text';
 import type { Found } from './rule';
@@ -187,7 +188,7 @@ function ineffectiveMentions(rules: RuleSettings | undefined): readonly Found[] 
     const removal = removed(rules, mention);
     if (!isFindingCode(code)) return unknown(code, place, removal, listed);
     if (blocksSimulation(code) && mention.setting !== 'error') {
-      const message = `${code} is always an error and cannot be turned off or lowered: the design cannot be simulated before it is fixed.`;
+      const message = `${code} cannot be turned off or lowered, because it prevents simulations.`;
       return { message, place, fixes: removal };
     }
     if (!earlier) return [];
@@ -264,7 +265,7 @@ export function shownSimulationFindings(design: Design, findings: readonly Findi
 
 /**
  * Adds the findings that need simulations to those of the checks. A virtual machine that is too large both for its node and for the cluster
- * is one mistake, so its first finding gets the message and the fixes of the later one.
+ * is one mistake, so its first finding gets the fixes of the later one, and its message as a detail.
  */
 export function withLaterFindings(found: readonly Finding[], later: readonly Finding[]): readonly Finding[] {
   const second = later.find(({ code }) => code === 'capacity/not-tolerant');
@@ -272,7 +273,7 @@ export function withLaterFindings(found: readonly Finding[], later: readonly Fin
     declaration === second?.place.declaration && span.start === second.place.span.start;
   const first = found.find(({ code, place }) => code === 'capacity/node-overcommitted' && isAtSecond(place));
   if (!first || first.severity !== second?.severity) return [...found, ...later];
-  const both = { ...first, message: `${first.message} ${second.message}`, fixes: second.fixes };
+  const both = { ...first, detail: paragraph(first.detail, second.message), fixes: second.fixes };
   return [...found.map((one) => (one === first ? both : one)), ...later.filter((one) => one !== second)];
 }
 

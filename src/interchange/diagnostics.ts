@@ -1,7 +1,7 @@
 /** Converts findings to the JSON that `check` prints, with files and ranges instead of places. */
 
 import type { Document } from '../language/document';
-import type { Finding, Place, Severity } from '../language/declaration';
+import { relatedInformationOf, type Finding, type Place, type Severity } from '../language/declaration';
 import type { Range } from '../language/span';
 
 /** A place in a file, as reports write it: lines and characters from 0, characters in UTF-16 units. */
@@ -76,13 +76,13 @@ export function diagnosticsOf(
 }
 
 function toDiagnostic(finding: Finding, locate: (place: Place) => Location): Diagnostic {
-  const { code, severity, message, place, related, fixes } = finding;
+  const { code, severity, message, place, fixes } = finding;
   return {
     code,
     severity,
     message,
     range: locate(place).range,
-    related: related.map((one) => ({ ...locate(one.place), message: one.message })),
+    related: relatedInformationOf(finding).map((one) => ({ ...locate(one.place), message: one.message })),
     fixes: fixes
       .filter(({ snippet }) => snippet !== true)
       .map(({ title, preferred, edits }) => ({

@@ -110,11 +110,19 @@ export function isAbout({ subjects }: Finding, element: FindingSubject): boolean
 export interface Finding {
   readonly code: string;
   readonly severity: Severity;
+  /** The problem in one short sentence, with the names or the limit that identify it. */
   readonly message: string;
+  /** Further figures, reasons and advice. It does not repeat the message. */
+  readonly detail?: string;
   readonly place: Place;
   /** The elements that it is about. A rule lists them if other code has to know, and the place does not tell. */
   readonly subjects?: readonly FindingSubject[];
   readonly related: readonly Related[];
   readonly fixes: readonly Fix[];
   readonly faded?: true;
+}
+
+/** Returns the related information for editors and reports. The detail comes first, at the place of the finding. */
+export function relatedInformationOf({ detail = '', place, related }: Finding): readonly Related[] {
+  return detail === '' ? related : [{ place, message: detail }, ...related];
 }

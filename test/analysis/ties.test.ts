@@ -1,5 +1,6 @@
 /** Every verdict knows what ties a virtual machine to a node. */
 import { nodeAssumptions } from '../../src/presentation/capacity/assumptions';
+import { wordsOf } from '../checks/support';
 import { runOf } from '../simulation/support';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -108,7 +109,7 @@ describe('verdicts about a TPM or a device', () => {
     const messages = runToEnd(simulationFindings(design, checkDesign(design))).filter(
       ({ code }) => code === 'design/not-tolerant',
     );
-    expect(messages.map(({ message }) => message)).toEqual([expect.stringContaining(advice)]);
+    expect(messages.map(wordsOf)).toEqual([expect.stringContaining(advice)]);
   });
 
   it.each([

@@ -191,7 +191,7 @@ describe('the first failover of a new user', function () {
 
   it('offers the declared disks for a path that is on none of them', async () => {
     const { page } = window();
-    await goToFinding(/No disk in the design is Cluster Shared Volume/);
+    await goToFinding(/no disk is Cluster Shared Volume/);
     await applyFix(page, String.raw`Change to C:\ClusterStorage\Volume1`);
     await nothingElseFound();
   });

@@ -13,6 +13,9 @@ import { ruleExamples } from '../support/rule-pages';
 const root = path.resolve(import.meta.dirname, '../..');
 const pages = readRulePages();
 
+/** Whatever does not fit into a message belongs in its detail. */
+const maxWords = 25;
+
 /** All findings in a design, including those that need simulations. */
 function allFindingsOf(text: string): readonly Finding[] {
   const design = designOf(text);
@@ -27,11 +30,12 @@ describe('the pages of the rules', () => {
   });
 
   it.each(ruleExamples().map((example) => [example.code, example] as const))(
-    'the example of %s has the finding before the change, and no longer after it',
+    'the example of %s has a short finding before the change, and no longer after it',
     (code, { severity, incorrect, correct }) => {
       const before = allFindingsOf(incorrect);
       expect(before.filter((one) => one.code === code).map((one) => one.severity)).toContain(severity);
       expect(before.filter((one) => one.severity === 'error' && one.code !== code)).toEqual([]);
+      expect(before.map(({ message }) => message).filter((text) => text.split(' ').length > maxWords)).toEqual([]);
       const after = allFindingsOf(correct);
       expect(after.filter((one) => one.code === code || one.severity === 'error')).toEqual([]);
     },

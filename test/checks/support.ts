@@ -5,6 +5,7 @@ import { applyEdits, fixAll } from '../../src/checks/fix';
 import type { Finding, Fix, Place } from '../../src/language/declaration';
 import { createDocument, type Document } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
+import { paragraph } from '../../src/util/text';
 
 /** A text without its « » marks, and the offsets that they enclosed. */
 export interface Marked {
@@ -53,6 +54,11 @@ export function findingOf(text: string, code: string): { readonly document: Docu
   return { document, finding };
 }
 
+/** Returns the message of a finding with its detail. */
+export function wordsOf(finding: Finding | undefined): string {
+  return paragraph(finding?.message, finding?.detail);
+}
+
 /** Returns the text after a fix. */
 export function fixed(document: Document, fix: Fix): string {
   return applyEdits(document, fix.edits);
@@ -78,10 +84,11 @@ export function summaryOf(documents: readonly Document[], findings: readonly Fin
       const range = document.rangeOf(place);
       return range ? [[document.file, range]] : [];
     })[0] ?? 'nowhere';
-  return findings.map(({ code, severity, message, place, related, fixes, faded }) => ({
+  return findings.map(({ code, severity, message, detail, place, related, fixes, faded }) => ({
     code,
     severity,
     message,
+    detail,
     faded,
     at: at(place),
     related: related.map((one) => [at(one.place), one.message]),

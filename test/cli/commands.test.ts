@@ -45,7 +45,11 @@ const large = put(folder, 'large.hacluster', `${soundDesign}${machines.join('\n'
 
 /** Arguments, exit status, standard output and standard error, which is empty by default. */
 const calls: readonly (readonly [readonly string[], number, RegExp, RegExp?])[] = [
-  [['check', sound], 0, /^[^\n]*sound\.hacluster:10:1: info: Storage SAN [^\n]*\n1 info in 1 file\.\n$/],
+  [
+    ['check', sound],
+    0,
+    /^[^\n]*sound\.hacluster:10:1: info: Storage SAN [^\n]*\n {2}Mirror its data[^\n]*\n1 info in 1 file\.\n$/,
+  ],
   [
     ['check', sound, faulty],
     1,

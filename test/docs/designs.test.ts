@@ -24,10 +24,15 @@ describe('the design of the README', () => {
       'has the findings that are explained',
       ['check', broken],
       0,
-      /^[^\n]*\[quorum\/model-unsuitable\]\n[^\n]*\[design\/single-point-of-failure\]\n1 warning, 1 info in/,
+      /^[^\n]*\[quorum\/model-unsuitable\]\n {2}.*\n[^\n]*\[design\/single-point-of-failure\]\n {2}.*\n1 warning, 1 info in/,
     ],
     ['does not survive the failure', ['test', broken], 1, /expected SQL online within 6m: offline/],
-    ['has no warning with the fix', ['check', fixed], 0, /^[^\n]*\[design\/single-point-of-failure\]\n1 info in/],
+    [
+      'has no warning with the fix',
+      ['check', fixed],
+      0,
+      /^[^\n]*\[design\/single-point-of-failure\]\n {2}.*\n1 info in/,
+    ],
     ['survives with the fix', ['test', fixed], 0, /1 scenario passed, 0 failed/],
     [
       'is online when the page says',

@@ -16,6 +16,7 @@ import { singleFaultRows, verdictOnFailures } from '../../src/presentation/toler
 import { toleranceTable } from '../../src/presentation/tolerance/table';
 import { verificationText } from '../../src/presentation/tolerance/text';
 import { runToEnd } from '../../src/util/slices';
+import { wordsOf } from '../checks/support';
 import { machineOn, stretched } from '../simulation/infrastructure-designs';
 import { clusterOf, designOf } from '../support/design';
 import { tableOutcomes } from '../support/tolerance';
@@ -204,13 +205,13 @@ describe('what a verdict leaves out', () => {
 
   it.each(
     [
-      [sql, 'because the cluster has lost quorum. No node outside it has a vote'],
-      [wide('witness_site = West'), 'APP stays down until it is repaired. It also fails with site West.'],
+      [sql, 'No node outside it has a vote'],
+      [wide('witness_site = West'), 'APP stays down. It also fails with site West.'],
       [wide('').replace('E2 { site = East }', 'E2'), 'Node E2 has no site'],
     ].map(([design = '', text = '']) => [text, design]),
   )('is a finding: %s', (text, design) => {
     const findings = runToEnd(simulationFindings(designOf(design), []));
-    expect(findings.map(({ message }) => message).join('\n')).toContain(text);
+    expect(findings.map(wordsOf).join('\n')).toContain(text);
   });
 });
 

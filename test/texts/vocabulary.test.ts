@@ -50,11 +50,14 @@ function findingsOfRulePages(): readonly string[] {
     .flatMap(({ incorrect }) => {
       const design = designOf(incorrect);
       const findings = checkDesign(design);
-      return [...findings, ...runToEnd(simulationFindings(design, findings))].flatMap(({ message, related, fixes }) => [
-        message,
-        ...related.map((one) => one.message),
-        ...fixes.map(({ title }) => title),
-      ]);
+      return [...findings, ...runToEnd(simulationFindings(design, findings))].flatMap(
+        ({ message, detail = '', related, fixes }) => [
+          message,
+          detail,
+          ...related.map((one) => one.message),
+          ...fixes.map(({ title }) => title),
+        ],
+      );
     });
 }
 

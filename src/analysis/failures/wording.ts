@@ -117,10 +117,10 @@ export function describeByReason(
 }
 
 /** Returns `If HV-01 fails`, `If HV-01 and HV-02 fail at once` or `Even if no node fails`. */
-export function describeCondition({ faults, isAfterSettling }: Outcome, word: 'If' | 'if' = 'If'): string {
-  if (faults.length === 0) return `${word === 'If' ? 'Even' : 'even'} if no node fails`;
+export function describeCondition({ faults, isAfterSettling }: Outcome): string {
+  if (faults.length === 0) return 'Even if no node fails';
   const names = formatList(faults.map(formatFailed));
-  return `${word} ${names} ${faults.length === 1 ? 'fails' : 'fail at once'}${isAfterSettling ? ` ${afterSettling}` : ''}`;
+  return `If ${names} ${faults.length === 1 ? 'fails' : 'fail at once'}${isAfterSettling ? ` ${afterSettling}` : ''}`;
 }
 
 /** Returns `2 steps recover it, data may be lost` after `lead`, or `; data may be lost`; empty if neither applies. */

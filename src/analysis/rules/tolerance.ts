@@ -137,8 +137,8 @@ export function toleratesPlace({ settings }: Cluster): Place | undefined {
   return attributeIn(settings.block, 'tolerates') ? writtenValueOf(settings, 'tolerates') : blockHeaderOf(settings);
 }
 
-/** Returns ` 2 other combinations of node failures … would …`, or an empty text if there are none. */
-export function describeOtherCombinations(count: number, outcome: string): string {
+/** Returns `2 other failures are not survived either.`, or an empty text if there are none. */
+export function describeOtherCombinations(count: number): string {
   if (count === 0) return '';
-  return ` ${countOf(count, 'other combination')} of node failures that the cluster should tolerate would ${outcome}.`;
+  return `${countOf(count, 'other failure is', 'other failures are')} not survived either.`;
 }

@@ -116,18 +116,13 @@ export function missingDisk(
   const preferred = !isAvailable || isBuiltIn(cluster, disk);
   const fixes: readonly Fix[] = edits ? [{ title, preferred, edits }] : [];
   const what = isAvailable
-    ? `and the disk is in Available Storage, not in role ${group.name}: ${describeFailedStart(cluster, group, machine)}, because the disk does not move with it`
-    : `so it may come online before the disk: ${describeFailedStart(cluster, group, machine)}`;
+    ? `which is in Available Storage and does not move with role ${group.name}`
+    : 'so it may come online before the disk';
   return {
-    message: `${resource.name} does not depend on disk ${disk.name}, which contains ${holds(needed, resource)}, ${what}.`,
+    message: `${resource.name} does not depend on disk ${disk.name}, ${what}.`,
+    detail: describeFailedStart(cluster, group, machine),
     place: blockHeaderOf(resource),
     related: [use],
     fixes,
   };
-}
-
-function holds({ use }: NeededDisk, resource: VirtualMachine | VirtualMachineConfiguration): string {
-  const { declaration, span } = use.place;
-  const text = declaration.text.slice(span.start, span.end).replaceAll('"', '');
-  return text.includes('\\') ? text : `the data of ${resource.name}`;
 }

@@ -78,11 +78,11 @@ export function formatListResources({ resources }: OwnerList): string {
 }
 
 /** Describes where the possible owners of resources are listed. */
-export function relatedLists(lists: readonly OwnerList[], describe?: (list: OwnerList) => string): readonly Related[] {
+export function relatedLists(lists: readonly OwnerList[]): readonly Related[] {
   return ofEach(lists, (list) =>
     list.resources.map((resource) => ({
       place: writtenValueOf(resource, 'possible_owners'),
-      message: describe?.(list) ?? `${resource.name} lists its possible owners here.`,
+      message: `${resource.name} lists its possible owners here.`,
     })),
   );
 }

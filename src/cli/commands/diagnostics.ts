@@ -11,13 +11,14 @@ function placeOf({ file, range }: Location): string {
 
 function linesOf(listed: string, diagnostic: Diagnostic): readonly string[] {
   const { file = listed, range, severity, message, code, related } = diagnostic;
+  const place = placeOf({ file, range });
   return [
-    `${placeOf({ file, range })}: ${severity}: ${message} [${code}]`,
-    ...related.map((one) => `  ${placeOf(one)}: ${one.message}`),
+    `${place}: ${severity}: ${message} [${code}]`,
+    ...related.map((one) => (placeOf(one) === place ? `  ${one.message}` : `  ${placeOf(one)}: ${one.message}`)),
   ];
 }
 
-/** Returns one line for each finding of a file, with its related places below it. */
+/** Returns one line for each finding of a file, with its related information below it. */
 export function diagnosticLines({ file, diagnostics }: FileDiagnostics): readonly string[] {
   return diagnostics.flatMap((diagnostic) => linesOf(file, diagnostic));
 }

@@ -171,7 +171,7 @@ const placeholders: Readonly<Record<string, string>> = {
 
 function reportAbsent(block: Block, name: string, attribute: AttributeSchema, reporter: Reporter): void {
   const label = block.label ? ` ${block.label.quoted ? `"${block.label.text}"` : block.label.text}` : '';
-  const message = `${block.keyword.text}${label} needs the attribute ${name}: ${attribute.doc}`;
+  const message = `${block.keyword.text}${label} needs the attribute ${name}.`;
   const text = `${name} = ${placeholders[attribute.type] ?? '${1:name}'}`;
   const at = block.body ? block.body.start + 1 : block.header.end;
   const newLine = /^[ \t]*(\r?\n[ \t]*)[^\s}]/.exec(reporter.declaration.text.slice(at))?.[1];

@@ -14,10 +14,11 @@ import {
   type FullDocumentDiagnosticReport,
 } from 'vscode-languageserver';
 import { rulePageFile } from '../../checks/codes';
-import type { Finding, Related, Severity } from '../../language/declaration';
+import { relatedInformationOf, type Finding, type Related, type Severity } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import { designChangedNotification } from '../../protocol/diagram';
 import type { ServerOptions } from '../../protocol/server';
+import { paragraph } from '../../util/text';
 import { stackTraceOf, type ErrorBoundary } from '../errors';
 import type { ServerContext } from '../requests';
 import type { Analysis, OpenDesign, Workspace } from '../workspace/workspace';
@@ -80,14 +81,14 @@ export function diagnosticOf(
   const range = document.rangeOf(finding.place);
   if (!range) return undefined;
   const { code, message, severity } = finding;
-  const related = support.related ? relatedInformation(documents, finding.related) : [];
+  const related = support.related ? relatedInformation(documents, relatedInformationOf(finding)) : [];
   return {
     range,
     severity: severities[severity],
     code,
     ...(support.pages !== undefined && { codeDescription: { href: `${support.pages}/${rulePageFile(code)}` } }),
     source,
-    message,
+    message: support.related ? message : paragraph(message, finding.detail),
     ...(related.length > 0 && { relatedInformation: related }),
     ...(finding.faded && support.tags && { tags: [DiagnosticTag.Unnecessary] }),
   };

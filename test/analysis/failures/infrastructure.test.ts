@@ -12,6 +12,7 @@ import { verifyTolerance, type Verification } from '../../../src/analysis/tolera
 import { singleFaultRows } from '../../../src/presentation/tolerance/single-faults';
 import { designAssumptions } from '../../../src/presentation/assumptions';
 import { runToEnd } from '../../../src/util/slices';
+import { wordsOf } from '../../checks/support';
 import {
   converged,
   sql,
@@ -171,11 +172,11 @@ describe('the proof', () => {
 
 describe('single points of failure', () => {
   it.each([
-    [switchless, 'Switch Office is a single point of failure: if it fails, POS stays down until it is repaired'],
-    [stretched, 'Archive stays down until it is repaired or an administrator forces a failover'],
+    [switchless, 'Switch Office is a single point of failure: if it fails, POS stays down.'],
+    [stretched, 'Archive stays down. This lasts until it is repaired or an administrator forces a failover'],
   ])('case %# is found', (design, expected) => {
     const findings = runToEnd(simulationFindings(designOf(design), []));
-    expect(findings.map(({ message }) => message).join('\n')).toContain(expected);
+    expect(findings.map(wordsOf).join('\n')).toContain(expected);
   });
 });
 

@@ -8,6 +8,7 @@ import { shareNeeds } from '../../../src/analysis/rules/storage/share-needs';
 import type { FaultKind } from '../../../src/model/kinds';
 import { describeAssumption, designAssumptions, untestedFailures } from '../../../src/presentation/assumptions';
 import { runToEnd } from '../../../src/util/slices';
+import { wordsOf } from '../../checks/support';
 import { clusterOf, designOf } from '../../support/design';
 import {
   cabledArray,
@@ -131,7 +132,7 @@ describe('the advice for a lost quorum', () => {
     [controllerOn('B'), 'Add a domain controller that does not fail with it.'],
     [witnessOnStorage.replace('\\\\NAS', '\\\\A'), 'The witness is on A, which is part of this cluster'],
   ])('names the cause (%#)', (design, advice) => {
-    const messages = runToEnd(simulationFindings(designOf(design), [])).map(({ message }) => message);
+    const messages = runToEnd(simulationFindings(designOf(design), [])).map(wordsOf);
     expect(messages).toContainEqual(expect.stringContaining(advice));
   });
 });

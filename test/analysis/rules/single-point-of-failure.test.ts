@@ -7,6 +7,7 @@ import { editedDocument } from '../../../src/checks/fix';
 import { formatSomeNames } from '../../../src/checks/phrases';
 import { readDesign, type Design } from '../../../src/model/design';
 import { runToEnd } from '../../../src/util/slices';
+import { paragraph } from '../../../src/util/text';
 import { designOf } from '../../support/design';
 import { databaseDesign, onlyController, rackDesign, replicaDesign } from '../../presentation/recovery/designs';
 import { headOf, machineGroup } from '../../simulation/support';
@@ -16,9 +17,9 @@ const code = 'design/single-point-of-failure';
 function pointsOf(design: Design): readonly { readonly on: string; readonly message: string }[] {
   return runToEnd(simulationFindings(design, []))
     .filter((finding) => finding.code === code)
-    .map(({ message, place: { declaration, span } }) => ({
+    .map(({ message, detail, place: { declaration, span } }) => ({
       on: declaration.text.slice(span.start, span.end),
-      message,
+      message: paragraph(message, detail),
     }));
 }
 
@@ -119,11 +120,11 @@ describe('the message names what goes down and what would help', () => {
   it.each([
     [
       '2022',
-      'Storage SAN is a single point of failure: if it fails, VM1 and VM2 stay down until it is repaired. Mirror its data to a second storage, or use Storage Spaces Direct.',
+      'Storage SAN is a single point of failure: if it fails, VM1 and VM2 stay down. Mirror its data to a second storage, or use Storage Spaces Direct.',
     ],
     [
       '2008',
-      'Storage SAN is a single point of failure: if it fails, VM1 and VM2 stay down until it is repaired. Mirror its data to a second storage.',
+      'Storage SAN is a single point of failure: if it fails, VM1 and VM2 stay down. Mirror its data to a second storage.',
     ],
   ])('for a storage, %s', (version, message) => {
     expect(pointsOf(designOf([headOf({ nodes: 2, version }), ...machines(2)].join('\n')))).toEqual([
@@ -134,7 +135,7 @@ describe('the message names what goes down and what would help', () => {
   it('for racks', () => {
     const [, rack] = pointsOf(designOf(placed('rack', ['A', 'A', 'B', 'B'], { memory: '9GB' })));
     expect(rack?.message).toBe(
-      'Rack A is a single point of failure: if it fails, VM5 and VM6 stay down until it is repaired, because no node has enough free memory. Provide what they need outside A. The same applies to B.',
+      'Rack A, like B, is a single point of failure: if it fails, VM5 and VM6 stay down. Cause: no node has enough free memory. Provide what they need outside A.',
     );
   });
 });
@@ -163,19 +164,19 @@ describe('the message only promises steps that the simulation has found', () => 
       'the only domain controller is lost too',
       withWitness(onlyController),
       'site London',
-      /until it is repaired, because the cluster has lost quorum\. No node outside it has a vote\. Forcing quorum would not bring back Role: no domain controller is available\. Add a domain controller outside London\.$/,
+      /down\. Cause: the cluster has lost quorum\. No node outside it has a vote\. Forcing quorum would not bring back Role: no domain controller is available\. Add a domain controller outside London\.$/,
     ],
     [
       'no possible owner is left',
       rackDesign().replace('"Generic Service"', '"Generic Service"  possible_owners = [A, B]'),
       'rack R1',
-      /until it is repaired, because .* Forcing quorum would not bring back Files: no remaining node is a possible owner\.$/,
+      /down\. Cause: [^.]*\. Distribute .* Forcing quorum would not bring back Files: no remaining node is a possible owner\.$/,
     ],
     [
       'steps help only some',
       `${smallSouth}\n${secondMachine}`,
       'cluster Metro',
-      /if it fails, ERP and Big stay down, because [^.]*\. An administrator can bring back ERP\. Big stays down until the repair: /,
+      /if it fails, ERP and Big stay down\. Cause: [^.]*\. An administrator can bring back ERP\. Big stays down until the repair: /,
     ],
     [
       'they help all after the loss of a storage, but not of its site',

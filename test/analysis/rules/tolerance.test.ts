@@ -180,7 +180,7 @@ describe('the rules about what a design tolerates', () => {
   });
 
   it.each([
-    ['20GB', /need 20.1 GB and the remaining nodes have .* free, but a virtual machine has to fit on a single node/],
+    ['20GB', /need 20.1 GB and the remaining nodes have .* free, but at most .* on one node/],
     ['25GB', /need 25.1 GB, but the remaining nodes have only .* free, at most/],
   ])('say whether the memory is too little or only scattered, with %s', (memory, message) => {
     const machines = [1, 2, 3].map((n) => ({
@@ -188,7 +188,7 @@ describe('the rules about what a design tolerates', () => {
       group: `owner = HV-0${n}`,
       memory: n === 1 ? memory : '18GB',
     }));
-    expect(lateOf(designOf({ nodes: 3, version: '2022' }, machines)).late[0]?.message).toMatch(message);
+    expect(lateOf(designOf({ nodes: 3, version: '2022' }, machines)).late[0]?.detail).toMatch(message);
   });
 
   it.each([
@@ -204,12 +204,11 @@ describe('the rules about what a design tolerates', () => {
     const [finding] = late;
     if (!finding) throw new Error('nothing was found');
     expect(offsetsOf(document, finding.place)).toEqual(spans[0]);
-    expect(finding.message).toBe(
-      'If HV-01 fails, VM1 finds no node with enough memory: the roles of HV-01 need 20.1 GB, but the remaining node has only 9.9 GB free. 1 other combination of node failures that the cluster should tolerate would leave virtual machines offline.',
+    expect(finding.message).toBe('If HV-01 fails, VM1 finds no node with enough memory.');
+    expect(finding.detail).toBe(
+      'The roles of HV-01 need 20.1 GB, but the remaining node has only 9.9 GB free. 1 other failure is not survived either.',
     );
-    expect(finding.related.map(({ message }) => message)).toEqual([
-      'VM1 needs 20.1 GB and finds no node with enough memory if HV-01 fails.',
-    ]);
+    expect(finding.related.map(({ message }) => message)).toEqual(['VM1 needs 20.1 GB.']);
     expect(finding.fixes.at(-1)).toMatchObject({
       title: 'Set “Nodes that may fail” (tolerates) to 0',
       preferred: false,
@@ -281,8 +280,8 @@ group VM2 { owner = A  virtual_machine VM2 { memory = 4GB  vhd "C:\ClusterStorag
 
   it('name every cause if nothing can fail over', () => {
     const tied = small('').replace('= 4GB', '= 4GB  possible_owners = [A]');
-    expect(lateOf(`${tied}\nvirtual_machine DC { memory = 4GB  host = A }`).late[0]?.message).toContain(
-      'VM1 and DC stay down: nothing in the design can fail over, because VM1 has only one possible owner and DC is not clustered.',
+    expect(lateOf(`${tied}\nvirtual_machine DC { memory = 4GB  host = A }`).late[0]?.detail).toContain(
+      'VM1 has only one possible owner and DC is not clustered.',
     );
   });
 

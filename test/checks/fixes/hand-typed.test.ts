@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { blocksDesign, blocksScenario } from '../../../src/checks/codes';
 import type { Fix } from '../../../src/language/declaration';
-import { errorsOf, findingsOf, fixed } from '../support';
+import { errorsOf, findingsOf, fixed, wordsOf } from '../support';
 import { accept, design, expectMeant, file, parts, preferred, share, volume } from './typed-design';
 
 function withScenario(lines: string): string {
@@ -280,7 +280,7 @@ describe('a mistake', () => {
     ['Correct the processors of HV3', { more: sockets, role: parts.role.replace('memory', 'processors = 8  memory') }],
     ['no memory beyond its reserve', { nodes: parts.nodes.replaceAll('128GB', '1GB') }],
   ])('is explained: %s', (words, typed) => {
-    expect(findingsOf(design(typed)).findings.filter(({ message }) => message.includes(words))).toHaveLength(1);
+    expect(findingsOf(design(typed)).findings.filter((one) => wordsOf(one).includes(words))).toHaveLength(1);
   });
 
   it('in a number is not computed with', () => {

@@ -18,7 +18,7 @@ const overcommitted: readonly Row[] = [
       group('MAIL', { owner: 'HostA', memory: '8GB' }) +
       group('ERP', { owner: 'HostA', memory: '8GB' }),
     says: [
-      'need 16.1 GB, including 64 MB of overhead for each, but HostA has only 16 GB for them: ERP cannot start there; it starts on another node instead if one has enough memory',
+      'HostA has too little memory to start ERP. Its virtual machines need 16.1 GB, including 64 MB of overhead for each, but it has only 16 GB for them. It starts on another node if one has enough memory.',
     ],
   },
   {
@@ -33,13 +33,13 @@ const overcommitted: readonly Row[] = [
     code: 'capacity/node-overcommitted',
     what: 'on 2008 the start fails',
     text: sharedVolume(small, free, '2008R2') + group('MAIL', { owner: 'HostA', memory: '«17GB»' }),
-    says: ['MAIL cannot start there'],
+    says: ['too little memory to start MAIL'],
   },
   {
     code: 'capacity/node-overcommitted',
     what: 'a virtual machine outside any group starts first',
     text: sharedVolume(marked, free) + group('MAIL', { owner: 'HostA', memory: '8GB' }) + loose(''),
-    says: ['MAIL cannot start there; it starts on another node'],
+    says: ['It starts on another node if one has enough memory.'],
   },
   {
     code: 'capacity/node-overcommitted',
@@ -86,7 +86,7 @@ const reserve: readonly Row[] = [
     code: 'capacity/idle-reserve',
     what: 'a node without groups',
     text: sharedVolume().replace('node HostB', '«node HostB»') + group('MAIL', { owner: 'HostA' }),
-    says: ['No role starts on HostB. The reserve simplifies planning, but HostA carries its share'],
+    says: ['No role starts on HostB, so HostA carries its share of the load.'],
   },
   {
     code: 'capacity/idle-reserve',
@@ -152,7 +152,7 @@ const uneven: readonly Row[] = [
       group('MAIL', { owner: 'HostA', memory: '10GB' }) +
       group('ERP', { owner: 'HostA', memory: '4GB' }) +
       group('WEB', { owner: 'HostB', memory: '4GB' }),
-    says: ['use 88% of its memory, those on HostB 13%'],
+    says: ['The load is uneven: HostA uses 88% of its memory, and HostB 13%. Start MAIL on HostB.'],
   },
   {
     code: 'capacity/uneven-load',
@@ -196,7 +196,7 @@ const processors: readonly Row[] = [
     text:
       sharedVolume({ ...four, HostA: 'memory = 32GB  processors = «4»' }) +
       group('MAIL', { owner: 'HostA', processors: 33 }),
-    says: ['have 33 processors for its 4'],
+    says: ['HostA runs 33 virtual processors on 4 logical processors, more than the recommended 8 for each.'],
   },
   {
     code: 'capacity/processors',
@@ -206,7 +206,9 @@ const processors: readonly Row[] = [
       sharedVolume(four, ['tolerates = «1»']) +
       group('MAIL', { owner: 'HostA', processors: 17 }) +
       group('ERP', { processors: 16 }),
-    says: ['After 1 node failure the virtual machines have 33 processors for the 4 of the remaining nodes'],
+    says: [
+      'After 1 node failure, 33 virtual processors share 4 logical processors, more than the recommended 8 for each.',
+    ],
   },
   {
     code: 'capacity/processors',
@@ -215,7 +217,9 @@ const processors: readonly Row[] = [
       sharedVolume(four, ['tolerates = «1»', 'processors_per_core = 2.5']) +
       group('MAIL', { owner: 'HostA', processors: 3 }) +
       group('ERP', { processors: 3 }),
-    says: ['6 processors for the 2 cores of the remaining nodes, more than the processors_per_core of 2.5'],
+    says: [
+      'After 1 node failure, 6 virtual processors share 2 cores, more than the processors_per_core of 2.5 for each.',
+    ],
   },
   {
     code: 'capacity/processors',
@@ -249,9 +253,7 @@ const affinity: readonly Row[] = [
     code: 'affinity/unsatisfiable',
     what: 'three groups on two nodes, with different capitals',
     text: sharedVolume(undefined, enforced) + inClass('A', '"DC"') + inClass('B', '"x", "dc"') + inClass('C', '«"DC"»'),
-    says: [
-      '3 roles are in the enforced anti-affinity class DC, but only 2 nodes can own them: 1 role, including C, cannot run',
-    ],
+    says: ['C cannot run: the enforced anti-affinity class DC has 3 roles, but only 2 nodes can own them.'],
   },
   {
     code: 'affinity/unsatisfiable',
@@ -260,7 +262,7 @@ const affinity: readonly Row[] = [
       sharedVolume(undefined, ['tolerates = 1', 'cluster_enforced_anti_affinity = true']) +
       inClass('A', '"DC"') +
       inClass('B', '«"DC"»'),
-    says: ['after 1 node failure only 1 of them can run, and 1 role stays offline'],
+    says: ['After 1 node failure, only 1 of the 2 roles in the enforced anti-affinity class DC can run.'],
   },
   {
     code: 'affinity/unsatisfiable',
@@ -303,7 +305,9 @@ const affinity: readonly Row[] = [
     code: 'affinity/family-together',
     what: 'two of three on one node, with a node for each',
     text: workers(['HostC', '«HostA»', 'HostA']),
-    says: ['Worker-2 and Worker-3 start on HostA: if it fails, 2 of 3 are down'],
+    says: [
+      'Worker-1, Worker-2 and Worker-3 seem to back each other up, but Worker-2 and Worker-3 start on HostA. If it fails, 2 of 3 are down.',
+    ],
   },
   { code: 'affinity/family-together', what: 'two pairs, once', text: workers(['«HostB»', 'HostA', 'HostA', 'HostB']) },
   { code: 'affinity/family-together', what: 'each on its own node', text: workers(['HostA', 'HostB', 'HostC']) },

@@ -12,7 +12,7 @@ const rows: readonly Row[] = [
     code: 'dependency/cross-group',
     what: 'a disk of another group, reported once',
     text: base + vm1 + vm2.replace('" and LUN2', '" and LUN2 and «LUN1» and LUN1'),
-    says: ['VM2 depends on LUN1, which is in role VM1, not in VM2'],
+    says: ['VM2 cannot depend on LUN1, which is in role VM1, not in VM2.'],
   },
   {
     code: 'dependency/cross-group',
@@ -70,7 +70,7 @@ guest_cluster GC { members = [VM1, VM2]  group G { generic_service T } }\n`,
     code: 'dependency/required-missing',
     what: 'a network name without an address',
     text: group('  ip_address A\n  «network_name N»'),
-    says: ['N does not depend on an IP Address'],
+    says: ['N cannot come online: a network name must depend on an IP Address.'],
   },
   {
     code: 'dependency/required-missing',
@@ -88,7 +88,10 @@ group G {
   «resource Queue» { type = "MSMQ"  depends_on = N }
   «resource Leases» { type = "dhcp service" }
 }\n`,
-    says: ['an IP Address and a Physical Disk, which a resource of type MSMQ requires', 'a Physical Disk'],
+    says: [
+      'Queue cannot come online: a resource of type MSMQ must depend on an IP Address and a Physical Disk.',
+      'a Physical Disk',
+    ],
   },
   {
     code: 'dependency/required-missing',

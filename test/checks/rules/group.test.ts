@@ -63,7 +63,7 @@ const rows: readonly Row[] = [
     code: 'group/owner-not-possible',
     what: 'if neither of two addresses can come online',
     text: subnets('owner = «HV-01»', 'HV-02', 'HV-02'),
-    says: ['HV-01 is not a possible owner of IP1 or IP2'],
+    says: ['Role G cannot start on its owner HV-01, which is not a possible owner of IP1 or IP2.'],
     besides: 'group/single-possible-owner',
   },
   {
@@ -91,7 +91,7 @@ const rows: readonly Row[] = [
     code: 'group/no-possible-owner',
     what: 'in a guest cluster, a virtual machine that is not a member',
     text: `${guest('', 'generic_service S { possible_owners = «[Other]» }')}virtual_machine Other { memory = 1GB }\n`,
-    says: ['No member'],
+    says: ['no member'],
   },
   {
     code: 'group/no-possible-owner',
@@ -113,7 +113,7 @@ const rows: readonly Row[] = [
     code: 'group/single-possible-owner',
     what: 'a list with one node',
     text: group('', 'generic_service S  generic_service T { possible_owners = «[HV-02]» }'),
-    says: ['if HV-02 fails, S and T stay offline'],
+    says: ['Role G cannot fail over: only HV-02 can own it.'],
   },
   {
     code: 'group/single-possible-owner',
@@ -124,25 +124,27 @@ const rows: readonly Row[] = [
   generic_service S { possible_owners = [HV-01, HV-02] }
   generic_service T { possible_owners = [HV-02, HV-03] }
 }\n`,
-    says: ['Only HV-02'],
+    says: ['only HV-02'],
   },
   {
     code: 'group/single-possible-owner',
     what: 'an IP address in a network of one node',
     text: sites('«ip_address E» { address = "10.1.0.9" }  network_name N { depends_on = E }'),
-    says: ['Only A is connected to the network of E: if A fails, role G stays offline'],
+    says: ['Role G cannot fail over: only A is connected to the network of E.'],
   },
   {
     code: 'group/no-possible-owner',
     what: 'an IP address in a network of no node',
     text: `network DMZ { subnet = "10.9.0.0/24" }\n${sites('«ip_address E» { address = "10.9.0.9" }  network_name N { depends_on = E }')}`,
-    says: ['No possible owner of role G is connected to the network of E'],
+    says: ['Role G cannot come online: no possible owner is connected to the network of E.'],
   },
   {
     code: 'group/owner-not-possible',
     what: 'a node without the network of an IP address',
     text: sites('owner = «B»\n  ip_address E { address = "10.1.0.9" }  network_name N { depends_on = E }'),
-    says: ['B is not connected to the network of E: the role can only come online on A'],
+    says: [
+      'Role G cannot start on its owner B, which is not connected to the network of E. The role can only come online on A.',
+    ],
   },
   {
     code: 'group/single-possible-owner',
@@ -161,7 +163,7 @@ const rows: readonly Row[] = [
     code: 'group/owner-not-possible',
     what: 'a node that is not in the list',
     text: group('owner = «HV-01»', 'generic_service S { possible_owners = [HV-02] }'),
-    says: ['of role G is HV-01, but HV-01 is not a possible owner of S'],
+    says: ['Role G cannot start on its owner HV-01, which is not a possible owner of S.'],
   },
   {
     code: 'group/owner-not-possible',
@@ -185,7 +187,7 @@ const rows: readonly Row[] = [
     code: 'group/preferred-not-possible',
     what: 'one node of the list',
     text: group('preferred_owners = [«HV-01», HV-02]', 'generic_service S { possible_owners = [HV-02] }'),
-    says: ['HV-01 is a preferred owner of role G, but not a possible owner of S'],
+    says: ['Role G never moves to its preferred owner HV-01, which is not a possible owner of S.'],
   },
   {
     code: 'group/preferred-not-possible',
@@ -240,7 +242,7 @@ group I { auto_failback = true  prefered_owners = [HV-01]  generic_service U }\n
     what: 'a threshold of 0',
     about: ['group g'],
     text: group('failover_threshold = «0»', 'generic_service S  generic_service T'),
-    says: ['none of S and T is started on another node'],
+    says: ['Role G never fails over: its failover threshold is 0.'],
   },
   {
     code: 'group/never-fails-over',
@@ -255,7 +257,7 @@ group I { auto_failback = true  prefered_owners = [HV-01]  generic_service U }\n
       '',
       'generic_service S { retry_period_on_failure = «5m» }  generic_service T { restart_period = «2h» }',
     ),
-    says: ['is retried 5m after', 'within the 2h'],
+    says: ['The retry_period_on_failure of S (5m) must be at least its restart_period (15m).', 'restart_period (2h)'],
   },
   {
     code: 'resource/timeouts',
@@ -264,7 +266,11 @@ group I { auto_failback = true  prefered_owners = [HV-01]  generic_service U }\n
       '',
       'generic_service S { pending_timeout = «10m» }  generic_service T { deadlock_timeout = «1m» }  generic_service U { deadlock_timeout = 2m  pending_timeout = «150s» }',
     ),
-    says: ['pending for 10m, but is terminated after a deadlock_timeout of 5m', 'T can be pending for 3m', 'U'],
+    says: [
+      'The pending_timeout of S (10m) never takes effect: its deadlock_timeout (5m) ends first.',
+      'pending_timeout of T (3m)',
+      'U',
+    ],
   },
   {
     code: 'resource/timeouts',

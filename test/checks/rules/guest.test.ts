@@ -21,19 +21,19 @@ const together: readonly Row[] = [
     code: 'guest/members-together',
     what: 'in one group',
     text: `${base}${inOneGroup}guest_cluster S { members = «[SQL-1, SQL-2]»  ${witness('"\\\\DC\\S"')} }\n`,
-    says: ['SQL-1 and SQL-2, nodes of S, are in role SQL and therefore always on the same node'],
+    says: ['SQL-1 and SQL-2, nodes of S, fail together with their node, because they share role SQL.'],
   },
   {
     code: 'guest/members-together',
     what: 'on one node from the start',
     text: `${sharedVolume()}${pair([], [], 'HostA')}nlb_cluster W { members = «[SQL-1, SQL-2]» }\n`,
-    says: ['members of W, start on HostA, and nothing keeps them apart'],
+    says: ['SQL-1 and SQL-2, members of W, start on HostA: if it fails, W loses them at once.'],
   },
   {
     code: 'guest/members-together',
     what: 'on different nodes, without an anti-affinity class',
     text: `${sharedVolume()}${pair([])}nlb_cluster W { members = «[SQL-1, SQL-2]» }\n`,
-    says: ['can end up on the same node after a move or failover'],
+    says: ['SQL-1 and SQL-2, members of W, can end up on the same node and fail together.'],
   },
   {
     code: 'guest/members-together',
@@ -100,7 +100,9 @@ const storage: readonly Row[] = [
     code: 'guest/storage-kind',
     what: 'Fibre Channel on 2008 R2',
     text: sharing('2008R2', 'fibre_channel', 'SAN1, «S2»'),
-    says: ['From Windows Server 2012 on you can use them with virtual Fibre Channel adapters'],
+    says: [
+      'The nodes of S cannot share S2: shared Fibre Channel storage requires Windows Server 2012 or later. Such a release shares its disks with virtual Fibre Channel adapters; iSCSI works in every release.',
+    ],
   },
   { code: 'guest/storage-kind', what: 'Fibre Channel on 2012', text: sharing('2012', 'fibre_channel', 'S2') },
   { code: 'guest/storage-kind', what: 'iSCSI on 2008 R2', text: sharing('2008R2', 'iscsi', 'S2') },
@@ -170,7 +172,7 @@ const witnesses: readonly Row[] = [
     code: 'guest/witness-inside',
     what: 'on another virtual machine of the cluster, with its full name',
     text: guarded('«"\\\\file.contoso.com\\S"»'),
-    says: ['virtual machine on the same host cluster'],
+    says: ['\\\\file.contoso.com\\S is on FILE, which is on the host cluster of S: one failure can cost two votes.'],
   },
   {
     code: 'guest/witness-inside',
@@ -182,7 +184,9 @@ const witnesses: readonly Row[] = [
     code: 'guest/witness-inside',
     what: 'on a network name of the guest cluster',
     text: guarded('«"\\\\Shares\\S"»', '  group G { ip_address A { }  network_name Shares { depends_on = A } }\n'),
-    says: ['a resource of S itself'],
+    says: [
+      'The witness \\\\Shares\\S cannot help S to start: it is on its own resource Shares. Use a file share outside this cluster.',
+    ],
   },
   { code: 'guest/witness-inside', what: 'on a server outside the cluster', text: guarded('"\\\\DC-01\\FILE"') },
 ];
@@ -211,19 +215,19 @@ const withoutWitness: readonly Row[] = [
     code: missing,
     what: 'two nodes, static votes',
     text: members(2, 2, '2008R2', found),
-    says: ['S has 2 nodes and no witness: if the host of one of them fails, S stops, although the other node is up.'],
+    says: ['S has 2 nodes and no witness: it stops if the host of one node fails.'],
   },
   ...['2012', '2012R2', '2016', '2019', '2022', '2025'].map((version) => ({
     code: missing,
     what: `two nodes, dynamic quorum, ${version}`,
     text: members(2, 2, version, found),
-    says: ['if the host of the node that has the vote fails'],
+    says: ['S has 2 nodes and no witness: it stops if the host of the node with the vote fails.'],
   })),
   {
     code: missing,
     what: 'a guest cluster has the dynamic quorum setting of its host cluster',
     text: members(2, 2, '2022', found, ['dynamic_quorum = false']),
-    says: ['if the host of one of them fails'],
+    says: ['S has 2 nodes and no witness: it stops if the host of one node fails.'],
   },
   {
     code: missing,
@@ -237,7 +241,7 @@ const withoutWitness: readonly Row[] = [
       code: missing,
       what: `four nodes on two hosts, ${version}`,
       text: members(4, 2, version, found),
-      says: ['half of them start on HostA, and if it fails'],
+      says: ['if HostA fails, where half of them start'],
     },
   ]),
   {

@@ -46,7 +46,7 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     what: 'one node that is cabled differently',
     text: cabledDesign('«adapter NIC2» { switch = LAN1 }'),
     says: [
-      'Both LAN adapters of H3 are on switch LAN1. If LAN1 fails, H3 is isolated. H1 and H2 have their NIC2 on LAN2.',
+      'Both LAN adapters of H3 are on switch LAN1: if it fails, H3 is isolated. H1 and H2 have their NIC2 on LAN2.',
     ],
     fixes: 'Connect NIC2 to LAN2',
   },
@@ -67,13 +67,13 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     code: 'network/single-path',
     what: 'the only switch',
     text: cabled(['switch = LAN2', 'switch = LAN1'], ['switch LAN2\n', ''], mark('switch LAN1')),
-    says: ['All heartbeats between H1, H2 and H3 pass switch LAN1'],
+    says: ['Switch LAN1 is the only path for heartbeats between H1, H2 and H3.'],
   },
   {
     code: 'network/single-path',
     what: 'two networks behind one adapter',
     text: cabled(withoutNic2, mark('adapter NIC1')),
-    says: ['NIC1 is the only adapter for heartbeats from H1, H2 and H3:'],
+    says: ['NIC1 is the only adapter for heartbeats from H1, H2 and H3.'],
   },
   {
     code: 'network/single-path',
@@ -90,7 +90,7 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     code: 'storage/single-path',
     what: 'both paths of one node on one switch',
     text: cabledDesign('«adapter NIC4» { switch = SAN1 }'),
-    says: ['If SAN1 fails, H3 loses storage Array.'],
+    says: ['Both storage adapters of H3 are on switch SAN1: if it fails, H3 loses storage Array.'],
     fixes: 'Connect NIC4 to SAN2',
   },
   {
@@ -223,7 +223,7 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     text:
       replicated(['group Sales {', 'group «Sales» {'], ['group ERP {', 'group ERP { starts_after = [Sales] ']) +
       'scenario S { at 0s move group Sales; expect Sales online }',
-    says: ['will have a role Sales-AG, not Sales'],
+    says: ['Role Sales will be named Sales-AG: SQL Server names it after its availability group.'],
     fixes: 'Rename role Sales to Sales-AG',
   },
   { code: 'replica/role-name', what: 'not for another case', text: replicated(['Sales-AG', 'SALES']) },
@@ -292,7 +292,7 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     code: 'replica/cluster-instance',
     what: 'on a possible owner of an instance',
     text: replicated(withInstance('S1, S2'), ['replica S1', 'replica «S1»']),
-    says: ['instance FCI. If this replica of Sales-AG is in that instance, the design cannot say so: verdicts let'],
+    says: ['Verdicts on Sales-AG are wrong if its replica on S1 is in the SQL Server instance FCI.'],
   },
   {
     code: 'replica/cluster-instance',
@@ -311,7 +311,7 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     code: 'language/unresolved-reference',
     what: `a replica on the instance ${name}`,
     text: replicated(withInstance('S2'), ['replica S1', `replica «${name}»`]),
-    says: ['a replica in a failover cluster instance cannot be written. Name the node that owns FCI'],
+    says: ['is not a node: name the node that owns FCI'],
     fixes: 'Change to S2',
   })),
   {

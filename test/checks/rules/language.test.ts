@@ -219,7 +219,7 @@ group B { anti_affinity_class_names = ["web"]  ip_address I }\n`,
     code: 'dependency/unknown',
     what: 'a declared disk, reported once for the group',
     text: machineOf(good).replace('  physical_disk LUN1\n', '').replace('depends_on = LUN1', 'depends_on = «LUN1»'),
-    says: ['VM1 Configuration and VM1 depend on LUN1'],
+    says: ['VM1 Configuration can never come online: it depends on LUN1, but disk LUN1 has no resource in role VM1.'],
   },
   {
     code: 'dependency/unknown',

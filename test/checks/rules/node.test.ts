@@ -157,7 +157,7 @@ const rows: readonly Row[] = [
     code: makers,
     what: 'the smaller part of the nodes',
     text: `${cluster('2022')}${node('A', '  processor_vendor = «amd»')}${node('B', '  processor_vendor = intel')}${node('C', '  processor_vendor = intel')}`,
-    says: ['A has processors from AMD, but B has processors from Intel'],
+    says: ['Live migration between A (AMD) and B (Intel) is not possible: their processors differ.'],
   },
   {
     code: makers,
@@ -201,7 +201,7 @@ const rows: readonly Row[] = [
     code: none,
     what: 'changes the role of the common network',
     text: `${fabric}network L { role = «client» }\n`,
-    says: ['HV-01 and HV-02 have no common network for cluster communication (L does not allow it)'],
+    says: ['HV-01 and HV-02 cannot exchange heartbeats: L does not allow cluster communication.'],
   },
   {
     code: none,
@@ -232,11 +232,11 @@ testPlaces(rows);
 describe(sameSubnet, () => {
   it.each([
     ['2012R2', 'warning', 'uses only one adapter of each node, so they are a single path'],
-    ['2016', 'info', 'one network with the adapters of both'],
+    ['2016', 'info', 'uses the adapters of both'],
   ])('on %s has severity %s', (version, severity, words) => {
     const text = twoSubnets('"10.0.0.0/24"', '"10.0.0.0/24"').replace('"2008"', `"${version}"`);
     const { finding } = findingOf(text, sameSubnet);
     expect(finding.severity).toBe(severity);
-    expect(finding.message).toContain(words);
+    expect(finding.detail).toContain(words);
   });
 });

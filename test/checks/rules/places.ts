@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../src/language/declaration';
-import { disks, fabric, findingsOf, goodGroup, offsetsOf, unmark } from '../support';
+import { disks, fabric, findingsOf, goodGroup, offsetsOf, unmark, wordsOf } from '../support';
 
 /** A design with marks at the expected findings of one code. */
 export interface Row {
@@ -14,7 +14,7 @@ export interface Row {
   readonly besides?: string;
   /** The subjects of all findings, such as `group g`. */
   readonly about?: readonly string[];
-  /** What each message must contain: its wording in one row, and a list of names and figures in the others. */
+  /** What each finding must contain: its wording in one row, and a list of names and figures in the others. */
   readonly says?: readonly (string | readonly string[])[];
 }
 
@@ -67,7 +67,7 @@ export function testPlaces(rows: readonly Row[]): void {
         const inOrder = own.toSorted((a, b) => offsetsOf(document, a.place).start - offsetsOf(document, b.place).start);
         if (about) expect(inOrder.flatMap(subjectsOf)).toEqual(about);
         says?.forEach((words, index) => {
-          for (const part of [words].flat()) expect(inOrder[index]?.message).toContain(part);
+          for (const part of [words].flat()) expect(wordsOf(inOrder[index])).toContain(part);
         });
       },
     );

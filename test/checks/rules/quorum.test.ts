@@ -27,7 +27,7 @@ const rows: readonly Row[] = [
     what: 'an even number and no witness',
     text: design('2008', 'quorum { model = «node_majority» }', 6),
     says: [
-      'survives 2 node failures at once, and a partition into two halves stops both; with a witness it survives 3',
+      'The cluster has 6 nodes and no witness: it survives only 2 node failures at once. A partition into two halves stops both. With a witness it survives 3 node failures at once.',
     ],
   },
   {
@@ -40,7 +40,7 @@ const rows: readonly Row[] = [
     code: unsuitable,
     what: 'an odd number and a witness',
     text: design('2008', `quorum { model = «node_and_disk_majority»  witness = W }`, 3, witness),
-    says: ['no more than node_majority'],
+    says: ['Both survive 1 node failure.'],
   },
   {
     code: unsuitable,
@@ -52,13 +52,13 @@ const rows: readonly Row[] = [
     code: unsuitable,
     what: 'two and four nodes with dynamic quorum',
     text: design('2022', 'quorum { model = «node_majority» }', 4),
-    says: ['with a witness'],
+    says: ['With a witness'],
   },
   {
     code: unsuitable,
     what: 'three nodes with dynamic quorum',
     text: design('2022', 'quorum { model = «node_majority» }', 3),
-    says: ['only one of the other two; with a witness it survives either'],
+    says: ['With a witness it survives any two node failures, one after the other.'],
   },
   {
     code: unsuitable,
@@ -69,7 +69,7 @@ const rows: readonly Row[] = [
     code: unsuitable,
     what: 'three nodes in two sites, of which a witness saves only one',
     text: inSites('2022', 'quorum { model = «node_majority» }', '').replace(/node N4.*\n/, ''),
-    says: ['only one of the other two'],
+    says: ['a second node failure'],
   },
   {
     code: unsuitable,
@@ -132,7 +132,7 @@ const rows: readonly Row[] = [
     text: `${design('2025', 'quorum { model = node_and_cloud_majority  witness = "w" }', 3)}${[1, 2, 3]
       .map((number) => `group V${number} { owner = N${number}  virtual_machine V${number} { memory = 1GB } }\n`)
       .join('')}guest_cluster G { members = [V1, V2, V3]  quorum { model = «node_majority» } }\n`,
-    says: ['Guest cluster G has 3 nodes and should have a witness'],
+    says: ['Guest cluster G has 3 nodes and no witness: a second node failure may stop it.'],
   },
 
   { code: missing, what: 'a model without a witness', text: design('2008', 'quorum { model = node_majority }', 3) },
@@ -209,7 +209,7 @@ const rows: readonly Row[] = [
     code: wrong,
     what: 'a file share on a virtual machine of the cluster, with its short name',
     text: `${design('2008', 'quorum { model = node_and_file_share_majority  witness = «"\\\\vm1.contoso.com\\W"» }', 2, `${san}disk LUN1 { storage = SAN1  volume "F:" }\n`)}${vm1}`,
-    says: ['VM1, a virtual machine on this cluster'],
+    says: ['The witness \\\\vm1.contoso.com\\W of C depends on the cluster itself: it is on VM1.'],
   },
   {
     code: wrong,

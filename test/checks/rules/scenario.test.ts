@@ -54,7 +54,7 @@ testPlaces([
     code: 'scenario/no-expectation',
     what: 'only actions',
     text: `${sharedVolume()}«scenario "What if"» { at 0s fail node HostA }\n`,
-    says: ['Scenario What if has no expected result'],
+    says: ["Scenario What if always passes: it has no 'expect' line."],
   },
   {
     code: 'scenario/no-expectation',

@@ -121,7 +121,7 @@ const rows: readonly Row[] = [
     code: 'storage/passthrough-not-clustered',
     what: 'in Available Storage, with and without a dependency',
     text: `${handed.replace('  physical_disk LUN4\n', '')}${vm2.replace('vhd "G:\\VM2\\os.vhd" { size = 40GB }', 'vhd "G:\\VM2\\os.vhd"\n    passthrough_disk «LUN3»')}`,
-    says: ['Pass-through disk LUN4 is in Available Storage, not in role VM1', 'LUN3'],
+    says: ['Pass-through disk LUN4 does not move with VM1: it is in Available Storage, not in role VM1.', 'LUN3'],
   },
   {
     code: 'storage/passthrough-not-clustered',
@@ -138,7 +138,10 @@ const rows: readonly Row[] = [
       .replace('disk LUN4 { storage = SAN1', 'disk LUN4 { storage = SAN1  clustered = false')
       .replace('passthrough_disk', 'passthrough_disk «LUN2»\n    passthrough_disk')
       .replace('tolerates = 0', 'tolerates = 0  quorum { model = node_and_disk_majority  witness = LUN2 }'),
-    says: ['LUN2 is the witness', 'LUN4 is not clustered'],
+    says: [
+      'Pass-through disk LUN2 does not move with VM1: it is the witness.',
+      'LUN4 does not move with VM1: it is not clustered',
+    ],
     besides: 'quorum/witness-unsuitable',
   },
   {
@@ -165,7 +168,7 @@ const rows: readonly Row[] = [
     code: 'storage/passthrough-has-volume',
     what: 'a file of another group on it, reported once',
     text: `${handed.replace('disk LUN4 { storage = SAN1 }', 'disk LUN4 { storage = SAN1  volume "L:" }')}${vm2.replace('vhd "G:', 'vhd "L:')}`,
-    says: ['LUN4 is a pass-through disk of VM1, but also contains L:\\VM2\\os.vhd'],
+    says: ['L:\\VM2\\os.vhd cannot be opened: its disk LUN4 is a pass-through disk of VM1.'],
   },
 
   { code: 'storage/volume-overfull', what: 'enough space, or no declared size', text: sized('', '110GB') + vm2 },
@@ -206,7 +209,7 @@ const rows: readonly Row[] = [
   virtual_machine V { memory = 1GB  configuration = C  vhd "C:\\ClusterStorage\\Volume2\\os.vhdx"  depends_on = C and «CSV2» and «CSV» }
 }
 `,
-    says: ['C depends on CSV, a Cluster Shared Volume'],
+    says: ['C needs no dependency on CSV: a Cluster Shared Volume is open on every node.'],
   },
   {
     code: 'storage/shared-volume-dependency',
@@ -227,7 +230,7 @@ group G { storage_class A { supports = ["2008", "Windows Server 2008 R2"] }  phy
     text: `${fabric.replace('SAN1 {', 'SAN1 { kind = third_party ')}disk A { storage = SAN1 }\ndisk B { storage = SAN1 }
 group G { storage_class A { supports = «["2008R2"]» }  «storage_class B» }
 `,
-    says: ['A is not declared to support Windows Server 2008:'],
+    says: ['The third-party disk resource A is not declared to support Windows Server 2008.'],
   },
 
   {

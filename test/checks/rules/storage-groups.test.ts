@@ -20,13 +20,15 @@ const rows: readonly Row[] = [
     code: 'storage/mount-point-group',
     what: 'in two groups',
     text: `${mounted(`«${folder}»`)}${vm1}${goodGroup('VM2', 'LUN2', 'F:\\Mounts\\M')}`,
-    says: ['LUN1, which is in role VM1, but its own disk LUN2 is in role VM2'],
+    says: ['Mount point F:\\Mounts\\M joins disks that move separately: LUN1 in role VM1, and LUN2 in role VM2.'],
   },
   {
     code: 'storage/mount-point-group',
     what: 'the host disk is in Available Storage',
     text: `${mounted(`«${folder}»`)}${goodGroup('VM2', 'LUN2', 'F:\\Mounts\\M')}`,
-    says: ['which is in Available Storage'],
+    says: [
+      'Mount point F:\\Mounts\\M joins disks that move separately: LUN1 in Available Storage, and LUN2 in role VM2.',
+    ],
   },
   {
     code: 'storage/mount-point-group',
@@ -58,7 +60,7 @@ disk C { storage = SAN1  volume "G:\\M" }
     code: 'storage/mount-point-unclustered',
     what: 'a folder on a local drive',
     text: `${mounted('«"C:\\Mounts\\M"»')}${goodGroup('VM2', 'LUN2', 'C:\\Mounts\\M')}`,
-    says: ['C:\\Mounts\\M is a folder on C:, a local drive of each node: if disk LUN2 moves'],
+    says: ['C:\\Mounts\\M is a folder on C:, a local drive of each node, so it does not move with disk LUN2.'],
   },
   {
     code: 'storage/mount-point-unclustered',

@@ -22,7 +22,9 @@ const rows: readonly Row[] = [
     code: 'storage/path-not-clustered',
     what: 'a local drive of every node',
     text: machineOf(`${good}\n    vhd «"C:\\data.vhd"»`),
-    says: ['C:\\data.vhd is on C:, a local drive of each node: if HV-01 fails, VM1 cannot start on HV-02'],
+    says: [
+      'C:\\data.vhd does not move with VM1: it is on C:, a local drive of each node. If HV-01 fails, VM1 cannot start on HV-02.',
+    ],
   },
   {
     code: 'storage/path-not-clustered',
@@ -61,7 +63,7 @@ const rows: readonly Row[] = [
     code: 'storage/unknown-volume',
     what: 'one finding for each group and volume',
     text: machineOf(`${good}\n    vhd «"X:\\a.vhd"»\n    vhd "x:\\b.vhd"\n    vhd «"Y:\\c.vhd"»`),
-    says: ['No disk in the design has a volume X:', 'Y:\\c.vhd'],
+    says: ['X: is neither a volume of a disk nor a local drive', 'Y:\\c.vhd'],
   },
   {
     code: 'storage/unknown-volume',
@@ -115,7 +117,9 @@ ${machineOf(`${good}\n    vhd «"os.vhd"»`).slice(base.length)}`,
     text: `${fabric}disk A { storage = SAN1  volume "G:" }
 disk B { storage = SAN1  volume «"g:"» }
 ${goodGroup('VM1', 'A', 'G:')}${goodGroup('VM2', 'B', 'G:')}`,
-    says: ['disks A and B, and HV-01 and HV-02 can have both online'],
+    says: [
+      'g: is used by disks A and B, but only one of them can get it. HV-01 and HV-02 can have both online, and files on the other cannot be found.',
+    ],
   },
   {
     code: 'storage/drive-letter-conflict',
@@ -160,7 +164,7 @@ group GD { physical_disk D { possible_owners = [HV-02] } }
     code: 'storage/drive-letters-exhausted',
     what: 'one volume more than the free letters of the node with the most local drives',
     text: `${fabric.replace('HV-01 { memory = 32GB', 'HV-01 { memory = 32GB  local_volumes = ["B:", "C:"]')}${lettered('DEFGHIJKLMNOPQRSTUVWXY').replace('"Y:"', '«"Y:"»')}`,
-    says: ['22 volumes with a drive letter can be online on HV-01, but it has only 21 letters'],
+    says: ['HV-01 has only 21 drive letters left for 22 volumes: after enough failovers, some files cannot be found.'],
   },
   {
     code: 'storage/drive-letters-exhausted',

@@ -25,7 +25,7 @@ const rows: readonly Row[] = [
   physical_disk LUN1
   «virtual_machine VM1» { memory = 2GB  vhd "F:\\os.vhd"  depends_on = LUN1 }
 }\n`,
-    says: ['if HV-02 fails, VM1 cannot start on HV-01'],
+    says: ['If HV-02 fails, VM1 cannot start on HV-01.'],
   },
   {
     code: 'vm/configuration-missing',
@@ -55,7 +55,7 @@ const rows: readonly Row[] = [
     code: 'vm/storage-dependency-missing',
     what: 'without a dependency on the disk',
     text: machineOf(good.replace(' and LUN1', ''), '«virtual_machine VM1»'),
-    says: ['disk LUN1, which contains F:\\os.vhd'],
+    says: ['VM1 does not depend on disk LUN1, so it may come online before the disk.'],
   },
   {
     code: 'vm/storage-dependency-missing',
@@ -81,7 +81,7 @@ const rows: readonly Row[] = [
     code: 'vm/storage-dependency-missing',
     what: 'files on two disks, with one of two dependencies',
     text: filesOnTwoDisks('disk_G').replace('virtual_machine V ', '«virtual_machine V» '),
-    says: ['disk_H, which contains H:\\data.vhd'],
+    says: ['V does not depend on disk disk_H, so it may come online before the disk.'],
   },
   {
     code: 'vm/storage-dependency-missing',
@@ -146,7 +146,9 @@ ${goodGroup('VM1', 'LUN1', '\\\\?\\Volume{ab}').replace('"\\\\?\\Volume{ab}\\VM1
     text: `${fabric.replace('HV-02]', 'HV-02, HV-03]')}node HV-03 { memory = 1GB }
 disk LUN1 { storage = SAN1  volume "K:" { guid = "{AB}"  guid_on HV-01 = "{cd}"  guid_on HV-02 = "{CD}" } }
 ${goodGroup('VM1', 'LUN1', 'K:').replace('"K:\\VM1\\os.vhd"', '«"\\\\?\\Volume{cd}\\VM1\\os.vhd"»')}`,
-    says: ['Only HV-01 and HV-02 know a volume of disk LUN1 by GUID {cd}; the cluster uses {AB}: on HV-03'],
+    says: [
+      'Only HV-01 and HV-02 know a volume of disk LUN1 by GUID {cd}; the cluster uses {AB}. On HV-03, VM1 cannot come online.',
+    ],
   },
   {
     code: 'storage/differencing-parent',
@@ -179,7 +181,9 @@ ${goodGroup('VM1', 'LUN1', 'K:').replace('"K:\\VM1\\os.vhd"', '«"\\\\?\\Volume{
     code: 'storage/not-shared',
     what: 'a storage that one node can access, reported once',
     text: `${base.replace('[HV-01, HV-02]', '«[HV-01]»')}${vm1}${vm2}`,
-    says: ['but can own VM1 and VM2: if such a role fails over there, its disk cannot come online'],
+    says: [
+      'HV-02 has no path to storage SAN1, but can own VM1 and VM2. If such a role fails over there, its disk cannot come online, and nothing in it starts.',
+    ],
   },
   {
     code: 'storage/not-shared',
@@ -191,7 +195,7 @@ group V {
   virtual_machine V { memory = 1GB  configuration = "V Configuration"  vhd "C:\\ClusterStorage\\Volume1\\os.vhd"  depends_on = "V Configuration" }
 }\n`,
     says: [
-      'HV-02 has no path to storage SAN1, but can own V: if it fails over there, its Cluster Shared Volume is only accessible over',
+      'HV-02 has no path to storage SAN1, but can own V. If it fails over there, its Cluster Shared Volume is only accessible over the network, through the coordinator node.',
     ],
   },
   {

@@ -61,9 +61,7 @@ const rows: readonly Row[] = [
     code: 'vm/too-many-processors',
     what: 'more than a possible owner has',
     text: withProcessors('group V { virtual_machine V { memory = 1GB  processors = «3» } }'),
-    says: [
-      'V has 3 virtual processors, more than the logical processors of Small: it cannot start there. Give it at most 2.',
-    ],
+    says: ['V cannot start on Small: its 3 virtual processors exceed the logical processors there. Give it at most 2.'],
   },
   {
     code: 'vm/too-many-processors',
@@ -123,7 +121,7 @@ const rows: readonly Row[] = [
     what: 'memory and processors that only generation 2 supports',
     text: `${version('2022', fabric)}virtual_machine A { memory = «2TB»  maximum_memory = «3TB»  processors = «65» }\n`,
     says: [
-      'generation 1 virtual machine supports at most 1 TB of memory',
+      'A cannot start: generation 1 supports at most 1 TB of memory on Windows Server 2022.',
       '3 TB',
       '64 virtual processors on Windows Server 2022',
     ],
@@ -153,7 +151,7 @@ virtual_machine C { memory = 500TB }\n`,
     code: 'vm/switch-missing',
     what: 'on one of two nodes',
     text: machineOf(`${good}\n    virtual_switches = ["lan", «"DMZ"»]`).replace(fabric, switches),
-    says: ['VM1 uses virtual switch DMZ, which HV-02 does not have: if it moves to HV-02'],
+    says: ['VM1 uses virtual switch DMZ, which HV-02 does not have.'],
   },
   {
     code: 'vm/switch-missing',
@@ -164,7 +162,7 @@ virtual_machine C { memory = 500TB }\n`,
     code: 'vm/switch-missing',
     what: 'on a network that a node is not connected to',
     text: machineOf(`${good}\n    virtual_switches = [«"DMZ"»]`).replace(fabric, disconnected),
-    says: ['VM1 uses virtual switch DMZ on network Outside, which HV-02 is not connected to: it cannot run there'],
+    says: ['VM1 cannot run on HV-02, which is not connected to network Outside of virtual switch DMZ.'],
   },
   {
     code: 'vm/switch-missing',
@@ -181,7 +179,7 @@ virtual_machine C { memory = 500TB }\n`,
     memory = 1GB
     configuration = «"VM1 Configuration"»
     depends_on = "VM1 Configuration"`),
-    says: ['VM1 and VM2 use the same configuration resource, VM1 Configuration'],
+    says: ['VM1 and VM2 share the configuration resource VM1 Configuration, so only VM1 can start on another node.'],
   },
   {
     code: 'vm/configuration-shared',

@@ -33,6 +33,7 @@ function findingsOf(text: string) {
   const design = designOf(text);
   return runToEnd(simulationFindings(design, [])).map((finding) => ({
     message: finding.message,
+    detail: finding.detail,
     link: linkOfFinding(design.cluster, finding)?.name,
   }));
 }
@@ -44,7 +45,7 @@ describe('a forced failover that would not help', () => {
   });
 
   it('is named in the finding of a link', () => {
-    expect(findingsOf(smallSouth).find((one) => one.link === 'North to South')?.message).toContain(futile);
+    expect(findingsOf(smallSouth).find((one) => one.link === 'North to South')?.detail).toContain(futile);
   });
 });
 

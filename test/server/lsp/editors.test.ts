@@ -16,8 +16,10 @@ import {
   type Diagnostic,
 } from 'vscode-languageserver/node';
 import type { ClientFolders } from '../../../src/server/lifecycle';
+import { diagnosticOf } from '../../../src/server/lsp/diagnostics';
 import { noFiles } from '../../../src/server/workspace/files';
 import { createWorkspace } from '../../../src/server/workspace/workspace';
+import { findingOf } from '../../checks/support';
 import { headOf, machineGroup } from '../../simulation/support';
 import { startClient, vscodeCapabilities, type TestClient } from '../client';
 import { diskOf } from '../disk';
@@ -108,6 +110,18 @@ const design = (memory: string): string =>
     machineGroup({ name: 'VM2', group: 'owner = HV-02  physical_disk LUN7', memory }),
     'include "parts\\disks.hacluster"\n',
   ].join('\n');
+
+describe('the detail of a finding', () => {
+  it.each([
+    [true, 'Problem.', ['Advice.']],
+    [false, 'Problem. Advice.', undefined],
+  ])('is sent once (the editor shows related information: %s)', (related, message, expected) => {
+    const { document, finding } = findingOf('cluster C { }\nnode A { memory = 8GB }', 'node/single');
+    const worded = { ...finding, message: 'Problem.', detail: 'Advice.' };
+    const sent = diagnosticOf(worded, document, [document], { related, tags: false, pages: undefined });
+    expect([sent?.message, sent?.relatedInformation?.map((one) => one.message)]).toEqual([message, expected]);
+  });
+});
 
 describe.each(Object.entries(editors))('%s', (_, capabilities) => {
   it('shows the findings of simulations, and those that an edit causes in another open file, each once', async () => {

@@ -22,9 +22,11 @@ export function unsatisfiableAfter(cluster: Cluster, { conflicts }: ToleranceFai
     const groups = keptApart.filter((group) => !reported.has(group) && !classKeysOf(group).some(isCounted));
     return groups.map((group) => {
       reported.add(group);
-      const message = `${describeCondition(counterexample)}, ${group.name} stays offline: every remaining node that could own it already runs a role of its enforced anti-affinity class.`;
+      const message = `${describeCondition(counterexample)}, ${group.name} stays offline: its enforced anti-affinity class leaves it no node.`;
+      const detail = 'Every remaining node that could own it already runs a role of that class.';
       return analysisFinding('affinity/unsatisfiable', {
         message,
+        detail,
         place: classNamePlace(group, antiAffinityClassesOf(group)[0] ?? ''),
       });
     });

@@ -12,6 +12,7 @@ import { sizeUnits } from '../../../language/schema/units';
 import { createDesignReader, type Design } from '../../../model/design';
 import type { VirtualMachine } from '../../../model/elements';
 import { machineMb, memoryAttribute, formatMemory } from '../../../model/memory';
+import { countOf, paragraph } from '../../../util/text';
 import { findBoundary } from '../../capacity/search';
 import { initiallyRunningMachines } from '../../failures/services';
 import { FailureSimulator } from '../../failures/simulator';
@@ -123,11 +124,11 @@ export function* withMemoryFixes(design: Design, finding: Finding, lost: readonl
   const fixes = [...reduce, ...hardware, ...finding.fixes];
   if (!tooLarge) return { ...finding, fixes };
   const { name, tolerates } = design.cluster;
-  const claim = `Cluster ${name} should tolerate the failure of ${tolerates === 1 ? 'one node' : `${tolerates} nodes`}.`;
-  const takes = `${tooLarge.name} takes ${formatMemory(machineMb(tooLarge))}. `;
+  const claim = `${name} should tolerate ${countOf(tolerates, 'node failure')}.`;
+  const takes = `${tooLarge.name} takes ${formatMemory(machineMb(tooLarge))}.`;
   return {
     ...finding,
-    message: `${lost.includes(tooLarge) ? '' : takes}${finding.message}`,
+    detail: paragraph(!lost.includes(tooLarge) && takes, finding.detail),
     place: writtenValueOf(tooLarge, memoryAttribute(tooLarge)),
     related: [...finding.related, ...(tolerates > 0 ? [{ place: finding.place, message: claim }] : [])],
     fixes,

@@ -9,6 +9,7 @@ import type { Design } from '../../../model/design';
 import type { VirtualMachine } from '../../../model/elements';
 import { formatMemory, machineMb } from '../../../model/memory';
 import { startingMachines } from '../../../model/owners';
+import { capitalised, paragraph } from '../../../util/text';
 import { isFatal, type Outcome } from '../../failures/outcome';
 import type { FailureSimulator } from '../../failures/simulator';
 import { describeCondition } from '../../failures/wording';
@@ -35,11 +36,12 @@ export function* notTolerant(
   if (!first) return isOvercommitted && isReported() ? yield* overcommittedByOne(design, simulator, place) : [];
   const machines = first.left.flatMap((group) => startingMachines(group));
   const finding = analysisFinding('capacity/not-tolerant', {
-    message: `${describeNoNode(first.counterexample, machines)}: ${describeShortfall(first)}.${describeOtherCombinations(shortfalls.length - 1, 'leave virtual machines offline')}`,
+    message: `${describeNoNode(first.counterexample, machines)}.`,
+    detail: paragraph(`${capitalised(describeShortfall(first))}.`, describeOtherCombinations(shortfalls.length - 1)),
     place,
     related: machines.map((machine) => ({
       place: blockLabelOf(machine),
-      message: `${machine.name} needs ${formatMemory(machineMb(machine))} and finds no node with enough memory ${describeCondition(first.counterexample, 'if')}.`,
+      message: `${machine.name} needs ${formatMemory(machineMb(machine))}.`,
     })),
     fixes: lowerTolerates(
       cluster,
@@ -92,7 +94,7 @@ function describeShortfall({
     return `${whose} ${formatMemory(neededMb)}, but no memory is free on ${faults.length === 0 ? 'any node' : 'other nodes'}`;
   const [free, largest] = [formatMemory(freeMb), formatMemory(largestMb)];
   if (freeMb >= neededMb && nodeCount > 1)
-    return `${whose} ${formatMemory(neededMb)} and ${where} have ${free} free, but a virtual machine has to fit on a single node, and none has more than ${largest} free`;
+    return `${whose} ${formatMemory(neededMb)} and ${where} have ${free} free, but at most ${largest} on one node`;
   const most = largest === free ? '' : `, at most ${largest} on one node`;
   return `${whose} ${formatMemory(neededMb)}, but ${where} ${nodeCount === 1 ? 'has' : 'have'} only ${free} free${most}`;
 }

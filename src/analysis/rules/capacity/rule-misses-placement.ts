@@ -5,6 +5,7 @@ import { releaseName } from '../../../checks/queries/releases';
 import { blockLabelOf } from '../../../checks/queries/syntax';
 import type { Finding } from '../../../language/declaration';
 import type { Design } from '../../../model/design';
+import { paragraph } from '../../../util/text';
 import { describeCondition } from '../../failures/wording';
 import type { Progress } from '../../progress';
 import { toleratesPlace, describeOtherCombinations, type ToleranceFailures } from '../tolerance';
@@ -20,11 +21,16 @@ export function* ruleMissesPlacement(
   if (!first || !place) return [];
   const machines = first.lost.flatMap(({ service }) => service.machine ?? []);
   const found = {
-    message: `${describeCondition(first)}, ${formatSomeNames(machines)} ${machines.length === 1 ? 'does' : 'do'} not start, although the ${first.faults.length > 0 ? 'other ' : ''}nodes have enough memory: ${releaseName(cluster.version)} places one role after the other and leaves too little memory for the last ones.${describeOtherCombinations(misses.length - 1, 'end the same way')}`,
+    message: `${describeCondition(first)}, ${formatSomeNames(machines)} ${machines.length === 1 ? 'does' : 'do'} not start, although the ${first.faults.length > 0 ? 'other ' : ''}nodes have enough memory.`,
+    detail: paragraph(
+      `${releaseName(cluster.version)} places one role after the other and leaves too little memory for the last ones.`,
+      describeOtherCombinations(misses.length - 1),
+      'Set preferred owners for other roles.',
+    ),
     place,
     related: machines.map((machine) => ({
       place: blockLabelOf(machine),
-      message: `${machine.name} cannot start ${describeCondition(first, 'if')}. Set preferred owners for other roles, so that they leave enough memory for it.`,
+      message: `${machine.name} is here.`,
     })),
   };
   const finding = analysisFinding('capacity/rule-misses-placement', found);

@@ -9,7 +9,7 @@ import type { Design } from '../../../model/design';
 import { isShareHost, providersOfWitness } from '../../../model/needs/storage';
 import { startingMachines } from '../../../model/owners';
 import { tieOf } from '../../../model/ties';
-import { formatList } from '../../../util/text';
+import { formatList, paragraph } from '../../../util/text';
 import { describeReason, type Loss } from '../../failures/losses';
 import type { Outcome } from '../../failures/outcome';
 import type { DownReason } from '../../failures/reasons';
@@ -72,7 +72,7 @@ function describeUnprotected(cluster: Cluster): string | undefined {
     const alike = services.filter(({ unprotected }) => unprotected === obstacle);
     return alike.length === 0 ? [] : `${formatSomeNames(alike)} ${alike.length === 1 ? one : several}`;
   });
-  return `nothing in the design can fail over, because ${formatList(causes)}`;
+  return `${formatList(causes)}.`;
 }
 
 /** `lost` has only the losses that no other finding explains. */
@@ -94,8 +94,9 @@ function findingOf(cluster: Cluster, code: 'quorum' | 'design', all: readonly Un
     (why === 'no_device' ? adviceOnTiedRole(cluster, services) : undefined) ??
     adviceFor[why] ??
     'Simulate this failure to see what happens.';
-  const message = `${describeCondition(first)}, ${describeState('down', formatSomeNames(services), services.length)}: ${unprotected ?? describeReason(losses)}.${describeOtherCombinations(others.length, 'not be survived either')} ${advice}`;
-  return [analysisFinding(`${code}/not-tolerant`, { message, place })];
+  const message = `${describeCondition(first)}, ${describeState('down', formatSomeNames(services), services.length)}: ${unprotected ? 'nothing in the design can fail over' : describeReason(losses)}.`;
+  const detail = paragraph(unprotected, describeOtherCombinations(others.length), advice);
+  return [analysisFinding(`${code}/not-tolerant`, { message, detail, place })];
 }
 
 /** Reports what `hacluster verify` would find while `hacluster check` says nothing. `earlier` returns the findings of the other rules. */
@@ -138,6 +139,7 @@ export function unexplainedFailures(
 export function notVerified(cluster: Cluster, tolerance: ToleranceFailures): readonly Finding[] {
   const place = toleratesPlace(cluster);
   if (tolerance.isComplete || !isTolerant(tolerance) || !place) return [];
-  const message = `Not every combination of ${cluster.tolerates} node failures was checked, because the design is too large for that here. Verify its failure tolerance to check the others.`;
-  return [analysisFinding('design/not-verified', { message, place })];
+  const message = `Not every combination of ${cluster.tolerates} node failures was checked: the design is too large.`;
+  const detail = 'Verify its failure tolerance to check the others.';
+  return [analysisFinding('design/not-verified', { message, detail, place })];
 }

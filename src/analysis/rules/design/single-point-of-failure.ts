@@ -78,22 +78,26 @@ function stayDown(services: readonly Service[]): string {
   return describeState('down', formatSomeNames(services), services.length);
 }
 
-/** Returns `Site East is a single point of failure: if it fails, A and B stay down until it is repaired`. */
-function describePoint(point: Point, link?: SiteLink): string {
-  const { fault, down, lost, recovery } = point;
-  const step = recovery ? ` or an administrator ${waitsForFailover(lost) ? 'forces a failover' : 'acts'}` : '';
-  const until = helpsOnlySome(point) ? '' : ` until it is repaired${step}`;
+/** Returns `Site East is a single point of failure: if it fails, A and B stay down.` */
+function describePoint({ fault, down }: Point, link?: SiteLink, alike: readonly Point[] = []): string {
   // An import names its storage "Storage".
   const subject = fault.key === fault.kind ? fault.name : `${capitalised(fault.kind)} ${fault.name}`;
-  return `${link ? capitalised(describeLink(link)) : subject} is a single point of failure: if it fails, ${stayDown(down)}${until}`;
+  const like = alike.length === 0 ? '' : `, like ${formatSomeNames(alike.map((one) => one.fault))},`;
+  return `${link ? capitalised(describeLink(link)) : subject}${like} is a single point of failure: if it fails, ${stayDown(down)}.`;
 }
 
-/** Returns `, because the cluster has lost quorum`; empty if the sentence about the steps gives the same reason. */
+/** Says that an administrator can end the whole outage; empty if not. */
+function describeHelp(point: Point): string {
+  if (!point.recovery || helpsOnlySome(point)) return '';
+  return `This lasts until it is repaired or an administrator ${waitsForFailover(point.lost) ? 'forces a failover' : 'acts'}.`;
+}
+
+/** Returns `Cause: the cluster has lost quorum.`; empty if the sentence about the steps gives the same reason. */
 function describeCause(point: Point): string {
   const { lost, left } = point;
   const reasons = new Set(lost.map(({ why }) => why));
   const isSaidLater = helpsOnlySome(point) && left.some(({ why }) => reasons.has(why));
-  return isSaidLater ? '' : `, because ${describeReason(lost)}`;
+  return isSaidLater ? '' : `Cause: ${describeReason(lost)}.`;
 }
 
 /** Returns `An administrator can bring back A. B stays down until the repair: no node has enough free memory.` */
@@ -116,12 +120,12 @@ export function elementOfLinkFindings({ settings, sites }: Cluster): Cluster['se
 export const singlePointCode = 'design/single-point-of-failure';
 
 /** Creates the finding, with a fix that accepts the risk in a comment. Only the user can decide that, so it is not preferred. */
-function singlePointFinding(message: string, place: Place): Finding {
+function singlePointFinding(message: string, detail: string, place: Place): Finding {
   const { declaration, span } = place;
   const comment = `${indentationOf(declaration.text, span.start)}# hacluster-disable-next-line ${singlePointCode}`;
   const edit = insertion(declaration, lineStartAt(declaration.text, span.start), comment + lineBreakOf(declaration));
   const accept = { title: 'Accept this single point of failure', preferred: false, edits: [edit] };
-  return analysisFinding(singlePointCode, { message, place, fixes: [accept] });
+  return analysisFinding(singlePointCode, { message, detail, place, fixes: [accept] });
 }
 
 /** Checks whether the design accepts an element as a single point of failure: it hides the finding at that element. */
@@ -136,7 +140,7 @@ export function isAcceptedPoint(design: Design, fault: Fault): boolean {
   };
   const element = elements[findingsByKind[fault.kind]]();
   if (!element) return false;
-  return shownSimulationFindings(design, [singlePointFinding('', blockHeaderOf(element))]).length === 0;
+  return shownSimulationFindings(design, [singlePointFinding('', '', blockHeaderOf(element))]).length === 0;
 }
 
 const automaticReplicas = 'Only a synchronous replica with failover_mode = automatic takes over by itself.';
@@ -215,23 +219,28 @@ function storageFinding(cluster: Cluster, point: Point, locations: readonly Poin
   const names = around.map(({ fault }) => `${fault.kind} ${fault.name}`);
   const futile = point.recovery && around[0] ? describeLimits(point, around[0]) : '';
   const then = futile === '' ? '' : ` In that case: ${futile}`;
-  const more = around.length === 0 ? '' : ` It also fails with ${formatList(names, 'or')}.${then}`;
-  const message = `${describePoint(point)}.${more} ${adviceOn(cluster, point)}`;
-  return [singlePointFinding(message, blockHeaderOf(storage))];
+  const more = around.length === 0 ? '' : `It also fails with ${formatList(names, 'or')}.${then}`;
+  const detail = paragraph(describeHelp(point), more, adviceOn(cluster, point));
+  return [singlePointFinding(describePoint(point), detail, blockHeaderOf(storage))];
 }
 
 function deviceFinding(cluster: Cluster, point: Point): readonly Finding[] {
   const [device] = failsWith(cluster, point.fault).devices;
   if (!device || point.lost.length === 0) return [];
-  const message = `${describePoint(point)}${describeCause(point)}. ${adviceOn(cluster, point)}`;
-  return [singlePointFinding(message, blockHeaderOf(device))];
+  const detail = paragraph(describeCause(point), describeHelp(point), adviceOn(cluster, point));
+  return [singlePointFinding(describePoint(point), detail, blockHeaderOf(device))];
 }
 
 function linkFinding(cluster: Cluster, point: Point): readonly Finding[] {
   const [link, element] = [linkOfFault(cluster, point.fault), elementOfLinkFindings(cluster)];
   if (!link || !element || point.lost.length === 0) return [];
-  const message = `${describePoint(point, link)}${describeCause(point)}. ${adviceOn(cluster, point)}`;
-  return [{ ...singlePointFinding(message, blockHeaderOf(element)), subjects: [findingSubject(link)] }];
+  const detail = paragraph(describeCause(point), describeHelp(point), adviceOn(cluster, point));
+  return [
+    {
+      ...singlePointFinding(describePoint(point, link), detail, blockHeaderOf(element)),
+      subjects: [findingSubject(link)],
+    },
+  ];
 }
 
 /** Returns the link that a finding of this rule is about. Its place does not tell. */
@@ -247,11 +256,10 @@ function locationFinding(cluster: Cluster, points: readonly LocationPoint[]): re
   const [worst, ...others] = points.toSorted(worstFirst);
   const element = allLocations(cluster).find(({ kind, key }) => kind === worst?.fault.kind && key === worst.fault.key);
   if (!worst || !element) return [];
-  const more = others.length === 0 ? '' : ` The same applies to ${formatList(others.map(({ fault }) => fault.name))}.`;
   const names = formatSomeNames(worst.withStorage.map(({ service }) => service));
-  const also = worst.withStorage.length === 0 ? '' : ` The loss of its storage also keeps ${names} down.`;
-  const message = `${describePoint(worst)}${describeCause(worst)}.${also} ${adviceOn(cluster, worst)}${more}`;
-  return [singlePointFinding(message, blockHeaderOf(element))];
+  const also = worst.withStorage.length === 0 ? '' : `The loss of its storage also keeps ${names} down.`;
+  const detail = paragraph(describeCause(worst), describeHelp(worst), also, adviceOn(cluster, worst));
+  return [singlePointFinding(describePoint(worst, undefined, others), detail, blockHeaderOf(element))];
 }
 
 /** Sites, racks and links are left out if the cluster does not even tolerate the failure of a node: that is reported, or intended. */

@@ -28,7 +28,8 @@ export function sitesMissing(cluster: Cluster): readonly Finding[] {
   const { storages, witness, devices } = missingSites(cluster);
   const ofStorages = storages.map((storage) =>
     analysisFinding('storage/site-missing', {
-      message: `Storage ${storage.name} has no site, so it counts as mirrored between the sites and survives the failure of any of them. If it is in one site, set site.`,
+      message: `Storage ${storage.name} has no site, so it counts as mirrored between the sites.`,
+      detail: 'It survives the failure of any of them. If it is in one site, set site.',
       place: blockHeaderOf(storage),
       fixes: siteFixes(cluster, storage, 'site'),
     }),
@@ -36,14 +37,16 @@ export function sitesMissing(cluster: Cluster): readonly Finding[] {
   const nodes = sites.all.length > 1 ? cluster.nodes.all.filter((node) => siteOf(cluster, node) === undefined) : [];
   const ofDevices = [...nodes, ...devices].map((device) =>
     analysisFinding('design/site-missing', {
-      message: `${capitalised(device.kind)} ${device.name} has no site, so ${device.kind === 'node' ? 'no failure of a site is tested. Set site' : 'it counts as in a third place and survives the failure of any site. If it is in one of them, set site'}.`,
+      message: `${capitalised(device.kind)} ${device.name} has no site, so ${device.kind === 'node' ? 'no failure of a site is tested' : 'it counts as surviving the failure of any site'}.`,
+      detail: device.kind === 'node' ? 'Set site.' : 'Unless it is in a third place, set site.',
       place: blockHeaderOf(device),
       fixes: siteFixes(cluster, device, 'site'),
     }),
   );
   if (witness === undefined || !settings || !quorum) return [...ofStorages, ...ofDevices];
   const ofWitness = analysisFinding('quorum/witness-site-missing', {
-    message: `The file share witness ${witness} has no site, so it counts as in a third place and survives the failure of any site. If its server is in one of them, set witness_site.`,
+    message: `The file share witness ${witness} has no site, so it counts as surviving the failure of any site.`,
+    detail: 'Unless its server is in a third place, set witness_site.',
     place: writtenValueOf(quorum, 'witness'),
     fixes: siteFixes(cluster, settings, 'witness_site'),
   });

@@ -49,10 +49,10 @@ function circles(cluster: Cluster, uses: readonly ShareUse[]): readonly Finding[
     );
     if (!user || reported.has(host)) return [];
     for (const [other, needs] of behind) if (needs.has(host) && behind.get(host)?.has(other)) reported.add(other);
-    const what =
-      user === host ? 'its own file share' : `a file share of ${host.name}, which in turn needs ${user.name}`;
-    const message = `${user.name} has files on ${what}. Once stopped, it can never start again. Move the files to other storage.`;
-    return analysisFinding('storage/share-cycle', { message, place: path.place });
+    const what = user === host ? 'its own file share' : `a file share of ${host.name}, which needs ${user.name}`;
+    const message = `${user.name} can never start again once stopped: it has files on ${what}.`;
+    const detail = 'Move the files to other storage.';
+    return analysisFinding('storage/share-cycle', { message, detail, place: path.place });
   });
 }
 
@@ -63,8 +63,9 @@ function unknownShares(uses: readonly ShareUse[]): readonly Finding[] {
     const { host, path } = use;
     const shares = host.kind === 'group' ? host.resources.filter(({ kind }) => kind === 'file_share') : [];
     if (shares.length === 0 || shares.some(({ key }) => key === shareOf(use).toLowerCase())) return [];
-    const message = `Role ${host.name} has no file share ${shareOf(use)}, only ${formatList(shares.map(({ name }) => name))}. Correct the path, or add the share.`;
-    return analysisFinding('storage/unknown-share', { message, place: path.place });
+    const message = `Role ${host.name} has no file share ${shareOf(use)}, only ${formatList(shares.map(({ name }) => name))}.`;
+    const detail = 'Correct the path, or add the share.';
+    return analysisFinding('storage/unknown-share', { message, detail, place: path.place });
   });
 }
 

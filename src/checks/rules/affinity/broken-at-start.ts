@@ -82,7 +82,8 @@ function violations(design: Checked, group: Group, { name, kind, groups }: Const
   const advice = edit ? `start ${group.name} on ${better.node.name}` : 'change the owner of one of them';
   return [
     {
-      message: `${other.group.name} and ${group.name} start on ${nodes}, but ${name} wants them ${affinityPhrases[kind]}. The cluster does not move running roles for this: ${advice}.`,
+      message: `${other.group.name} and ${group.name} start on ${nodes}, but ${name} wants them ${affinityPhrases[kind]}.`,
+      detail: `The cluster does not move running roles for this: ${advice}.`,
       place: group.values.owner?.place ?? blockHeaderOf(group),
       fixes: edit ? [{ title: `Start ${group.name} on ${better.node.name}`, preferred: false, edits: [edit] }] : [],
     },

@@ -59,12 +59,11 @@ function together(design: Checked, node: ClusterNode, family: string): readonly 
   const isAll = sharing.machines.length === machines.length;
   if (!mayBeApart(design, groups, isAll ? 2 : groups.length)) return [];
   const [own = first, ...others] = sharing.machines;
-  const consequence = isAll
-    ? `all start on ${node.name}: if it fails, all are down`
-    : `${formatSomeNames(sharing.machines)} start on ${node.name}: if it fails, ${sharing.machines.length} of ${machines.length} are down`;
+  const who = isAll ? 'all' : formatSomeNames(sharing.machines);
   return [
     {
-      message: `${formatSomeNames(machines)} seem to back each other up, but ${consequence}. Put their roles into one anti-affinity class.`,
+      message: `${formatSomeNames(machines)} seem to back each other up, but ${who} start on ${node.name}.`,
+      detail: `If it fails, ${sharing.machines.length} of ${machines.length} are down. Put their roles into one anti-affinity class.`,
       place: blockLabelOf(own),
       related: others.map((machine) => ({ place: blockLabelOf(machine), message: `${machine.name} is here.` })),
       fixes: keepApart(groups, family),

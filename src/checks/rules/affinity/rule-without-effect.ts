@@ -42,8 +42,9 @@ function rolesAsClasses(group: Group, { cluster, facts }: Checked): readonly Fou
     const other = key === group.key || facts.classMembers(key).length > 1 ? undefined : cluster.groups.get(key);
     const written = other && writtenClassOf(group, key);
     if (!other || !written) return [];
-    const message = `This does not keep ${group.name} apart from ${other.name}: ${written.text} is read as a class, and no other role has it. Give both roles the same class.`;
-    return [{ message, place: written.place }];
+    const message = `This does not keep ${group.name} apart from ${other.name}: ${written.text} is read as a class that no other role has.`;
+    const detail = 'Give both roles the same class.';
+    return [{ message, detail, place: written.place }];
   });
 }
 
@@ -51,7 +52,7 @@ type Keys = ReadonlySet<string>;
 
 function tooFewGroups(rule: AffinityRule, { size }: Keys): Found | undefined {
   if (size > 1) return undefined;
-  const message = `${rule.name} has only ${countOf(size, 'role')}. An affinity rule needs at least two to have an effect.`;
+  const message = `${rule.name} has only ${countOf(size, 'role')}, but an affinity rule needs at least two.`;
   return { message, place: writtenValueOf(rule, 'groups') };
 }
 
@@ -85,7 +86,8 @@ function contradiction(
     if (both.size < 2) return [];
     return [
       {
-        message: `${rule.name} wants ${formatList([...both.values()])} ${affinityPhrases[kind]}, but ${other.name} wants them ${affinityPhrases[other.values.kind]}. Remove one of the rules.`,
+        message: `${rule.name} wants ${formatList([...both.values()])} ${affinityPhrases[kind]}, but ${other.name} wants them ${affinityPhrases[other.values.kind]}.`,
+        detail: 'Remove one of the rules.',
         place: writtenValueOf(rule, 'kind'),
         related: [{ place: blockHeaderOf(other), message: `${other.name} is here.` }],
       },

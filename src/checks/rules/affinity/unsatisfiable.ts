@@ -34,14 +34,12 @@ function oneTooMany(design: Checked, group: Group, name: string): readonly Found
   if (members.length < 2 || position > cluster.nodes.all.length) return [];
   const { isNever, placeableCount } = placeableGroups(cluster, members);
   if (position !== placeableCount) return [];
-  const who = `${members.length} roles are in the enforced anti-affinity class ${name}`;
-  const rest = countOf(members.length - placeableCount, 'role');
   const place = classNamePlace(group, name);
   if (isNever) {
-    const message = `${who}, but only ${countOf(placeableCount, 'node')} can own them: ${rest}, including ${group.name}, cannot run.`;
+    const message = `${group.name} cannot run: the enforced anti-affinity class ${name} has ${members.length} roles, but only ${countOf(placeableCount, 'node')} can own them.`;
     return [{ message, place }];
   }
-  const message = `${who}: after ${countOf(cluster.tolerates, 'node failure')} only ${placeableCount} of them can run, and ${rest} stays offline.`;
+  const message = `After ${countOf(cluster.tolerates, 'node failure')}, only ${placeableCount} of the ${members.length} roles in the enforced anti-affinity class ${name} can run.`;
   return [{ severity: 'warning', message, place }];
 }
 

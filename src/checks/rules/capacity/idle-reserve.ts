@@ -24,7 +24,7 @@ export const idleReserve: DesignRule = {
     if (isSingle && busy.every((node) => loadMb(design, node) === 0)) return [];
     const carry = busy.length === 1 ? 'carries' : 'carry';
     return withoutStandbys(design, idle, busy).map((node) => ({
-      message: `No role starts on ${node.name}. The reserve simplifies planning, but ${formatSomeNames(busy)} ${carry} its share of the load every day.`,
+      message: `No role starts on ${node.name}, so ${formatSomeNames(busy)} ${carry} its share of the load.`,
       place: blockHeaderOf(node),
     }));
   },

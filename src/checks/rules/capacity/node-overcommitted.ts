@@ -3,7 +3,7 @@
 import type { Edit, Fix, Related } from '../../../language/declaration';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
 import { machineMb, machineOverheadMb, memoryAttribute, nodeMb, formatMemory } from '../../../model/memory';
-import { formatList } from '../../../util/text';
+import { formatList, paragraph } from '../../../util/text';
 import { machinesOn } from '../../facts/placement';
 import { formatSomeNames } from '../../phrases';
 import { elementsIn } from '../../queries/elements';
@@ -37,17 +37,18 @@ function tooMuchOn(design: Checked, node: ClusterNode): readonly Found[] {
     canHide: true,
   };
   const canMove = design.cluster.profile.queuesGroups && left.every(({ group }) => group !== '');
-  const elsewhere = `; ${left.length === 1 ? 'it starts' : 'they start'} on another node instead if one has enough memory`;
+  const elsewhere = `${left.length === 1 ? 'It starts' : 'They start'} on another node if one has enough memory.`;
   const available = nodeMb(node) > 0 ? `only ${formatMemory(nodeMb(node))} for them` : 'no memory beyond its reserve';
-  const outcome = `cannot start there${canMove ? elsewhere : ''}`;
+  const figures = `Its virtual machines need ${formatMemory(neededMb)}, including ${machineOverheadMb} MB of overhead for each, but it has ${available}.`;
   return [
     {
-      message: `The virtual machines that start on ${node.name} need ${formatMemory(neededMb)}, including ${String(machineOverheadMb)} MB of overhead for each, but ${node.name} has ${available}: ${formatSomeNames(left)} ${outcome}.`,
+      message: `${node.name} has too little memory to start ${formatSomeNames(left)}.`,
+      detail: paragraph(figures, canMove && elsewhere),
       place: tooLarge ? writtenValueOf(tooLarge, memoryAttribute(tooLarge)) : atNode.place,
       related: [
         ...left.map((machine) => ({
           place: blockLabelOf(machine),
-          message: `${machine.name} needs ${formatMemory(machineMb(machine))}, more than ${node.name} has left.`,
+          message: `${machine.name} needs ${formatMemory(machineMb(machine))}.`,
         })),
         ...(tooLarge ? [atNode] : []),
       ],

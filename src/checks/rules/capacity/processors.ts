@@ -25,7 +25,8 @@ function onNodes(declaration: BoundDeclaration, design: Checked): readonly Found
     if (!node || !exceedsRatio(design, node)) return [];
     return [
       {
-        message: `The virtual machines that start on ${node.name} have ${countOf(virtualOn(design, node), 'processor')} for its ${formatShared(design.cluster, [node])}, more than ${formatRatio(design.cluster)} for each: busy virtual machines have to wait for each other.`,
+        message: `${node.name} runs ${countOf(virtualOn(design, node), 'virtual processor')} on ${formatShared(design.cluster, [node])}, more than ${formatRatio(design.cluster)} for each.`,
+        detail: 'Busy virtual machines have to wait for each other.',
         place: writtenValueOf(node, node.values.processors === undefined ? 'cores' : 'processors'),
       },
     ];
@@ -46,7 +47,8 @@ function afterFailures(declaration: BoundDeclaration, design: Checked): readonly
   if (virtual <= sum(left.map(allowed))) return [];
   return [
     {
-      message: `After ${countOf(cluster.tolerates, 'node failure')} the virtual machines have ${countOf(virtual, 'processor')} for the ${formatShared(cluster, left)} of the remaining nodes, more than ${formatRatio(cluster)} for each: everything runs, but slowly.`,
+      message: `After ${countOf(cluster.tolerates, 'node failure')}, ${countOf(virtual, 'virtual processor')} share ${formatShared(cluster, left)}, more than ${formatRatio(cluster)} for each.`,
+      detail: 'Everything runs, but slowly.',
       place: writtenValueOf(settings, 'tolerates'),
     },
   ];
@@ -55,7 +57,7 @@ function afterFailures(declaration: BoundDeclaration, design: Checked): readonly
 /** Returns the cores or logical processors that the limit refers to. */
 function formatShared(cluster: Cluster, nodes: readonly ClusterNode[]): string {
   return processorLimitOf(cluster).perCore === undefined
-    ? `${sum(nodes.map(({ values }) => logicalProcessorsOf(values) ?? 0))}`
+    ? countOf(sum(nodes.map(({ values }) => logicalProcessorsOf(values) ?? 0)), 'logical processor')
     : countOf(sum(nodes.map(({ values }) => coresOf(values) ?? 0)), 'core');
 }
 

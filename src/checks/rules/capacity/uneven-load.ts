@@ -57,7 +57,8 @@ function relieved(design: Checked, hosts: readonly Host[], from: Host): readonly
   const [name, other] = [from.node.name, by.node.name];
   return [
     {
-      message: `The virtual machines that start on ${name} use ${shareText(from)} of its memory, those on ${other} ${shareText(by)}. Start ${group.name} on ${other} to balance the load.`,
+      message: `The load is uneven: ${name} uses ${shareText(from)} of its memory, and ${other} ${shareText(by)}.`,
+      detail: `Start ${group.name} on ${other}.`,
       place: blockHeaderOf(from.node),
       fixes: startElsewhere(relief),
     },

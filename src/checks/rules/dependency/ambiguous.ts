@@ -29,7 +29,8 @@ function mixedIn(resource: Resource, expression: Dependency | undefined): readon
   });
   return [
     {
-      message: `The dependency of ${resource.name} combines 'and' and 'or' without parentheses. It is read as ${formatExpression(expression)}. Add parentheses to make this clear.`,
+      message: `The dependency of ${resource.name} combines 'and' and 'or' without parentheses.`,
+      detail: `It is read as ${formatExpression(expression)}.`,
       place: dependencyPlace(expression),
       fixes: [{ title: 'Add parentheses', preferred: true, edits }],
     },

@@ -45,9 +45,12 @@ function stray(design: Checked, resource: Resource, provider: Resource, ref: Ref
   const names = nameIndexOf(design);
   const groupOf = (one: Resource): string => names.spelling('group', one.group) ?? one.group;
   const isOrder = isVirtualMachine(resource) && isVirtualMachine(provider);
-  const advice = isOrder ? ' For a start order, give the role starts_after instead.' : '';
+  const advice = isOrder
+    ? 'For a start order, give the role starts_after instead.'
+    : 'A resource can only depend on resources in its own role.';
   return {
-    message: `${resource.name} depends on ${provider.name}, which is in role ${groupOf(provider)}, not in ${groupOf(resource)}: a resource can only depend on resources in its own role, and while the roles are on different nodes, ${resource.name} cannot come online.${advice}`,
+    message: `${resource.name} cannot depend on ${provider.name}, which is in role ${groupOf(provider)}, not in ${groupOf(resource)}.`,
+    detail: advice,
     place: ref.place,
     related: [{ place: blockLabelOf(provider), message: `${provider.name} is declared here.` }],
     fixes: [...withoutTerm(resource, ref), ...together(design, resource, provider)],

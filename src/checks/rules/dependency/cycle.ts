@@ -7,6 +7,7 @@ import type { Ref } from '../../../model/values';
 import { removeTerm } from '../../edits/dependency';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
+import { formatSomeNames } from '../../phrases';
 import { dependencyTermsOf } from '../../queries/dependencies';
 import type { DesignRule, Found } from '../../rule';
 
@@ -123,19 +124,17 @@ function describe(cluster: Cluster, cycle: readonly Link[]): readonly Found[] {
   const at = cycle.indexOf(wrong);
   const ordered = [...cycle.slice(at), ...cycle.slice(0, at)];
   const { resource, ref } = wrong;
-  const waits = ordered.length > 1 ? 'each waits for the other' : 'it waits for itself';
-  const chain = ordered
-    .map((link) => cluster.resources.get(link.ref.key)?.name ?? link.ref.name)
-    .join(', which depends on ');
+  const others = ordered.slice(1).map((link) => link.resource);
+  const through = others.length > 0 ? ` through ${formatSomeNames(others)}` : '';
   const group = cluster.groups.get(resource.group);
-  const never = group ? `role ${group.name} can never come online` : 'none of them can ever come online';
+  const never = group ? `role ${group.name} can never come online` : 'it can never come online';
   const edit = removeTerm(resource, ref.place);
   const fixes: readonly Fix[] = edit
     ? [{ title: `Remove ${ref.name} from the dependencies of ${resource.name}`, preferred: false, edits: [edit] }]
     : [];
   return [
     {
-      message: `${resource.name} depends on ${chain}: ${waits}, so ${never}.`,
+      message: `${resource.name} depends on itself${through}, so ${never}.`,
       place: ref.place,
       related: ordered.slice(1).map((link) => ({
         place: link.ref.place,

@@ -41,7 +41,7 @@ function unprovided(design: Checked, resources: readonly Resource[], resource: R
   if (missing.length === 0) return [];
   return [
     {
-      message: `${resource.name} does not depend on ${formatList(missing.map((need) => providerNames[need]))}, which ${typeOf(resource)} requires: it cannot come online on any node.`,
+      message: `${resource.name} cannot come online: ${typeOf(resource)} must depend on ${formatList(missing.map((need) => providerNames[need]))}.`,
       place: blockHeaderOf(resource),
       fixes: addProviders(design, resources, resource, missing),
     },

@@ -5,7 +5,7 @@ import type { Cluster } from '../../../model/cluster';
 import { isDiskResource, type Resource } from '../../../model/elements';
 import type { Ref } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
-import { fitsSeveral, formatList, nearest } from '../../../util/text';
+import { fitsSeveral, nearest } from '../../../util/text';
 import { removeTerm, writeTerm } from '../../edits/dependency';
 import { addDiskResources } from '../../edits/resources';
 import type { Checked } from '../../facts/types';
@@ -72,10 +72,10 @@ function isNewFault(cluster: Cluster, { group }: Resource, { key }: Ref, reporte
 function unknown(design: Checked, resource: Resource, ref: Ref): Found {
   const { cluster } = design;
   const disk = cluster.disks.get(ref.key);
-  const waits = `so ${resource.name} can never come online`;
+  const problem = `${resource.name} can never come online: it depends on ${ref.name}`;
   if (!disk) {
     return {
-      message: `${resource.name} depends on ${ref.name}, which does not exist, ${waits}.`,
+      message: `${problem}, which does not exist.`,
       place: ref.place,
       fixes: replacement(cluster, resource, ref),
     };
@@ -99,7 +99,7 @@ function unknown(design: Checked, resource: Resource, ref: Ref): Found {
         }
       : undefined;
   return {
-    message: `${formatList([resource.name, ...others.map((one) => one.resource.name)])} ${others.length > 0 ? 'depend' : 'depends'} on ${ref.name}, but ${why}, ${waits}.`,
+    message: `${problem}, but ${why}.`,
     place: ref.place,
     related: others.map((one) => ({ place: one.ref.place, message: `${one.resource.name} depends on it, too.` })),
     fixes: fix ? [fix] : [],

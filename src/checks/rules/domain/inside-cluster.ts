@@ -6,7 +6,7 @@ import type { Cluster } from '../../../model/cluster';
 import type { ClusterSettings, VirtualMachine } from '../../../model/elements';
 import { isOnShare, providersOf, type StorageProvider } from '../../../model/needs/storage';
 import { quorumSetup } from '../../../model/quorum';
-import { formatList } from '../../../util/text';
+import { formatList, paragraph } from '../../../util/text';
 import { addToList, attributeIn, insertion, lineBreakOf } from '../../edits/text';
 import { releaseName } from '../../queries/releases';
 import { writtenValueOf } from '../../queries/syntax';
@@ -29,14 +29,18 @@ export const domainInsideCluster: DesignRule = {
     const deadlock = deadlockOf(cluster, machines);
     const { witness, disk } = quorumSetup(cluster);
     const needsNetwork = witness !== undefined && disk === undefined;
-    const effect =
+    const [effect, reason] =
       deadlock === undefined
-        ? `While the cluster is down there is no domain and no DNS${needsNetwork ? ', so it may have to start without a file share or cloud witness' : ''}`
-        : `${deadlock}, so after a power failure neither starts`;
+        ? [
+            'while it is down, there is no domain',
+            needsNetwork && 'Without DNS, it may have to start without a file share or cloud witness.',
+          ]
+        : ['after a power failure, neither starts', `${deadlock}.`];
     return [
       {
         severity: deadlock === undefined ? 'info' : 'error',
-        message: `${subject} in this cluster. ${effect}. Add a domain controller outside the cluster.`,
+        message: `${subject} in this cluster: ${effect}.`,
+        detail: paragraph(reason, 'Add a domain controller outside the cluster.'),
         place: writtenValueOf(settings, 'domain_controllers'),
         fixes: addServer(cluster, settings),
       },

@@ -25,11 +25,11 @@ export const failbackWindow: DeclarationRule = {
 
 function windowless(group: Group): readonly Found[] {
   const { failback_window_start: from, failback_window_end: to } = group.values;
-  const anyHour = `role ${group.name} fails back at any hour, as soon as its preferred owner is up again`;
+  const anyHour = `role ${group.name} fails back at any hour`;
   if (from !== undefined && from === to) {
     return [
       {
-        message: `The failback window of role ${group.name} starts and ends at ${hour(from)}, so it has no effect: ${anyHour}.`,
+        message: `The failback window starts and ends at ${hour(from)}, so ${anyHour}.`,
         place: writtenValueOf(group, start),
         related: [{ place: writtenValueOf(group, end), message: 'The window ends here.' }],
       },

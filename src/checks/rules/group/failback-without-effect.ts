@@ -15,9 +15,15 @@ export const failbackWithoutEffect: DeclarationRule = {
       .filter(({ values }) => values.auto_failback && (values.preferred_owners ?? []).length === 0)
       .filter((group) => !hasSyntaxErrors(group.declaration) && !isUnreadable(group, 'preferred_owners'))
       .map((group) => ({
-        message: hasAvailabilityGroup(group)
-          ? `Failback is on for role ${group.name}, but SQL Server makes each new primary its first preferred owner, so it stays where it is after a failover. Turn failback off, and return it with a planned failover.`
-          : `Failback is on for role ${group.name}, but the role has no preferred owners, so it stays where it is after a failover. Add preferred_owners.`,
+        ...(hasAvailabilityGroup(group)
+          ? {
+              message: `Role ${group.name} never fails back: SQL Server makes each new primary its first preferred owner.`,
+              detail: 'Turn failback off, and return it with a planned failover.',
+            }
+          : {
+              message: `Role ${group.name} never fails back: it has no preferred owners.`,
+              detail: 'Add preferred_owners.',
+            }),
         place: writtenValueOf(group, 'auto_failback'),
       })),
 };

@@ -34,7 +34,8 @@ function unconnected(cluster: Cluster, group: Group): readonly Found[] {
   const names = formatList(addresses.map(({ name }) => name));
   return [
     {
-      message: `No possible owner of role ${group.name} is connected to the network of ${names}: the role cannot come online on any node. Connect the nodes to it, or correct the address.`,
+      message: `Role ${group.name} cannot come online: no possible owner is connected to the network of ${names}.`,
+      detail: 'Connect the nodes to it, or correct the address.',
       place: blockHeaderOf(first),
     },
   ];
@@ -50,9 +51,10 @@ function withoutOwner(cluster: Cluster, group: Group): readonly Found[] {
   const what = group.guestCluster === undefined ? 'node' : 'member';
   return [
     {
-      message: `No ${what} can own every resource in role ${group.name}: ${formatList(lists.map(describeList))}. The role cannot come online on any ${what}.`,
+      message: `Role ${group.name} cannot come online: no ${what} can own all its resources.`,
+      detail: `${formatList(lists.map(describeList))}.`,
       place: only ? writtenValueOf(only, 'possible_owners') : blockHeaderOf(group),
-      related: relatedLists(lists, (list) => `${describeList(list)}.`),
+      related: relatedLists(lists),
     },
   ];
 }

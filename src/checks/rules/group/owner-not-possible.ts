@@ -27,9 +27,12 @@ export const ownerNotPossible: DeclarationRule = {
   oncePerPlace: true,
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) => [
-      ...impossible(cluster, group, group.values.owner ? [group.values.owner] : [], (owner, possible) => {
-        return `The owner of role ${group.name} is ${owner.name}, but ${owner.name} is not a possible owner of ${whyNotPossible(cluster, group, owner)}: the role can only come online on ${formatList(namesOf(possible), 'or')}.`;
-      }),
+      ...impossible(
+        cluster,
+        group,
+        group.values.owner ? [group.values.owner] : [],
+        (owner) => `Role ${group.name} cannot start on its owner ${owner.name}`,
+      ),
       ...unconnected(cluster, group),
     ]),
 };
@@ -43,7 +46,8 @@ function unconnected(cluster: Cluster, group: Group): readonly Found[] {
   const names = formatList(addresses.map(({ name }) => name));
   return [
     {
-      message: `The owner of role ${group.name} is ${owner.name}, but ${owner.name} is not connected to the network of ${names}: the role can only come online on ${formatList(namesOf(nodes), 'or')}.`,
+      message: `Role ${group.name} cannot start on its owner ${owner.name}, which is not connected to the network of ${names}.`,
+      detail: describePossible(nodes),
       place: owner.place,
     },
   ];
@@ -57,9 +61,12 @@ export const preferredNotPossible: DeclarationRule = {
   oncePerPlace: true,
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) =>
-      impossible(cluster, group, group.values.preferred_owners ?? [], (owner) => {
-        return `${owner.name} is a preferred owner of role ${group.name}, but not a possible owner of ${whyNotPossible(cluster, group, owner)}: the role never fails over or fails back to it.`;
-      }).map((found) => ({ ...found, fixes: removePreferred(group, found) })),
+      impossible(
+        cluster,
+        group,
+        group.values.preferred_owners ?? [],
+        (owner) => `Role ${group.name} never moves to its preferred owner ${owner.name}`,
+      ).map((found) => ({ ...found, fixes: removePreferred(group, found) })),
     ),
 };
 
@@ -82,7 +89,7 @@ function impossible(
   cluster: Cluster,
   group: Group,
   owners: readonly Ref[],
-  describe: (owner: Ref, possible: readonly OwnerCandidate[]) => string,
+  describe: (owner: Ref) => string,
 ): readonly Found[] {
   const isRestricted = group.guestCluster !== undefined || ownerListsOf(group).length > 0;
   const possible = isRestricted && owners.length > 0 ? possibleCandidates(cluster, group) : undefined;
@@ -91,7 +98,8 @@ function impossible(
     .filter((owner) => isDeclaredOwner(cluster, group, owner))
     .filter((owner) => !possible.some(({ key }) => key === owner.key))
     .map((owner) => ({
-      message: describe(owner, possible),
+      message: `${describe(owner)}, which is not ${whyNotPossible(cluster, group, owner)}.`,
+      detail: describePossible(possible),
       place: owner.place,
       related: relatedLists(excluding(group, owner)),
     }));
@@ -102,13 +110,14 @@ function excluding(group: Group, owner: Ref): readonly OwnerList[] {
   return ownerListsOf(group).filter(({ owners }) => !owners.some(({ key }) => key === owner.key));
 }
 
-/** Returns why the node cannot be the owner: the resources it cannot own, or that it is not a member of the guest cluster. */
+/** Returns what the node is not: a possible owner of some resources, or a member of the guest cluster. */
 function whyNotPossible(cluster: Cluster, group: Group, owner: Ref): string {
   const names = excluding(group, owner).map(formatListResources);
-  if (names.length > 0) return formatList(names);
-  return `it, because it is not a member of ${cluster.guestClusters.get(group.guestCluster)?.name ?? 'the guest cluster'}`;
+  if (names.length > 0) return `a possible owner of ${formatList(names)}`;
+  return `a member of ${cluster.guestClusters.get(group.guestCluster)?.name ?? 'the guest cluster'}`;
 }
 
-function namesOf(candidates: readonly OwnerCandidate[]): readonly string[] {
-  return candidates.map(({ name }) => name);
+function describePossible(candidates: readonly OwnerCandidate[]): string {
+  const names = candidates.map(({ name }) => name);
+  return `The role can only come online on ${formatList(names, 'or')}.`;
 }

@@ -30,7 +30,8 @@ function tiedByNetwork(cluster: Cluster, group: Group): readonly Found[] {
   const names = formatList(addresses.map(({ name }) => name));
   return [
     {
-      message: `Only ${only.name} is connected to the network of ${names}: if ${only.name} fails, role ${group.name} stays offline until it is back. Connect another node to it, or add an address in a network of the others.`,
+      message: `Role ${group.name} cannot fail over: only ${only.name} is connected to the network of ${names}.`,
+      detail: 'Connect another node to it, or add an address in a network of the others.',
       place: first ? blockHeaderOf(first) : blockHeaderOf(group),
       subjects: [findingSubject(group)],
     },
@@ -47,10 +48,9 @@ function tied(cluster: Cluster, group: Group): readonly Found[] {
     return resources.length === 1 && owners.every(({ key }) => key === only.key);
   });
   const [resource] = alone?.resources ?? [];
-  const resources = formatList(group.resources.map(({ name }) => name));
   return [
     {
-      message: `Only ${only.name} can own role ${group.name}: if ${only.name} fails, ${resources} ${group.resources.length > 1 ? 'stay' : 'stays'} offline until it is back.`,
+      message: `Role ${group.name} cannot fail over: only ${only.name} can own it.`,
       place: resource ? writtenValueOf(resource, 'possible_owners') : blockHeaderOf(group),
       subjects: [findingSubject(group)],
       related: relatedLists(lists.filter((list) => list !== alone)),

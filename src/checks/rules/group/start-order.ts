@@ -17,8 +17,9 @@ export const startOrder: DeclarationRule = {
         .map((ref) => ({
           message:
             ref.key === key
-              ? `${name} starts after itself. Remove it from starts_after.`
-              : `${name} starts after ${ref.name}, which starts after ${name}: each waits for the other. Remove one of them from starts_after.`,
+              ? `${name} starts after itself.`
+              : `${name} starts after ${ref.name}, which starts after ${name}: each waits for the other.`,
+          detail: 'Remove the wrong entry from starts_after.',
           place: ref.place,
         })),
     ),

@@ -60,7 +60,8 @@ function inOneGroup(team: GuestOrNlbCluster, members: readonly Member[]): readon
     return [
       {
         severity: 'error',
-        message: `${formatSomeNames(machines)}, ${memberNoun(team)}s of ${team.name}, are in role ${group.name} and therefore always on the same node: if it fails, ${team.name} loses them at once. Put them into separate roles.`,
+        message: `${formatSomeNames(machines)}, ${memberNoun(team)}s of ${team.name}, fail together with their node, because they share role ${group.name}.`,
+        detail: 'Put them into separate roles.',
         place: membersPlace(team),
         related: machines.map((machine) => ({ place: blockLabelOf(machine), message: `${machine.name} is here.` })),
       },
@@ -88,11 +89,13 @@ function onOneNode(design: Checked, team: GuestOrNlbCluster, members: readonly M
   const machines = met.map(({ machine }) => machine);
   const who = `${formatSomeNames(machines)}, ${memberNoun(team)}s of ${team.name},`;
   const message = start
-    ? `${who} start on ${start.name}, and nothing keeps them apart: if ${start.name} fails, ${team.name} loses them at once. Put their roles into one anti-affinity class.`
-    : `${who} can end up on the same node after a move or failover, because their roles have no common anti-affinity class: if that node fails, ${team.name} loses them at once.`;
+    ? `${who} start on ${start.name}: if it fails, ${team.name} loses them at once.`
+    : `${who} can end up on the same node and fail together.`;
+  const detail = 'Put their roles into one anti-affinity class.';
   return [
     {
       message,
+      detail,
       place: membersPlace(team),
       related: machines.map((machine) => ({ place: blockLabelOf(machine), message: `${machine.name} is here.` })),
       fixes: keepApart(team, [...free]),

@@ -37,10 +37,7 @@ function tooOld({ cluster, facts }: Checked, machine: VirtualMachine): readonly 
   const clusters = isServerFrom(system, firstClustered) ? [] : facts.guestClusterOf(machine.key);
   const farms = isServerFrom(system, firstBalanced) ? [] : facts.nlbClusterOf(machine.key);
   const reasons = [
-    ...clusters.map(
-      (name) =>
-        `cannot be a node of ${name}: failover clustering in virtual machines requires Windows Server 2008 or later`,
-    ),
+    ...clusters.map((name) => `cannot be a node of ${name}: that requires Windows Server 2008 or later`),
     ...farms.map((name) => `cannot be a member of ${name}: Network Load Balancing requires Windows Server`),
     ...withoutServices(machine, system, cluster.version),
   ];
@@ -59,10 +56,10 @@ function isServerFrom({ kind, generation }: GuestSystem, first: number): boolean
  */
 function withoutServices({ values }: VirtualMachine, system: GuestSystem, version: Version): readonly string[] {
   if (system.kind === 'other' || system.generation >= atVersion(firstIntegrated, version)) return [];
-  const needs = `: this requires integration services, which ${releaseName(version)} does not have for it`;
+  const lacks = `has no integration services on ${releaseName(version)}`;
   return [
-    ...(values.check_heartbeat ? [`sends no heartbeat that the cluster could monitor${needs}`] : []),
-    ...(shutsDown.has(values.offline_action) ? [`cannot be shut down by the host when it is moved${needs}`] : []),
+    ...(values.check_heartbeat ? [`${lacks}, so it sends no heartbeat`] : []),
+    ...(shutsDown.has(values.offline_action) ? [`${lacks}, so its host cannot shut it down`] : []),
   ];
 }
 

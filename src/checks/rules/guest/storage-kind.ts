@@ -54,7 +54,8 @@ function storagesOf(cluster: Cluster, guest: GuestCluster): readonly Found[] {
     if (!method || isAtLeast(cluster.version, method.since)) return [];
     return [
       {
-        message: `The nodes of ${guest.name} cannot share ${storage.name}: ${releaseName(cluster.version)} does not support shared ${method.name} storage in virtual machines, so its disks do not come online there. From ${releaseName(method.since)} on you can use them ${method.by}; ${always}.`,
+        message: `The nodes of ${guest.name} cannot share ${storage.name}: shared ${method.name} storage requires ${releaseName(method.since)} or later.`,
+        detail: `Such a release shares its disks ${method.by}; ${always}.`,
         place,
       },
     ];
@@ -96,7 +97,8 @@ function filesOf(cluster: Cluster, guest: GuestCluster): readonly Found[] {
           : `${releaseName(since)} and later support a shared file`;
       return [
         {
-          message: `${machine.name} cannot start while ${known.user} is running: both use ${vhd.path.text}, which only one virtual machine can open at a time. ${remedy}; ${always}.`,
+          message: `${machine.name} cannot start while ${known.user} is running: both use ${vhd.path.text}.`,
+          detail: `${remedy}; ${always}.`,
           place: vhd.path.place,
           related: [{ place: known.vhd.path.place, message: `${known.user} uses it here.` }],
         },

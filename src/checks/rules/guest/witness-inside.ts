@@ -27,8 +27,9 @@ function insideOf(cluster: Cluster, guest: GuestCluster): readonly Found[] {
   const place = writtenValueOf(quorum, 'witness');
   const own = guest.groups.flatMap((group) => group.resources).find((one) => one.key === server);
   if (own) {
-    const message = `${witness.text} is on ${own.name}, a resource of ${guest.name} itself: when ${guest.name} needs the witness to start, ${own.name} is not online yet. Use a file share outside this cluster.`;
-    return [{ message, place, related: [{ place: blockLabelOf(own), message: `${own.name} is here.` }] }];
+    const message = `The witness ${witness.text} cannot help ${guest.name} to start: it is on its own resource ${own.name}.`;
+    const detail = 'Use a file share outside this cluster.';
+    return [{ message, detail, place, related: [{ place: blockLabelOf(own), message: `${own.name} is here.` }] }];
   }
   const machine = cluster.virtualMachines.get(server);
   return machine
@@ -44,7 +45,5 @@ function onMachine(guest: GuestCluster, machine: VirtualMachine, path: string): 
   const isMember = memberRefs(guest).some(({ key }) => key === machine.key);
   return isMember
     ? [`${path} is on ${machine.name}, a node of ${guest.name}: if ${machine.name} fails, two votes are lost at once.`]
-    : [
-        `${path} is on ${machine.name}, a virtual machine on the same host cluster as the nodes of ${guest.name}: if the host that runs ${machine.name} and one of these nodes fails, two votes are lost at once.`,
-      ];
+    : [`${path} is on ${machine.name}, which is on the host cluster of ${guest.name}: one failure can cost two votes.`];
 }

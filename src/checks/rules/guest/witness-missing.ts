@@ -29,7 +29,8 @@ function withoutWitness(cluster: Cluster, guest: GuestCluster): readonly Found[]
   const { scope } = split;
   return [
     {
-      message: `${guest.name} has ${scope.nodes} nodes and no witness: ${effectOf(split, guest)}. Add a witness.`,
+      message: `${guest.name} has ${scope.nodes} nodes and no witness: ${effectOf(split)}.`,
+      detail: 'Add a witness.',
       place: modelPlace(scope),
       fixes: [useShare(scope)],
     },
@@ -37,11 +38,7 @@ function withoutWitness(cluster: Cluster, guest: GuestCluster): readonly Found[]
 }
 
 /** With dynamic quorum, one node of an even number has no vote. The cluster survives the loss of that node. */
-function effectOf({ scope, host }: GuestSplit, { name }: GuestCluster): string {
-  if (host) {
-    const majority = scope.isStatic ? 'have no majority' : 'may have no majority';
-    return `half of them start on ${host.name}, and if it fails, the others ${majority} and ${name} stops`;
-  }
-  const which = scope.isStatic ? 'of one of them' : 'of the node that has the vote';
-  return `if the host ${which} fails, ${name} stops, although the other node is up`;
+function effectOf({ scope, host }: GuestSplit): string {
+  if (host) return `it ${scope.isStatic ? 'stops' : 'may stop'} if ${host.name} fails, where half of them start`;
+  return `it stops if the host of ${scope.isStatic ? 'one node' : 'the node with the vote'} fails`;
 }

@@ -48,7 +48,7 @@ function secondOf(element: LabeledElement, { cluster }: Design, namespace: Names
   const spelling = first.name === one.name ? '' : ' (names ignore case)';
   return [
     {
-      message: `Two ${elementKinds[namespace].plural} are named ${one.name}${spelling}. References mean the first one; rename this one.`,
+      message: `Two ${elementKinds[namespace].plural} are named ${one.name}${spelling}: rename this one.`,
       place: one.place,
       related: [{ place: first.place, message: `The first ${first.name} is here.` }],
     },
@@ -71,7 +71,7 @@ function secondClusters(bound: BoundDeclaration, { cluster }: Design): readonly 
     if (!first || first === element) return [];
     return [
       {
-        message: `A design has only one cluster. ${first.name || 'The first one'} is used, and this block is ignored.`,
+        message: `This block is ignored: a design has only one cluster${first.name ? `, ${first.name}` : ''}.`,
         place: blockHeaderOf(element),
         related: [{ place: blockHeaderOf(first), message: 'The first cluster is here.' }],
       },

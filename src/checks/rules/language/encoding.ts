@@ -13,7 +13,8 @@ export const encoding: DeclarationRule = {
     if (start < 0 || facts.undecodable(declaration.file)[0] !== declaration) return [];
     return [
       {
-        message: `The file is not encoded as UTF-8: some letters are lost and appear as ${lostBytes}. Reopen it with its encoding, such as Windows-1252, then save it as UTF-8.`,
+        message: `The file is not encoded as UTF-8: some letters are lost and appear as ${lostBytes}.`,
+        detail: 'Reopen it with its encoding, such as Windows-1252, then save it as UTF-8.',
         place: { declaration, span: { start, end: start + lostBytes.length } },
       },
     ];

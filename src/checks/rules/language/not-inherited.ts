@@ -29,7 +29,7 @@ function repeatedBlock({ declaration, defaults }: BoundDeclaration, block: Block
   const first = defaults.blocks.get(kind);
   if (!first || first.block === block || !mayContain('defaults', kind)) return undefined;
   return {
-    message: `Only the first ${kind} block in defaults is used, so this one has no effect. Move its contents into the first.`,
+    message: `This second ${kind} block in defaults has no effect: move its contents into the first.`,
     place: { declaration, span: block.header },
     related: [
       {
@@ -46,7 +46,7 @@ function nestedBlocks({ declaration }: BoundDeclaration, outer: Block): readonly
   return blocksIn(outer)
     .filter((inner) => isIgnored(inner, outer))
     .map((inner) => ({
-      message: `This ${inner.keyword.text} block is not inherited from defaults, so it has no effect. Write it in each ${outer.keyword.text}.`,
+      message: `This ${inner.keyword.text} block is not inherited from defaults: write it in each ${outer.keyword.text}.`,
       place: { declaration, span: inner.header },
       fixes: [removal(declaration, inner)],
     }));

@@ -48,7 +48,8 @@ function contradictions(cluster: Cluster, node: ClusterNode, { defaults }: Bound
   };
   return [
     {
-      message: `${node.name} ${problems.join(', and ')}. The adapters decide which networks a node is connected to.`,
+      message: `${node.name} ${problems.join(', and ')}.`,
+      detail: 'The adapters decide which networks a node is connected to.',
       place: writtenValueOf(isOwn ? node : (defaults.blocks.get('node') ?? node), 'networks'),
       fixes: [fix],
     },

@@ -36,22 +36,28 @@ const maxShown = 4;
 
 function openCable(cluster: Cluster, adapter: Adapter): Found {
   const networks = formatList((adapter.values.networks ?? []).map(({ name }) => name)) || 'its network';
+  const [ends, remedy] = describeEnds(cluster, adapter, networks);
   return {
-    message: `${adapter.name} has no switch, so it is a direct cable, but ${describeEnds(cluster, adapter, networks)}.`,
+    message: `${adapter.name} is a direct cable, but ${ends}.`,
+    detail: `Set its switch, or ${remedy}.`,
     place: blockHeaderOf(adapter),
     fixes: switchesFor(cluster, adapter),
   };
 }
 
-function describeEnds(cluster: Cluster, adapter: Adapter, networks: string): string {
+function describeEnds(
+  cluster: Cluster,
+  adapter: Adapter,
+  networks: string,
+): readonly [problem: string, remedy: string] {
   const { nodes, storages } = othersOnNetworksOf(cluster, adapter);
   const own = cluster.nodes.get(adapter.node)?.name ?? '';
   const others = (storages.length > 0 ? storages : nodes).map(({ name }) => name);
   const [only] = others;
-  if (only === undefined) return `no other node or storage is on ${networks}. Set its switch, or add the other end`;
-  if (others.length === 1) return `${only} has no adapter for the other end on ${networks}. Set its switch, or add one`;
+  if (only === undefined) return [`no other node or storage is on ${networks}`, 'add the other end'];
+  if (others.length === 1) return [`${only} has no adapter for the other end on ${networks}`, 'add that adapter'];
   const ends = shortListOf([...others, own], maxShown);
-  return `it has ${others.length + 1} ends: ${ends} are on ${networks}. Set its switch, or use one network for each cable`;
+  return [`it has ${others.length + 1} ends: ${ends} are on ${networks}`, 'use one network for each cable'];
 }
 
 /** Offers the switches that carry the adapter's networks, or all switches if none does. */

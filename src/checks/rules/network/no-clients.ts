@@ -18,7 +18,8 @@ export const noClients: DesignRule = {
     // Virtual machines that name the network of their virtual switch are reported by `vm/switch-missing`.
     if (!cluster.groups.all.some((group) => usesClientNetworks(cluster, group))) return [];
     return nodes.map((node) => ({
-      message: `Clients cannot reach ${node.name}: no adapter connects it to a switch on a client network. Roles on it are unreachable, and none fails over to it. Add such an adapter.`,
+      message: `Clients cannot reach ${node.name}: no adapter connects it to a switch on a client network.`,
+      detail: 'Roles on it are unreachable, and none fails over to it. Add such an adapter.',
       place: blockHeaderOf(node),
     }));
   },

@@ -45,10 +45,10 @@ function foundOf(cluster: Cluster, { nodes: [one, other] }: NetworkLink, worst: 
   const common = cluster.networks.all.filter((network) => isConnected(one, network) && isConnected(other, network));
   const [network] = common;
   const why = network
-    ? `${formatList(common.map(({ name }) => name))} ${common.length === 1 ? 'does' : 'do'} not allow it`
+    ? `${formatList(common.map(({ name }) => name))} ${common.length === 1 ? 'does' : 'do'} not allow cluster communication`
     : 'no network connects them';
   return {
-    message: `${one.name} and ${other.name} have no common network for cluster communication (${why}): they cannot exchange heartbeats and cannot be in one cluster.`,
+    message: `${one.name} and ${other.name} cannot exchange heartbeats: ${why}.`,
     place: network ? writtenValueOf(network, 'role') : writtenValueOf(worst, 'networks'),
     fixes: common.map(carryMore),
   };

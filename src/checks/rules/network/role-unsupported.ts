@@ -12,7 +12,8 @@ export const roleUnsupported: DesignRule = {
     cluster.networks.all
       .filter(({ values }) => values.role === 'client')
       .map((network) => ({
-        message: `Windows does not support the role client: a network for clients also carries cluster communication. Give ${network.name} the role cluster_and_client.`,
+        message: `Windows does not support the role client of network ${network.name}.`,
+        detail: 'A network for clients also carries cluster communication: use cluster_and_client.',
         place: writtenValueOf(network, 'role'),
         fixes: [
           {

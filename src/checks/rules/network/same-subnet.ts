@@ -13,12 +13,13 @@ export const sameSubnet: DesignRule = {
       const first = networks.all.slice(0, index).find((other) => areOneNetwork(other, network));
       if (!first) return [];
       const consequence = profile.usesAllAdaptersInSubnet
-        ? 'with the adapters of both, so a failure of that network takes both down'
-        : 'and uses only one adapter of each node, so they are a single path';
+        ? 'It uses the adapters of both, but a failure of that network takes both down'
+        : 'It uses only one adapter of each node, so they are a single path';
       return [
         {
           severity: profile.usesAllAdaptersInSubnet ? 'info' : 'warning',
-          message: `${network.name} has the same subnet as ${first.name}: the cluster treats them as one network ${consequence}. Use another subnet, or declare one network.`,
+          message: `${network.name} has the same subnet as ${first.name}: the cluster treats them as one network.`,
+          detail: `${consequence}. Use another subnet, or declare one network.`,
           place: writtenValueOf(network, 'subnet'),
           related: [
             { place: writtenValueOf(first, 'subnet'), message: `The subnet of ${first.name} is declared here.` },

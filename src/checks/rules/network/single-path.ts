@@ -24,7 +24,7 @@ export const singlePath: DesignRule = {
   },
 };
 
-const partitioned = 'the cluster is partitioned, and nodes without quorum stop all their roles';
+const partitioned = 'nodes without quorum stop all their roles';
 
 /** Reports single networks without adapters. Networks with adapters are checked by their adapters and switches. */
 function singleNetworks(cluster: Cluster): readonly Found[] {
@@ -45,7 +45,8 @@ function singleNetworks(cluster: Cluster): readonly Found[] {
         cut.set(only, new Set([...(cut.get(only) ?? []), ...nodes]));
   }
   return [...cut].map(([network, nodes]) => ({
-    message: `${network.name} is the only network for heartbeats between ${formatNodes([...nodes])}: if it fails, ${partitioned}. Add a second cluster network.`,
+    message: `${network.name} is the only network for heartbeats between ${formatNodes([...nodes])}.`,
+    detail: `If it fails, ${partitioned}. Add a second cluster network.`,
     place: blockHeaderOf(network),
   }));
 }
@@ -63,7 +64,8 @@ function singleParts(cluster: Cluster): readonly Found[] {
       const nodes = formatNodes(group.map(({ node }) => node));
       const peers = isOnly || group.length > 1 ? '' : ` to ${formatNodes(others)}`;
       return {
-        message: `${adapter.name} is the only adapter for heartbeats from ${nodes}${peers}: if it or its cable fails, ${partitioned}. Add a second adapter.`,
+        message: `${adapter.name} is the only adapter for heartbeats from ${nodes}${peers}.`,
+        detail: `If it or its cable fails, ${partitioned}. Add a second adapter.`,
         place: blockHeaderOf(adapter),
       };
     }),
@@ -71,7 +73,8 @@ function singleParts(cluster: Cluster): readonly Found[] {
       const nodes = pairsSeparatedBy(cluster, one, redundant).flat();
       if (nodes.length === 0) return [];
       return {
-        message: `All heartbeats between ${formatNodes(nodes)} pass switch ${one.name}: if it fails or restarts, ${partitioned}. Add a second switch, or a direct cable.`,
+        message: `Switch ${one.name} is the only path for heartbeats between ${formatNodes(nodes)}.`,
+        detail: `If it fails or restarts, ${partitioned}. Add a second switch, or a direct cable.`,
         place: blockHeaderOf(one),
       };
     }),

@@ -29,7 +29,9 @@ function missing({ nodes }: Cluster, network: Network, name: string): readonly F
   const item = list?.kind === 'list' ? list.items.find((one) => 'text' in one && one.text === name) : undefined;
   return [
     {
-      message: `No node on network ${network.name} has a virtual switch ${name}: virtual machines do not move if a node loses the network. Correct the name, or add the switch to the nodes.`,
+      message: `No node on network ${network.name} has a virtual switch ${name}.`,
+      detail:
+        'Virtual machines do not move if a node loses the network. Correct the name, or add the switch to the nodes.',
       place: item ? { declaration: network.declaration, span: item.span } : writtenValueOf(network, 'virtual_switches'),
     },
   ];

@@ -41,7 +41,8 @@ function loopFinding(loop: readonly Switch[]): readonly Found[] {
   const edits = written ? [removeStatement(last.declaration, written.span)] : [];
   return [
     {
-      message: `${problem} clients or the witness. Leave out uplinks on a switch that is connected to the outside.`,
+      message: `${problem} clients or the witness.`,
+      detail: 'Leave out uplinks on a switch that is connected to the outside.',
       place: writtenValueOf(last, 'uplinks'),
       fixes: written ? [{ title: `Connect ${last.name} to the outside`, preferred: false, edits }] : [],
     },

@@ -16,7 +16,7 @@ export const featureMissing: DeclarationRule = {
     elementsIn(declaration, 'node')
       .filter((node) => lacksInstalled(node, 'features', feature))
       .map((node) => ({
-        message: `Node ${node.name} does not have the Failover Clustering feature: it cannot join the cluster, and nothing can fail over to it.`,
+        message: `Node ${node.name} does not have the Failover Clustering feature: it cannot join the cluster.`,
         place: blockHeaderOf(node),
         fixes: [
           {

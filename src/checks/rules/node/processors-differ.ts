@@ -1,7 +1,7 @@
 /** The rule `node/processors-differ`, explained in docs/rules/node/processors-differ.md. */
 
 import type { ClusterNode } from '../../../model/elements';
-import { formatList } from '../../../util/text';
+import { formatSomeNames } from '../../phrases';
 import type { DesignRule, Found } from '../../rule';
 import { writtenValueOf } from '../../queries/syntax';
 
@@ -26,10 +26,11 @@ function minorityFindings(nodes: readonly ClusterNode[]): readonly Found[] {
   const [first, ...more] = few;
   const [partner] = usual;
   if (!first || !partner) return [];
-  const names = formatList(few.map(({ name }) => name));
+  const names = formatSomeNames(few);
   return [
     {
-      message: `${names} ${few.length === 1 ? 'has' : 'have'} processors from ${other}, but ${partner.name} has processors from ${maker}: live migration between them is not possible, and a saved virtual machine cannot be restored. Shut virtual machines down before you move them.`,
+      message: `Live migration between ${names} (${other}) and ${partner.name} (${maker}) is not possible: their processors differ.`,
+      detail: 'A saved state cannot be restored either. Shut virtual machines down before you move them.',
       place: writtenValueOf(first, 'processor_vendor'),
       related: [partner, ...more].map((node) => ({
         place: writtenValueOf(node, 'processor_vendor'),

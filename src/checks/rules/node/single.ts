@@ -14,7 +14,8 @@ export const singleNode: DeclarationRule = {
     elementsIn(bound, 'node').flatMap((node) => {
       if (design.cluster.nodes.all.length !== 1 || mayMissSome(design, 'node')) return [];
       return {
-        message: `${node.name} is the only node: if it fails, every virtual machine is down until it is repaired. Add a second node.`,
+        message: `${node.name} is the only node: if it fails, every role is down.`,
+        detail: 'Add a second node.',
         place: blockHeaderOf(node),
       };
     }),

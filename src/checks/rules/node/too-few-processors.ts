@@ -14,7 +14,8 @@ export const tooFewProcessors: DeclarationRule = {
     elementsIn(bound, 'node')
       .filter(({ values }) => hasFewerProcessorsThanCores(values))
       .map((node) => ({
-        message: `${node.name} has fewer logical processors (${node.values.processors}) than cores (${node.values.cores}). processors counts logical processors, not sockets: correct it or remove it.`,
+        message: `${node.name} has fewer logical processors (${node.values.processors}) than cores (${node.values.cores}).`,
+        detail: 'processors counts logical processors, not sockets: correct it or remove it.',
         place: writtenValueOf(node, 'processors'),
       })),
 };

@@ -17,7 +17,8 @@ export const updateMissing: DeclarationRule = {
         (node) => cluster.version === releaseUpdate.version && lacksInstalled(node, 'updates', releaseUpdate.name),
       )
       .map((node) => ({
-        message: `Node ${node.name} does not have ${releaseUpdate.name}, the update with the released version of Hyper-V: virtual machines of other nodes may not start on it.`,
+        message: `Node ${node.name} does not have ${releaseUpdate.name}, the update with the released version of Hyper-V.`,
+        detail: 'Virtual machines of other nodes may not start on it.',
         place: blockHeaderOf(node),
         fixes: [
           {

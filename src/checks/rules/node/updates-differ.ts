@@ -53,7 +53,8 @@ function missingUpdates(node: ClusterNode, all: readonly Update[]): readonly Fou
   const names = missing.map(({ name }) => name);
   return [
     {
-      message: `${node.name} does not have ${shortListOf(names, maxShown)}, but ${first.holder.name} does: virtual machines can behave differently after a move. Install the same updates on all nodes.`,
+      message: `${node.name} does not have ${shortListOf(names, maxShown)}, but ${first.holder.name} does.`,
+      detail: 'Virtual machines can behave differently after a move. Install the same updates on all nodes.',
       place: writtenValueOf(node, 'updates'),
       related: [{ place: writtenValueOf(first.holder, 'updates'), message: `${first.holder.name} has ${first.name}.` }],
       fixes: [

@@ -9,21 +9,18 @@ import { survivedFailures, type QuorumScope } from '../../queries/quorum';
 export interface Advice {
   /** The recommended kind of witness; undefined: no witness. */
   readonly witness: 'disk' | 'share' | undefined;
-  /** Compares which failures the current and the recommended configuration survive. */
   readonly message: string;
+  /** What the recommended configuration survives. */
+  readonly detail: string;
 }
 
+type Wording = Pick<Advice, 'message' | 'detail'>;
+
 /** For dynamic quorum: the numbers of nodes for which a witness is recommended, and its benefit. */
-const withoutWitness: ReadonlyMap<number, string> = new Map([
-  [
-    2,
-    'it survives the failure of the node without a vote, but not of the other one; with a witness it survives either',
-  ],
-  [
-    3,
-    'after the failure of one node, it survives the failure of only one of the other two; with a witness it survives either',
-  ],
-  [4, 'it survives only some failures of two nodes at once; with a witness it survives all of them'],
+const withoutWitness: ReadonlyMap<number, readonly [risk: string, gain: string]> = new Map([
+  [2, ['it stops if the node with the vote fails', 'the failure of either node']],
+  [3, ['a second node failure may stop it', 'any two node failures, one after the other']],
+  [4, ['two node failures at once may stop it', 'any two node failures at once']],
 ]);
 
 /**
@@ -38,13 +35,13 @@ export function quorumAdviceOf(scope: QuorumScope): Advice | undefined {
   const isEven = voters % 2 === 0;
   if (witness === undefined) {
     if (isCounted)
-      return isWitnessAdvised(voters, sites) ? { witness: kindFor(sites), message: countedMessage(scope) } : undefined;
+      return isWitnessAdvised(voters, sites) ? { witness: kindFor(sites), ...countedWording(scope) } : undefined;
     if (!isEven) return undefined;
-    const message = !isStatic && withoutWitness.has(voters) ? countedMessage(scope) : evenMessage(scope);
-    return { witness: kindFor(sites), message };
+    const wording = !isStatic && withoutWitness.has(voters) ? countedWording(scope) : evenWording(scope);
+    return { witness: kindFor(sites), ...wording };
   }
-  if (!isCounted && !isEven) return { witness: undefined, message: oddMessage(scope) };
-  return witness === 'disk' && sites > 1 ? { witness: 'share', message: siteMessage(scope) } : undefined;
+  if (!isCounted && !isEven) return { witness: undefined, ...oddWording(scope) };
+  return witness === 'disk' && sites > 1 ? { witness: 'share', ...siteWording(scope) } : undefined;
 }
 
 function isWitnessAdvised(voters: number, sites: number): boolean {
@@ -66,19 +63,21 @@ export function modelFor(witness: 'disk' | 'share' | undefined): QuorumModel {
   return witness === undefined ? 'node_majority' : modelWith[witness];
 }
 
-/** Returns the subject of the advice, such as `A cluster of 4 nodes in 2 sites`. A guest cluster is named. */
+/** Returns `The cluster has 4 nodes in 2 sites and no witness`. A guest cluster is named. */
 function describeCluster({ element, voters, sites }: QuorumScope): string {
   const size = `${countOf(voters, 'node')}${sites > 1 ? ` in ${countOf(sites, 'site')}` : ''}`;
-  return element.kind === 'guest_cluster' ? `Guest cluster ${element.name} has ${size} and` : `A cluster of ${size}`;
+  return `${element.kind === 'guest_cluster' ? `Guest cluster ${element.name}` : 'The cluster'} has ${size} and no witness`;
 }
 
-function countedMessage(scope: QuorumScope): string {
+function countedWording(scope: QuorumScope): Wording {
   const { voters, sites } = scope;
-  const bySite =
-    'the loss of one site may stop the cluster; with a witness in a third place it survives the loss of either site';
-  const effect = withoutWitness.get(voters);
+  const bySite = [
+    'the loss of one site may stop it',
+    'the loss of either site, if the witness is in a third place',
+  ] as const;
   const isSplit = sites > 1 && voters % 2 === 0;
-  return `${describeCluster(scope)} should have a witness: without one, ${isSplit || effect === undefined ? bySite : effect}.`;
+  const [risk, gain] = (isSplit ? undefined : withoutWitness.get(voters)) ?? bySite;
+  return { message: `${describeCluster(scope)}: ${risk}.`, detail: `With a witness it survives ${gain}.` };
 }
 
 function failures(count: number): string {
@@ -86,17 +85,26 @@ function failures(count: number): string {
   return count === 1 ? countOf(count, 'node failure') : `${countOf(count, 'node failure')} at once`;
 }
 
-function evenMessage(scope: QuorumScope): string {
+function evenWording(scope: QuorumScope): Wording {
   const { voters } = scope;
-  return `${describeCluster(scope)} should have a witness: without one, it survives ${failures(survivedFailures(voters, false))}, and a partition into two halves stops both; with a witness it survives ${failures(survivedFailures(voters, true))}.`;
+  return {
+    message: `${describeCluster(scope)}: it survives ${voters > 2 ? 'only ' : ''}${failures(survivedFailures(voters, false))}.`,
+    detail: `A partition into two halves stops both. With a witness it survives ${failures(survivedFailures(voters, true))}.`,
+  };
 }
 
-function oddMessage({ element, model, voters }: QuorumScope): string {
+function oddWording({ element, model, voters }: QuorumScope): Wording {
   const survived = failures(survivedFailures(voters, true));
   const nodes = element.kind === 'guest_cluster' ? `the ${voters} nodes of ${element.name}` : countOf(voters, 'node');
-  return `${model} is not recommended for ${nodes}: it survives ${survived}, no more than node_majority does without a witness that can fail.`;
+  return {
+    message: `${model} is not recommended for ${nodes}: node_majority survives as much without a witness.`,
+    detail: `Both survive ${survived}.`,
+  };
 }
 
-function siteMessage({ model, sites }: QuorumScope): string {
-  return `${model} is not recommended for nodes in ${countOf(sites, 'site')}: the disk witness is in one of them, and if that site fails, the other one stops, too. With a file share witness in a third place the cluster survives the loss of either site.`;
+function siteWording({ model, sites }: QuorumScope): Wording {
+  return {
+    message: `${model} is not recommended for ${countOf(sites, 'site')}: if the site with the disk witness fails, the cluster stops.`,
+    detail: 'With a file share witness in a third place it survives the loss of either site.',
+  };
 }

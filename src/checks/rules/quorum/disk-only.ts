@@ -14,7 +14,7 @@ export const diskOnly: DeclarationRule = {
       .map((scope) => {
         const disk = scope.quorum?.values.witness?.text ?? 'its disk';
         return {
-          message: `With disk_only, ${disk} is a single point of failure: if it fails, ${scope.element.name} stops, no matter how many nodes are up.`,
+          message: `With disk_only, ${disk} is a single point of failure: if it fails, ${scope.element.name} stops.`,
           place: modelPlace(scope),
         };
       }),

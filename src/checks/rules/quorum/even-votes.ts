@@ -17,7 +17,7 @@ export const evenVotes: DeclarationRule = {
       .map((scope) => {
         const votes = votesOf(scope);
         return {
-          message: `${scope.element.name} has ${votes} votes, an even number: if the cluster is partitioned with ${votes / 2} votes on each side, neither side has a majority and all nodes stop.`,
+          message: `${scope.element.name} has ${votes} votes, an even number: a partition with ${votes / 2} on each side stops all nodes.`,
           place: modelPlace(scope),
         };
       }),

@@ -21,7 +21,7 @@ export const modelUnsuitable: DeclarationRule = {
       const advice = quorumAdviceOf(scope);
       if (!advice || isGuestWithoutWitness(design, scope)) return [];
       const fixes = mayMissWitness(design, bound) ? [] : fixesFor(design, scope, advice);
-      return { message: advice.message, place: modelPlace(scope), fixes };
+      return { message: advice.message, detail: advice.detail, place: modelPlace(scope), fixes };
     });
   },
 };

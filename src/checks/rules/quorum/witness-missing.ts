@@ -21,12 +21,8 @@ export const witnessMissing: DeclarationRule = {
       const kind = witnessKinds[model];
       if (!quorum || kind === undefined || quorum.values.witness) return [];
       if (hasSyntaxErrors(bound.declaration) || isUnreadable(quorum, 'witness')) return [];
-      const effect =
-        model === 'disk_only'
-          ? 'the cluster cannot start without it'
-          : 'without it the cluster survives fewer node failures';
       return {
-        message: `${model} requires ${kinds[kind]} as the witness of ${element.name}, but none is set: ${effect}.`,
+        message: `${element.name} has no witness, but ${model} requires ${kinds[kind]}.`,
         place: blockHeaderOf(quorum),
         fixes: mayMissWitness(design, bound)
           ? []

@@ -33,6 +33,7 @@ export const witnessUnsuitable: DeclarationRule = {
 interface Fault {
   readonly severity?: 'warning';
   readonly message: string;
+  readonly detail?: string;
   readonly related: readonly Related[];
   readonly fixes: readonly Fix[];
 }
@@ -47,7 +48,7 @@ function faultOf(design: Checked, scope: QuorumScope): Fault | undefined {
   const isKind = kind === 'disk' ? !isSharePath(witness.text) : written === kind;
   if (!isKind) {
     const what = `${witness.text} is ${nouns[written]}`;
-    const message = `${model} requires ${nouns[kind]} as its witness, but ${what}: the cluster cannot be configured like this.`;
+    const message = `${model} requires ${nouns[kind]} as its witness, but ${what}.`;
     return { message, related: [], fixes: useWritten(design, scope) };
   }
   if (!isHost) return undefined;
@@ -66,7 +67,7 @@ function diskFault(design: Checked, scope: QuorumScope, disk: Disk): Fault | und
     edits: [setAttribute(disk, 'size', writeSize(minWitnessBytes))],
   };
   return {
-    message: `Disk ${disk.name} cannot be the witness of ${scope.element.name}: it ${formatList(obstacles)}. Without a witness the cluster survives fewer failures.`,
+    message: `Disk ${disk.name} cannot be the witness of ${scope.element.name}: it ${formatList(obstacles)}.`,
     related: [{ place: blockLabelOf(disk), message: `Disk ${disk.name} is declared here.` }],
     fixes: [...(isTooSmallForWitness(disk) ? [enlarge] : []), ...useFreeDisk(design, scope), useShare(scope)],
   };
@@ -74,13 +75,15 @@ function diskFault(design: Checked, scope: QuorumScope, disk: Disk): Fault | und
 
 function shareFault(cluster: Cluster, scope: QuorumScope, text: string): Fault | undefined {
   if (text === sharePlaceholder) {
-    const message = `The witness ${text} of ${scope.element.name} is only a placeholder. Write the path of your file share.`;
-    return { severity: 'warning', message, related: [], fixes: [] };
+    const message = `The witness ${text} of ${scope.element.name} is only a placeholder.`;
+    const detail = 'Write the path of your file share.';
+    return { severity: 'warning', message, detail, related: [], fixes: [] };
   }
   const host = serverOfShare(cluster, text);
   if (!host) return siteFault(cluster, text);
   return {
-    message: `The witness ${text} of ${scope.element.name} is on ${host.name}, a virtual machine on this cluster: if the node that runs it fails, the witness is lost just when its vote is needed.`,
+    message: `The witness ${text} of ${scope.element.name} depends on the cluster itself: it is on ${host.name}.`,
+    detail: 'If its node fails, the witness is lost just when its vote is needed.',
     related: [{ place: blockLabelOf(host), message: `${host.name} is declared here.` }],
     fixes: [useShare(scope)],
   };
@@ -94,7 +97,8 @@ function siteFault(cluster: Cluster, path: string): Fault | undefined {
   if (!actual || !stated || actual.key === stated.key) return undefined;
   return {
     severity: 'warning',
-    message: `The witness ${path} is on server ${server.name} in site ${actual.name}, but witness_site is ${stated.name}, so it counts as lost with either site. Correct the site of ${server.name}, or remove witness_site.`,
+    message: `The witness ${path} is on server ${server.name} in site ${actual.name}, but witness_site is ${stated.name}.`,
+    detail: `It counts as lost with either site. Correct the site of ${server.name}, or remove witness_site.`,
     related: [{ place: blockLabelOf(server), message: `${server.name} is declared here.` }],
     fixes: [],
   };

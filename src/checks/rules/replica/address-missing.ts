@@ -4,7 +4,8 @@ import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { availabilityGroupOf } from '../../../model/replicas';
 import { ofEach } from '../../../util/arrays';
-import { describeMissingAddress } from '../../queries/addresses';
+import { capitalised } from '../../../util/text';
+import { missingAddressOf } from '../../queries/addresses';
 import { allGroupsIn } from '../../queries/elements';
 import { connectedOwners } from '../../queries/owners';
 import { blockLabelOf } from '../../queries/syntax';
@@ -24,10 +25,13 @@ function withoutAddress(cluster: Cluster, group: Group): readonly Found[] {
   const { possible, nodes } = connectedOwners(cluster, group);
   // With fewer, `group/single-possible-owner` or `group/no-possible-owner` reports it.
   if (nodes.length < 2) return [];
-  const message = describeMissingAddress(
+  const missing = missingAddressOf(
     cluster,
     group,
     possible.filter((one) => !nodes.includes(one)),
   );
-  return message === '' ? [] : [{ message: `Role ${message}`, place: blockLabelOf(database) }];
+  if (!missing) return [];
+  return [
+    { message: `Role ${missing.problem}.`, detail: `${capitalised(missing.remedy)}.`, place: blockLabelOf(database) },
+  ];
 }

@@ -31,7 +31,8 @@ function firstOnInstance({ cluster, facts }: Checked, group: Group, { name, repl
     if (!instance) continue;
     return [
       {
-        message: `${replica.name} can own the SQL Server instance ${instance.name}. If this replica of ${name} is in that instance, the design cannot say so: ${wrongVerdicts(instance)} If it is in a stand-alone instance, hide this warning.`,
+        message: `Verdicts on ${name} are wrong if its replica on ${replica.name} is in the SQL Server instance ${instance.name}.`,
+        detail: `They ${wrongVerdicts(instance)} If it is in a stand-alone instance, hide this warning.`,
         place: blockLabelOf(replica),
         related: [{ place: blockLabelOf(instance), message: `${instance.name} is here.` }],
       },
@@ -49,7 +50,7 @@ function canOwn(cluster: Cluster, key: string, group: Group): boolean {
 }
 
 function wrongVerdicts({ name }: Group): string {
-  return `verdicts let the replica fail with its node although it moves with ${name}, and let it survive the loss of the disks of ${name}.`;
+  return `let the replica fail with its node although it moves with ${name}, and let it survive the loss of the disks of ${name}.`;
 }
 
 /**
@@ -62,7 +63,8 @@ export function replicaNamingRole(cluster: Cluster, { name, key, place }: Ref): 
   if (!role || !isOtherRole(role) || role.resources.some(isAvailabilityGroup)) return undefined;
   const owner = role.values.owner?.name;
   return {
-    message: `${name} is not a node, and a replica in a failover cluster instance cannot be written. Name the node that owns ${role.name}, and set failover_mode = manual. Then ${wrongVerdicts(role)}`,
+    message: `${name} is not a node: name the node that owns ${role.name}, and set failover_mode = manual.`,
+    detail: `A replica in a failover cluster instance cannot be written, so verdicts ${wrongVerdicts(role)}`,
     place,
     fixes:
       owner === undefined

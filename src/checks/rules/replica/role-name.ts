@@ -22,7 +22,8 @@ export const replicaRoleName: DeclarationRule = {
       const { name } = database;
       return [
         {
-          message: `SQL Server names the role after its availability group, so the cluster will have a role ${name}, not ${group.name}. Give both the same name.`,
+          message: `Role ${group.name} will be named ${name}: SQL Server names it after its availability group.`,
+          detail: 'Give both the same name.',
           place: blockLabelOf(group),
           related: [{ place: blockLabelOf(database), message: `${name} is declared here.` }],
           fixes: renameGroup(design, group, name),

@@ -32,7 +32,8 @@ function inDisk(cluster: Cluster, disk: Disk, replica: Replica): readonly Found[
     const others = cluster.storages.all.filter(({ key }) => key !== replica.key);
     return [
       {
-        message: `The replica of disk ${disk.name} is on its own storage, ${replica.name}: both copies fail together. Name the storage of the other site.`,
+        message: `The replica of disk ${disk.name} is on its own storage, ${replica.name}: both copies fail together.`,
+        detail: 'Name the storage of the other site.',
         place: blockLabelOf(replica),
         fixes: others.map(({ name }) => ({
           title: `Change to ${name}`,
@@ -93,8 +94,9 @@ function withoutReplicas(availabilityGroup: AvailabilityGroup): readonly Found[]
   // An inner block is a replica with a mistake, which is reported there.
   if (replicas.length > 0 || hasSyntaxErrors(declaration) || block.items.some(({ kind }) => kind === 'block'))
     return [];
-  const message = `Availability group ${name} has no replicas. Add a line such as "replica NODE" for each node with a copy, the primary included.`;
-  return [{ message, place: blockHeaderOf(availabilityGroup) }];
+  const message = `Availability group ${name} has no replicas.`;
+  const detail = 'Add a line such as "replica NODE" for each node with a copy, the primary included.';
+  return [{ message, detail, place: blockHeaderOf(availabilityGroup) }];
 }
 
 function writtenOwners(

@@ -26,14 +26,14 @@ const pairs: readonly Pair[] = [
     longer: 'retry_period_on_failure',
     blamed: 'retry_period_on_failure',
     describe: ({ name }, restart, retry) =>
-      `${name} is retried ${retry} after its restarts have failed, within the ${restart} in which restarts are counted. Set retry_period_on_failure to at least restart_period.`,
+      `The retry_period_on_failure of ${name} (${retry}) must be at least its restart_period (${restart}).`,
   },
   {
     shorter: 'pending_timeout',
     longer: 'deadlock_timeout',
     blamed: 'pending_timeout',
     describe: ({ name }, pending, deadlock) =>
-      `${name} can be pending for ${pending}, but is terminated after a deadlock_timeout of ${deadlock}: its pending_timeout never takes effect.`,
+      `The pending_timeout of ${name} (${pending}) never takes effect: its deadlock_timeout (${deadlock}) ends first.`,
   },
 ];
 

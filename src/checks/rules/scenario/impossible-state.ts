@@ -25,7 +25,7 @@ export const impossibleState: DeclarationRule = {
         if (meant === state.text) return [];
         return [
           {
-            message: `${ref.name} never has the state ${state.text}, so this expectation always fails. Did you mean ${meant}?`,
+            message: `${ref.name} never has the state ${state.text}: did you mean ${meant}?`,
             place,
             fixes: [{ title: `Change to ${meant}`, preferred: true, edits: [{ place, newText: meant }] }],
           },

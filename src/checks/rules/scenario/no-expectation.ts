@@ -16,7 +16,7 @@ export const noExpectation: DeclarationRule = {
       .filter(({ declaration }) => !hasSyntaxErrors(declaration))
       .filter(({ statements }) => statements.every(({ kind }) => kind !== 'expect'))
       .map((scenario) => ({
-        message: `Scenario ${scenario.name} has no expected result, so it always passes. Add an 'expect' line.`,
+        message: `Scenario ${scenario.name} always passes: it has no 'expect' line.`,
         place: blockHeaderOf(scenario),
       })),
 };

@@ -29,7 +29,8 @@ function ring(design: Checked, machine: VirtualMachine, vhd: Vhd): readonly Foun
   const steps = [...chain.map(({ path }) => path.text), vhd.path.text];
   return [
     {
-      message: `The parents of ${vhd.path.text} lead back to it (${steps.join(' → ')}): no file contains the original data, and ${machine.name} cannot start on any node.`,
+      message: `${machine.name} cannot start: the parents of ${vhd.path.text} lead back to it.`,
+      detail: steps.join(' → '),
       place: parent.place,
       related: chain
         .filter((link) => link !== vhd)

@@ -41,7 +41,8 @@ function unmovableParent(
   if (!parent || !namesFile(parent.text) || where === undefined) return [];
   return [
     {
-      message: `${parent.text}, the parent of ${link.path.text}, ${where}: ${describeFailedStart(cluster, group, machine.name)}, because the parent does not move with it.`,
+      message: `The parent ${parent.text} does not move with ${machine.name}: it ${where}.`,
+      detail: describeFailedStart(cluster, group, machine.name),
       place: parent.place,
       related: [{ place: vhd.path.place, message: `${machine.name} uses ${vhd.path.text}.` }],
       fixes: moveParent(cluster, group, vhd, link),
@@ -60,7 +61,7 @@ function placeOfParent(cluster: Cluster, group: Group, path: string): string | u
   const home = diskHomeOf(cluster, disk);
   if (home.kind === 'unclustered') return `is on disk ${disk.name}, which is not clustered`;
   if (home.kind === 'group' && home.group !== group) {
-    return `is on disk ${disk.name}, which is in role ${home.group.name} and not in ${group.name}`;
+    return `is on disk ${disk.name}, which is in role ${home.group.name}`;
   }
   return undefined;
 }

@@ -31,7 +31,8 @@ function second(design: Checked, resource: DiskResource): readonly Found[] {
       : `has resources in roles ${nameOf(right)} and ${nameOf(resource)}`;
   return [
     {
-      message: `Disk ${disk.name} ${where}, but a disk can only have one: this one can never come online, and neither can anything that depends on it.`,
+      message: `Disk ${disk.name} ${where}, so this one can never come online.`,
+      detail: 'A disk can only have one resource.',
       place: blockLabelOf(resource),
       related: [
         { place: blockLabelOf(right), message: `The resource of ${disk.name} in role ${nameOf(right)} is here.` },

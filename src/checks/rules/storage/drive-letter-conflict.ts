@@ -46,7 +46,8 @@ function between(cluster: Cluster, disk: Disk, volume: Volume, other: Volume, no
   const otherName = cluster.disks.get(other.disk)?.name ?? '';
   const disks = otherName === disk.name ? `two volumes of disk ${disk.name}` : `disks ${otherName} and ${disk.name}`;
   return {
-    message: `${volume.name} is used by ${disks}, and ${nodes} can have both online: only one of them gets it, and files on the other cannot be found.`,
+    message: `${volume.name} is used by ${disks}, but only one of them can get it.`,
+    detail: `${nodes} can have both online, and files on the other cannot be found.`,
     place: blockLabelOf(volume),
     related: [{ place: blockLabelOf(other), message: `${other.name} is on disk ${otherName} here.` }],
   };
@@ -58,11 +59,11 @@ function withLocalDrive(cluster: Cluster, disk: Disk, volume: Volume, key: strin
   if (nodes.length === 0) return [];
   return [
     {
-      message: `${formatSomeNames(nodes)} already ${nodes.length > 1 ? 'have' : 'has'} a drive ${volume.name}, so volume ${volume.name} of disk ${disk.name} is not available there, and its files cannot be found.`,
+      message: `${formatSomeNames(nodes)} already ${nodes.length > 1 ? 'have' : 'has'} a drive ${volume.name}, so volume ${volume.name} of disk ${disk.name} is not available there.`,
       place: blockLabelOf(volume),
       related: nodes.map((node) => ({
         place: writtenValueOf(node, 'local_volumes'),
-        message: `${node.name} has a local drive ${volume.name}.`,
+        message: `${node.name} lists its local drives here.`,
       })),
     },
   ];

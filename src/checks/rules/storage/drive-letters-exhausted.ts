@@ -47,7 +47,8 @@ function exhausted(node: ClusterNode, own: readonly Volume[], free: number): rea
   if (!first) return [];
   return [
     {
-      message: `${countOf(own.length, 'volume')} with a drive letter can be online on ${node.name}, but it has only ${countOf(free, 'letter')} left: after enough failovers some come online without a letter, and their files cannot be found. Mount volumes in folders, or use their GUIDs in paths.`,
+      message: `${node.name} has only ${countOf(free, 'drive letter')} left for ${countOf(own.length, 'volume')}: after enough failovers, some files cannot be found.`,
+      detail: 'Mount volumes in folders, or use their GUIDs in paths.',
       place: blockLabelOf(first),
       related: [
         {

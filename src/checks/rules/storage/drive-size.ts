@@ -27,7 +27,8 @@ function copiedLabel({ block, declaration }: Storage): readonly Found[] {
   const place = { declaration, span };
   return [
     {
-      message: `A drive with ${written} on its label has ${actual}: labels count in powers of 1000, and designs in powers of 1024.`,
+      message: `A drive with ${written} on its label has only ${actual}.`,
+      detail: 'Labels count in powers of 1000, and designs in powers of 1024.',
       place,
       fixes: [{ title: `Use ${actual}`, preferred: false, edits: [{ place, newText: actual }] }],
     },

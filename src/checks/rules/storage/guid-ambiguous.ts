@@ -39,7 +39,8 @@ function ambiguous(disk: Disk, volume: Volume, nameOf: (key: string) => string |
   const kept = volume.values.guid === undefined ? 'has no GUID for it' : `uses ${volume.values.guid}`;
   return [
     {
-      message: `${names} also ${additional.length > 1 ? 'know' : 'knows'} ${nameOfVolume(volume)} of disk ${disk.name} as ${formatList(guids)}, but the cluster ${kept}: a path copied from there may contain a GUID that is not valid on other nodes.`,
+      message: `${names} also ${additional.length > 1 ? 'know' : 'knows'} ${nameOfVolume(volume)} of disk ${disk.name} as ${formatList(guids)}, but the cluster ${kept}.`,
+      detail: 'A path copied from there may not be valid on other nodes.',
       place: placeOf(volume, first.key),
     },
   ];

@@ -39,10 +39,11 @@ function mismatch(cluster: Cluster, { path, resource, group, resolution }: Clust
         };
   const kept = managed === undefined ? 'has no GUID for it' : `uses ${managed}`;
   const target = possibleOwners(cluster, group).find((node) => !knowing.includes(node.name))?.name;
-  const failure = target === undefined ? '' : `: on ${target}, ${resource.name} cannot come online`;
+  const failure = target === undefined ? '' : `On ${target}, ${resource.name} cannot come online.`;
   return [
     {
-      message: `Only ${formatList(knowing)} ${knowing.length === 1 ? 'knows' : 'know'} a volume of disk ${disk.name} by GUID {${guid}}; the cluster ${kept}${failure}.`,
+      message: `Only ${formatList(knowing)} ${knowing.length === 1 ? 'knows' : 'know'} a volume of disk ${disk.name} by GUID {${guid}}; the cluster ${kept}.`,
+      detail: failure,
       place: path.place,
       related: [{ place: blockLabelOf(volume), message: `The volume on disk ${disk.name} is declared here.` }],
       fixes: fix ? [fix] : [],

@@ -32,7 +32,8 @@ function independent(cluster: Cluster, group: Group, resource: DiskResource): re
     const edits = requireAll(resource, [provider.name]);
     const title = `Make ${resource.name} depend on ${provider.name}`;
     return {
-      message: `${resource.name} is mounted in a folder on disk ${host.name}, but does not depend on it. The cluster brings them online in the right order anyway; with the dependency, the design shows this order.`,
+      message: `${resource.name} is mounted in a folder on disk ${host.name}, but does not depend on it.`,
+      detail: 'The cluster brings them online in the right order anyway.',
       place: blockHeaderOf(resource),
       fixes: waitsFor(cluster, provider, resource.key) ? [] : [{ title, preferred: true, edits }],
     };

@@ -31,7 +31,8 @@ function parted(design: Checked, disk: Disk, volume: Volume): readonly Found[] {
   const where = (one: Group | undefined): string => (one ? `in role ${one.name}` : 'in Available Storage');
   return [
     {
-      message: `${volume.name} is a folder on disk ${host.name}, which is ${where(hostGroup)}, but its own disk ${disk.name} is ${where(group)}: if one moves without the other, files in the folder cannot be found.`,
+      message: `Mount point ${volume.name} joins disks that move separately: ${host.name} ${where(hostGroup)}, and ${disk.name} ${where(group)}.`,
+      detail: 'If one moves without the other, files in the folder cannot be found.',
       place: blockLabelOf(volume),
       related: [{ place: blockLabelOf(host), message: `Disk ${host.name} contains the folder.` }],
       fixes: bringTogether(design, { disk, group }, { disk: host, group: hostGroup }),

@@ -30,13 +30,14 @@ function half(cluster: Cluster, disk: Disk, volume: Volume): readonly Found[] {
     ? host.kind === 'disk'
       ? `disk ${host.disk.name}, which is not clustered`
       : describeLocalDrive(cluster, host)
-    : `disk ${onDisk?.name ?? ''}, which is clustered`;
+    : `clustered disk ${onDisk?.name ?? ''}, but its own disk ${disk.name} is not clustered`;
   const consequence = disk.values.clustered
-    ? `if disk ${disk.name} moves to another node, the folder stays behind, and its files cannot be found`
-    : `its own disk ${disk.name} is not clustered, so if the folder moves to another node, its files stay behind`;
+    ? `If disk ${disk.name} moves to another node, its files cannot be found`
+    : 'If the folder moves to another node, its files stay behind';
   return [
     {
-      message: `${volume.name} is a folder on ${stays}: ${consequence}.`,
+      message: `${volume.name} is a folder on ${stays}${disk.values.clustered ? `, so it does not move with disk ${disk.name}` : ''}.`,
+      detail: `${consequence}.`,
       place: blockLabelOf(volume),
       related: onDisk ? [{ place: blockLabelOf(onDisk), message: `Disk ${onDisk.name} contains the folder.` }] : [],
       fixes: [disk, onDisk]

@@ -24,11 +24,11 @@ function together(design: Checked, group: Group): readonly Found[] {
   if (machines.length < 2) return [];
   return [
     {
-      message: `${formatSomeNames(machines)} share role ${group.name}: if one of them is moved or fails over, all of them move.`,
+      message: `${formatSomeNames(machines)} share role ${group.name}, so they always move and fail over together.`,
       place: blockHeaderOf(group),
       related: machines.map((machine) => ({
         place: blockLabelOf(machine),
-        message: `${machine.name} moves with the role.`,
+        message: `${machine.name} is here.`,
       })),
       fixes: hasSyntaxErrors(group.declaration)
         ? []

@@ -9,6 +9,7 @@ import { storagesOf, usableReplicaOf } from '../../../model/replicas';
 import { formatList, shortListOf } from '../../../util/text';
 import { addToList, attributeIn, attributeText, insertStatements } from '../../edits/text';
 import type { DisksOfGroup } from '../../facts/types';
+import { formatSomeNames } from '../../phrases';
 import { isPartlyConnected } from '../../queries/disks';
 import { elementsIn } from '../../queries/elements';
 import { blockLabelOf, writtenValueOf } from '../../queries/syntax';
@@ -47,11 +48,12 @@ function unreached(cluster: Cluster, storage: Storage, groups: readonly DisksOfG
   });
   if (affected.length === 0) return [];
   const nodes = cluster.nodes.all.filter((node) => affected.some(({ cutOff }) => cutOff.includes(node)));
-  const names = formatList(nodes.map((node) => node.name));
+  const names = formatSomeNames(nodes);
   const lost = affected.map(({ group }) => group.name);
   return [
     {
-      message: `${names} ${nodes.length > 1 ? 'have' : 'has'} no path to storage ${storage.name}, but can own ${shortListOf(lost, maxShown)}: ${describeEffect(affected)}.`,
+      message: `${names} ${nodes.length > 1 ? 'have' : 'has'} no path to storage ${storage.name}, but can own ${shortListOf(lost, maxShown)}.`,
+      detail: `${describeEffect(affected)}.`,
       place: writtenValueOf(storage, storage.values.nodes ? 'nodes' : 'networks'),
       related: affected.flatMap(({ disks, group }) =>
         disks.map((disk) => ({
@@ -71,12 +73,12 @@ function describeEffect(affected: readonly AffectedGroup[]): string {
   const group = affected.length > 1 ? 'such a role' : 'it';
   const withOwn = affected.filter(({ disks }) => disks.some((disk) => !disk.values.shared_volume));
   if (withOwn.length === affected.length) {
-    return `if ${group} fails over there, its disk cannot come online, and nothing in it starts`;
+    return `If ${group} fails over there, its disk cannot come online, and nothing in it starts`;
   }
   if (withOwn.length === 0) {
-    return `if ${group} fails over there, its Cluster Shared Volume is only accessible over the network, through the coordinator node`;
+    return `If ${group} fails over there, its Cluster Shared Volume is only accessible over the network, through the coordinator node`;
   }
-  return 'if a role with a disk of its own fails over there, the disk cannot come online, and nothing in the role starts; Cluster Shared Volumes are only accessible over the network';
+  return 'If a role with a disk of its own fails over there, the disk cannot come online, and nothing in the role starts; Cluster Shared Volumes are only accessible over the network';
 }
 
 /** Maximum number of groups to name in a message. */

@@ -21,7 +21,7 @@ function doublyUsed({ cluster, facts }: Checked, machine: VirtualMachine): reado
     const [first] = paths;
     if (!disk || !first || facts.passthroughUsers(disk.key)[0] !== machine) return [];
     return {
-      message: `Disk ${disk.name} is a pass-through disk of ${machine.name}, but also contains ${first.text}: while ${machine.name} uses the disk, its node cannot open a volume on it, and the file cannot be found.`,
+      message: `${first.text} cannot be opened: its disk ${disk.name} is a pass-through disk of ${machine.name}.`,
       place: blockLabelOf(passthrough),
       related: paths.map((path) => ({ place: path.place, message: `${path.text} is on disk ${disk.name}.` })),
     };

@@ -8,6 +8,7 @@ import {
   type PassthroughDisk,
   type VirtualMachine,
 } from '../../../model/elements';
+import { paragraph } from '../../../util/text';
 import { requireAll } from '../../edits/dependency';
 import { addDiskResources, addToCluster, clusterDisk } from '../../edits/resources';
 import type { Checked } from '../../facts/types';
@@ -51,7 +52,11 @@ function unmovableDisk(
   const fixes = addToGroup(design, group, machine, disk, home);
   return [
     {
-      message: `Pass-through disk ${disk.name} ${where}: ${describeFailedStart(cluster, group, machine.name)}.${fixes.length > 0 ? ` Add the disk to role ${group.name}.` : ''}`,
+      message: `Pass-through disk ${disk.name} does not move with ${machine.name}: it ${where}.`,
+      detail: paragraph(
+        describeFailedStart(cluster, group, machine.name),
+        fixes.length > 0 && `Add the disk to role ${group.name}.`,
+      ),
       place: blockLabelOf(passthrough),
       related: [{ place: blockLabelOf(disk), message: `Disk ${disk.name} is declared here.` }],
       fixes,

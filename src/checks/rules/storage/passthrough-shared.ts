@@ -21,7 +21,7 @@ function shared({ cluster, facts }: Checked, machine: VirtualMachine): readonly 
     const users = [...new Set(facts.passthroughUsers(passthrough.disk.key))];
     if (!disk || users[1] !== machine) return [];
     return {
-      message: `Disk ${disk.name} is a pass-through disk of ${formatSomeNames(users)}, but only one virtual machine can use it at a time: while one of them is running, the others cannot start.`,
+      message: `${formatSomeNames(users)} share pass-through disk ${disk.name}, so only one of them can run.`,
       place: blockLabelOf(passthrough),
       related: users
         .filter((user) => user !== machine)

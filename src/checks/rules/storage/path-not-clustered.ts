@@ -41,7 +41,8 @@ function unmovableFile(cluster: Cluster, file: ClusteredFile): readonly Found[] 
   const user = isVirtualMachine(resource) ? resource.name : userOf(file);
   return [
     {
-      message: `${path.text} is ${where}: ${describeFailedStart(cluster, group, user)}, because the file does not move with it.`,
+      message: `${path.text} does not move with ${user}: it is ${where}.`,
+      detail: describeFailedStart(cluster, group, user),
       place: path.place,
       related: disk ? [{ place: blockLabelOf(disk), message: `Disk ${disk.name} is declared here.` }] : [],
       fixes: [...moves(cluster, file), ...(disk ? [addToCluster(disk)] : [])],

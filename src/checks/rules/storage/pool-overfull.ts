@@ -33,15 +33,20 @@ function overfull(design: Checked, space: PoolSpace): Found {
   const { pool, raw, reserve, footprint, usable } = space;
   const { storage } = pool;
   const smaller = smallerVolume(design, space);
-  const takes = `The volumes of pool ${storage.name} take ${formatSpace(footprint, Math.ceil)} with their copies`;
+  const taken = formatSpace(footprint, Math.ceil);
   const has = formatSpace(raw, Math.floor);
-  const problem =
+  const fits = `Volumes of ${formatSpace(usable, Math.floor)} in total fit beside the reserve.`;
+  const [message, detail] =
     footprint > raw
-      ? `${takes}, but its drives have only ${has}.`
-      : `${takes}, and leave less than ${formatSpace(reserve)} of its ${has} free: after the failure of a drive, the data cannot be repaired until it is replaced.`;
+      ? [`The volumes of pool ${storage.name} take ${taken} with their copies, but its drives have only ${has}.`, fits]
+      : [
+          `Pool ${storage.name} has less than ${formatSpace(reserve)} free, too little to repair its data before a failed drive is replaced.`,
+          `Its volumes take ${taken} of ${has} with their copies. ${fits}`,
+        ];
   const drives = writtenValueOf(storage, 'drives');
   return {
-    message: `${problem} Volumes of ${formatSpace(usable, Math.floor)} in total fit beside the reserve.`,
+    message,
+    detail,
     severity: footprint > raw ? 'error' : 'warning',
     place: smaller ? writtenValueOf(smaller.disk, 'size') : drives,
     related: smaller

@@ -32,15 +32,16 @@ const maximumSizes: ByVersion<{ readonly node: number; readonly pool: number }> 
 function tooFewDrives(pool: Storage): readonly Found[] {
   const { drives } = pool.values;
   if (drives === undefined || drives >= minimumDrives) return [];
-  const message = `Pool ${pool.name} has ${countOf(drives, 'capacity drive')} in each node, but Windows Server requires at least ${minimumDrives}. Add drives.`;
+  const message = `Pool ${pool.name} has ${countOf(drives, 'capacity drive')} in each node, but Windows Server requires at least ${minimumDrives}.`;
   return [{ message, place: writtenValueOf(pool, 'drives') }];
 }
 
 function withoutCache(pool: Storage): readonly Found[] {
   const { drive_type, cache_size = 0 } = pool.values;
   if (drive_type !== 'hdd' || cache_size > 0 || isUnreadable(pool, 'cache_size')) return [];
-  const message = `Pool ${pool.name} has hard disks but no cache, which Storage Spaces Direct requires for them. Add two cache drives to each node, and set cache_size.`;
-  return [{ message, place: writtenValueOf(pool, 'drive_type') }];
+  const message = `Pool ${pool.name} has hard disks but no cache, which Storage Spaces Direct requires for them.`;
+  const detail = 'Add two cache drives to each node, and set cache_size.';
+  return [{ message, detail, place: writtenValueOf(pool, 'drive_type') }];
 }
 
 function tooLarge(cluster: Cluster, pool: Storage): readonly Found[] {
@@ -53,6 +54,7 @@ function tooLarge(cluster: Cluster, pool: Storage): readonly Found[] {
       ? [inNode, maximum.node, 'in each node']
       : [inNode * serversOf(cluster, pool).servers.length, maximum.pool, 'in all'];
   if (size <= limit) return [];
-  const message = `Pool ${pool.name} has ${Math.ceil(size)} TB of drives ${where}, but ${releaseName(cluster.version)} supports at most ${limit} TB. Use fewer or smaller drives.`;
-  return [{ message, place: writtenValueOf(pool, 'drive_size') }];
+  const message = `Pool ${pool.name} has ${Math.ceil(size)} TB of drives ${where}, but ${releaseName(cluster.version)} supports at most ${limit} TB.`;
+  const detail = 'Use fewer or smaller drives.';
+  return [{ message, detail, place: writtenValueOf(pool, 'drive_size') }];
 }

@@ -2,9 +2,10 @@
 
 import type { Disk, Group } from '../../../model/elements';
 import { ofEach } from '../../../util/arrays';
-import { formatList } from '../../../util/text';
+import { paragraph } from '../../../util/text';
 import { mergeFix } from '../../edits/merge-fix';
 import type { Checked } from '../../facts/types';
+import { formatSomeNames } from '../../phrases';
 import { groupsOnDisk, diskHomeOf } from '../../queries/disks';
 import { disksIn } from '../../queries/elements';
 import { blockLabelOf } from '../../queries/syntax';
@@ -36,11 +37,14 @@ function torn(design: Checked, disk: Disk, groups: readonly Group[]): readonly F
   const elsewhere = files.filter((file) => file.group !== first);
   const wrong = elsewhere.find((file) => file.role === 'vhd') ?? elsewhere[0];
   if (!wrong) return [];
-  const names = formatList(groups.map((group) => group.name));
-  const owner = home.kind === 'group' ? ` (it is in role ${first.name})` : '';
+  const owner = home.kind === 'group' ? `It is in role ${first.name}.` : '';
   return [
     {
-      message: `Roles ${names} need disk ${disk.name}, which can only be on one node${owner}: while the roles are on different nodes, ${wrong.resource.name} cannot find ${wrong.path.text} and cannot start.`,
+      message: `Roles ${formatSomeNames(groups)} need disk ${disk.name}, which can only be on one node.`,
+      detail: paragraph(
+        owner,
+        `While the roles are on different nodes, ${wrong.resource.name} cannot find ${wrong.path.text}.`,
+      ),
       place: wrong.path.place,
       related: [
         { place: blockLabelOf(disk), message: `Disk ${disk.name} is declared here.` },

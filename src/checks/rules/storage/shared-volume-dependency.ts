@@ -46,7 +46,8 @@ function onSharedVolume(cluster: Cluster, group: Group, resource: Resource, { re
   if (!disk || diskHomeOf(cluster, disk).kind !== 'shared') return [];
   return [
     {
-      message: `${resource.name} depends on ${disk.name}, a Cluster Shared Volume. It is open on every node and belongs to no role, so the cluster has no such dependency: a path says which files are on it.`,
+      message: `${resource.name} needs no dependency on ${disk.name}: a Cluster Shared Volume is open on every node.`,
+      detail: 'A path says which files are on it.',
       place: ref.place,
       fixes: isFree ? fixesOf(cluster, group, resource, ref, disk) : [],
     },

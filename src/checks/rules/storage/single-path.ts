@@ -36,14 +36,16 @@ function singlePaths(cluster: Cluster, storage: Storage): readonly Found[] {
   return [
     ...wrongCableFindings(cluster, cables, lose),
     ...byAdapterBlock(singles).map((group) => ({
-      message: `${group[0].adapter.name} is the only path from ${formatNodes(group.map(({ node }) => node))} to storage ${storage.name}: if it or its cable fails, the node loses the storage. Add a second adapter on another switch.`,
+      message: `${group[0].adapter.name} is the only path from ${formatNodes(group.map(({ node }) => node))} to storage ${storage.name}.`,
+      detail: 'If it or its cable fails, the node loses the storage. Add a second adapter on another switch.',
       place: blockHeaderOf(group[0].adapter),
     })),
     ...cluster.switches.all.flatMap((one) => {
       const nodes = others.filter((paths) => commonSwitch(cluster, paths) === one).map(({ node }) => node);
       if (nodes.length === 0) return [];
       return {
-        message: `Switch ${one.name} carries all storage paths: if it fails or restarts, ${lose(formatNodes(nodes), nodes.length > 1)}. Add a second switch.`,
+        message: `Switch ${one.name} carries all storage paths: if it fails or restarts, ${lose(formatNodes(nodes), nodes.length > 1)}.`,
+        detail: 'Add a second switch.',
         place: blockHeaderOf(one),
       };
     }),

@@ -24,8 +24,9 @@ function unsupported(version: Version, resource: DiskResource): readonly Found[]
   const { supports } = resource.values;
   if (supports?.some((one) => plain(one) === plain(version)) === true) return [];
   const release = releaseName(version);
-  const message = `The third-party disk resource ${resource.name} is not declared to support ${release}: after a failure its disk may not come online on another node. Ask the vendor.`;
-  return [{ message, place: supports ? writtenValueOf(resource, 'supports') : blockHeaderOf(resource) }];
+  const message = `The third-party disk resource ${resource.name} is not declared to support ${release}.`;
+  const detail = 'After a failure its disk may not come online on another node. Ask the vendor.';
+  return [{ message, detail, place: supports ? writtenValueOf(resource, 'supports') : blockHeaderOf(resource) }];
 }
 
 /** Simplifies the name of a release for comparison: `Windows Server 2008 R2` equals `2008R2`. */

@@ -24,8 +24,9 @@ function inTooFewRacks(cluster: Cluster, disk: Disk): readonly Found[] {
   const resiliency = disk.values.resiliency ?? defaultResiliency(pool);
   const place = writtenValueOf(disk, 'resiliency');
   if (lacksRacks(resiliency, pool)) {
-    const message = `Disk ${disk.name} has parity, which needs four fault domains, but the servers of pool ${storage.name} are in three racks. Windows will probably refuse to create it. Use three_way_mirror.`;
-    return [{ message, place }];
+    const message = `Disk ${disk.name} has parity, which needs four fault domains, but pool ${storage.name} is in three racks.`;
+    const detail = 'Windows will probably refuse to create it. Use three_way_mirror.';
+    return [{ message, detail, place }];
   }
   // Fewer than three servers are reported by storage/resiliency-unsupported.
   if (resiliency !== 'three_way_mirror' || pool.servers.length < 3 || !isInTwoRacks(pool)) return [];
@@ -34,7 +35,8 @@ function inTooFewRacks(cluster: Cluster, disk: Disk): readonly Found[] {
     : `On Windows Server ${cluster.version}, the pool has to keep the server as its fault domain, so one rack can hold several copies of the same data.`;
   return [
     {
-      message: `Disk ${disk.name} is a three-way mirror, which needs three fault domains, but the servers of pool ${storage.name} are in two racks. ${advice}`,
+      message: `Disk ${disk.name} is a three-way mirror, which needs three fault domains, but pool ${storage.name} is in two racks.`,
+      detail: advice,
       place,
     },
   ];

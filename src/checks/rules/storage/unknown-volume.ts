@@ -94,7 +94,7 @@ function unknownIn(bound: BoundDeclaration, design: Checked, { name, group, path
   return [...byVolume].flatMap(([key, [first, ...others]]) => {
     if (!first || mayBeUnread(design, key, bound.declaration) || isLocalUnread(design.cluster, key)) return [];
     return {
-      message: `${reason(first)}: ${name} cannot find ${first.path.text}.`,
+      message: `${name} cannot find ${first.path.text}: ${reason(first)}.`,
       place: first.path.place,
       related: others.map(({ path }) => ({ place: path.place, message: `${path.text} is on it, too.` })),
       fixes: [
@@ -120,11 +120,11 @@ function isFullPath({ path, volume }: UnknownPath): boolean {
 
 function reason(one: UnknownPath): string {
   const guid = guidInPath(one.path.text);
-  if (guid !== undefined) return `No volume in the design has GUID {${guid}}`;
-  if (!isFullPath(one)) return `${one.path.text} does not start with a volume such as G:\\ or a file share`;
+  if (guid !== undefined) return `no volume has GUID {${guid}}`;
+  if (!isFullPath(one)) return `it does not start with a volume such as G:\\ or a file share`;
   return letter.test(one.volume)
-    ? `No disk in the design has a volume ${one.volume}, and it is not a local drive`
-    : `No disk in the design is Cluster Shared Volume ${one.volume}`;
+    ? `${one.volume} is neither a volume of a disk nor a local drive`
+    : `no disk is Cluster Shared Volume ${one.volume}`;
 }
 
 /** Returns fixes for misspelt GUIDs: a disk of the group has a GUID that differs in a few digits. */

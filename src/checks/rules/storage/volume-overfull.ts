@@ -72,8 +72,9 @@ function overfull(design: Checked, disk: Disk): readonly Found[] {
     return [{ message, place, related: largest(fixed), fixes: [enlarge(design, disk)] }];
   }
   if (max <= size) return [];
-  const message = `The virtual hard disks on disk ${disk.name} can grow to ${formatSize(max)}, but it has only ${formatSize(size)}: when it is full, the virtual machines on it are paused.`;
-  return [{ message, place, related: largest(vhds), severity: 'info', fixes: [enlarge(design, disk)] }];
+  const message = `The virtual hard disks on disk ${disk.name} can grow to ${formatSize(max)}, but it has only ${formatSize(size)}.`;
+  const detail = 'When it is full, the virtual machines on it are paused.';
+  return [{ message, detail, place, related: largest(vhds), severity: 'info', fixes: [enlarge(design, disk)] }];
 }
 
 function enlarge(design: Checked, disk: Disk): Fix {

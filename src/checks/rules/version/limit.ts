@@ -41,7 +41,7 @@ function tooManyNodes(bound: BoundDeclaration, { cluster }: Checked): readonly F
     const first = cluster.nodes.get(node.key);
     if (first?.block !== node.block || first.id !== maximumNodes + 1) return [];
     return {
-      message: `A ${releaseName(version)} cluster supports at most ${maximumNodes} nodes: ${node.name} exceeds the limit and cannot join.`,
+      message: `${node.name} cannot join: a ${releaseName(version)} cluster supports at most ${maximumNodes} nodes.`,
       place: blockHeaderOf(node),
     };
   });
@@ -53,7 +53,7 @@ function tooManyMembers(bound: BoundDeclaration, { cluster }: Checked): readonly
     const count = guest.values.members?.length ?? 0;
     if (count <= maximumNodes) return [];
     return {
-      message: `A ${releaseName(version)} cluster supports at most ${maximumNodes} nodes: ${guest.name} has ${count}, and some of them cannot join.`,
+      message: `${guest.name} has ${count} nodes, but a ${releaseName(version)} cluster supports at most ${maximumNodes}.`,
       place: writtenValueOf(guest, 'members'),
     };
   });
@@ -113,7 +113,7 @@ function tooManyInRack(bound: BoundDeclaration, { cluster }: Checked): readonly 
       const max = Math.max(0, ...(serversOf(cluster, pool).racks ?? []).map((rack) => rack.length));
       if (max <= maxInRack) return [];
       return {
-        message: `A Storage Spaces Direct pool over two racks supports at most ${maxInRack} servers in each rack; ${pool.name} has ${max} in one.`,
+        message: `${pool.name} has ${max} servers in one rack, but a pool over two racks supports at most ${maxInRack} in each.`,
         place: writtenValueOf(pool, 'nodes'),
       };
     });
@@ -140,7 +140,7 @@ function oversized(machine: VirtualMachine, { cluster: { profile } }: Checked): 
   if (!max) return [];
   const found: Found[] = [];
   const report = (limit: string, own: string, place: Place): void => {
-    const message = `A virtual machine on ${releaseName(profile.version)} supports at most ${limit}: ${name} with ${own} cannot run.`;
+    const message = `${name} cannot run: ${releaseName(profile.version)} supports at most ${limit} for a virtual machine, not ${own}.`;
     found.push({ message, place });
   };
   for (const attribute of ['memory', 'minimum_memory', 'maximum_memory'] as const) {
@@ -171,7 +171,7 @@ function largeDisks({ vhds }: VirtualMachine): readonly Found[] {
     return [
       {
         severity: isRefused ? 'error' : 'warning',
-        message: `A ${format.name} file can have at most ${formatSize(format.recommendedMax)}: ${vhd.path.text} with ${formatSize(size)} ${consequence}.`,
+        message: `${vhd.path.text} with ${formatSize(size)} ${consequence}: a ${format.name} file can have at most ${formatSize(format.recommendedMax)}.`,
         place: writtenValueOf(vhd, 'size'),
       },
     ];

@@ -45,11 +45,11 @@ function diskReplicas({ parts }: BoundDeclaration, cluster: Cluster): readonly F
   if (isAtLeast(version, since)) return none;
   return ofEach(parts.disks, ({ name, replica }) => {
     if (!replica) return none;
-    const message = messageOf(
+    const wording = wordingOf(
       { what: 'Storage Replica', since, effect: `disk ${name} cannot have a replica` },
       version,
     );
-    return [{ message, place: blockHeaderOf(replica), fixes: raiseRelease(cluster.settings, since) }];
+    return [{ ...wording, place: blockHeaderOf(replica), fixes: raiseRelease(cluster.settings, since) }];
   });
 }
 
@@ -80,8 +80,14 @@ interface Unsupported {
   readonly statement?: Attribute;
 }
 
-function messageOf({ what, since, effect }: Omit<Unsupported, 'span'>, version: Version): string {
-  return `${what} requires ${releaseName(since)} or later. This design is for ${releaseName(version)}, so ${effect}.`;
+function wordingOf(
+  { what, since, effect }: Omit<Unsupported, 'span'>,
+  version: Version,
+): Pick<Found, 'message' | 'detail'> {
+  return {
+    message: `${what} requires ${releaseName(since)} or later.`,
+    detail: `This design is for ${releaseName(version)}, so ${effect}.`,
+  };
 }
 
 function foundInBlock(unsupported: Unsupported & Scope, { declaration }: BoundDeclaration, cluster: Cluster): Found {
@@ -89,7 +95,7 @@ function foundInBlock(unsupported: Unsupported & Scope, { declaration }: BoundDe
   const own = guest && cluster.guestClusters.all.find(({ block }) => block === guest);
   const raised = raiseRelease(own, since);
   return {
-    message: messageOf(unsupported, version),
+    ...wordingOf(unsupported, version),
     place: { declaration, span },
     fixes: [
       ...(raised.length > 0 ? raised : raiseRelease(cluster.settings, since)),
@@ -198,6 +204,6 @@ function unsupportedPath(path: string, place: Place, user: string, cluster: Clus
   const what = isOnShare ? 'A virtual machine with files on a share' : `The disk format ${format?.name ?? ''}`;
   const since = isOnShare ? sharesSince : format?.since;
   if (!isUnsupported(since, version)) return [];
-  const message = messageOf({ what, since, effect: `${user} cannot start from ${path}` }, version);
-  return [{ message, place, fixes: raiseRelease(cluster.settings, since) }];
+  const wording = wordingOf({ what, since, effect: `${user} cannot start from ${path}` }, version);
+  return [{ ...wording, place, fixes: raiseRelease(cluster.settings, since) }];
 }

@@ -31,7 +31,8 @@ function independent(cluster: Cluster, group: Group, machine: VirtualMachine): r
   const fix: Fix = { title, preferred: true, edits: requireAll(machine, [configuration.name]) };
   return [
     {
-      message: `${machine.name} does not depend on its configuration ${configuration.name}, so it may come online before it: ${describeFailedStart(cluster, group, machine.name)}.`,
+      message: `${machine.name} does not depend on its configuration ${configuration.name}, so it may come online too early.`,
+      detail: describeFailedStart(cluster, group, machine.name),
       place: blockHeaderOf(machine),
       related: [{ place: blockLabelOf(configuration), message: `${configuration.name} is declared here.` }],
       fixes: waitsFor(cluster, configuration, machine.key) ? [] : [fix],

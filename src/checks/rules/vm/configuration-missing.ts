@@ -41,11 +41,12 @@ function unregistered(design: Checked, group: Group, machine: VirtualMachine): r
   const unclaimed = unclaimedConfiguration(design, group, machine);
   const fix = unclaimed ? useConfiguration(cluster, machine, unclaimed) : addConfiguration(design, group, machine);
   const what = ref
-    ? `${ref.name} is not a virtual machine configuration, so ${machine.name} has none`
+    ? `${ref.name} is not a virtual machine configuration`
     : `${machine.name} has no configuration resource`;
   return [
     {
-      message: `${what}: it is only registered on the node on which it was created, and ${describeFailedStart(cluster, group, machine.name)}.`,
+      message: `${what}, so ${ref ? machine.name : 'it'} is only registered on one node.`,
+      detail: describeFailedStart(cluster, group, machine.name),
       place: ref ? writtenValueOf(machine, 'configuration') : blockHeaderOf(machine),
       fixes: fix ? [fix] : [],
     },

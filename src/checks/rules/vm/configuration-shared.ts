@@ -48,8 +48,9 @@ function misused(design: Checked, group: Group, configuration: VirtualMachineCon
     {
       message:
         machines.length > 1
-          ? `${names} use the same configuration resource, ${configuration.name}. It can only register one virtual machine, so only ${owner.name} can start on another node.`
-          : `${configuration.name}, the configuration of ${wrong.name}, is in role ${group.name}, not ${whereIs(design, wrong)}: they move separately, and ${describeFailedStart(design.cluster, group, wrong.name)}.`,
+          ? `${names} share the configuration resource ${configuration.name}, so only ${owner.name} can start on another node.`
+          : `${configuration.name}, the configuration of ${wrong.name}, is in role ${group.name}, not ${whereIs(design, wrong)}.`,
+      detail: describeFailedStart(design.cluster, group, wrong.name),
       place: writtenValueOf(wrong, 'configuration'),
       related: [
         { place: blockLabelOf(configuration), message: `${configuration.name} is declared here.` },
@@ -87,7 +88,8 @@ function unused({ declaration, findings }: BoundDeclaration, design: Checked, gr
   return orphans
     .filter(({ key }) => !mayBeUnread(design, key, declaration))
     .map((configuration) => ({
-      message: `No virtual machine uses ${configuration.name}. If its file is missing, role ${group.name} fails because of it. Remove it.`,
+      message: `No virtual machine uses ${configuration.name}.`,
+      detail: `If its file is missing, role ${group.name} fails because of it. Remove it.`,
       place: blockHeaderOf(configuration),
     }));
 }

@@ -28,13 +28,13 @@ function withoutItsDevices(cluster: Cluster, machine: VirtualMachine): readonly 
   const isElsewhere = nodesWithDevices(nodes, [machine]).length > 0;
   const node = home ?? (isElsewhere ? undefined : nodes[0]);
   if (!node || missingDevice(node, [machine]) === undefined) return [];
-  const needs = `${machine.name} needs ${formatList(devicesOf([machine]))}`;
   const movesAway = isElsewhere && !tieOf(cluster, [machine]);
-  const where = group && !isElsewhere ? 'no node that can own it has' : `${node.name} does not have`;
+  const where = group && !isElsewhere ? ': no node that can own it has' : ` on ${node.name}, which does not have`;
   const advice = isElsewhere ? 'Give it an owner with that device.' : 'Correct the name, or add the device to a node.';
   return [
     {
-      message: `${needs}, but ${where} that in its devices: it cannot start${isElsewhere ? ' there' : ''}. ${advice}`,
+      message: `${machine.name} cannot start${where} ${formatList(devicesOf([machine]))}.`,
+      detail: advice,
       ...(movesAway && { severity: 'warning' }),
       place: writtenValueOf(machine, 'assigned_devices'),
       subjects: [findingSubject(machine)],

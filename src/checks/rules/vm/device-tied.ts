@@ -35,12 +35,22 @@ function tied(cluster: Cluster, machine: VirtualMachine, group: Group): readonly
   if (hasPools && others.length > 0) return [];
   const devices = formatList(devicesOf([machine]));
   if (hasPools) {
-    const message = `Only ${only.name} has ${devices} for ${machine.name}, which therefore stays down with that node. Add the device to another node.`;
-    return [{ message, place, subjects, fixes: addDevices(owners.find((node) => node !== only) ?? only, machine) }];
+    const message = `${machine.name} cannot fail over: only ${only.name} has ${devices}.`;
+    const detail = 'Add the device to another node.';
+    return [
+      { message, detail, place, subjects, fixes: addDevices(owners.find((node) => node !== only) ?? only, machine) },
+    ];
   }
-  const message = `On ${releaseName(cluster.version)}, ${devices} ties ${machine.name} to its node: it neither migrates nor fails over. From ${releaseName(firstWithDevicePools)} on, it starts on another node with a free device.`;
+  const message = `${machine.name} neither migrates nor fails over: on ${releaseName(cluster.version)}, ${devices} ties it to its node.`;
+  const detail = `From ${releaseName(firstWithDevicePools)} on, it starts on another node with a free device.`;
   // With one such node, the later release would not untie it.
   return [
-    { message, place, subjects, fixes: others.length > 0 ? raiseRelease(cluster.settings, firstWithDevicePools) : [] },
+    {
+      message,
+      detail,
+      place,
+      subjects,
+      fixes: others.length > 0 ? raiseRelease(cluster.settings, firstWithDevicePools) : [],
+    },
   ];
 }

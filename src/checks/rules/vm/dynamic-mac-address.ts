@@ -25,7 +25,8 @@ export const dynamicMacAddress: DesignRule = {
     };
     return [
       {
-        message: `${names} ${all.length === 1 ? 'runs Linux with a dynamic MAC address' : 'run Linux with dynamic MAC addresses'}. A failover can change such an address, and the guest can then lose its network. Use static addresses.`,
+        message: `${names} ${all.length === 1 ? 'runs Linux with a dynamic MAC address' : 'run Linux with dynamic MAC addresses'}, and can lose the network in a failover.`,
+        detail: 'A failover can change such an address. Use static addresses.',
         place: writtenValueOf(first.source, 'guest_os'),
         fixes: blocks.some(({ declaration }) => hasSyntaxErrors(declaration)) ? [] : [fix],
       },

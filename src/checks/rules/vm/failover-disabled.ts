@@ -23,7 +23,8 @@ export const failoverDisabled: DeclarationRule = {
       if (action === 'restart_and_fail_over') return [];
       return [
         {
-          message: `If ${machine.name} fails, ${instead[action]}: restart_action is ${action}. It still fails over if its node fails.`,
+          message: `If ${machine.name} fails, ${instead[action]}: restart_action is ${action}.`,
+          detail: 'It still fails over if its node fails.',
           place: writtenValueOf(machine, 'restart_action'),
         },
       ];

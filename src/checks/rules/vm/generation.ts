@@ -71,7 +71,8 @@ function excess({ profile, version }: Cluster, machine: VirtualMachine, one: Lim
   if (other === undefined) return [];
   return [
     {
-      message: `${machine.name} has ${one.describe(value)}, but a generation ${own} virtual machine supports at most ${one.describe(max)} on Windows Server ${version}, so it cannot start. Generation ${other} supports it.`,
+      message: `${machine.name} cannot start: generation ${own} supports at most ${one.describe(max)} on Windows Server ${version}.`,
+      detail: `It has ${one.describe(value)}, which generation ${other} supports.`,
       place: one.placeOf(machine, max),
     },
   ];

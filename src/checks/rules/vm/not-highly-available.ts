@@ -31,13 +31,16 @@ function unprotected(design: Checked, machine: VirtualMachine): Found {
     const related = [
       { place: blockLabelOf(spokesman), message: `${machine.name} is included with ${spokesman.name}.` },
     ];
-    return { ...found, message: `${found.message} It shares disks with ${spokesman.name} and others.`, related };
+    return { ...found, detail: `It shares disks with ${spokesman.name} and others.`, related };
   }
   const plan = planHighAvailability(design, machine);
   const obstacle = plan.checks.find(({ severity }) => severity === 'error');
   if (!obstacle) return { ...found, fixes: plan.edits.length > 0 ? [makeHighlyAvailable(plan)] : [] };
-  const message = `${found.message} It cannot be made highly available yet. ${obstacle.message}`;
-  return { ...found, message, related: [{ place: obstacle.place, message: obstacle.message }] };
+  return {
+    ...found,
+    detail: `It cannot be made so yet. ${obstacle.message}`,
+    related: [{ place: obstacle.place, message: 'Fix this first.' }],
+  };
 }
 
 /** Kinds of disks that only one node at a time can own. */

@@ -30,7 +30,8 @@ function boundTo(cluster: Cluster, group: Group, machine: VirtualMachine): reado
   const hasSetting = isAtLeast(cluster.version, '2008R2');
   return [
     {
-      message: `${machine.name} cannot move live between ${one.name} (${one.values.processor_generation ?? ''}) and ${other.name} (${other.values.processor_generation ?? ''}), and its saved state cannot be restored there: their processors are of different generations. ${hasSetting ? 'Set processor_compatibility' : 'Limit its possible_owners to one generation'}.`,
+      message: `${machine.name} cannot move live between ${one.name} (${one.values.processor_generation ?? ''}) and ${other.name} (${other.values.processor_generation ?? ''}): their processors are of different generations.`,
+      detail: `Its saved state cannot be restored there either. ${hasSetting ? 'Set processor_compatibility' : 'Limit its possible_owners to one generation'}.`,
       place: blockHeaderOf(machine),
       related: [one, other].map((node) => ({
         place: writtenValueOf(node, 'processor_generation'),

@@ -16,7 +16,8 @@ export const runningWhileClustered: DeclarationRule = {
     standaloneMachinesIn(bound)
       .filter((machine) => mustBeStopped(cluster, machine) && !hasSyntaxErrors(machine.declaration))
       .map((machine) => ({
-        message: `${machine.name} is running: on ${releaseName(cluster.version)}, turn it off, shut it down or save it before you make it highly available.`,
+        message: `${machine.name} cannot be made highly available on ${releaseName(cluster.version)} while it is running.`,
+        detail: 'Turn it off, shut it down or save it first.',
         place: writtenValueOf(machine, 'state'),
       })),
 };

@@ -18,8 +18,8 @@ export const shutdownRefused: DeclarationRule = {
       const source = machineBlockWith(bound, machine, 'offline_action');
       return [
         {
-          message:
-            'A Windows guest whose screen is locked refuses shut_down, and the cluster then turns it off without a shutdown. Use shut_down_forced or save.',
+          message: 'A Windows guest whose screen is locked refuses shut_down, and the cluster then turns it off.',
+          detail: 'Use shut_down_forced or save.',
           place: writtenValueOf(source, 'offline_action'),
           // Not preferred: a forced shutdown closes applications with unsaved data.
           fixes: ['shut_down_forced', 'save'].map((value) => ({

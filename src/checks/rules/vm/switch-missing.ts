@@ -10,6 +10,7 @@ import { hasSwitch, networksOfSwitch } from '../../../model/virtual-switches';
 import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import { addToList, attributeIn } from '../../edits/text';
+import { formatSomeNames } from '../../phrases';
 import { ofResources } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
@@ -33,14 +34,11 @@ function unplugged(cluster: Cluster, group: Group, machine: VirtualMachine, name
   const owners = possibleOwners(cluster, group);
   const nodes = owners.filter((node) => !hasSwitch(node, name));
   if (nodes.length === 0) return disconnected(cluster, owners, machine, name);
-  const names = formatList(nodes.map((node) => node.name));
-  const target = formatList(
-    nodes.map((node) => node.name),
-    'or',
-  );
+  const names = formatSomeNames(nodes);
   return [
     {
-      message: `${machine.name} uses virtual switch ${name}, which ${names} ${nodes.length > 1 ? 'do' : 'does'} not have: if it moves to ${target}, it does not start or has no network connection.`,
+      message: `${machine.name} uses virtual switch ${name}, which ${names} ${nodes.length > 1 ? 'do' : 'does'} not have.`,
+      detail: 'There it does not start, or has no network connection.',
       place: placeOf(machine, name),
       related: nodes.map((node) => ({
         place: writtenValueOf(node, 'virtual_switches'),
@@ -62,10 +60,10 @@ function disconnected(
   const [network] = networks;
   const nodes = network ? owners.filter((node) => !networks.some((one) => isConnected(node, one))) : [];
   if (!network || nodes.length === 0) return [];
-  const names = formatList(nodes.map((node) => node.name));
+  const names = formatSomeNames(nodes);
   return [
     {
-      message: `${machine.name} uses virtual switch ${name} on network ${network.name}, which ${names} ${nodes.length > 1 ? 'are' : 'is'} not connected to: it cannot run there.`,
+      message: `${machine.name} cannot run on ${names}, which ${nodes.length > 1 ? 'are' : 'is'} not connected to network ${network.name} of virtual switch ${name}.`,
       place: placeOf(machine, name),
       related: nodes.map((node) => ({
         place: writtenValueOf(node, 'networks'),

@@ -43,7 +43,8 @@ function onNodes(machine: VirtualMachine, nodes: readonly ClusterNode[]): readon
   const advice = doubtful ? `Correct the processors of ${doubtful.name} first.` : `Give it at most ${fewest}.`;
   return [
     {
-      message: `${machine.name} has ${machine.values.processors} virtual processors, more than the logical processors of ${shortListOf(names, maxShown)}: it cannot start there. ${advice}`,
+      message: `${machine.name} cannot start on ${shortListOf(names, maxShown)}: its ${machine.values.processors} virtual processors exceed the logical processors there.`,
+      detail: advice,
       ...(tooSmall.length === nodes.length && machine.values.state === 'running' && { severity: 'error' }),
       place: writtenValueOf(machine, 'processors'),
       subjects: [findingSubject(machine)],

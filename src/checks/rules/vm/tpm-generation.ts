@@ -21,7 +21,8 @@ export const tpmGeneration: DeclarationRule = {
       if (tpm === 'off' || generation !== 1 || !isAtLeast(cluster.version, firstWithTpm)) return [];
       return [
         {
-          message: `${machine.name} is of generation 1, but only generation 2 can have a virtual TPM. Set generation to 2, or virtual_tpm to off.`,
+          message: `${machine.name} is of generation 1, but only generation 2 can have a virtual TPM.`,
+          detail: 'Set generation to 2, or virtual_tpm to off.',
           place: writtenValueOf(machine, 'virtual_tpm'),
           // Not preferred: an existing virtual machine cannot change its generation.
           fixes: [

@@ -22,7 +22,8 @@ export const tpmLocal: DeclarationRule = {
         source === machine ? [machine.name, group.values.owner?.name] : ['A virtual machine with this default'];
       return [
         {
-          message: `${who} starts only on ${owner ?? 'its first owner'}, which has the certificates of its virtual TPM: it neither migrates nor fails over. Copy both certificates with their private keys to every node, then set virtual_tpm to shared.`,
+          message: `${who} neither migrates nor fails over: only ${owner ?? 'its first owner'} has the certificates of its virtual TPM.`,
+          detail: 'Copy both certificates with their private keys to every node, then set virtual_tpm to shared.',
           place: writtenValueOf(source, 'virtual_tpm'),
           subjects: source === machine ? [findingSubject(machine)] : [],
           // Not preferred: it is only true after somebody has copied the certificates.

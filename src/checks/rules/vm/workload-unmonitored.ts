@@ -27,7 +27,8 @@ function unwatched(machine: VirtualMachine, workload: Workload): readonly Found[
   if (workload.values.monitored || !isRead || hasSyntaxErrors(workload.declaration)) return [];
   return [
     {
-      message: `Nothing monitors ${workload.name}: if it fails while ${machine.name} keeps running, the cluster does not react and no one is notified. Monitor it, or run it in a guest cluster or NLB cluster.`,
+      message: `Nothing monitors ${workload.name}: if it fails while ${machine.name} keeps running, the cluster does not react.`,
+      detail: 'Monitor it, or run it in a guest cluster or NLB cluster.',
       place: written ? writtenValueOf(workload, 'monitored') : blockHeaderOf(workload),
       fixes: [monitor(workload)],
     },
