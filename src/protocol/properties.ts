@@ -33,7 +33,9 @@ export interface NewElementDraft {
 export interface FormFinding {
   readonly severity: 'error' | 'warning' | 'info' | 'hint';
   readonly message: string;
-  /** Titles of its fixes. */
+  /** Further figures, reasons and advice; can be empty. */
+  readonly detail: string;
+  /** Titles of its fixes, the preferred one first. */
   readonly fixes: readonly string[];
 }
 
@@ -82,6 +84,8 @@ export interface FormSectionView {
   readonly title: string;
   readonly summary: string;
   readonly isOpen: boolean;
+  /** It is shown inside “More settings”. */
+  readonly isSecondary: boolean;
   readonly fields: readonly FormField[];
   readonly rows: readonly FormRow[];
   /** The kinds of blocks that can be added. */
@@ -99,6 +103,8 @@ export interface Form {
   readonly findings: readonly FormFinding[];
   readonly fields: readonly FormField[];
   readonly sections: readonly FormSectionView[];
+  /** The summary of all secondary sections. */
+  readonly secondarySummary?: string;
   /** In the form for a new element: the text of the button that adds it. */
   readonly submit?: string;
 }

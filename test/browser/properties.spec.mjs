@@ -57,6 +57,21 @@ describe('the Properties view', () => {
     await shows('Memory', before);
   });
 
+  it('shows a finding once, and folds its figures and all but two fixes', async () => {
+    const before = await textbox('Memory').inputValue();
+    await textbox('Memory').fill('56 GB');
+    await textbox('Memory').press('Enter');
+    await button('More Fixes…').waitFor();
+    const finding = view().locator('.finding.error');
+    assert.equal(await finding.locator('p').count(), 1);
+    assert.equal(await finding.getByRole('button').count(), 3);
+    await button('More Fixes…').press('Enter');
+    await finding.locator('.help', { hasText: 'GB' }).waitFor();
+    assert.ok((await finding.getByRole('button').count()) > 3);
+    await textbox('Memory').press('Control+z');
+    await shows('Memory', before);
+  });
+
   it('renames, changes and adds with the keyboard, and saves the file', async () => {
     const { page, folder } = window();
     await textbox('Name').fill('SQL01');
@@ -64,6 +79,7 @@ describe('the Properties view', () => {
     await page.keyboard.type('12gb\t');
     await treeRow(page, 'SQL01').waitFor();
     await button('Rename the folder, too').click();
+    for (const name of [/^More settings/, /^Failover/]) await view().getByRole('button', { name }).press('Enter');
     await view().getByRole('combobox', { name: 'Priority' }).focus();
     for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key, { delay: 100 });
     await button('Add to Disks').click();

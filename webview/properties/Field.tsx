@@ -35,22 +35,41 @@ export function isShortcut({ key, ctrlKey, metaKey, altKey }: KeyboardEvent, let
 
 const severityNames = { error: 'Error', warning: 'Warning', info: 'Note', hint: 'Hint' } as const;
 
-export function Findings({ findings }: { readonly findings: readonly FormFinding[] }): VNode {
+/** More would push the next fields out of view. */
+const maxFixes = 2;
+
+function FindingView({ finding }: { readonly finding: FormFinding }): VNode {
   const { run } = useForm();
+  const { severity, message, detail, fixes } = finding;
+  const [isOpen, setOpen] = useState(false);
+  const links = fixes.map((title) => (
+    <LinkButton key={title} onClick={() => run({ type: 'fix', message, title })}>
+      {title}
+    </LinkButton>
+  ));
+  const more = fixes.length > maxFixes ? 'More Fixes…' : detail !== '' && 'Details…';
+  return (
+    <div class={`finding ${severity}`}>
+      <p>
+        <span class="unseen">{severityNames[severity]}: </span>
+        {message}
+      </p>
+      {isOpen && detail !== '' && <p class="help">{detail}</p>}
+      {isOpen ? links : links.slice(0, maxFixes)}
+      {more && (
+        <button type="button" class="link-button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {isOpen ? 'Show Less' : more}
+        </button>
+      )}
+    </div>
+  );
+}
+
+export function Findings({ findings }: { readonly findings: readonly FormFinding[] }): VNode {
   return (
     <>
-      {findings.map(({ severity, message, fixes }) => (
-        <div class={`finding ${severity}`} key={message}>
-          <p>
-            <span class="unseen">{severityNames[severity]}: </span>
-            {message}
-          </p>
-          {fixes.map((title) => (
-            <LinkButton key={title} onClick={() => run({ type: 'fix', message, title })}>
-              {title}
-            </LinkButton>
-          ))}
-        </div>
+      {findings.map((finding) => (
+        <FindingView key={finding.message} finding={finding} />
       ))}
     </>
   );

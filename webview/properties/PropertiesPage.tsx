@@ -58,18 +58,19 @@ function Row({ row }: { readonly row: FormRow }): VNode {
   );
 }
 
-function Section({
-  section,
-  focused,
-}: {
-  readonly section: FormSectionView;
+interface SectionProps {
+  readonly section: Omit<FormSectionView, 'isSecondary'>;
+  /** Sections inside this one. */
+  readonly inner?: readonly FormSectionView[];
   readonly focused: string | undefined;
-}): VNode {
+}
+
+function Section({ section, inner = [], focused }: SectionProps): VNode {
   const { run } = useForm();
   const { title, summary, fields, rows, additions } = section;
   const [isOpen, setOpen] = useState(section.isOpen);
   const [isChoosing, setChoosing] = useState(false);
-  const hasFocus = fields.some(({ key }) => isFieldOf(key, focused));
+  const hasFocus = [section, ...inner].flatMap((one) => one.fields).some(({ key }) => isFieldOf(key, focused));
   // A section opens when it gets a finding, but does not close under the user when that is fixed.
   useLayoutEffect(() => {
     if (section.isOpen || hasFocus) setOpen(true);
@@ -105,6 +106,7 @@ function Section({
       )}
       {isOpen && rows.map((row) => <Row key={JSON.stringify(row.step)} row={row} />)}
       {isOpen && fields.map((field) => <Field key={field.key} field={field} />)}
+      {isOpen && inner.map((one) => <Section key={one.title} section={one} focused={focused} />)}
     </section>
   );
 }
@@ -113,6 +115,15 @@ function FormView({ form, focused }: { readonly form: Form; readonly focused: st
   const { run, refusal } = useForm();
   const { icon, title, subtitle, parent, notice, findings, fields, sections, submit } = form;
   const isAtField = fields.some(({ key }) => key === refusal?.field);
+  const secondary = sections.filter(({ isSecondary }) => isSecondary);
+  const more = {
+    title: 'More settings',
+    summary: form.secondarySummary ?? '',
+    isOpen: secondary.some(({ isOpen }) => isOpen),
+    fields: [],
+    rows: [],
+    additions: [],
+  };
   return (
     <>
       {parent !== undefined && (
@@ -135,9 +146,12 @@ function FormView({ form, focused }: { readonly form: Form; readonly focused: st
       {fields.map((field) => (
         <Field key={field.key} field={field} />
       ))}
-      {sections.map((section) => (
-        <Section key={section.title} section={section} focused={focused} />
-      ))}
+      {sections
+        .filter(({ isSecondary }) => !isSecondary)
+        .map((section) => (
+          <Section key={section.title} section={section} focused={focused} />
+        ))}
+      {secondary.length > 0 && <Section section={more} inner={secondary} focused={focused} />}
       {submit !== undefined && (
         <div class="buttons">
           <Button primary onClick={() => run({ type: 'submit' })}>

@@ -55,7 +55,7 @@ export const groupBlocks = {
       },
       preferred_owners: {
         label: 'Preferred owners',
-        position: 6,
+        section: 'Failover',
         type: 'references',
         need: 'none',
         to: 'node',
@@ -121,7 +121,7 @@ export const groupBlocks = {
       },
       priority: {
         label: 'Priority',
-        position: 5,
+        section: 'Failover',
         type: 'keyword',
         words: ['high', 'medium', 'low', 'no_auto_start'],
         default: 'medium',

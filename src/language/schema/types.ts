@@ -78,7 +78,7 @@ export const formSections = [
   'Availability',
   'Findings',
   'Defaults',
-  'More',
+  'Other',
 ] as const;
 
 export type FormSection = (typeof formSections)[number];
@@ -125,7 +125,7 @@ export type FieldSchema = AttributeSchema &
     readonly label: string;
     /** Its place among the fields at the top of a form. Without one, the field is in a section. */
     readonly position?: number | undefined;
-    /** By default, More. */
+    /** By default, Other. */
     readonly section?: FormSection;
     /** It only applies to a virtual machine outside any group. */
     readonly isUnclustered?: true;

@@ -60,7 +60,10 @@ export class FormFindings {
       .map((finding) => ({
         severity: finding.severity,
         message: finding.message,
-        fixes: applicableFixes(finding).map(({ title }) => title),
+        detail: finding.detail ?? '',
+        fixes: applicableFixes(finding)
+          .toSorted((one, other) => Number(other.preferred) - Number(one.preferred))
+          .map(({ title }) => title),
       }));
   }
 }

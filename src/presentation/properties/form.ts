@@ -91,7 +91,7 @@ function shortLabelOf({ keyword, label, schema }: FormBlock): string {
 }
 
 function sectionOfBlock({ parent, schema }: FormBlock): FormSection {
-  return parent?.keyword === 'defaults' ? 'Defaults' : (schema.section ?? 'More');
+  return parent?.keyword === 'defaults' ? 'Defaults' : (schema.section ?? 'Other');
 }
 
 /** Builds one form. The order of its methods is that in which fields, rows and the form itself get their findings. */
@@ -175,7 +175,7 @@ class FormBuilder {
       help: place ? `${help} Empty the line to remove it.` : help,
       findings: place ? this.#findings.takeAt([place]) : [],
     }));
-    return { title, summary: `${lines.length}`, isOpen: true, fields, rows: [], additions: [] };
+    return { title, summary: `${lines.length}`, isOpen: true, isSecondary: false, fields, rows: [], additions: [] };
   }
 
   name({ schema, own, parent, label }: FormBlock): readonly FormField[] {
@@ -211,6 +211,11 @@ function textWithoutComments({ declaration, span }: Place): string {
   return editedText(declaration, span, removals).replaceAll(/\s*[\r\n]\s*/g, ' ');
 }
 
+function summaryOf(fields: readonly FormField[]): string {
+  const stated = fields.filter(({ value, placeholder }) => value !== '' || placeholder === differentValues).length;
+  return stated === 0 ? '' : `${stated} set`;
+}
+
 function sectionOf(
   title: FormSection,
   fields: readonly FormField[],
@@ -218,13 +223,27 @@ function sectionOf(
   additions: readonly FieldChoice[],
   isMain: boolean,
 ): FormSectionView {
-  const stated = fields.filter(({ value, placeholder }) => value !== '' || placeholder === differentValues).length;
   const shown = [...fields, ...rows, ...rows.flatMap(({ field }) => field ?? [])];
   const hasProblem = shown.some(({ findings }) =>
     findings.some(({ severity }) => severity === 'error' || severity === 'warning'),
   );
-  const summary = fields.length === 0 ? `${rows.length}` : stated === 0 ? 'defaults' : `${stated} set`;
-  return { title, summary, isOpen: hasProblem || (isMain && rows.length > 0), fields, rows, additions };
+  const summary = fields.length === 0 ? `${rows.length}` : summaryOf(fields);
+  return {
+    title,
+    summary,
+    isOpen: hasProblem || (isMain && rows.length > 0),
+    isSecondary: false,
+    fields,
+    rows,
+    additions,
+  };
+}
+
+/** Sections with rows stay in view, and so does the first that can get some. Several others are folded into one. */
+function markSecondary(sections: readonly FormSectionView[]): readonly FormSectionView[] {
+  const main = sections.find(({ additions }) => additions.length > 0);
+  const others = sections.filter((one) => one.rows.length === 0 && one !== main);
+  return sections.map((one) => ({ ...one, isSecondary: others.length > 1 && others.includes(one) }));
 }
 
 /** The icons of the blocks that diagrams call by another name, or do not show. */
@@ -292,27 +311,26 @@ export function presentForm(
   const leading = fields
     .filter(({ attribute }) => attribute.schema.position !== undefined)
     .sort((one, other) => (one.attribute.schema.position ?? 0) - (other.attribute.schema.position ?? 0));
-  const sections = formSections.map((title) =>
+  const all = formSections.map((title) =>
     sectionOf(
       title,
       fields.flatMap(({ attribute: { schema }, field }) =>
-        schema.position === undefined && (schema.section ?? 'More') === title ? [field] : [],
+        schema.position === undefined && (schema.section ?? 'Other') === title ? [field] : [],
       ),
       rows.flatMap(({ section, row }) => (section === title ? [row] : [])),
       builder.additions(title),
       first.schema.blocks?.some((keyword) => blockSchema(keyword)?.section === title) === true,
     ),
   );
+  const sections = markSecondary(all.filter((one) => one.fields.length + one.rows.length + one.additions.length > 0));
   return {
     icon: isBlockName(first.keyword) ? iconOf(first.keyword) : 'resource',
     ...headingOf(main),
     parent: parentTitleOf(design, target),
     notice: undefined,
     fields: [...builder.name(first), ...leading.map(({ field }) => field)],
-    sections: [
-      ...statements,
-      ...sections.filter((one) => one.fields.length + one.rows.length + one.additions.length > 0),
-    ],
+    sections: [...statements, ...sections],
+    secondarySummary: summaryOf(sections.flatMap((one) => (one.isSecondary ? one.fields : []))),
     findings: builder.otherFindings(),
   };
 }

@@ -35,7 +35,7 @@ export function verdictOf([first, ...others]: readonly ScenarioFailure[]): reado
   const [line = ''] = declaration.text.slice(span.start, span.end).split(/[\r\n]/);
   const more = others.length === 0 ? '' : ` and ${formatCount(others.length, 'more line')}`;
   const message = `This scenario fails at “${line}”${more}: ${first.reason}`;
-  return [{ severity: 'error', message, fixes: [] }];
+  return [{ severity: 'error', message, detail: '', fixes: [] }];
 }
 
 /** Returns a function that gives the failures of the selected scenario: none until it has run, which a notification then says. */

@@ -45,13 +45,22 @@ const machine = ['resource:VM1'];
 describe('the form of a selection', () => {
   it.each([
     [[], 'C', ['Name', 'Windows Server', 'Nodes that may fail', 'Witness', 'Domain controllers']],
-    [machine, 'VM1', ['Name', 'Memory', 'Processors', 'Owner', 'Priority', 'Preferred owners']],
-    [['group:VM1', ...machine], 'VM1', ['Name', 'Memory', 'Processors', 'Owner', 'Priority', 'Preferred owners']],
-    [['resource:VM1 Configuration'], 'VM1', ['Name', 'Memory', 'Processors', 'Owner', 'Priority', 'Preferred owners']],
+    [machine, 'VM1', ['Name', 'Memory', 'Processors', 'Owner']],
+    [['group:VM1', ...machine], 'VM1', ['Name', 'Memory', 'Processors', 'Owner']],
+    [['resource:VM1 Configuration'], 'VM1', ['Name', 'Memory', 'Processors', 'Owner']],
     [['node:A', 'node:B'], '2 nodes', ['Memory', 'Memory reserve', 'Logical processors', 'Networks', 'Site']],
   ])('for %j is %s', async (elements, title, labels) => {
     const form = await (await FormUser.open(small)).select(elements).form();
     expect([form.title, form.fields.map(({ label }) => label)]).toEqual([title, labels]);
+  });
+
+  it.each([
+    [machine, ['Disks']],
+    [['node:A'], ['Adapters']],
+    [['disk:CSV1'], ['Volumes']],
+  ])('for %j has only %j outside “More settings”', async (elements, titles) => {
+    const { sections } = await (await FormUser.open(small)).select(elements).form();
+    expect(sections.filter(({ isSecondary }) => !isSecondary).map(({ title }) => title)).toEqual(titles);
   });
 
   it.each([
