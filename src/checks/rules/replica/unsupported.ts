@@ -58,7 +58,7 @@ function automaticAsynchronous(replica: Replica, product: string): readonly Foun
   });
   return [
     {
-      message: `The replica on ${replica.name} is asynchronous, so ${product} does not fail over to it automatically. Make it manual or synchronous.`,
+      message: `The replica on ${replica.name} is asynchronous, so ${product} does not fail over to it automatically.`,
       place: writtenValueOf(replica, 'failover_mode'),
       fixes: [set('failover_mode', 'manual'), set('mode', 'synchronous')],
     },
@@ -78,7 +78,7 @@ function inGroup(group: Group): readonly Found[] {
     replica ? [{ message: `An availability group can have at most ${what}.`, place: blockHeaderOf(replica) }] : [];
   return [
     ...others.map((other) => ({
-      message: `Role ${group.name} already has availability group ${first.name}. Each one needs a role of its own.`,
+      message: `Role ${group.name} already has availability group ${first.name}, and each one needs a role of its own.`,
       place: blockHeaderOf(other),
     })),
     ...withoutReplicas(first),
