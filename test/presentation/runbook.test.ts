@@ -60,11 +60,16 @@ describe('the runbook', () => {
     ],
     ['says that nothing was run', databaseDesign(), /come from Microsoft’s documentation and were not run/],
     ['lists its sections if it has several', bothWays, /\n- Site North.*\n- Site South/],
-    ['warns against needless forced quorum', replicaDesign(), /S1 is Up in the cluster: do not force quorum/],
+    ['warns against needless forced quorum', replicaDesign(), /S1 is Up in the cluster: then do not force quorum/],
     [
       'removes no replica that runs',
       `${witnessIn('Leeds', databaseDesign()).replace('node_weight = 0', '').replace('replica DB2', '').replace('asynchronous }', '$& replica DB2 { mode = asynchronous }')}\nnode DR2 { site = Leeds }`,
       /\n## Node DB1 fails\n(?![^]*REMOVE REPLICA ON N'DB2')/,
+    ],
+    [
+      'prepares for an automatic failover',
+      automaticGroup.replaceAll('site = London', ''),
+      /Prepare beforehand[^#]*logins[^#]*log disks/,
     ],
     ['merges equal failures', rackInSite, /\n## Site London or rack R1 fails\n(?![^]*\n## Rack)/],
     [

@@ -52,14 +52,14 @@ function query(groups: Groups, columns: string, view: 'database' | 'availability
 
 const states = 'DB_NAME(s.database_id) AS name, s.synchronization_state_desc, s.database_state_desc';
 
-/** Returns what has to be done before any of some failovers is needed. */
-export function groupPreparations(cluster: Cluster, failovers: readonly Failover[]): readonly string[] {
-  const groups = groupsOf(cluster, failovers);
+/** Returns what has to be done before any failover of an availability group, also an automatic one. */
+export function groupPreparations(cluster: Cluster): readonly string[] {
+  const groups = cluster.resources.all.filter(isAvailabilityGroup);
   if (groups.length === 0) return [];
   return [
-    'Copy logins and Agent jobs to every replica.',
+    'Copy logins and Agent jobs to every replica. Jobs must follow the primary.',
     ...(groups.some((group) => hasSeveralSubnets(cluster, group)) ? ['Give clients MultiSubnetFailover=True.'] : []),
-    'Correct instance names and ports below.',
+    'Monitor the log disks: they fill while any replica is away, until it returns or is removed.',
   ];
 }
 
@@ -176,7 +176,7 @@ export function resumeInstructions(
   if (replicas.length === 0) return [];
   return [
     instruction({
-      title: `Resume the databases on ${namesOf(replicas)}`,
+      title: `Resume ${namesOf(groups)} on ${namesOf(replicas)}`,
       warning: `Resuming a replica, or adding it anew, erases what ${primary} never received. To salvage that, create database snapshots first.`,
       ...inSqlServer(distinct(replicas.map(({ name }) => name)).join(', then '), [
         'USE master;',

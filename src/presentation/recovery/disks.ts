@@ -101,6 +101,7 @@ export function forceDisksInstruction(
   const [from, to] = [copyOn(cluster, step.from), copyOn(cluster, step.to, running)];
   const mayBeOnline = isAtLeast(cluster.version, '2019') || disks.some(({ replica }) => replica?.isSynchronous);
   const look = mayBeOnline && 'Look in Failover Cluster Manager first, and skip a disk that has come online by itself.';
+  const salvage = `To save its unsent writes later, disconnect ${from.storage} from the cluster now.`;
   const common = {
     title: `Bring ${namesOf(disks)} online on ${to.storage}`,
     expect: `${namesWithVerb(
@@ -111,11 +112,11 @@ export function forceDisksInstruction(
   };
   if (disks.some(({ values }) => values.shared_volume)) {
     const byHand = `No command is documented for a Cluster Shared Volume: on ${to.node}, bring its replica online under Storage, Disks. Microsoft’s page below is written for Azure Local.`;
-    return instruction({ ...common, text: paragraph(look, byHand), page: sources.stretchedClusters });
+    return instruction({ ...common, text: paragraph(salvage, look, byHand), page: sources.stretchedClusters });
   }
   return instruction({
     ...common,
-    text: paragraph(look, 'With the source lost, Microsoft shows this command only for two single servers.'),
+    text: paragraph(salvage, look, 'With the source lost, Microsoft shows this command only for two single servers.'),
     ...inPowerShell(to.node, distinct(disks.flatMap((disk) => reverseCommands(disk, from, to)))),
     page: sources.storageReplicaIssues,
   });

@@ -27,7 +27,7 @@ import {
 } from './disks';
 import { instruction, namesWithVerb } from './instruction';
 import { missingNodes, rejoinInstruction, restoreQuorumInstructions, witnessInstructions } from './quorum';
-import { siteOrNodes, type Situation } from './situation';
+import { siteOrNodes, type Primary, type Situation } from './situation';
 
 /** The last forced quorum, and the last failover of each disk and availability group. */
 interface Taken {
@@ -38,6 +38,15 @@ interface Taken {
   readonly forced: readonly Takeover[];
 }
 
+/** Returns the availability groups whose primary has changed, by their first and present node. */
+function changesOf(all: readonly Primary[]) {
+  const changed = all.filter(({ first, now }) => first !== now);
+  return [...groupBy(changed, ({ first, now }) => `${first}\n${now}`).values()].map((alike) => ({
+    ...alike[0],
+    groups: alike.map(({ group }) => group),
+  }));
+}
+
 /**
  * Returns the instructions that move availability groups, disks and other roles back to where they were at first.
  * `beforeTest` come before clients are tested.
@@ -45,16 +54,13 @@ interface Taken {
 export function failbackInstructions(
   {
     cluster,
-    changedPrimaries,
+    primaries,
     reversedDisks,
     movedRoles,
-  }: Pick<Situation, 'cluster' | 'changedPrimaries' | 'reversedDisks' | 'movedRoles'>,
+  }: Pick<Situation, 'cluster' | 'primaries' | 'reversedDisks' | 'movedRoles'>,
   beforeTest: readonly Instruction[] = [],
 ): readonly Instruction[] {
-  const primaries = [...groupBy(changedPrimaries, ({ first, now }) => `${first}\n${now}`).values()].map((alike) => ({
-    ...alike[0],
-    groups: alike.map(({ group }) => group),
-  }));
+  const changed = changesOf(primaries);
   const byStorage = groupBy(reversedDisks, ({ values }) => values.storage?.key);
   const withDisk = new Set(reversedDisks.map((disk) => roleOfDisk(cluster, disk)));
   const roles = movedRoles.filter((role) => !withDisk.has(role)).map(({ name }) => name);
@@ -63,7 +69,7 @@ export function failbackInstructions(
     text: 'In Failover Cluster Manager, move what has not returned by itself. Only a live migration causes no outage.',
   });
   return [
-    ...primaries.flatMap(({ groups, first, now }) => groupFailbackInstructions(groups, now, first)),
+    ...changed.flatMap(({ groups, first, now }) => groupFailbackInstructions(groups, now, first)),
     ...[...byStorage.values()].flatMap((disks) => diskFailbackInstructions(cluster, disks)),
     ...(roles.length > 0 ? [ofRoles] : []),
     ...startUsersInstructions(
@@ -71,7 +77,7 @@ export function failbackInstructions(
       reversedDisks.filter(({ replica }) => !replica?.isSynchronous),
     ),
     ...beforeTest,
-    ...primaries.map(({ groups, first, now }) => connectInstruction(cluster, groups, now, first)),
+    ...changed.map(({ groups, first, now }) => connectInstruction(cluster, groups, now, first)),
   ];
 }
 
@@ -81,7 +87,9 @@ function byTarget(failovers: readonly Takeover[]) {
 
 function untilRepair(situation: Situation, { quorum, missing, failovers, forced }: Taken): FollowUp {
   const { cluster, absent, running, divergedDisks } = situation;
-  const runs = ({ to }: Takeover): boolean => running.length > 0 && !absent.has(to.toLowerCase());
+  const runs = ({ to }: Pick<Takeover, 'to'>): boolean => running.length > 0 && !absent.has(to.toLowerCase());
+  const serving = situation.primaries.filter(({ now }) => runs({ to: now }));
+  const automatic = changesOf(serving.filter(({ group }) => !failovers.some(({ name }) => name === group.name)));
   const unsent = [...groupBy(forced, ({ from }) => from).values()].flatMap((some) => {
     const disks = disksOf(cluster, some).filter((disk) => divergedDisks.includes(disk));
     return disks.length > 0 ? saveWritesInstruction(disks, some[0]) : [];
@@ -98,12 +106,17 @@ function untilRepair(situation: Situation, { quorum, missing, failovers, forced 
     ),
     steps: [
       ...unsent,
+      ...automatic.map(({ groups, first, now }) => connectInstruction(cluster, groups, first, now)),
       ...(running.length > 0 ? witnessInstructions(situation, quorum) : []),
       ...byTarget(forced.filter(runs)).flatMap(([to, some]) =>
         resumeInstructions(groupsOf(cluster, some), to, ({ key }) => !absent.has(key)),
       ),
-      ...byTarget(failovers.filter(runs)).flatMap(([to, some]) =>
-        removeReplicaInstructions(groupsOf(cluster, some), to, absent),
+      ...[...groupBy(serving, ({ now }) => now)].flatMap(([node, some]) =>
+        removeReplicaInstructions(
+          some.map(({ group }) => group),
+          node,
+          absent,
+        ),
       ),
     ],
   };

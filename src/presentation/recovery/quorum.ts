@@ -71,8 +71,8 @@ export function forceQuorumInstruction(cluster: Cluster, step: ForcedQuorum): In
 }
 
 /** Checks whether the lost witness has to go. Before 2012 the lost nodes keep their votes, so that would not help. */
-function removesWitness({ cluster, isWitnessLost }: Situation): boolean {
-  return isWitnessLost && isAtLeast(cluster.version, '2012');
+function removesWitness({ cluster, isWitnessLost, hasWitnessFailed }: Situation): boolean {
+  return (isWitnessLost || hasWitnessFailed) && isAtLeast(cluster.version, '2012');
 }
 
 /** Returns what to do about a lost witness until its repair; nothing if it works. */

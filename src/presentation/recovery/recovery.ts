@@ -6,7 +6,13 @@ import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { findGroup, guestOf } from '../../model/guest-clusters';
 import type { Instruction, StepView } from '../../protocol/result';
-import { isFailover, type Failover, type Intervention, type StartedNode } from '../../simulation/cluster/interventions';
+import {
+  isFailover,
+  type Failover,
+  type ForcedQuorum,
+  type Intervention,
+  type StartedNode,
+} from '../../simulation/cluster/interventions';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome, paragraph } from '../../util/text';
 import {
@@ -182,17 +188,25 @@ function stopInstructions({ cluster, restored }: Situation, steps: readonly Inte
   ];
 }
 
+/** Checks whether the nodes outside a forced cluster could have gone on with a copy of a disk. */
+function mayDiverge(cluster: Cluster, step: ForcedQuorum): boolean {
+  return missingNodes(cluster, step).length > 0 && cluster.disks.all.some(({ replica }) => replica);
+}
+
 /** The reader cannot know whether the other side went on writing, so this holds for synchronous replicas too. */
 function describeLoss(situation: Situation, steps: readonly Intervention[]): string {
   const [forced, failovers] = [forcedTakeovers(situation, steps), steps.filter(isFailover)];
-  if (forced.length === 0) return '';
-  const targets = namesWithVerb(distinct(forced.map(({ to }) => to)), 'has', 'have');
+  const nodes = steps.flatMap((step) =>
+    step.kind === 'force quorum' && mayDiverge(situation.cluster, step) ? step.node : [],
+  );
+  const targets = forced.length > 0 ? distinct(forced.map(({ to }) => to)) : nodes;
   const newer = distinct(
     failovers.flatMap((step) => (step.risk && step.of !== 'disk' ? [step.from, ...step.newer] : [])),
   );
   return paragraph(
-    `Data may be lost from here on: every change that ${targets} not received. No query shows how much.`,
-    `Go on only if the repair${newer.length > 0 ? ` of ${formatList(newer, 'or')}` : ''} would take too long.`,
+    targets.length > 0 &&
+      `Data may be lost from here on: every change that ${namesWithVerb(targets, 'has', 'have')} not received. No query shows how much.`,
+    `Go on only if you cannot wait for ${newer.length > 0 ? formatList(newer, 'or') : 'a repair'}.`,
   );
 }
 
@@ -216,6 +230,7 @@ function cautionOf(cluster: Cluster, step: Intervention): string {
   return paragraph(
     !step.hasLatestConfiguration && `Prefer repairing the node that ran last: ${step.node} lacks its changes.`,
     missing.length > 0 && `First keep ${formatSome(missing)} off: otherwise two clusters can run.`,
+    mayDiverge(cluster, step) && 'What was written there alone is lost.',
   );
 }
 

@@ -9,10 +9,10 @@ import { observedState } from '../../run/observed';
 import { endState, type ClusterState } from '../../run/state';
 import { replicaSubject } from '../../run/subjects';
 import { subjectOf, type Run } from '../../run/trace';
-import { distinct, unique } from '../../util/arrays';
+import { distinct } from '../../util/arrays';
 
 /** An availability group with the nodes of its first and its present primary. */
-export interface ChangedPrimary {
+export interface Primary {
   readonly group: AvailabilityGroup;
   readonly first: string;
   readonly now: string;
@@ -26,7 +26,9 @@ export interface Situation {
   /** The keys of the other nodes, and of the members of guest clusters that do not run. */
   readonly absent: ReadonlySet<string>;
   readonly isWitnessLost: boolean;
-  readonly changedPrimaries: readonly ChangedPrimary[];
+  /** It may work again. */
+  readonly hasWitnessFailed: boolean;
+  readonly primaries: readonly Primary[];
   /** Their replica has become the source. */
   readonly reversedDisks: readonly Disk[];
   /** Roles on another node than at first, except availability groups. */
@@ -53,11 +55,12 @@ export function situationAfter(cluster: Cluster, run: Run, restored: readonly Se
     running: running.map(({ name }) => name),
     absent: new Set([...nodes.all.filter((node) => !running.includes(node)), ...stoppedGuests].map(({ key }) => key)),
     isWitnessLost: witness !== undefined && end.get('witness', witness, 'state') === 'failed',
-    changedPrimaries: resources.all.filter(isAvailabilityGroup).flatMap((group) => {
+    hasWitnessFailed: run.events.some(({ subject, to }) => subject.kind === 'witness' && to === 'failed'),
+    primaries: resources.all.filter(isAvailabilityGroup).flatMap((group) => {
       const [first, now] = [start, end].map((state) =>
         group.replicas.find(({ name }) => replicaState(state, group.name, name) === 'primary'),
       );
-      return first && now && first !== now ? { group, first: first.name, now: now.name } : [];
+      return first && now ? { group, first: first.name, now: now.name } : [];
     }),
     reversedDisks: disks.all.filter(
       ({ name, replica }) => replica && replicaState(end, name, replica.name) === 'primary',
@@ -73,7 +76,7 @@ export function situationAfter(cluster: Cluster, run: Run, restored: readonly Se
   };
 }
 
-/** Returns a situation that has everything that is lost or moved in one of two. */
+/** Returns a situation that has everything that is lost or moved in one of two with the same primaries. */
 export function mergeSituations(one: Situation, other: Situation): Situation {
   return {
     cluster: one.cluster,
@@ -81,7 +84,8 @@ export function mergeSituations(one: Situation, other: Situation): Situation {
     running: one.running.filter((name) => other.running.includes(name)),
     absent: new Set([...one.absent, ...other.absent]),
     isWitnessLost: one.isWitnessLost || other.isWitnessLost,
-    changedPrimaries: unique([...one.changedPrimaries, ...other.changedPrimaries], ({ group }) => group.key),
+    hasWitnessFailed: one.hasWitnessFailed || other.hasWitnessFailed,
+    primaries: one.primaries,
     reversedDisks: distinct([...one.reversedDisks, ...other.reversedDisks]),
     divergedDisks: distinct([...one.divergedDisks, ...other.divergedDisks]),
     movedRoles: distinct([...one.movedRoles, ...other.movedRoles]),

@@ -7,10 +7,10 @@ import { siteOf } from '../../model/sites';
 import { replicaSubject } from '../../run/subjects';
 import { distinct } from '../../util/arrays';
 import { failbackInstructions } from '../recovery/follow-ups';
-import type { ChangedPrimary } from '../recovery/situation';
+import type { Primary } from '../recovery/situation';
 import { reportSection, type ReportSection } from './document';
 
-function automaticFailovers({ cluster, atRest }: FailureSimulator): readonly ChangedPrimary[] {
+function automaticFailovers({ cluster, atRest }: FailureSimulator): readonly Primary[] {
   const siteOfNode = (key: string): string | undefined => {
     const node = cluster.nodes.get(key);
     return node && siteOf(cluster, node);
@@ -40,7 +40,7 @@ export function failbackSections(
     .filter((group) => !hasAvailabilityGroup(group));
   const steps = failbackInstructions({
     cluster,
-    changedPrimaries: automaticFailovers(simulator),
+    primaries: automaticFailovers(simulator),
     reversedDisks: cluster.disks.all.filter((disk) => usableReplicaOf(cluster, disk)?.isAutomatic),
     movedRoles: distinct(roles),
   });

@@ -18,7 +18,7 @@ import { isFailover } from '../../simulation/cluster/interventions';
 import { distinct, groupBy, unique } from '../../util/arrays';
 import { capitalised, formatList, formatSome, paragraph } from '../../util/text';
 import { describeAssumption, skippedKinds, untestedFailures } from '../assumptions';
-import { groupPreparations, groupsOf } from '../recovery/availability-groups';
+import { groupPreparations } from '../recovery/availability-groups';
 import { describeFollowUps } from '../recovery/follow-ups';
 import { maxNames, namesWithVerb } from '../recovery/instruction';
 import { describeGuestQuorum, describeLeftDown, describeMissingAddresses } from '../recovery/left-down';
@@ -109,16 +109,15 @@ function describeSigns({ cluster, restored, running }: Situation, steps: Recover
     quorum && `${quorum.node} logs event 1177.`,
     !quorum &&
       steps.some(isFailover) &&
-      `${namesWithVerb(running, 'is', 'are')} Up in the cluster: do not force quorum.`,
+      `This section only applies if ${namesWithVerb(running, 'is', 'are')} Up in the cluster: then do not force quorum.`,
   );
 }
 
 /** Equal for procedures with the same steps. Which replicas are resumed or removed depends on which still run. */
-function keyOfSteps({ steps, situation: { cluster, absent } }: Procedure): string {
-  const replicas = groupsOf(cluster, steps.filter(isFailover)).flatMap((group) => group.replicas);
+function keyOfSteps({ steps, situation: { primaries, absent } }: Procedure): string {
   return JSON.stringify([
     steps.map((step) => [step.action.text, step.kind === 'force quorum' && step.joining]),
-    replicas.map(({ key }) => absent.has(key)),
+    primaries.map(({ group, now }) => [now, group.replicas.map(({ key }) => absent.has(key))]),
   ]);
 }
 
@@ -135,11 +134,12 @@ function procedureSection(alike: readonly [Procedure, ...Procedure[]]): ReportSe
   });
 }
 
-function preparationSection(cluster: Cluster, procedures: readonly Procedure[]): ReportSection {
-  const failovers = procedures.flatMap(({ steps }) => steps.filter(isFailover));
+function preparationSections(cluster: Cluster, hasSteps: boolean): readonly ReportSection[] {
+  const forGroups = groupPreparations(cluster);
   const place = cluster.sites.all.length > 1 ? 'in each site' : 'outside the cluster';
-  const list = [...groupPreparations(cluster, failovers), `Rehearse. Keep a copy of this ${place}.`];
-  return reportSection('Prepare beforehand', { list });
+  const names = forGroups.length > 0 ? ['Correct instance names and ports below.'] : [];
+  const list = [...forGroups, ...(hasSteps ? [...names, `Rehearse. Keep a copy of this ${place}.`] : [])];
+  return list.length > 0 ? [reportSection('Prepare beforehand', { list })] : [];
 }
 
 const poolAfterRepair =
@@ -216,7 +216,7 @@ export function* runbookSection(
     lead: describeNeeds(withSteps.length > 0, found.needRepair.length > 0, gaps.length > 0),
     list: alike.size > 1 ? withSteps.map(({ title }) => title) : [],
     sections: [
-      ...(alike.size > 0 ? [preparationSection(cluster, found.recoverable)] : []),
+      ...preparationSections(cluster, withSteps.length > 0),
       ...withSteps,
       ...repairSections(cluster, found.needRepair),
       reportSection('Not covered', { list: [...gaps, ...copies, severalFailures] }),

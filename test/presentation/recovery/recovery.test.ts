@@ -43,7 +43,7 @@ describe('the instructions of a recovery', () => {
         'Remove the lost witness',
         'Only if a log disk would fill: remove the lost replicas',
         'Let DB1 and DB2 join',
-        'Resume the databases on DB1 and DB2!',
+        'Resume Sales on DB1 and DB2!',
         'Make DR synchronous',
         'Fail Sales back to DB1',
         'Restore votes and witness',
@@ -117,6 +117,24 @@ describe('the instructions of a recovery', () => {
       `${forced}; 1h fail node DR; 2h repair site London`,
       /1\. Force quorum on DB1\n +Prefer repairing/,
     ],
+    [
+      'a warning on the side of the source',
+      replicaDesign({ replica: '' }),
+      '0s fail witness; 0s fail site South',
+      /Data may be lost from here on/,
+    ],
+    [
+      'the witness set again after the repair',
+      withWitness,
+      `${forced}; 1h repair site London`,
+      /-NodeAndFileShareMajority/,
+    ],
+    [
+      'jobs and logs of a group that fails over by itself',
+      `${manual}\ngroup Two { owner = DB1  availability_group Stock { replica DB1  replica DB2 } }`,
+      '0s fail node DB1',
+      /jobs of Stock on DB2[^]*\[Stock\] REMOVE REPLICA ON N'DB1'/,
+    ],
     ['no change of its mode', synchronous, london, /^(?![^]*MODIFY)[^]*\] FAILOVER;/],
     ['no force with a planned failover', manual, '0s fail node DB1', /^(?![^]*(FORCE|RESUME))/],
     [
@@ -132,7 +150,7 @@ describe('the instructions of a recovery', () => {
       london,
       /'DB3'.*MANUAL.*\n.*'DB3'.*= ASYNC.*\n.*'DR'.*= SYNC[^]*'DR'.*= ASYNC.*\n.*'DB3'.*= SYNC.*\n.*'DB3'.*AUTOMATIC/,
     ],
-    ['a running replica resumed at once', twoInLeeds, london, /Resume the databases on DR\n[^]*The way back/],
+    ['a running replica resumed at once', twoInLeeds, london, /Resume Sales on DR\n[^]*The way back/],
     ['alike failovers together', twoGroups, london, /2–3\. Force Sales and Stock to DR/],
     [
       'the new primary repaired first',
@@ -140,7 +158,7 @@ describe('the instructions of a recovery', () => {
       `${forced}; 1h fail node DR`,
       /Repair node DR\.[^]*If DR has failed since, repair it first/,
     ],
-    ['the age of a replica, and a newer one', withWitness, drOlder, /repair of DB1 or DB2[^]*on DR is 5 h behind/],
+    ['the age of a replica, and a newer one', withWitness, drOlder, /wait for DB1 or DB2[^]*on DR is 5 h behind/],
     ['how to compare replicas', withWitness, `${drOlder}; 6h repair node DB2`, /on DR\. If end_of_log_lsn/],
     ['the witness set again', withWitness, london, /-NoWitness[^]*-NodeAndFileShareMajority '\\\\FS\\W'/],
     [
