@@ -211,7 +211,9 @@ export function changeAction(
   if (actions.length === 0) throw new DebugUserError('A run needs at least one action.');
   const keepsScenario = action.apart ?? time_ms === action.time_ms;
   return {
-    input: keepsScenario ? withInjected(cluster, input, actions) : inputOfActions(actions, input.until_ms),
+    input: keepsScenario
+      ? withInjected(cluster, input, actions)
+      : { ...inputOfActions(actions, input.until_ms), seed: input.seed },
     from_ms: Math.min(action.time_ms, time_ms ?? Infinity),
   };
 }

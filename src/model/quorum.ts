@@ -20,6 +20,11 @@ export function isSharePath(text: string): boolean {
   return text.startsWith('\\\\');
 }
 
+/** Checks whether a text can be the name of a storage account in Azure. Whoever writes `none` does not mean one. */
+export function isAccountName(text: string): boolean {
+  return /^[a-z\d]{3,24}$/.test(text) && text !== 'none';
+}
+
 /** Returns the quorum model: the declared one, or else the one that matches the witness. */
 export function quorumModelOf(cluster: Cluster, quorum: Quorum | undefined): QuorumModel {
   const { model, witness } = quorum?.values ?? {};

@@ -88,6 +88,8 @@ export interface ShapeDetailsParams {
 }
 /** A finding on the element of a shape, with its position. */
 export interface ShapeFinding extends FindingDetails {
+  /** Its figures and reasons. */
+  readonly detail?: string;
   readonly uri: string;
   readonly range: WireRange;
 }

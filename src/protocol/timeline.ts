@@ -103,6 +103,7 @@ export interface RunView {
   readonly title: string;
   /** In the order in which they happen. */
   readonly actions: readonly ActionRow[];
+  readonly hasExpectations: boolean;
   readonly end_ms: number;
   /** Time of each event. */
   readonly times: readonly number[];

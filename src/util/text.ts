@@ -43,11 +43,11 @@ export function nearest(word: string, candidates: Iterable<string>): string | un
   return best;
 }
 
-/** Checks whether several candidates differ from `word` only in their numbers, so that the nearest one is a guess. */
-export function fitsSeveral(word: string, candidates: readonly string[]): boolean {
+/** Checks whether a candidate differs from `word` only in its numbers. HV2 is then another name than HV1, not a misspelling. */
+export function differsByNumber(word: string, candidates: readonly string[]): boolean {
   const withoutNumbers = (name: string): string => name.toLowerCase().replaceAll(/[0-9]+/g, '0');
   const pattern = withoutNumbers(word);
-  return candidates.filter((name) => withoutNumbers(name) === pattern).length > 1;
+  return candidates.some((name) => withoutNumbers(name) === pattern);
 }
 
 /** Joins words: `a`, `a and b`, `a, b and c`. */

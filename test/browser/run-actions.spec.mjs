@@ -69,7 +69,7 @@ describe('the actions of a run', () => {
     assert.equal(await frame.locator('.timeline .now').innerText(), '2 min');
     await screenshot(page, 'run actions waits');
     await title().click();
-    await inject('HV-1 has power again');
+    await inject('HV-1 is running again');
     await shows('0 s: HV-1 fails', '2 min: HV-1 is repaired');
     await goToPhase(frame, 'Available');
     await headline(frame, 'back after 3 min 21 s');

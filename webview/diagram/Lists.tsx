@@ -116,7 +116,7 @@ const unnamed: Readonly<Record<string, string>> = { witness: 'the Witness', link
 
 /** A finding with its fixes and links. */
 export function FindingItem({ finding, fails, send }: FindingProps): VNode {
-  const { severity, code, message, fixes, uri, range } = finding;
+  const { severity, code, message, detail, fixes, uri, range } = finding;
   const action = typeof fails === 'string' ? faultOf(fails) : undefined;
   const [kind = '', ...rest] = fails?.split(':') ?? [];
   const name = unnamed[kind] ?? rest.join(':');
@@ -124,7 +124,7 @@ export function FindingItem({ finding, fails, send }: FindingProps): VNode {
     <li class="finding">
       <Icon name={severityIcons[severity]} />
       <div>
-        <p>
+        <p title={detail}>
           <span class="unseen">{`${severity}: `}</span>
           {message}
         </p>

@@ -358,8 +358,8 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
           ))}
         </ol>
         {length}
-        {plan.displaced !== null && <p>{plan.displaced}</p>}
       </Fold>
+      {plan.displaced !== null && <p>{plan.displaced}</p>}
       <Assumptions assumptions={plan.assumptions} />
     </>
   );

@@ -117,7 +117,7 @@ interface RunActionsProps {
 
 /** The list takes the focus when it opens. Escape returns it to the title. */
 export function RunActions({ run, onClose, send }: RunActionsProps): VNode {
-  const { actions = [] } = run.view ?? run.earlierView ?? {};
+  const { actions = [], hasExpectations } = run.view ?? run.earlierView ?? {};
   const [count, setCount] = useState(pageSize);
   const list = useRef<HTMLOListElement>(null);
   const rows = useRef<readonly KeyedRow[]>([]);
@@ -144,6 +144,9 @@ export function RunActions({ run, onClose, send }: RunActionsProps): VNode {
           <Action key={key} action={action} isOnly={actions.length === 1} refused={run.refusedChange} send={send} />
         ))}
       </ol>
+      {hasExpectations && (
+        <p class="quiet">If you change an action of the scenario, its expectations are not checked.</p>
+      )}
       <div class="actions">
         {actions.length > count && (
           <LinkButton onClick={() => setCount(count + pageSize)}>Show More Actions</LinkButton>

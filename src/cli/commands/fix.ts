@@ -42,7 +42,8 @@ function diffOf({ source, text }: FixedSource): string {
 
 /** Lists the applied fixes before the diff, because programs that apply a diff ignore this part. */
 function textOf(files: readonly FixedSource[], applied: readonly AppliedFix[]): string {
-  if (applied.length === 0) return `Nothing to fix in ${formatList(files.map(({ source }) => source.name))}.\n`;
+  if (applied.length === 0)
+    return `Nothing to fix automatically in ${formatList(files.map(({ source }) => source.name))}.\n`;
   const done = applied.map(({ code, title }) => `${code}: ${title}`);
   return [...done, ...files.filter(({ changed }) => changed).map(diffOf)].join('\n');
 }

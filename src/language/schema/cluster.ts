@@ -326,7 +326,7 @@ export const clusterBlocks = {
         need: 'any',
         property: 'QuorumResource',
         unknownIfAbsent: false,
-        doc: 'The witness: a declared disk, a file share ("\\\\server\\share") or a cloud account, as the model requires. Without a model, any other text in quotes is a cloud account.',
+        doc: 'The witness: a declared disk, a file share (`"\\\\server\\share"`) or a cloud account, as the model requires. Without a model, any other text in quotes is a cloud account.',
         source: sources.quorum,
       },
       local_account: {

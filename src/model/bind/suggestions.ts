@@ -155,7 +155,9 @@ const valueSynonyms: Synonyms = {
 export function suggestValue(text: string, words: readonly string[]): string | undefined {
   const name = normalize(text).replace(/^(?:windows|win|ws)?(?:server)?(20\d\d(?:r2)?)(?:standard|datacenter)?$/, '$1');
   const candidates = words.map((word) => [word, undefined] as const);
-  return findByName(name, candidates, valueSynonyms) ?? nearest(text, words);
+  // no_cluster is the opposite of cluster, not a misspelling of it.
+  const similar = words.filter((word) => !/^no/i.test(text) || word.startsWith('n'));
+  return findByName(name, candidates, valueSynonyms) ?? nearest(text, similar);
 }
 
 /** Returns the keyword of the only block inside `block` that has this attribute. */

@@ -89,7 +89,7 @@ function riskLines({ steps, breakdowns }: Maintenance): readonly string[] {
     .filter(({ host }) => !breakdowns.some((one) => one.host === host))
     .flatMap(({ host, risk, repairRisk }) => [
       ...present(risk).map((one) => ({ host, phase: 'Update', risk: one })),
-      ...present(repairRisk).map((one) => ({ host, phase: 'Synchronization', risk: one })),
+      ...present(repairRisk).map((one) => ({ host, phase: 'After the update', risk: one })),
     ])
     .toSorted((one, other) => worstFirst(one.risk, other.risk));
   const alike = groupBy(risks, ({ phase, risk }) =>
@@ -98,7 +98,8 @@ function riskLines({ steps, breakdowns }: Maintenance): readonly string[] {
   return [...alike.values()].map(([{ host, phase, risk }, ...others]) =>
     paragraph(
       `${phase} of ${host}: ${describeRisk(risk, 'virtual machine')}.`,
-      others.length > 0 && `Similar for ${formatSome(others.map((one) => one.host))}.`,
+      others.length > 0 &&
+        `A second failure also does harm in the step of ${formatSome(others.map((one) => one.host))}.`,
     ),
   );
 }

@@ -77,7 +77,13 @@ function placementSection({ nodes, groups }: Cluster, { hosts, owners }: Reporte
 }
 
 function findingsSections(diagnostics: readonly Diagnostic[]): readonly ReportSection[] {
-  const rows = diagnostics.map(({ severity, message, code }) => [severity, message, code]);
+  const rows = diagnostics.map(({ severity, message, code, range: { start }, related }) => {
+    // The figures and reasons of a finding are the related information at its own place.
+    const details = related.filter(
+      ({ range }) => range.start.line === start.line && range.start.character === start.character,
+    );
+    return [severity, [message, ...details.map((one) => one.message)].join(' '), code];
+  });
   const table = { head: ['Severity', 'Finding', 'Rule'], numbers: [], rows };
   return rows.length > 0 ? [reportSection('Findings', { tables: [table] })] : [];
 }

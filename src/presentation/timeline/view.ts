@@ -40,6 +40,7 @@ export function* timelineInSlices(
   return {
     title: describeRun(cluster, run),
     actions: actionRows(run),
+    hasExpectations: run.verdicts.length > 0,
     end_ms,
     times,
     phases,

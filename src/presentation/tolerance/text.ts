@@ -160,7 +160,10 @@ export function verificationText(
       ? ['', 'What stays down:', ...shown, ...describeRest(counterexamples, 'counterexample'), '']
       : []),
     ...(isChecked ? [sum] : []),
-    ...(isChecked && counterexamples.length === 0 ? leftOutLines(cluster, kinds) : []),
+    ...(isChecked && counterexamples.length === 0 && verification.unprotected.length > 0
+      ? ['What is not protected can stay down without failing this check.']
+      : []),
+    ...(isChecked ? leftOutLines(cluster, kinds) : []),
     ...(isChecked && counterexamples.some(({ faults }) => faults.length < failures)
       ? ['Combinations that contain a listed one are not listed. They can keep more down.']
       : []),

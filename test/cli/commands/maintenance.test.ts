@@ -60,7 +60,7 @@ describe('hacluster maintenance', () => {
     const third = 'node "C" { memory = 32GB }\n';
     const { stdout } = await run(['maintenance', put(folder, 'full.hacluster', full + other + third)]);
     expect(stdout).toMatch(
-      /If B fails meanwhile, 1 virtual machine stays down: no node has enough free memory; C must not fail either\. Similar for B and C\.$/m,
+      /If B fails meanwhile, 1 virtual machine stays down: no node has enough free memory; C must not fail either\. A second failure also does harm in the step of B and C\.$/m,
     );
   });
 
@@ -79,7 +79,7 @@ describe('hacluster maintenance', () => {
       'storage S { kind = storage_spaces_direct }\ndisk D { storage = S  shared_volume = true  volume "C:\\ClusterStorage\\D" }\n';
     const onPool = design.replace('4GB', '4GB  vhd "C:\\ClusterStorage\\D\\vm.vhdx"') + pool;
     const { stdout } = await run(['maintenance', put(folder, 'pool.hacluster', onPool)]);
-    expect(stdout).toMatch(/Synchronization of A 1: If B fails meanwhile, 1 virtual machine stays down: disk D is/);
+    expect(stdout).toMatch(/After the update of A 1: If B fails meanwhile, 1 virtual machine stays down: disk D is/);
     expect(stdout).toMatch(/^The next node must wait for the storage repair\.$/m);
   });
 

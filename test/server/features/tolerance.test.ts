@@ -94,7 +94,7 @@ describe('the table of failures', () => {
     expect(table.verdict.state).toBe('failed');
     expect(table.singlePoints.facts.map(({ name, text }) => `${name}: ${text}`)).toEqual([
       'SAN: All 4 VMs stay down',
-      'HV-01: Big stays down',
+      'HV-01: Big stays down: 1 step recovers it',
     ]);
     expect(table.singlePoints.facts.map(({ causes }) => causes.join(' '))).toEqual([
       expect.stringMatching(

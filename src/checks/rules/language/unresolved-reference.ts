@@ -10,7 +10,7 @@ import { elementKinds, type Namespace } from '../../../model/kinds';
 import type { Ref } from '../../../model/values';
 import { ofEach, concatenated } from '../../../util/arrays';
 import { foreignParts } from './action-parts';
-import { fitsSeveral, nearest } from '../../../util/text';
+import { differsByNumber, nearest } from '../../../util/text';
 import { writeTerm } from '../../edits/dependency';
 import { insertAfter, writtenValue } from '../../edits/new-blocks';
 import { insertion, lineBreakOf } from '../../edits/text';
@@ -146,7 +146,7 @@ function suggestion(design: Checked, reference: Reference): Suggestion {
     .filter((one) => !used.has(one.key) && (attribute !== 'configuration' || one.kind === configurationKind))
     .filter((one) => !isDiskLabel(attribute) || isForGroups(design, one.key));
   const names = [...new Set(candidates.map((one) => one.name))];
-  return { meant: nearest(ref.name, names), isSure: !fitsSeveral(ref.name, names) };
+  return { meant: nearest(ref.name, names), isSure: !differsByNumber(ref.name, names) };
 }
 
 const orders = new WeakMap<readonly Reference[], ReadonlyMap<Span, number>>();

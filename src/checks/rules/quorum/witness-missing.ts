@@ -23,6 +23,7 @@ export const witnessMissing: DeclarationRule = {
       if (hasSyntaxErrors(bound.declaration) || isUnreadable(quorum, 'witness')) return [];
       return {
         message: `${element.name} has no witness, but ${model} requires ${kinds[kind]}.`,
+        detail: `Without it, the cluster ${model === 'disk_only' ? 'cannot start' : 'survives fewer node failures'}.`,
         place: blockHeaderOf(quorum),
         fixes: mayMissWitness(design, bound)
           ? []

@@ -4,9 +4,10 @@ import type { Fix, Related } from '../../../language/declaration';
 import { writeSize } from '../../../language/schema/units';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk, Resource } from '../../../model/elements';
-import { isSharePath, modelForWitness, witnessKinds } from '../../../model/quorum';
+import { isAccountName, isSharePath, modelForWitness, witnessKinds } from '../../../model/quorum';
 import { computerKeysIn } from '../../../model/shares';
 import { siteOf } from '../../../model/sites';
+import { isAssumed } from '../../../model/stated';
 import { formatList } from '../../../util/text';
 import { setAttribute } from '../../edits/text';
 import type { Checked } from '../../facts/types';
@@ -50,6 +51,11 @@ function faultOf(design: Checked, scope: QuorumScope): Fault | undefined {
     const what = `${witness.text} is ${nouns[written]}`;
     const message = `${model} requires ${nouns[kind]} as its witness, but ${what}.`;
     return { message, related: [], fixes: useWritten(design, scope) };
+  }
+  if (kind === 'account' && !isAccountName(witness.text) && !isAssumed(quorum, 'witness')) {
+    const message = `The witness ${witness.text} counts as a cloud witness, but is not the name of a storage account.`;
+    const detail = String.raw`Write a share as "\\SERVER\Share", a declared disk by its name, and an account in lowercase letters and digits. For no witness, remove the attribute.`;
+    return { severity: 'warning', message, detail, related: [], fixes: [useShare(scope)] };
   }
   if (!isHost) return undefined;
   if (kind === 'disk') return disk && diskFault(design, scope, disk);

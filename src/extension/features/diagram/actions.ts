@@ -212,7 +212,7 @@ export function createRunControl(): RunControl {
       }
     },
     repeat: async (id) => {
-      await sessionOf(id).customRequest('repeat');
+      await requestFromSession(sessionOf(id), 'repeat');
     },
     isSaved: (id) => sessionOf(id).configuration['trace'] !== undefined,
     inject: async (id, action) => {

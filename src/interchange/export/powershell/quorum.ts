@@ -1,7 +1,7 @@
 /** The command that sets the quorum of a design, and the test for it. */
 import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
-import { isSharePath, quorumModelOf, witnessKinds } from '../../../model/quorum';
+import { isAccountName, isSharePath, quorumModelOf, witnessKinds } from '../../../model/quorum';
 import { isAssumed } from '../../../model/stated';
 import { literal } from './text';
 
@@ -9,9 +9,6 @@ interface QuorumChange {
   readonly test: string;
   readonly command: string;
 }
-
-/** The name of a storage account in Azure. */
-const account = /^[a-z\d]{3,24}$/;
 
 /**
  * Says why a script cannot set the witness of a design, and what to do. Undefined if it can, or if the design has none. An import marks a
@@ -29,7 +26,7 @@ export function describeUnusableWitness(cluster: Cluster): string | undefined {
   if (kind === 'account' && !isAtLeast(version, '2016'))
     return 'a cloud witness needs Windows Server 2016 or later. Use a file share or a disk.';
   if (kind === 'account')
-    return account.test(witness.text)
+    return isAccountName(witness.text)
       ? undefined
       : 'the witness is not the name of a storage account, which has 3 to 24 lowercase letters and digits. Correct it.';
   if (kind === 'share')

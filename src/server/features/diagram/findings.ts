@@ -29,14 +29,14 @@ const subjects = {
 
 /** Returns a finding as the panel shows it, with the preferred fix first; undefined if it has no place in the design. */
 export function shapeFindingOf({ documents }: Design, finding: Finding): ShapeFinding | undefined {
-  const { severity, code, message, place } = finding;
+  const { severity, code, message, detail, place } = finding;
   const range = documents.map((document) => document.rangeOf(place)).find((found) => found);
   const fixes = finding.fixes
     .filter(({ snippet }) => snippet !== true)
     .toSorted((one, other) => Number(other.preferred) - Number(one.preferred))
     .slice(0, maxFixes)
     .map(({ title }) => title);
-  return range && { severity, code, message, fixes, uri: place.declaration.file, range };
+  return range && { severity, code, message, ...(detail && { detail }), fixes, uri: place.declaration.file, range };
 }
 
 /** Returns the most severe findings for each view, without hints. */

@@ -42,7 +42,7 @@ const actions = {
   node: {
     off: ['down', 'off'],
     whileOn: [['fail node {}', '{} loses power']],
-    whileOff: [['repair node {}', '{} has power again']],
+    whileOff: [['repair node {}', '{} is running again']],
   },
   witness: {
     off: ['failed'],

@@ -193,7 +193,7 @@ describe('the fault picker', () => {
   };
 
   it.each([
-    ['fail node HostA', 'HostA loses power', 'HostA has power again'],
+    ['fail node HostA', 'HostA loses power', 'HostA is running again'],
     ['fail witness', 'The witness fails', 'The witness is available again', 'next'],
     ['fail disk LUN2', 'Disk LUN2 fails', 'Disk LUN2 is available again'],
     ['fail network LAN', 'Network LAN fails', 'Network LAN is up again'],
