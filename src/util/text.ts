@@ -47,7 +47,12 @@ export function nearest(word: string, candidates: Iterable<string>): string | un
 export function differsByNumber(word: string, candidates: readonly string[]): boolean {
   const withoutNumbers = (name: string): string => name.toLowerCase().replaceAll(/[0-9]+/g, '0');
   const pattern = withoutNumbers(word);
-  return candidates.some((name) => withoutNumbers(name) === pattern);
+  const numbersOf = (name: string): string | undefined =>
+    name
+      .match(/[0-9]+/g)
+      ?.map(Number)
+      .join();
+  return candidates.some((name) => withoutNumbers(name) === pattern && numbersOf(name) !== numbersOf(word));
 }
 
 /** Joins words: `a`, `a and b`, `a, b and c`. */

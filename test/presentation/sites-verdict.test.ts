@@ -122,7 +122,8 @@ describe('the verdict on a design with sites', () => {
   it.each<[readonly FaultKind[], string | undefined]>([
     [['node'], 'node,witness,site,link'],
     [['link', 'node'], 'link,node,witness,site'],
-    [['site', 'link'], undefined],
+    [['site', 'link'], 'site,link,node,witness'],
+    [['site', 'link', 'node', 'witness'], undefined],
   ])('says what verify leaves out with the kinds %s', (kinds, sentence) => {
     const simulator = new FailureSimulator(clusterOf(sql));
     const verification = runToEnd(verifyTolerance(simulator, { failures: 1, kinds, ordered: false }));

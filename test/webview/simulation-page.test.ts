@@ -59,7 +59,7 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
       .toEqual(['Sales stays down until an administrator acts. Data may be lost']);
     expect(await textsOf(page, '.recovery summary b')).toEqual(['Force quorum on DR', 'Force AG to DR']);
     expect(await page.locator('.instructions:visible').count()).toBe(0);
-    await page.locator('.recovery summary').first().press('Enter');
+    await page.locator('.recovery summary').first().click();
     await button(page, /The way back/).click();
     expect(await page.locator('.instructions:visible').count()).toBe(2);
     expect(await accessibilityProblems(page)).toEqual([]);

@@ -22,6 +22,7 @@ const rows: readonly Row[] = [
   {
     code: 'language/unresolved-reference',
     what: 'uses the nearest name that is not in the list yet',
+    title: 'Change to',
     before: `${fabric}group G { preferred_owners = [HV-01, HV-03] }\n`,
     after: `${fabric}group G { preferred_owners = [HV-01, HV-02] }\n`,
   },
@@ -46,6 +47,7 @@ const rows: readonly Row[] = [
   {
     code: 'language/unresolved-reference',
     what: 'corrects a node without additional GUIDs',
+    title: 'Change to',
     before: `${fabric}disk D { storage = SAN1  volume { guid_on HV-01 = "{a}"  guid_on HV-03 = "{b}" } }\n`,
     after: `${fabric}disk D { storage = SAN1  volume { guid_on HV-01 = "{a}"  guid_on HV-02 = "{b}" } }\n`,
   },

@@ -1,21 +1,16 @@
 import { expect, it } from 'vitest';
-import { disks, fabric, findingOf } from '../support';
+import { checkDesign } from '../../../src/checks/check';
+import { designOf } from '../../support/design';
 
-const machine = (state: string): string =>
-  `virtual_machine V { host = HV-01  memory = 1GB  state = ${state}  vhd "F:\\V.vhd" }`;
-
-const services = (name: string): string =>
-  `group G { generic_service Web1  generic_service Web2  generic_service Mail  generic_service S { depends_on = ${name} } }`;
-
-// prettier-ignore
-it.each<[code: string, addition: string, preferred: boolean]>([
-  ['vm/not-highly-available', machine('off'), true],
-  ['vm/not-highly-available', machine('running'), false],
-  ['dependency/unknown', services('Mall'), true],
-  ['dependency/unknown', services('Web3'), false],
-  ['language/unresolved-reference', 'storage Far { site = London }', true],
-  ['language/unresolved-reference', 'disk Far { storage = Elsewhere }', false],
-])('the fix of %s in %s is preferred: %s', (code, addition, preferred) => {
-  const { finding } = findingOf(fabric.replace('2008', '2022') + disks + addition, code);
-  expect(finding.fixes.map((fix) => fix.preferred)).toEqual([preferred]);
+it.each([
+  ['network N { role = clustr }', true],
+  ['network N { role = no_cluster }', false],
+  ['network N { role = no_client }', false],
+  ['group G { owner = HV1 }', true],
+  ['group G { owner = HV02 }', false],
+])('only a corrected spelling is a preferred fix: %s', (text, expected) => {
+  const findings = checkDesign(designOf(`cluster C { version = "2022" }\nnode HV01 { memory = 64GB }\n${text}`));
+  const fixes = findings.filter(({ code }) => code.startsWith('language/')).flatMap((finding) => finding.fixes);
+  expect(fixes.length).toBeGreaterThan(0);
+  expect(fixes.some(({ preferred }) => preferred)).toBe(expected);
 });

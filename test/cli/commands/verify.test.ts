@@ -89,6 +89,7 @@ describe('hacluster verify', () => {
         '    VM2: no node has enough free memory',
         '',
         'Checked 2 single failures of nodes: 0 survived.',
+        'Other failures are not tested: use --kinds node,disk,storage,witness.',
         '',
         'Moves that fail:',
         '  VM1 on HostB: the node has too little free memory',
@@ -105,7 +106,7 @@ describe('hacluster verify', () => {
       'virtual_machine "VM1" {\n    possible_owners = [HostA]',
     );
     expect((await run(['verify', put(folder, 'bound.hacluster', bound)])).stdout).toBe(
-      'C survives any one node, except 1 VM that is not protected: VM1.\nChecked 2 single failures of nodes: 2 survived.\nOther failures are not tested: use --kinds node,disk,storage,witness.\n',
+      'C survives any one node, except 1 VM that is not protected: VM1.\nChecked 2 single failures of nodes: 2 survived.\nWhat is not protected can stay down without failing this check.\nOther failures are not tested: use --kinds node,disk,storage,witness.\n',
     );
     expect((await run(['verify', sound, '--kinds', 'site,rack'])).stdout).toBe(
       'The design has no site or rack that can fail.\n',
