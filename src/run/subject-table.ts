@@ -37,9 +37,11 @@ export function createTable<T>(make: (subject: Subject) => T, source?: ValueSour
     kinds.set(kind, names);
     return names;
   };
+  /** The last value of each kind that was peeked at: a reader asks for one property after the other. */
+  const peeked = new Map<SubjectKind, { readonly key: string; readonly value: T }>();
   const keep = (names: Map<string, T>, key: string, one: T): T => {
+    if (peeked.size > 0) peeked.clear();
     names.set(key.toLowerCase(), one);
-    names.set(key, one);
     return one;
   };
   const keyOf = (kind: SubjectKind, name: string, cluster: string | undefined): string =>
@@ -56,7 +58,11 @@ export function createTable<T>(make: (subject: Subject) => T, source?: ValueSour
     },
     peek: (kind, name, cluster) => {
       const key = keyOf(kind, name, cluster);
-      return findIn(namesOf(kind), key) ?? source?.(kind, key.toLowerCase());
+      const last = peeked.get(kind);
+      if (last?.key === key) return last.value;
+      const value = findIn(namesOf(kind), key) ?? source?.(kind, key.toLowerCase());
+      if (value) peeked.set(kind, { key, value });
+      return value;
     },
     of: (subject) => {
       const { kind, name, cluster } = subject;

@@ -6,6 +6,7 @@ import { outagesOf } from '../run/outages';
 import { checkExpectations } from '../run/outcome';
 import type { ClusterState } from '../run/state';
 import type { Outage, Run, TraceEvent } from '../run/trace';
+import { work } from '../run/work';
 import { runToEnd } from '../util/slices';
 import { planActions } from './actions';
 import { possibleInterventions, type Intervention } from './cluster/interventions';
@@ -15,6 +16,7 @@ import { timings } from './rules';
 import { startInSlices, startRun, type StartedRun } from './start/run';
 import type { Engine } from './state/engine';
 import type { Task } from './state/planning';
+import { recordOutdatedWaits } from './waits';
 
 /** Checks whether only repetitions are pending that would have the same result. */
 function onlyRepetitionsLeft(engine: Engine): boolean {
@@ -41,11 +43,14 @@ function* runTasks(
     if (until !== undefined && task.time_ms > until) break;
     if (until === undefined && task.repetition && onlyRepetitionsLeft(engine)) break;
     if (pauses?.(task)) break;
-    if (engine.recorder.log.length >= events) return { bounded: true };
+    const recorded = engine.recorder.log.length;
+    if (recorded >= events) return { bounded: true };
     engine.queue.next();
+    if (task.time_ms > engine.now) recordOutdatedWaits(engine);
     setTime(task.time_ms);
     task.run();
     reactToTask(engine);
+    work.events += engine.recorder.log.length - recorded;
     tasks += 1;
     if (tasks % timings.tasksInSlice === 0) yield { time_ms: task.time_ms, events: engine.recorder.log.length };
   }
@@ -79,6 +84,7 @@ export function* simulateInSlices(cluster: Cluster, input: RunInput): Generator<
 function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: boolean): Run {
   const { cluster } = engine;
   const { log } = engine.recorder;
+  recordOutdatedWaits(engine);
   const end_ms = input.until_ms ?? engine.now;
   const waiting = engine.queue
     .pending()

@@ -68,10 +68,17 @@ export function recordWaits(engine: Engine): void {
   }
   engine.waitsAsOf = outsideChanges;
   if (concernsAll && !engine.running) engine.stopReason = whyStopped(engine);
-  if (concernsAll) for (const group of changed) engine.groupsDown.add(group);
-  for (const group of concernsAll ? engine.groupsDown : changed) recordWaitsOfGroup(engine, group);
+  engine.areWaitsOutdated ||= concernsAll;
+  for (const group of changed) recordWaitsOfGroup(engine, group);
   if (!concernsAll && !concernsLocal) return;
   for (const local of engine.localMachines) recordWait(engine, local.run.subjectNumber, whyLocalIsDown(engine, local));
+}
+
+/** Records the reasons of all roles that are down, once at the end of an instant: only its last reason counts. */
+export function recordOutdatedWaits(engine: Engine): void {
+  if (!engine.areWaitsOutdated) return;
+  engine.areWaitsOutdated = false;
+  for (const group of engine.groupsDown) recordWaitsOfGroup(engine, group);
 }
 
 /** Records the reasons of the services that are down before the first task. */

@@ -72,7 +72,7 @@ export function reviewMachineNetworks(engine: Engine, cause: number): void {
       if (machine?.values.virtual_switches) engine.affectedGroups.add(engine.groups.of(group));
     }
   } else for (const group of groupsCutOff(engine)) engine.affectedGroups.add(group);
-  for (const group of engine.queuedMigrations) {
+  for (const group of engine.queuedMigrations.keys()) {
     const why = whyUnnecessary(engine, group);
     if (why === undefined) continue;
     cancelLiveMigration(engine, group, cause, why);

@@ -10,7 +10,7 @@ import { obstacleBesidesMemory } from '../questions/obstacles';
 import { machineWithDevices } from '../questions/ties';
 import { followMachineStorage } from '../resources/storage-loss';
 import { ruleDetails, timings, type RuleId } from '../rules';
-import { record, type Engine } from '../state/engine';
+import { record, type Engine, type SlotWait } from '../state/engine';
 import { cancel, rankOf, schedule } from '../state/planning';
 import type { GroupRun, MigrationLink, LiveMigration, NodeRun, ResourceRun } from '../state/records';
 import { setIncoming, setOwner } from './ownership';
@@ -189,7 +189,7 @@ function startCopying(engine: Engine, group: GroupRun, source: NodeRun, live: Li
 
 function queueMigration(engine: Engine, group: GroupRun, target: NodeRun, cause: number): void {
   const rule: RuleId = 'live-migrations-at-once';
-  engine.queuedMigrations.add(group);
+  engine.queuedMigrations.set(group, undefined);
   record(engine, {
     kind: 'group',
     code: 'migration_queued',
@@ -288,19 +288,29 @@ function canStillMove(engine: Engine, group: GroupRun, live: LiveMigration): boo
   return true;
 }
 
+/** Thousands can wait, so this only reads their nodes. Any change of a group changes the revision of its owner. */
+function stillWaits(engine: Engine, { source, target, revision }: SlotWait): boolean {
+  return source.revision === revision && !hasFreeMigrationSlot(engine, source, target) && takesGroups(target);
+}
+
 /**
  * Begins queued live migrations in their order. Those that are no longer possible are canceled, and so is a failback
  * whose window has closed (*Group Common Properties*).
  */
 export function startQueuedMigrations(engine: Engine): void {
   if (engine.queuedMigrations.size === 0) return;
-  for (const group of engine.queuedMigrations) {
+  for (const [group, wait] of engine.queuedMigrations) {
+    if (wait && stillWaits(engine, wait)) continue;
     const { live, owner } = group;
     const waits = live !== undefined && live.task === undefined && owner !== undefined;
     if (waits && live.failbackDueAfter !== undefined && untilFailbackWindow(group, engine.now) > 0)
       cancelLiveMigration(engine, group, live.cause, 'its failback window has closed');
     else if (waits && takesGroups(live.target) && canStillMove(engine, group, live)) {
-      if (!hasFreeMigrationSlot(engine, owner, live.target)) continue;
+      if (!hasFreeMigrationSlot(engine, owner, live.target)) {
+        if (live.failbackDueAfter === undefined)
+          engine.queuedMigrations.set(group, { source: owner, target: live.target, revision: owner.revision });
+        continue;
+      }
       const why = obstacleBetween(engine, group, owner, live.target);
       if (why === undefined) startCopying(engine, group, owner, live);
       else cancelLiveMigration(engine, group, live.cause, why);

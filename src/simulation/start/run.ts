@@ -9,6 +9,7 @@ import { recordGuest, type EventDraft, type OnEvent, type PropertyUpdate } from 
 import { gapsAtStart } from '../../run/outages';
 import { propertyIndex, type ClusterState } from '../../run/state';
 import { subjectOf, type Subject } from '../../run/trace';
+import { work } from '../../run/work';
 import { runToEnd } from '../../util/slices';
 import { reviewMachineNetworks } from '../cluster/client-networks';
 import { consequences } from '../consequences';
@@ -245,6 +246,7 @@ function createRun(prepared: Prepared, cluster: Cluster): StartedRun {
  * is created for that and discarded.
  */
 function* prepare(cluster: Cluster): Generator<undefined, Prepared> {
+  work.starts += 1;
   const prepared = { ...(yield* computeDesignStart(cluster)), lacksDisks: false, reusableStates: [] };
   const { engine } = createRun(prepared, cluster);
   for (const nlb of engine.nlbClusters.all()) {
@@ -264,15 +266,15 @@ function* prepareOnce(cluster: Cluster): Generator<undefined, Prepared> {
   for (;;) {
     const found = known.get(cluster);
     if (found) return found;
-    const work = startsInProgress.get(cluster) ?? prepare(cluster);
+    const slices = startsInProgress.get(cluster) ?? prepare(cluster);
     // Not kept while it runs: an error ends the computation for good.
     startsInProgress.delete(cluster);
-    const slice = work.next();
+    const slice = slices.next();
     if (slice.done) {
       known.set(cluster, slice.value);
       return slice.value;
     }
-    startsInProgress.set(cluster, work);
+    startsInProgress.set(cluster, slices);
     yield;
   }
 }
@@ -282,6 +284,7 @@ function* prepareOnce(cluster: Cluster): Generator<undefined, Prepared> {
  * NLB clusters in its virtual machines. What all runs of a design share is computed once.
  */
 export function* startInSlices(cluster: Cluster): Generator<undefined, StartedRun> {
+  work.runs += 1;
   const started = createRun(yield* prepareOnce(cluster), cluster);
   recordWaitsAtStart(started.engine, gapsAtStart(cluster, started.initial));
   return started;

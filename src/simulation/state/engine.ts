@@ -74,7 +74,9 @@ export class Engine {
   // Why services are down (waits.ts).
   readonly waits = new WaitLog();
   readonly groupsDown = new Set<GroupRun>();
-  /** `outsideChanges` when the reasons of all of them were last recorded. */
+  /** Whether a change in this instant can have affected the reasons of all of them. */
+  areWaitsOutdated = false;
+  /** `outsideChanges` when that was last checked. */
   waitsAsOf = -1;
   /** Why the cluster does not run, and the event in which it last stopped. */
   stopReason: Reason = { why: 'quorum' };
@@ -123,7 +125,7 @@ export class Engine {
   /** One of their virtual machines has no memory beside the others (`lacksMemory` of its resource). */
   readonly groupsLackingMemory = new Set<GroupRun>();
   /** Their live migration has not started (`live`); in the order of the queue. */
-  readonly queuedMigrations = this.#workList(new Set<GroupRun>());
+  readonly queuedMigrations = this.#workList(new Map<GroupRun, SlotWait | undefined>());
   /** Their live migration has started (`live`). */
   readonly activeMigrations = new Set<GroupRun>();
 
@@ -210,6 +212,13 @@ export class Engine {
     this.#workLists.push(list);
     return list;
   }
+}
+
+/** A queued live migration that only lacked a free slot at this `revision` of its source. */
+export interface SlotWait {
+  readonly source: NodeRun;
+  readonly target: NodeRun;
+  readonly revision: number;
 }
 
 type WorkList = { readonly size: number } | unknown[];

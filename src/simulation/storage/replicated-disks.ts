@@ -12,6 +12,7 @@ import { ruleDetails, timings } from '../rules';
 import { record, recordRefusal, type Engine } from '../state/engine';
 import { mayLackData, type ReplicatedDiskRun } from '../state/infrastructure';
 import { cancel, schedule } from '../state/planning';
+import type { NodeRun } from '../state/records';
 import { promote, reviewSecondary } from './replication';
 
 /** Updates which replicated disks have no working source on a running node. Returns whether that has changed. */
@@ -108,6 +109,8 @@ function reviewTakeover(engine: Engine, set: ReplicatedDiskRun, cause: number): 
 
 /** Reviews the destination of each replicated disk: whether it keeps up, and whether it takes over. */
 export function reviewReplicatedDisks(engine: Engine, cause: number): void {
+  // Many disks have the same nodes, whose votes are only counted once.
+  const withoutQuorum = new Set<NodeRun>();
   for (const set of engine.infrastructure.replicatedDisks.values()) {
     const isWritten = engine.running && !engine.faults.disks.has(set.disk.key);
     const primaryNodes = isWritten ? nodesOfCopy(engine, set, set.source) : [];
@@ -118,7 +121,7 @@ export function reviewReplicatedDisks(engine: Engine, cause: number): void {
       nodesOfCopy(engine, set, set.destination).some((node) =>
         primaryNodes.some((other) => inContact(engine, node, other)),
       );
-    reviewSecondary(engine, set, set.destination, { primaryNodes, hasContact }, cause);
+    reviewSecondary(engine, set, set.destination, { primaryNodes, hasContact }, cause, withoutQuorum);
     reviewTakeover(engine, set, cause);
   }
 }

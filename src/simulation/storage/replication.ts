@@ -88,6 +88,7 @@ export function reviewSecondary(
   replica: ReplicaRun,
   { primaryNodes, hasContact }: { readonly primaryNodes: readonly NodeRun[]; readonly hasContact: boolean },
   cause: number,
+  withoutQuorum = new Set<NodeRun>(),
 ): void {
   set.primaryLost_ms = primaryNodes.length === 0 ? (set.primaryLost_ms ?? engine.now) : undefined;
   if (primaryNodes.length === 0) {
@@ -99,7 +100,10 @@ export function reviewSecondary(
   if (cause === 0 && !hasContact && replica.state === 'secondary') replica.isOverdue = true;
   if (replica.isOverdue) {
     // Only a primary with quorum can continue without the secondary.
-    if (!primaryNodes.some((node) => keepsQuorum(engine, node))) return;
+    if (!primaryNodes.some((node) => !withoutQuorum.has(node) && keepsQuorum(engine, node))) {
+      for (const node of primaryNodes) withoutQuorum.add(node);
+      return;
+    }
     setState(engine, replica, 'outdated');
     const what = 'is outdated: the primary has lost contact with it';
     last = recordReplica(engine, set, replica, { cause, what, rule: 'replica-outdated' });
