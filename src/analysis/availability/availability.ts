@@ -61,7 +61,7 @@ function* findUncountedPoints(
   for (const fault of faults) {
     if (rated.has(fault) || isInStorage(fault)) continue;
     yield progress;
-    const down = simulator.fail([fault]).down.filter(runsAtRest);
+    const down = simulator.downAfter(fault).filter(runsAtRest);
     if (down.length > 0) points.push({ fault, down: down.map(({ position }) => position) });
   }
   return points;

@@ -86,6 +86,16 @@ function maxNodes({ profile, storages, nodes }: Cluster): number {
   return Math.max(nodes.all.length, ofPools ?? profile.maximumNodes);
 }
 
+/** The clusters of equal nodes that are known to survive, for each design. Alternatives differ in their cores, but have the same runs. */
+const survivors = new WeakMap<Cluster, Set<string>>();
+
+/** Returns all that the runs of equal nodes depend on. Processors only count while a virtual machine lacks some. */
+function keyOfRuns(cluster: Cluster, count: number, { node, growth, failures, kinds }: Requirements): string {
+  const { memory, reserve, processors = Infinity } = node;
+  const hasEnough = cluster.virtualMachines.all.every(({ values }) => values.processors <= processors);
+  return [count, memory, reserve, hasEnough || processors, growth, failures, ...kinds].join();
+}
+
 /** The clusters of equal nodes for one design and its requirements, with their virtual machines after growth. */
 export class NodeCounts {
   /** The demand after growth. */
@@ -154,6 +164,16 @@ export class NodeCounts {
 
   /** Verifies a number of nodes. Returns undefined if it survives. */
   *limitOf(count: number, node = this.requirements.node): Generator<Progress, CapacityLimit | undefined, undefined> {
+    const { cluster, requirements } = this;
+    if (requirements.kept?.length) return yield* this.#simulate(count, node);
+    const key = keyOfRuns(cluster, count, { ...requirements, node });
+    if (survivors.get(cluster)?.has(key)) return undefined;
+    const limit = yield* this.#simulate(count, node);
+    if (!limit) survivors.set(cluster, (survivors.get(cluster) ?? new Set<string>()).add(key));
+    return limit;
+  }
+
+  *#simulate(count: number, node: NodeSize): Generator<Progress, CapacityLimit | undefined, undefined> {
     const { cluster, requirements } = this;
     if (requirements.kept?.some(({ isWanted }) => !isWanted) && isAsToday(cluster, count, { ...requirements, node }))
       return yield* createLimitFinder({ ...requirements, kept: [] })(this.#grown.build(count, node));

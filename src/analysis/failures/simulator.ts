@@ -3,7 +3,7 @@
  * outages of a run show. Every command, finding, page and report gets its verdict here.
  */
 import type { Cluster } from '../../model/cluster';
-import { replicatedElements } from '../../model/replicas';
+import { availabilityGroupOf, replicatedElements } from '../../model/replicas';
 import type { TimedAction } from '../../run/input';
 import { isAvailable } from '../../run/outages';
 import { endState, type ClusterState } from '../../run/state';
@@ -14,6 +14,7 @@ import { distinct } from '../../util/arrays';
 import {
   elementsFailedBy,
   faultAction,
+  faultsKey,
   possibleFaults,
   waysOf,
   witnessAction,
@@ -100,11 +101,15 @@ export class FailureSimulator {
   readonly #mayHaveReplicas: boolean;
   /** Outages that end and that no fault causes, such as the wait of a virtual machine that starts late. */
   readonly #outagesAtRest: ReadonlySet<string> = new Set();
+  /** What stays down after each single fault that has been simulated. */
+  readonly #downByFault = new Map<string, readonly Service[]>();
 
   constructor(readonly cluster: Cluster) {
     this.services = servicesOf(cluster);
     this.#exempt = new Set(exemptServices(cluster));
-    this.#mayHaveReplicas = replicatedElements(cluster).length + cluster.guestClusters.all.length > 0;
+    this.#mayHaveReplicas =
+      replicatedElements(cluster).length > 0 ||
+      cluster.guestClusters.all.some(({ groups }) => groups.some(availabilityGroupOf));
     const run = this.run([]);
     this.atRest = this.evaluate(run, []);
     this.#downAtRest = new Set(this.atRest.down);
@@ -156,10 +161,20 @@ export class FailureSimulator {
     return this.evaluate(this.run(actions), faults);
   }
 
-  /** Returns the outcomes of simultaneous faults from each start and in each way. */
+  /** Returns the outcomes of simultaneous faults from each start and in each way, until none can be worse. */
   outcomes(faults: readonly Fault[]): readonly [FailureOutcome, ...FailureOutcome[]] {
     const [first, ...others] = this.starts;
-    return [...this.outcomesAt(faults, first), ...others.flatMap((time_ms) => this.outcomesAt(faults, time_ms))];
+    const asWritten = this.outcomesAt(faults, first);
+    const isWorst = !this.#mayHaveReplicas && asWritten.some(({ down }) => down.length === this.services.length);
+    const settled = isWorst ? [] : others.flatMap((time_ms) => this.outcomesAt(faults, time_ms));
+    const all = [...asWritten, ...settled] as const;
+    if (faults.length === 1) this.#downByFault.set(faultsKey(faults), worstOutcome(all).down);
+    return all;
+  }
+
+  /** Returns the services that stay down after one fault, without simulating it a second time. */
+  downAfter(fault: Fault): readonly Service[] {
+    return this.#downByFault.get(faultsKey([fault])) ?? this.fail([fault]).down;
   }
 
   /** Returns the worst of {@link outcomes}. */
