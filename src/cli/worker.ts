@@ -1,8 +1,12 @@
 /** The worker thread of the `hacluster` command. It runs one call. */
 
+import { setFlagsFromString } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
 import { runCall } from './commands';
 import { isWork, type WorkerMessage } from './worker-messages';
+
+// Node.js 20 spends a third of a command on optimizing code that soon ends. Later versions do not have this flag.
+if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=1000000');
 
 function onProgress(progress: string): void {
   const report: WorkerMessage = { progress };
