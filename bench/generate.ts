@@ -108,3 +108,34 @@ export function mixedDesign(nodes: number, machines: number): string {
     '',
   ].join('\n');
 }
+
+/**
+ * Two equal sites that each have memory for all virtual machines. Each node has a volume with a replica in the other
+ * site. Some are asynchronous, so the loss of a site needs an administrator.
+ */
+export function twoSiteDesign(nodes: number, machines: number): string {
+  const indexes = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index);
+  const siteOf = (index: number): string => (index % 2 === 0 ? 'North' : 'South');
+  const gbOf = (index: number): number => mixedSizes[index % mixedSizes.length] ?? 0;
+  const nodeGb = Math.ceil(indexes(machines).reduce((sum, index) => sum + gbOf(index), 0) / 0.7 / (nodes / 2));
+  const folderOf = (index: number): string => `C:\\ClusterStorage\\Volume${index % nodes}`;
+  return [
+    'cluster SITES { version = "2025"  quorum { witness = "cloudaccount" } }',
+    'network LAN { role = cluster_and_client }',
+    'network Heartbeat { role = cluster }',
+    ...['North', 'South'].map((site) => {
+      const names = indexes(nodes).flatMap((index) => (siteOf(index) === site ? `HV${index}` : []));
+      return `site ${site}\nstorage ${site}SAN { site = ${site}  nodes = [${names.join(', ')}] }`;
+    }),
+    ...indexes(nodes).map((index) => `node HV${index} { site = ${siteOf(index)}  memory = ${nodeGb}GB }`),
+    ...indexes(nodes).map((index) => {
+      const replica = `replica ${siteOf(index + 1)}SAN { mode = ${index % 16 < 2 ? 'asynchronous' : 'synchronous'} }`;
+      return `disk CSV${index} { storage = ${siteOf(index)}SAN  shared_volume = true  volume "${folderOf(index)}"  ${replica} }`;
+    }),
+    ...indexes(machines).map(
+      (index) =>
+        `group VM${index} { owner = HV${index % nodes}  virtual_machine VM${index} { memory = ${gbOf(index)}GB  vhd "${folderOf(index)}\\VM${index}.vhdx" } }`,
+    ),
+    '',
+  ].join('\n');
+}

@@ -11,10 +11,12 @@ import { generateWith } from './generate';
 import { tableOf, type Figure, type Places } from './measure';
 import { pageOf } from './page';
 import { measureProperties } from './properties';
+import { measureEarlier } from './rivals/earlier';
 import { measurePacemaker } from './rivals/pacemaker';
 import { measureScram } from './rivals/scram';
 import { measureServing } from './serving';
 import { measureTimeline } from './timeline';
+import { measureTolerance } from './tolerance';
 
 /** The parts of the benchmark, by the name that `--only` knows them by. */
 const parts: Readonly<Record<string, (nodes: number, machines: number, places: Places) => Promise<readonly Figure[]>>> =
@@ -27,6 +29,8 @@ const parts: Readonly<Record<string, (nodes: number, machines: number, places: P
     debug: measureDebug,
     timeline: measureTimeline,
     diagrams: measureDiagrams,
+    tolerance: measureTolerance,
+    earlier: measureEarlier,
     scram: measureScram,
     pacemaker: measurePacemaker,
   };
@@ -43,6 +47,7 @@ async function main(): Promise<void> {
       examples: { type: 'string', default: 'examples' },
       target: { type: 'string', default: 'bench.json' },
       generator: { type: 'string' },
+      earlier: { type: 'string' },
       page: { type: 'string' },
       harness: { type: 'string', default: 'test/webview/harness' },
     },
@@ -54,7 +59,11 @@ async function main(): Promise<void> {
   const figures: Figure[] = [];
   for (const [name, measure] of Object.entries(parts)) {
     if (!wanted.has(name)) continue;
-    const own = await measure(nodes, machines, { bundles: __dirname, harness: values.harness });
+    const own = await measure(nodes, machines, {
+      bundles: __dirname,
+      harness: values.harness,
+      earlier: values.earlier,
+    });
     figures.push(...own);
     process.stdout.write(`\n${name}\n${tableOf(own)}\n`);
   }

@@ -17,6 +17,8 @@ export interface Places {
   readonly bundles: string;
   /** The panel in a page and the browser to open it with (test/webview/harness). */
   readonly harness: string;
+  /** The `dist/cli.js` of an earlier release. */
+  readonly earlier: string | undefined;
 }
 
 /** The value at a share (0 to 1) of the ordered values. */

@@ -1,5 +1,6 @@
 import { commandFigureName, commandSizes, maxMemoryMb, maxTimesCheck, measuredCommands } from './commands';
 import type { Figure } from './measure';
+import { comparedCommands } from './rivals/earlier';
 import { lossFigureName, pacemakerAim, pacemakerSizes } from './rivals/pacemaker';
 
 /** The machine of a measurement, and the size of its design. */
@@ -21,6 +22,8 @@ const headlines: readonly (readonly [name: string, what: string])[] = [
   ['keystroke to diagram, dependencies', 'keystroke, until the server has drawn Dependencies'],
   ['keystroke to diagram, storage', 'keystroke, until the server has drawn Storage'],
   ['keystroke with an error to diagram', 'keystroke in a design that breaks a rule, until the Overview is drawn'],
+  ['table of failures, first rows', '_Verify Failure Tolerance_ in two sites, until the first rows'],
+  ['list of single faults', '_If it fails_ in two sites, until all rows'],
   ['step to diagram, overview', 'simulation step, until the server has drawn the Overview'],
   ['step to diagram, dependencies', 'simulation step, until the server has drawn Dependencies'],
   ['step to diagram, storage', 'simulation step, until the server has drawn Storage'],
@@ -34,11 +37,9 @@ const format = (value: number): string =>
 /** Sets a figure in bold if it misses its aim. */
 const marked = (text: string, isMissed: boolean): string => (isMissed ? `**${text}**` : text);
 
-/** Returns the sentence that names the rows with a figure in bold. */
-function describeMissed(rows: readonly string[]): string {
-  const missed = rows.filter((row) => row.includes('**')).map((row) => row.split('|')[1]?.trim());
-  return missed.length > 0 ? `Aims are missed, in bold, for ${missed.join('; ')}.` : 'No figure misses its aim.';
-}
+const sizeLabel = ([count, vms]: readonly [number, number]): string => `${count} nodes, ${format(vms)} VMs`;
+
+const mixedLabel = ([count, vms]: readonly [number, number]): string => `${count} × ${format(vms)}`;
 
 function rowOf(what: string, { unit, median, p95, bar }: Figure, date: string): string {
   const isMissed = bar !== undefined && (unit === '1/s' ? median < bar : median > bar);
@@ -46,17 +47,17 @@ function rowOf(what: string, { unit, median, p95, bar }: Figure, date: string): 
   return `| ${what} | ${marked(`${format(median)} ${unit}`, isMissed)} | ${format(p95)} ${unit} | ${aim} | ${date} |`;
 }
 
-/** Returns the row of a command: for each design its time as a multiple of `check`, and its peak memory. */
-function commandRow(label: string, figures: readonly Figure[], date: string): string | undefined {
+/** Returns the row of a design: for each command its time as a multiple of `check`, and its peak memory. */
+function commandRow(size: readonly [number, number], figures: readonly Figure[], date: string): string | undefined {
   const medianOf = (name: string): number | undefined => figures.find((one) => one.name === name)?.median;
-  const cells = commandSizes.flatMap((size) => {
+  const cells = Object.keys(measuredCommands).flatMap((label) => {
     const name = commandFigureName(label, size);
     const [ms, mb, check] = [name, `${name}, memory`, commandFigureName('check', size)].map(medianOf);
     if (ms === undefined || mb === undefined || check === undefined) return [];
     const time = label === 'check' ? `${(ms / 1000).toFixed(1)} s` : `${(ms / check).toFixed(1)} ×`;
     return `${marked(time, ms > maxTimesCheck * check)}, ${marked(`${Math.round(mb)} MB`, mb > maxMemoryMb)}`;
   });
-  return cells.length === commandSizes.length ? `| \`${label}\` | ${cells.join(' | ')} | ${date} |` : undefined;
+  return cells.length > 0 ? `| ${mixedLabel(size)} | ${cells.join(' | ')} | ${date} |` : undefined;
 }
 
 /** Returns the row of one cluster in the comparison with Pacemaker. */
@@ -72,38 +73,53 @@ function pacemakerRow(size: readonly number[], label: string, figures: readonly 
   return `| ${label} | ${format(theirs)} ms | ${format(ours)} ms | ${times} | ${date} |`;
 }
 
+/** Returns the row of one command in the comparison with an earlier release. */
+function earlierRow(name: string, label: string, figures: readonly Figure[], date: string): string | undefined {
+  const [before, now] = figures.filter((one) => one.name.startsWith(`${name}: `));
+  if (!before || !now) return undefined;
+  const time = marked(`${format(now.median)} ms`, now.median >= before.median);
+  return `| ${label} | ${before.name.split(' ').at(-1) ?? ''} | ${format(before.median)} ms | ${time} | ${date} |`;
+}
+
 /** Returns docs/speed.md with the new figures. Rows that were not measured stay as they are on the `former` page. */
 export function pageOf(setting: Setting, figures: readonly Figure[], former: string): string {
   const { nodes, machines, machine, date } = setting;
   const formerRow = (first: string): string | [] =>
     former.split('\n').find((line) => line.split('|')[1]?.trim() === first) ?? [];
-  const sizeLabel = ([count, vms]: readonly [number, number]): string => `${count} nodes, ${format(vms)} VMs`;
   const rows = headlines.flatMap(([name, what]) => {
     const figure = figures.find((one) => one.name === name) ?? figures.find((one) => one.name.startsWith(name));
     return figure ? rowOf(what, figure, date) : formerRow(what);
   });
-  const commandRows = Object.keys(measuredCommands).flatMap(
-    (label) => commandRow(label, figures, date) ?? formerRow(`\`${label}\``),
-  );
-  const sizes = commandSizes.map(sizeLabel);
+  const commandRows = commandSizes.flatMap((size) => commandRow(size, figures, date) ?? formerRow(mixedLabel(size)));
+  const commands = Object.keys(measuredCommands).map((label) => `\`${label}\``);
+  const earlierRows = comparedCommands.flatMap(([command, size]) => {
+    const label = `\`${command}\`, ${mixedLabel(size)}`;
+    return earlierRow(commandFigureName(command, size), label, figures, date) ?? formerRow(label);
+  });
   const pacemakerRows = pacemakerSizes.flatMap(
     (size) => pacemakerRow(size, sizeLabel(size), figures, date) ?? formerRow(sizeLabel(size)),
   );
   return [
     '# Speed',
     `Measured on ${machine.processors} shared processors (${machine.model}) with Node.js ${machine.node}. \`npm run bench -- --page docs/speed.md\` measures again and updates this page. \`--only\` selects parts (see \`scripts/bench.mjs\`), \`--nodes\` and \`--vms\` the size of the design.`,
+    '**Every figure in bold misses its aim.** No test asserts on time; `test/cli/work.test.ts` pins the starts, runs and events that the commands simulate.',
     '## In the editor',
-    `The design has ${nodes} nodes and ${format(machines)} virtual machines. An aim applies to the median of repeated runs. _Processor time_ leaves out other work on the computer. ${describeMissed(rows)}`,
+    `The design has ${nodes} nodes and ${format(machines)} virtual machines. An aim applies to the median of repeated runs. _Processor time_ leaves out other work on the computer.`,
     ['| what | median | 95th percentile | aim | measured |', '| --- | --- | --- | --- | --- |', ...rows].join('\n'),
-    'If a design breaks a rule or leaves an owner open, the start of the cluster is simulated for every diagram, so that a role that cannot start is not drawn as running. That takes longer.',
+    'If a design breaks a rule or leaves an owner open, the start of the cluster is simulated for every diagram, so that a role that cannot start is not drawn as running. That takes longer. In two sites (`twoSiteDesign` in `bench/generate.ts`), every volume has a replica in the other site, and the steps of an administrator are simulated too. _If it fails_ shows no row until it has all, so it misses the aim of first rows in 2 s.',
     '## Commands',
-    `Each cell is a whole command with its default options: the median of its processor time in three runs, and of its peak memory. The time of \`check\` is in seconds, the others are multiples of it. The aim is at most ${maxTimesCheck} times \`check\` and 1 GB. ${describeMissed(commandRows)}`,
-    [`| command | ${sizes.join(' | ')} | measured |`, `|${' --- |'.repeat(sizes.length + 2)}`, ...commandRows].join(
-      '\n',
-    ),
+    `Each cell is a whole command with its default options: the median of its processor time in three runs, and of its peak memory. The time of \`check\` is in seconds, the others are multiples of it. The aim is at most ${maxTimesCheck} times \`check\` and 1 GB.`,
+    [
+      `| nodes × VMs | ${commands.join(' | ')} | measured |`,
+      `|${' --- |'.repeat(commands.length + 2)}`,
+      ...commandRows,
+    ].join('\n'),
     'The designs (`mixedDesign` in `bench/generate.ts`) have virtual machines of 1 to 32 GB on Cluster Shared Volumes, which take 70 % of the memory that is left after a node has failed. A cluster with little free memory or with many constraints takes longer, because fewer combinations of faults can be [proved harmless](../ARCHITECTURE.md#verdicts) without a run.',
+    '## Beside an earlier release',
+    'With `--earlier`, both releases take turns on the same designs. Each figure is the median processor time in three runs. The aim is to be faster, although an earlier release may answer less.',
+    ['| command | release | its time | now | measured |', '| --- | --- | --- | --- | --- |', ...earlierRows].join('\n'),
     '## Beside Pacemaker',
-    `\`crm_simulate --run\` of Pacemaker, the cluster manager of Linux, and \`hacluster simulate\` each read a cluster with the same nodes and virtual machines, and compute the loss of one node. Each figure is the median processor time of the whole process in three runs. \`crm_simulate\` decides once where everything goes; \`hacluster\` also checks the design and follows the failover in time. The aim is to be ${pacemakerAim.times} times faster with ${pacemakerAim.nodes} nodes. ${describeMissed(pacemakerRows)}`,
+    `\`crm_simulate --run\` of Pacemaker, the cluster manager of Linux, and \`hacluster simulate\` each read a cluster with the same nodes and virtual machines, and compute the loss of one node. Each figure is the median processor time of the whole process in three runs. \`crm_simulate\` decides once where everything goes; \`hacluster\` also checks the design and follows the failover in time. The aim is to be ${pacemakerAim.times} times faster with ${pacemakerAim.nodes} nodes.`,
     [
       '| cluster | `crm_simulate` | `hacluster simulate` | times faster | measured |',
       '| --- | --- | --- | --- | --- |',

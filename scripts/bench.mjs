@@ -1,6 +1,8 @@
 // npm run bench [-- OPTIONS]: measures speed, prints tables and writes out/bench.json.
 //   --nodes 64 --vms 8000   size of the design; --generator SCRIPT prints it instead of bench/generate.ts
-//   --only core,server      some parts: core, server, properties, simulation, commands, debug, timeline, diagrams, scram, pacemaker, fuzz
+//   --only core,server      some parts: core, server, properties, simulation, commands, debug, timeline, diagrams, tolerance,
+//                           earlier, scram, pacemaker, fuzz
+//   --earlier FILE          the dist/cli.js of an earlier release, to compare with
 //   --fuzz 100000           number of damaged designs that are parsed and checked
 //   --page docs/speed.md    updates the page with the most important figures
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -18,7 +20,7 @@ const programs = [
   { entryPoints: ['bench/rate.ts'], outfile: inProject('out/bench/rate.js'), format: 'cjs' },
   // The language server and the command line as users have them.
   ...bundles
-    .filter(({ outfile = '' }) => ['dist/server.js', 'dist/cli.js', 'dist/cli-worker.js'].includes(outfile))
+    .filter(({ outfile = '' }) => /^dist\/(?:server|cli|\w+-worker)\.js$/.test(outfile))
     .map((bundle) => ({ ...bundle, outfile: bundle.outfile?.replace('dist', 'out/bench'), minify: true })),
   // The layout loads elkjs from its own folder.
   {

@@ -1,0 +1,54 @@
+/** The single faults of a design in two sites that has just been opened, through the real server and its threads. */
+import { join } from 'node:path';
+import type { ProtocolConnection } from 'vscode-languageserver/node';
+import { singleFaultsRequest } from '../src/protocol/overview';
+import { toleranceChangedNotification, verifyToleranceRequest } from '../src/protocol/tolerance';
+import { twoSiteDesign } from './generate';
+import { figureOf, type Figure, type Places } from './measure';
+import { startServer, uri } from './serving';
+
+const runs = 3;
+
+/** In ms. */
+const aims = { first: 2000, all: 15_000 } as const;
+
+/** The list below the Overview arrives at once. Returns the number of its rows. */
+async function wholeList(connection: ProtocolConnection): Promise<number> {
+  return (await connection.sendRequest(singleFaultsRequest, { uri }))?.faults.rows.length ?? 0;
+}
+
+/** The table of *Verify Failure Tolerance* grows. Returns the number of its first rows. */
+function firstRowsOfTable(connection: ProtocolConnection): Promise<number> {
+  return new Promise((resolve, reject) => {
+    connection.onNotification(toleranceChangedNotification, ({ table }) => {
+      if (table.rows.length > 0 || !table.isWorking) resolve(table.rows.length);
+    });
+    connection.sendRequest(verifyToleranceRequest, { uri, failures: 1, kinds: undefined }).then(({ kind }) => {
+      if (kind !== 'table') resolve(0);
+    }, reject);
+  });
+}
+
+export async function measureTolerance(
+  nodes: number,
+  machines: number,
+  { bundles }: Places,
+): Promise<readonly Figure[]> {
+  const measure = async (name: string, aim: number, ask: typeof wholeList): Promise<Figure> => {
+    const times: number[] = [];
+    for (let run = 0; run < runs; run += 1) {
+      const server = await startServer(join(bundles, 'server.js'));
+      await server.open(twoSiteDesign(nodes, machines));
+      const asked = performance.now();
+      const rows = await ask(server.connection);
+      times.push(performance.now() - asked);
+      server.stop();
+      if (rows === 0) throw new Error(`The server sent no rows: ${name}.`);
+    }
+    return figureOf(name, 'ms', times, aim);
+  };
+  return [
+    await measure('table of failures, first rows', aims.first, firstRowsOfTable),
+    await measure('list of single faults', aims.all, wholeList),
+  ];
+}

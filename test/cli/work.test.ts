@@ -1,0 +1,75 @@
+/** Guards speed without a clock. If a change is meant to do other work, `vitest run -u` updates the counts. */
+import { describe, expect, it } from 'vitest';
+import { mixedDesign, twoSiteDesign } from '../../bench/generate';
+import { toleranceSteps } from '../../src/analysis/tolerance/downtimes';
+import { faultKinds } from '../../src/model/kinds';
+import { sourceAtStart } from '../../src/presentation/diagram-source';
+import { simulateSingleFaults } from '../../src/presentation/overview';
+import { work } from '../../src/run/work';
+import { runToEnd } from '../../src/util/slices';
+import { clusterOf, designOf } from '../support/design';
+import { run } from './run';
+
+const [nodes, machines] = [4, 30];
+
+type Job = (machines: number) => unknown;
+
+function command(...args: readonly string[]): Job {
+  return async (count) => {
+    expect((await run([...args, '-'], mixedDesign(nodes, count))).status).toBeLessThan(2);
+  };
+}
+
+const jobs: readonly (readonly [string, Job])[] = [
+  ['simulate', command('simulate', '--at', '0s fail node HV1')],
+  ['check', command('check')],
+  ['verify', command('verify')],
+  ['availability', command('availability')],
+  ['maintenance', command('maintenance')],
+  ['capacity', command('capacity')],
+  ['report', command('export', '--to', 'html')],
+  ['diagram', (count) => sourceAtStart(clusterOf(mixedDesign(nodes, count)))],
+  ['If it fails', (count) => runToEnd(simulateSingleFaults(designOf(twoSiteDesign(nodes, count))))],
+  [
+    'tolerance page',
+    (count) => [...toleranceSteps(clusterOf(twoSiteDesign(nodes, count)), { failures: 1, kinds: faultKinds })],
+  ],
+];
+
+async function workOf(job: Job, count: number): Promise<typeof work> {
+  Object.assign(work, { starts: 0, runs: 0, events: 0 });
+  await job(count);
+  return { ...work };
+}
+
+describe('the work', () => {
+  it('of each job is known', async () => {
+    const lines: string[] = [];
+    for (const [name, job] of jobs) {
+      const { starts, runs, events } = await workOf(job, machines);
+      lines.push(`${name} | ${starts} starts | ${runs} runs | ${events} events`);
+    }
+    expect(lines).toMatchInlineSnapshot(`
+      [
+        "simulate | 1 starts | 2 runs | 135 events",
+        "check | 1 starts | 4 runs | 338 events",
+        "verify | 1 starts | 5 runs | 401 events",
+        "availability | 1 starts | 47 runs | 9273 events",
+        "maintenance | 1 starts | 14 runs | 4415 events",
+        "capacity | 14 starts | 71 runs | 5868 events",
+        "report | 9 starts | 69 runs | 5395 events",
+        "diagram | 1 starts | 1 runs | 0 events",
+        "If it fails | 1 starts | 20 runs | 2313 events",
+        "tolerance page | 1 starts | 20 runs | 2313 events",
+      ]
+    `);
+  });
+
+  it.each(jobs)('of %s grows no faster than the design', async (_, job) => {
+    const [small, large] = [await workOf(job, machines), await workOf(job, 10 * machines)];
+    expect(large.starts).toBeLessThanOrEqual(10 * small.starts);
+    expect(large.runs).toBeLessThanOrEqual(10 * small.runs);
+    // Capacity has more sizes of nodes to compare for a larger design, each with a start of its own.
+    expect(large.events / large.starts).toBeLessThanOrEqual((10 * small.events) / small.starts);
+  });
+});
