@@ -1,6 +1,27 @@
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type Plugin } from 'vitest/config';
+
+const sources = `${import.meta.dirname.replaceAll('\\', '/')}/src/`;
+
+/**
+ * Vitest calls a getter at each use of an imported name, which slows the simulation down. The sources have no import
+ * cycles and export no variables, so each name can be read once. Line numbers stay the same.
+ */
+const importsAsConstants: Plugin = {
+  name: 'imports-as-constants',
+  transform(text, file) {
+    // The tests of the extension replace modules.
+    if (!file.startsWith(sources) || file.startsWith(`${sources}extension/`)) return undefined;
+    const code = text.replaceAll(
+      /^import (\{[^}]*\}) from ("\.[^"]*");$/gm,
+      (_, names: string, from: string, at: number) =>
+        `import * as import${at} from ${from}; const ${names.replaceAll(' as ', ': ')} = import${at};`,
+    );
+    return { code, map: null };
+  },
+};
 
 export default defineConfig({
+  plugins: [importsAsConstants],
   test: {
     // Machines are shared and noisy: a test may be slow, it may only not hang.
     // With thousands of runs of each property, it may take hours.

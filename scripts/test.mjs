@@ -7,7 +7,7 @@
 // If CI is set, failed files run a second time, because a workbench on a busy computer can exceed a test's timeout. The
 // summary names each test that passes only then.
 import { parseArgs } from 'node:util';
-import { afterSecondTry, broken, countsLine, judge, summarize } from './lib/counts.mjs';
+import { afterSecondTry, broken, countsLine, judge, slowestFiles, summarize } from './lib/counts.mjs';
 import { removeTree } from './lib/file-tree.mjs';
 import { PlainError } from './lib/plain-error.mjs';
 import { installProject, installWorkbench } from './lib/prepare.mjs';
@@ -75,6 +75,9 @@ function options() {
   return { runs, lanes: Math.max(1, Number(values.lanes) || 1), isStrict: values.strict === true };
 }
 
+/** What each suite has printed at its first try. */
+const outputs = [];
+
 /** @param {string} title */
 const heading = (title) => console.log(`\n── ${title} ──`);
 
@@ -82,7 +85,9 @@ const heading = (title) => console.log(`\n── ${title} ──`);
 async function suite({ title, args: [script, ...rest], files }, prefix = '') {
   heading(title);
   const args = [inProject(script), ...rest];
-  const first = judge(await runAndRead([...args, ...files], prefix));
+  const ended = await runAndRead([...args, ...files], prefix);
+  outputs.push(ended.output);
+  const first = judge(ended);
   if (first.failed === 0 || !process.env['CI']) return { title, ...first };
   heading(`${title}: what failed, once more`);
   const again = judge(await runAndRead([...args, ...(first.failedIn.length > 0 ? first.failedIn : files)], prefix));
@@ -123,6 +128,8 @@ let total = { passed: 0, failed: 1, skipped: 0 };
 await runMain(async () => {
   const chosen = options();
   const summary = summarize(await runAll(chosen), chosen.isStrict);
+  heading('slowest files');
+  for (const line of slowestFiles(outputs)) console.log(line);
   heading('all');
   for (const line of summary.lines) console.log(line);
   total = summary.total;

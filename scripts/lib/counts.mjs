@@ -35,6 +35,32 @@ export function trackFailedFiles(runner, nameOf) {
   };
 }
 
+/** @param {string} file @param {number} ms */
+export const durationLine = (file, ms) => `took ${(ms / 1000).toFixed(1)} s: ${file}`;
+
+/**
+ * Follows a run of Mocha. The time of a file includes its hooks.
+ * @param {import('mocha').Runner} runner
+ * @param {(file: string) => string} nameOf
+ * @returns {() => string[]} returns the lines of the slowest files
+ */
+export function trackDurations(runner, nameOf) {
+  const durations = new Map();
+  let last = Date.now();
+  runner.on('test end', ({ file = '' }) => {
+    durations.set(file, (durations.get(file) ?? 0) + Date.now() - last);
+    last = Date.now();
+  });
+  return () => slowestFiles([...durations].map(([file, ms]) => durationLine(nameOf(file), ms)));
+}
+
+/** @param {readonly string[]} outputs @returns {string[]} the ten lines of `durationLine` with the longest times */
+export const slowestFiles = (outputs) =>
+  [...stripVTControlCharacters(outputs.join('\n')).matchAll(/took ([\d.]+) s: .+$/gm)]
+    .sort((one, other) => Number(other[1]) - Number(one[1]))
+    .slice(0, 10)
+    .map(([line]) => line);
+
 /** @param {string} name */
 const inOneLine = (name) => name.replaceAll(/\s+/g, ' ');
 

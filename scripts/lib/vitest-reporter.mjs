@@ -1,6 +1,6 @@
 // Prints the result of a Vitest run in the form that counts.mjs reads.
 import path from 'node:path';
-import { countsLine, failedInLine, failedTestLine } from './counts.mjs';
+import { countsLine, durationLine, failedInLine, failedTestLine, slowestFiles } from './counts.mjs';
 
 /** @typedef {import('vitest/node').TestModule} TestModule */
 
@@ -23,6 +23,12 @@ function failuresIn(module) {
   );
 }
 
+/** @param {TestModule} module */
+function durationOf(module) {
+  const { collectDuration, duration } = module.diagnostic();
+  return durationLine(fileOf(module), collectDuration + duration);
+}
+
 export default class CountsReporter {
   /**
    * @param {readonly TestModule[]} modules
@@ -35,6 +41,7 @@ export default class CountsReporter {
       ...failed.flatMap(failuresIn),
       ...unhandledErrors.map(({ message }) => `unhandled error: ${message}`),
     ];
+    for (const line of slowestFiles(modules.map(durationOf))) console.log(line);
     for (const name of failures) console.log(failedTestLine(name));
     // An unhandled error belongs to no file, so all of them have to run again.
     if (failed.length > 0 && unhandledErrors.length === 0)

@@ -4,7 +4,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import Mocha from 'mocha';
-import { countsLine, trackFailedFiles } from '../../scripts/lib/counts.mjs';
+import { countsLine, trackDurations, trackFailedFiles } from '../../scripts/lib/counts.mjs';
 import { installWorkbench } from '../../scripts/lib/prepare.mjs';
 import { inProject } from '../../scripts/lib/project.mjs';
 import { runMain } from '../../scripts/lib/run.mjs';
@@ -38,12 +38,13 @@ await runMain(async () => {
   for (const file of specs) mocha.addFile(path.join(folder, file));
   try {
     await mocha.loadFilesAsync();
-    let failedFiles;
+    let failedFiles, durations;
     const stats = await new Promise((resolve) => {
       const runner = mocha.run(() => resolve(runner.stats));
       failedFiles = trackFailedFiles(runner, (file) => path.basename(file));
+      durations = trackDurations(runner, (file) => `test/browser/${path.basename(file)}`);
     });
-    for (const line of failedFiles()) console.log(line);
+    for (const line of [...durations(), ...failedFiles()]) console.log(line);
     process.exitCode = stats.failures === 0 ? 0 : 1;
     console.log(countsLine({ passed: stats.passes, failed: stats.failures }));
   } finally {

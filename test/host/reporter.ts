@@ -2,7 +2,7 @@
 
 import path from 'node:path';
 import Mocha from 'mocha';
-import { trackFailedFiles } from '../../scripts/lib/counts.mjs';
+import { trackDurations, trackFailedFiles } from '../../scripts/lib/counts.mjs';
 
 /** Distinguishes the lines of the test suite from other output of the extension host. */
 const mark = '[host] ';
@@ -21,6 +21,7 @@ export class MarkedLines extends Mocha.reporters.Base {
     let passed = 0;
     let failed = 0;
     const failedFiles = trackFailedFiles(runner, (file) => path.basename(file, '.test.js'));
+    const durations = trackDurations(runner, (file) => `test/host/${path.basename(file, '.js')}.ts`);
     runner.on(EVENT_TEST_PASS, (test: Mocha.Test) => {
       passed += 1;
       write(`✓ ${test.fullTitle()} (${String(test.duration)} ms)`);
@@ -33,7 +34,7 @@ export class MarkedLines extends Mocha.reporters.Base {
       write(`- ${test.fullTitle()} (skipped)`);
     });
     runner.once(EVENT_RUN_END, () => {
-      failedFiles().forEach(write);
+      [...durations(), ...failedFiles()].forEach(write);
       write(`${String(passed)} passed, ${String(failed)} failed`);
     });
   }

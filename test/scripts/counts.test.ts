@@ -8,9 +8,11 @@ import {
   afterSecondTry,
   broken,
   countsLine,
+  durationLine,
   failedInLine,
   failedTestLine,
   judge,
+  slowestFiles,
   summarize,
   trackFailedFiles,
   type Judged,
@@ -78,6 +80,12 @@ describe('the files of a run of Mocha', () => {
     for (const file of failures) runner.emit('fail', testIn(file), new Error('no'));
     expect(lines()).toEqual(expected);
   });
+});
+
+it('lists the ten slowest files of all suites', () => {
+  const lines = (...seconds: number[]): string[] => seconds.map((one) => durationLine(`${one}.ts`, one * 1000));
+  const outputs = [lines(1, 2, 30, 4, 5, 6).join('\n'), lines(7, 8, 9, 100, 11).join('\n[host] '), counts(1, 0)];
+  expect(slowestFiles(outputs)).toEqual(lines(100, 30, 11, 9, 8, 7, 6, 5, 4, 2));
 });
 
 describe('after a second try', () => {

@@ -5,7 +5,7 @@ import { readDesign } from '../../../../src/model/design';
 import type { Finding } from '../../../../src/language/declaration';
 import { createWarmUp } from '../../../../src/server/features/simulation/warm-up';
 import type { Analysis, OpenDesign, Workspace, WorkspaceChange } from '../../../../src/server/workspace/workspace';
-import * as structure from '../../../../src/simulation/structure/structure';
+import { work } from '../../../../src/run/work';
 import { designOf } from '../../../support/design';
 import { twoNodes } from '../../two-nodes-2008';
 
@@ -41,17 +41,16 @@ function analysed(findings: readonly Finding[]): Analysis {
 }
 
 function warmed(): number {
-  return new Set(vi.mocked(structure.structureInSlices).mock.calls.map(([cluster]) => cluster)).size;
+  return work.starts;
 }
 
 beforeEach(() => {
   vi.useFakeTimers();
-  vi.spyOn(structure, 'structureInSlices');
+  work.starts = 0;
 });
 
 afterEach(() => {
   vi.useRealTimers();
-  vi.restoreAllMocks();
   expect(reported).toEqual([]);
 });
 
@@ -67,7 +66,7 @@ describe('designs', () => {
     expect(warmed()).toBe(0);
     await vi.advanceTimersByTimeAsync(5000);
     expect(warmed()).toBe(1);
-    vi.mocked(structure.structureInSlices).mockClear();
+    work.starts = 0;
     change('open');
     await vi.advanceTimersByTimeAsync(20_000);
     expect(warmed()).toBe(0);
