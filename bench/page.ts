@@ -23,7 +23,7 @@ const headlines: readonly (readonly [name: string, what: string])[] = [
   ['keystroke to diagram, storage', 'keystroke, until the server has drawn Storage'],
   ['keystroke with an error to diagram', 'keystroke in a design that breaks a rule, until the Overview is drawn'],
   ['table of failures, first rows', '_Verify Failure Tolerance_ in two sites, until the first rows'],
-  ['list of single faults', '_If it fails_ in two sites, until all rows'],
+  ['list of single faults', '_If it fails_ in two sites, until all rows (one run)'],
   ['step to diagram, overview', 'simulation step, until the server has drawn the Overview'],
   ['step to diagram, dependencies', 'simulation step, until the server has drawn Dependencies'],
   ['step to diagram, storage', 'simulation step, until the server has drawn Storage'],

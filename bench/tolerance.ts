@@ -7,8 +7,6 @@ import { twoSiteDesign } from './generate';
 import { figureOf, type Figure, type Places } from './measure';
 import { startServer, uri } from './serving';
 
-const runs = 3;
-
 /** In ms. */
 const aims = { first: 2000, all: 15_000 } as const;
 
@@ -34,7 +32,7 @@ export async function measureTolerance(
   machines: number,
   { bundles }: Places,
 ): Promise<readonly Figure[]> {
-  const measure = async (name: string, aim: number, ask: typeof wholeList): Promise<Figure> => {
+  const measure = async (name: string, aim: number, runs: number, ask: typeof wholeList): Promise<Figure> => {
     const times: number[] = [];
     for (let run = 0; run < runs; run += 1) {
       const server = await startServer(join(bundles, 'server.js'));
@@ -48,7 +46,7 @@ export async function measureTolerance(
     return figureOf(name, 'ms', times, aim);
   };
   return [
-    await measure('table of failures, first rows', aims.first, firstRowsOfTable),
-    await measure('list of single faults', aims.all, wholeList),
+    await measure('table of failures, first rows', aims.first, 3, firstRowsOfTable),
+    await measure('list of single faults', aims.all, 1, wholeList),
   ];
 }

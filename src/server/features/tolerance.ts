@@ -91,7 +91,8 @@ export function serveTolerance(context: ServerContext): void {
     const start_ms = performance.now();
     const { table, grouping } = toleranceTable(id, current.results);
     current.grouping = grouping;
-    current.took_ms = performance.now() - start_ms;
+    // The empty table also prepares the design, which must not delay the first rows.
+    if (current.results.done > 0) current.took_ms = performance.now() - start_ms;
     return table;
   };
   const send = (id: number): void => {
