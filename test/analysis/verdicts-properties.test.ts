@@ -165,7 +165,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     const report = clusterReport(cluster, runToEnd(reportedFailures(simulator)), []);
     expect(report.mark === 'red').toBe(!tolerates(cluster.tolerates));
     if (report.mark === 'green') expect(tolerates(1)).toBe(true);
-    const isSaid = report.answers?.some(([, text]) => text.includes('Any two nodes'));
+    const isSaid = report.answers?.some(([, text]) => text.includes('any two nodes'));
     expect(isSaid).toBe(tolerates(2) && cluster.nodes.all.length > 2 && simulator.services.length > 0);
 
     const outcomes = runToEnd(nodeOutcomes(cluster));

@@ -36,7 +36,9 @@ describe('a runbook', () => {
     await runCommand(page, 'HA Cluster: Save Runbook…');
     await page.locator('.quick-input-title', { hasText: 'Save Runbook' }).waitFor();
     await page.keyboard.press('Enter');
-    await panel(page).getByRole('heading', { name: 'Site North fails' }).waitFor();
+    await panel(page)
+      .getByRole('heading', { name: /^Site North, / })
+      .waitFor();
     assert.match(readFileSync(path.join(folder, 'storage-replica-runbook.md'), 'utf8'), /^# Metro: runbook/);
     await screenshot(page, 'runbook');
   });

@@ -45,7 +45,8 @@ const replicas = {
 };
 const availabilityGroups = {
   what: 'The replicas of availability groups',
-  advice: 'Add them in SQL Server, which also sets the owners of the role.',
+  advice:
+    'Add them in SQL Server, which also sets the owners of the role. Each instance needs Always On and an endpoint, and each database the full recovery model, a full backup, and seeding or a restore. Create logins, Agent jobs and backup jobs on every replica.',
 };
 const shares = {
   what: 'File shares of roles',

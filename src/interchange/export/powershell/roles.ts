@@ -19,8 +19,7 @@ const creators: readonly RoleCreator[] = [
   {
     types: new RegExp(`^${availabilityGroupType}$`, 'i'),
     name: 'SQL Server',
-    advice:
-      'Create the availability group in SQL Server: enable Always On and an endpoint on each instance, back up the databases in the full recovery model, join and seed the replicas, add the listener, and copy logins, Agent jobs and backup jobs to each replica',
+    advice: 'Create the availability group in SQL Server',
   },
   { types: /^SQL Server\b/i, name: 'SQL Server Setup', advice: 'Run SQL Server Setup on each node' },
   {
