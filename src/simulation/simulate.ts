@@ -10,7 +10,7 @@ import { work } from '../run/work';
 import { runToEnd } from '../util/slices';
 import { planActions } from './actions';
 import { possibleInterventions, type Intervention } from './cluster/interventions';
-import { nextMoveForRoom, type MoveForRoom } from './cluster/making-room';
+import { nextMoveForMemory, type MoveForMemory } from './cluster/memory-moves';
 import { balancePeriodically } from './cluster/load-balancing';
 import { reactToTask } from './consequences';
 import { timings } from './rules';
@@ -176,9 +176,9 @@ export class StepwiseRun {
     return possibleInterventions(this.#started.engine);
   }
 
-  /** Returns the first of at most `maxMoves` live migrations that would make room for a waiting role. */
-  moveForRoom(maxMoves: number): MoveForRoom | undefined {
-    return nextMoveForRoom(this.#started.engine, maxMoves);
+  /** Returns the first of at most `maxMoves` live migrations that would free memory for a waiting role. */
+  moveForMemory(maxMoves: number): MoveForMemory | undefined {
+    return nextMoveForMemory(this.#started.engine, maxMoves);
   }
 
   /** Runs up to the last of these actions. They must be later than `now_ms`, unless nothing has run yet. */

@@ -116,7 +116,7 @@ export class DowntimeEstimate {
       this.#add(key, { faults: [fault], downtime_ms: each_ms * times, times, needsAdministrator: waits || isSooner });
     }
     if (isRecovered) for (const name of dataAtRisk) this.dataAtRisk.add(name);
-    // An administrator can make room in other ways, so a second failure does not rely on where these moves put roles.
+    // An administrator can free memory in other ways, so a second failure does not rely on where these moves put roles.
     const hasMoves = found?.steps.some(({ kind }) => kind === 'move group');
     const { run, steps } =
       found && isRecovered && !hasMoves && mttr_ms > administrator_ms ? found : { run: outcome.run, steps: [] };

@@ -75,7 +75,7 @@ const sequence: readonly Intervention['kind'][] = [
   'move group',
 ];
 
-/** Maximum number of running roles that are moved to make room. */
+/** Maximum number of running roles that are moved to free memory. */
 const maxMoves = 3;
 
 export function preferPlanned(order: Intervention): Intervention {
@@ -228,7 +228,7 @@ class RecoverySearch {
     while (steps.length < maxSteps) {
       const time_ms = this.#start_ms + steps.length * stepInterval_ms;
       yield* run.runInSlices(time_ms - 1);
-      const move = run.moveForRoom(maxMoves - steps.filter(({ kind }) => kind === 'move group').length);
+      const move = run.moveForMemory(maxMoves - steps.filter(({ kind }) => kind === 'move group').length);
       const orders = this.#openOrders([...run.interventions().map(preferPlanned), ...present(move)], taken);
       const sides = bestOfEachSide(orders.filter((one) => one.kind === 'force quorum'));
       const order = sides.find(({ node }) => node === choices.quorumOn) ?? sides[0] ?? orders[0];

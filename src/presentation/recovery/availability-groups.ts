@@ -156,7 +156,7 @@ export function removeReplicaInstructions(
   return [
     instruction({
       title: 'Only if a log disk would fill: remove the lost replicas',
-      text: `The transaction logs on ${primary} grow despite log backups: watch the free space. Removed replicas must be added anew before the failback.`,
+      text: `The transaction logs on ${primary} grow despite log backups: watch the free space. Removed replicas must be added again before the failback.`,
       ...inSqlServer(primary, ['USE master;', ...commands]),
       expect: 'the next log backup frees space inside the logs.',
       page: sources.addReplica,
@@ -177,7 +177,7 @@ export function resumeInstructions(
   return [
     instruction({
       title: `Resume ${namesOf(groups)} on ${namesOf(replicas)}`,
-      warning: `Resuming a replica, or adding it anew, erases what ${primary} never received. To salvage that, create database snapshots first.`,
+      warning: `Resuming a replica, or adding it again, erases what ${primary} never received. To salvage that, create database snapshots first.`,
       ...inSqlServer(distinct(replicas.map(({ name }) => name)).join(', then '), [
         'USE master;',
         ...query(groups, "N'ALTER DATABASE ' + QUOTENAME(DB_NAME(s.database_id)) + N' SET HADR RESUME;'"),

@@ -96,7 +96,7 @@ export function stepInstruction(situation: Situation, alike: Alike): Instruction
     case 'move group':
       return instruction({
         title: `Move ${step.role} to ${step.to}`,
-        text: `This live migration makes room for ${step.waiting}, which starts once it fits.`,
+        text: `This live migration frees memory for ${step.waiting}, which starts once it fits.`,
         ...inPowerShell(step.to, [
           `${findByName('Get-ClusterGroup', step.role)} | Move-ClusterVirtualMachineRole -Node ${literal(step.to)} -MigrationType Live`,
         ]),
@@ -188,12 +188,12 @@ function stopInstructions({ cluster, restored }: Situation, steps: readonly Inte
   ];
 }
 
-/** Checks whether the nodes outside a forced cluster could have gone on with a copy of a disk. */
+/** Checks whether the nodes outside a forced cluster could have continued with a copy of a disk. */
 function mayDiverge(cluster: Cluster, step: ForcedQuorum): boolean {
   return missingNodes(cluster, step).length > 0 && cluster.disks.all.some(({ replica }) => replica);
 }
 
-/** The reader cannot know whether the other side went on writing, so this holds for synchronous replicas too. */
+/** The reader cannot know whether the other side continued writing, so this holds for synchronous replicas too. */
 function describeLoss(situation: Situation, steps: readonly Intervention[]): string {
   const [forced, failovers] = [forcedTakeovers(situation, steps), steps.filter(isFailover)];
   const nodes = steps.flatMap((step) =>
@@ -212,7 +212,7 @@ function describeLoss(situation: Situation, steps: readonly Intervention[]): str
 
 function describeRisk({ from, to, risk, outdatedSince_ms = 0, primaryLost_ms = 0 }: Failover): string {
   if (risk === undefined)
-    return `Data is lost only if ${from === to ? 'another replica' : from} went on without ${to}.`;
+    return `Data is lost only if ${from === to ? 'another replica' : from} continued without ${to}.`;
   const behind_ms = outdatedSince_ms > 0 ? primaryLost_ms - outdatedSince_ms : 0;
   const why = {
     asynchronous: `the replication to ${to} is asynchronous`,
@@ -224,7 +224,7 @@ function describeRisk({ from, to, risk, outdatedSince_ms = 0, primaryLost_ms = 0
 
 function cautionOf(cluster: Cluster, step: Intervention): string {
   if (step.kind === 'force failover') return describeRisk(step);
-  if (step.kind === 'move group') return `Live, to make room for ${step.waiting}.`;
+  if (step.kind === 'move group') return `Live, to free memory for ${step.waiting}.`;
   if (step.kind !== 'force quorum') return '';
   const missing = missingNodes(cluster, step);
   return paragraph(

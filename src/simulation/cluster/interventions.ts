@@ -11,7 +11,7 @@ import type { Engine } from '../state/engine';
 import type { ReplicaRun, ReplicaSet } from '../state/infrastructure';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 import { whyNotForced } from '../storage/replicated-disks';
-import type { MoveForRoom } from './making-room';
+import type { MoveForMemory } from './memory-moves';
 
 export interface ForcedQuorum {
   readonly kind: 'force quorum';
@@ -63,7 +63,7 @@ export interface StartedNode {
 export type Intervention =
   | ForcedQuorum
   | Failover
-  | MoveForRoom
+  | MoveForMemory
   | StartedNode
   | { readonly kind: 'resume node'; readonly node: string }
   | { readonly kind: 'online group'; readonly role: string }

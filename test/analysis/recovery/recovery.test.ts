@@ -182,7 +182,7 @@ describe('outdated replicas after forced quorum', () => {
   });
 });
 
-describe('moves that make room', () => {
+describe('moves that free memory', () => {
   const failure = 'at 0s fail node H1';
   const three = memoryDesign('S:96 | A:40 | B:50');
 

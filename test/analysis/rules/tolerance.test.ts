@@ -138,7 +138,7 @@ describe('the rules about what a design tolerates', () => {
       ['affinity/unsatisfiable warning', 'affinity/unsatisfiable warning'],
     ],
     ['a third node takes whichever is left', keptApart(''), []],
-    ['preemption makes room, and the others find another node', restricted('high'), []],
+    ['preemption frees memory, and the others find another node', restricted('high'), []],
     ['the same without a higher priority', restricted('medium'), [error]],
     ['a group that no failover starts needs no place', restricted('no_auto_start  state = online'), []],
     [

@@ -187,7 +187,7 @@ describe('the instructions of a recovery', () => {
       /^(?![^]*(by itself|Move-ClusterGroup))[^]*-NewSourceComputerName 'N1'/,
     ],
     [
-      'a move that makes room',
+      'a move that frees memory',
       memoryDesign('S:96 | A:40 | B:50'),
       '0s fail node H1',
       /'A' \| Move-ClusterVirtualMachineRole -Node 'H3'/,

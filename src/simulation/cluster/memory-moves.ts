@@ -10,7 +10,7 @@ import { candidatesFor, canOwnAndAccess, obstacleBesidesMemory, reachingShares }
 import type { Engine } from '../state/engine';
 import { noNodes, type GroupRun, type NodeRun } from '../state/records';
 
-export interface MoveForRoom {
+export interface MoveForMemory {
   readonly kind: 'move group';
   readonly role: string;
   readonly to: string;
@@ -27,7 +27,7 @@ interface Move {
 /** The search ends after this many moves were considered: their combinations grow too fast to try all. */
 const maxTries = 20_000;
 
-class RoomSearch {
+class MoveSearch {
   /** By node. Memory of a migration in progress counts as free on its source. */
   readonly #freeMb = new Map<NodeRun, number>();
   /** By node, the smallest first: they migrate fastest. */
@@ -89,11 +89,11 @@ class RoomSearch {
   }
 }
 
-/** Returns the first of at most `maxMoves` live migrations that make room for the most important role that can get some. */
-export function nextMoveForRoom(engine: Engine, maxMoves: number): MoveForRoom | undefined {
+/** Returns the first of at most `maxMoves` live migrations that free memory for the most important role that can get some. */
+export function nextMoveForMemory(engine: Engine, maxMoves: number): MoveForMemory | undefined {
   const queued = [...engine.queuedGroups].filter((group) => group.queued);
   if (!engine.running || queued.length === 0 || maxMoves === 0) return undefined;
-  const search = new RoomSearch(engine);
+  const search = new MoveSearch(engine);
   for (const waiting of inPlacementOrder(engine, queued)) {
     const [move] = search.find(waiting, maxMoves) ?? [];
     if (!move || !mayMove(engine, move.group, { target: move.to, mode: 'live' })) continue;
