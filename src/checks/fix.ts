@@ -17,8 +17,6 @@ interface FixResult {
   readonly documents: readonly Document[];
   /** The fixes, in the order in which they were applied. */
   readonly applied: readonly AppliedFix[];
-  /** The findings that remain. */
-  readonly findings: readonly Finding[];
 }
 
 /** Maximum number of rounds. Fixes that make others possible come in chains of a few. */
@@ -69,7 +67,7 @@ export function fixAll(documents: readonly Document[], only?: string | ((code: s
     for (const { finding, fix } of next.taken) applied.push({ code: finding.code, title: fix.title });
     state = next.state;
   }
-  return { ...state, applied };
+  return { documents: state.documents, applied };
 }
 
 interface State {

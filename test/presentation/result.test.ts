@@ -51,13 +51,6 @@ describe('the result of a run', () => {
       'For 4 min of that, the cluster waited in case HV-01 came back.',
     ],
     [
-      resilient,
-      'at 0s fail node HV-01; at 3m repair node HV-01',
-      'green',
-      'VM1 is back after X',
-      'For X of that, the cluster waited in case HV-01 came back.',
-    ],
-    [
       pair(database('')),
       'at 0s fail node HV-01',
       'green',

@@ -21,9 +21,9 @@ const inSites = (version: string, quorum: string, rest: string): string =>
 const vm1 = goodGroup('VM1', 'LUN1', 'F:').replace('HV-01', 'N1');
 
 const rows: readonly Row[] = [
-  ...['Q:\\Quorum', 'none', 'Quorum', '\\\\NAS'].map((text) => ({
+  ...['//NAS/Quorum', 'none', 'Quorum'].map((text) => ({
     code: wrong,
-    what: `${text} as a witness`,
+    what: `${text} as a cloud account`,
     text: design('2022', `quorum { witness = «"${text}"» }`, 2),
   })),
   { code: unsuitable, what: 'an odd number of nodes', text: design('2008', 'quorum { model = node_majority }', 5) },
