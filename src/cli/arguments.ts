@@ -145,8 +145,8 @@ function addVerify(program: Command, onCall: OnCall): void {
       wholeNumber,
     )
     .addOption(kindsOption().default(['node'], 'node'))
-    .option('--ordered', 'failures happen one after another, each after the effects of the previous one have ended')
-    .option('--moves', 'also move every role to each of its possible owners')
+    .option('--ordered', 'failures happen one after another, each when the cluster has settled (default: all at once)')
+    .option('--moves', 'also move every role to each of its possible owners, and report those that do not start')
     .action((file: string, { format, failures, kinds: kindNames, ordered = false, moves = false }: VerifyOptions) => {
       onCall({ command: 'verify', file, format, failures, kinds: kindNames, ordered, moves });
     });
@@ -161,7 +161,10 @@ function addCutSets(program: Command, onCall: OnCall): void {
     .description('find the smallest combinations of failures that make an element unavailable')
     .argument(...fileArgument)
     .addOption(formatOption(['text', 'json']))
-    .option('--of <subject>', 'element by name, or by kind and name, for example "group VM2" (default: all services)')
+    .option(
+      '--of <subject>',
+      'virtual machine, role, resource, workload, guest cluster or NLB cluster, for example VM2 or "group VM2" (default: all services)',
+    )
     .option('--order <count>', 'maximum number of failures in a combination', wholeNumber, usualOrder)
     .addOption(kindsOption().default(faultKinds, 'all'))
     .action((file: string, options: Pick<CutSetsCall, 'format' | 'of' | 'order' | 'kinds'>) => {
@@ -270,7 +273,11 @@ function addImport(program: Command, onCall: OnCall): void {
     )
     .argument('<paths...>', 'files or folders; - reads standard input')
     .addOption(formatOption(['text', 'json']))
-    .option('--cluster <name>', 'cluster to import if the input has several; repeat it to combine them', parseList)
+    .option(
+      '--cluster <name>',
+      'cluster to import if the input has several; repeat it, or write "*", to combine them',
+      parseList,
+    )
     .option('--hosts <count>', 'replace the hosts of the input by this number of equal new nodes', hostCount)
     .option('--host-memory <size>', 'memory of each new node, for example 768GB', parseSize)
     .option('--host-processors <count>', 'logical processors of each new node', wholeNumber)
@@ -324,7 +331,7 @@ function addExport(program: Command, onCall: OnCall): void {
 function addCompare(program: Command, onCall: OnCall): void {
   program
     .command('compare')
-    .description('list the settings that differ between two designs, or between a design and a real cluster')
+    .description('say which of two designs is safer, or how a real cluster differs from its design')
     .argument('<a>', 'design, or files that import reads; - reads a design from standard input')
     .argument('<b>', 'design or files to compare it with')
     .addOption(formatOption(['text', 'json', 'powershell']))
