@@ -43,25 +43,6 @@ group SQL {
   resource SQL-Server { type = "SQL Server"  depends_on = SQL-Name and Data  online_time = 1m }
 }
 `,
-  'A stretch cluster with a cloud witness. Two arrays that replicate synchronously are one `storage` without `site`. A network for storage traffic between the nodes (SMB Direct, RDMA) has `role = cluster`, one for iSCSI `role = none`:': String.raw`cluster Metro { version = "2022"  preferred_site = North  quorum { witness = "cloudaccount" } }
-site North { }
-site South { }
-network LAN { role = cluster_and_client }
-network SMB { role = cluster  speed = 25Gbps }
-node N-01 { memory = 128GB  site = North }
-node N-02 { memory = 128GB  site = North }
-node S-01 { memory = 128GB  site = South }
-node S-02 { memory = 128GB  site = South }
-storage Mirror { kind = fibre_channel }
-disk CSV1 { storage = Mirror  size = 2TB  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
-
-group ERP { owner = N-01  virtual_machine ERP { memory = 32GB  vhd "C:\ClusterStorage\Volume1\erp.vhdx" } }
-
-scenario "North fails" {
-  at 0s fail site North
-  expect ERP online within 10m
-}
-`,
   'Two virtual machines on a file share (scale-out file server) that are a guest cluster and share a VHD Set:': String.raw`cluster HV { version = "2022"  quorum { witness = "\\FILES\Witness" } }
 network LAN { role = cluster_and_client }
 network Heartbeat { role = cluster }
@@ -118,7 +99,7 @@ scenario "A switch is updated" {
     text: `All of this is optional. Without adapters, each network counts as an independent path.
 
 - A node inherits the adapters in \`defaults\`. To describe a node that is cabled differently, repeat the name and the one attribute: \`node HV-03 { adapter NIC2 { switch = ToR1 } }\`.
-- Adapters that share a network are a team. A network that an adapter lists exists on exactly the nodes with such an adapter.
+- A network that an adapter lists exists on exactly the nodes with such an adapter.
 - An adapter without \`switch\` is a direct cable to the one other node, or to the storage, on its network.
 - A switch without \`uplinks\` is connected to the _outside_, which never fails: clients, the witness, servers without \`switch\`, and other such switches. A switch with \`uplinks\` reaches the outside only through them.
 - A node has one path to a storage for each adapter on one of its \`networks\`. A Fibre Channel fabric is a network with \`role = none\`, and a host bus adapter is an \`adapter\`.
@@ -182,6 +163,8 @@ export const setupsAndSyntax = `## Common setups
 | Storage Replica between sites | a \`storage\` in each site, and a [replica](#replicas) in each disk | log volumes are not declared |
 | Hyper-V Replica | only the source | the manual failover is not simulated: what is lost with the site stays down |
 | witness share on a virtual machine of the cluster | the name of that virtual machine as the server in \`witness\` | reported as an error, because it is lost with the cluster |
+| arrays mirrored synchronously between sites | one \`storage\` without \`site\` | it outlasts each site |
+| storage networks | \`role = cluster\` for SMB Direct (RDMA) between nodes, \`role = none\` for iSCSI | |
 | arrays mirrored within one site | one \`storage\` | it counts as one system that can fail |
 | Azure Local | \`version = "2025"\` and a \`storage\` with \`kind = storage_spaces_direct\` | its Azure services and own limits are not checked |
 | Azure Stack HCI up to 23H2 | the same with \`version = "2022"\`, the closest release | as above |

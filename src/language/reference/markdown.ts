@@ -92,11 +92,10 @@ function blockSection(keyword: string, schema: BlockSchema): readonly string[] {
     ...(parents.length > 0 ? [`in ${codeList(parents)}`] : []),
   ];
   const own = Object.entries(schema.attributes).filter(([, attribute]) => !isShared.has(attribute));
-  const hasShared = own.length < Object.keys(schema.attributes).length;
   return [
     `### ${keyword}`,
     '',
-    `\`${keyword}${labels[schema.label]}\` ${places.join(' or ')}. ${schema.doc}${hasShared ? ' It also has [shared attributes](#shared-attributes).' : ''}`,
+    `\`${keyword}${labels[schema.label]}\` ${places.join(' or ')}. ${schema.doc}`,
     '',
     ...attributeTable(own),
   ];
@@ -134,6 +133,8 @@ function referenceMarkdown(): string {
     ]),
     setupsAndSyntax,
     '## Blocks',
+    '',
+    'Attributes that several blocks have, such as `depends_on` and `mtbf`, are under [Shared attributes](#shared-attributes).',
     '',
     ...keywords.flatMap((keyword) => {
       const schema = blockSchema(keyword);
