@@ -8,13 +8,12 @@ import { inputOfActions } from '../src/cli/commands/common';
 import type { ViewName } from '../src/diagram/diagram';
 import { drawDiagram } from '../src/diagram/draw';
 import type { DiagramSource } from '../src/diagram/views/input';
-import { createDocument } from '../src/language/document';
+import { createDocument, type Document } from '../src/language/document';
 import { createDesignReader } from '../src/model/design';
 import { historyOf } from '../src/run/history';
 import { sourceAtStart, sourceInRun } from '../src/presentation/diagram-source';
 import { inlineLayout } from '../src/diagram/layout/engine';
 import { simulate } from '../src/simulation/simulate';
-import { typist } from './core';
 import { generateDesign } from './generate';
 import { figureOf, undisturbed, type Figure } from './measure';
 
@@ -25,6 +24,23 @@ const runs = 20;
 
 /** In ms. */
 const aims = { keystroke: 100, step: 50 } as const;
+
+/** Number of places to type at, spread over the whole file. */
+const keystrokes = 60;
+
+/** Types and takes back, one keystroke a call; every other call types. */
+function typist(text: string, behind: RegExp): (run: number, document: Document) => Document {
+  const found = [...text.matchAll(behind)].map((match) => match.index + match[0].length);
+  if (found.length === 0) throw new Error(`Nothing in the design is like ${String(behind)}.`);
+  return (run, document) => {
+    const pair = Math.floor(run / 2);
+    const offset = found[Math.floor((found.length * ((pair % keystrokes) + 0.5)) / keystrokes)] ?? 0;
+    const isTyping = run % 2 === 0;
+    const start = document.positionAt(offset);
+    const end = document.positionAt(offset + (isTyping ? 0 : 1));
+    return document.change({ start, end }, isTyping ? '0' : '');
+  };
+}
 
 export async function measureDiagrams(nodes: number, machines: number): Promise<readonly Figure[]> {
   const text = generateDesign(nodes, machines);

@@ -2,9 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
 import { measureCommands } from './commands';
-import { measureCore } from './core';
 import { damage } from './damage';
-import { measureDebug } from './debug';
 import { measureDiagrams } from './diagrams';
 import { measureFaults } from './faults';
 import { generateWith } from './generate';
@@ -15,19 +13,15 @@ import { measureEarlier } from './rivals/earlier';
 import { measurePacemaker } from './rivals/pacemaker';
 import { measureScram } from './rivals/scram';
 import { measureServing } from './serving';
-import { measureTimeline } from './timeline';
 import { measureTolerance } from './tolerance';
 
 /** The parts of the benchmark, by the name that `--only` knows them by. */
 const parts: Readonly<Record<string, (nodes: number, machines: number, places: Places) => Promise<readonly Figure[]>>> =
   {
-    core: measureCore,
     server: measureServing,
     properties: measureProperties,
     simulation: measureFaults,
     commands: measureCommands,
-    debug: measureDebug,
-    timeline: measureTimeline,
     diagrams: measureDiagrams,
     tolerance: measureTolerance,
     earlier: measureEarlier,
@@ -49,7 +43,6 @@ async function main(): Promise<void> {
       generator: { type: 'string' },
       earlier: { type: 'string' },
       page: { type: 'string' },
-      harness: { type: 'string', default: 'test/webview/harness' },
     },
   });
   if (values.generator !== undefined) generateWith(values.generator);
@@ -61,7 +54,6 @@ async function main(): Promise<void> {
     if (!wanted.has(name)) continue;
     const own = await measure(nodes, machines, {
       bundles: __dirname,
-      harness: values.harness,
       earlier: values.earlier,
     });
     figures.push(...own);

@@ -15,8 +15,6 @@ export interface Figure {
 export interface Places {
   /** The built language server and command. */
   readonly bundles: string;
-  /** The panel in a page and the browser to open it with (test/webview/harness). */
-  readonly harness: string;
   /** The `dist/cli.js` of an earlier release. */
   readonly earlier: string | undefined;
 }

@@ -1,6 +1,6 @@
 // npm run bench [-- OPTIONS]: measures speed, prints tables and writes out/bench.json.
 //   --nodes 64 --vms 8000   size of the design; --generator SCRIPT prints it instead of bench/generate.ts
-//   --only core,server      some parts: core, server, properties, simulation, commands, debug, timeline, diagrams, tolerance,
+//   --only server,commands  some parts: server, properties, simulation, commands, diagrams, tolerance,
 //                           earlier, scram, pacemaker, fuzz
 //   --earlier FILE          the dist/cli.js of an earlier release, to compare with
 //   --fuzz 100000           number of damaged designs that are parsed and checked
@@ -48,11 +48,7 @@ await runMain(async () => {
   for (const program of programs) {
     await build({ ...settings, mainFields: ['module', 'main'], plugins: [elkBesideBundle], ...program });
   }
-  const harness = inProject('test/webview/harness');
-  const places = [
-    ...['--examples', inProject('examples'), '--target', inProject('out/bench.json')],
-    ...['--harness', harness],
-  ];
+  const places = ['--examples', inProject('examples'), '--target', inProject('out/bench.json')];
   const main = inProject('out/bench/main.js');
   process.exitCode = runToEnd(process.execPath, ['--expose-gc', main, ...places, ...process.argv.slice(2)]);
   if (typeof given.page === 'string' && existsSync(given.page)) await format(given.page);
