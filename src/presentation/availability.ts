@@ -128,7 +128,7 @@ function describeUncounted(cluster: Cluster, { notCounted }: Availability): stri
 }
 
 /** Returns the headline of an estimate, from the subject that is down longest, and the sentence below it. */
-export function availabilityVerdict(cluster: Cluster, availability: Availability): ToleranceVerdict {
+function availabilityVerdict(cluster: Cluster, availability: Availability): ToleranceVerdict {
   const { subjects, rated, notCounted, untested } = availability;
   const longest_ms = subjects.reduce((longest, { downtime_ms }) => Math.max(longest, downtime_ms), 0);
   if (subjects.length === 0)
@@ -175,7 +175,7 @@ function formatByKind(faults: readonly Fault[]): string {
 }
 
 /** Lists what an estimate assumes. */
-export function estimateAssumptions(cluster: Cluster, availability: Availability): readonly Assumption[] {
+function estimateAssumptions(cluster: Cluster, availability: Availability): readonly Assumption[] {
   const { subjects, rated, withoutMttr, unrated, untested, dataAtRisk } = availability;
   if (rated.length === 0) return [];
   const waits = subjects.some(({ contributions }) => contributions.some((one) => one.needsAdministrator));

@@ -176,7 +176,6 @@ export function emptyMoveTable(cluster: Cluster, id: number): MoveTable {
   const groups = movableGroups(cluster);
   return {
     id,
-    cluster: cluster.name,
     nodes: cluster.nodes.all.map(({ name }) => name),
     rows: groups.map(rowOf),
     idle: cluster.groups.all.length - groups.length,

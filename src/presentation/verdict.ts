@@ -43,7 +43,7 @@ export function describeUnprotected(services: readonly Service[], machineNoun?: 
  * Says how much more memory running virtual machines can take than the verdict counts. Those with a `memory_demand` are
  * counted with it.
  */
-export function describeDynamicMemory(cluster: Cluster): readonly string[] {
+function describeDynamicMemory(cluster: Cluster): readonly string[] {
   const extraOf = ({ values: { memory = 0, maximum_memory = 0, memory_demand } }: VirtualMachine): number =>
     memory_demand === undefined ? maximum_memory - memory : 0;
   const growing = initiallyRunningMachines(cluster).filter((machine) => extraOf(machine) > 0);

@@ -32,7 +32,6 @@ export interface DifferenceRow {
 
 /** One of the two runs. */
 export interface ComparedRun {
-  readonly session: string;
   /** The title of the run, which follows its actions. */
   readonly title: string;
   /** The step that is compared. */

@@ -28,7 +28,6 @@ export interface MoveTableRow {
 /** The table without its cells. */
 export interface MoveTable {
   readonly id: number;
-  readonly cluster: string;
   readonly nodes: readonly string[];
   readonly rows: readonly MoveTableRow[];
   /** Number of groups in which nothing should run. They have no row. */

@@ -112,8 +112,6 @@ export interface RunView {
   readonly rows: readonly TimelineRow[];
   /** Pairs of times. Nothing happens between them for so long that the time line omits the interval. */
   readonly folds: readonly number[];
-  /** Whether the run was stopped at the maximum number of events. */
-  readonly bounded: boolean;
 }
 
 /** One row of the list of events. */

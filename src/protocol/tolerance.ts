@@ -91,7 +91,6 @@ export interface ToleranceList {
 /** The results of a verification so far. */
 export interface ToleranceTable {
   readonly id: number;
-  readonly cluster: string;
   readonly failures: number;
   /** Kinds of elements in the design, and whether they are simulated. */
   readonly kinds: readonly { readonly kind: FailingKind; readonly count: number; readonly isChosen: boolean }[];

@@ -2,18 +2,15 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { possibleFaults } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
-import { planEffects } from '../../src/analysis/tolerance/effects';
 import { designFailures } from '../../src/analysis/tolerance/single-faults';
 import { verifyTolerance } from '../../src/analysis/tolerance/verify';
-import { faultKinds } from '../../src/model/kinds';
 import { failureVerdicts } from '../../src/presentation/side-bar/verdicts';
 import { designVerdict } from '../../src/presentation/tolerance/design-verdict';
 import { verdictOnFailures } from '../../src/presentation/tolerance/single-faults';
-import { toleranceTable } from '../../src/presentation/tolerance/table';
 import { runToEnd } from '../../src/util/slices';
 import { visibleCell, visibleColumns } from '../../webview/tolerance/visible';
 import { clusterOf } from '../support/design';
-import { tableOutcomes } from '../support/tolerance';
+import { singleFaultTable } from '../support/tolerance';
 
 interface Parts {
   readonly settings?: string;
@@ -58,20 +55,7 @@ function verdictsOf(design: string) {
   const cluster = clusterOf(design);
   const failures = runToEnd(designFailures(new FailureSimulator(cluster)));
   const verdict = verdictOnFailures(cluster, failures);
-  const request = { failures: 1, kinds: faultKinds };
-  const plan = planEffects(cluster, request);
-  const found = tableOutcomes(cluster, request);
-  const results = {
-    cluster,
-    failures: 1,
-    kinds: [],
-    plan,
-    found,
-    done: plan.total,
-    words: '',
-    isAccepted: () => false,
-  };
-  const { table } = toleranceTable(1, { ...results, downtimes: 'too many combinations', state: 'done' });
+  const table = singleFaultTable(cluster);
   return { verdict, table, sideBar: failureVerdicts(cluster, failures, verdict, () => false) };
 }
 

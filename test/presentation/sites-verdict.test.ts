@@ -5,21 +5,19 @@ import { SurvivalProof } from '../../src/analysis/failures/proof';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { planMaintenance } from '../../src/analysis/maintenance/plan';
 import { simulationFindings } from '../../src/analysis/rules/rules';
-import { planEffects } from '../../src/analysis/tolerance/effects';
 import { designFailures, listSingleFaults } from '../../src/analysis/tolerance/single-faults';
 import { verifyTolerance } from '../../src/analysis/tolerance/verify';
-import { faultKinds, type FaultKind } from '../../src/model/kinds';
+import type { FaultKind } from '../../src/model/kinds';
 import { designAssumptions } from '../../src/presentation/assumptions';
 import { maintenanceText } from '../../src/presentation/maintenance/text';
 import { failureVerdicts } from '../../src/presentation/side-bar/verdicts';
 import { singleFaultRows, verdictOnFailures } from '../../src/presentation/tolerance/single-faults';
-import { toleranceTable } from '../../src/presentation/tolerance/table';
 import { verificationText } from '../../src/presentation/tolerance/text';
 import { runToEnd } from '../../src/util/slices';
 import { wordsOf } from '../checks/support';
 import { machineOn, stretched } from '../simulation/infrastructure-designs';
 import { clusterOf, designOf } from '../support/design';
-import { tableOutcomes } from '../support/tolerance';
+import { singleFaultTable } from '../support/tolerance';
 
 const sql = `cluster SQL { version = "2025"  quorum { witness = "account" } }
 site London
@@ -56,20 +54,7 @@ function answersOf(design: string) {
   const simulator = new FailureSimulator(cluster);
   const failures = runToEnd(designFailures(simulator));
   const verdict = verdictOnFailures(cluster, failures);
-  const request = { failures: 1, kinds: faultKinds };
-  const plan = planEffects(cluster, request);
-  const found = tableOutcomes(cluster, request);
-  const results = {
-    cluster,
-    failures: 1,
-    kinds: [],
-    plan,
-    found,
-    done: plan.total,
-    words: '',
-    isAccepted: () => false,
-  };
-  const { table } = toleranceTable(1, { ...results, downtimes: 'too many combinations', state: 'done' });
+  const table = singleFaultTable(cluster);
   return {
     verdict,
     table,

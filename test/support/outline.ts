@@ -1,8 +1,7 @@
-import type { Document } from '../../src/language/document';
 import type { Item, Value } from '../../src/language/tree';
 
 /** Returns the content of a value without positions. */
-export function outlineOfValue(value: Value | undefined): unknown {
+function outlineOfValue(value: Value | undefined): unknown {
   if (!value) return null;
   switch (value.kind) {
     case 'list':
@@ -36,9 +35,4 @@ export function outlineOf(item: Item): unknown {
 
 function withoutPlaces(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value ?? null, (key, inner: unknown) => (key === 'span' ? undefined : inner)));
-}
-
-/** Returns the content of a document without positions. It is equal for texts with the same meaning. */
-export function outlineOfDocument(document: Document): unknown {
-  return document.declarations.flatMap((declaration) => declaration.blocks.map(outlineOf));
 }

@@ -6,19 +6,36 @@ import { panelInk } from '../../src/diagram/paint/theme';
 import type { ComparedBar, ComparedOutage, RunDifference } from '../../src/protocol/branch';
 import { formatDuration } from '../../src/diagram/labels';
 import { axisOf, shrinkAxis, type Axis } from '../shared/axis';
-import { BarPatterns, barLook } from '../shared/looks';
 import { useViewport } from '../shared/measure';
 import { ticksOf } from '../shared/ticks';
 
 const sizes = { head: 32, row: 32, bar: 12, least: 3 } as const;
 
-/** Bars for outages until the end of the run, and for those that end before. */
-const looks = { lasting: barLook('failed'), passing: barLook('pending') } as const;
+const pending = panelInk('pending');
+const failed = panelInk('failed');
+const background = (ink: string): string => `color-mix(in srgb, ${ink} var(--run-tint), ${panelInk('canvas')})`;
+
+/** Defines the SVG patterns of bars. Each drawing needs them once. */
+function BarPatterns(): VNode {
+  const units = 'userSpaceOnUse';
+  return (
+    <defs>
+      <pattern id="bar-pending" width="6" height="6" patternUnits={units} patternTransform="rotate(45)">
+        <rect width="6" height="6" fill={background(pending)} />
+        <rect width="2" height="6" fill={pending} opacity="0.75" />
+      </pattern>
+      <pattern id="bar-failed" width="6" height="6" patternUnits={units}>
+        <rect width="6" height="6" fill={background(failed)} />
+        <path d="M0 0L6 6M6 0L0 6" stroke={failed} stroke-width="1.1" />
+      </pattern>
+    </defs>
+  );
+}
 
 function Bar({ bar: { from_ms, to_ms }, axis }: { readonly bar: ComparedBar; readonly axis: Axis }): VNode {
   const left = axis.xOf(from_ms);
   const right = to_ms === null ? axis.width : axis.xOf(to_ms);
-  const { fill, stroke } = to_ms === null ? looks.lasting : looks.passing;
+  const look = to_ms === null ? 'failed' : 'pending';
   return (
     <rect
       x={left + 0.5}
@@ -26,8 +43,8 @@ function Bar({ bar: { from_ms, to_ms }, axis }: { readonly bar: ComparedBar; rea
       width={Math.max(sizes.least, right - left - 1)}
       height={sizes.bar - 1}
       rx="2"
-      fill={fill}
-      stroke={stroke}
+      fill={`url(#bar-${look})`}
+      stroke={panelInk(look)}
     >
       <title>{`${formatDuration(from_ms)} to ${to_ms === null ? 'the end' : formatDuration(to_ms)}`}</title>
     </rect>

@@ -4,7 +4,8 @@ import type { CapacityMore } from '../../src/protocol/capacity';
 import { formatCount, formatNumber } from '../../src/util/text';
 import { Button, LinkButton } from '../shared/controls';
 import { Fold } from '../shared/Fold';
-import { NumberField, SelectField, WhyNot } from '../shared/planning';
+import { Icon } from '../shared/icons';
+import { NumberField, SelectField } from '../shared/planning';
 import { maxMemory, type PartProps } from './part';
 
 const title = 'How many more VMs fit';
@@ -40,7 +41,12 @@ export function More({ part, values, change, act }: PartProps & { readonly part:
           />
         </div>
         <p role="status">{part.answer}</p>
-        <WhyNot why={part.why} />
+        <p class="why">
+          <Icon name="information" />
+          <span>
+            <b>{part.why.question}</b> {part.why.text}
+          </span>
+        </p>
         <div class="actions">
           {more > 0 && <Button onClick={() => act('addMachines')}>{`Add ${formatCount(more, 'VM')} to Design`}</Button>}
           {part.canStepThrough && (

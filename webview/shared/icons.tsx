@@ -30,7 +30,6 @@ const paths = {
   information: 'M14.2 8A6.2 6.2 0 1 1 1.8 8a6.2 6.2 0 0 1 12.4 0zM8 7.5v3.5M8 5.1h.01',
   check: 'M3 8.5l3.5 3.5L13 4.5',
   idea: 'M8 1.8a4.4 4.4 0 0 1 2.2 8.2V11.5H5.8V10A4.4 4.4 0 0 1 8 1.8zM6.3 13.8h3.4',
-  arrow: 'M3 8h10M9 4l4 4-4 4',
   close: 'M4 4l8 8M12 4l-8 8',
 } as const;
 

@@ -1,7 +1,6 @@
 /** The frame and fields of the capacity and maintenance pages. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { PlanReason } from '../../src/protocol/pages';
 import { InputField } from './Field';
 import { Icon } from './icons';
 import type { PlanHost, PlanState } from './plan-state';
@@ -48,18 +47,6 @@ export function PlanPage({ host, shown, verdict, waiting, children }: PlanPagePr
         </div>
       </main>
     </>
-  );
-}
-
-/** Explains why an answer is not better. */
-export function WhyNot({ why }: { readonly why: PlanReason }): VNode {
-  return (
-    <p class="why">
-      <Icon name="information" />
-      <span>
-        <b>{why.question}</b> {why.text}
-      </span>
-    </p>
   );
 }
 

@@ -40,8 +40,6 @@ export interface Capacity extends Tolerance {
   readonly withoutPlacement: number;
   /** Upper limit: no placement lets more virtual machines fit than this. */
   readonly bound: number;
-  /** What sets `bound`: the free memory after the worst loss, the ratio of processors, or the maximum of a cluster. */
-  readonly boundBy: 'memory' | 'processors' | 'maximum';
   /**
    * Why the design does not survive as it is, or with `tooMany`. Undefined if the limit is the maximum of a cluster,
    * `processors`, or an unknown load.
@@ -169,8 +167,7 @@ export function* findCapacity(
   const kept = tolerance.kept?.map((loss) => withFurtherMachines(cluster, loss, names));
   const offered = isLoadKnown(cluster) ? maxCount : 0;
   const fitted = yield* fitMachines(design, { ...request, ...tolerance, kept }, offered, reader);
-  const cap = maxCount === byProcessors ? 'processors' : 'maximum';
-  const found: Capacity = { ...tolerance, ...fitted, boundBy: fitted.bound < maxCount ? 'memory' : cap };
+  const found: Capacity = { ...tolerance, ...fitted };
   const isByProcessors = supply && !found.limit && found.more === byProcessors;
   return isByProcessors ? { ...found, processors: { supply, used: used + found.more * vmProcessors } } : found;
 }
@@ -181,7 +178,7 @@ function* fitMachines(
   request: MachineSize & Tolerance,
   maxCount: number,
   reader: DesignReader,
-): Generator<Progress, Omit<Capacity, keyof Tolerance | 'boundBy'>, undefined> {
+): Generator<Progress, Omit<Capacity, keyof Tolerance>, undefined> {
   const { cluster } = design;
   const { vmMemory } = request;
   const findLimit = createLimitFinder(request);

@@ -80,11 +80,10 @@ function sharedDisks({ disks, storages }: Cluster): ReadonlyMap<string, boolean>
   return shared;
 }
 
-/** A period from the failure of a disk until its replica has taken over. */
+/** The failure of a disk whose replica takes over. */
 interface Takeover {
   readonly disk: string;
   readonly from_ms: number;
-  readonly to_ms: number;
 }
 
 /** Returns the failures of disks that a replica ends while the host is still off. */
@@ -100,7 +99,7 @@ function takeoversIn(cluster: Cluster, { events }: Run, steps: readonly HostUpda
           if (subject.kind === 'disk' && subject.name === disk.name) from_ms = after === 'failed' ? time_ms : undefined;
           const isPromoted = subject.kind === 'replica' && after === 'primary' && copies.includes(subject.name);
           if (isPromoted && from_ms !== undefined && time_ms < (stepAt(steps, from_ms)?.started_ms ?? 0))
-            found.push({ disk: disk.key, from_ms, to_ms: time_ms });
+            found.push({ disk: disk.key, from_ms });
         }
       }
       return found;

@@ -3,11 +3,9 @@
 import type { Edit } from '../../language/declaration';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
-import { readDesign, type Design } from '../../model/design';
 import type { ClusterNode, Group, VirtualMachine } from '../../model/elements';
 import { nodeMb } from '../../model/memory';
 import { startingNode } from '../../model/owners';
-import { editedDocument } from '../fix';
 import { groupMbAtStart } from '../queries/load';
 import { setAttribute } from './text';
 
@@ -41,9 +39,4 @@ export function nodesByFreeMemory(cluster: Cluster): { readonly node: ClusterNod
 export function changeOwner(role: Group | VirtualMachine, node: ClusterNode): DesignEdit {
   const edit = setAttribute(role, role.kind === 'group' ? 'owner' : 'host', writeName(node.name));
   return { summary: `${role.name} now starts on ${node.name}.`, edits: [edit] };
-}
-
-/** Returns the design after some edits. */
-export function editedDesign({ documents }: Design, edits: readonly Edit[]): Design {
-  return readDesign(documents.map((document) => editedDocument(document, edits)));
 }

@@ -42,6 +42,6 @@ export function pathRing(x: number, y: number): Tree {
 }
 
 /** A cross at `x`, `y`: the node has no path to the disk. */
-export function noPathCross(x: number, y: number, color: ColorRole = 'failed'): Tree {
-  return stroke(`M${x - 3.5} ${y - 3.5}l7 7m0-7l-7 7`, color, 1.6);
+export function noPathCross(x: number, y: number): Tree {
+  return stroke(`M${x - 3.5} ${y - 3.5}l7 7m0-7l-7 7`, 'failed', 1.6);
 }

@@ -16,6 +16,7 @@ import { commands, registerCommand } from '../shared/commands';
 import { startSimulation } from '../shared/debugging';
 import { revealRange } from '../shared/designs';
 import { guard, UserError } from '../shared/errors';
+import { escapeHtml } from '../shared/page-html';
 import { fileNameOfUri } from '../shared/files';
 import type { Feature, Services } from '../shared/services';
 import { writeWhole } from '../shared/write';
@@ -150,35 +151,22 @@ async function runTraceAgain({ log, server }: Services, uri: vscode.Uri): Promis
   else await startTrace(located, 'again');
 }
 
-const entities: Readonly<Record<string, string>> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-  "'": '&#39;',
-};
-
-/** Escapes text for HTML. */
-function escaped(text: string): string {
-  return text.replace(/[&<>"']/g, (character) => entities[character] ?? '');
-}
-
 function commandLink(command: string, uri: vscode.Uri, title: string): string {
   const given = encodeURIComponent(JSON.stringify([uri.toString()]));
-  return `<p><a href="command:${command}?${escaped(given)}">${escaped(title)}</a></p>`;
+  return `<p><a href="command:${command}?${escapeHtml(given)}">${escapeHtml(title)}</a></p>`;
 }
 
 function row(name: string, value: string): string {
-  return `<tr><th scope="row">${escaped(name)}</th><td>${escaped(value)}</td></tr>`;
+  return `<tr><th scope="row">${escapeHtml(name)}</th><td>${escapeHtml(value)}</td></tr>`;
 }
 
 function contentOf(uri: vscode.Uri, result: OpenTraceResult): string {
-  if (result.kind === 'damaged') return `<h1>This trace cannot be shown</h1><p>${escaped(result.message)}</p>`;
+  if (result.kind === 'damaged') return `<h1>This trace cannot be shown</h1><p>${escapeHtml(result.message)}</p>`;
   const { cluster, file, stale, madeBy, scenario, faults, injected, events, expectations } = result;
   const { passed, all } = expectations;
   const state = result.program === null ? 'not found' : stale ? 'changed since then' : 'unchanged';
   return [
-    `<h1>${escaped(scenario)}</h1>`,
+    `<h1>${escapeHtml(scenario)}</h1>`,
     '<table>',
     row('Cluster', cluster),
     row('Design', `${file} (${state})`),

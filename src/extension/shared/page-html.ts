@@ -12,7 +12,7 @@ const entities: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-function escaped(text: string): string {
+export function escapeHtml(text: string): string {
   return text.replace(/[&<>"']/g, (mark) => entities[mark] ?? mark);
 }
 
@@ -51,7 +51,7 @@ export function pageHtml(
   const nonce = newNonce();
   const own = webview.cspSource;
   const policy = `default-src 'none'; img-src ${own} blob:; style-src ${own} ${emptyStyle}; font-src ${own}; script-src 'nonce-${nonce}'`;
-  const attributes = Object.entries(data).map(([name, value]) => ` data-${name}="${escaped(value)}"`);
+  const attributes = Object.entries(data).map(([name, value]) => ` data-${name}="${escapeHtml(value)}"`);
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -59,12 +59,12 @@ export function pageHtml(
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta property="csp-nonce" content="${nonce}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<link rel="stylesheet" href="${escaped(style)}">
+<link rel="stylesheet" href="${escapeHtml(style)}">
 <title>HA Cluster</title>
 </head>
 <body${attributes.join('')}>
 <div id="root"></div>
-<script nonce="${nonce}" src="${escaped(script)}"></script>
+<script nonce="${nonce}" src="${escapeHtml(script)}"></script>
 </body>
 </html>`;
 }

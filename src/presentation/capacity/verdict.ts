@@ -80,7 +80,7 @@ export function describeNeed(needed: HostsNeeded): string {
 const ifClusterPlaces = 'if the cluster places the roles itself';
 
 /** Says that the nodes have no size; undefined if they have one. */
-export function describeUnsized(cluster: Cluster): string | undefined {
+function describeUnsized(cluster: Cluster): string | undefined {
   const why = describeUnknownLoad(cluster);
   return why && `Their size is not calculated: ${why}.`;
 }

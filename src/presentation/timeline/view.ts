@@ -29,7 +29,7 @@ export function* timelineInSlices(
   cluster: Cluster,
   run: Run,
 ): Generator<undefined, Omit<RunView, 'run' | 'session'>, undefined> {
-  const { events, end_ms, bounded } = run;
+  const { events, end_ms } = run;
   const phases = describePhases(cluster, run).map((phase) => ({
     ...phase,
     decisions: decisionsIn(cluster, run, events.slice(phase.first - 1, phase.last)),
@@ -46,7 +46,6 @@ export function* timelineInSlices(
     phases,
     rows,
     folds: omittedIntervals(times, end_ms),
-    bounded,
   };
 }
 

@@ -158,7 +158,7 @@ export function toleranceTable(
   id: number,
   results: ToleranceResults,
 ): { readonly table: ToleranceTable; readonly grouping: TableGrouping } {
-  const { cluster, failures, kinds, plan, done, state } = results;
+  const { failures, kinds, plan, done, state } = results;
   const shown = searched(results);
   const kindOf = (failure: TableOutcome): string => failure.faults.map(({ kind }) => kind).join('+');
   const grouping = downFirst(results, groupTable(shown.found, kindOf, shown.services));
@@ -166,7 +166,6 @@ export function toleranceTable(
   const verdict = toleranceVerdict(results);
   const table = {
     id,
-    cluster: cluster.name,
     failures,
     kinds,
     done,

@@ -98,7 +98,7 @@ function simulationAt(running: RunningSimulation, step: number): RunningSimulati
 
 function comparedRun(at: RunningSimulation, pausedAt: number): ComparedRun {
   const { design, run } = at.presentation;
-  return { session: at.session, title: describeRun(design.cluster, run), comparedStep: stepOf(at), pausedAt };
+  return { title: describeRun(design.cluster, run), comparedStep: stepOf(at), pausedAt };
 }
 
 function actionsOnlyIn(run: DifferentAction['run'], { input }: Run, other: Run): readonly DifferentAction[] {

@@ -54,14 +54,6 @@ function fitsOn(documents: readonly Document[], host: ClusterNode, vmMemory: num
 }
 
 describe('capacity', () => {
-  it.each([
-    [1, 'memory'],
-    [16, 'processors'],
-  ])('knows what sets the upper limit for machines with %d processors', (vmProcessors, boundBy) => {
-    const text = headOf({ nodes: 2, version: '2022', node: 'processors = 8' });
-    expect(found([createDocument('test.hacluster', text)], { vmProcessors }).boundBy).toBe(boundBy);
-  });
-
   // A virtual machine needs 64 MB in addition to its memory, so seven with 4 GB fit on 32 GB.
   it.each<readonly [string, readonly Document[], Partial<CapacityRequest>, number | undefined, string | undefined]>([
     ['every host may be filled if none may fail', designOf(2, []), { failures: 0 }, 14, ': NEW memory'],

@@ -5,18 +5,16 @@ import { faultsKey } from '../../../src/analysis/failures/faults';
 import { allDown, isFatal, isUntested, type Outcome } from '../../../src/analysis/failures/outcome';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { runResult } from '../../../src/analysis/result/result';
-import { planEffects } from '../../../src/analysis/tolerance/effects';
 import { reportedFailures } from '../../../src/analysis/tolerance/report';
 import { verifyTolerance } from '../../../src/analysis/tolerance/verify';
 import { faultKinds } from '../../../src/model/kinds';
 import { clusterReport } from '../../../src/presentation/report/content';
 import { failureVerdicts } from '../../../src/presentation/side-bar/verdicts';
 import { verdictOnFailures } from '../../../src/presentation/tolerance/single-faults';
-import { toleranceTable } from '../../../src/presentation/tolerance/table';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
-import { tableOutcomes } from '../../support/tolerance';
+import { singleFaultTable, tableOutcomes } from '../../support/tolerance';
 import { anyDesign } from '../any-design';
 
 const looks = { green: ['online', 'good'], amber: ['pending', 'warning'], red: ['failed', 'bad'] } as const;
@@ -34,18 +32,8 @@ it('a design has one answer', () => {
     if (verdict.mark === 'none') return;
 
     const request = { failures: 1, kinds: faultKinds };
-    const [plan, found] = [planEffects(cluster, request), tableOutcomes(cluster, request)];
-    const results = {
-      cluster,
-      failures: 1,
-      kinds: [],
-      plan,
-      found,
-      done: plan.total,
-      words: '',
-      isAccepted: () => false,
-    };
-    const page = toleranceTable(1, { ...results, downtimes: 'too many combinations', state: 'done' }).table.verdict;
+    const found = tableOutcomes(cluster, request);
+    const page = singleFaultTable(cluster, found).verdict;
     const [sideBar] = failureVerdicts(cluster, failures, verdict, () => false);
     const report = clusterReport(cluster, failures, []);
     expect([page.title, page.state, sideBar?.tone, report.mark, report.verdict]).toEqual([

@@ -111,7 +111,7 @@ export async function problems(page) {
  * @param {Page} page
  * @returns {Promise<number>} the line the cursor is in, from 1, as the status bar says
  */
-export async function cursorLine(page) {
+async function cursorLine(page) {
   const text = await page.locator('[id="status.editor.selection"]').innerText();
   return Number(/Ln (\d+)/.exec(text)?.[1]);
 }

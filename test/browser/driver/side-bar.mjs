@@ -47,7 +47,7 @@ export async function addToSection(page, section, kind) {
  * VS Code only creates the rows that are in view.
  * @param {Page} page
  */
-export async function scrollTreeToTop(page) {
+async function scrollTreeToTop(page) {
   await page.locator('.sidebar .monaco-list').first().hover();
   for (let turn = 0; turn < 10; turn += 1) await page.mouse.wheel(0, -1000);
 }

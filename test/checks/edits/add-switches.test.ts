@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { checkDesign } from '../../../src/checks/check';
 import { addSwitches } from '../../../src/checks/edits/add-switches';
-import { editedDesign } from '../../../src/checks/edits/change-element';
 import type { Design } from '../../../src/model/design';
 import { examples, exampleText } from '../../diagram/examples';
-import { designOf } from '../../support/design';
+import { designOf, editedDesign } from '../../support/design';
 
 const head = 'cluster C { version = "2022" }\nnetwork LAN\n';
 const nodes = 'node A\nnode B\n';

@@ -6,12 +6,12 @@ import {
   type AddableKind,
   type NewElements,
 } from '../../../src/checks/edits/add-elements';
-import { changeOwner, editedDesign, type DesignEdit } from '../../../src/checks/edits/change-element';
+import { changeOwner, type DesignEdit } from '../../../src/checks/edits/change-element';
 import { deleteElements } from '../../../src/checks/edits/delete-element';
 import { duplicateElements } from '../../../src/checks/edits/duplicate-element';
 import type { BlockAt } from '../../../src/checks/edits/text';
 import type { Design } from '../../../src/model/design';
-import { designOf } from '../../support/design';
+import { designOf, editedDesign } from '../../support/design';
 import { blocksOf } from './all-blocks';
 
 type Editing = (design: Design) => DesignEdit;

@@ -9,7 +9,7 @@ import {
   usualElement,
   type NewElementPlace,
 } from '../../../src/checks/edits/add-elements';
-import { editedDesign, type DesignEdit } from '../../../src/checks/edits/change-element';
+import type { DesignEdit } from '../../../src/checks/edits/change-element';
 import { deleteElements } from '../../../src/checks/edits/delete-element';
 import { duplicateElements } from '../../../src/checks/edits/duplicate-element';
 import { defaultAnswers } from '../../../src/extension/features/new-design/choices';
@@ -20,7 +20,7 @@ import { blocks, blockSchema, topKeywords } from '../../../src/language/schema/s
 import { readDesign, type Design } from '../../../src/model/design';
 import { unique } from '../../../src/util/arrays';
 import { anyDesign } from '../../analysis/any-design';
-import { designOf } from '../../support/design';
+import { designOf, editedDesign } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { blocksOf } from './all-blocks';
 

@@ -1,25 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compareSettings, designSide, type Comparison, type SettingDifference } from '../../../src/interchange/compare';
 import { format } from '../../../src/language/format/format';
 import { blockSchema } from '../../../src/language/schema/schema';
 import type { AttributeSchema } from '../../../src/language/schema/types';
 import type { Attribute, Block } from '../../../src/language/tree';
 import { anyDesign } from '../../analysis/any-design';
-import { clusterOf, documentOf } from '../../support/design';
+import { documentOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
-
-function compare(a: string, b: string): Comparison {
-  return compareSettings(designSide(clusterOf(a)), designSide(clusterOf(b)));
-}
-
-/** `possible_owners of SQL: every node | HV01 | different`. */
-function lines(differences: readonly SettingDifference[]): readonly string[] {
-  return differences.map(({ subject, part, setting = '', a, b, verdict }) =>
-    [`${setting} of ${part?.name ?? subject.name}`, String(a), String(b), verdict].join(' | '),
-  );
-}
+import { compare, lines } from './support';
 
 /** The next value that an attribute can have; undefined if its type has no simple one. */
 function otherValue(schema: AttributeSchema, { value }: Attribute): string | undefined {

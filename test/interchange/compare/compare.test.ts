@@ -1,31 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import {
-  compareSettings,
-  designSide,
-  importedSide,
-  type Comparison,
-  type SettingDifference,
-} from '../../../src/interchange/compare';
-import { importBlocks } from '../../../src/interchange/import';
+import type { importedSide } from '../../../src/interchange/compare';
+import { compareSettings, designSide } from '../../../src/interchange/compare';
 import { clusterOf } from '../../support/design';
-import { collected, fileOf, group, machine, machineResources, node, type Json } from '../import/collected';
-
-function compare(a: string, b: string): Comparison {
-  return compareSettings(designSide(clusterOf(a)), designSide(clusterOf(b)));
-}
-
-function importedFrom(tables: Json): ReturnType<typeof importedSide> {
-  const decode = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
-  const options = { decode, cluster: undefined, hosts: undefined };
-  return importedSide(importBlocks([fileOf('cluster.json', JSON.stringify(tables))], options));
-}
-
-/** `possible_owners of SQL: every node | HV01 | different`. */
-function lines(differences: readonly SettingDifference[]): readonly string[] {
-  return differences.map(({ subject, part, setting = '', a, b, verdict }) =>
-    [`${setting} of ${part?.name ?? subject.name}`, String(a), String(b), verdict].join(' | '),
-  );
-}
+import { collected, group, machine, machineResources, node, type Json } from '../import/collected';
+import { compare, importedFrom, lines } from './support';
 
 const design = `cluster "C" { version = "2022"  quorum { witness = "\\\\FS\\Witness" } }
 network "LAN" { subnet = "10.0.0.0/24" }

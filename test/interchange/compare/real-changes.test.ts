@@ -1,13 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { compareSettings, designSide, importedSide, type SettingDifference } from '../../../src/interchange/compare';
-import { importBlocks } from '../../../src/interchange/import';
-import { collected, fileOf, group, machine, machineResources, node, type Json } from '../import/collected';
-
-function side(tables: Json): ReturnType<typeof importedSide> {
-  const decode = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
-  const options = { decode, cluster: undefined, hosts: undefined };
-  return importedSide(importBlocks([fileOf('cluster.json', JSON.stringify(tables))], options));
-}
+import { compareSettings, designSide, type SettingDifference } from '../../../src/interchange/compare';
+import { collected, group, machine, machineResources, node, type Json } from '../import/collected';
+import { importedFrom } from './support';
 
 function line({ subject, part, setting = '', a, b }: SettingDifference): string {
   return `${setting} of ${(part ?? subject).kind} ${(part ?? subject).name}: ${String(a)} → ${String(b)}`;
@@ -231,8 +225,8 @@ describe('a real cluster that somebody has changed', () => {
     ],
   ])('has %s', (_, tables, found, atTheMoment, fixes) => {
     const before = { FaultDomains: domains('Harbour'), Nodes: [node('HV01', 1, lan), node('HV02', 2, lan)] };
-    const designed = side(collected(before)).cluster;
-    const real = side(collected({ ...before, ...tables }));
+    const designed = importedFrom(collected(before)).cluster;
+    const real = importedFrom(collected({ ...before, ...tables }));
     const { differences, state } = compareSettings(designSide(designed), real);
     expect([differences.map(line), state.map(line)]).toEqual([found, atTheMoment]);
     expect([...differences, ...state].map(({ fix }) => fix)).toEqual(fixes);
@@ -244,10 +238,12 @@ describe('a real cluster that somebody has changed', () => {
     });
     const rule = { Name: 'Apart', RuleType: 'DifferentNode', Enabled: true, Groups: ['SQL', 'WEB'] };
     const tables = { Groups: [group('SQL'), group('WEB')], VMs: [machine('SQL', adapters(['LAN']))] };
-    const designed = designSide(side(collected({ ...tables, AffinityRules: [rule] })).cluster);
+    const designed = designSide(importedFrom(collected({ ...tables, AffinityRules: [rule] })).cluster);
     const without = { ...tables, AffinityRules: [], VMs: [machine('SQL', adapters([]))] };
     const verdicts = (more: Json): readonly string[] =>
-      compareSettings(designed, side(collected({ ...without, ...more }))).differences.map(({ verdict }) => verdict);
+      compareSettings(designed, importedFrom(collected({ ...without, ...more }))).differences.map(
+        ({ verdict }) => verdict,
+      );
     expect(verdicts({})).toEqual(['only_a', 'only_a']);
     const failed = ['Network adapters of SQL', 'Get-ClusterAffinityRule'].map((What) => ({
       What,
@@ -257,21 +253,21 @@ describe('a real cluster that somebody has changed', () => {
   });
 
   it('has no other dependencies if the collector script could not read them', () => {
-    const designed = designSide(side(collected()).cluster);
+    const designed = designSide(importedFrom(collected()).cluster);
     const Resources = machineResources('SQL', { DependencyExpression: '' });
     const Warnings = [{ What: 'Dependencies of Virtual Machine SQL', Text: 'Access denied' }];
-    expect(compareSettings(designed, side(collected({ Resources, Warnings }))).differences).toEqual([]);
+    expect(compareSettings(designed, importedFrom(collected({ Resources, Warnings }))).differences).toEqual([]);
   });
 
   it('is simulated with the owners and states of the design, so that the current ones cause no difference', () => {
-    const moved = side(collected({ Groups: [group('SQL', { OwnerNode: 'HV02', State: 'Offline' })] }));
-    const { owner, state } = moved.simulated(side(collected()).cluster).groups.get('sql')?.values ?? {};
+    const moved = importedFrom(collected({ Groups: [group('SQL', { OwnerNode: 'HV02', State: 'Offline' })] }));
+    const { owner, state } = moved.simulated(importedFrom(collected()).cluster).groups.get('sql')?.values ?? {};
     expect([owner?.name, state]).toEqual(['HV01', 'online']);
   });
 
   it('has a virtual machine outside the cluster, without the settings of clustered ones', () => {
     const tables = collected({ VMs: [machine('SQL'), machine('PRINT', { IsClustered: false })] });
-    const designed = side({
+    const designed = importedFrom({
       ...tables,
       Resources: machineResources('SQL', { Parameters: { VmId: 'id-SQL', CheckHeartbeat: 1 } }),
     });

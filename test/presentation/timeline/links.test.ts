@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { linksInSlices } from '../../../src/presentation/timeline/events';
-import { runViewOf, timelineInSlices } from '../../../src/presentation/timeline/view';
 import { createRunComputation, type RunOfDesign } from '../../../src/server/features/simulation/timeline';
 import { runToEnd } from '../../../src/util/slices';
-import { example, identity, ran } from './support';
+import { example, ran } from './support';
 
-const { cluster, run } = ran(example('two-nodes-2008'), 'HostA loses power');
+const { run } = ran(example('two-nodes-2008'), 'HostA loses power');
 const most = 3;
 
 describe('the links of a run', () => {
@@ -27,12 +26,6 @@ describe('the links of a run', () => {
 
   it('are computed once', () => {
     expect(runToEnd(linksInSlices(run))).toBe(links);
-  });
-});
-
-describe('the time line of a run', () => {
-  it('is the same in slices', () => {
-    expect({ ...identity, ...runToEnd(timelineInSlices(cluster, run)) }).toEqual(runViewOf(cluster, run, identity));
   });
 });
 

@@ -71,9 +71,8 @@ describe('two sessions of one design', () => {
     await move('two', 'inject', { action: 'crash virtual_machine VM1' });
     await move('two', 'continue');
     const atEnd = await compare('other');
-    expect(atEnd?.other).toMatchObject({ session: 'two', pausedAt: atEnd?.other.comparedStep.steps });
+    expect(atEnd?.other).toMatchObject({ pausedAt: atEnd?.other.comparedStep.steps });
     expect(atEnd?.own).toMatchObject({
-      session: 'one',
       pausedAt: 0,
       comparedStep: { step: atEnd?.own.comparedStep.steps },
     });
