@@ -19,6 +19,7 @@ const manual = [
   { label: 'Command line', detail: 'Every command, exit status, and a CI job', page: 'command-line.md' },
   { label: 'Simulation', detail: 'Behavior after a failure, and the limits of the simulation', page: 'simulation.md' },
   { label: 'Rules', detail: 'Rules that every design is checked against', page: 'rules/README.md' },
+  { label: 'Troubleshooting', detail: 'What to do if a simulation or an import fails', page: 'troubleshooting.md' },
 ];
 
 /** Returns the page the user selects; undefined if none. */
