@@ -39,8 +39,6 @@ export type Server = Element<'server'>;
 export interface Adapter extends Element<'adapter'> {
   /** Key of its node. */
   readonly node: string;
-  /** The node has no block for the adapter, so `block` and `declaration` are those in `defaults`. */
-  readonly isInherited: boolean;
 }
 
 /** A node as its own block describes it. */

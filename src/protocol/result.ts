@@ -16,7 +16,6 @@ export interface ResultNote {
 /** What the panel shows below the last phase, which has the headline. */
 export interface ResultView {
   readonly run: string;
-  readonly session: string;
   readonly notes: readonly ResultNote[];
   /** An administrator has stepped in. */
   readonly isRecovered: boolean;

@@ -182,7 +182,7 @@ describe('the result of a run', () => {
       expect([phases.at(-1)?.headline, phases.at(-1)?.state === 'online']).toEqual([headline, mark === 'green']);
       for (const { bars, outage } of rows)
         if (outage === 'stays down') expect(bars.at(-1)?.state).not.toMatch(/^(online|queued)$/);
-      const longest = /back after (.+?)(?: of outages|, but|$)/.exec(headline)?.[1];
+      const longest = /back after (?:outages of up to )?(.+?)(?: of outages|, but|$)/.exec(headline)?.[1];
       if (longest !== undefined) expect(rows.map(({ outage }) => outage)).toContain(longest);
 
       const reasons = reasonsIn(cluster, run);

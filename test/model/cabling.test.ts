@@ -30,18 +30,17 @@ const belowCore = edited(
 describe('adapters', () => {
   it('are inherited from defaults, and an own block overrides single attributes', () => {
     const { cluster } = designOf(cabledDesign('adapter nic2 { switch = LAN1 }  adapter HBA { networks = [iSCSI-A] }'));
-    const rows = found(cluster.nodes.get('h3')).adapters.map(({ key, values, isInherited }) => [
+    const rows = found(cluster.nodes.get('h3')).adapters.map(({ key, values }) => [
       key,
       values.switch?.name,
       values.networks?.length,
-      isInherited,
     ]);
     expect(rows).toEqual([
-      ['nic1', 'LAN1', 2, true],
-      ['nic2', 'LAN1', 2, false],
-      ['nic3', 'SAN1', 1, true],
-      ['nic4', 'SAN2', 1, true],
-      ['hba', undefined, 1, false],
+      ['nic1', 'LAN1', 2],
+      ['nic2', 'LAN1', 2],
+      ['nic3', 'SAN1', 1],
+      ['nic4', 'SAN2', 1],
+      ['hba', undefined, 1],
     ]);
   });
 

@@ -83,7 +83,7 @@ describe('the verdict on a design', () => {
 
   it('is short in the side bar, where a storage stands for its disks', () => {
     const [verdict, points] = verdictsOf(designWith({ rest: onArray })).sideBar;
-    expect(verdict).toMatchObject({ label: 'Survives any one node', description: 'not SAN' });
+    expect(verdict).toMatchObject({ label: 'Survives any one node', description: 'but not SAN' });
     expect(verdict?.detail).toContain('but not the loss of SAN');
     expect(points?.rows).toMatchObject([{ label: 'SAN', description: 'with its disk CSV · 3 VMs stay down' }]);
   });

@@ -44,8 +44,8 @@ describe('the outage of a preempted role, which begins after the failure', () =>
     ],
     [
       'the result',
-      describeResult(...runOf(design, 'at 0s fail node H1')).sentence,
-      /^V2, which took longest, .* and the last ended at \d+ min/,
+      describeResult(...runOf(design, 'at 0s fail node H1')).headline,
+      /^All roles are back after outages of up to \d+ min/,
     ],
   ])('is told apart from the wait for the node in %s', (_, text, expected) => {
     expect(text).toMatch(expected);

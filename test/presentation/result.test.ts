@@ -51,6 +51,13 @@ describe('the result of a run', () => {
       'For 4 min of that, the cluster waited in case HV-01 came back.',
     ],
     [
+      resilient,
+      'at 0s fail node HV-01; at 3m repair node HV-01',
+      'green',
+      'VM1 is back after 4 min 22 s',
+      'For 2 min 40 s of that, the cluster waited in case HV-01 came back.',
+    ],
+    [
       pair(database('')),
       'at 0s fail node HV-01',
       'green',
@@ -129,7 +136,7 @@ describe('the result of a run', () => {
       `${siteLost}; at 5m force quorum on node DR`,
       'red',
       'Sales stays down',
-      'No replica can take over without an administrator: after forced quorum it needs a forced failover.',
+      'No replica can take over by itself: after forced quorum it needs a forced failover.',
       'An administrator forced quorum.',
     ],
     [
@@ -282,7 +289,7 @@ describe('the result of a run', () => {
 
   it('lists the nodes that were rejected for a role that waited', () => {
     const simulated = runOf(crowded, 'at 0s fail node HV-01; at 30m repair node HV-01');
-    const { wait } = resultView(...simulated, { run: 'r', session: 's' }, () => null);
+    const { wait } = resultView(...simulated, 'r', () => null);
     expect([wait?.title, ...(wait?.candidates.map(({ node, rule }) => `${node} ${rule}`) ?? [])]).toEqual([
       'Nodes rejected for ERP at 16 s',
       'HV-01 rejected: down',

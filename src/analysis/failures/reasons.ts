@@ -65,7 +65,7 @@ export const downReasonTexts: Readonly<Record<DownReason, string>> = {
   disk: 'a necessary disk or file is unavailable',
   dependency: 'a resource it depends on does not come online',
   no_auto_start: 'its priority is no_auto_start, so it is moved but not started',
-  no_replica: 'no replica can take over without an administrator',
+  no_replica: 'no replica can take over by itself',
   no_domain: 'no domain controller is available',
   not_clustered: 'it is not clustered, and its node is down',
   guest_quorum: 'the guest cluster has lost quorum',

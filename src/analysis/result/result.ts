@@ -202,12 +202,15 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     const isLonger = outage_ms > totalDuration(ofMachine);
     return isLonger ? [{ subject, service: undefined, outages: own, outage_ms, isUnprotected: false }] : [];
   });
+  const downSince = ({ outages: own, outage_ms }: Affected) => (outage_ms === Infinity && own.at(-1)?.from_ms) || 0;
   const affected = [
     ...outcome.down.map((service) => ofService(service, Infinity)),
     ...outcome.unprotected.map((service) => ofService(service, Infinity, true)),
     ...outcome.interrupted.map(({ service, outage_ms }) => ofService(service, outage_ms)),
     ...applications,
-  ].sort((one, other) => (one.outage_ms === other.outage_ms ? 0 : other.outage_ms - one.outage_ms));
+  ].sort((one, other) =>
+    one.outage_ms === other.outage_ms ? downSince(one) - downSince(other) : other.outage_ms - one.outage_ms,
+  );
   const down = affected.filter(({ outage_ms }) => outage_ms === Infinity);
   const isCutShort = endsEarly(cluster, run);
   const refused = refusedActions(run);

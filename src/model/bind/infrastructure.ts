@@ -12,14 +12,14 @@ export function bindNode(block: Block, binding: Binding): DeclaredNode {
   if (common) {
     const silent = { ...binding, reporter: silentReporter(common.declaration), uses: [] };
     for (const inner of firstOfEachName(common.block, 'adapter', silent)) {
-      const adapter = bindAdapter(inner, key, true, silent);
+      const adapter = bindAdapter(inner, key, silent);
       adapters.set(adapter.key, adapter);
     }
   }
   for (const inner of firstOfEachName(block, 'adapter', binding)) {
     const inherited = adapters.get(inner.label.text.toLowerCase());
     const defaults = { ...binding.defaults, blocks: new Map(inherited && [['adapter', inherited]]) };
-    const adapter = bindAdapter(inner, key, false, { ...binding, defaults });
+    const adapter = bindAdapter(inner, key, { ...binding, defaults });
     adapters.set(adapter.key, adapter);
   }
   return { kind, name, key, values, block, declaration, adapters: [...adapters.values()] };
@@ -30,9 +30,9 @@ export function checkDefaultAdapters(node: Block, binding: Binding): void {
   for (const inner of firstOfEachName(node, 'adapter', binding)) bindElement('adapter', inner, binding);
 }
 
-function bindAdapter(block: Block, node: string, isInherited: boolean, binding: Binding): Adapter {
+function bindAdapter(block: Block, node: string, binding: Binding): Adapter {
   const { kind, name, key, values, declaration } = bindElement('adapter', block, binding);
-  return { kind, name, key, values, block, declaration, node, isInherited };
+  return { kind, name, key, values, block, declaration, node };
 }
 
 /** Converts the replica of a disk. Storage Replica has one destination for each volume. */

@@ -38,7 +38,7 @@ export function isSameAnswer(one: HostsNeeded, other: HostsNeeded): boolean {
 }
 
 /**
- * Returns the best of the usual sizes together with `own`, which are always shown. The fewest cores come first. An own
+ * Returns the best of the usual sizes together with `own`, which are always shown. The fewest cores to license come first. An own
  * size only beats usual ones if it is typed, and planned as they are.
  */
 export function listAlternatives(usual: readonly HostsNeeded[], own: readonly Alternative[]): readonly Alternative[] {
@@ -116,8 +116,8 @@ export function alternativesView(
   progress?: Progress,
 ): CapacityAlternatives {
   const order = alternatives.every(({ needed }) => needed.count !== undefined && needed.failures > 0)
-    ? 'all survive; the fewest cores come first'
-    : 'the fewest cores come first';
+    ? 'all survive; the fewest cores to license first'
+    : 'the fewest cores to license first';
   return {
     part: 'alternatives',
     remark: progress ? `${progress.done} of ${formatCount(progress.total, 'size')} simulated…` : order,
@@ -146,7 +146,7 @@ function describeSurvived([first]: readonly Alternative[]): string {
 /** Returns the section of the report; nothing without alternatives. */
 export function alternativesSections(alternatives: readonly Alternative[]): readonly ReportSection[] {
   if (alternatives.length === 0) return [];
-  const lead = `New nodes${describeSurvived(alternatives)}, the fewest cores first.`;
+  const lead = `New nodes${describeSurvived(alternatives)}, the fewest cores to license first.`;
   return [
     {
       title: 'Alternatives',
@@ -162,7 +162,7 @@ export function alternativesText(alternatives: readonly Alternative[]): string {
   if (alternatives.length === 0) return '';
   const table = alternativesTable(alternatives);
   const lines = columnLines([table.head, ...table.rows], table.numbers);
-  return [`Alternatives${describeSurvived(alternatives)}, the fewest cores first:`, ...lines].join('\n');
+  return [`Alternatives${describeSurvived(alternatives)}, the fewest cores to license first:`, ...lines].join('\n');
 }
 
 /** Says what has changed in the design. */

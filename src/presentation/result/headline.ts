@@ -3,16 +3,16 @@
 import type { Outcome } from '../../analysis/failures/outcome';
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { ServiceKind } from '../../analysis/failures/services';
-import { describeState, formatServiceCount, formatServiceNames, serviceNouns } from '../../analysis/failures/wording';
+import { describeState, formatServiceCount, serviceNouns } from '../../analysis/failures/wording';
 import type { Recovery } from '../../analysis/recovery/recovery';
-import { runResult, type Affected, type Mark, type RunResult } from '../../analysis/result/result';
+import { runResult, totalDuration, type Affected, type Mark, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { ResultNote } from '../../protocol/result';
 import { historyOf } from '../../run/history';
 import { endState } from '../../run/state';
 import { locationOfSubject } from '../../run/subjects';
-import { formOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { formOf, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
 import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
 import { isClusterStop } from '../timeline/phases';
@@ -58,10 +58,9 @@ export function formatAffected(affected: readonly Affected[]): string {
   return formatSubjects(affected.map(({ subject }) => subject));
 }
 
-/** Returns `A stops`, `A and B stop` or `12 VMs stop`. With `maxNames`, that many are named instead of counted. */
-export function withVerb(subjects: readonly Subject[], singular: string, plural: string, maxNames?: number): string {
-  const who = maxNames === undefined ? formatSubjects(subjects) : formatServiceNames(subjects, maxNames);
-  return `${who} ${subjects.length === 1 ? singular : plural}`;
+/** Returns `A stops`, `A and B stop` or `12 VMs stop`. */
+export function withVerb(subjects: readonly Subject[], singular: string, plural: string): string {
+  return `${formatSubjects(subjects)} ${subjects.length === 1 ? singular : plural}`;
 }
 
 function namesOf(affected: readonly Affected[]): string {
@@ -183,37 +182,40 @@ function whyDown(run: Run, result: RunResult): readonly string[] {
   return byReason.map(([why, some]) => (isNamed ? `${capitalised(why)}.` : `${namesOf(some)}: ${why}.`));
 }
 
-/** Returns the headline for outages that have all ended. `longest_ms` is the longest total of one service. */
-export function describeBack(names: readonly string[], longest_ms: number, isRepeated: boolean): string {
+/** Returns the headline for outages that have all ended. `bySubject`: the outages of each service. */
+export function describeBack(names: readonly string[], bySubject: readonly (readonly Outage[])[]): string {
   const [only, other] = names;
+  const longest = bySubject.reduce((max, own) => (totalDuration(own) > totalDuration(max) ? own : max), []);
   if (only === undefined) return 'No outage';
+  const length = formatRounded(totalDuration(longest));
   const back = describeState('interrupted', other === undefined ? only : 'All roles', names.length);
-  return `${back} after ${formatRounded(longest_ms)}${isRepeated ? ' of outages in total' : ''}`;
+  if (longest.length > 1) return `${back} after ${length} of outages in total`;
+  const first_ms = bySubject.flat().reduce((first, { from_ms }) => Math.min(first, from_ms), Infinity);
+  const last_ms = bySubject.flat().reduce((last, { to_ms }) => Math.max(last, to_ms ?? 0), 0);
+  return `${back} after ${formatRounded(last_ms - first_ms) === length ? '' : 'outages of up to '}${length}`;
 }
 
-/** Explains outages that have all ended: the resiliency period if that is most of the longest, or else how it ended. */
+/** Says for how long the cluster waited for an isolated node, if that is most of an outage. */
+function describeResiliencyWait(run: Run, outage: Outage): string | undefined {
+  const { waits, to_ms } = outage;
+  const index = waits.findIndex(({ why }) => why === 'unmonitored');
+  const from_ms = waits[index]?.from_ms;
+  const waited_ms = (waits[index + 1]?.from_ms ?? to_ms ?? 0) - (from_ms ?? Infinity);
+  if (2 * waited_ms <= totalDuration([outage])) return undefined;
+  const nodes = run.events
+    .filter(({ time_ms, details }) => time_ms === from_ms && details?.['resiliency_period_ms'] !== undefined)
+    .map(({ subject }) => subject.name);
+  return `For ${formatRounded(waited_ms)} of that, the cluster waited in case ${formatSome(nodes) || 'a node'} came back.`;
+}
+
+/** Explains outages that have all ended by the longest one. */
 function whyInterrupted(run: Run, { affected, reasonOf }: RunResult): string {
-  const [longest] = affected;
+  const [longest, next] = affected;
   if (!longest) return 'Every role kept running.';
-  const reason = reasonOf(longest);
-  const period = run.events.find(
-    ({ time_ms, details }) =>
-      details?.['resiliency_period_ms'] !== undefined &&
-      longest.outages.some(
-        ({ from_ms, to_ms }) => from_ms <= time_ms && time_ms + Number(details['resiliency_period_ms']) <= (to_ms ?? 0),
-      ),
-  );
-  const waited_ms = Number(period?.details?.['resiliency_period_ms']);
-  if (
-    period &&
-    reason.kind === 'interrupted' &&
-    reason.waitFor('unmonitored') &&
-    longest.outages.length === 1 &&
-    2 * waited_ms > longest.outage_ms
-  )
-    return `For ${formatRounded(waited_ms)} of that, the cluster waited in case ${period.subject.name} came back.`;
-  const who = affected.length === 1 ? 'It' : `${longest.subject.name}, which took longest,`;
-  return `${who} ${describeOutageReason(run, longest, reason)}.`;
+  const [only, second] = longest.outages;
+  const name = `${longest.subject.name}${next?.outage_ms === longest.outage_ms ? '' : ', which took longest,'}`;
+  const wait = only && !second ? describeResiliencyWait(run, only) : undefined;
+  return wait ?? `${next ? name : 'It'} ${describeOutageReason(run, longest, reasonOf(longest))}.`;
 }
 
 /** Names the guest clusters that had lost quorum, unless the sentence before is about one of them. Begins with a space. */
@@ -229,17 +231,6 @@ function describeLostGuestQuorum({ affected, reasonOf }: RunResult): string {
   const others = guests.filter((one) => one !== affected[0]);
   if (others.length === 0) return '';
   return ` The guest ${others.length === 1 ? 'cluster' : 'clusters'} ${namesOf(others)} had lost quorum.`;
-}
-
-/** Says when the last outage ended, if a later action or a preemption makes that later than the headline suggests. Begins with a space. */
-function describeLastEnd(run: Run, { affected }: RunResult): string {
-  const hasLaterAction = new Set(run.input.actions.map(({ time_ms }) => time_ms)).size > 1;
-  if (affected.length < 2 || !(hasLaterAction || run.events.some(({ code }) => code === 'preempted'))) return '';
-  const outages = affected.flatMap((one) => one.outages);
-  const first_ms = outages.reduce((first, { from_ms }) => Math.min(first, from_ms), Infinity);
-  const last_ms = outages.reduce((last, { to_ms }) => Math.max(last, to_ms ?? 0), 0);
-  if (formatRounded(last_ms - first_ms) === formatRounded(affected[0]?.outage_ms ?? 0)) return '';
-  return ` The outages began at different times, and the last ended at ${formatRounded(last_ms)}.`;
 }
 
 /** Ends the headline of a result for which there are steps. */
@@ -313,12 +304,11 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
   const [first, ...others] = cautions;
   const back = describeBack(
     affected.map(({ subject }) => subject.name),
-    affected[0]?.outage_ms ?? 0,
-    (affected[0]?.outages.length ?? 0) > 1,
+    affected.map(({ outages }) => outages),
   );
   const label = affected.length > 0 ? 'Available' : 'No outage';
   if (!first) {
-    const sentence = whyInterrupted(run, result) + describeLostGuestQuorum(result) + describeLastEnd(run, result);
+    const sentence = whyInterrupted(run, result) + describeLostGuestQuorum(result);
     const outdated = describeOutdatedReplicas(cluster, run).slice(0, maxNotes);
     return { mark, label, headline: back, sentence, notes: notesOf(outdated.map((text) => ({ text }))) };
   }

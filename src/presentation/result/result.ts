@@ -101,11 +101,11 @@ function rejectedNodes(cluster: Cluster, run: Run, { affected, reasonOf }: RunRe
 export function resultView(
   cluster: Cluster,
   run: Run,
-  identity: Pick<ResultView, 'run' | 'session'>,
+  id: ResultView['run'],
   where: (place: Place) => ExpectationRow['place'],
 ): ResultView {
   return {
-    ...identity,
+    run: id,
     notes: describeResult(cluster, run).notes,
     isRecovered: runResult(cluster, run).recoverySteps.length > 0,
     expectations: expectationsAt(run, run.events.length, where),
@@ -158,7 +158,7 @@ function recoverySection({ plan, repairs, followUps }: RecoveryView): ReportSect
 
 function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]): readonly ReportSection[] {
   const { affected, reasonOf } = runResult(cluster, run);
-  const { expectations, wait, assumptions } = resultView(cluster, run, { run: '', session: '' }, () => null);
+  const { expectations, wait, assumptions } = resultView(cluster, run, '', () => null);
   const assumed = assumptions.map(({ text, page }) => `${text} (manual: ${page})`);
   const outages = affected.slice(0, maxRows).map((one) => {
     const machine = one.service?.machine;

@@ -1,6 +1,6 @@
 /** Describes the last phase after an action: the result of the run, or the state before the next action. */
 
-import { runResult, totalDuration, type Mark } from '../../analysis/result/result';
+import { runResult, type Mark } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
@@ -81,8 +81,7 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
     };
   const names = subjectsIn(cluster, outages).map(({ name }) => name);
   const bySubject = [...groupBy(outages, ({ subject }) => subjectKey(subject)).values()];
-  const longest_ms = bySubject.reduce((max, own) => Math.max(max, totalDuration(own)), 0);
-  const back = describeBack(names, longest_ms, bySubject.length < outages.length);
+  const back = describeBack(names, bySubject);
   const label = names.length > 0 ? 'Available' : 'No outage';
   if (caution) return { label, state: 'warning', headline: `${back}, but ${caution.brief}`, sentence: caution.text };
   const sentence =

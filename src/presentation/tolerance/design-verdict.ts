@@ -53,7 +53,7 @@ export interface DesignVerdict {
   readonly headline: string;
   /** The headline as it follows the name of the cluster: `survives any one node, but …`. */
   readonly predicate: string;
-  /** The headline for a narrow row, and its rest: `Survives any one node` and `not SAN`. */
+  /** The headline for a narrow row, and its rest: `Survives any one node` and `but not SAN`. */
   readonly brief: readonly [label: string, rest: string];
   /** At most one sentence. */
   readonly sentence: string;
@@ -224,6 +224,6 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
   );
   const steps = withSteps && describeState('administrator', withSteps, 1);
   const predicate = `survives ${paragraph(survived, except)}${not && `, but not the loss of ${not}`}${steps && `. The loss of ${steps}`}`;
-  const rest = [[except, not && `not ${not}`].filter(Boolean).join(', '), steps].filter(Boolean).join('. ');
+  const rest = [[except, not && `but not ${not}`].filter(Boolean).join(', '), steps].filter(Boolean).join('. ');
   return verdict(mark, predicate, clauses, { survived, notSurvived, brief: [`Survives ${survived}`, rest] });
 }

@@ -76,13 +76,13 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
     ({ run, design }) => recoveryView(design.cluster, run),
     (run) => simulations.isShown(run),
   );
-  const viewOf = ({ run: id, session, presentation }: RunningSimulation): ResultView => {
+  const viewOf = ({ run: id, presentation }: RunningSimulation): ResultView => {
     const { design, run } = presentation;
     const where = (place: Place): ExpectationRow['place'] => {
       const location = design.locate(place);
       return location ? { uri: location.uri, line: location.range.start.line } : null;
     };
-    return resultView(design.cluster, run, { run: id, session }, where);
+    return resultView(design.cluster, run, id, where);
   };
   const currentDesign = (uri: string): Design | undefined => {
     const open = workspace.get(uri);

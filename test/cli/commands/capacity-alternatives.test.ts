@@ -31,7 +31,7 @@ describe('the alternatives of hacluster capacity', () => {
   it('are a table in the text and in the report', async () => {
     const { stdout } = await run(['capacity', design, '--host-memory', '100GB', '--host-cores', '10']);
     expect(stdout).toMatch(
-      /Alternatives that survive any one node, the fewest cores first:\n {2}Nodes +Memory of each/,
+      /Alternatives that survive any one node, the fewest cores to license first:\n {2}Nodes +Memory of each/,
     );
     expect(stdout).toMatch(/\n {2}7 \(your size\) +100 GB +10 +112 {2}memory\n/);
     const report = await run(['export', design, '--to', 'markdown']);
