@@ -17,6 +17,8 @@ interface FixResult {
   readonly documents: readonly Document[];
   /** The fixes, in the order in which they were applied. */
   readonly applied: readonly AppliedFix[];
+  /** The findings that remain. */
+  readonly findings: readonly Finding[];
 }
 
 /** Maximum number of rounds. Fixes that make others possible come in chains of a few. */
@@ -67,7 +69,7 @@ export function fixAll(documents: readonly Document[], only?: string | ((code: s
     for (const { finding, fix } of next.taken) applied.push({ code: finding.code, title: fix.title });
     state = next.state;
   }
-  return { documents: state.documents, applied };
+  return { ...state, applied };
 }
 
 interface State {

@@ -20,9 +20,19 @@ export function isSharePath(text: string): boolean {
   return text.startsWith('\\\\');
 }
 
-/** Checks whether a text can be the name of a storage account in Azure. Whoever writes `none` does not mean one. */
+/** Checks whether a text names both a server and its share. */
+export function isCompleteShare(text: string): boolean {
+  return /^\\\\[^\\]+\\[^\\]/.test(text);
+}
+
+/** Checks whether a text can be meant as a cloud witness: it is no path, and no word for having no witness. */
+export function mayMeanAccount(text: string): boolean {
+  return !/^(?:no|none|no witness|-)?$|^(?:[a-z]:|\/)|\\/i.test(text);
+}
+
+/** Checks whether a text can be the name of a storage account in Azure. */
 export function isAccountName(text: string): boolean {
-  return /^[a-z\d]{3,24}$/.test(text) && text !== 'none';
+  return /^[a-z\d]{3,24}$/.test(text) && mayMeanAccount(text);
 }
 
 /** Returns the quorum model: the declared one, or else the one that matches the witness. */
@@ -60,8 +70,10 @@ export interface QuorumSetup {
 
 /** Returns the quorum configuration of a cluster. Missing settings are derived from the witness. */
 export function quorumSetup(cluster: Cluster): QuorumSetup {
-  const model = quorumModelOf(cluster, cluster.quorum);
-  const witness = model === 'node_majority' ? undefined : cluster.quorum?.values.witness;
+  const [stated, written] = [quorumModelOf(cluster, cluster.quorum), cluster.quorum?.values.witness];
+  const isUnusable = stated === 'node_and_cloud_majority' && written !== undefined && !mayMeanAccount(written.text);
+  const model = isUnusable ? 'node_majority' : stated;
+  const witness = model === 'node_majority' ? undefined : written;
   const dynamic = cluster.profile.dynamicQuorum && (cluster.settings?.values.dynamic_quorum ?? true);
   const disk = witness && cluster.disks.get(witness.key);
   return {

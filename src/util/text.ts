@@ -32,13 +32,13 @@ export function editDistance(left: string, right: string, limit: number): number
 export function nearest(word: string, candidates: Iterable<string>): string | undefined {
   const limit = Math.max(1, Math.floor(word.length / 3));
   let best: string | undefined;
-  let rowMin = limit + 1;
+  let lowest = limit + 1;
   for (const candidate of candidates) {
     const steps = editDistance(word, candidate, limit);
-    if (steps < rowMin && steps < Math.max(word.length, candidate.length)) {
-      rowMin = steps;
-      best = candidate;
-    }
+    if (steps >= lowest || steps >= Math.max(word.length, candidate.length)) continue;
+    // Of equally near names, one with another number is the least likely.
+    const cost = steps + (differsByNumber(word, [candidate]) ? 0.5 : 0);
+    if (cost < lowest) [lowest, best] = [cost, candidate];
   }
   return best;
 }

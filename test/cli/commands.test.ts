@@ -155,7 +155,7 @@ const calls: readonly (readonly [readonly string[], number, RegExp, RegExp?])[] 
     0,
     /^language\/unknown-attribute: .*\n--- .*\n\+\+\+ .*\n@@ [^]*\n-node "HostA" \{ memry = 8GB \}\n\+node "HostA" \{ memory = 8GB \}\n/,
   ],
-  [['fix', faulty, '--rule', 'vm/configuration-missing'], 0, /^Nothing to fix/],
+  [['fix', faulty, '--rule', 'vm/configuration-missing'], 0, /^Nothing to fix.*\nLeft to correct by hand: \d+ error/],
 ];
 
 describe('status, standard output and standard error', () => {

@@ -24,6 +24,7 @@ describe('the nearest word', () => {
     ['gruop', ['node', 'group', 'network'], 'group'],
     ['onwer', ['priority', 'owner'], 'owner'],
     ['memroy', ['memory', 'memory_reserve'], 'memory'],
+    ['HV-02', ['HV-01', 'HV-O2'], 'HV-O2'],
     ['bogus', ['node', 'group'], undefined],
   ])('of %s', (word, candidates, meant) => {
     expect(nearest(word, candidates)).toBe(meant);

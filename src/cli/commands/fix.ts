@@ -3,7 +3,7 @@
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
 import { fixAll, type AppliedFix } from '../../checks/fix';
 import { allRules } from '../../checks/rules';
-import { formatList, nearest } from '../../util/text';
+import { countOf, formatList, nearest } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type FixCall } from '../call';
 import {
   binaryErrors,
@@ -41,11 +41,14 @@ function diffOf({ source, text }: FixedSource): string {
 }
 
 /** Lists the applied fixes before the diff, because programs that apply a diff ignore this part. */
-function textOf(files: readonly FixedSource[], applied: readonly AppliedFix[]): string {
+function textOf(files: readonly FixedSource[], applied: readonly AppliedFix[], errors: number): string {
+  const left = errors > 0 ? [`Left to correct by hand: ${countOf(errors, 'error')}. See 'hacluster check'.`] : [];
   if (applied.length === 0)
-    return `Nothing to fix automatically in ${formatList(files.map(({ source }) => source.name))}.\n`;
+    return [`Nothing to fix automatically in ${formatList(files.map(({ source }) => source.name))}.`, ...left, ''].join(
+      '\n',
+    );
   const done = applied.map(({ code, title }) => `${code}: ${title}`);
-  return [...done, ...files.filter(({ changed }) => changed).map(diffOf)].join('\n');
+  return [...done, ...left, ...files.filter(({ changed }) => changed).map(diffOf)].join('\n');
 }
 
 /** `hacluster fix`: applies preferred fixes until there are none left, in the file and its includes. Only `--write` changes files. */
@@ -56,13 +59,14 @@ export function fixCommand({ file, rule, write, format }: FixCall, stdin: Uint8A
   const errors = binaryErrors([source]);
   if (errors) return notRunOutcome(format, file, errors, 'Not fixed');
   const gathered = gatherSources(source);
-  const { documents, applied } = fixAll(gathered.documents, rule);
+  const { documents, applied, findings } = fixAll(gathered.documents, rule);
   const fixed = gathered.sources.map((source, index): FixedSource => {
     const text = documents[index]?.text() ?? source.text;
     return { source, text, changed: text !== source.text };
   });
   const writes = write ? encodeSources(fixed.filter(({ changed }) => changed)) : [];
-  if (format === 'text') return { ...printedOutcome(textOf(fixed, applied), true), writes };
+  const left = findings.filter(({ severity }) => severity === 'error');
+  if (format === 'text') return { ...printedOutcome(textOf(fixed, applied, left.length), true), writes };
   const files = fixed.map(({ source, text, changed }) => ({ file: source.name, changed, text }));
   return { ...printedOutcome(formatJson({ version: 1, applied, files }), true), writes };
 }

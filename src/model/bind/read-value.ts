@@ -189,9 +189,10 @@ function readDependency(value: Value, context: ReadContext): Dependency | undefi
 function readWitness(value: Value, context: ReadContext): WitnessValue | undefined {
   if (!isWordValue(value)) return wrongType(context, value, 'a disk, or a share or account in quotes');
   const { declaration } = context.reporter;
+  const text = windowsPath(value.text);
   return {
-    text: value.text,
-    key: value.text.toLowerCase(),
+    text,
+    key: text.toLowerCase(),
     quoted: value.kind === 'string',
     place: { declaration, span: value.span },
   };

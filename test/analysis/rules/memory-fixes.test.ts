@@ -70,6 +70,12 @@ describe('a design that lacks memory', () => {
       ['Reduce V1 to 45 GB', 'Give all nodes 96 GB', 'Add node H3', 'Set “Nodes that may fail” (tolerates) to 0'],
     ],
     [
+      'it would only fit with a fraction of its memory',
+      smallDesign(2, ['36@H1', '20@H1', '19@H2', '19@H2']),
+      ['cluster C'],
+      ['Give all nodes 128 GB', 'Add node H3', 'Set “Nodes that may fail” (tolerates) to 0'],
+    ],
+    [
       'no single virtual machine is the cause',
       smallDesign(2, ['25@H1', '25@H1', '25@H2', '25@H2']),
       ['cluster C'],

@@ -21,9 +21,9 @@ const inSites = (version: string, quorum: string, rest: string): string =>
 const vm1 = goodGroup('VM1', 'LUN1', 'F:').replace('HV-01', 'N1');
 
 const rows: readonly Row[] = [
-  ...['//NAS/Quorum', 'none', 'Quorum'].map((text) => ({
+  ...['Q:\\Quorum', 'none', 'Quorum', '\\\\NAS'].map((text) => ({
     code: wrong,
-    what: `${text} as a cloud account`,
+    what: `${text} as a witness`,
     text: design('2022', `quorum { witness = «"${text}"» }`, 2),
   })),
   { code: unsuitable, what: 'an odd number of nodes', text: design('2008', 'quorum { model = node_majority }', 5) },
@@ -215,6 +215,11 @@ const rows: readonly Row[] = [
     what: 'a file share on a virtual machine of the cluster, with its short name',
     text: `${design('2008', 'quorum { model = node_and_file_share_majority  witness = «"\\\\vm1.contoso.com\\W"» }', 2, `${san}disk LUN1 { storage = SAN1  volume "F:" }\n`)}${vm1}`,
     says: ['The witness \\\\vm1.contoso.com\\W of C depends on the cluster itself: it is on VM1.'],
+  },
+  {
+    code: wrong,
+    what: 'a file share on a virtual machine of the cluster, with slashes',
+    text: `${design('2008', 'quorum { witness = «"//vm1/W"» }', 2, `${san}disk LUN1 { storage = SAN1  volume "F:" }\n`)}${vm1}`,
   },
   {
     code: wrong,

@@ -11,7 +11,7 @@ import type { Edit, Finding, Fix } from '../../../language/declaration';
 import { sizeUnits } from '../../../language/schema/units';
 import { createDesignReader, type Design } from '../../../model/design';
 import type { VirtualMachine } from '../../../model/elements';
-import { machineMb, memoryAttribute, formatMemory } from '../../../model/memory';
+import { machineMb, memoryAttribute, formatMemory, nodeMb } from '../../../model/memory';
 import { countOf, paragraph } from '../../../util/text';
 import { findBoundary } from '../../capacity/search';
 import { initiallyRunningMachines } from '../../failures/services';
@@ -61,10 +61,15 @@ function largestOf(machines: readonly VirtualMachine[]): VirtualMachine | undefi
   return machines.toSorted((one, other) => machineMb(other) - machineMb(one))[0];
 }
 
-/** Reduces a virtual machine to the largest size in whole GB with which the design survives. */
+/**
+ * Reduces a virtual machine to the largest size in whole GB with which the design survives. With less than half of the
+ * memory that it can have on any node now, it would not do its work.
+ */
 function* smallerMachine(tester: ChangeTester, machine: VirtualMachine): Work<readonly Fix[]> {
   const { memory = 0, minimum_memory: minimum = 0 } = machine.values;
-  const [minGb, maxGb] = [Math.max(1, Math.ceil(minimum / sizeUnits.GB)), Math.ceil(memory / sizeUnits.GB) - 1];
+  const largestNode = Math.max(...tester.design.cluster.nodes.all.map(nodeMb)) * sizeUnits.MB;
+  const least = Math.max(sizeUnits.GB, minimum, Math.min(memory, largestNode) / 2);
+  const [minGb, maxGb] = [Math.ceil(least / sizeUnits.GB), Math.ceil(memory / sizeUnits.GB) - 1];
   const edits = (gb: number): readonly Edit[] => [setAttribute(machine, 'memory', `${gb}GB`)];
   if (minGb > maxGb || !(yield* tester.hasMemory(edits(minGb)))) return [];
   const { value } = yield* findBoundary({ known: minGb, last: maxGb }, function* (gb) {

@@ -7,7 +7,7 @@ import { windowsPath } from '../../../model/bind/read-value';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
 import type { Storage } from '../../../model/elements';
-import { isSharePath, modelForWitness, witnessKinds } from '../../../model/quorum';
+import { isCompleteShare, isSharePath, modelForWitness, witnessKinds } from '../../../model/quorum';
 import { addElements } from '../add-elements';
 import { attributeIn, replaceKeepingComments } from '../text';
 import { UnusedValues } from '../unused-values';
@@ -56,7 +56,7 @@ export function readWitness(cluster: Cluster, kind: WitnessKind, typed: string):
       candidates: candidatesFor(cluster, attribute),
     });
   }
-  if (/[\r\n]/.test(text) || (kind === 'share' && !/^\\\\[^\\]+\\[^\\]/.test(text))) {
+  if (/[\r\n]/.test(text) || (kind === 'share' && !isCompleteShare(text))) {
     return { refused: String.raw`Type a share, such as \\server\witness.` };
   }
   if (kind === 'account' && (isSharePath(text) || cluster.disks.get(text.toLowerCase()))) {

@@ -4,10 +4,18 @@ import type { Fix, Related } from '../../../language/declaration';
 import { writeSize } from '../../../language/schema/units';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk, Resource } from '../../../model/elements';
-import { isAccountName, isSharePath, modelForWitness, witnessKinds } from '../../../model/quorum';
+import {
+  isAccountName,
+  isCompleteShare,
+  isSharePath,
+  mayMeanAccount,
+  modelForWitness,
+  witnessKinds,
+} from '../../../model/quorum';
 import { computerKeysIn } from '../../../model/shares';
 import { siteOf } from '../../../model/sites';
 import { isAssumed } from '../../../model/stated';
+import type { WitnessValue } from '../../../model/values';
 import { formatList } from '../../../util/text';
 import { setAttribute } from '../../edits/text';
 import type { Checked } from '../../facts/types';
@@ -52,17 +60,28 @@ function faultOf(design: Checked, scope: QuorumScope): Fault | undefined {
     const message = `${model} requires ${nouns[kind]} as its witness, but ${what}.`;
     return { message, related: [], fixes: useWritten(design, scope) };
   }
-  if (kind === 'account' && !isAccountName(witness.text) && !isAssumed(quorum, 'witness')) {
-    const message = `The witness ${witness.text} counts as a cloud witness, but is not the name of a storage account.`;
-    const detail = String.raw`Write a share as "\\SERVER\Share", a declared disk by its name, and an account in lowercase letters and digits. For no witness, remove the attribute.`;
-    return { severity: 'warning', message, detail, related: [], fixes: [useShare(scope)] };
-  }
+  const isMalformed =
+    kind === 'account' ? !isAccountName(witness.text) : kind === 'share' && !isCompleteShare(witness.text);
+  if (isMalformed && !isAssumed(quorum, 'witness')) return formFault(scope, witness.text);
   if (!isHost) return undefined;
   if (kind === 'disk') return disk && diskFault(design, scope, disk);
-  return kind === 'share' ? shareFault(design.cluster, scope, witness.text) : undefined;
+  return kind === 'share' ? shareFault(design.cluster, scope, witness) : undefined;
 }
 
 const nouns = { disk: 'a disk', share: 'a file share', account: 'the name of an account' } as const;
+
+function formFault(scope: QuorumScope, text: string): Fault {
+  const asAccount = mayMeanAccount(text)
+    ? 'counts as a cloud witness, but is not the name of a storage account'
+    : 'has no vote: it is not a disk, a file share or a storage account';
+  return {
+    severity: 'warning',
+    message: `The witness "${text}" ${isSharePath(text) ? 'names no share' : asAccount}.`,
+    detail: String.raw`Write a share as "\\SERVER\Share", a declared disk by its name, and an account in lowercase letters and digits. For no witness, remove the attribute.`,
+    related: [],
+    fixes: [useShare(scope)],
+  };
+}
 
 function diskFault(design: Checked, scope: QuorumScope, disk: Disk): Fault | undefined {
   const obstacles = witnessObstaclesOf(design, disk);
@@ -79,7 +98,7 @@ function diskFault(design: Checked, scope: QuorumScope, disk: Disk): Fault | und
   };
 }
 
-function shareFault(cluster: Cluster, scope: QuorumScope, text: string): Fault | undefined {
+function shareFault(cluster: Cluster, scope: QuorumScope, { text, place }: WitnessValue): Fault | undefined {
   if (text === sharePlaceholder) {
     const message = `The witness ${text} of ${scope.element.name} is only a placeholder.`;
     const detail = 'Write the path of your file share.';
@@ -87,7 +106,10 @@ function shareFault(cluster: Cluster, scope: QuorumScope, text: string): Fault |
   }
   const host = serverOfShare(cluster, text);
   if (!host) return siteFault(cluster, text);
+  // Designs of 0.4.0 with `//server/share` must still pass `check`.
+  const hasSlashes = place.declaration.text.slice(place.span.start, place.span.end).includes('//');
   return {
+    ...(hasSlashes && { severity: 'warning' }),
     message: `The witness ${text} of ${scope.element.name} depends on the cluster itself: it is on ${host.name}.`,
     detail: 'If its node fails, the witness is lost just when its vote is needed.',
     related: [{ place: blockLabelOf(host), message: `${host.name} is declared here.` }],

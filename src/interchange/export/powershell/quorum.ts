@@ -1,7 +1,7 @@
 /** The command that sets the quorum of a design, and the test for it. */
 import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
-import { isAccountName, isSharePath, quorumModelOf, witnessKinds } from '../../../model/quorum';
+import { isAccountName, isCompleteShare, quorumModelOf, witnessKinds } from '../../../model/quorum';
 import { isAssumed } from '../../../model/stated';
 import { literal } from './text';
 
@@ -30,7 +30,7 @@ export function describeUnusableWitness(cluster: Cluster): string | undefined {
       ? undefined
       : 'the witness is not the name of a storage account, which has 3 to 24 lowercase letters and digits. Correct it.';
   if (kind === 'share')
-    return isSharePath(witness.text)
+    return isCompleteShare(witness.text)
       ? undefined
       : String.raw`the witness is not a file share. Write it as "\\SERVER\Share".`;
   return cluster.disks.get(witness.key)
