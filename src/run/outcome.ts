@@ -15,10 +15,9 @@ import {
   isInState,
   isOn,
   isOutOfReach,
+  isServing,
   machineSubject,
   locationOfSubject,
-  reachabilityOf,
-  roleState,
   stateOf,
 } from './subjects';
 import { subjectOf, type StateValue, type Subject } from './trace';
@@ -68,14 +67,14 @@ function sameName(left: unknown, right: string): boolean {
 }
 
 function describerOf(cluster: Cluster, subject: Subject, expected: string): Claim['describe'] {
-  const machine = expected === 'serving' ? machineSubject(cluster, subject) : undefined;
+  const machine = machineSubject(cluster, subject);
   return (state) => {
     const word = formatState(String(stateOf(cluster, state, subject) ?? 'unknown'));
     const place = locationOfSubject(cluster, state, subject);
     const reported = place === null ? word : `${word} on ${String(place)}`;
-    const actual = machine && word === 'online' ? state.get('virtual_machine', machine.name, 'state') : 'serving';
-    if (actual === 'serving') return reported;
-    return actual === 'starting' ? `${reported} (still booting)` : `not serving, although reported as ${reported}`;
+    if (expected !== 'serving' || word !== 'online' || isInState(cluster, state, subject, expected)) return reported;
+    const isBooting = machine && state.get('virtual_machine', machine.name, 'state') === 'starting';
+    return isBooting ? `${reported} (still booting)` : `not serving, although reported as ${reported}`;
   };
 }
 
@@ -140,18 +139,9 @@ function gapsFor(run: RunRecord, subject: Subject): readonly Window[] {
   const { cluster } = run;
   const machine = machineSubject(cluster, subject);
   const own = machine ?? (kindsWithOutages.has(subject.kind) ? subject : undefined);
-  const group = subject.kind === 'group' ? cluster.groups.get(subject.name.toLowerCase()) : undefined;
-  const machines = group?.resources.filter(({ kind }) => kind === 'virtual_machine') ?? [];
-  const serves = (state: ClusterState): boolean => {
-    if (machines.length > 0)
-      return machines.every(({ name }) => state.get('virtual_machine', name, 'state') === 'serving');
-    if (isOutOfReach(cluster, state, subject)) return false;
-    const word = roleState(stateOf(cluster, state, subject), reachabilityOf(cluster, state, subject));
-    return word === 'online' || word === 'up' || word === 'paused';
-  };
   const gaps = own
     ? outagesOf(run).filter((outage) => outage.subject.kind === own.kind && outage.subject.name === own.name)
-    : gapsOf(run, subject, serves);
+    : gapsOf(run, subject, (state) => isServing(cluster, state, subject));
   return gaps.map(({ from_ms, to_ms }) => ({ from_ms, to_ms: to_ms ?? Infinity }));
 }
 

@@ -9,6 +9,8 @@ import { allGroups, findGroup, guestOf } from '../model/guest-clusters';
 import { kindsBySlot } from '../model/kinds';
 import { siteLinks } from '../model/links';
 import { machineMb, nodeMb } from '../model/memory';
+import { disksUsedBy } from '../model/needs/storage';
+import { machinesOf } from '../model/owners';
 import { usableReplicaOf } from '../model/replicas';
 import type { ClusterState } from './state';
 import { subjectOf, type StateValue, type Subject, type SubjectKind } from './trace';
@@ -216,11 +218,31 @@ export function reachabilityOf(cluster: Cluster, state: ClusterState, { kind, na
   return state.get('group', kind === 'group' ? name : groupOfResource(cluster, name), 'reachable');
 }
 
-/** Checks whether a subject is in a state of the language; `serving` for a virtual machine means that its guest is available. */
+/** Checks whether the disk resources that hold the files of a resource are online. It need not depend on them. */
+function hasItsDisks(cluster: Cluster, state: ClusterState, { kind, name }: Subject): boolean {
+  const resource = kind === 'resource' ? cluster.resources.get(name.toLowerCase()) : undefined;
+  const disks = resource
+    ? disksUsedBy(cluster, resource).flatMap(({ key }) => cluster.diskResources.get(key) ?? [])
+    : [];
+  return disks.every((disk) => state.get('resource', disk.name, 'state') === 'online');
+}
+
+/** Checks whether clients can use a subject, whatever the cluster reports. */
+export function isServing(cluster: Cluster, state: ClusterState, subject: Subject): boolean {
+  const group = subject.kind === 'group' ? cluster.groups.get(subject.name.toLowerCase()) : undefined;
+  const machines = group ? machinesOf(group) : [machineSubject(cluster, subject) ?? []].flat();
+  if (machines.length > 0)
+    return machines.every(({ name }) => state.get('virtual_machine', name, 'state') === 'serving');
+  if (isOutOfReach(cluster, state, subject) || !hasItsDisks(cluster, state, subject)) return false;
+  const word = roleState(stateOf(cluster, state, subject), reachabilityOf(cluster, state, subject));
+  return word === 'online' || word === 'up' || word === 'paused';
+}
+
+/** Checks whether a subject is in a state of the language. */
 export function isInState(cluster: Cluster, state: ClusterState, subject: Subject, word: string): boolean {
-  const machine = machineSubject(cluster, subject);
-  if (word === 'serving' && machine) return state.get('virtual_machine', machine.name, 'state') === 'serving';
-  return stateOf(cluster, state, subject) === word;
+  const recorded = stateOf(cluster, state, subject);
+  const canServe = subject.kind === 'group' || subject.kind === 'resource' || subject.kind === 'virtual_machine';
+  return word === 'serving' && canServe ? isServing(cluster, state, subject) : recorded === word;
 }
 
 /** The state in which a kind of subject is in service; `online` for all others. */

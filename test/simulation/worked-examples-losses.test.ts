@@ -30,12 +30,34 @@ const disks = [
 
 const quarantine = 'quarantine_threshold = 1  quarantine_duration = 10m';
 
-/** Losses that overlap: each is noticed in its own time, and only faults of the same instant are one loss. */
+/** Losses that overlap: each is noticed in its own time, and votes are only adjusted after the last. */
 const examples: readonly Example[] = [
   {
     says: 'a node in another site is missed later than one nearby that died after it',
     design: sites,
-    lines: ['at 0s fail node W-1', 'at 3s fail node E-2', 'expect cluster running always'],
+    lines: ['at 0s fail node W-1', 'at 3s fail node E-2', 'expect cluster running at 19s', 'expect cluster stopped'],
+  },
+  ...[
+    ['fail node HV-01', '1s fail node HV-02', 'stopped'],
+    ['fail node HV-01', '19s fail node HV-02', 'stopped'],
+    ['isolate node HV-01', '5s isolate node HV-02', 'stopped'],
+    ['isolate node HV-01', '9s fail node HV-03', 'stopped'],
+    ['fail node HV-01', '30s fail node HV-02', 'running'],
+  ].map(([first, second, state]) => ({
+    says: `a node that is lost and not missed yet gives the witness no vote: ${first}, ${second}`,
+    design: designOf({ version: '2022', nodes: 3, quorum: share }),
+    lines: [`at 0s ${first}`, `at ${second}`, `expect cluster ${state} at 1m`],
+  })),
+  {
+    says: 'votes are adjusted once a node that was not missed yet is back',
+    design: designOf({ version: '2022', nodes: 3, quorum: share }),
+    lines: [
+      'at 0s fail node HV-01',
+      'at 15s isolate node HV-02',
+      'at 25s rejoin node HV-02',
+      'at 5m fail node HV-03',
+      'expect cluster running always',
+    ],
   },
   {
     says: 'a disk witness that failed as the witness is repaired as a disk',
@@ -116,8 +138,13 @@ const examples: readonly Example[] = [
   },
   {
     says: 'of unreachable nodes, the one that has been missed the longest leaves first',
-    design: designOf({ version: '2022', nodes: 3, quorum: share }),
-    lines: ['at 0s isolate node HV-02', 'at 3s fail node HV-03', 'expect cluster running always'],
+    design: designOf({ version: '2022', nodes: 5, quorum: share }),
+    lines: [
+      'at 0s isolate node HV-02',
+      'at 3s fail node HV-03',
+      'expect node HV-02 down at 21s',
+      'expect node HV-01 up always',
+    ],
   },
   {
     says: 'a node that has lost contact with one after the other leaves, not those that still reach each other',

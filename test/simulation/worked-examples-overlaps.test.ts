@@ -234,9 +234,26 @@ const examples: readonly Example[] = [
     lines: ['at 0s fail node HV-04', 'at 19s fail node HV-03', 'expect S online at 22s', 'expect cluster running'],
   },
   {
-    says: 'a node that has just died has its vote until it is declared down, also for the surviving side',
-    design: designOf({ version: '2022', nodes: 3, quorum: share }),
-    lines: ['at 0s isolate node HV-01', 'at 9s fail node HV-03', 'expect cluster running always'],
+    says: 'a share that does not depend on its disk is reported online without it, but does not serve',
+    design: designOf({
+      version: '2022',
+      nodes: 2,
+      quorum: share,
+      groups: [
+        'disk A { storage = SAN  volume "R:" }  disk B { storage = SAN  volume "S:" }',
+        'group F { owner = HV-01  physical_disk A  physical_disk B  file_server Files { depends_on = A }',
+        '  file_share Home { path = "R:\\Home"  depends_on = Files }  file_share Scans { path = "S:\\Scans"  depends_on = Files } }',
+      ],
+    }),
+    lines: [
+      'at 0s fail disk B',
+      'expect Scans online',
+      'expect Scans serving',
+      'expect outage of Scans below 1m',
+      'expect Home serving',
+      'expect outage of Home below 1m',
+    ],
+    refuted: ['Scans serving', 'outage of Scans below 1m'],
   },
   ...[
     ['at 0s stop node HV-02', 'at 0s fail node HV-01'],

@@ -10,7 +10,14 @@ import { noteQuorumLoss } from '../groups/availability-groups';
 import { stopWaiting } from '../groups/waiting';
 import { cannotAuthenticate } from '../questions/domain';
 import { inContact } from '../questions/networks';
-import { isServiceRestarting, isUp, membersUp, nodesAfter, waitsToJoin } from '../questions/nodes';
+import {
+  hasPendingMembershipChange,
+  isServiceRestarting,
+  isUp,
+  membersUp,
+  nodesAfter,
+  waitsToJoin,
+} from '../questions/nodes';
 import {
   arbitrate,
   countAmong,
@@ -165,7 +172,7 @@ export function stopCluster(engine: Engine, cause: number, tallies: readonly Tal
 
 /**
  * Compares the remaining votes with the last count, then counts again. A failed member counts until it is removed,
- * unless no member runs.
+ * unless no member runs. Until then no votes are adjusted, because it cannot agree to that.
  */
 export function countVotesNow(engine: Engine, cause: number): void {
   if (!engine.running) {
@@ -180,7 +187,7 @@ export function countVotesNow(engine: Engine, cause: number): void {
   const tally = tallyOf(engine, left, hasWitnessVote(engine, witnessUsers));
   if (left.length === 0 || (tally.present < tally.needed && !engine.forcedQuorum))
     stopCluster(engine, because, [tally]);
-  else recount(engine, because, tally);
+  else if (!hasPendingMembershipChange(engine)) recount(engine, because, tally);
 }
 
 interface FormingSide {

@@ -176,6 +176,8 @@ function resumeMember(engine: Engine, node: NodeRun, { online, wanted, retries }
   const event = setNodeState(engine, node, 'up', cause, text);
   if (isFirst) catchUp(engine, since, event);
   noteContactChange(engine, event);
+  // Another member may have been removed meanwhile.
+  noteVoteChange(engine, event);
   for (const group of node.groups) {
     group.stranded = false;
     group.cause = event;

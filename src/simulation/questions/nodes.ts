@@ -77,7 +77,7 @@ export function membersUp(engine: Engine): readonly NodeRun[] {
 
 /**
  * Checks whether a change of membership is pending: a member has failed, or two members cannot communicate, and
- * neither has been removed yet. Votes are counted and groups placed after that: overlapping losses are one.
+ * neither has been removed yet. Votes are adjusted after that: overlapping losses are one.
  */
 export function hasPendingMembershipChange(engine: Engine): boolean {
   if (engine.lostContacts.size > 0) return true;
