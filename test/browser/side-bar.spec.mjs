@@ -119,7 +119,10 @@ describe('the side bar, with the mouse', () => {
     await fromContextMenu(page, treeRow(page, 'HV-01', 'down'), 'Repair');
     await panel(page).locator('.phases', { hasText: 'HV-01 is repaired' }).waitFor();
     await treeRow(page, 'HV-01', 'up · 0 roles').waitFor();
-    await endSimulation(panel(page));
+    await panel(page).getByRole('button', { name: 'End the simulation' }).click();
+    // This click can arrive while the rows are refreshed.
+    await treeRow(page, 'VM-02').click();
+    await propertiesView(page).getByText('Startup memory').waitFor();
     await treeRow(page, 'VM-01', 'online on HV-01').waitFor();
   });
 

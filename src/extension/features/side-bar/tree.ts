@@ -68,6 +68,7 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
   /** The row that the tree has selected by itself. VS Code reports that like a click. */
   #revealed: TreeRow | undefined;
   #selected: readonly TreeRow[] = [];
+  #afterRefresh: ReturnType<typeof setTimeout> | undefined;
 
   readonly #catchUp = latestOnly(async () => {
     try {
@@ -100,6 +101,15 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
     this.#revealed = undefined;
     const elements = rows.map(({ element }) => element).filter((element) => element !== '');
     this.services.selection.select(vscode.Uri.parse(this.uri), elements, 'tree');
+  }
+
+  /** VS Code reports a click during a refresh without the rows that it is refreshing, and only has them afterwards. */
+  #followRefreshedRows(): void {
+    clearTimeout(this.#afterRefresh);
+    this.#afterRefresh = setTimeout(() => {
+      const { selection } = this.#view;
+      if (selection.some((row) => !this.#selected.includes(row))) this.#followRows(selection);
+    });
   }
 
   #has(row: TreeRow): boolean {
@@ -186,6 +196,7 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
   }
 
   getTreeItem(item: TreeRow): vscode.TreeItem {
+    this.#followRefreshedRows();
     const { label, description, detail, icon, tone, menu, page, children } = item.row;
     const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
     const color = colors[tone];
@@ -217,6 +228,7 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
   }
 
   dispose(): void {
+    clearTimeout(this.#afterRefresh);
     for (const one of [...this.#listeners, this.#view, this.#changed]) one.dispose();
   }
 }
