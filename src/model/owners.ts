@@ -13,6 +13,7 @@ import {
   type Storage,
   type VirtualMachine,
 } from './elements';
+import { lacksInstalled } from './installed';
 import { isConnected, pathNetworksOf } from './networks';
 import { lacksProcessors } from './processors';
 import type { PlacementPolicy } from './profile';
@@ -106,6 +107,15 @@ export function possibleOwners(cluster: Cluster, group: Group): readonly Cluster
   return cluster.nodes.all.filter((node) => lists.every((list) => list.has(node.key)));
 }
 
+/** Returns the possible owners of a group that have the features for it: failover clustering, and Hyper-V for virtual machines. */
+export function ownersWithFeatures(cluster: Cluster, group: Group): readonly ClusterNode[] {
+  const owners = possibleOwners(cluster, group);
+  const lacks = (node: ClusterNode): boolean =>
+    lacksInstalled(node, 'features', 'failover_clustering') ||
+    (lacksInstalled(node, 'features', 'hyper_v') && group.resources.some(isVirtualMachine));
+  return owners.some(lacks) ? owners.filter((node) => !lacks(node)) : owners;
+}
+
 /** Whether a node has a path to a storage by design: it is among its `nodes`, and on one of its `networks`. */
 export function reaches(node: ClusterNode, storage: Storage | undefined): boolean {
   if (!storage) return true;
@@ -184,7 +194,7 @@ export function isPlacedByLoad(cluster: Cluster, { values, guestCluster }: Group
 
 /** Returns the possible owners of a group that have enough processors, its devices and a path to its disks, in node order. */
 export function nodesThatCanTake(cluster: Cluster, group: Group): readonly ClusterNode[] {
-  const possible = nodesWithDevices(possibleOwners(cluster, group), startingMachines(group));
+  const possible = nodesWithDevices(ownersWithFeatures(cluster, group), startingMachines(group));
   const tooSmall = nodesLackingProcessors(possible, group);
   const owners = tooSmall.length === 0 ? possible : possible.filter((node) => !tooSmall.includes(node));
   const disks = group.resources.filter(isDiskResource).map(({ disk }) => cluster.disks.get(disk.key));

@@ -14,7 +14,7 @@ import { dependencyTermsOf } from '../queries/dependencies';
 import { diskHomeOf, diskResourceKeyword } from '../queries/disks';
 import { isOwnAncestor, describeLocalDrive, managedPath } from '../queries/files';
 import { nameIndexOf } from '../queries/names';
-import { lacksInstalled } from '../queries/nodes';
+import { lacksInstalled } from '../../model/installed';
 import { hasSyntaxErrors, isUnreadable, blockLabelOf, writtenValueOf } from '../queries/syntax';
 import {
   disksOfContents,

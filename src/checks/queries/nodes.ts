@@ -5,32 +5,13 @@ import { isBareName, writeString } from '../../language/tokens';
 import type { DeclaredElements } from '../../model/bind/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Network } from '../../model/elements';
+import type { Installed } from '../../model/installed';
 import { carriesHeartbeats, isConnected } from '../../model/networks';
 import { hasKnownNetworks } from '../../model/single-paths';
 import { addToList, attributeIn, attributeText, insertStatements } from '../edits/text';
 
 /** A node as declared. */
 type NodeDeclaration = DeclaredElements['node'];
-
-/** Lists of installed components. If such a list is missing, everything is assumed to be installed. */
-type Installed = 'features' | 'updates';
-
-function normal(text: string): string {
-  return text.toLowerCase().replaceAll(/[\s_-]/g, '');
-}
-
-/**
- * Checks whether two features or updates are the same, ignoring case and punctuation: `hyper_v` and `Hyper-V`,
- * `KB950050` and `kb 950050`.
- */
-export function isSameInstalled(one: string, other: string): boolean {
-  return normal(one) === normal(other);
-}
-
-/** Checks whether a node has a list of installed components that does not contain the item. */
-export function lacksInstalled({ values }: NodeDeclaration, list: Installed, item: string): boolean {
-  return values[list] !== undefined && !values[list].some((one) => isSameInstalled(one, item));
-}
 
 /** Adds items to a list of a node. A node that inherits the list from `defaults` gets a list of its own. */
 export function addInstalled(node: NodeDeclaration, list: Installed, items: readonly string[]): Edit {

@@ -16,7 +16,7 @@ import {
 } from '../../model/elements';
 import { machineMb } from '../../model/memory';
 import { isConnected, networkNeededBy } from '../../model/networks';
-import { nodesLackingProcessors, possibleOwners, shouldRun } from '../../model/owners';
+import { nodesLackingProcessors, ownersWithFeatures, shouldRun } from '../../model/owners';
 import { availabilityGroupOf } from '../../model/replicas';
 import { hasTies } from '../../model/ties';
 import { networksBySwitch, createMissingSwitchFinder } from '../../model/virtual-switches';
@@ -310,12 +310,13 @@ export function ownersFinder(cluster: Cluster, nodes: readonly ClusterNode[]): (
   const anyOwner = ownersAmong(nodes, { keys: all, unplugged: noNodeKeys, lackingProcessors: noNodeKeys });
   const known = new Map<string, Owners>();
   const unpluggedFrom = createMissingSwitchFinder(cluster, nodes);
+  const listsFeatures = nodes.some(({ values }) => values.features !== undefined);
   return (group) => {
-    const isRestricted = group.resources.some(({ values }) => values.possible_owners !== undefined);
+    const isRestricted = listsFeatures || group.resources.some(({ values }) => values.possible_owners !== undefined);
     const unplugged = unpluggedFrom(group);
     const lackingProcessors = keysOf(nodesLackingProcessors(nodes, group));
     if (isRestricted)
-      return ownersAmong(nodes, { keys: keysOf(possibleOwners(cluster, group)), unplugged, lackingProcessors });
+      return ownersAmong(nodes, { keys: keysOf(ownersWithFeatures(cluster, group)), unplugged, lackingProcessors });
     if (unplugged.size + lackingProcessors.size === 0) return anyOwner;
     const name = JSON.stringify([[...unplugged], [...lackingProcessors]]);
     const owners = known.get(name) ?? ownersAmong(nodes, { keys: all, unplugged, lackingProcessors });

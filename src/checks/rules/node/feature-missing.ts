@@ -1,8 +1,9 @@
 /** The rule `node/feature-missing`, explained in docs/rules/node/feature-missing.md. */
 
 import { blockHeaderOf } from '../../../language/declaration';
+import { lacksInstalled } from '../../../model/installed';
 import { elementsIn } from '../../queries/elements';
-import { addInstalled, lacksInstalled } from '../../queries/nodes';
+import { addInstalled } from '../../queries/nodes';
 import type { DeclarationRule } from '../../rule';
 
 const feature = 'failover_clustering';

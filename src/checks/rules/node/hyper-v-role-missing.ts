@@ -1,9 +1,10 @@
 /** The rule `node/hyper-v-role-missing`, explained in docs/rules/node/hyper-v-role-missing.md. */
 
 import { blockHeaderOf } from '../../../language/declaration';
+import { lacksInstalled } from '../../../model/installed';
 import { elementsIn } from '../../queries/elements';
 import { anyKey } from '../../facts/fact';
-import { addInstalled, lacksInstalled } from '../../queries/nodes';
+import { addInstalled } from '../../queries/nodes';
 import type { DeclarationRule } from '../../rule';
 
 const role = 'hyper_v';

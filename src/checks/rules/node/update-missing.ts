@@ -2,8 +2,9 @@
 
 import { blockHeaderOf } from '../../../language/declaration';
 import type { Version } from '../../../language/schema/version';
+import { lacksInstalled } from '../../../model/installed';
 import { elementsIn } from '../../queries/elements';
-import { addInstalled, lacksInstalled } from '../../queries/nodes';
+import { addInstalled } from '../../queries/nodes';
 import type { DeclarationRule } from '../../rule';
 
 /** Finds Windows Server 2008 nodes with the beta version of Hyper-V. Only nodes with a list of updates are checked. */

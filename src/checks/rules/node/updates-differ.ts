@@ -3,7 +3,8 @@
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode } from '../../../model/elements';
 import { countOf, shortListOf } from '../../../util/text';
-import { addInstalled, isSameInstalled, lacksInstalled } from '../../queries/nodes';
+import { isSameInstalled, lacksInstalled } from '../../../model/installed';
+import { addInstalled } from '../../queries/nodes';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
 import { releaseUpdate } from './update-missing';
