@@ -207,6 +207,11 @@ export class StepwiseRun {
     runToEnd(runTasks(this.#started, { ...this.#input, until_ms: Infinity }, pauses));
   }
 
+  /** Runs until `isDone`, or until no retry can have another result. */
+  waitForRetries(isDone: () => boolean): void {
+    runToEnd(runTasks(this.#started, this.#input, isDone));
+  }
+
   /** Runs until nothing more will happen. */
   finish(): Run {
     const { bounded } = runToEnd(runTasks(this.#started, this.#input));

@@ -318,6 +318,15 @@ function isAboutCopies({ kind, subject }: TraceEvent): boolean {
   return subject.kind === 'storage' || subject.kind === 'replica' || (kind === 'storage' && subject.kind === 'disk');
 }
 
+/** Waits until the roles that these events have stopped are back. One that has failed only returns after its retry period. */
+function waitForStopped(run: StepwiseRun, events: readonly TraceEvent[]): void {
+  const stopped = events
+    .flatMap(({ changes }) => changes)
+    .filter(({ subject, before }) => subject.kind === 'group' && before === 'online');
+  run.waitForRetries(() => stopped.every(({ subject }) => run.state.get('group', subject.name, 'state') === 'online'));
+  run.wait();
+}
+
 /** Starts a host after its updates, and waits until its groups are back and its data is up to date. */
 export function bringHostBack(
   cluster: Cluster,
@@ -368,6 +377,7 @@ export function bringHostBack(
     );
   }
   run.wait();
+  waitForStopped(run, eventsOfStep());
 
   const to_ms = Math.max(resumed_ms, roundUp(run.now_ms));
   const lastMove = run.events.findLast((event) => !isAboutCopies(event));

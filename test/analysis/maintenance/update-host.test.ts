@@ -1,0 +1,25 @@
+import { describe, expect, it } from 'vitest';
+import { planMaintenance } from '../../../src/analysis/maintenance/plan';
+import { runToEnd } from '../../../src/util/slices';
+import { clusterOf } from '../../support/design';
+
+/** A virtual machine that is saved on one node fails on the other, and returns after its retry period. */
+function design(first: string, second: string): string {
+  return `cluster C { version = "2022"  quorum { witness = "account" } }
+node A { memory = 32GB  ${first} }
+node B { memory = 32GB  ${second} }
+group S1 { owner = A  virtual_machine S1 { memory = 4GB } }
+group S2 { owner = B  virtual_machine S2 { memory = 4GB } }
+guest_cluster SQL { members = [S1, S2]  quorum { witness = "account" }  group Db { availability_group Db { replica S1  replica S2 } } }`;
+}
+
+describe('the next step of a plan', () => {
+  it.each([
+    ['processor_generation = "Old"', 'processor_generation = "New"'],
+    ['processor_vendor = intel', 'processor_vendor = amd'],
+  ])('waits for a virtual machine that has failed between %s and %s', (first, second) => {
+    const cluster = clusterOf(design(first, second));
+    const { interrupted } = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 1_200_000 }));
+    expect(interrupted.filter(({ service }) => service.name === 'SQL').map(({ ms }) => ms)).toEqual([72_000]);
+  });
+});
