@@ -49,6 +49,12 @@ const stretched = `${plain}storage SA { nodes = [A] }\nstorage SB { nodes = [B] 
 disk D { storage = SA  volume "F:"  replica SB }\ngroup Files { owner = A  physical_disk D }\n`;
 const full = `${plain}group VM { owner = A  priority = high  virtual_machine VM { memory = 20GB } }
 group Low { owner = B  virtual_machine Low { memory = 20GB } }\n`;
+const guests = (priority: string, inside: string): string => `${plain}
+group S1 { owner = A  priority = ${priority}  virtual_machine S1 { memory = 4GB } }
+group S2 { owner = B  priority = ${priority}  virtual_machine S2 { memory = 4GB } }
+${inside}\n`;
+const guestDatabases =
+  'guest_cluster SQL { members = [S1, S2]  quorum { witness = "account" }  group Db { availability_group Db { replica S1  replica S2 } } }';
 const odd = 'Büro’; $(throw 1) ]';
 
 function primary(name: string, resource: string, owner: string): Lab {
@@ -98,6 +104,9 @@ const cases: readonly (readonly [name: string, design: string, lab: Lab, log: st
   ['stops if a designed availability group is missing', databases, primary('Sales', 'Other', 'A'), '', 'The cluster has no availability group Sales.'],
   ['stops if an imported one is missing', `${plain}group G { resource AG { type = "${availabilityGroupType}" } }`, { groups: [] }, '', 'no availability group AG.'],
   ['does not believe in a failover', databases, { forgetsFailover: true, answers: ['skip', 'drain', 'synchronized', 'done', 'done', 'stop'] }, "'skip', 'drain', 'synchronized', 'done', 'done', 'stop'", notTold],
+  ['waits for an availability group in guests', guests('medium', guestDatabases), {}, `${updated('A', synchronized)}, ${updated('B', synchronized)}, 'synchronized'`],
+  ['waits for interrupted guests to join first', guests('low', guestDatabases), {}, `${updated('A', synchronized)}, 'up', ${updated('B', synchronized)}, 'up', 'synchronized'`],
+  ['waits for interrupted members of an NLB cluster', guests('low', 'nlb_cluster Web { members = [S1, S2] }'), {}, `${updated('A')}, 'up', ${updated('B')}, 'up'`],
   ['keeps names as text', databases.replaceAll('Sales', `"${odd}"`).replaceAll(/\bA\b/g, `"A${odd}"`), {}, `${updated('B', synchronized)}, ${updated(`A${odd}`, failedOver)}, 'synchronized'`],
 
   ['waits for the repair of a pool', pool, { storage: 'pool' }, repaired],

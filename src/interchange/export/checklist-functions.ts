@@ -73,14 +73,18 @@ function Get-Resource([string] $Type) {
 }`;
 
 /** Only SQL Server may move an availability group, and only it knows the state of the replicas (Microsoft, Upgrade availability group replicas). */
-const availabilityGroups = String.raw`
+function availabilityGroups({ guestClusters }: Cluster): string {
+  const inGuests = guestClusters.all.flatMap((guest) =>
+    guest.groups.flatMap(availabilityResourcesOf).map(({ name }) => `${name} on its primary in ${guest.name}`),
+  );
+  return String.raw`
 function Get-AvailabilityGroup { Get-Resource ${literal(availabilityGroupType)} }
 
 function Get-Primary([string] $Node) { Get-AvailabilityGroup | Where-Object { "$($_.OwnerNode)" -eq $Node } }
 
 # The cluster does not know the state of the replicas, so the administrator looks it up.
 function Wait-Synchronization {
-    $groups = @(Get-AvailabilityGroup | ForEach-Object { "$($_.Name) on $($_.OwnerNode)" })
+    $groups = @(Get-AvailabilityGroup | ForEach-Object { "$($_.Name) on $($_.OwnerNode)" })${inGuests.length > 0 ? ` + ${literals(inGuests)}` : ''}
     if (-not $groups) { return }
     Write-Host "Run this in SQL Server, for $($groups -join ', '):"
     Write-Host '  SELECT r.replica_server_name, r.availability_mode_desc, DB_NAME(s.database_id), s.synchronization_state_desc'
@@ -101,6 +105,7 @@ function Wait-Failover([string] $Node, [hashtable] $Targets = @{}) {
         Read-Answer "$Node has the primary of $($primary.Name). Run this in SQL Server on $($target): $alter FAILOVER;" 'done' | Out-Null
     }
 }`;
+}
 
 const confirmReady = String.raw`
 function Confirm-Ready([string] $Node) {
@@ -172,6 +177,13 @@ function Get-Problem {
 
 /** Returns the lines of the functions, each function after an empty line. */
 export function checklistFunctions(cluster: Cluster): readonly string[] {
-  const parts = [questions, confirmDesign(cluster), getProblem(cluster), confirmReady, waits, availabilityGroups];
+  const parts = [
+    questions,
+    confirmDesign(cluster),
+    getProblem(cluster),
+    confirmReady,
+    waits,
+    availabilityGroups(cluster),
+  ];
   return parts.flatMap((part) => part.split('\n'));
 }

@@ -97,7 +97,18 @@ function takeDownCommands(cluster: Cluster, step: MaintenanceStep): readonly str
   ];
 }
 
-function bringBackCommands(cluster: Cluster, step: MaintenanceStep): readonly string[] {
+/** The cluster of the hosts does not see whether a virtual machine that a step has interrupted is back in its own cluster. */
+function rejoinQuestions(cluster: Cluster, { interrupted }: Maintenance, step: MaintenanceStep): readonly string[] {
+  const ofStep = interrupted.filter(({ during }) => during.some(({ host }) => host === step.host));
+  const machines = new Set(ofStep.map(({ service }) => service.machine?.key));
+  const names = [...cluster.guestClusters.all, ...cluster.nlbClusters.all]
+    .filter(({ values }) => values.members?.some(({ key }) => machines.has(key)))
+    .map(({ name }) => name);
+  const question = `Wait until all nodes of these clusters in virtual machines are up: ${names.join(', ')}.`;
+  return names.length > 0 ? [`Read-Answer ${literal(question)} 'up' | Out-Null`] : [];
+}
+
+function bringBackCommands(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): readonly string[] {
   const { host, stoppedFirst, movedFirst, failsBack } = step;
   const name = literal(host);
   const staying = formatStaying(cluster, step);
@@ -115,11 +126,12 @@ function bringBackCommands(cluster: Cluster, step: MaintenanceStep): readonly st
     'Wait-Role $roles',
     ...step.movesBack.map(memoryMoveCommand),
     ...(staying ? [`Read-Answer ${literal(`Check that these run again: ${staying}.`)} 'done' | Out-Null`] : []),
+    ...rejoinQuestions(cluster, plan, step),
     'Wait-Check { Get-Problem } -Seconds 60',
   ];
 }
 
-function hostCommands(cluster: Cluster, step: MaintenanceStep): readonly string[] {
+function hostCommands(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): readonly string[] {
   const host = commentText(step.host);
   if (cluster.version === '2008') return [`# Move the groups off ${host}, install the updates, and restart it.`];
   return [
@@ -127,7 +139,7 @@ function hostCommands(cluster: Cluster, step: MaintenanceStep): readonly string[
     `# ${host}`,
     `$answer = Read-Step ${literal(step.host)}`,
     ...block("if ($answer -eq 'drain')", takeDownCommands(cluster, step)),
-    ...block("if ($answer -in 'drain', 'resume')", bringBackCommands(cluster, step)),
+    ...block("if ($answer -in 'drain', 'resume')", bringBackCommands(cluster, plan, step)),
   ];
 }
 
@@ -165,7 +177,7 @@ const stopped =
 export function maintenanceChecklist(cluster: Cluster, plan: Maintenance, obstacles: readonly string[]): string {
   const commands = [
     ...openingCommands(cluster, plan, obstacles),
-    ...plan.steps.flatMap((step) => hostCommands(cluster, step)),
+    ...plan.steps.flatMap((step) => hostCommands(cluster, plan, step)),
     '',
     'Wait-Synchronization',
     "Write-Host 'This is the end of the checklist.'",
