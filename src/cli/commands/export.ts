@@ -37,8 +37,7 @@ async function contentOf(checked: LoadedDesign, { to, growth }: ExportCall, onPr
     return { content: runWithProgress(writeRunbook(checked.design.cluster, originOn(today)), simulating, onProgress) };
   if (to !== 'powershell') return { content: await reportText(checked, to, today, onProgress, growth) };
   const { text, missing } = buildScript(checked.design);
-  const lines = missing.map((one) => `  - ${one}\n`);
-  return { content: text, stderr: lines.length > 0 ? `Not in the script:\n${lines.join('')}` : '' };
+  return { content: text, stderr: missing.length > 0 ? 'Read "Not in this script" at the top of the script.\n' : '' };
 }
 
 export async function exportCommand(

@@ -16,10 +16,11 @@ describe('hacluster export', () => {
     expect(readFileSync(output, 'utf8')).toBe(stdout);
   });
 
-  it('writes a PowerShell script with a byte order mark, and what it leaves out to standard error', async () => {
+  it('writes a PowerShell script with a byte order mark, and points to what it leaves out', async () => {
     const { status, stdout, stderr } = await run(['export', design, '--to', 'powershell']);
     expect([status, stdout.slice(0, 27)]).toEqual([0, '\uFEFF# Builds the failover clus']);
-    expect(stderr).toMatch(/^Not in the script:\n {2}- Windows Server 2008/);
+    expect(stdout).toMatch(/^# Not in this script:\r\n# - Windows Server 2008/m);
+    expect(stderr).toBe('Read "Not in this script" at the top of the script.\n');
   });
 
   it('writes a runbook, unless the design has errors', async () => {

@@ -62,10 +62,7 @@ describe('a build script', () => {
     else if (coverage === 'own note') {
       const before = withValue(undefined).missing;
       expect(one.missing.filter((note) => !before.includes(note))).not.toEqual([]);
-    } else {
-      const line = new RegExp(`^${coverage?.what ?? ''}: .* The design states .*\\b${name}\\b`, 'm');
-      expect(one.missing.join('\n')).toMatch(line);
-    }
+    } else expect(one.missing.join('\n')).toMatch(new RegExp(`^${coverage?.what ?? ''}: `, 'm'));
   });
 
   const design = designWith({ disk: { storage: 'SAN', shared_volume: 'true' } });
@@ -82,10 +79,23 @@ describe('a build script', () => {
   );
 
   it.each([
-    ['storage SAN { rack = R  switches = [FC] }', 'Storage: SAN. Set it up first. The design states rack.'],
+    ['storage SAN { rack = R  switches = [FC] }', 'Storage: SAN. Set it up first.'],
     ['defaults { node { updates = ["KB1"] } }\nnode A\nnode B', 'Features and updates of nodes: A and B.'],
     ['disk D { shared_volume = true  volume "C:\\ClusterStorage\\A"  volume "E:" }', 'mount points: E: (D).'],
   ])('lists what is left of %j', (text, note) => {
     expect(scriptOf(`cluster C\n${text}`).missing.join('\n')).toContain(note);
+  });
+
+  it.each([
+    ['2022', 'guest_os = "Ubuntu 24.04"  generation = 2', '-SecureBootTemplate'],
+    ['2022', 'guest_os = "Ubuntu 24.04"', '-SecureBootTemplate'],
+    ['2012R2', 'guest_os = "Ubuntu 14.04"  generation = 2', '-EnableSecureBoot'],
+    ['2022', 'guest_os = "Ubuntu 24.04"  generation = 1', undefined],
+    ['2022', 'guest_os = "Windows Server 2022"  generation = 2', undefined],
+  ])('lists Secure Boot in %s for %s: %s', (version, settings, parameter) => {
+    const { missing } = scriptOf(
+      `cluster C { version = "${version}" }\nnode A\ngroup G { virtual_machine V { ${settings} } }`,
+    );
+    expect(/^Secure Boot for Linux: V\. .* Set-VMFirmware -VM VM (\S+)/m.exec(missing.join('\n'))?.[1]).toBe(parameter);
   });
 });

@@ -1,31 +1,17 @@
 /** The lines under "Not in this script" for the blocks and attributes that a design states and a script leaves out. */
 import type { Cluster } from '../../../model/cluster';
 import { isStated } from '../../../model/stated';
-import { formatList, shortListOf } from '../../../util/text';
+import { shortListOf } from '../../../util/text';
 import { comparedElements, type ComparedElement } from '../../compare/elements';
 import { scriptCoverage, type BlockCoverage, type LeftOut } from './coverage';
-
-/** The elements and attributes of one line. */
-interface Stated {
-  readonly names: Set<string>;
-  readonly attributes: Set<string>;
-}
 
 /** A line counts further elements: the design has their names. */
 const maxNames = 30;
 
-function lineOf({ what, advice }: LeftOut, { names, attributes }: Stated): string {
-  const details = attributes.size === 0 ? '' : ` The design states ${formatList([...attributes])}.`;
-  return `${what}: ${shortListOf([...names], maxNames)}. ${advice}${details}`;
-}
-
 export function leftOutNotes(cluster: Cluster): readonly string[] {
-  const lines = new Map<LeftOut, Stated>();
-  const add = (work: LeftOut, name: string, attribute?: string): void => {
-    const stated = lines.get(work) ?? { names: new Set(), attributes: new Set() };
-    stated.names.add(name);
-    if (attribute !== undefined) stated.attributes.add(attribute);
-    lines.set(work, stated);
+  const lines = new Map<LeftOut, Set<string>>();
+  const add = (work: LeftOut, name: string): void => {
+    lines.set(work, (lines.get(work) ?? new Set<string>()).add(name));
   };
   const visit = (element: ComparedElement, around?: ComparedElement): void => {
     const { kind, source, values, isImplied, inner } = element;
@@ -36,10 +22,10 @@ export function leftOutNotes(cluster: Cluster): readonly string[] {
     if (typeof block === 'object') add(block, name);
     for (const [attribute, coverage] of Object.entries(attributes))
       if (typeof coverage === 'object' && isStated(cluster, { kind, values, ...source }, attribute))
-        add(coverage, name, attribute);
+        add(coverage, name);
     // The line for a block that is left out includes the blocks in it.
     if (block === 'scripted') for (const one of inner) visit(one, element);
   };
   for (const element of comparedElements(cluster)) visit(element);
-  return [...lines].map(([work, stated]) => lineOf(work, stated));
+  return [...lines].map(([{ what, advice }, names]) => `${what}: ${shortListOf([...names], maxNames)}. ${advice}`);
 }

@@ -1,6 +1,7 @@
 /** The parts of scripts that create virtual machines. */
 
 import { withoutMemory } from '../../../analysis/tolerance/compare';
+import { runsLinux } from '../../../checks/queries/guests';
 import { machineBlocks } from '../../../language/schema/machine';
 import { writeSize } from '../../../language/schema/units';
 import { isAtLeast } from '../../../language/schema/version';
@@ -11,6 +12,7 @@ import { possibleOwners } from '../../../model/owners';
 import { isStated } from '../../../model/stated';
 import { endState } from '../../../run/state';
 import { simulate } from '../../../simulation/simulate';
+import { formatList } from '../../../util/text';
 import { newDeviceCommands } from './machine-devices';
 import { commandLines, indented, literal, wrappedLiterals } from './text';
 
@@ -200,6 +202,23 @@ export function lacksGeneration(machine: VirtualMachine, cluster: Cluster): bool
   const [first] = drivesOf(machine.vhds);
   const isOld = first !== undefined && diskFormatOf(first.path.text)?.extension === '.vhd';
   return isAtLeast(cluster.version, '2012R2') && !isOld && !isStated(cluster, machine, 'generation');
+}
+
+/**
+ * The line under "Not in this script" for Linux with UEFI. Secure Boot is on by default, with the template for Windows (Microsoft, Generation 2
+ * virtual machine security settings for Hyper-V).
+ */
+export function secureBootNotes(cluster: Cluster): readonly string[] {
+  const names = cluster.virtualMachines.all
+    .filter((machine) => runsLinux(machine) && (machine.values.generation === 2 || lacksGeneration(machine, cluster)))
+    .map(({ name }) => name);
+  if (names.length === 0 || !isAtLeast(cluster.version, '2012R2')) return [];
+  const setting = isAtLeast(cluster.version, '2016')
+    ? '-SecureBootTemplate MicrosoftUEFICertificateAuthority, or -EnableSecureBoot Off if that is refused or Linux still does not boot'
+    : '-EnableSecureBoot Off';
+  return [
+    `Secure Boot for Linux: ${formatList(names)}. A new virtual machine of generation 2 only boots Windows. Before its first start, run Set-VMFirmware -VM VM ${setting}.`,
+  ];
 }
 
 /**

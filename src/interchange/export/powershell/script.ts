@@ -29,6 +29,7 @@ import {
   machineFunctions,
   lacksGeneration,
   newMachineLines,
+  secureBootNotes,
   switchesToConnect,
 } from './machines';
 import { withKnownNames, type ScriptPart, type ScriptContext } from './parts';
@@ -307,6 +308,7 @@ export function buildScript(design: Design): BuildScript {
   script.missing.push(...leftOutNotes(cluster), ...fileServerNotes(cluster), ...deviceNotes(cluster));
   noteAssumed(script);
   noteOthers(script);
+  script.missing.push(...secureBootNotes(cluster));
   noteAsymmetricDisks(disks, script);
   noteVolumes(disks, script);
   const missing = cluster.version === '2008' ? [noCmdlets] : script.missing;
