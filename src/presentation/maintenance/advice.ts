@@ -48,8 +48,7 @@ export function describeAdvice({ isPossible, steps, breakdowns, downAtRest }: Ma
     breaks('quorum') && 'To keep quorum, the other nodes need a majority: check the witness and the votes',
     breaks('storage') && 'Shared storage has to work without any one node: check its paths, copies and replicas',
     ...memoryAdvice(steps),
-    staying.length > 0 &&
-      `Announce the outage of ${formatSome([...new Set(staying)])}: only what is clustered, may run on another node and finds memory there can move`,
+    staying.length > 0 && `Announce the outage of ${formatSome([...new Set(staying)])}`,
   ].filter((one) => typeof one === 'string');
   return advice.length > 0 ? advice : ['Simulate the plan to see where the outage begins, or try another order'];
 }

@@ -3,8 +3,8 @@ import { worstFirst } from '../../analysis/failures/outcome';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
-import { distinct, groupBy, present, sumBy } from '../../util/arrays';
-import { capitalised, formatCount, formatList, formatSome, paragraph } from '../../util/text';
+import { distinct, present, sumBy } from '../../util/arrays';
+import { capitalised, formatCount, formatList, formatSome } from '../../util/text';
 import { assumptionLines } from '../assumptions';
 import { columnLines } from '../columns';
 import { describeAdvice } from './advice';
@@ -83,25 +83,20 @@ function stepLines({ breakdowns }: Maintenance, step: MaintenanceStep): readonly
   ];
 }
 
-/** Of the steps in which a second failure keeps roles down for the same reasons, only the worst is described. */
+/** Names the steps in which a second failure keeps roles down, and describes the worst. */
 function riskLines({ steps, breakdowns }: Maintenance): readonly string[] {
   const risks = steps
     .filter(({ host }) => !breakdowns.some((one) => one.host === host))
-    .flatMap(({ host, risk, repairRisk }) => [
-      ...present(risk).map((one) => ({ host, phase: 'Update', risk: one })),
-      ...present(repairRisk).map((one) => ({ host, phase: 'After the update', risk: one })),
-    ])
-    .toSorted((one, other) => worstFirst(one.risk, other.risk));
-  const alike = groupBy(risks, ({ phase, risk }) =>
-    [phase, risk.needsWitness, ...distinct(risk.lost.map(({ why }) => why))].join(),
-  );
-  return [...alike.values()].map(([{ host, phase, risk }, ...others]) =>
-    paragraph(
-      `${phase} of ${host}: ${describeRisk(risk, 'virtual machine')}.`,
-      others.length > 0 &&
-        `A second failure also does harm in the step of ${formatSome(others.map((one) => one.host))}.`,
-    ),
-  );
+    .flatMap(({ host, risk, repairRisk }) =>
+      [...present(risk), ...present(repairRisk)].map((one) => ({ host, risk: one })),
+    );
+  const [worst] = risks.toSorted((one, other) => worstFirst(one.risk, other.risk));
+  if (!worst) return [];
+  const needsWitness = risks.some(({ risk }) => risk.needsWitness);
+  return [
+    `A second failure can keep roles down during the maintenance of ${formatSome(distinct(risks.map(({ host }) => host)))}.`,
+    `  Worst case, for ${worst.host}: ${describeRisk({ ...worst.risk, needsWitness }, 'virtual machine')}.`,
+  ];
 }
 
 function interruptedLines({ explanation, interruptions }: InterruptionGroup): readonly string[] {

@@ -60,7 +60,7 @@ describe('hacluster maintenance', () => {
     const third = 'node "C" { memory = 32GB }\n';
     const { stdout } = await run(['maintenance', put(folder, 'full.hacluster', full + other + third)]);
     expect(stdout).toMatch(
-      /If B fails meanwhile, 1 virtual machine stays down: no node has enough free memory; C must not fail either\. A second failure also does harm in the step of B and C\.$/m,
+      /^A second failure can keep roles down during the maintenance of A 1, B and C\.\n {2}Worst case, for A 1: If B fails meanwhile, 1 virtual machine stays down: no node has enough free memory; C must not fail either\.$/m,
     );
   });
 
@@ -74,12 +74,11 @@ describe('hacluster maintenance', () => {
     expect(stdout.includes('The witness must not fail or restart either.')).toBe(isNeeded);
   });
 
-  it('warns until the storage is repaired', async () => {
+  it('waits until the storage is repaired', async () => {
     const pool =
       'storage S { kind = storage_spaces_direct }\ndisk D { storage = S  shared_volume = true  volume "C:\\ClusterStorage\\D" }\n';
     const onPool = design.replace('4GB', '4GB  vhd "C:\\ClusterStorage\\D\\vm.vhdx"') + pool;
     const { stdout } = await run(['maintenance', put(folder, 'pool.hacluster', onPool)]);
-    expect(stdout).toMatch(/After the update of A 1: If B fails meanwhile, 1 virtual machine stays down: disk D is/);
     expect(stdout).toMatch(/^The next node must wait for the storage repair\.$/m);
   });
 
