@@ -148,7 +148,10 @@ const databases: readonly Case[] = [
     design: manual,
     actions: ['0s drain node DB1', '1m move group Sales to DR'],
     outages: {},
-    events: ['0s, drain_failed, node DB1', '60s, refused, group Sales, reason no_replica: DR is asynchronous'],
+    events: [
+      '0s, drain_failed, node DB1',
+      '60s, refused, group Sales, reason no_replica: DR needs mode = synchronous in the design',
+    ],
   },
   {
     says: 'a guest cluster follows the same rule',

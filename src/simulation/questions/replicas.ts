@@ -75,9 +75,13 @@ export function whyNotPrimary(
   const [primary, next] = [replicaOn(engine, group, group.owner), replicaOn(engine, group, node)];
   if (!next) return `${node.subject.name} has no replica`;
   if (mode === 'forced' || !primary) return undefined;
-  for (const { name, settings } of [primary, next]) {
-    if (!settings.isSynchronous) return `the replica on ${name} is asynchronous`;
-    if (mode === 'automatic' && !settings.isAutomatic) return `the replica on ${name} only fails over manually`;
+  for (const replica of [primary, next]) {
+    const { name, settings } = replica;
+    if (mode === 'planned' && !settings.isSynchronous)
+      return `the replica on ${name} needs mode = synchronous in the design`;
+    if (mode === 'planned' || (settings.isSynchronous && settings.isAutomatic)) continue;
+    const who = replica === primary ? 'the primary' : `the replica on ${name}`;
+    return `${who} ${settings.isSynchronous ? 'only fails over manually' : 'is asynchronous'}`;
   }
   return next.state === 'outdated' ? `the replica on ${next.name} is outdated` : undefined;
 }
