@@ -156,9 +156,31 @@ export function removeReplicaInstructions(
   return [
     instruction({
       title: 'Only if a log disk would fill: remove the lost replicas',
-      text: `The transaction logs on ${primary} grow despite log backups: watch the free space. Removed replicas must be added again before the failback.`,
+      text: `The transaction logs on ${primary} grow despite log backups: watch the free space. Removed replicas must be set up anew.`,
       ...inSqlServer(primary, ['USE master;', ...commands]),
       expect: 'the next log backup frees space inside the logs.',
+    }),
+  ];
+}
+
+/** Returns the instruction that undoes {@link removeReplicaInstructions}. The design does not name the endpoints for a command. */
+export function addReplicaInstructions(
+  groups: Groups,
+  primary: string,
+  returning: ReadonlySet<string>,
+  forced: Groups,
+): readonly Instruction[] {
+  const isRemoved = ({ key }: Replica): boolean => returning.has(key) && key !== primary.toLowerCase();
+  const reduced = groups.filter(({ replicas }) => replicas.some(isRemoved));
+  if (reduced.length === 0) return [];
+  return [
+    instruction({
+      title: `Only if you removed them: add the replicas of ${namesOf(reduced)} again`,
+      warning: paragraph(
+        reduced.some((group) => forced.includes(group)) &&
+          `This erases what ${primary} never received: salvage that first.`,
+      ),
+      text: `On ${primary}, add ${namesOf(reduced.flatMap(({ replicas }) => replicas.filter(isRemoved)))} with their earlier modes, and restore or seed their databases.`,
       page: sources.addReplica,
     }),
   ];
@@ -177,7 +199,7 @@ export function resumeInstructions(
   return [
     instruction({
       title: `Resume ${namesOf(groups)} on ${namesOf(replicas)}`,
-      warning: `Resuming a replica, or adding it again, erases what ${primary} never received. To salvage that, create database snapshots first.`,
+      warning: `This erases what ${primary} never received. To salvage that, create database snapshots first.`,
       ...inSqlServer(distinct(replicas.map(({ name }) => name)).join(', then '), [
         'USE master;',
         ...query(groups, "N'ALTER DATABASE ' + QUOTENAME(DB_NAME(s.database_id)) + N' SET HADR RESUME;'"),

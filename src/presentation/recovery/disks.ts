@@ -153,6 +153,13 @@ export function saveWritesInstruction(disks: readonly Disk[], { from, to }: Take
   });
 }
 
+export function reconnectInstruction({ from }: Takeover): Instruction {
+  return instruction({
+    title: `Reconnect ${from}`,
+    text: 'If you disconnected it. Its unsent writes are then overwritten.',
+  });
+}
+
 function moveCommands(cluster: Cluster, disk: Disk, to: Copy): readonly string[] {
   const [role, node] = [roleOfDisk(cluster, disk), `-Node ${literal(to.node)}`];
   if (disk.values.shared_volume) return [`${onElement('Move', 'ClusterSharedVolume', disk.name)} ${node}`];

@@ -10,6 +10,7 @@ import {
 import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome, paragraph } from '../../util/text';
 import {
+  addReplicaInstructions,
   connectInstruction,
   groupFailbackInstructions,
   groupsOf,
@@ -20,6 +21,7 @@ import {
   diskFailbackInstructions,
   disksOf,
   forcedTakeovers,
+  reconnectInstruction,
   roleOfDisk,
   saveWritesInstruction,
   startUsersInstructions,
@@ -47,19 +49,13 @@ function changesOf(all: readonly Primary[]) {
   }));
 }
 
-/**
- * Returns the instructions that move availability groups, disks and other roles back to where they were at first.
- * `beforeTest` come before clients are tested.
- */
-export function failbackInstructions(
-  {
-    cluster,
-    primaries,
-    reversedDisks,
-    movedRoles,
-  }: Pick<Situation, 'cluster' | 'primaries' | 'reversedDisks' | 'movedRoles'>,
-  beforeTest: readonly Instruction[] = [],
-): readonly Instruction[] {
+/** Returns the instructions that move availability groups, disks and other roles back to where they were at first. */
+export function failbackInstructions({
+  cluster,
+  primaries,
+  reversedDisks,
+  movedRoles,
+}: Pick<Situation, 'cluster' | 'primaries' | 'reversedDisks' | 'movedRoles'>): readonly Instruction[] {
   const changed = changesOf(primaries);
   const byStorage = groupBy(reversedDisks, ({ values }) => values.storage?.key);
   const withDisk = new Set(reversedDisks.map((disk) => roleOfDisk(cluster, disk)));
@@ -76,7 +72,6 @@ export function failbackInstructions(
       cluster,
       reversedDisks.filter(({ replica }) => !replica?.isSynchronous),
     ),
-    ...beforeTest,
     ...changed.map(({ groups, first, now }) => connectInstruction(cluster, groups, now, first)),
   ];
 }
@@ -85,15 +80,32 @@ function byTarget(failovers: readonly Takeover[]) {
   return [...groupBy(failovers, ({ to }) => to)];
 }
 
-function untilRepair(situation: Situation, { quorum, missing, failovers, forced }: Taken): FollowUp {
-  const { cluster, absent, running, divergedDisks } = situation;
-  const runs = ({ to }: Pick<Takeover, 'to'>): boolean => running.length > 0 && !absent.has(to.toLowerCase());
-  const serving = situation.primaries.filter(({ now }) => runs({ to: now }));
-  const automatic = changesOf(serving.filter(({ group }) => !failovers.some(({ name }) => name === group.name)));
-  const unsent = [...groupBy(forced, ({ from }) => from).values()].flatMap((some) => {
+function isRunning({ running, absent }: Situation, holder: string): boolean {
+  return running.length > 0 && !absent.has(holder.toLowerCase());
+}
+
+/** Returns the availability groups by the running node that has their primary. */
+function byPrimary(situation: Situation) {
+  const serving = situation.primaries.filter(({ now }) => isRunning(situation, now));
+  return [...groupBy(serving, ({ now }) => now)].map(([node, some]) => ({
+    node,
+    groups: some.map(({ group }) => group),
+  }));
+}
+
+/** Returns the forced disks by the storage that has their unsent writes. */
+function unsentWrites({ cluster, divergedDisks }: Situation, forced: readonly Takeover[]) {
+  return [...groupBy(forced, ({ from }) => from).values()].flatMap((some) => {
     const disks = disksOf(cluster, some).filter((disk) => divergedDisks.includes(disk));
-    return disks.length > 0 ? saveWritesInstruction(disks, some[0]) : [];
+    return disks.length > 0 ? { disks, takeover: some[0] } : [];
   });
+}
+
+function untilRepair(situation: Situation, { quorum, missing, failovers, forced }: Taken): FollowUp {
+  const { cluster, absent, returning, running } = situation;
+  const runs = ({ to }: Takeover): boolean => isRunning(situation, to);
+  const serving = situation.primaries.filter(({ now }) => isRunning(situation, now));
+  const automatic = changesOf(serving.filter(({ group }) => !failovers.some(({ name }) => name === group.name)));
   const away = siteOrNodes(
     cluster,
     cluster.nodes.all.filter(({ key }) => absent.has(key)).map(({ name }) => name),
@@ -105,25 +117,19 @@ function untilRepair(situation: Situation, { quorum, missing, failovers, forced 
       forced.some(runs) && 'Take a backup now: there may be no other current copy.',
     ),
     steps: [
-      ...unsent,
+      ...unsentWrites(situation, forced).map(({ disks, takeover }) => saveWritesInstruction(disks, takeover)),
       ...automatic.map(({ groups, first, now }) => connectInstruction(cluster, groups, first, now)),
       ...(running.length > 0 ? witnessInstructions(situation, quorum) : []),
       ...byTarget(forced.filter(runs)).flatMap(([to, some]) =>
-        resumeInstructions(groupsOf(cluster, some), to, ({ key }) => !absent.has(key)),
+        resumeInstructions(groupsOf(cluster, some), to, ({ key }) => !returning.has(key)),
       ),
-      ...[...groupBy(serving, ({ now }) => now)].flatMap(([node, some]) =>
-        removeReplicaInstructions(
-          some.map(({ group }) => group),
-          node,
-          absent,
-        ),
-      ),
+      ...byPrimary(situation).flatMap(({ groups, node }) => removeReplicaInstructions(groups, node, absent)),
     ],
   };
 }
 
 function wayBack(situation: Situation, { quorum, missing, forced }: Taken): FollowUp {
-  const { cluster, absent } = situation;
+  const { cluster, absent, returning } = situation;
   const holders = distinct(forced.length > 0 ? forced.map(({ to }) => to) : quorum ? [quorum.node] : []);
   const logs = groupsOf(cluster, forced).length > 0 ? ' and back up the logs' : '';
   return {
@@ -136,10 +142,20 @@ function wayBack(situation: Situation, { quorum, missing, forced }: Taken): Foll
     ),
     steps: [
       ...(quorum && missing.length > 0 ? [rejoinInstruction(cluster, quorum.node, missing)] : []),
-      ...byTarget(forced).flatMap(([to, some]) =>
-        resumeInstructions(groupsOf(cluster, some), to, ({ key }) => absent.has(key) || absent.has(to.toLowerCase())),
+      // In a run, a node has the vote of the design as soon as it joins.
+      ...(quorum ? restoreQuorumInstructions(situation, quorum) : []),
+      ...unsentWrites(situation, forced).map(({ takeover }) => reconnectInstruction(takeover)),
+      ...byPrimary(situation).flatMap(({ groups, node }) =>
+        addReplicaInstructions(groups, node, returning, groupsOf(cluster, forced)),
       ),
-      ...failbackInstructions(situation, quorum && restoreQuorumInstructions(situation, quorum)),
+      ...byTarget(forced).flatMap(([to, some]) =>
+        resumeInstructions(
+          groupsOf(cluster, some),
+          to,
+          ({ key }) => returning.has(key) || absent.has(to.toLowerCase()),
+        ),
+      ),
+      ...failbackInstructions(situation),
     ],
   };
 }

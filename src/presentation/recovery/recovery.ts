@@ -177,13 +177,16 @@ function stopInstructions({ cluster, restored }: Situation, steps: readonly Inte
   const groups = groupsOf(cluster, steps.filter(isFailover));
   // Test-NetConnection came with 2012 R2.
   const tests = isAtLeast(cluster.version, '2012R2') ? listenerTests(cluster, groups, nodes) : [];
-  const isDown = tests.length > 0 ? 'TcpTestSucceeded is False' : 'a client there cannot connect';
+  const serves =
+    tests.length > 0
+      ? 'TcpTestSucceeded is True'
+      : `a client there can use ${restored.length > 1 ? 'any of ' : ''}${formatSome(restored.map(({ name }) => name))}`;
   return [
     instruction({
-      title: `Stop if ${there} still serves ${formatSome(restored.map(({ name }) => name))}`,
-      text: 'From the other nodes, a broken link looks the same.',
+      title: `Check whether ${there} is only cut off`,
+      text: 'From the other nodes, that looks like a failure: ask someone there. Repairing the connection loses no data.',
       ...(tests.length > 0 && inPowerShell(`a client in the network of ${there}`, tests)),
-      expect: `${isDown}, or someone there confirms that everything is off. If a client connects, stop here and repair the link.`,
+      expect: `it is not only cut off, or you cannot wait. Never go on if ${serves}.`,
     }),
   ];
 }
@@ -195,17 +198,22 @@ function mayDiverge(cluster: Cluster, step: ForcedQuorum): boolean {
 
 /** The reader cannot know whether the other side continued writing, so this holds for synchronous replicas too. */
 function describeLoss(situation: Situation, steps: readonly Intervention[]): string {
+  const { cluster } = situation;
   const [forced, failovers] = [forcedTakeovers(situation, steps), steps.filter(isFailover)];
-  const nodes = steps.flatMap((step) =>
-    step.kind === 'force quorum' && mayDiverge(situation.cluster, step) ? step.node : [],
+  const others = steps.flatMap((step) =>
+    step.kind === 'force quorum' && mayDiverge(cluster, step) ? missingNodes(cluster, step) : [],
   );
-  const targets = forced.length > 0 ? distinct(forced.map(({ to }) => to)) : nodes;
+  const targets = distinct(forced.map(({ to }) => to));
+  const lost =
+    targets.length > 0
+      ? `every change that ${namesWithVerb(targets, 'has', 'have')} not received`
+      : others.length > 0 &&
+        `if ${formatList(siteOrNodes(cluster, others), 'or')} continued alone, what it wrote to the replicated disks`;
   const newer = distinct(
     failovers.flatMap((step) => (step.risk && step.of !== 'disk' ? [step.from, ...step.newer] : [])),
   );
   return paragraph(
-    targets.length > 0 &&
-      `Data may be lost from here on: every change that ${namesWithVerb(targets, 'has', 'have')} not received. No query shows how much.`,
+    lost && `Data may be lost from here on: ${lost}. No query shows how much.`,
     `Go on only if you cannot wait for ${newer.length > 0 ? formatList(newer, 'or') : 'a repair'}.`,
   );
 }

@@ -25,6 +25,8 @@ export interface Situation {
   readonly running: readonly string[];
   /** The keys of the other nodes, and of the members of guest clusters that do not run. */
   readonly absent: ReadonlySet<string>;
+  /** The keys of the nodes that the way back brings in: those that are absent or, once all are back, those that have been. */
+  readonly returning: ReadonlySet<string>;
   readonly isWitnessLost: boolean;
   /** It may work again. */
   readonly hasWitnessFailed: boolean;
@@ -49,11 +51,16 @@ export function situationAfter(cluster: Cluster, run: Run, restored: readonly Se
     .flatMap(({ values }) => values.members?.flatMap(({ key }) => virtualMachines.get(key) ?? []) ?? [])
     .filter(({ name }) => observedState(cluster, end, subjectOf('virtual_machine', name)) !== 'online');
   const { witness } = quorumSetup(cluster);
+  const absent = new Set(
+    [...nodes.all.filter((node) => !running.includes(node)), ...stoppedGuests].map(({ key }) => key),
+  );
+  const removed = run.events.flatMap(({ code, subject }) => (code === 'removed' ? subject.name.toLowerCase() : []));
   return {
     cluster,
     restored,
     running: running.map(({ name }) => name),
-    absent: new Set([...nodes.all.filter((node) => !running.includes(node)), ...stoppedGuests].map(({ key }) => key)),
+    absent,
+    returning: absent.size > 0 ? absent : new Set(removed),
     isWitnessLost: witness !== undefined && end.get('witness', witness, 'state') === 'failed',
     hasWitnessFailed: run.events.some(({ subject, to }) => subject.kind === 'witness' && to === 'failed'),
     primaries: resources.all.filter(isAvailabilityGroup).flatMap((group) => {
@@ -83,6 +90,7 @@ export function mergeSituations(one: Situation, other: Situation): Situation {
     restored: distinct([...one.restored, ...other.restored]),
     running: one.running.filter((name) => other.running.includes(name)),
     absent: new Set([...one.absent, ...other.absent]),
+    returning: new Set([...one.returning, ...other.returning]),
     isWitnessLost: one.isWitnessLost || other.isWitnessLost,
     hasWitnessFailed: one.hasWitnessFailed || other.hasWitnessFailed,
     primaries: one.primaries,

@@ -4,13 +4,41 @@ import { expect, it } from 'vitest';
 import { findRecovery } from '../../../src/analysis/recovery/recovery';
 import { recoveryLines } from '../../../src/presentation/recovery/text';
 import { recoveryView } from '../../../src/presentation/result/recovery';
+import type { RecoveryView } from '../../../src/protocol/result';
 import { runToEnd } from '../../../src/util/slices';
 import { anyDesign, anyDesignWithInfrastructure } from '../../analysis/any-design';
 import { anyActions } from '../../analysis/any-scenario';
 import { clusterOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { runOf } from '../../support/result';
-import { instructionsIn } from './designs';
+import { databaseDesign, instructionsIn, recoveryAfter, replicaDesign, witnessIn } from './designs';
+
+/** What a step takes away, the later step that restores it, and the steps of the way back that need it. */
+const loans: readonly (readonly [taken: RegExp, restored: RegExp, needed: RegExp])[] = [
+  [/StartupType Disabled/, /StartupType Automatic/, /^(Restore|Resume|Wait|Fail|Move) /],
+  [/NodeWeight = 0/, /NodeWeight = 1/, /^(Resume|Wait|Fail|Move) /],
+  [/-NoWitness|-NodeMajority/, /^Restore .*witness/, /^(Resume|Wait|Fail|Move) /],
+  [/REMOVE REPLICA/, /add the replicas/, /^(Resume|Make|Fail) /],
+  [/disconnect .* from the cluster/, /^Reconnect /, /^Wait for the replication/],
+];
+
+/** Returns what the way back does not restore, or only after it is needed. */
+function notRestored(view: RecoveryView): readonly RegExp[] {
+  const all = instructionsIn(view).map(({ title, text, commands }) => [title, text, ...commands].join('\n'));
+  const start = all.length - (view.followUps.find(({ title }) => title === 'The way back')?.steps.length ?? 0);
+  return loans.flatMap(([taken, restored, needed]) => {
+    const first = all.slice(start).find((step) => restored.test(step) || needed.test(step)) ?? '';
+    return all.slice(0, start).some((step) => taken.test(step)) && !restored.test(first) ? taken : [];
+  });
+}
+
+it.each([
+  [witnessIn('London', databaseDesign()), '0s fail site London'],
+  [replicaDesign(), '0s fail site North'],
+  [witnessIn('North', replicaDesign({ replica: '' })), '0s fail site North'],
+])('%#: restores on the way back what the steps take away, before it is needed', (design, actions) => {
+  expect(notRestored(recoveryAfter(design, actions))).toEqual([]);
+});
 
 it('says for each step what to do, and warns before data can be lost', { timeout: 600_000 }, () => {
   let described = 0;
@@ -28,6 +56,7 @@ it('says for each step what to do, and warns before data can be lost', { timeout
     expect(steps.some(({ mayLoseData }) => mayLoseData)).toBe(recovery?.mayLoseData);
     if (recovery?.steps.some(({ kind }) => kind === 'force failover')) expect(warning).toBeGreaterThanOrEqual(0);
     expect(early.filter((command) => /FORCE|Quorum|Set-SR/.test(command))).toEqual([]);
+    expect(notRestored(view)).toEqual([]);
     expect(instructionsIn(view).filter(({ where, text }) => where + text === '')).toEqual([]);
     expect(recoveryLines(view).filter((line) => /undefined|null|\w {2}\w| [.:,]|\w $/.test(line))).toEqual([]);
   });
