@@ -112,7 +112,7 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
     [/nodes that could host it are (\w+)/, (state) => wasRejected(state) || lacksFromTheStart],
     [/was unmonitored/, () => run.events.some(({ changes }) => changes.some(({ after }) => after === 'unmonitored'))],
     [
-      /moved to ([^\s,]+)/,
+      /(?:moved to|came back on(?! the same)) ([^\s,]+)/,
       (node) => outages.some(({ to_ms }) => to_ms !== null && stateAt(run, to_ms).get('group', role, 'owner') === node),
     ],
     [

@@ -57,7 +57,7 @@ describe('verdicts about a TPM or a device', () => {
     [
       withGpus([cad, render]),
       ['1h offline group Render'],
-      'waited for a node with a free device until “offline group Render”, then moved to B',
+      'waited for a node with a free device until “offline group Render”, then came back on B',
     ],
   ])('the table of outages does not blame memory (%#)', (design, actions, why) => {
     const cluster = clusterOf(design);

@@ -211,7 +211,7 @@ describe('the result of a run', () => {
       'at 0s fail node HV-01; at 30m repair node HV-01',
       { ERP: 'waited for memory until “repair node HV-01”' },
     ],
-    [sales, forced, { Sales: 'waited until “force failover of AG to DR”, then moved to DR' }],
+    [sales, forced, { Sales: 'waited until “force failover of AG to DR”, then came back on DR' }],
     [resilient, 'at 0s isolate node HV-01', { VM1: 'was unmonitored, then moved to HV-02' }],
     [
       resilient,
@@ -227,7 +227,7 @@ describe('the result of a run', () => {
       preempting,
       'at 0s fail node HV-01; at 30m repair node HV-01',
       {
-        FILE: 'was preempted by ERP and waited until “repair node HV-01”, then moved to HV-01',
+        FILE: 'was preempted by ERP and waited until “repair node HV-01”, then came back on HV-01',
         ERP: 'moved to HV-02, where another role was preempted',
       },
     ],
@@ -307,6 +307,7 @@ describe('the report of a run', () => {
     [farm, 'at 0s offline group A; at 1h move group B', /5 s.+until the failure was detected.+NLB cluster Farm/],
     [farm, 'at 0s pause node HV-01', /–.+until the failure was detected.+No membership changed/],
     [sales, 'at 0s fail node DR; at 1h fail node DB1', /until the failure was detected.+DB1 missed/],
+    [sales, 'at 0s fail witness; at 0s fail site London', /20 s.+until the failure was detected.+DB1 missed/],
     [sales, forced, /Data may be lost[^]+force quorum on node DR/],
     [crowded, 'at 0s fail node HV-01', /VM down at the end.+ERP\./],
     [crowded, 'at 0s pause node HV-01', /Every VM that should run is running/],

@@ -14,6 +14,7 @@ import { endState } from '../../run/state';
 import { locationOfSubject } from '../../run/subjects';
 import { formOf, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
+import { distinct } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
 import { isClusterStop } from '../timeline/phases';
 import { describeWhyUntested } from '../assumptions';
@@ -197,14 +198,17 @@ export function describeBack(names: readonly string[], bySubject: readonly (read
 
 /** Says for how long the cluster waited for an isolated node, if that is most of an outage. */
 function describeResiliencyWait(run: Run, outage: Outage): string | undefined {
-  const { waits, to_ms } = outage;
+  const { waits, from_ms, to_ms } = outage;
   const index = waits.findIndex(({ why }) => why === 'unmonitored');
-  const from_ms = waits[index]?.from_ms;
-  const waited_ms = (waits[index + 1]?.from_ms ?? to_ms ?? 0) - (from_ms ?? Infinity);
+  const wait = waits[index];
+  if (!wait) return undefined;
+  // The period can have begun while the service waited for something else, such as its disk.
+  const isolations = run.events.filter(({ code, time_ms }) => code === 'unmonitored' && time_ms <= wait.from_ms);
+  const own = isolations.findLast(({ changes }) => changes.some(({ subject }) => subject.name === outage.subject.name));
+  const start_ms = own?.time_ms ?? wait.from_ms;
+  const waited_ms = (waits[index + 1]?.from_ms ?? to_ms ?? 0) - Math.max(start_ms, from_ms);
   if (2 * waited_ms <= totalDuration([outage])) return undefined;
-  const nodes = run.events
-    .filter(({ time_ms, details }) => time_ms === from_ms && details?.['resiliency_period_ms'] !== undefined)
-    .map(({ subject }) => subject.name);
+  const nodes = distinct(isolations.filter(({ time_ms }) => time_ms === start_ms).map(({ subject }) => subject.name));
   return `For ${formatRounded(waited_ms)} of that, the cluster waited in case ${formatSome(nodes) || 'a node'} came back.`;
 }
 

@@ -65,8 +65,12 @@ function howItEnded(reason: Reason<'interrupted'>): string {
   const before = wait ?? state;
   const waited = until ? `${before ?? 'waited'} until ${until}` : before;
   const first = preemptedBy ? `was preempted by ${preemptedBy}${waited ? ` and ${waited}` : ''}` : waited;
-  if (movedTo === undefined) return first ?? 'came back on the same node';
-  const moved = `moved to ${movedTo}${waitFor('preempting') ? ', where another role was preempted' : ''}`;
+  if (movedTo === undefined)
+    return (
+      first ?? (waitFor('takeover') ? 'waited for the replica of its disk to take over' : 'came back on the same node')
+    );
+  // The role can have moved before the action that it waited for.
+  const moved = `${until ? 'came back on' : 'moved to'} ${movedTo}${waitFor('preempting') ? ', where another role was preempted' : ''}`;
   return first ? `${first}, then ${moved}` : moved;
 }
 

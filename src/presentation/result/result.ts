@@ -43,8 +43,9 @@ function reactionFigure({ events }: Run, { affected: [longest] }: RunResult): Re
   const all = events.filter(
     (event) => reactions.has(event.kind) && causesOf(events, event).at(-1)?.time_ms === action.time_ms,
   );
-  const first =
-    all.find(({ subject }) => subject.cluster === undefined && !subject.kind.endsWith('_cluster')) ?? all[0];
+  const ofHost = all.filter(({ subject }) => subject.cluster === undefined && !subject.kind.endsWith('_cluster'));
+  // A witness that fails with some nodes is missed at once, and they only by their heartbeats.
+  const first = ofHost.find(({ kind }) => kind === 'membership') ?? ofHost[0] ?? all[0];
   if (!first) return { value: '–', label, why: 'No membership changed, and no role was placed.' };
   return { value: formatRounded(first.time_ms - action.time_ms), label, why: `${first.text}.` };
 }

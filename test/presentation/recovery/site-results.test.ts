@@ -11,7 +11,7 @@ import { runViewOf } from '../../../src/presentation/timeline/view';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import { runOf } from '../../support/result';
-import { databaseDesign, onlyController, replicaDesign, subnetDesign } from './designs';
+import { databaseDesign, onlyController, replicaDesign, subnetDesign, witnessIn } from './designs';
 
 /** Two nodes in North, and in South one that is too small for the virtual machine. The witness is in South. */
 const smallSouth = replicaDesign()
@@ -158,5 +158,26 @@ group Files { owner = A  physical_disk D  generic_service S { depends_on = D } }
     expect(runToEnd(recoveryView(...runOf(design, 'at 0s fail storage SAN')))?.repairs).toContain(
       'Repair storage SAN. Then bring the role online',
     );
+  });
+});
+
+describe('the words for an outage with replicas', () => {
+  const synchronous = replicaDesign({ replica: '' });
+
+  it.each([
+    [synchronous, 'at 0s fail storage NorthSAN', 'It waited for the replica of its disk to take over.'],
+    [synchronous, 'at 0s fail site North', 'For 4 min of that, the cluster waited in case N1 came back.'],
+    [
+      replicaDesign(),
+      'at 0s fail site North; at 2h repair site North',
+      'It waited until “repair site North”, then came back on S1.',
+    ],
+    [
+      witnessIn('London', databaseDesign()).replace('owner = DB1', 'owner = DR'),
+      'at 0s fail node DR',
+      'No replica can take over by itself: the primary is asynchronous.',
+    ],
+  ])('%#: agree with the events', (design, actions, sentence) => {
+    expect(describeResult(...runOf(design, actions)).sentence).toBe(sentence);
   });
 });
