@@ -151,11 +151,11 @@ describe('a failure that is added at the time of another', () => {
 
 describe('the last phase', () => {
   it.each([
-    ['0s fail node LAB-02', /^5 min \d+ s: [^.]+\.$/],
-    ['0s fail node LAB-02, 1h crash virtual_machine WEB-01', /^at (1 h \d+ min): .* the last ended at \1\.$/],
+    ['0s fail node LAB-02', /^(5 min \d+ s): .* back after \1$/],
+    ['0s fail node LAB-02, 1h crash virtual_machine WEB-01', /^at 1 h \d+ min: .* back after outages of up to 5 min/],
   ])('tells a time in the run from the length of an outage after “%s”', (actions, expected) => {
     const last = describePhases(lab, runIn('lab', actions)).at(-1);
-    expect(`${last?.when ?? ''}: ${last?.sentence ?? ''}`).toMatch(expected);
+    expect(`${last?.when ?? ''}: ${last?.headline ?? ''}`).toMatch(expected);
   });
 });
 
