@@ -3,7 +3,7 @@ import type { Cluster } from '../../model/cluster';
 import { collectionOf } from '../../model/collection';
 import type { ClusterNode, Storage } from '../../model/elements';
 import type { LocationKind } from '../../model/kinds';
-import { locationsKey } from '../../model/locations';
+import { locationOfNode, locationsKey } from '../../model/locations';
 import { nodeMb } from '../../model/memory';
 import { possibleOwners, reaches } from '../../model/owners';
 import { withNodes } from '../../model/paths';
@@ -13,7 +13,7 @@ import { siteOf } from '../../model/sites';
 import { withoutDevices } from '../../model/ties';
 import { groupBy } from '../../util/arrays';
 import { withOwners } from '../placement/with-owners';
-import { locationsWithNodes } from './tolerance';
+import { locationsWithNodes, unlocatedNodes, type Tolerance } from './tolerance';
 
 /** Returns the node with the most memory for virtual machines. */
 function largestNode(nodes: readonly ClusterNode[]): ClusterNode | undefined {
@@ -144,6 +144,22 @@ function withOtherNodes(cluster: Cluster, nodes: readonly ClusterNode[], added: 
   };
 }
 
+/** A node without a site or rack would outlast the loss of each. An answer puts it where it would put an additional node. */
+function withLocations(cluster: Cluster, tolerance: Tolerance): Cluster {
+  return unlocatedNodes(cluster, tolerance).reduce((before, { node: { key }, kind }) => {
+    const { nodes, racks } = before;
+    const located = nodes.all.filter((node) => locationOfNode(before, node, kind));
+    const locate = (node: ClusterNode): ClusterNode => {
+      const site = siteOf(before, node);
+      const near = located.filter((one) => site === undefined || siteOf(before, one) === site);
+      const like = emptiestFirst(before, near)[0]?.[0]?.values;
+      const location = kind === 'rack' ? like?.rack : (like?.site ?? racks.get(like?.rack?.key)?.values.site);
+      return { ...node, values: { ...node.values, [kind]: location } };
+    };
+    return { ...before, nodes: collectionOf(nodes.all.map((node) => (node.key === key ? locate(node) : node))) };
+  }, cluster);
+}
+
 function resized(node: ClusterNode, id: number, { memory, reserve, processors, cores }: NodeSize): ClusterNode {
   return { ...node, id, values: { ...node.values, memory, memory_reserve: reserve, processors, cores, state: 'up' } };
 }
@@ -164,10 +180,11 @@ export interface EqualNodes {
   readonly build: (count: number, size: NodeSize) => Cluster;
 }
 
-export function equalNodes(cluster: Cluster, failures: number): EqualNodes {
+export function equalNodes(design: Cluster, tolerance: Tolerance): EqualNodes {
+  const cluster = withLocations(design, tolerance);
   const existing = cluster.nodes.all;
   const unplaced = withOwners(cluster, () => undefined);
-  const removable = removableNodes(cluster, failures);
+  const removable = removableNodes(cluster, tolerance.failures);
   let further: readonly AddedNode[] = [];
   const build = (count: number, size: NodeSize): Cluster => {
     if (count > existing.length + further.length) further = addedNodes(cluster, count - existing.length);

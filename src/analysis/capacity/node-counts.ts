@@ -112,9 +112,9 @@ export class NodeCounts {
     readonly cluster: Cluster,
     readonly requirements: Requirements,
   ) {
-    const { failures, growth } = requirements;
-    this.#grown = equalNodes(withGrownMemory(cluster, growth), failures);
-    this.#today = growth === 0 ? undefined : equalNodes(cluster, failures);
+    const { growth } = requirements;
+    this.#grown = equalNodes(withGrownMemory(cluster, growth), requirements);
+    this.#today = growth === 0 ? undefined : equalNodes(cluster, requirements);
     this.#findLimit = createLimitFinder(requirements);
     this.totals = demandTotalsOf(cluster, requirements);
     this.largest = this.build(maxNodes(cluster));

@@ -6,6 +6,7 @@ import { locationOfNode } from '../../model/locations';
 import { groupBy } from '../../util/arrays';
 import { possibleFaults } from '../failures/faults';
 import { FailureSimulator } from '../failures/simulator';
+import { untestedAmong } from '../failures/untested';
 import type { Progress } from '../progress';
 import { verifyTolerance } from '../tolerance/verify';
 import { lossesToday, type LocationLoss } from './location-losses';
@@ -94,6 +95,29 @@ export function* toleranceOf(
 /** Returns the kinds of locations whose loss need not be survived, but must leave running what it does today. */
 export function keptKinds({ kept = [] }: Tolerance): readonly LocationKind[] {
   return locationKinds.filter((kind) => kept.some(({ fault }) => fault.kind === kind));
+}
+
+/** Returns the kinds of which every failure can be judged. Only these may be called survived. */
+export function testedKinds(cluster: Cluster, { kinds }: Tolerance): readonly FaultKind[] {
+  return kinds.filter((kind) => untestedAmong(cluster, possibleFaults(cluster, [kind])).length === 0);
+}
+
+/** Checks whether every failure of a tolerance can be judged. */
+export function isTested(cluster: Cluster, tolerance: Tolerance): boolean {
+  return testedKinds(cluster, tolerance).length === tolerance.kinds.length;
+}
+
+/** Returns the nodes that name no site or rack, although others do and its loss counts. */
+export function unlocatedNodes(
+  cluster: Cluster,
+  tolerance: Tolerance,
+): readonly { readonly node: ClusterNode; readonly kind: LocationKind }[] {
+  const counted = [...tolerance.kinds, ...keptKinds(tolerance)];
+  return locationKinds
+    .filter((kind) => counted.includes(kind) && locationsWithNodes(cluster, kind).length > 0)
+    .flatMap((kind) =>
+      cluster.nodes.all.flatMap((node) => (locationOfNode(cluster, node, kind) ? [] : { node, kind })),
+    );
 }
 
 /** Returns the nodes of each site and rack that may fail. */

@@ -17,7 +17,7 @@ import type { HostsNeeded } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { findGivenUp, lossesToday, type GivenUp } from './location-losses';
 import { resourceShortages } from './resources';
-import { otherKinds, spreadKinds } from './tolerance';
+import { otherKinds, spreadKinds, unlocatedNodes } from './tolerance';
 import { withGrownMemory } from './totals';
 
 /** The design with the nodes of an answer. */
@@ -107,6 +107,8 @@ export function* useNodes(
   answer: HostsNeeded,
 ): Generator<Progress, UsedNodes | NodesNotUsed, undefined> {
   if (answer.count === undefined) return { refused: 'No number of these nodes is enough. Choose another size.' };
+  const [unlocated] = unlocatedNodes(design.cluster, answer);
+  if (unlocated) return { refused: `${unlocated.node.name} names no ${unlocated.kind}. Set ${unlocated.kind}.` };
   const needed = yield* keepingTolerates(design.cluster, answer);
   const before = yield* findingsOf(design);
   let result = yield* tryNodes(design, needed, before, true);

@@ -22,7 +22,9 @@ import { poolSpaces, processorSupply } from '../../analysis/capacity/resources';
 import { sizingRequest, type ExplainedSizing, type SizingChoices } from '../../analysis/capacity/sizing';
 import { isLoadKnown, uncountedIn } from '../../analysis/capacity/uncounted';
 import { useNodes } from '../../analysis/capacity/use-nodes';
+import { possibleFaults } from '../../analysis/failures/faults';
 import { exemptServices } from '../../analysis/failures/services';
+import { untestedAmong } from '../../analysis/failures/untested';
 import type { Progress } from '../../analysis/progress';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader, type Design } from '../../model/design';
@@ -46,7 +48,7 @@ import {
   type OnProgress,
 } from '../call';
 import { encodeSources, gatherSources, readSource, readToRun, refuseStandardInput, type SourceFile } from '../io/read';
-import { hostNamed, notRunOutcome, runWithProgress, withDesignErrors } from './common';
+import { hostNamed, notRunOutcome, runWithProgress, untestedJson, withDesignErrors } from './common';
 
 function limitReport({ why, after, actions, service, needsMb, largestFreeMb }: CapacityLimit): object {
   return {
@@ -157,6 +159,7 @@ function* report(
     vm_processors: request.vmProcessors ?? null,
     ...capacityReport(now),
     unprotected: exemptServices(cluster).map(({ kind, name, unprotected }) => ({ kind, name, why: unprotected })),
+    not_tested: untestedAmong(cluster, possibleFaults(cluster, needed.kinds)).map(untestedJson),
     stopped: started ? { count: started.count, fit: started.limit === undefined } : null,
     hosts_needed: hosts.count ?? null,
     hosts_needed_with_witness: needed.count ?? null,

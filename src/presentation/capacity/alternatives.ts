@@ -8,6 +8,7 @@ import {
 } from '../../analysis/capacity/alternatives';
 import type { Decisive } from '../../analysis/capacity/decisive';
 import { limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { isTested } from '../../analysis/capacity/tolerance';
 import type { NodesNotUsed, UsedNodes } from '../../analysis/capacity/use-nodes';
 import type { Progress } from '../../analysis/progress';
 import { sizeUnits } from '../../language/schema/units';
@@ -20,7 +21,7 @@ import { assumed } from '../assumptions';
 import { columnLines } from '../columns';
 import type { ReportSection, ReportTable } from '../report/document';
 import { describeGivenUp, describeStopped, limitLabel } from './remarks';
-import { describeLimit, describeUnknownLoad, formatNodeSize, formatTolerated } from './sentences';
+import { describeLimit, describeUnknownLoad, formatNodeSize, formatTested } from './sentences';
 
 /** A row of the table. `origin`: a usual size, one that the user has typed, or that of the design. */
 export interface Alternative {
@@ -115,7 +116,9 @@ export function alternativesView(
   selected: HostsNeeded,
   progress?: Progress,
 ): CapacityAlternatives {
-  const order = alternatives.every(({ needed }) => needed.count !== undefined && needed.failures > 0)
+  const order = alternatives.every(
+    ({ needed }) => needed.count !== undefined && needed.failures > 0 && isTested(needed.built, needed),
+  )
     ? 'all survive; the fewest cores to license first'
     : 'the fewest cores to license first';
   return {
@@ -139,8 +142,9 @@ function alternativesTable(alternatives: readonly Alternative[]): ReportTable {
 
 function describeSurvived([first]: readonly Alternative[]): string {
   if (!first) return '';
-  const { failures, growth } = first.needed;
-  return `${failures > 0 ? ` that survive ${formatTolerated(first.needed)}` : ''}${growth > 0 ? ` with ${growth}% growth` : ''}`;
+  const { failures, growth, built } = first.needed;
+  const tested = failures > 0 && formatTested(built, first.needed);
+  return `${tested ? ` that survive ${tested}` : ''}${growth > 0 ? ` with ${growth}% growth` : ''}`;
 }
 
 /** Returns the section of the report; nothing without alternatives. */

@@ -1,14 +1,15 @@
 /** What an answer of `capacity` assumes, and what it does not count. */
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
-import { keptKinds, otherKinds, spreadKinds } from '../../analysis/capacity/tolerance';
+import { keptKinds, otherKinds, spreadKinds, unlocatedNodes } from '../../analysis/capacity/tolerance';
 import { isLoadKnown, uncountedIn, type Uncounted } from '../../analysis/capacity/uncounted';
 import { withGroupValues } from '../../analysis/capacity/variants';
 import { possibleFaults } from '../../analysis/failures/faults';
 import { untestedAmong } from '../../analysis/failures/untested';
 import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
+import { locationKinds } from '../../model/kinds';
 import type { Assumption } from '../../protocol/assumptions';
-import { groupBy } from '../../util/arrays';
+import { distinct, groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import { assumed, designAssumptions, untestedFailures } from '../assumptions';
 
@@ -66,6 +67,7 @@ export function nodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly
   const kinds = otherKinds(needed);
   const kept = needed.givenUp.length === 0 && needed.count !== undefined ? keptKinds(needed) : [];
   const ignored = spreadKinds(cluster).filter((kind) => ![...kinds, ...kept].includes(kind));
+  const unlocated = unlocatedNodes(cluster, { ...needed, kinds: locationKinds }).map(({ kind }) => kind);
   // The nodes were counted without owners, which the design may well have.
   const owned = withGroupValues(needed.built, ({ key, values }) => cluster.groups.get(key)?.values ?? values);
   const texts = [
@@ -82,6 +84,6 @@ export function nodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly
     ...describeUncounted(cluster, needed),
     ...texts.map(assumed),
     ...(kinds.length > 0 ? designAssumptions(owned, kinds) : []),
-    ...untestedFailures(untestedAmong(cluster, possibleFaults(cluster, kinds))),
+    ...untestedFailures(untestedAmong(cluster, possibleFaults(cluster, distinct([...needed.kinds, ...unlocated])))),
   ];
 }

@@ -17,7 +17,13 @@ import {
 import type { NodeShortage } from '../../analysis/capacity/node-counts';
 import type { ProcessorSupply, ResourceShortage } from '../../analysis/capacity/resources';
 import type { Sizing } from '../../analysis/capacity/sizing';
-import { locationsWithNodes, otherKinds, type Remaining, type Tolerance } from '../../analysis/capacity/tolerance';
+import {
+  locationsWithNodes,
+  otherKinds,
+  testedKinds,
+  type Remaining,
+  type Tolerance,
+} from '../../analysis/capacity/tolerance';
 import { rolesOfUnknownLoad } from '../../analysis/capacity/uncounted';
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import { exemptServices } from '../../analysis/failures/services';
@@ -44,10 +50,20 @@ export function formatTolerated(tolerance: Tolerance): string {
   return failures > 1 ? `${formatAny(['node'], failures)} or ${formatAny(others)}` : formatAny(kinds);
 }
 
+/** Returns what `formatTolerated` does, without the kinds that are not tested; undefined if none is left. */
+export function formatTested(cluster: Cluster, tolerance: Tolerance): string | undefined {
+  const kinds = testedKinds(cluster, tolerance);
+  if (kinds.length === 0) return undefined;
+  return formatTolerated({ kinds, failures: kinds.includes('node') ? tolerance.failures : 0 });
+}
+
 /** Returns `survives any one node`, with the services that this leaves out. */
 export function formatSurvives(cluster: Cluster, tolerance: Tolerance): string {
   if (tolerance.kinds.length === 0) return 'runs while no node fails';
-  return `survives ${formatTolerated(tolerance)}${describeUnprotected(exemptServices(cluster))}`;
+  const tested = formatTested(cluster, tolerance);
+  return tested
+    ? `survives ${tested}${describeUnprotected(exemptServices(cluster))}`
+    : `is not tested for the loss of ${formatTolerated(tolerance)}`;
 }
 
 /** Says whose load is unknown, as a part of a sentence; undefined if the design states all load. */

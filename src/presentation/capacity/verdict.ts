@@ -9,7 +9,7 @@ import {
   type SizingChoices,
 } from '../../analysis/capacity/sizing';
 import { tooSmallDisks } from '../../analysis/capacity/storage';
-import { spreadKinds } from '../../analysis/capacity/tolerance';
+import { isTested, spreadKinds } from '../../analysis/capacity/tolerance';
 import { isLoadKnown, uncountedIn } from '../../analysis/capacity/uncounted';
 import { servicesOf } from '../../analysis/failures/services';
 import type { Progress } from '../../analysis/progress';
@@ -156,7 +156,9 @@ function describeOutcome(cluster: Cluster, sizing: Sizing, verb: OwnVerb): strin
   const unsized = describeUnsized(cluster);
   if (have > 0 && !isAsDesigned) return paragraph(unsized, describeToday(cluster, sizing, verb));
   if (count === undefined) return 'Choose another size.';
-  return unsized ?? `With ${count === 1 ? 'it' : 'them'}, the design ${formatSurvives(built, needed)}.`;
+  return (
+    unsized ?? `With ${count === 1 ? 'it' : 'them'}, the design ${formatSurvives(have > 0 ? cluster : built, needed)}.`
+  );
 }
 
 function hasEnoughStorage({ built, totals }: HostsNeeded): boolean {
@@ -165,7 +167,7 @@ function hasEnoughStorage({ built, totals }: HostsNeeded): boolean {
 
 /**
  * Returns what is needed as the title, and how the design compares as the detail. It is `pending` if only the margins need
- * more nodes or storage, the answer gives something up, or a load is unknown.
+ * more nodes or storage, the answer gives something up, a load is unknown, or a failure is not tested.
  */
 export function sizingVerdict(cluster: Cluster, sizing: Sizing, verb: OwnVerb = 'have'): PageVerdictView {
   const { needed } = sizing;
@@ -174,7 +176,7 @@ export function sizingVerdict(cluster: Cluster, sizing: Sizing, verb: OwnVerb = 
   const isShort = (needed.count ?? Infinity) > (cluster.nodes.all.length || needed.built.nodes.all.length);
   const isComplete = !isShort && needed.givenUp.length === 0 && hasEnoughStorage(needed) && isLoadKnown(cluster);
   return {
-    state: isEnoughToday(sizing) ? (isComplete ? 'online' : 'pending') : 'failed',
+    state: isEnoughToday(sizing) ? (isComplete && isTested(cluster, needed) ? 'online' : 'pending') : 'failed',
     title: describeNeed(needed),
     detail: describeOutcome(cluster, sizing, verb),
   };
@@ -195,6 +197,7 @@ function shortTitle(cluster: Cluster, sizing: Sizing): string {
   if (!isEnoughToday(sizing)) return needed.withoutWitness ? 'Needs a witness' : 'Not enough as it is now';
   if (!isLoadKnown(cluster)) return `Needs ${nodes}, size not calculated`;
   if (!hasEnoughStorage(needed)) return `Enough nodes, too little storage${grown}`;
+  if (!isTested(cluster, needed)) return `Needs ${nodes}${grown}, not fully tested`;
   return `${nodes} ${count === 1 ? 'is' : 'are'} enough${grown}${count < have ? `, has ${have}` : ''}`;
 }
 

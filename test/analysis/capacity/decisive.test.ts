@@ -2,9 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { nodesByLocation } from '../../../src/analysis/capacity/equal-nodes';
 import { capacityRequest, findCapacity } from '../../../src/analysis/capacity/more-machines';
 import { explainSizing, sizingRequest, type SizingChoices } from '../../../src/analysis/capacity/sizing';
+import { useNodes } from '../../../src/analysis/capacity/use-nodes';
 import { sizeUnits } from '../../../src/language/schema/units';
 import { remarksOf } from '../../../src/presentation/capacity/remarks';
-import { describeNeed } from '../../../src/presentation/capacity/verdict';
+import { describeNeed, sizingVerdict } from '../../../src/presentation/capacity/verdict';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import { smallDesign } from '../small-design';
@@ -23,6 +24,8 @@ function design(nodes: readonly string[], sizes: readonly number[], more = '', i
 const twoAndTwo = (kind: string, more = ''): readonly string[] =>
   ['A', 'A', 'B', 'B'].map((name) => `${kind} = ${name}  ${more}`);
 const stretched = (sizes: readonly number[]): string => design(twoAndTwo('site'), sizes, 'site A\nsite B');
+const unlocated = (kind: string): string =>
+  design(twoAndTwo(kind).with(3, ''), [24, 24, 24, 24], `${kind} A\n${kind} B`);
 const onVolume = 'vhd "C:\\ClusterStorage\\V\\vm.vhdx" { size = 1TB }';
 const volume = (more = ''): string =>
   `disk V { storage = P  shared_volume = true  volume "C:\\ClusterStorage\\V"  ${more} }`;
@@ -43,6 +46,9 @@ describe('what an answer keeps', () => {
   it.each<readonly [string, string, SizingChoices, kinds: string, headline: string]>([
     ['the sites', stretched([24, 24, 24, 24]), {}, 'node site', '4 nodes of 64 GB, 2 in each site'],
     ['the sites, with growth', stretched([24, 24, 24, 24]), { growth: 30 }, 'node site', '8 nodes of 64 GB, 4 in each site'],
+    ['the sites, if a node names none', unlocated('site'), {}, 'node site', '4 nodes of 64 GB, 2 in each site'],
+    ['the sites, if a node names none, with growth', unlocated('site'), { growth: 30 }, 'node site', '8 nodes of 64 GB, 4 in each site'],
+    ['the racks, if a node names none', unlocated('rack'), { kinds: ['node', 'rack'] }, 'node rack', '4 nodes of 64 GB, 2 in each rack'],
     ['only what is asked for', stretched([24, 24, 24, 24]), { kinds: ['node'] }, 'node', '3 nodes of 64 GB, 2 in A and 1 in B'],
     ['no site that is not survived today', stretched([28, 28, 28, 28, 28]), {}, 'node', '4 nodes of 64 GB, 2 in each site'],
     ['a site that is asked for', stretched([28, 28, 28, 28, 28]), { kinds: ['node', 'site'] }, 'node site', '6 nodes of 64 GB, 3 in each site'],
@@ -74,6 +80,29 @@ describe('what an answer keeps', () => {
   ] as const)('counts more virtual machines for the kinds %s', (kinds, more) => {
     const { cluster, documents } = designOf(stretched([24, 24, 24, 24]));
     expect(runToEnd(findCapacity(documents, capacityRequest(cluster, { kinds }))).more).toBe(more);
+  });
+});
+
+describe('a failure that is not tested', () => {
+  const disks = ['P', 'Q'].map(
+    (name) =>
+      `storage ${name}\ndisk D${name} { storage = ${name}  shared_volume = true  volume "C:\\ClusterStorage\\${name}" }`,
+  );
+  const withoutFiles = design(['', ''], [8], disks.join('\n'));
+
+  it.each<readonly [string, SizingChoices, string]>([
+    [unlocated('site'), {}, 'With them, the design survives any one node.'],
+    [withoutFiles, { kinds: ['node', 'storage'] }, 'With them, the design survives any one node.'],
+    [withoutFiles, { kinds: ['storage'] }, 'You have 2 nodes, and the design is not tested for the loss of any one storage.'],
+  ])('is not called survived (%#)', (text, choices, detail) => {
+    const cluster = clusterOf(text);
+    expect(sizingVerdict(cluster, runToEnd(explainSizing(cluster, choices)))).toMatchObject({ state: 'pending', detail });
+  }); // prettier-ignore
+
+  it('keeps nodes from being written while one names no site', () => {
+    const read = designOf(unlocated('site'));
+    const { needed } = runToEnd(explainSizing(read.cluster));
+    expect(runToEnd(useNodes(read, needed))).toEqual({ refused: 'N4 names no site. Set site.' });
   });
 });
 
