@@ -1,5 +1,6 @@
 /** Finds what decides the number of nodes, and which usual values would change it. Each number is verified like the answer itself. */
 import { blocks } from '../../language/schema/schema';
+import { isAtLeast } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import { collectionOf } from '../../model/collection';
 import type { VirtualMachine } from '../../model/elements';
@@ -7,7 +8,7 @@ import { locationKinds } from '../../model/kinds';
 import { bytesPerMb, machineMb, recommendedReserve, runningMb } from '../../model/memory';
 import { isPool, type Resiliency } from '../../model/pools';
 import { ratioFor, usualPerCore } from '../../model/processors';
-import { present } from '../../util/arrays';
+import { distinct, present } from '../../util/arrays';
 import { initiallyRunningMachines } from '../failures/services';
 import type { Progress } from '../progress';
 import { fewerNodes, hostsNeeded, limitingDevices, limitingFactorOf, type HostsNeeded } from './hosts-needed';
@@ -29,6 +30,8 @@ export type Decisive = { readonly count: number } & (
       /** Memory of the largest of them after growth, MB. */
       readonly memoryMb: number;
     }
+  /** Smaller virtual machines take the memory that these need. `count` applies if their roles have a high priority. */
+  | { readonly kind: 'priority'; readonly names: readonly string[] }
   | { readonly kind: 'rule'; readonly rule: 'affinity_rule' | 'anti_affinity_class'; readonly name: string }
   /** `count` applies if all volumes in pools have the `other` resiliency. */
   | { readonly kind: 'resiliency'; readonly other: Resiliency }
@@ -87,6 +90,20 @@ function* decisiveMachines(cluster: Cluster, needed: HostsNeeded): ReturnType<Fi
     memoryMb: Math.max(...machines.map(({ key }) => runningMb(present(needed.built.virtualMachines.get(key))))),
     count,
   };
+}
+
+/** Helps only if the memory is enough in all, but is left in pieces that are too small after a failover. */
+function* decisivePriority(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
+  if (needed.shortage?.kind !== 'failure' || needed.shortage.limit.why !== 'memory') return undefined;
+  const groups = distinct(
+    outstandingMachines(cluster).flatMap(({ group }) => present(cluster.groups.get(group))),
+  ).filter(({ values }) => values.priority === 'medium' || values.priority === 'low');
+  if (groups.length === 0 || !isAtLeast(cluster.version, blocks.group.attributes.priority.since)) return undefined;
+  const raised = withGroupValues(cluster, (one) =>
+    groups.includes(one) ? { ...one.values, priority: 'high' } : one.values,
+  );
+  const count = yield* fewerNodes(raised, needed);
+  return count === undefined ? undefined : { kind: 'priority', names: groups.map(({ name }) => name), count };
 }
 
 /** Tries each rule of the role that finds no node. */
@@ -176,6 +193,7 @@ const finders: readonly Finder[] = [
   decisiveKept,
   decisiveRule,
   decisiveMachines,
+  decisivePriority,
   decisiveResiliency,
   decisiveVolumes,
   decisiveReserve,

@@ -79,7 +79,7 @@ function toMb(bytes: number): number {
 }
 
 function decisiveReport(one: Decisive): object {
-  const names = one.kind === 'machines' ? one.names : one.kind === 'rule' ? [one.name] : [];
+  const names = 'names' in one ? one.names : one.kind === 'rule' ? [one.name] : [];
   return { kind: one.kind, names, hosts_without: one.count };
 }
 

@@ -64,6 +64,8 @@ function describeDecisive(needed: HostsNeeded, one: Decisive): string {
       const needs = { memory, processors: 'many processors', devices: 'assigned devices' }[one.needs];
       return `Without ${formatList(one.names)} (${needs}), ${wouldDo}.`;
     }
+    case 'priority':
+      return `With priority = high for ${formatList(one.names)}, ${wouldDo}, but a failover could then stop VMs of lower priority to make room.`;
     case 'rule':
       return `Without the ${one.rule === 'affinity_rule' ? 'affinity rule' : 'anti-affinity class'} ${one.name}, ${wouldDo}.`;
     case 'resiliency':
@@ -105,9 +107,9 @@ export function remarksOf(
   { decisive, recommendedReserve, usualRatio }: Remarks,
 ): readonly string[] {
   const { givenUp, withoutWitness } = needed;
-  // With an administrator, the loss that is asked for is still covered.
+  // With an administrator or another priority, all that is asked for is still covered.
   const strongest =
-    decisive.find(({ kind }) => kind === 'administrator') ??
+    decisive.find(({ kind }) => kind === 'administrator' || kind === 'priority') ??
     decisive.toSorted((one, other) => one.count - other.count)[0];
   return [
     describeGivenUp(givenUp),
