@@ -100,7 +100,8 @@ function attributesOf(
   return Object.entries(all).flatMap(([name, value]): readonly (readonly [string, string])[] => {
     const attribute = schema && attributeSchema(schema, name);
     if (!attribute || value === undefined || value === null || !isAccepted(attribute, value)) return [];
-    if (isDefault(attribute, value, version)) return [];
+    // A design without a release counts as not knowing it.
+    if (name !== 'version' && isDefault(attribute, value, version)) return [];
     return [[name, writeValue(attribute, value)]];
   });
 }

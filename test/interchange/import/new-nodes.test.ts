@@ -43,6 +43,15 @@ describe('an import onto new nodes', () => {
     expect(text.includes('witness = ')).toBe(hasWitness);
   });
 
+  it.each([
+    [undefined, undefined],
+    ['2022', '2022'],
+    ['2025', '2025'],
+  ] as const)('with the release %s states %s', (version, stated) => {
+    const { text } = importSheets(whole, { hosts, planned: { version } });
+    expect(/version += "(\w+)"/.exec(text)?.[1]).toBe(stated);
+  });
+
   it('writes the cores, ratio and failures that the user has chosen', () => {
     const chosen = { ...hosts, count: 4, processors: undefined, cores: 24, perCore: 2.5, tolerates: 2 };
     const { cluster } = designOf(importSheets(whole, { hosts: chosen }));
