@@ -11,9 +11,6 @@ import { sharedProcessors, sizingRequest, usualMemory, type SizingChoices } from
 import { demandTotalsOf, type DemandTotals } from './totals';
 import { isLoadKnown } from './uncounted';
 
-/** The sizes that the sizer of ODIN for Azure Local offers for a node, GB. */
-const usualMemoryGb = serverMemoryGb.filter((gb) => gb !== 96 && gb <= 4096);
-
 /** Cores of a node. Our own choice: two processors of 8 to 64 cores. */
 const usualCores = [16, 24, 32, 48, 64, 96, 128] as const;
 
@@ -173,7 +170,7 @@ class LowerBounds {
 export function* proposeNodes(cluster: Cluster, choices: SizingChoices): Generator<Progress, HostsNeeded, undefined> {
   let best = yield* newNodesNeeded(cluster, choices, usualMemory(cluster, choices));
   const bounds = new LowerBounds(cluster, choices);
-  for (const memory of usualMemoryGb.map((gb) => gb * sizeUnits.GB)) {
+  for (const memory of serverMemoryGb.map((gb) => gb * sizeUnits.GB)) {
     const purchase = purchaseOf(best);
     if (!purchase || memory === best.node.memory) continue;
     const cores = choices.cores === undefined ? bounds.cores : [choices.cores];
@@ -195,7 +192,7 @@ export function* findAlternatives(
   if (servicesOf(cluster).length === 0 || !isLoadKnown(cluster)) return [];
   const open = { ...choices, memory: undefined, cores: undefined, processors: undefined };
   const bounds = new LowerBounds(cluster, open);
-  const fitting = usualMemoryGb.map((gb) => gb * sizeUnits.GB).filter((memory) => bounds.nodes(memory) < Infinity);
+  const fitting = serverMemoryGb.map((gb) => gb * sizeUnits.GB).filter((memory) => bounds.nodes(memory) < Infinity);
   const fewest = bounds.nodes(fitting.at(-1) ?? 0);
   const sizes = fitting.filter(
     (memory, index) => bounds.nodes(memory) <= Math.max(maxUsualNodes, fewest) || index >= fitting.length - minSizes,

@@ -12,7 +12,7 @@ export interface DemandTotals extends StorageTotals {
   /** Includes the memory that Hyper-V needs for each virtual machine. */
   readonly memoryMb: number;
   readonly processors: number;
-  /** The highest number of virtual processors in one virtual machine. */
+  /** The highest number of virtual processors in one virtual machine. Only their sum grows, as in the simulated clusters. */
   readonly maxProcessors: number;
 }
 
@@ -29,10 +29,7 @@ export function demandTotalsOf(cluster: Cluster, margins = noMargins): DemandTot
     running: running.length,
     memoryMb: running.reduce((sum, machine) => sum + machineMb(grownMachine(machine, growth)), 0),
     processors: grow(virtualProcessors(cluster), growth),
-    maxProcessors: grow(
-      running.reduce((max, { values }) => Math.max(max, values.processors), 0),
-      growth,
-    ),
+    maxProcessors: running.reduce((max, { values }) => Math.max(max, values.processors), 0),
     ...storageTotals(cluster, margins),
   };
 }

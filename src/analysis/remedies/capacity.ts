@@ -47,14 +47,22 @@ function blockWith({ bound }: Design, node: ClusterNode, attribute: string): Blo
   return !attributeIn(node.block, attribute) && defaults && attributeIn(defaults.block, attribute) ? defaults : node;
 }
 
-/** Returns the edits that set the memory of some nodes. A reserve that follows the recommendation grows with it. */
-function withMemory(design: Design, nodes: readonly ClusterNode[], memory: number): readonly Edit[] {
+/** Sets the memory of some nodes. A reserve that follows the recommendation grows with it. */
+function withMemory(design: Design, nodes: readonly ClusterNode[], memory: number): Remedy {
   const set = (some: readonly ClusterNode[], attribute: string, bytes: number): readonly Edit[] =>
     [...new Set(some.map((node) => blockWith(design, node, attribute)))].map((at) =>
       setAttribute(at, attribute, writeSize(bytes)),
     );
   const recommended = nodes.filter(({ values }) => values.memory_reserve === recommendedReserve(values.memory ?? 0));
-  return [...set(nodes, 'memory', memory), ...set(recommended, 'memory_reserve', recommendedReserve(memory))];
+  const reserve = recommendedReserve(memory);
+  const andReserve = recommended.length > 0 ? ` and raise the reserve to ${formatMemory(reserve / bytesPerMb)}` : '';
+  return {
+    title: `Give all nodes ${formatMemory(memory / bytesPerMb)}${andReserve}`,
+    line: `memory = ${writeSize(memory)}`,
+    cost: 'hardware',
+    series: 'memory',
+    edits: [...set(nodes, 'memory', memory), ...set(recommended, 'memory_reserve', reserve)],
+  };
 }
 
 /** Returns the changes that raise the smaller nodes to the size of the largest, and to the next usual sizes of servers. */
@@ -64,9 +72,7 @@ export function largerNodeSizes(design: Design): readonly Remedy[] {
   const larger = serverMemoryGb.map((gb) => gb * sizeUnits.GB).filter((size) => size > largest);
   return [largest, ...larger.slice(0, maxLargerSizes)].flatMap((size): readonly Remedy[] => {
     const smaller = nodes.filter(({ values }) => (values.memory ?? 0) < size);
-    if (smaller.length === 0) return [];
-    const [title, line] = [`Give all nodes ${formatMemory(size / bytesPerMb)}`, `memory = ${writeSize(size)}`];
-    return [{ title, line, cost: 'hardware', series: 'memory', edits: withMemory(design, smaller, size) }];
+    return smaller.length === 0 ? [] : [withMemory(design, smaller, size)];
   });
 }
 

@@ -62,6 +62,13 @@ export function describeUncounted(cluster: Cluster, { totals }: HostsNeeded): re
   });
 }
 
+/** Says how the storage to buy is ordered; nothing if the answer names none. A binary TB is 1.0995 decimal ones. */
+export function describeStorageUnits({ built, totals }: HostsNeeded): readonly string[] {
+  return totals.toBuy > 0 && isLoadKnown(built)
+    ? ['Storage sizes are binary: in a vendor’s decimal TB, order 10% more.']
+    : [];
+}
+
 /** Lists what an answer does not count, what it assumes about devices, cables and locations, and the failures that it leaves out. */
 export function nodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly Assumption[] {
   const kinds = otherKinds(needed);

@@ -12,7 +12,7 @@ import { capitalised, formatCount, formatNumber, paragraph } from '../../util/te
 import { assumed } from '../assumptions';
 import { describeUncountedMemory } from '../verdict';
 import { nodeSizeView } from './alternatives';
-import { nodeAssumptions } from './assumptions';
+import { describeStorageUnits, nodeAssumptions } from './assumptions';
 import { sizingForm } from './form';
 import { remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
@@ -101,6 +101,9 @@ export function hostsNeededView(cluster: Cluster, sizing: ExplainedSizing, value
     resources: resourceRows(needed),
     pools: poolSteps(needed),
     remarks: [...reasons.flatMap((why) => (why ? `${why.question} ${why.text}` : [])), ...remarksOf(needed, remarks)],
-    assumptions: [...nodeAssumptions(cluster, needed), ...describeUncountedMemory(cluster).map(assumed)],
+    assumptions: [
+      ...nodeAssumptions(cluster, needed),
+      ...[...describeStorageUnits(needed), ...describeUncountedMemory(cluster)].map(assumed),
+    ],
   };
 }

@@ -8,11 +8,10 @@ import type { ClusterNode } from '../../model/elements';
 import { formatMemory, machineMb, machineOverheadMb, nodeMb } from '../../model/memory';
 import { sum } from '../../util/arrays';
 import { formatSome, paragraph } from '../../util/text';
-import { describeAssumption } from '../assumptions';
 import type { ReportSection } from '../report/document';
 import { describeUncountedMemory } from '../verdict';
 import type { Alternative } from './alternatives';
-import { describeUncounted, nodeAssumptions } from './assumptions';
+import { describeStorageUnits, describeUncounted, nodeAssumptions } from './assumptions';
 import { describeGivenUp, remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import { describeLimiting, reasonLines } from './sentences';
@@ -65,6 +64,7 @@ export function sizingSentences(cluster: Cluster, sizing: ExplainedSizing | unde
       describeNeedAlone(cluster, sizing),
       describeLimiting(needed),
       describeGivenUp(needed.givenUp),
+      ...describeStorageUnits(needed),
       ...uncounted,
       off,
     ),
@@ -89,7 +89,7 @@ export function sizingSections(cluster: Cluster, sizing: ExplainedSizing | undef
   const list = [
     ...remarksOf(needed, sizing.remarks),
     ...reasonLines(sizing),
-    ...nodeAssumptions(cluster, needed).map(describeAssumption),
+    ...nodeAssumptions(cluster, needed).map(({ text }) => text),
   ];
   return [
     {

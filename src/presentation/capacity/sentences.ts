@@ -3,6 +3,7 @@ import type { NodeSize } from '../../analysis/capacity/equal-nodes';
 import type { MachineSize } from '../../analysis/capacity/extra-machines';
 import {
   isLimitedByQuorum,
+  lacksProcessorsToo,
   limitingDevices,
   limitingFactorOf,
   type HostsNeeded,
@@ -231,6 +232,7 @@ const limits = {
 export function describeLimiting(needed: HostsNeeded): string | undefined {
   const devices = limitingDevices(needed);
   if (devices.length > 0) return `Nodes with ${formatList(devices)} are the limit.`;
+  if (lacksProcessorsToo(needed)) return 'Memory and processors are the limit.';
   return isLimitedByQuorum(needed) ? 'Quorum is the limit.' : limits[limitingFactorOf(needed) ?? 'design'];
 }
 

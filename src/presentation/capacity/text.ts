@@ -11,7 +11,7 @@ import { assumed, assumptionLines } from '../assumptions';
 import { columnLines } from '../columns';
 import { describeUncountedMemory } from '../verdict';
 import { alternativesText, describeAlternatives, type Alternative } from './alternatives';
-import { nodeAssumptions } from './assumptions';
+import { describeStorageUnits, nodeAssumptions } from './assumptions';
 import { remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import {
@@ -101,7 +101,11 @@ export function capacityText(
   const paragraphs = [...new Set([first, 'hosts', 'more', 'replaced'] as const)].flatMap((topic) => texts[topic]);
   const assumptions = [
     ...nodeAssumptions(cluster, needed),
-    ...[...describeUncountedMemory(cluster), ...describeAlternatives(alternatives, needed)].map(assumed),
+    ...[
+      ...describeStorageUnits(needed),
+      ...describeUncountedMemory(cluster),
+      ...describeAlternatives(alternatives, needed),
+    ].map(assumed),
   ];
   return [paragraphs.filter(Boolean).join('\n\n'), ...assumptionLines(assumptions), ''].join('\n');
 }

@@ -14,7 +14,6 @@ import { logicalProcessorsOf } from '../../model/processors';
 import { availabilityGroupOf } from '../../model/replicas';
 import { isAssumed, type AnyElement } from '../../model/stated';
 import { countOf, formatList, formatSome, paragraph } from '../../util/text';
-import { describeAssumption } from '../assumptions';
 import { alternativesSections } from '../capacity/alternatives';
 import { capacitySection, sizingSections, sizingSentences, type ReportedSizing } from '../capacity/report';
 import {
@@ -118,7 +117,7 @@ function inventorySection(cluster: Cluster, { hosts, owners }: ReportedFailures)
   const nameOf = (one: AnyElement & { readonly name: string }): string => markAssumed(one.name, isElementAssumed(one));
   const tables = [
     {
-      head: ['Node', 'Memory', 'Processors', 'Networks'],
+      head: ['Node', 'Memory', 'Logical processors', 'Networks'],
       numbers: [1, 2],
       rows: nodes.all.map((node) => [
         nameOf(node),
@@ -173,8 +172,7 @@ function inventorySection(cluster: Cluster, { hosts, owners }: ReportedFailures)
 
 function assumptionsSection(cluster: Cluster, failures: ReportedFailures): ReportSection {
   const list = [
-    ...assumptionsOfFailures(cluster, failures).map(describeAssumption),
-    ...failures.assumptions.map(({ text }) => text),
+    ...[...assumptionsOfFailures(cluster, failures), ...failures.assumptions].map(({ text }) => text),
     `Processor load, storage performance and ${hasAdapters(cluster) ? 'the network beyond its switches' : 'switches and cables'} are not part of the design.`,
     'Failures are simulated, not provoked on a real cluster.',
   ];

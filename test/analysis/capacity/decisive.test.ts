@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { newNodesNeeded } from '../../../src/analysis/capacity/alternatives';
 import { nodesByLocation } from '../../../src/analysis/capacity/equal-nodes';
 import { capacityRequest, findCapacity } from '../../../src/analysis/capacity/more-machines';
 import { explainSizing, sizingRequest, type SizingChoices } from '../../../src/analysis/capacity/sizing';
 import { useNodes } from '../../../src/analysis/capacity/use-nodes';
 import { sizeUnits } from '../../../src/language/schema/units';
 import { remarksOf } from '../../../src/presentation/capacity/remarks';
+import { sizingSentences } from '../../../src/presentation/capacity/report';
 import { describeNeed, sizingVerdict } from '../../../src/presentation/capacity/verdict';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
@@ -115,6 +117,17 @@ describe('the headline', () => {
   });
 });
 
+describe('what to buy, in the report', () => {
+  it.each([
+    [design(['cores = 2', 'cores = 2'], [40, 40], '', 'processors = 4'), 'Memory and processors are the limit.'],
+    [design(['cores = 4', 'cores = 4'], [40, 40], '', 'processors = 4'), 'Memory is the limit.'],
+    [pooled(['', '', '']), 'Storage sizes are binary: in a vendor’s decimal TB, order 10% more.'],
+  ])('%#: says the limit and the units', (text, sentence) => {
+    const cluster = clusterOf(text);
+    expect(sizingSentences(cluster, runToEnd(explainSizing(cluster, { perCore: 2 })))[0]).toContain(sentence);
+  });
+});
+
 describe('the remarks on an answer', () => {
   const small = Array.from({ length: 16 }, () => 6);
   const apart = 'affinity_rule Apart { kind = different_node  groups = [V1, V2, V3] }';
@@ -146,6 +159,14 @@ describe('the remarks on an answer', () => {
 });
 
 describe('new nodes', () => {
+  it.each([
+    [32, 16],
+    [33, 24],
+  ])('with growth run a virtual machine of %i processors on %i cores', (processors, cores) => {
+    const cluster = clusterOf(design(['', ''], [8], '', `processors = ${processors}`));
+    expect(runToEnd(newNodesNeeded(cluster, { growth: 30 }, 64 * sizeUnits.GB)).node.cores).toBe(cores);
+  });
+
   it.each<readonly [string, SizingChoices, ratio: number]>([
     ['', { cores: 16 }, 2],
     ['', { cores: 16, processors: 16 }, 4],

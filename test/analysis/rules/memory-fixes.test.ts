@@ -67,7 +67,12 @@ describe('a design that lacks memory', () => {
       'the nodes get their memory from defaults',
       withDefaults,
       ['50GB'],
-      ['Reduce V1 to 45 GB', 'Give all nodes 96 GB', 'Add node H3', 'Set “Nodes that may fail” (tolerates) to 0'],
+      [
+        'Reduce V1 to 45 GB',
+        'Give all nodes 96 GB and raise the reserve to 8 GB',
+        'Add node H3',
+        'Set “Nodes that may fail” (tolerates) to 0',
+      ],
     ],
     [
       'it would only fit with a fraction of its memory',
@@ -96,7 +101,8 @@ describe('a design that lacks memory', () => {
 
   it('gets larger nodes in its defaults, with the reserve for that size', () => {
     const design = designOf(withDefaults);
-    const edits = memoryFindings(design)[0]?.fixes[1]?.edits ?? [];
+    const { title, edits = [] } = memoryFindings(design)[0]?.fixes[1] ?? {};
+    expect(title).toBe('Give all nodes 96 GB and raise the reserve to 8 GB');
     expect(design.documents.map((document) => applyEdits(document, edits))).toEqual([
       withDefaults.replace('memory = 64GB  memory_reserve = 6GB', 'memory = 96GB  memory_reserve = 8GB'),
     ]);

@@ -41,7 +41,7 @@ describe('the answers of Plan Capacity', () => {
     const { nodes } = new CapacityPlanner(designOf('cluster C\ngroup V { virtual_machine V { memory = 80GB } }'));
     expect(runToEnd(nodes.hosts({})).verdict).toMatchObject({
       state: 'online',
-      title: expect.stringMatching(/^You need 2 nodes and a witness, with 128 GB/) as string,
+      title: expect.stringMatching(/^You need 2 nodes and a witness, with 96 GB/) as string,
     });
     expect(runToEnd(nodes.alternatives({})).rows.map(({ origin }) => origin)).toEqual(['usual']);
     const change = runToEnd(nodes.change({}));
@@ -69,18 +69,12 @@ describe('the answers of Plan Capacity', () => {
     rows.map(({ nodes, remark, memory, cores }) => `${nodes} × ${memory}, ${cores} ${remark}`.trim());
 
   it.each<readonly [PlanValues, readonly string[]]>([
-    [{}, ['2 × 128 GB, 16', '3 × 64 GB, 16', '4 × 32 GB, – today’s size']],
-    [{ newMemory: 64, newCores: 16 }, ['2 × 128 GB, 16', '3 × 64 GB, 16', '4 × 32 GB, – today’s size']],
+    [{}, ['2 × 96 GB, 16', '4 × 32 GB, – today’s size']],
+    [{ newMemory: 64, newCores: 16 }, ['2 × 96 GB, 16', '3 × 64 GB, 16 your size', '4 × 32 GB, – today’s size']],
     [{ otherMemory: 96 }, ['2 × 96 GB, 16 your size', '4 × 32 GB, – today’s size']],
     [
       { otherMemory: 8, newMemory: 512, newCores: 24 },
-      [
-        '2 × 128 GB, 16',
-        '2 × 512 GB, 24 your size',
-        '3 × 64 GB, 16',
-        '4 × 32 GB, – today’s size',
-        'none × 8 GB, 16 your size',
-      ],
+      ['2 × 96 GB, 16', '2 × 512 GB, 24 your size', '4 × 32 GB, – today’s size', 'none × 8 GB, 16 your size'],
     ],
   ])('lists the alternatives for %o', (values, rows) => {
     expect(cellsOf(runToEnd(new CapacityPlanner(designWith([24, 24, 24])).nodes.alternatives(values)))).toEqual(rows);
@@ -91,7 +85,7 @@ describe('the answers of Plan Capacity', () => {
     runToEnd(new CapacityPlanner(designWith([24, 24, 24])).nodes.alternatives({}), ({ answer }) => {
       if (answer?.part === 'alternatives') counts.push(answer.rows.length);
     });
-    expect(counts).toEqual([1, 2, 3]);
+    expect(counts).toEqual([1, 2, 2]);
   });
 
   it('writes the selected nodes once, and then says that the design has them', () => {
