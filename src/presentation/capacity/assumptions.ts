@@ -1,14 +1,15 @@
 /** What an answer of `capacity` assumes, and what it does not count. */
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
-import { keptKinds, otherKinds, spreadKinds } from '../../analysis/capacity/tolerance';
+import { keptKinds, otherKinds, spreadKinds, unlocatedNodes } from '../../analysis/capacity/tolerance';
 import { isLoadKnown, uncountedIn, type Uncounted } from '../../analysis/capacity/uncounted';
 import { withGroupValues } from '../../analysis/capacity/variants';
 import { possibleFaults } from '../../analysis/failures/faults';
 import { untestedAmong } from '../../analysis/failures/untested';
 import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
+import { locationKinds } from '../../model/kinds';
 import type { Assumption } from '../../protocol/assumptions';
-import { groupBy } from '../../util/arrays';
+import { distinct, groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import { assumed, designAssumptions, untestedFailures } from '../assumptions';
 
@@ -61,11 +62,19 @@ export function describeUncounted(cluster: Cluster, { totals }: HostsNeeded): re
   });
 }
 
+/** Says how the storage to buy is ordered; nothing if the answer names none. A binary TB is 1.0995 decimal ones. */
+export function describeStorageUnits({ built, totals }: HostsNeeded): readonly string[] {
+  return totals.toBuy > 0 && isLoadKnown(built)
+    ? ['Storage sizes are binary: in a vendor’s decimal TB, order 10% more.']
+    : [];
+}
+
 /** Lists what an answer does not count, what it assumes about devices, cables and locations, and the failures that it leaves out. */
 export function nodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly Assumption[] {
   const kinds = otherKinds(needed);
   const kept = needed.givenUp.length === 0 && needed.count !== undefined ? keptKinds(needed) : [];
   const ignored = spreadKinds(cluster).filter((kind) => ![...kinds, ...kept].includes(kind));
+  const unlocated = unlocatedNodes(cluster, { ...needed, kinds: locationKinds }).map(({ kind }) => kind);
   // The nodes were counted without owners, which the design may well have.
   const owned = withGroupValues(needed.built, ({ key, values }) => cluster.groups.get(key)?.values ?? values);
   const texts = [
@@ -82,6 +91,6 @@ export function nodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly
     ...describeUncounted(cluster, needed),
     ...texts.map(assumed),
     ...(kinds.length > 0 ? designAssumptions(owned, kinds) : []),
-    ...untestedFailures(untestedAmong(cluster, possibleFaults(cluster, kinds))),
+    ...untestedFailures(untestedAmong(cluster, possibleFaults(cluster, distinct([...needed.kinds, ...unlocated])))),
   ];
 }

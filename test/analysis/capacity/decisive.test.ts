@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { newNodesNeeded } from '../../../src/analysis/capacity/alternatives';
 import { nodesByLocation } from '../../../src/analysis/capacity/equal-nodes';
 import { capacityRequest, findCapacity } from '../../../src/analysis/capacity/more-machines';
 import { explainSizing, sizingRequest, type SizingChoices } from '../../../src/analysis/capacity/sizing';
+import { useNodes } from '../../../src/analysis/capacity/use-nodes';
 import { sizeUnits } from '../../../src/language/schema/units';
 import { remarksOf } from '../../../src/presentation/capacity/remarks';
-import { describeNeed } from '../../../src/presentation/capacity/verdict';
+import { sizingSentences } from '../../../src/presentation/capacity/report';
+import { describeNeed, sizingVerdict } from '../../../src/presentation/capacity/verdict';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import { smallDesign } from '../small-design';
@@ -23,6 +26,8 @@ function design(nodes: readonly string[], sizes: readonly number[], more = '', i
 const twoAndTwo = (kind: string, more = ''): readonly string[] =>
   ['A', 'A', 'B', 'B'].map((name) => `${kind} = ${name}  ${more}`);
 const stretched = (sizes: readonly number[]): string => design(twoAndTwo('site'), sizes, 'site A\nsite B');
+const unlocated = (kind: string): string =>
+  design(twoAndTwo(kind).with(3, ''), [24, 24, 24, 24], `${kind} A\n${kind} B`);
 const onVolume = 'vhd "C:\\ClusterStorage\\V\\vm.vhdx" { size = 1TB }';
 const volume = (more = ''): string =>
   `disk V { storage = P  shared_volume = true  volume "C:\\ClusterStorage\\V"  ${more} }`;
@@ -43,6 +48,9 @@ describe('what an answer keeps', () => {
   it.each<readonly [string, string, SizingChoices, kinds: string, headline: string]>([
     ['the sites', stretched([24, 24, 24, 24]), {}, 'node site', '4 nodes of 64 GB, 2 in each site'],
     ['the sites, with growth', stretched([24, 24, 24, 24]), { growth: 30 }, 'node site', '8 nodes of 64 GB, 4 in each site'],
+    ['the sites, if a node names none', unlocated('site'), {}, 'node site', '4 nodes of 64 GB, 2 in each site'],
+    ['the sites, if a node names none, with growth', unlocated('site'), { growth: 30 }, 'node site', '8 nodes of 64 GB, 4 in each site'],
+    ['the racks, if a node names none', unlocated('rack'), { kinds: ['node', 'rack'] }, 'node rack', '4 nodes of 64 GB, 2 in each rack'],
     ['only what is asked for', stretched([24, 24, 24, 24]), { kinds: ['node'] }, 'node', '3 nodes of 64 GB, 2 in A and 1 in B'],
     ['no site that is not survived today', stretched([28, 28, 28, 28, 28]), {}, 'node', '4 nodes of 64 GB, 2 in each site'],
     ['a site that is asked for', stretched([28, 28, 28, 28, 28]), { kinds: ['node', 'site'] }, 'node site', '6 nodes of 64 GB, 3 in each site'],
@@ -77,12 +85,46 @@ describe('what an answer keeps', () => {
   });
 });
 
+describe('a failure that is not tested', () => {
+  const disks = ['P', 'Q'].map(
+    (name) =>
+      `storage ${name}\ndisk D${name} { storage = ${name}  shared_volume = true  volume "C:\\ClusterStorage\\${name}" }`,
+  );
+  const withoutFiles = design(['', ''], [8], disks.join('\n'));
+
+  it.each<readonly [string, SizingChoices, string]>([
+    [unlocated('site'), {}, 'With them, the design survives any one node.'],
+    [withoutFiles, { kinds: ['node', 'storage'] }, 'With them, the design survives any one node.'],
+    [withoutFiles, { kinds: ['storage'] }, 'You have 2 nodes, and the design is not tested for the loss of any one storage.'],
+  ])('is not called survived (%#)', (text, choices, detail) => {
+    const cluster = clusterOf(text);
+    expect(sizingVerdict(cluster, runToEnd(explainSizing(cluster, choices)))).toMatchObject({ state: 'pending', detail });
+  }); // prettier-ignore
+
+  it('keeps nodes from being written while one names no site', () => {
+    const read = designOf(unlocated('site'));
+    const { needed } = runToEnd(explainSizing(read.cluster));
+    expect(runToEnd(useNodes(read, needed))).toEqual({ refused: 'N4 names no site. Set site.' });
+  });
+});
+
 describe('the headline', () => {
   it('names the devices without which no number of nodes is enough', () => {
     const text = design(['devices = ["GPU"]', '', ''], [8], '', 'assigned_devices = ["GPU"]');
     expect(describeNeed(runToEnd(explainSizing(clusterOf(text))).needed)).toMatch(
       /enough without more devices \(GPU\)$/,
     );
+  });
+});
+
+describe('what to buy, in the report', () => {
+  it.each([
+    [design(['cores = 2', 'cores = 2'], [40, 40], '', 'processors = 4'), 'Memory and processors are the limit.'],
+    [design(['cores = 4', 'cores = 4'], [40, 40], '', 'processors = 4'), 'Memory is the limit.'],
+    [pooled(['', '', '']), 'Storage sizes are binary: in a vendor’s decimal TB, order 10% more.'],
+  ])('%#: says the limit and the units', (text, sentence) => {
+    const cluster = clusterOf(text);
+    expect(sizingSentences(cluster, runToEnd(explainSizing(cluster, { perCore: 2 })))[0]).toContain(sentence);
   });
 });
 
@@ -94,7 +136,8 @@ describe('the remarks on an answer', () => {
 
   it.each<readonly [string, string, SizingChoices, readonly RegExp[]]>([
     ['nothing if all are alike', smallDesign(3, ['24', '24', '24']), {}, []],
-    ['one virtual machine', design(['', '', ''], [44, ...small]), {}, [/^Without V1 \(44 GB\), 3 nodes would do\.$/]],
+    ['a priority', design(['', '', ''], [44, ...small]), {}, [/^With priority = high for V1, 4 nodes would do, but a failover could then stop VMs of lower priority to make room\.$/]],
+    ['one virtual machine', design(['', '', ''], [44, ...small]).replace('V1 {', 'V1 { priority = high '), {}, [/^Without V1 \(44 GB\), 3 nodes would do\.$/]],
     ['one that no node holds', design(['', ''], [70, 8]), {}, [/^Without V1 \(70 GB\), 2 nodes/]],
     ['an affinity rule', enforced(design(['', '', '', ''], [4, 4, 4], apart)), {}, [/^Without the affinity rule Apart, 2 nodes/]],
     ['a class', enforced(design(['', '', '', ''], [4, 4, 4])).replaceAll('{ virtual', '{ anti_affinity_class_names = ["DC"]  virtual'), {}, [/^Without the anti-affinity class DC, 2 nodes/]],
@@ -116,6 +159,14 @@ describe('the remarks on an answer', () => {
 });
 
 describe('new nodes', () => {
+  it.each([
+    [32, 16],
+    [33, 24],
+  ])('with growth run a virtual machine of %i processors on %i cores', (processors, cores) => {
+    const cluster = clusterOf(design(['', ''], [8], '', `processors = ${processors}`));
+    expect(runToEnd(newNodesNeeded(cluster, { growth: 30 }, 64 * sizeUnits.GB)).node.cores).toBe(cores);
+  });
+
   it.each<readonly [string, SizingChoices, ratio: number]>([
     ['', { cores: 16 }, 2],
     ['', { cores: 16, processors: 16 }, 4],
