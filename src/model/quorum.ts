@@ -4,6 +4,7 @@ import type { Cluster } from './cluster';
 import type { ClusterNode, Quorum } from './elements';
 import type { QuorumModel } from './profile';
 import { siteOf } from './sites';
+import { isAssumed } from './stated';
 import type { Ref, WitnessValue } from './values';
 
 /** The kind of witness for each quorum model; undefined for models without one. */
@@ -25,14 +26,15 @@ export function isCompleteShare(text: string): boolean {
   return /^\\\\[^\\]+\\[^\\]/.test(text);
 }
 
-/** Checks whether a text can be meant as a cloud witness: it is no path, and no word for having no witness. */
-export function mayMeanAccount(text: string): boolean {
-  return !/^(?:no|none|no witness|-)?$|^(?:[a-z]:|\/)|\\/i.test(text);
+/** Checks whether a text can be the name of a storage account in Azure, and is no word for having no witness. */
+function isAccountName(text: string): boolean {
+  return /^[a-z\d]{3,24}$/.test(text) && text !== 'none';
 }
 
-/** Checks whether a text can be the name of a storage account in Azure. */
-export function isAccountName(text: string): boolean {
-  return /^[a-z\d]{3,24}$/.test(text) && mayMeanAccount(text);
+function isComputerName(cluster: Cluster, key: string): boolean {
+  const { servers, nodes, virtualMachines, storages } = cluster.host ?? cluster;
+  const computer = servers.get(key) ?? nodes.get(key) ?? virtualMachines.get(key);
+  return computer !== undefined || storages.get(key)?.values.kind === 'smb';
 }
 
 /** Returns the quorum model: the declared one, or else the one that matches the witness. */
@@ -41,10 +43,39 @@ export function quorumModelOf(cluster: Cluster, quorum: Quorum | undefined): Quo
   return model ?? (witness ? modelForWitness(cluster, witness) : 'node_majority');
 }
 
-/** Returns the quorum model for a witness. */
+/** Returns the quorum model for a witness. The name of a declared computer stands for a share on it. */
 export function modelForWitness(cluster: Cluster, witness: WitnessValue): QuorumModel {
   if (cluster.disks.get(witness.key) || !witness.quoted) return 'node_and_disk_majority';
-  return isSharePath(witness.text) ? 'node_and_file_share_majority' : 'node_and_cloud_majority';
+  const isShare = isSharePath(witness.text) || isComputerName(cluster, witness.key);
+  return isShare ? 'node_and_file_share_majority' : 'node_and_cloud_majority';
+}
+
+/** Why a witness cannot be set: it is not of the kind that the model needs, or the release has no such model. */
+export type WitnessDefect = 'disk' | 'share' | 'account' | 'release';
+
+/** Returns why the witness of a quorum cannot be set; undefined if it can, or if there is none. */
+export function witnessDefectOf(cluster: Cluster, quorum: Quorum | undefined): WitnessDefect | undefined {
+  const witness = quorum?.values.witness;
+  const model = quorumModelOf(cluster, quorum);
+  const kind = witnessKinds[model];
+  if (!witness || kind === undefined) return undefined;
+  if (kind === 'disk') return cluster.disks.get(witness.key) ? undefined : kind;
+  if (kind === 'share') return isCompleteShare(witness.text) ? undefined : kind;
+  if (!isAccountName(witness.text)) return kind;
+  return cluster.profile.quorumModels.includes(model) ? undefined : 'release';
+}
+
+/** Checks whether an import has found the witness, but only the name of its resource. Earlier releases marked that with a comment. */
+function lacksImportedPath(quorum: Quorum): boolean {
+  const { model, witness } = quorum.values;
+  const mark = `# witness: not in the input (${witness?.text ?? ''})`;
+  const isMarked = isAssumed(quorum, 'witness') || quorum.declaration.comments.some(({ text }) => text === mark);
+  return model !== undefined && isMarked;
+}
+
+/** Checks whether a witness is written but has no vote. */
+export function isWitnessUnusable(cluster: Cluster, quorum: Quorum | undefined): boolean {
+  return quorum !== undefined && witnessDefectOf(cluster, quorum) !== undefined && !lacksImportedPath(quorum);
 }
 
 const diskModels: ReadonlySet<string | undefined> = new Set(['node_and_disk_majority', 'disk_only']);
@@ -71,9 +102,9 @@ export interface QuorumSetup {
 /** Returns the quorum configuration of a cluster. Missing settings are derived from the witness. */
 export function quorumSetup(cluster: Cluster): QuorumSetup {
   const [stated, written] = [quorumModelOf(cluster, cluster.quorum), cluster.quorum?.values.witness];
-  const isUnusable = stated === 'node_and_cloud_majority' && written !== undefined && !mayMeanAccount(written.text);
-  const model = isUnusable ? 'node_majority' : stated;
-  const witness = model === 'node_majority' ? undefined : written;
+  const isUnusable = isWitnessUnusable(cluster, cluster.quorum);
+  const model = isUnusable && stated !== 'disk_only' ? 'node_majority' : stated;
+  const witness = isUnusable || model === 'node_majority' ? undefined : written;
   const dynamic = cluster.profile.dynamicQuorum && (cluster.settings?.values.dynamic_quorum ?? true);
   const disk = witness && cluster.disks.get(witness.key);
   return {
@@ -89,7 +120,7 @@ export function quorumSetup(cluster: Cluster): QuorumSetup {
 export function witnessNeedsDomain(cluster: Cluster, quorum = cluster.quorum): boolean {
   const { witness, local_account } = quorum?.values ?? {};
   if (!witness || quorumModelOf(cluster, quorum) === 'node_majority' || cluster.disks.get(witness.key)) return false;
-  return !(isSharePath(witness.text) && local_account);
+  return !(isSharePath(witness.text) && local_account) && !isWitnessUnusable(cluster, quorum);
 }
 
 /** Votes by the keys of the nodes, and the vote of the witness. */

@@ -2,19 +2,19 @@
 
 import type { Fix, Related } from '../../../language/declaration';
 import { writeSize } from '../../../language/schema/units';
+import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk, Resource } from '../../../model/elements';
 import {
-  isAccountName,
   isCompleteShare,
   isSharePath,
-  mayMeanAccount,
+  isWitnessUnusable,
   modelForWitness,
+  witnessDefectOf,
   witnessKinds,
 } from '../../../model/quorum';
 import { computerKeysIn } from '../../../model/shares';
 import { siteOf } from '../../../model/sites';
-import { isAssumed } from '../../../model/stated';
 import type { WitnessValue } from '../../../model/values';
 import { formatList } from '../../../util/text';
 import { setAttribute } from '../../edits/text';
@@ -54,15 +54,18 @@ function faultOf(design: Checked, scope: QuorumScope): Fault | undefined {
   if (!witness || kind === undefined) return undefined;
   const written = witnessKinds[modelForWitness(design.cluster, witness)] ?? kind;
   const disk = design.cluster.disks.get(witness.key);
-  const isKind = kind === 'disk' ? !isSharePath(witness.text) : written === kind;
+  // An account can have the name of a computer.
+  const isAccount = kind === 'account' && written === 'share' && !isSharePath(witness.text);
+  const isKind = kind === 'disk' ? !isSharePath(witness.text) : written === kind || isAccount;
   if (!isKind) {
     const what = `${witness.text} is ${nouns[written]}`;
     const message = `${model} requires ${nouns[kind]} as its witness, but ${what}.`;
     return { message, related: [], fixes: useWritten(design, scope) };
   }
-  const isMalformed =
-    kind === 'account' ? !isAccountName(witness.text) : kind === 'share' && !isCompleteShare(witness.text);
-  if (isMalformed && !isAssumed(quorum, 'witness')) return formFault(scope, witness.text);
+  // Other rules report a disk that is not declared, and a model that the release lacks.
+  const defect = witnessDefectOf(design.cluster, quorum);
+  if ((defect === 'share' || defect === 'account') && isWitnessUnusable(design.cluster, quorum))
+    return formFault(design.cluster, scope, witness);
   if (!isHost) return undefined;
   if (kind === 'disk') return disk && diskFault(design, scope, disk);
   return kind === 'share' ? shareFault(design.cluster, scope, witness) : undefined;
@@ -70,17 +73,32 @@ function faultOf(design: Checked, scope: QuorumScope): Fault | undefined {
 
 const nouns = { disk: 'a disk', share: 'a file share', account: 'the name of an account' } as const;
 
-function formFault(scope: QuorumScope, text: string): Fault {
-  const asAccount = mayMeanAccount(text)
-    ? 'counts as a cloud witness, but is not the name of a storage account'
-    : 'has no vote: it is not a disk, a file share or a storage account';
+function formFault(cluster: Cluster, scope: QuorumScope, witness: WitnessValue): Fault {
+  const why =
+    witnessKinds[scope.model] === 'share' ? 'it names no share' : 'it is not a disk, a file share or a storage account';
   return {
     severity: 'warning',
-    message: `The witness "${text}" ${isSharePath(text) ? 'names no share' : asAccount}.`,
+    message: `The witness "${witness.text}" has no vote: ${why}.`,
     detail: String.raw`Write a share as "\\SERVER\Share", a declared disk by its name, and an account in lowercase letters and digits. For no witness, remove the attribute.`,
     related: [],
-    fixes: [useShare(scope)],
+    fixes: [...respell(cluster, scope, witness), useShare(scope)],
   };
+}
+
+/** Corrects the backslashes of a share or the capitals of an account. Only a share outside the cluster is certain to be right then. */
+function respell(cluster: Cluster, scope: QuorumScope, witness: WitnessValue): readonly Fix[] {
+  const { text, key, place } = witness;
+  const share = `\\\\${text
+    .split(/[\\/]+/)
+    .filter(Boolean)
+    .join('\\')}`;
+  const meant = isCompleteShare(share) && !text.includes(':') ? share : key;
+  const { quorum } = scope;
+  const respelt = quorum && { ...quorum, values: { ...quorum.values, witness: { ...witness, text: meant } } };
+  if (witnessDefectOf(cluster, respelt) !== undefined) return [];
+  const newText = writeString(meant);
+  const preferred = scope.isHost && isSharePath(text) && !serverOfShare(cluster, meant);
+  return [{ title: `Change to ${newText}`, preferred, edits: [{ place, newText }] }];
 }
 
 function diskFault(design: Checked, scope: QuorumScope, disk: Disk): Fault | undefined {

@@ -1,7 +1,6 @@
 /** The command that sets the quorum of a design, and the test for it. */
-import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
-import { isAccountName, isCompleteShare, quorumModelOf, witnessKinds } from '../../../model/quorum';
+import { quorumModelOf, witnessDefectOf, type WitnessDefect } from '../../../model/quorum';
 import { isAssumed } from '../../../model/stated';
 import { literal } from './text';
 
@@ -10,32 +9,28 @@ interface QuorumChange {
   readonly command: string;
 }
 
+const defects: Readonly<Record<WitnessDefect, string>> = {
+  release: 'a cloud witness needs Windows Server 2016 or later. Use a file share or a disk.',
+  account:
+    'the witness is not the name of a storage account, which has 3 to 24 lowercase letters and digits. Correct it.',
+  share: String.raw`the witness is not a file share. Write it as "\\SERVER\Share".`,
+  disk: 'the witness is not a disk of the design. Declare the disk, or correct the name.',
+};
+
 /**
  * Says why a script cannot set the witness of a design, and what to do. Undefined if it can, or if the design has none. An import marks a
  * witness as assumed if it has made it up, or if it only has the name of its resource.
  */
 export function describeUnusableWitness(cluster: Cluster): string | undefined {
-  const { quorum, version } = cluster;
+  const { quorum } = cluster;
   if (!quorum || quorum.values.model === 'node_majority') return undefined;
   const { witness } = quorum.values;
   const model = quorumModelOf(cluster, quorum);
   if (isAssumed(quorum, 'witness'))
     return 'the witness is marked as assumed. Put your own into the quorum block, remove assumed there, and export again.';
   if (!witness) return model === 'node_majority' ? undefined : `${model} needs a witness. Add it to the quorum block.`;
-  const kind = witnessKinds[model];
-  if (kind === 'account' && !isAtLeast(version, '2016'))
-    return 'a cloud witness needs Windows Server 2016 or later. Use a file share or a disk.';
-  if (kind === 'account')
-    return isAccountName(witness.text)
-      ? undefined
-      : 'the witness is not the name of a storage account, which has 3 to 24 lowercase letters and digits. Correct it.';
-  if (kind === 'share')
-    return isCompleteShare(witness.text)
-      ? undefined
-      : String.raw`the witness is not a file share. Write it as "\\SERVER\Share".`;
-  return cluster.disks.get(witness.key)
-    ? undefined
-    : 'the witness is not a disk of the design. Declare the disk, or correct the name.';
+  const defect = witnessDefectOf(cluster, quorum);
+  return defect && defects[defect];
 }
 
 /** Whether the design says enough to set the quorum. A witness is only removed for `model = node_majority`. */
