@@ -15,6 +15,7 @@ import { neverFailsOver } from './rules/group/never-fails-over';
 import { noPossibleOwner } from './rules/group/no-possible-owner';
 import { ownerNotPossible, preferredNotPossible } from './rules/group/owner-not-possible';
 import { singlePossibleOwner } from './rules/group/single-possible-owner';
+import { ambiguousSize } from './rules/language/ambiguous-size';
 import { duplicateName } from './rules/language/duplicate-name';
 import { encoding } from './rules/language/encoding';
 import { nameCase } from './rules/language/name-case';
@@ -119,6 +120,7 @@ import { notAvailable } from './rules/version/not-available';
 /** All rules, in the order in which their findings are listed. */
 export const allRules: readonly Rule[] = [
   encoding,
+  ambiguousSize,
   duplicateName,
   unresolvedReference,
   nameCase,

@@ -6,6 +6,17 @@ import { base, good, machineOf, testPlaces, vm1, vm2, type Row } from './places'
 import { disks, fabric } from '../support';
 
 const rows: readonly Row[] = [
+  {
+    code: 'language/ambiguous-size',
+    what: 'memory with a point between thousands',
+    text: `${fabric}node N { memory = «131.072MB» }\n`,
+    says: ["131.072MB is about 131 MB, because '.' begins the decimals. Did you mean 131072MB?"],
+  },
+  ...['«2.048GB»', '«1.500gb»', '1.125GB', '1.920TB', '0.512GB', '1.25GB', '1024.500MB'].map((size) => ({
+    code: 'language/ambiguous-size',
+    what: size,
+    text: `${fabric}disk D { storage = SAN1  size = ${size} } # 2.048GB\n`,
+  })),
   { code: 'language/duplicate-name', what: 'a design with names of every kind', text: base + vm1 + vm2 },
   {
     code: 'language/duplicate-name',
