@@ -43,6 +43,19 @@ export function nearest(word: string, candidates: Iterable<string>): string | un
   return best;
 }
 
+/**
+ * Returns the only candidate from which `word` differs by one slip of the keyboard. Anything more can be another word,
+ * or the opposite: so can another first letter, another number, and any change to a word of three letters.
+ */
+export function correctedSpelling(word: string, candidates: readonly string[]): string | undefined {
+  const fixedPart = (text: string): string => text.charAt(0).toLowerCase() + text.replaceAll(/\D/g, '');
+  const [only, second] = candidates.filter(
+    (one) =>
+      Math.max(word.length, one.length) > 3 && editDistance(word, one, 1) <= 1 && fixedPart(word) === fixedPart(one),
+  );
+  return second === undefined ? only : undefined;
+}
+
 /** Checks whether a candidate differs from `word` only in its numbers. HV2 is then another name than HV1, not a misspelling. */
 export function differsByNumber(word: string, candidates: readonly string[]): boolean {
   const withoutNumbers = (name: string): string => name.toLowerCase().replaceAll(/[0-9]+/g, '0');

@@ -191,7 +191,7 @@ const rows: readonly Row[] = [
     what: 'a version without quotes',
     text: 'cluster C { version = «2012» }',
     code: 'language/wrong-type',
-    says: '"2012"',
+    says: 'version must be written in quotes.',
     becomes: '"2012"',
   },
   {

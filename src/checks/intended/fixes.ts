@@ -8,7 +8,13 @@ import { blockSchema } from '../../language/schema/schema';
 import { spanTouches } from '../../language/span';
 import { writeName } from '../../language/tokens';
 import type { Attribute, Block, Item } from '../../language/tree';
-import { impliedAttribute, suggestAttribute, suggestBlock, suggestRoleSetting } from '../../model/bind/suggestions';
+import {
+  certainBlock,
+  impliedAttribute,
+  suggestAttribute,
+  suggestBlock,
+  suggestRoleSetting,
+} from '../../model/bind/suggestions';
 import type { Cluster } from '../../model/cluster';
 import {
   attributeIn,
@@ -97,7 +103,7 @@ function headerFixes(cluster: Cluster, nesting: Nesting, { code, fixes }: Findin
   const { keyword, label, body } = own.block;
   if (code === 'language/unknown-block' && !parent && impliedAttribute(keyword.text))
     return fixes.map((fix) => withImpliedAttribute(own, fix));
-  if (suggestBlock(keyword.text, 'cluster') !== 'quorum' || (code === 'language/syntax' && !label)) return fixes;
+  if (certainBlock(keyword.text, 'cluster') !== 'quorum' || (code === 'language/syntax' && !label)) return fixes;
   // The label is the witness, which the usual fix would remove.
   if (label && !attributeIn(own.block, 'witness')) return body ? [] : witnessMoves(cluster, nesting);
   return parent ? fixes : quorumMoves(cluster, own);

@@ -63,8 +63,10 @@ function intendedLines(line: LooseLine, text: string, earlier: EarlierLines): re
   return actions.map((action) => `at ${time.text} ${action}`);
 }
 
-function isCertain({ names }: LooseLine, intended: readonly string[]): boolean {
-  return intended.length === 1 && names.every(({ kinds }) => kinds.length > 0);
+function isCertain({ names, times, keywords }: LooseLine, intended: readonly string[]): boolean {
+  // What is expected after 5m can be meant from then on, which `within` does not check.
+  const isOpen = times[0]?.after === 'after' && keywords.includes('expect');
+  return !isOpen && intended.length === 1 && names.every(({ kinds }) => kinds.length > 0);
 }
 
 /**

@@ -7,7 +7,7 @@ import { millisecondsOf, unitForSpelling } from '../../language/schema/units';
 import type { Token } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { namespaces, type Namespace } from '../../model/kinds';
-import { editDistance } from '../../util/text';
+import { correctedSpelling } from '../../util/text';
 import { firstNamed } from '../queries/names';
 
 /** Other words for a keyword, or for a meaning that has no keyword. A word is in one row only. */
@@ -98,26 +98,12 @@ function readTime(number: Token, next: Token | undefined): (Omit<Time, 'after'> 
   return Number.isSafeInteger(ms) ? { ms, text: `${digits}${unit}`, length: apart === undefined ? 1 : 2 } : undefined;
 }
 
-/**
- * Returns the keyword that a word misspells. A prefix can reverse the meaning, so both begin alike. `ofline` is as near
- * to `online` as to `offline`, and has none.
- */
-function misspeltKeyword(word: string): string | undefined {
-  const limit = Math.floor(word.length / 3);
-  const near = [...keywords]
-    .filter((one) => (one.startsWith(word.charAt(0)) || one.startsWith(`${word[1]}${word[0]}`)) && !word.endsWith(one))
-    .map((keyword) => ({ keyword, steps: editDistance(word, keyword, limit) }))
-    .filter(({ steps }) => steps <= limit);
-  const [best, second] = near.sort((one, other) => one.steps - other.steps);
-  return best?.steps === second?.steps ? undefined : best?.keyword;
-}
-
 /** Returns the keyword for a word, also for `fails`, `crashes` and a misspelling. */
 function meaningOf(word: string): string | undefined {
   const stems = [word, word.replace(/s$/, ''), word.replace(/es$/, '')];
   const known = stems.find((stem) => meanings.has(stem));
   // A short word, or one with a digit, is rather a name.
-  return meanings.get(known ?? (/^[a-z_]{4,}$/.test(word) ? misspeltKeyword(word) : undefined) ?? '');
+  return meanings.get(known ?? (/^[a-z_]{4,}$/.test(word) ? correctedSpelling(word, [...keywords]) : undefined) ?? '');
 }
 
 const timeWords: ReadonlySet<string | undefined> = new Set(['at', 'after', 'within', 'below', 'for', 'by']);

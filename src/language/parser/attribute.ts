@@ -2,11 +2,11 @@
 
 import { attributeSchema, blockSchema } from '../schema/schema';
 import { coveringSpan } from '../span';
-import { writeName, type Token } from '../tokens';
+import { writeName, writeString, type Token } from '../tokens';
 import type { Attribute, Value, Word } from '../tree';
 import { isSign, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
-import { parseForeignList } from './foreign-list';
-import { parseValue } from './values';
+import { parseForeignList, startsNext } from './foreign-list';
+import { parseValue, startsItem } from './values';
 
 /**
  * Parses `name = value`. The syntax of other languages (`"name": value`, `$name = value`, `name => value`) is reported
@@ -24,7 +24,11 @@ export function parseAttribute(cursor: Cursor, parent: string | undefined, key: 
   const isSignWrong = sign !== firstSign || sign.text !== '=';
   if (isNameWrong || isSignWrong) cursor.replaceReports(span);
   const isEmpty = startsNextAttribute(cursor);
-  const value = isEmpty ? undefined : (parseForeignList(cursor) ?? parseValue(cursor, `${name.text} =`));
+  const type = typeOf(parent, name.text);
+  const isSingle = type !== undefined && !lists.has(type);
+  const value = isEmpty
+    ? undefined
+    : (parseForeignList(cursor, isSingle) ?? withFurtherWords(cursor, parseValue(cursor, `${name.text} =`)));
   if (isEmpty) cursor.report(`Expected a value after '${name.text} ='.`, span);
   else if (value !== undefined && (isNameWrong || isSignWrong)) {
     const meant = `${name.text}${keyWord ? ` ${writeName(keyWord.text)}` : ''} =`;
@@ -37,15 +41,36 @@ export function parseAttribute(cursor: Cursor, parent: string | undefined, key: 
   }
   // Replaces the report about missing quotation marks. An attribute with a number would still be wrong with them, and
   // is reported elsewhere.
-  if (value?.kind === 'string' && isNumeric(parent, name.text)) cursor.replaceReports(value.span);
+  if (value?.kind === 'string' && numeric.has(type ?? '')) cursor.replaceReports(value.span);
   return attribute(cursor, name, keyWord, value, sign);
 }
 
 const numeric: ReadonlySet<string> = new Set(['integer', 'number', 'size', 'duration', 'speed', 'percentage']);
 
-function isNumeric(parent: string | undefined, name: string): boolean {
+const lists: ReadonlySet<string> = new Set(['strings', 'references', 'dependency']);
+
+function typeOf(parent: string | undefined, name: string): string | undefined {
   const schema = parent === undefined ? undefined : blockSchema(parent);
-  return numeric.has((schema && attributeSchema(schema, name)?.type) ?? '');
+  return schema && attributeSchema(schema, name)?.type;
+}
+
+/** Reads and reports a text with spaces that lacks its quotation marks: `Windows Server 2022`. */
+function withFurtherWords(cursor: Cursor, value: Value | undefined): Value | undefined {
+  if (value?.kind !== 'name' || cursor.lastEnd() !== value.span.end) return value;
+  while (continuesText(cursor)) cursor.next();
+  if (cursor.lastEnd() === value.span.end) return value;
+  const span = { start: value.span.start, end: cursor.lastEnd() };
+  const text = cursor.text.slice(span.start, span.end);
+  const fix = { title: 'Add quotation marks', span, newText: writeString(text) };
+  cursor.report(`'${text}' needs quotation marks, because it contains spaces.`, span, fix);
+  return { kind: 'string', span, text };
+}
+
+/** The words of the language begin with a small letter. */
+function continuesText(cursor: Cursor): boolean {
+  const { kind, text, start, startsLine } = cursor.peek();
+  if (startsLine || start !== cursor.lastEnd() + 1 || (kind !== 'name' && kind !== 'number')) return false;
+  return /^[A-Z0-9]/.test(text) && !startsNext(cursor, 0) && !startsItem(cursor);
 }
 
 /** Checks for a missing value before another attribute: `memory = processors = 8`. */

@@ -35,7 +35,7 @@ function bracketed(cursor: Cursor): Found | undefined {
 }
 
 /** Checks whether the token at a distance begins the next attribute or block. */
-function startsNext(cursor: Cursor, at: number): boolean {
+export function startsNext(cursor: Cursor, at: number): boolean {
   const next = cursor.peek(at + 1);
   if (!onSameLine(next)) return false;
   return isSign(next) || next.kind === '{' || (isWord(next) && isBlockName(cursor.peek(at).text));
@@ -69,8 +69,11 @@ function valueOf(token: Token): Value {
   return { kind: token.kind === 'string' ? 'string' : 'name', span: spanOf(token), text: token.text };
 }
 
-/** Parses a list in the syntax of another language and reports it once; undefined if there is none. */
-export function parseForeignList(cursor: Cursor): ListValue | undefined {
+/**
+ * Parses a list in the syntax of another language and reports it once; undefined if there is none. `isSingle`: the
+ * attribute takes no list, so brackets would not help.
+ */
+export function parseForeignList(cursor: Cursor, isSingle: boolean): ListValue | undefined {
   // Nearly all values are one word or number on the line of the `=`.
   const next = cursor.peek();
   if ((isWord(next) || next.kind === 'number') && next.text !== '@' && onSameLine(next) && cursor.peek(1).kind !== ',')
@@ -90,6 +93,7 @@ export function parseForeignList(cursor: Cursor): ListValue | undefined {
     ? { span: { start: before, end: span.end }, newText: ` ${meant}` }
     : { span, newText: meant };
   cursor.replaceReports(span);
-  cursor.report(`Expected '${meant}', found '${written}'.`, span, { title: `Change to ${meant}`, ...fix });
+  if (isSingle) cursor.report(`Expected one value, found '${written}'.`, span);
+  else cursor.report(`Expected '${meant}', found '${written}'.`, span, { title: `Change to ${meant}`, ...fix });
   return { kind: 'list', span, items: found.items.map(valueOf) };
 }

@@ -1,5 +1,6 @@
 /** Parses the statements of a scenario. */
 
+import { correctedSpelling } from '../../util/text';
 import type { AtStatement, ExpectStatement } from '../tree';
 import { parseActionPhrase } from './actions';
 import { isWord, spanOf, type Cursor } from './cursor';
@@ -40,11 +41,11 @@ function parseStrayStatement(cursor: Cursor): AtStatement {
   const word = spanOf(first);
   const text = first.text.toLowerCase();
   const { end } = takeLine(cursor, true);
-  const meant = statementWords.find((one) => text.startsWith(one.slice(0, 2)) && text.length - one.length <= 2);
+  const meant = statementWords.find((one) => one === text) ?? correctedSpelling(text, statementWords);
   cursor.report(
     `Expected 'at' and a time, or 'expect', found '${first.text}'.`,
     word,
-    meant && { title: `Change to '${meant}'`, span: word, newText: meant },
+    meant === undefined ? undefined : { title: `Change to '${meant}'`, span: word, newText: meant },
   );
   return { kind: 'at', span: { start: word.start, end }, time: undefined, action: undefined };
 }

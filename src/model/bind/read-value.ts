@@ -8,7 +8,7 @@ import { formatList } from '../../util/text';
 import type { Dependency, PathValue, Ref, WitnessValue } from '../values';
 import { readNumber } from './read-number';
 import { singleNamespaces, type Reporter, type ReferenceUse } from './report';
-import { suggestValue } from './suggestions';
+import { certainValue } from './suggestions';
 
 interface ReadContext {
   readonly name: string;
@@ -115,8 +115,10 @@ function readKeyword(words: readonly string[], value: Value, context: ReadContex
   const text = isWordValue(value) || value.kind === 'number' ? value.text : undefined;
   const write = (word: string): string => (isBareName(word) ? word : writeString(word));
   if (text !== undefined && words.includes(text) && value.kind === (isBareName(text) ? 'name' : 'string')) return text;
+  if (text !== undefined && words.includes(text))
+    return wrongType(context, value, `written ${isBareName(text) ? 'without' : 'in'} quotes`, write(text));
   const expected = `one of ${formatList(words.map(write), 'or')}`;
-  const meant = text === undefined ? undefined : suggestValue(text, words);
+  const meant = text === undefined ? undefined : certainValue(text, words);
   if (meant === undefined && words.includes('cluster_and_client'))
     return wrongNetworkRole(context, value, text ?? '', expected);
   return wrongType(context, value, expected, meant === undefined ? undefined : write(meant));

@@ -4,7 +4,7 @@ import type { Span } from '../../language/span';
 import type { Block } from '../../language/tree';
 import { capitalised, formatList, withArticle } from '../../util/text';
 import type { Reporter } from './report';
-import { suggestBlock } from './suggestions';
+import { certainBlock, suggestBlock } from './suggestions';
 
 /**
  * Checks that a block and its inner blocks are known, allowed in their place, and have the required label. Attributes
@@ -61,7 +61,10 @@ function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: R
     ? `${capitalised(withArticle(keyword))} block is not allowed ${where}.`
     : `'${keyword}' is not a valid block ${where}.`;
   const hint = meant === undefined ? placeOf(keyword) : ` Did you mean ${meant}?`;
-  const fixes = meant === undefined ? [] : [reporter.replacement(`Change to ${meant}`, block.keyword.span, meant)];
+  const fits = !block.label || blockSchema(meant ?? '')?.label !== 'none';
+  const preferred = fits && certainBlock(keyword, parent?.keyword.text) !== undefined;
+  const fixes =
+    meant === undefined ? [] : [reporter.replacement(`Change to ${meant}`, block.keyword.span, meant, preferred)];
   reporter.report('language/unknown-block', `${what}${hint}`, block.keyword.span, fixes);
 }
 

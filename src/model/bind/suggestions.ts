@@ -1,7 +1,10 @@
-/** Finds the block or attribute that an unknown word stands for: an administrator's term, a Windows name, or a misspelling. */
+/**
+ * Finds the word of the language that an unknown word stands for. An administrator's term, a Windows name and a slip of
+ * spelling are certain. A word that is only similar is a guess, because it can mean the opposite.
+ */
 import { blocks, blockSchema, topKeywords } from '../../language/schema/schema';
 import type { BlockSchema } from '../../language/schema/types';
-import { nearest } from '../../util/text';
+import { correctedSpelling, nearest } from '../../util/text';
 
 /** Other names for the words of the language, without case or separators. A name can stand for different words in different blocks. */
 type Synonyms = Readonly<Record<string, readonly string[]>>;
@@ -71,6 +74,7 @@ const attributeSynonyms: Synonyms = {
   witness: ['witnessshare', 'witnessdisk', 'filesharewitness', 'diskwitness', 'cloudwitness', 'quorumdisk'],
   model: ['quorummodel', 'quorummode'],
   size: ['capacity'],
+  state: ['status'],
   address: ['ip', 'ipaddress'],
   kind: ['type'],
   type: ['kind'],
@@ -95,13 +99,22 @@ function findByName(
   return found?.[0];
 }
 
-/** Returns the keyword that was probably meant in a block of kind `parent` (undefined: at the top of a file). */
-export function suggestBlock(keyword: string, parent: string | undefined): string | undefined {
-  const allowed = parent === undefined ? [...topKeywords] : (blockSchema(parent)?.blocks ?? []);
+function blocksIn(parent: string | undefined): readonly string[] {
+  return parent === undefined ? [...topKeywords] : (blockSchema(parent)?.blocks ?? []);
+}
+
+/** Returns the keyword that was certainly meant in a block of kind `parent` (undefined: at the top of a file). */
+export function certainBlock(keyword: string, parent: string | undefined): string | undefined {
+  const allowed = blocksIn(parent);
   const candidates = allowed.map((word) => [word, blockSchema(word)] as const);
   const named = findByName(normalize(keyword), candidates, blockSynonyms);
   // A keyword of the language in the wrong place is not a misspelling.
-  return named ?? (blockSchema(keyword) ? undefined : nearest(keyword, allowed));
+  return named ?? (blockSchema(keyword) ? undefined : correctedSpelling(keyword, allowed));
+}
+
+/** Like {@link certainBlock}, but also guesses. */
+export function suggestBlock(keyword: string, parent: string | undefined): string | undefined {
+  return certainBlock(keyword, parent) ?? (blockSchema(keyword) ? undefined : nearest(keyword, blocksIn(parent)));
 }
 
 /** Returns the attribute of a block that has this name, Windows name or synonym. Attributes in `taken` are left out. */
@@ -111,17 +124,22 @@ export function attributeNamed(name: string, block: BlockSchema, taken?: Readonl
   return findByName(normalize(name).replace(/(?<=.)(?:bytes|[mgt]b)$/, ''), free, attributeSynonyms);
 }
 
+/** Returns the attribute of a block that was certainly meant. */
+export function certainAttribute(name: string, block: BlockSchema): string | undefined {
+  return attributeNamed(name, block) ?? correctedSpelling(name, Object.keys(block.attributes));
+}
+
 /** Returns the attribute of a block that was probably meant. Attributes in `taken` are not suggested. */
 export function suggestAttribute(name: string, block: BlockSchema, taken?: ReadonlySet<string>): string | undefined {
   const words = Object.keys(block.attributes).filter((word) => taken?.has(word) !== true);
   return attributeNamed(name, block, taken) ?? nearest(name, words);
 }
 
-/** Returns the attribute of a group that an attribute of a virtual machine was probably meant as. */
+/** Returns the attribute of a group that an attribute of a virtual machine was certainly meant as. */
 export function suggestRoleSetting(name: string): string | undefined {
   if (Object.hasOwn(blocks.virtual_machine.attributes, name)) return undefined;
   return suggestAttribute(name, blocks.virtual_machine) === undefined
-    ? suggestAttribute(name, blocks.group)
+    ? certainAttribute(name, blocks.group)
     : undefined;
 }
 
@@ -151,13 +169,11 @@ const valueSynonyms: Synonyms = {
   same_node: ['affinity'],
 };
 
-/** Returns the word among the valid values that was probably meant, such as `2022` for `Windows Server 2022`. */
-export function suggestValue(text: string, words: readonly string[]): string | undefined {
+/** Returns the word among the valid values that was certainly meant, such as `2022` for `Windows Server 2022`. */
+export function certainValue(text: string, words: readonly string[]): string | undefined {
   const name = normalize(text).replace(/^(?:windows|win|ws)?(?:server)?(20\d\d(?:r2)?)(?:standard|datacenter)?$/, '$1');
   const candidates = words.map((word) => [word, undefined] as const);
-  // no_cluster is the opposite of cluster, not a misspelling of it.
-  const similar = words.filter((word) => !/^no/i.test(text) || word.startsWith('n'));
-  return findByName(name, candidates, valueSynonyms) ?? nearest(text, similar);
+  return findByName(name, candidates, valueSynonyms) ?? correctedSpelling(text, words);
 }
 
 /** Returns the keyword of the only block inside `block` that has this attribute. */

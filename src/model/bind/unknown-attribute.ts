@@ -4,8 +4,16 @@ import { blockSchema } from '../../language/schema/schema';
 import type { BlockSchema } from '../../language/schema/types';
 import type { Attribute, Block } from '../../language/tree';
 import { capitalised, withArticle } from '../../util/text';
-import type { Reporter } from './report';
-import { isDependsOn, suggestAttribute, suggestBlock, suggestInnerBlock, suggestRoleSetting } from './suggestions';
+import { readValue } from './read-value';
+import { createReporter, type Reporter } from './report';
+import {
+  certainAttribute,
+  certainBlock,
+  isDependsOn,
+  suggestAttribute,
+  suggestInnerBlock,
+  suggestRoleSetting,
+} from './suggestions';
 
 interface Advice {
   readonly hint: string;
@@ -15,7 +23,17 @@ interface Advice {
 /** Up to this number, the `cpus` of a node are more likely its sockets than its logical processors. */
 const maxSockets = 8;
 
-function otherName({ name, value }: Attribute, block: Block, meant: string, reporter: Reporter): Advice {
+/** Checks whether a name certainly stands for `meant`, and its value fits there, apart from how it is written. */
+function isCertain({ name, value }: Attribute, schema: BlockSchema, meant: string, { declaration }: Reporter): boolean {
+  const attribute = schema.attributes[meant];
+  if (!attribute || certainAttribute(name.text, schema) !== meant) return false;
+  const reporter = createReporter(declaration);
+  if (value) readValue(attribute, value, { name: meant, reporter, uses: [] });
+  return reporter.findings.every(({ fixes }) => fixes.length > 0);
+}
+
+function otherName(item: Attribute, block: Block, schema: BlockSchema, meant: string, reporter: Reporter): Advice {
+  const { name, value } = item;
   // The value of `anti_affinity` is often the other role, which as a class would keep nothing apart.
   if (meant === 'anti_affinity_class_names' && !/class/i.test(name.text))
     return {
@@ -24,15 +42,16 @@ function otherName({ name, value }: Attribute, block: Block, meant: string, repo
     };
   const isFew = value?.kind === 'number' && value.value <= maxSockets;
   const mayBeSockets = block.keyword.text === 'node' && meant === 'processors' && isFew && /^cpus?$/i.test(name.text);
+  const preferred = !mayBeSockets && isCertain(item, schema, meant, reporter);
   return {
     hint: ` Did you mean ${meant}?${mayBeSockets ? ' It counts logical processors, not sockets.' : ''}`,
-    fixes: [reporter.replacement(`Change to ${meant}`, name.span, meant, !mayBeSockets)],
+    fixes: [reporter.replacement(`Change to ${meant}`, name.span, meant, preferred)],
   };
 }
 
 /** `vhdx = "…"` stands for the block `vhd "…"`. */
 function blockWithPath({ name, value }: Attribute, block: Block, reporter: Reporter): Advice | undefined {
-  const keyword = suggestBlock(name.text, block.keyword.text);
+  const keyword = certainBlock(name.text, block.keyword.text);
   if (keyword === undefined || blockSchema(keyword)?.label.endsWith('path') !== true) return undefined;
   const hint = ` Write ${keyword} "PATH", without '='.`;
   if (value?.kind !== 'string' && value?.kind !== 'name') return { hint };
@@ -69,7 +88,8 @@ export function reportUnknownAttribute(item: Attribute, block: Block, schema: Bl
   const name = item.name.text;
   const given = new Set(block.items.flatMap((other) => (other.kind === 'attribute' ? [other.name.text] : [])));
   const meant = suggestAttribute(name, schema, given);
-  const advice = meant === undefined ? blockWithPath(item, block, reporter) : otherName(item, block, meant, reporter);
+  const advice =
+    meant === undefined ? blockWithPath(item, block, reporter) : otherName(item, block, schema, meant, reporter);
   const hint = advice?.hint ?? placeHint(name, block, schema);
   const message = `${capitalised(withArticle(block.keyword.text))} has no attribute '${name}'.${hint}`;
   reporter.report('language/unknown-attribute', message, item.name.span, advice?.fixes);

@@ -48,7 +48,7 @@ describe('lines of a scenario', () => {
     ],
     ['expect SQL up in 5 min', 'expect SQL online within 5m'],
     ['expect SQL up within 5m', 'expect SQL online within 5m'],
-    ['expect SQL is running on HV1 after 5 minutes', 'expect SQL online on HV1 within 5m'],
+    ['expect SQL is running on HV1 in 5 minutes', 'expect SQL online on HV1 within 5m'],
     ['expect role SQL on HV1', 'expect group SQL online on HV1'],
     ['SQL should be back within 90 seconds', 'expect SQL online within 90s'],
     ['at 5m expect SQL running', 'expect SQL online at 5m'],
@@ -84,6 +84,9 @@ describe('lines of a scenario', () => {
     'expect SQL running for 5m',
     'expect outage of SQL above 5m',
     'wait 5m',
+    'expect SQL offline after 5m',
+    'expect SQL outlined',
+    'exclude SQL online',
     'expect SQL ofline',
     'at 0s ofline group SQL',
     'expect HV1 unquarantined',
@@ -215,6 +218,22 @@ describe('usual words', () => {
 
   it.each<[string, Partial<typeof parts>, Partial<typeof parts>]>([
     ['Windows Server 2022', { cluster: parts.cluster.replace('2022', 'Windows Server 2022') }, {}],
+    [
+      'Windows Server 2022 without quotes',
+      { cluster: parts.cluster.replace('version = "2022"', 'os = Windows Server 2022') },
+      {},
+    ],
+    [
+      'a guest system without quotes',
+      { role: parts.role.replace('memory', 'os = Windows Server 2022  memory') },
+      { role: parts.role.replace('memory', 'guest_os = "Windows Server 2022"  memory') },
+    ],
+    ['2022 without quotes', { cluster: parts.cluster.replace('"2022"', '2022') }, {}],
+    [
+      'two roles of a network',
+      { more: 'network N { role = cluster, client }' },
+      { more: 'network N { role = cluster, client }' },
+    ],
     ['10Gb', speed('10Gb'), speed('10Gbps')],
     ['10GB can be bytes', speed('10GB'), speed('10GB')],
     ['priority 3000', role('priority = 3000'), role('priority = high')],
