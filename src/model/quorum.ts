@@ -26,9 +26,14 @@ export function isCompleteShare(text: string): boolean {
   return /^\\\\[^\\]+\\[^\\]/.test(text);
 }
 
-/** Checks whether a text can be the name of a storage account in Azure, and is no word for having no witness. */
+/** Checks whether a text can be meant as a cloud witness: it is no path, and no word for having no witness. */
+function mayMeanAccount(text: string): boolean {
+  return !/^(?:no|none|no witness|-)?$|[\\/:]/i.test(text);
+}
+
+/** Checks whether a text can be the name of a storage account in Azure. */
 function isAccountName(text: string): boolean {
-  return /^[a-z\d]{3,24}$/.test(text) && text !== 'none';
+  return /^[a-z\d]{3,24}$/.test(text) && mayMeanAccount(text);
 }
 
 function isComputerName(cluster: Cluster, key: string): boolean {
@@ -66,16 +71,18 @@ export function witnessDefectOf(cluster: Cluster, quorum: Quorum | undefined): W
 }
 
 /** Checks whether an import has found the witness, but only the name of its resource. Earlier releases marked that with a comment. */
-function lacksImportedPath(quorum: Quorum): boolean {
+export function lacksImportedPath(quorum: Quorum): boolean {
   const { model, witness } = quorum.values;
   const mark = `# witness: not in the input (${witness?.text ?? ''})`;
   const isMarked = isAssumed(quorum, 'witness') || quorum.declaration.comments.some(({ text }) => text === mark);
   return model !== undefined && isMarked;
 }
 
-/** Checks whether a witness is written but has no vote. */
+/** Checks whether a witness is written but has no vote. A cloud witness has one even if Azure would refuse its name. */
 export function isWitnessUnusable(cluster: Cluster, quorum: Quorum | undefined): boolean {
-  return quorum !== undefined && witnessDefectOf(cluster, quorum) !== undefined && !lacksImportedPath(quorum);
+  const defect = witnessDefectOf(cluster, quorum);
+  if (!quorum || defect === undefined || lacksImportedPath(quorum)) return false;
+  return defect !== 'account' || !mayMeanAccount(quorum.values.witness?.text ?? '');
 }
 
 const diskModels: ReadonlySet<string | undefined> = new Set(['node_and_disk_majority', 'disk_only']);

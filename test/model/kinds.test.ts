@@ -24,7 +24,7 @@ import { errorsOf } from '../checks/support';
 import { clusterOf } from '../support/design';
 
 /** A design with an element of each kind, named `the_KIND`. */
-const text = String.raw`cluster the_cluster { quorum { witness = "thewitness" } }
+const text = String.raw`cluster the_cluster { quorum { witness = "the_witness" } }
 network the_network
 site the_site
 site End_of_the_link
@@ -49,7 +49,7 @@ scenario the_scenario { }
 
 const cluster = clusterOf(text);
 
-const nameOf = (kind: ElementKind): string => (kind === 'witness' ? 'thewitness' : `the_${kind}`);
+const nameOf = (kind: ElementKind): string => `the_${kind}`;
 
 /** Checks whether one of the ids is that of the element of a kind. */
 function hasId(ids: readonly (string | undefined)[], kind: ElementKind): boolean {

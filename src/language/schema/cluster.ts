@@ -326,7 +326,7 @@ export const clusterBlocks = {
         need: 'any',
         property: 'QuorumResource',
         unknownIfAbsent: false,
-        doc: 'The witness: a declared disk, a file share (`"\\\\server\\share"`) or a cloud account, as the model requires. Without a model, 3 to 24 lowercase letters and digits in quotes are a cloud account, unless they name a declared computer.',
+        doc: 'The witness: a declared disk, a file share (`"\\\\server\\share"`) or a cloud account, as the model requires. Without a model, any other name in quotes is a cloud account, unless it is that of a declared computer.',
         source: sources.quorum,
       },
       local_account: {

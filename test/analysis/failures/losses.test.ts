@@ -6,7 +6,7 @@ import { faultKinds } from '../../../src/model/kinds';
 import { clusterOf } from '../../support/design';
 
 const head = String.raw`
-cluster C { quorum { model = node_and_cloud_majority  witness = "account" } }
+cluster C { quorum { model = node_and_cloud_majority  witness = "w" } }
 node A { memory = 64GB  local_volumes = ["C:", "D:"] }
 node B { memory = 64GB }
 storage SAN

@@ -9,6 +9,7 @@ import {
   isCompleteShare,
   isSharePath,
   isWitnessUnusable,
+  lacksImportedPath,
   modelForWitness,
   witnessDefectOf,
   witnessKinds,
@@ -64,7 +65,7 @@ function faultOf(design: Checked, scope: QuorumScope): Fault | undefined {
   }
   // Other rules report a disk that is not declared, and a model that the release lacks.
   const defect = witnessDefectOf(design.cluster, quorum);
-  if ((defect === 'share' || defect === 'account') && isWitnessUnusable(design.cluster, quorum))
+  if ((defect === 'share' || defect === 'account') && !lacksImportedPath(quorum))
     return formFault(design.cluster, scope, witness);
   if (!isHost) return undefined;
   if (kind === 'disk') return disk && diskFault(design, scope, disk);
@@ -76,9 +77,12 @@ const nouns = { disk: 'a disk', share: 'a file share', account: 'the name of an 
 function formFault(cluster: Cluster, scope: QuorumScope, witness: WitnessValue): Fault {
   const why =
     witnessKinds[scope.model] === 'share' ? 'it names no share' : 'it is not a disk, a file share or a storage account';
+  const problem = isWitnessUnusable(cluster, scope.quorum)
+    ? `has no vote: ${why}`
+    : 'counts as a cloud witness, but is not the name of a storage account';
   return {
     severity: 'warning',
-    message: `The witness "${witness.text}" has no vote: ${why}.`,
+    message: `The witness "${witness.text}" ${problem}.`,
     detail: String.raw`Write a share as "\\SERVER\Share", a declared disk by its name, and an account in lowercase letters and digits. For no witness, remove the attribute.`,
     related: [],
     fixes: [...respell(cluster, scope, witness), useShare(scope)],
