@@ -8,6 +8,7 @@ describe('a witness in quotes', () => {
   it.each([
     [String.raw`\\NAS\Quorum`, 'node_and_file_share_majority', String.raw`\\NAS\Quorum`],
     ['//NAS/Quorum', 'node_and_file_share_majority', String.raw`\\NAS\Quorum`],
+    [String.raw`\\\\NAS\\Quorum`, 'node_and_file_share_majority', String.raw`\\NAS\Quorum`],
     ['contoso1', 'node_and_cloud_majority', 'contoso1'],
     ['Cloud Witness', 'node_and_cloud_majority', 'Cloud Witness'],
     ['None', 'node_majority', undefined],
@@ -35,7 +36,7 @@ group VM1 { virtual_machine VM1 { memory = 1GB } }`;
     [String.raw`witness = "\\FS\W"`, true],
     ['witness = "account"', true],
     ['model = node_and_cloud_majority  witness = "vm1"', true],
-    [String.raw`witness = "\\\\VM1\\W"`, false],
+    [String.raw`witness = "\\\\FS\\W"`, true],
     [String.raw`witness = "\\FS"`, false],
     ['witness = "vm1"', false],
     ['witness = "nas1"', false],
@@ -57,15 +58,13 @@ group VM1 { virtual_machine VM1 { memory = 1GB } }`;
   });
 
   it.each([
-    [String.raw`\\\\FS\\W`, String.raw`\\FS\W`, true],
-    [String.raw`\\\\VM1\\W`, String.raw`\\VM1\W`, false],
-    [String.raw`FS\W`, String.raw`\\FS\W`, false],
-    ['Account', 'account', false],
-    [String.raw`Q:\Quorum`, undefined, undefined],
-    ['VM1', undefined, undefined],
-    ['None', undefined, undefined],
-  ])('"%s" is corrected to %s', (text, meant, preferred) => {
+    [String.raw`FS\W`, String.raw`\\FS\W`],
+    ['Account', 'account'],
+    [String.raw`Q:\Quorum`, undefined],
+    ['VM1', undefined],
+    ['None', undefined],
+  ])('"%s" is corrected to %s', (text, meant) => {
     const fix = findingsIn(`witness = "${text}"`)[0]?.fixes.find(({ snippet }) => !snippet);
-    expect([fix?.edits[0]?.newText, fix?.preferred]).toEqual([meant && `"${meant}"`, preferred]);
+    expect(fix?.edits[0]?.newText).toBe(meant && `"${meant}"`);
   });
 });

@@ -3,6 +3,7 @@
 import { attributeSchema, blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema } from '../../language/schema/types';
 import type { Cluster } from '../../model/cluster';
+import { quorumSetup } from '../../model/quorum';
 import { hasTies } from '../../model/ties';
 import type { Dependency, Ref } from '../../model/values';
 import { writeBlocks, type ImportedBlocks } from '../import';
@@ -105,10 +106,10 @@ export function writeCompletedImport(input: ImportedBlocks, real: Cluster, desig
   /** The witness has a vote in the simulation, whether the input has it or not. */
   const withQuorum = (draft: Draft): Draft => {
     const { blocks = [] } = draft;
-    const quorum = design.quorum?.values;
+    const { witness } = quorumSetup(design);
     const hasWitness = blocks.some(({ keyword, values }) => keyword === 'quorum' && values?.['witness'] !== undefined);
-    if (draft.keyword !== 'cluster' || hasWitness || !quorum?.witness) return draft;
-    const values = { model: 'node_and_file_share_majority', witness: quorum.witness.text };
+    if (draft.keyword !== 'cluster' || hasWitness || witness === undefined) return draft;
+    const values = { model: 'node_and_file_share_majority', witness, assumed: ['witness'] };
     return {
       ...draft,
       blocks: [...blocks.filter(({ keyword }) => keyword !== 'quorum'), { keyword: 'quorum', values }],

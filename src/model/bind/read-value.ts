@@ -191,7 +191,8 @@ function readDependency(value: Value, context: ReadContext): Dependency | undefi
 function readWitness(value: Value, context: ReadContext): WitnessValue | undefined {
   if (!isWordValue(value)) return wrongType(context, value, 'a disk, or a share or account in quotes');
   const { declaration } = context.reporter;
-  const text = windowsPath(value.text);
+  // A share can be written with slashes, or with doubled backslashes as in JSON.
+  const text = /^[\\/]{2}/.test(value.text) ? `\\${value.text.replaceAll(/[\\/]+/g, '\\')}` : value.text;
   return {
     text,
     key: text.toLowerCase(),

@@ -6,7 +6,6 @@ import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk, Resource } from '../../../model/elements';
 import {
-  isCompleteShare,
   isSharePath,
   isWitnessUnusable,
   lacksImportedPath,
@@ -89,20 +88,14 @@ function formFault(cluster: Cluster, scope: QuorumScope, witness: WitnessValue):
   };
 }
 
-/** Corrects the backslashes of a share or the capitals of an account. Only a share outside the cluster is certain to be right then. */
-function respell(cluster: Cluster, scope: QuorumScope, witness: WitnessValue): readonly Fix[] {
+/** Adds the backslashes in front of a share, or corrects the capitals of an account. */
+function respell(cluster: Cluster, { quorum }: QuorumScope, witness: WitnessValue): readonly Fix[] {
   const { text, key, place } = witness;
-  const share = `\\\\${text
-    .split(/[\\/]+/)
-    .filter(Boolean)
-    .join('\\')}`;
-  const meant = isCompleteShare(share) && !text.includes(':') ? share : key;
-  const { quorum } = scope;
+  const meant = /^[^\\:]+\\/.test(text) ? `\\\\${text}` : key;
   const respelt = quorum && { ...quorum, values: { ...quorum.values, witness: { ...witness, text: meant } } };
   if (witnessDefectOf(cluster, respelt) !== undefined) return [];
   const newText = writeString(meant);
-  const preferred = scope.isHost && isSharePath(text) && !serverOfShare(cluster, meant);
-  return [{ title: `Change to ${newText}`, preferred, edits: [{ place, newText }] }];
+  return [{ title: `Change to ${newText}`, preferred: false, edits: [{ place, newText }] }];
 }
 
 function diskFault(design: Checked, scope: QuorumScope, disk: Disk): Fault | undefined {
@@ -128,10 +121,10 @@ function shareFault(cluster: Cluster, scope: QuorumScope, { text, place }: Witne
   }
   const host = serverOfShare(cluster, text);
   if (!host) return siteFault(cluster, text);
-  // Designs of 0.4.0 with `//server/share` must still pass `check`.
-  const hasSlashes = place.declaration.text.slice(place.span.start, place.span.end).includes('//');
+  // Designs of 0.4.0 with another spelling, such as `//server/share`, must still pass `check`.
+  const isRespelt = !place.declaration.text.startsWith(text, place.span.start + 1);
   return {
-    ...(hasSlashes && { severity: 'warning' }),
+    ...(isRespelt && { severity: 'warning' }),
     message: `The witness ${text} of ${scope.element.name} depends on the cluster itself: it is on ${host.name}.`,
     detail: 'If its node fails, the witness is lost just when its vote is needed.',
     related: [{ place: blockLabelOf(host), message: `${host.name} is declared here.` }],
