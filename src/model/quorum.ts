@@ -66,8 +66,8 @@ export function witnessDefectOf(cluster: Cluster, quorum: Quorum | undefined): W
   if (!witness || kind === undefined) return undefined;
   if (kind === 'disk') return cluster.disks.get(witness.key) ? undefined : kind;
   if (kind === 'share') return isCompleteShare(witness.text) ? undefined : kind;
-  if (!isAccountName(witness.text)) return kind;
-  return cluster.profile.quorumModels.includes(model) ? undefined : 'release';
+  if (mayMeanAccount(witness.text) && !cluster.profile.quorumModels.includes(model)) return 'release';
+  return isAccountName(witness.text) ? undefined : kind;
 }
 
 /** Checks whether an import has found the witness, but only the name of its resource. Earlier releases marked that with a comment. */

@@ -10,7 +10,7 @@ import { kindsBySlot } from '../model/kinds';
 import { siteLinks } from '../model/links';
 import { machineMb, nodeMb } from '../model/memory';
 import { disksUsedBy } from '../model/needs/storage';
-import { machinesOf } from '../model/owners';
+import { machinesOf, startingMachines } from '../model/owners';
 import { usableReplicaOf } from '../model/replicas';
 import type { ClusterState } from './state';
 import { subjectOf, type StateValue, type Subject, type SubjectKind } from './trace';
@@ -230,9 +230,12 @@ function hasItsDisks(cluster: Cluster, state: ClusterState, { kind, name }: Subj
 /** Checks whether clients can use a subject, whatever the cluster reports. */
 export function isServing(cluster: Cluster, state: ClusterState, subject: Subject): boolean {
   const group = subject.kind === 'group' ? cluster.groups.get(subject.name.toLowerCase()) : undefined;
-  const machines = group ? machinesOf(group) : [machineSubject(cluster, subject) ?? []].flat();
-  if (machines.length > 0)
-    return machines.every(({ name }) => state.get('virtual_machine', name, 'state') === 'serving');
+  const all = group ? machinesOf(group) : [machineSubject(cluster, subject) ?? []].flat();
+  const wanted = group ? startingMachines(group) : [];
+  const isUp = ({ name }: { readonly name: string }): boolean =>
+    state.get('virtual_machine', name, 'state') === 'serving';
+  if (group && stateOf(cluster, state, subject) === 'failed' && all.length > 0) return false;
+  if (all.length > 0) return (wanted.length > 0 ? wanted : all).every(isUp);
   if (isOutOfReach(cluster, state, subject) || !hasItsDisks(cluster, state, subject)) return false;
   const word = roleState(stateOf(cluster, state, subject), reachabilityOf(cluster, state, subject));
   return word === 'online' || word === 'up' || word === 'paused';

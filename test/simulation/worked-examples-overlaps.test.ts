@@ -234,6 +234,20 @@ const examples: readonly Example[] = [
     lines: ['at 0s fail node HV-04', 'at 19s fail node HV-03', 'expect S online at 22s', 'expect cluster running'],
   },
   {
+    says: 'a role serves without a virtual machine that is meant to be off, but not once it has failed',
+    design: designOf({
+      version: '2022',
+      nodes: 2,
+      quorum: share,
+      groups: [
+        'group G { owner = HV-01  generic_service S',
+        '  virtual_machine On { memory = 1GB }  virtual_machine Off { memory = 1GB  state = off } }',
+      ],
+    }),
+    lines: ['at 1m fail resource S permanently', 'expect group G serving at 30s', 'expect group G serving'],
+    refuted: ['group G serving'],
+  },
+  {
     says: 'a share that does not depend on its disk is reported online without it, but does not serve',
     design: designOf({
       version: '2022',

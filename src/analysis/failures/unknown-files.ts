@@ -21,7 +21,7 @@ type Place = Disk | Storage | Server;
 /** A resource that names no files, and its service. */
 type User = readonly [Resource, Service];
 
-/** Returns the virtual machines, SQL Server instances and shares that should run and name no files. */
+/** Returns the virtual machines, SQL Server instances, shares and file servers that should run and name no files. */
 export function withoutFiles(cluster: Cluster): readonly User[] {
   return servicesOf(cluster).flatMap((service) => {
     const { kind, name, machine, group } = service;

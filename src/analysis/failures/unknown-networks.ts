@@ -9,6 +9,7 @@ import { filePathsOf, providerKey } from '../../model/needs/storage';
 import {
   adaptersOn,
   carriesClients,
+  isConnected,
   networkNeededBy,
   networkOfAddress,
   networksFailingWith,
@@ -242,6 +243,20 @@ function joined<T extends Omit<UntestedFaults, 'faults'>>(all: readonly T[], key
     ),
     services: distinct(some.flatMap(({ services }) => services)),
   }));
+}
+
+/** An address that names no network may have no node left once those of one network have failed. */
+export function unknownAddressNodes(cluster: Cluster): readonly UntestedFaults[] {
+  const sets = addressNetworks(cluster).flatMap(({ networks, ...need }) => {
+    const nodes = cluster.nodes.all.filter((node) => networks.some((network) => isConnected(node, network)));
+    if (nodes.length === 0 || nodes.length === cluster.nodes.all.length) return [];
+    const locations = possibleFaults(cluster, locationKinds).filter((fault) =>
+      nodes.every((node) => failsWith(cluster, fault).nodes.includes(node)),
+    );
+    const all = [nodes.map(({ kind, name, key }) => ({ kind, name, key })), ...locations.map((fault) => [fault])];
+    return all.map((faults) => ({ ...need, faults }));
+  });
+  return joined(sets, ({ faults }) => faultsKey(faults));
 }
 
 /** Returns the sets of faults that take a network that a service may need. */

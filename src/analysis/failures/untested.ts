@@ -10,7 +10,7 @@ import { faultsKey, possibleFaults, type Fault } from './faults';
 import type { UntestedFaults } from './outcome';
 import { servicesOf, storageUserOf, type Service } from './services';
 import { unknownFiles } from './unknown-files';
-import { unknownNetworks } from './unknown-networks';
+import { unknownAddressNodes, unknownNetworks } from './unknown-networks';
 
 /** A node without a site or rack can be in any, and so can a rack without a site. Their votes and memory matter to all services. */
 function unknownPlaces(cluster: Cluster): readonly UntestedFaults[] {
@@ -73,6 +73,7 @@ type Search = (cluster: Cluster, kinds: readonly FaultKind[]) => readonly Untest
 const searches: readonly (readonly [Search, readonly FaultKind[]])[] = [
   [unknownPlaces, ['site', 'rack', 'link']],
   [unknownNetworks, ['network', 'switch', 'adapter', 'site', 'rack']],
+  [unknownAddressNodes, ['node', 'site', 'rack']],
   [unknownFiles, ['node']],
   [unknownFiles, ['disk', 'storage', 'server', 'switch', 'site', 'rack', 'link']],
 ];

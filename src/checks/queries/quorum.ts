@@ -33,13 +33,14 @@ export interface QuorumScope {
 
 /**
  * Returns the quorums in a declaration: that of the host cluster, declared or by default, and the declared ones of
- * guest clusters. Invalid or unsupported quorum models are left out, because they are already reported.
+ * guest clusters. Stated models that are invalid or unsupported are left out, because they are already reported.
  */
 export function quorumsIn(bound: BoundDeclaration, cluster: Cluster): readonly QuorumScope[] {
   const hosts = elementsIn(bound, 'cluster').filter((one) => one === cluster.settings);
   const guests = elementsIn(bound, 'guest_cluster').filter(({ quorum }) => quorum);
   return [...hosts.map((one) => hostScope(cluster, one)), ...guests.map((one) => guestScope(cluster, one))].filter(
-    ({ quorum, model, profile }) => !(quorum && isUnreadable(quorum, 'model')) && profile.quorumModels.includes(model),
+    ({ quorum, model, profile }) =>
+      !(quorum && isUnreadable(quorum, 'model')) && (!quorum?.values.model || profile.quorumModels.includes(model)),
   );
 }
 

@@ -154,10 +154,16 @@ function withDependencies(resource: Resource, group: Group): readonly Resource[]
   return [...all];
 }
 
-/** Checks whether a virtual machine, SQL Server instance or share leaves open where its data is. */
+/** Checks whether a resource is an ordinary file server whose role declares no shares. */
+function isBareFileServer(cluster: Cluster, resource: Resource): boolean {
+  if (resource.kind !== 'file_server' || resource.values.scale_out) return false;
+  return findGroup(cluster, resource.group)?.resources.some(({ kind }) => kind === 'file_share') === false;
+}
+
+/** Checks whether a virtual machine, SQL Server instance, share or file server leaves open where its data is. */
 export function lacksFiles(cluster: Cluster, resource: Resource): boolean {
   if (isVirtualMachine(resource)) return !namesFiles(cluster, resource);
-  const hasData = isSqlServer(resource) || resource.kind === 'file_share';
+  const hasData = isSqlServer(resource) || resource.kind === 'file_share' || isBareFileServer(cluster, resource);
   const group = hasData && !cluster.host ? findGroup(cluster, resource.group) : undefined;
   if (!group || guestOf(cluster, group)?.values.storage?.length) return false;
   // SQL Server only uses the disks that it depends on; a share can be on any of its role.
@@ -165,9 +171,10 @@ export function lacksFiles(cluster: Cluster, resource: Resource): boolean {
   return !sources.some((one) => namesFiles(cluster, one));
 }
 
-/** Returns the only place where such files can be. A role with a disk of its own has two, and so has a host with its drives. */
+/** Returns the only place where such files can be. A role with a disk of its own has two, and so has a host with its drives. A file server uses no shared volume. */
 export function onlyPlaceOf(cluster: Cluster, resource: Resource): Disk | Storage | undefined {
-  const only = lacksFiles(cluster, resource) ? sharedPlacesOf(cluster).only : undefined;
+  const only =
+    resource.kind !== 'file_server' && lacksFiles(cluster, resource) ? sharedPlacesOf(cluster).only : undefined;
   return only && cluster.groups.get(resource.group)?.resources.some(isDiskResource) === false ? only : undefined;
 }
 

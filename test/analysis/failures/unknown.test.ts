@@ -75,6 +75,25 @@ describe('what is not tested', () => {
     expect(found.map(({ faults }) => faults.map(({ name }) => name).join(' ')).sort()).toEqual(sets.toSorted());
   });
 
+  const twoSubnets = (role: string): string => `site N  site S  network LanN  network LanS
+node A { site = N  networks = [LanN] }
+node B { site = N  networks = [LanN] }
+node C { site = S  networks = [LanS] }
+storage SAN { kind = sas }
+disk Data { storage = SAN  volume "F:" }
+group G { ${role} }`;
+
+  // prettier-ignore
+  it.each<[role: string, kinds: readonly FaultKind[], sets: readonly string[]]>([
+    ['ip_address IP', ['node', 'site'], ['A B', 'C', 'N', 'S']],
+    ['ip_address IP { network = LanN }', ['node', 'site'], []],
+    ['file_server F', ['disk', 'storage'], ['Data', 'SAN']],
+    ['physical_disk Data  file_server F', ['disk', 'storage'], []],
+  ])('for a role with %s', (role, kinds, sets) => {
+    const found = untested(twoSubnets(role), kinds);
+    expect(found.map(({ faults }) => faults.map(({ name }) => name).join(' ')).sort()).toEqual(sets);
+  });
+
   it('is said once for each reason', () => {
     expect(
       untestedFailures(untested(cabled('Fabric { role = none }', onStorage('')), ['switch', 'adapter'])).map(

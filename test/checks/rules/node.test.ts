@@ -55,6 +55,7 @@ const rows: readonly Row[] = [
     text: addressOf('address = "10.0.9.7"  network = «LAN»'),
     says: ['10.0.9.7 is not in 10.0.0.0/24, the subnet of network LAN'],
   },
+  { code: outside, what: 'in no subnet', text: addressOf('address = «"10.7.0.7"»') },
   { code: outside, what: 'of another kind', text: addressOf('address = "10.0.9.7"  network = «Six»') },
   ...[
     'address = "10.0.9.7"  network = DMZ',

@@ -26,6 +26,17 @@ const rows: readonly Row[] = [
     what: `${text} as a witness`,
     text: design('2022', `quorum { witness = «"${text}"» }`, 2),
   })),
+  {
+    code: wrong,
+    what: 'a cloud witness before 2016',
+    text: design('2012R2', 'quorum { witness = «"account"» }', 2),
+    says: [['has no vote', '2016']],
+  },
+  {
+    code: wrong,
+    what: 'an account that is written like a share with slashes',
+    text: design('2022', 'quorum { model = node_and_cloud_majority  witness = «"//account.example"» }', 2),
+  },
   { code: unsuitable, what: 'an odd number of nodes', text: design('2008', 'quorum { model = node_majority }', 5) },
   {
     code: unsuitable,

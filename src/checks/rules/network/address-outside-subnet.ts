@@ -3,8 +3,8 @@
 import { writeName } from '../../../language/tokens';
 import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
-import type { Resource } from '../../../model/elements';
-import { isInSubnet } from '../../../model/networks';
+import type { Network, Resource } from '../../../model/elements';
+import { carriesClients, isInSubnet, networkOfAddress } from '../../../model/networks';
 import { groupsIn } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
@@ -18,14 +18,32 @@ export const addressOutsideSubnet: DeclarationRule = {
     ofEach(groupsIn(bound), ({ resources }) => ofEach(resources, (resource) => misplaced(cluster, resource))),
 };
 
-function misplaced({ networks }: Cluster, resource: Resource): readonly Found[] {
-  if (resource.kind !== 'ip_address') return [];
+/** A network can have IPv6 addresses beside its IPv4 subnet. */
+function isOutside(address: string, { values: { subnet = '' } }: Network): boolean {
+  return isInSubnet(address, subnet) === false && (subnet.includes(':') || !address.includes(':'));
+}
+
+/** Only a warning: the design may lack a network that the cluster has. */
+function withoutNetwork({ networks }: Cluster, resource: Resource, address: string): readonly Found[] {
+  const forClients = networks.all.filter(carriesClients);
+  if (forClients.length === 0 || !forClients.every((network) => isOutside(address, network))) return [];
+  return [
+    {
+      severity: 'warning',
+      message: `${resource.name} cannot come online: ${address} is in no subnet of a network for clients.`,
+      place: writtenValueOf(resource, 'address'),
+    },
+  ];
+}
+
+function misplaced(cluster: Cluster, resource: Resource): readonly Found[] {
+  if (resource.kind !== 'ip_address' || resource.values.address === undefined) return [];
+  const { networks } = cluster;
   const { address, network: ref } = resource.values;
-  const network = networks.get(ref?.key);
+  if (!ref) return networkOfAddress(cluster, resource) ? [] : withoutNetwork(cluster, resource, address);
+  const network = networks.get(ref.key);
   const subnet = network?.values.subnet;
-  if (address === undefined || !network || subnet === undefined || isInSubnet(address, subnet) !== false) return [];
-  // A network can have IPv6 addresses beside its IPv4 subnet.
-  if (address.includes(':') && !subnet.includes(':')) return [];
+  if (!network || subnet === undefined || !isOutside(address, network)) return [];
   const place = writtenValueOf(resource, 'network');
   const other = networks.all.find(({ values }) => isInSubnet(address, values.subnet ?? '') === true);
   const change = other && { title: `Use network ${other.name}`, newText: writeName(other.name) };

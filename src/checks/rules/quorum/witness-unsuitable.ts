@@ -33,9 +33,12 @@ export const witnessUnsuitable: DeclarationRule = {
   check: (bound, design) =>
     quorumsIn(bound, design.cluster).flatMap((scope) => {
       const { quorum } = scope;
-      const place = quorum?.values.witness?.place;
-      const fault = faultOf(design, scope);
-      return place && fault ? { ...fault, place } : [];
+      const [witness, fault] = [quorum?.values.witness, faultOf(design, scope)];
+      if (!witness || !fault) return [];
+      const { text, place, quoted } = witness;
+      // Designs of 0.4.0 with another spelling of a share, such as `//server/share`, must still pass `check`.
+      const isRespelt = quoted && isSharePath(text) && !place.declaration.text.startsWith(text, place.span.start + 1);
+      return { ...fault, place, ...(isRespelt && { severity: 'warning' }) };
     }),
 };
 
@@ -62,20 +65,24 @@ function faultOf(design: Checked, scope: QuorumScope): Fault | undefined {
     const message = `${model} requires ${nouns[kind]} as its witness, but ${what}.`;
     return { message, related: [], fixes: useWritten(design, scope) };
   }
-  // Other rules report a disk that is not declared, and a model that the release lacks.
+  // Other rules report a disk that is not declared.
   const defect = witnessDefectOf(design.cluster, quorum);
-  if ((defect === 'share' || defect === 'account') && !lacksImportedPath(quorum))
-    return formFault(design.cluster, scope, witness);
+  if (defect && defect !== 'disk' && !lacksImportedPath(quorum))
+    return formFault(design.cluster, scope, witness, defects[defect]);
   if (!isHost) return undefined;
   if (kind === 'disk') return disk && diskFault(design, scope, disk);
-  return kind === 'share' ? shareFault(design.cluster, scope, witness) : undefined;
+  return kind === 'share' ? shareFault(design.cluster, scope, witness.text) : undefined;
 }
 
 const nouns = { disk: 'a disk', share: 'a file share', account: 'the name of an account' } as const;
 
-function formFault(cluster: Cluster, scope: QuorumScope, witness: WitnessValue): Fault {
-  const why =
-    witnessKinds[scope.model] === 'share' ? 'it names no share' : 'it is not a disk, a file share or a storage account';
+const defects = {
+  share: 'it names no share',
+  account: 'it is not a disk, a file share or a storage account',
+  release: 'a cloud witness needs Windows Server 2016 or later',
+} as const;
+
+function formFault(cluster: Cluster, scope: QuorumScope, witness: WitnessValue, why: string): Fault {
   const problem = isWitnessUnusable(cluster, scope.quorum)
     ? `has no vote: ${why}`
     : 'counts as a cloud witness, but is not the name of a storage account';
@@ -113,7 +120,7 @@ function diskFault(design: Checked, scope: QuorumScope, disk: Disk): Fault | und
   };
 }
 
-function shareFault(cluster: Cluster, scope: QuorumScope, { text, place }: WitnessValue): Fault | undefined {
+function shareFault(cluster: Cluster, scope: QuorumScope, text: string): Fault | undefined {
   if (text === sharePlaceholder) {
     const message = `The witness ${text} of ${scope.element.name} is only a placeholder.`;
     const detail = 'Write the path of your file share.';
@@ -121,10 +128,7 @@ function shareFault(cluster: Cluster, scope: QuorumScope, { text, place }: Witne
   }
   const host = serverOfShare(cluster, text);
   if (!host) return siteFault(cluster, text);
-  // Designs of 0.4.0 with another spelling, such as `//server/share`, must still pass `check`.
-  const isRespelt = !place.declaration.text.startsWith(text, place.span.start + 1);
   return {
-    ...(isRespelt && { severity: 'warning' }),
     message: `The witness ${text} of ${scope.element.name} depends on the cluster itself: it is on ${host.name}.`,
     detail: 'If its node fails, the witness is lost just when its vote is needed.',
     related: [{ place: blockLabelOf(host), message: `${host.name} is declared here.` }],
