@@ -49,6 +49,16 @@ const examples: readonly Example[] = [
     lines: [`at 0s ${first}`, `at ${second}`, `expect cluster ${state} at 1m`],
   })),
   {
+    says: 'no role fails over on the vote of a node that has failed and is not missed yet',
+    design: designOf({ version: '2022', nodes: 3, quorum: none, groups: [service('S', 'owner = HV-01')] }),
+    lines: [
+      'at 0s fail node HV-01',
+      'at 15s fail node HV-02',
+      'expect cluster stopped at 21s',
+      'expect S offline at 30s',
+    ],
+  },
+  {
     says: 'votes are adjusted once a node that was not missed yet is back',
     design: designOf({ version: '2022', nodes: 3, quorum: share }),
     lines: [

@@ -248,6 +248,24 @@ const examples: readonly Example[] = [
     refuted: ['group G serving'],
   },
   {
+    says: 'the outage of a role in guests counts from when its host began to hold I/O',
+    design: `cluster C { version = "2022"  quorum { ${share} } }
+      network LAN  network ISCSI { role = none }
+      node H1 { memory = 32GB }  node H2 { memory = 32GB }
+      storage Array { kind = iscsi  networks = [ISCSI] }
+      disk Data { storage = Array  volume "S:" }
+      group A { owner = H1  virtual_machine A { memory = 1GB  vhd "\\\\NAS\\VMs\\a.vhdx" } }
+      group B { owner = H2  virtual_machine B { memory = 1GB  vhd "\\\\NAS\\VMs\\b.vhdx" } }
+      guest_cluster G { members = [A, B]  storage = [Array]  group Db { owner = A  physical_disk Data } }`,
+    lines: [
+      'at 0s disconnect node H1 from network ISCSI',
+      'expect outage of G below 1m',
+      'expect outage of Db below 1m',
+      'expect outage of G below 2m',
+    ],
+    refuted: ['outage of G below 1m', 'outage of Db below 1m'],
+  },
+  {
     says: 'a share that does not depend on its disk is reported online without it, but does not serve',
     design: designOf({
       version: '2022',

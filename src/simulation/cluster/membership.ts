@@ -24,6 +24,7 @@ import {
   mayBeMember,
   nodeWithoutVote,
   rivalOf,
+  tallyOf,
   voters,
   withAllConnected,
   witnessOwner,
@@ -239,6 +240,15 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
   return last;
 }
 
+/** A failed member cannot vote in a regroup, even before it is missed. Stops the cluster if it needs that vote. */
+function stopsForUndetected(engine: Engine, cause: number): boolean {
+  const live = membersUp(engine);
+  const tally = tallyOf(engine, live);
+  if (live.length === voters(engine).length || engine.forcedQuorum || tally.present >= tally.needed) return false;
+  stopCluster(engine, cause, [tally]);
+  return true;
+}
+
 /**
  * Agrees on the new membership, once enough heartbeats are missed since `since`: failed nodes are removed; if the
  * others are partitioned, the side with quorum continues. Returns the event in which the last of them left, or
@@ -256,6 +266,7 @@ function regroup(engine: Engine, since: number, heartbeat: Heartbeat, cause: num
   const last = cut ?? dead;
   if (last !== undefined) noteChoice(engine, 'vote-highest-number', voteless);
   if (last === 'stopped') return cause;
+  if (last !== undefined && stopsForUndetected(engine, last)) return cause;
   if (last !== undefined || isWitnessDue) noteVoteChange(engine, last ?? cause);
   if (last === undefined) return cause;
   const removed = members.filter(({ member }) => !member);

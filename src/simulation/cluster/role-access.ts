@@ -14,6 +14,7 @@ import {
 } from '../questions/networks';
 import { isUp } from '../questions/nodes';
 import { describeDisk, isAccessible, pathKey } from '../questions/storage';
+import { unansweredSince } from '../resources/storage-paths';
 import { ruleDetails, timings, type RuleId } from '../rules';
 import { record, type Engine } from '../state/engine';
 import type { RoleAccess } from '../state/infrastructure';
@@ -123,19 +124,12 @@ function scaleOutProblem(engine: Engine, group: GroupRun, { volumes }: ScaleOutR
   return { reason: 'disk', text: `${describeDisk(disk)} is unavailable`, cause: event ?? latestCause(engine, group) };
 }
 
-/** Returns since when clients have had no answer: now, or since the last node began to hold I/O that has just failed. */
-function unansweredSince(engine: Engine, { volumes }: ScaleOutRole): number {
-  const { infrastructure, nodeList, recorder, pathsChanged, now } = engine;
+/** Returns the keys of the paths to the volumes that no node can access. */
+function lostPathsOf(engine: Engine, { volumes }: ScaleOutRole): readonly string[] {
   const lost = volumes.filter((disk) => !isAccessible(engine, disk));
-  const paths = lost.flatMap(({ storage }) =>
-    storage ? nodeList.map(({ node }) => pathKey(node.key, storage.key)) : [],
+  return lost.flatMap(({ storage }) =>
+    storage ? engine.nodeList.map(({ node }) => pathKey(node.key, storage.key)) : [],
   );
-  const times = paths.flatMap((path) => {
-    const [held, changed] = [infrastructure.heldPaths.get(path), pathsChanged.get(path)];
-    const hasJustFailed = held !== undefined && changed !== undefined && recorder.log.timeOf(changed) === now;
-    return hasJustFailed ? [recorder.log.timeOf(held)] : [];
-  });
-  return times.length > 0 ? Math.max(...times) : now;
 }
 
 /** Lets the clients of a scale-out file server wait for an answer. If none comes, the outage counts from `from_ms`. */
@@ -161,7 +155,7 @@ function reviewScaleOut(engine: Engine, role: ScaleOutRole): void {
     access.sessionTimeout = undefined;
     access.hasClients = !isStopped && (isOnline || access.hasClients);
   } else if (access.hasClients && !access.sessionTimeout)
-    startSessionTimeout(engine, group, access, unansweredSince(engine, role));
+    startSessionTimeout(engine, group, access, unansweredSince(engine, lostPathsOf(engine, role)));
 
   const isServedElsewhere = access.hasClients && !isOnline && group.state !== 'failed';
   if (isServedElsewhere !== (access.reachable === true)) {

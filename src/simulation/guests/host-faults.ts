@@ -29,6 +29,7 @@ import {
 } from '../questions/networks';
 import { hostOf, isUp, nodeOfShareHost, takesGroups } from '../questions/nodes';
 import { hasPathToDisk, pathKey } from '../questions/storage';
+import { stallsOfChange, unansweredSince } from '../resources/storage-paths';
 import type { RuleId } from '../rules';
 import { record, type Engine, type GuestRun } from '../state/engine';
 import type { Partition } from '../state/faults';
@@ -329,14 +330,13 @@ function describePath({ node, storage, isLost }: ChangedPath): string {
   return `${node.subject.name} ${does} ${storage.label}: its host has ${isLost ? 'no' : 'a'} path to it`;
 }
 
-/** Returns the last event that has changed one of these paths: a path of the host, or a move to another host. */
-function causeOf(host: Engine, guest: GuestRun, changed: readonly ChangedPath[]): number {
-  const events = changed.map(({ node, storage }) => {
+/** Returns the keys of the paths of the hosts behind those of their members. */
+function hostPathsOf(host: Engine, guest: GuestRun, changed: readonly ChangedPath[]): readonly string[] {
+  return changed.flatMap(({ node, storage }) => {
     const member = guest.members.find((one) => one.node === node);
     const on = member && hostOf(host, member.machine);
-    return (on && host.pathsChanged.get(pathKey(on.node.key, storage.key))) ?? 0;
+    return on ? pathKey(on.node.key, storage.key) : [];
   });
-  return lastMoveAfter(host, guest, Math.max(...events) || host.networksChanged);
 }
 
 /** Applies the paths of the hosts to the storage that members access through them. */
@@ -355,16 +355,22 @@ export function followHostPaths(host: Engine, guest: GuestRun): void {
   const changed = changedPaths(host.cluster, guest, paths, lost);
   if (changed.length === 0) return;
   const back = changed.filter(({ isLost }) => !isLost);
-  paths.clear();
-  for (const path of lost) paths.add(path);
+  const ofHosts = hostPathsOf(host, guest, changed);
+  const lastChange = Math.max(0, ...ofHosts.map((path) => host.pathsChanged.get(path) ?? 0));
   const event = record(engine, {
     kind: 'storage',
     code: 'paths_changed',
     subject: subjectOf('cluster', guest.guest.name),
-    cause: causeOf(host, guest, changed),
+    cause: lastMoveAfter(host, guest, lastChange || host.networksChanged),
     text: changed.map(describePath).join('; '),
   });
-  engine.consequences.storageChanged(engine, event, back.length === 0);
+  const stalls = stallsOfChange(engine, unansweredSince(host, ofHosts), () => {
+    paths.clear();
+    for (const path of lost) paths.add(path);
+    engine.consequences.storageChanged(engine, event, back.length === 0);
+  });
+  for (const stall of stalls.filter(({ from_ms }) => from_ms < host.now))
+    host.infrastructure.stalls.push({ ...stall, subjects: [guest.subject, ...stall.subjects] });
   for (const { node, storage } of back) engine.consequences.pathAvailable(engine, node.node.key, storage.key, event);
 }
 

@@ -6,6 +6,7 @@ import { pathTimeoutMs, switchesOfStorage } from '../../model/cabling';
 import { formatDuration } from '../../model/duration';
 import type { Storage } from '../../model/elements';
 import { reaches } from '../../model/owners';
+import type { Stall } from '../../run/outages';
 import { subjectOf, type Subject } from '../../run/trace';
 import { formatList } from '../../util/text';
 import { lackSiteLink } from '../questions/links';
@@ -42,12 +43,18 @@ function lacksDisk(engine: Engine, resource: ResourceRun): boolean {
   return lostSharedDisk(engine, resource) !== undefined || lostUndeclaredNeed(engine, resource) !== undefined;
 }
 
-/** Returns a virtual machine with its applications, and the guest clusters and NLB clusters that it is a member of. */
+/** Returns a virtual machine with its applications, and the guest clusters and NLB clusters that it is a member of, with their roles. */
 function subjectsOfMachine({ cluster }: Engine, { subject, machine, workloads }: MachineRun): readonly Subject[] {
   const nested = [...cluster.guestClusters.all, ...cluster.nlbClusters.all].filter(({ values }) =>
     values.members?.some(({ key }) => key === machine.key),
   );
-  return [subject, ...workloads.map((one) => one.subject), ...nested.map(({ kind, name }) => subjectOf(kind, name))];
+  const inside = nested.flatMap((one) => (one.kind === 'guest_cluster' ? one.groups : []));
+  return [
+    subject,
+    ...workloads.map((one) => one.subject),
+    ...[...nested, ...inside].map(({ kind, name }) => subjectOf(kind, name)),
+    ...inside.flatMap(({ resources }) => resources.map(({ name }) => subjectOf('resource', name))),
+  ];
 }
 
 /** Returns what stops with a resource: its group, and everything in that. */
@@ -60,23 +67,42 @@ function subjectsOfGroup(engine: Engine, { group }: ResourceRun): readonly Subje
   ];
 }
 
+/** Returns since when I/O on some paths has had no answer: now, or since the last of them began to hold I/O that has just failed. */
+export function unansweredSince(
+  { infrastructure, recorder, pathsChanged, now }: Engine,
+  paths: readonly string[],
+): number {
+  const times = paths.flatMap((path) => {
+    const [held, changed] = [infrastructure.heldPaths.get(path), pathsChanged.get(path)];
+    const hasJustFailed = held !== undefined && changed !== undefined && recorder.log.timeOf(changed) === now;
+    return hasJustFailed ? [recorder.log.timeOf(held)] : [];
+  });
+  return times.length > 0 ? Math.max(...times) : now;
+}
+
+/** Changes paths, and returns a stall for each resource that loses a disk by that. Its I/O was held since `from_ms`. */
+export function stallsOfChange(engine: Engine, from_ms: number, changePaths: () => void): readonly Stall[] {
+  const served = [...engine.resources.values()].filter((one) => one.state === 'online' && !lacksDisk(engine, one));
+  changePaths();
+  return served
+    .filter((one) => lacksDisk(engine, one))
+    .map((one) => ({ subjects: subjectsOfGroup(engine, one), from_ms, to_ms: one.healthCheck?.time_ms ?? engine.now }));
+}
+
 /** Disconnects nodes whose I/O was held since an event. What loses its disks now has been unavailable since then. */
 function timeOut(engine: Engine, storage: Storage, held: readonly NodeRun[], since: number): void {
   const { heldPaths, timedOutPaths, stalls } = engine.infrastructure;
   const nodes = held.filter(({ node }) => heldPaths.get(pathKey(node.key, storage.key)) === since);
   if (nodes.length === 0) return;
   const from_ms = engine.recorder.log.timeOf(since);
-  const served = [...engine.resources.values()].filter((one) => one.state === 'online' && !lacksDisk(engine, one));
   const hasDisks = (local: LocalMachine): boolean => lostLocalDisk(engine, local) === undefined;
   const servedLocals = engine.localMachines.filter(hasDisks);
   for (const { node } of nodes) timedOutPaths.add(pathKey(node.key, storage.key));
   const what = `${nodes.length === 1 ? 'is' : 'are'} disconnected from ${storage.name}`;
   const text = `${namesOf(nodes)} ${what} after ${formatDuration(engine.now - from_ms)} without a path`;
-  applyPathChanges(engine, keysOf(nodes), storage.key, recordPaths(engine, storage, since, text));
-  for (const resource of served.filter((one) => lacksDisk(engine, one))) {
-    const to_ms = resource.healthCheck?.time_ms ?? engine.now;
-    stalls.push({ subjects: subjectsOfGroup(engine, resource), from_ms, to_ms });
-  }
+  const disconnect = (): void =>
+    applyPathChanges(engine, keysOf(nodes), storage.key, recordPaths(engine, storage, since, text));
+  for (const stall of stallsOfChange(engine, from_ms, disconnect)) stalls.push(stall);
   for (const { run } of servedLocals.filter((local) => !hasDisks(local)))
     stalls.push({ subjects: subjectsOfMachine(engine, run), from_ms, to_ms: engine.now });
 }
