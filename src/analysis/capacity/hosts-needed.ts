@@ -37,6 +37,8 @@ export interface HostsNeeded extends Requirements {
   readonly withoutWitness: HostsNeeded | undefined;
   /** What the loss of a site or rack leaves running today, and would not with these nodes. */
   readonly givenUp: readonly GivenUp[];
+  /** Whether a failure stops roles of lower priority to make room. */
+  readonly preempts: boolean;
 }
 
 /** Searches among ascending numbers of nodes, of which the one at the index `known` is enough or is beyond the end. */
@@ -74,7 +76,18 @@ function* countNodes(cluster: Cluster, requirements: Requirements): Generator<Pr
   const shortage =
     fewer === undefined ? undefined : (nodes.calculatedShortage(fewer) ?? shortageOf(fewer, found.failure));
   const built = nodes.build(count ?? cluster.nodes.all.length);
-  return { ...requirements, totals, usableMb, count, built, shortage, withoutWitness: undefined, givenUp: [] };
+  const preempts = count !== undefined && nodes.preempts(count);
+  return {
+    ...requirements,
+    totals,
+    usableMb,
+    count,
+    built,
+    shortage,
+    preempts,
+    withoutWitness: undefined,
+    givenUp: [],
+  };
 }
 
 /** A design without a witness gets one if that saves a node. */

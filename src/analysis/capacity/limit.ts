@@ -69,7 +69,10 @@ function limitOf(cluster: Cluster, { faults, run, down, whyDown }: FailureOutcom
 }
 
 /** Verifies a cluster. Returns undefined if it survives. */
-export type LimitFinder = (cluster: Cluster) => Generator<Progress, CapacityLimit | undefined, undefined>;
+export type LimitFinder = (
+  cluster: Cluster,
+  simulator?: FailureSimulator,
+) => Generator<Progress, CapacityLimit | undefined, undefined>;
 
 /** The few sites and racks come first, because their loss is the harder one. */
 function* firstCounterexample(
@@ -88,9 +91,9 @@ function* firstCounterexample(
 export function createLimitFinder(tolerance: Tolerance): LimitFinder {
   let suspect: readonly Fault[] = [];
   let done = 0;
-  return function* (cluster) {
+  return function* (cluster, given) {
     yield { done, total: done + 1 };
-    const simulator = new FailureSimulator(cluster);
+    const simulator = given ?? new FailureSimulator(cluster);
     const possible = new Set(possibleFaults(cluster, tolerance.kinds).map((fault) => faultsKey([fault])));
     const isSuspected = suspect.length > 0 && suspect.every((fault) => possible.has(faultsKey([fault])));
     const known =

@@ -7,6 +7,7 @@ import { defaultResiliency, isPool, whyResiliencyUnsupported, type Resiliency } 
 import type { ProcessorLimit } from '../../model/processors';
 import { storagesOf } from '../../model/replicas';
 import { servicesOf } from '../failures/services';
+import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { equalNodes, nodeSizeOf, type EqualNodes, type NodeSize } from './equal-nodes';
 import { createLimitFinder, type CapacityLimit, type LimitFinder } from './limit';
@@ -86,8 +87,8 @@ function maxNodes({ profile, storages, nodes }: Cluster): number {
   return Math.max(nodes.all.length, ofPools ?? profile.maximumNodes);
 }
 
-/** The clusters of equal nodes that are known to survive, for each design. Alternatives differ in their cores, but have the same runs. */
-const survivors = new WeakMap<Cluster, Set<string>>();
+/** The clusters of equal nodes that are known to survive, for each design, and whether they preempt. Alternatives differ in their cores, but have the same runs. */
+const survivors = new WeakMap<Cluster, Map<string, boolean>>();
 
 /** Returns all that the runs of equal nodes depend on. Processors only count while a virtual machine lacks some. */
 function keyOfRuns(cluster: Cluster, count: number, { node, growth, failures, kinds }: Requirements): string {
@@ -107,6 +108,7 @@ export class NodeCounts {
   readonly #grown: EqualNodes;
   readonly #today: EqualNodes | undefined;
   readonly #findLimit: LimitFinder;
+  readonly #survivors: Map<string, boolean>;
 
   constructor(
     readonly cluster: Cluster,
@@ -116,6 +118,9 @@ export class NodeCounts {
     this.#grown = equalNodes(withGrownMemory(cluster, growth), requirements);
     this.#today = growth === 0 ? undefined : equalNodes(cluster, requirements);
     this.#findLimit = createLimitFinder(requirements);
+    const shared = survivors.get(cluster) ?? new Map<string, boolean>();
+    survivors.set(cluster, shared);
+    this.#survivors = requirements.kept?.length ? new Map() : shared;
     this.totals = demandTotalsOf(cluster, requirements);
     this.largest = this.build(maxNodes(cluster));
     this.needsMb = protectedMb(this.largest);
@@ -162,23 +167,24 @@ export class NodeCounts {
     return this.volumeShortage(count) ?? (lacking && { ...lacking, count });
   }
 
+  /** Checks whether a number of nodes that has been verified preempts roles after a failure. */
+  preempts(count: number): boolean {
+    return this.#survivors.get(keyOfRuns(this.cluster, count, this.requirements)) === true;
+  }
+
   /** Verifies a number of nodes. Returns undefined if it survives. */
   *limitOf(count: number, node = this.requirements.node): Generator<Progress, CapacityLimit | undefined, undefined> {
     const { cluster, requirements } = this;
-    if (requirements.kept?.length) return yield* this.#simulate(count, node);
     const key = keyOfRuns(cluster, count, { ...requirements, node });
-    if (survivors.get(cluster)?.has(key)) return undefined;
-    const limit = yield* this.#simulate(count, node);
-    if (!limit) survivors.set(cluster, (survivors.get(cluster) ?? new Set<string>()).add(key));
-    return limit;
-  }
-
-  *#simulate(count: number, node: NodeSize): Generator<Progress, CapacityLimit | undefined, undefined> {
-    const { cluster, requirements } = this;
-    if (requirements.kept?.some(({ isWanted }) => !isWanted) && isAsToday(cluster, count, { ...requirements, node }))
-      return yield* createLimitFinder({ ...requirements, kept: [] })(this.#grown.build(count, node));
-    const limit = yield* this.#findLimit(this.#grown.build(count, node));
+    if (this.#survivors.has(key)) return undefined;
+    const keepsToday =
+      requirements.kept?.some(({ isWanted }) => !isWanted) && isAsToday(cluster, count, { ...requirements, node });
+    const findLimit = keepsToday ? createLimitFinder({ ...requirements, kept: [] }) : this.#findLimit;
+    const grown = new FailureSimulator(this.#grown.build(count, node));
     // Smaller virtual machines are placed differently, so the cluster is verified before its growth too.
-    return limit ?? (this.#today && (yield* this.#findLimit(this.#today.build(count, node))));
+    const today = keepsToday ? undefined : this.#today;
+    const limit = (yield* findLimit(grown.cluster, grown)) ?? (today && (yield* findLimit(today.build(count, node))));
+    if (!limit) this.#survivors.set(key, grown.hasPreempted);
+    return limit;
   }
 }

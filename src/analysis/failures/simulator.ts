@@ -96,6 +96,8 @@ export class FailureSimulator {
    * load balancer does, the first whole hour after it has settled.
    */
   readonly starts: readonly [0] | readonly [0, number];
+  /** Whether a role was preempted in any run so far. */
+  hasPreempted = false;
   readonly #exempt: ReadonlySet<Service>;
   readonly #downAtRest: ReadonlySet<Service>;
   readonly #mayHaveReplicas: boolean;
@@ -202,6 +204,7 @@ export class FailureSimulator {
     const { cluster } = this;
     const lengths = new Map<Service, number>();
     for (const outage of run.outages) {
+      this.hasPreempted ||= outage.waits.some(({ why }) => why === 'preempted');
       const service = findService(cluster, outage.subject);
       if (!service || (this.#outagesAtRest.size > 0 && this.#outagesAtRest.has(outageKey(outage)))) continue;
       lengths.set(service, (lengths.get(service) ?? 0) + (outage.to_ms ?? Infinity) - outage.from_ms);

@@ -82,6 +82,7 @@ function alternativeRow({ needed, origin, decisive }: Alternative): AlternativeR
     remark: [
       ...(withoutWitness ? ['and a witness'] : []),
       ...(originLabels[origin] ? [originLabels[origin]] : []),
+      ...(needed.preempts ? ['with preemption'] : []),
       ...distinct(needed.givenUp.map(({ fault }) => `less without a ${fault.kind}`)),
     ].join(', '),
     memory: formatSize(node.memory),

@@ -37,6 +37,10 @@ export function describeGivenUp(givenUp: readonly GivenUp[]): string {
   );
 }
 
+export function describePreemption({ preempts }: HostsNeeded): string | undefined {
+  return preempts ? 'With these nodes, a failover stops VMs of lower priority to make room.' : undefined;
+}
+
 /** Names the stopped virtual machines for which a node is too small even if it is empty; undefined if there are none. */
 export function describeStopped({ built, usableMb, count }: HostsNeeded): string | undefined {
   const [node] = built.nodes.all;
@@ -113,6 +117,7 @@ export function remarksOf(
     decisive.toSorted((one, other) => one.count - other.count)[0];
   return [
     describeGivenUp(givenUp),
+    describePreemption(needed),
     describeStopped(needed),
     describeSmallDisks(needed),
     withoutWitness && `Without a witness, ${formatOtherNeed(withoutWitness)}.`,

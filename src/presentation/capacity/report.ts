@@ -12,7 +12,7 @@ import type { ReportSection } from '../report/document';
 import { describeUncountedMemory } from '../verdict';
 import type { Alternative } from './alternatives';
 import { describeStorageUnits, describeUncounted, nodeAssumptions } from './assumptions';
-import { describeGivenUp, remarksOf } from './remarks';
+import { describeGivenUp, describePreemption, remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import { describeLimiting, reasonLines } from './sentences';
 import { describeNeedAlone, sizingVerdict } from './verdict';
@@ -64,6 +64,7 @@ export function sizingSentences(cluster: Cluster, sizing: ExplainedSizing | unde
       describeNeedAlone(cluster, sizing),
       describeLimiting(needed),
       describeGivenUp(needed.givenUp),
+      describePreemption(needed),
       ...describeStorageUnits(needed),
       ...uncounted,
       off,
