@@ -6,6 +6,7 @@ import { isPosition, isRecord } from '../../protocol/parse';
 import { createDisposables, type Disposable } from './async';
 import { revealLine } from './designs';
 import { guard } from './errors';
+import { firstPage } from './first-page';
 import { pageFolder, pageHtml, type PageBundle } from './page-html';
 import type { Services } from './services';
 
@@ -97,6 +98,7 @@ export abstract class PageChannel<To extends PageMessage> implements Disposable 
 
   /** Handles a message that has not been validated yet. */
   receive(value: unknown): void {
+    firstPage.noteLoaded();
     const message = isRecord(value) ? value : {};
     if (message['type'] === 'ready') this.loaded();
     else if (!this.#handle(message)) this.#log.warn('A page sent an unknown message.');
@@ -256,6 +258,7 @@ export function pageInPanel<To>(panel: vscode.WebviewPanel, owner: PanelPageOwne
       return loaded;
     },
     noteReady: () => {
+      firstPage.noteLoaded();
       loaded = true;
     },
     post: (message) => {
