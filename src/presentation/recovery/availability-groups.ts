@@ -156,7 +156,7 @@ export function removeReplicaInstructions(
   return [
     instruction({
       title: 'Only if a log disk would fill: remove the lost replicas',
-      text: `The transaction logs on ${primary} grow despite log backups: watch the free space. Removed replicas must be set up anew.`,
+      text: `The transaction logs on ${primary} grow despite log backups: watch the free space. Removed replicas must be set up again.`,
       ...inSqlServer(primary, ['USE master;', ...commands]),
       expect: 'the next log backup frees space inside the logs.',
     }),
