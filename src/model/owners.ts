@@ -107,12 +107,16 @@ export function possibleOwners(cluster: Cluster, group: Group): readonly Cluster
   return cluster.nodes.all.filter((node) => lists.every((list) => list.has(node.key)));
 }
 
-/** Returns the possible owners of a group that have the features for it: failover clustering, and Hyper-V for virtual machines. */
+/**
+ * Returns the possible owners of a group that have the features for it: failover clustering, and Hyper-V for virtual
+ * machines. Its declared owner always counts.
+ */
 export function ownersWithFeatures(cluster: Cluster, group: Group): readonly ClusterNode[] {
   const owners = possibleOwners(cluster, group);
   const lacks = (node: ClusterNode): boolean =>
-    lacksInstalled(node, 'features', 'failover_clustering') ||
-    (lacksInstalled(node, 'features', 'hyper_v') && group.resources.some(isVirtualMachine));
+    (lacksInstalled(node, 'features', 'failover_clustering') ||
+      (lacksInstalled(node, 'features', 'hyper_v') && group.resources.some(isVirtualMachine))) &&
+    node.key !== group.values.owner?.key;
   return owners.some(lacks) ? owners.filter((node) => !lacks(node)) : owners;
 }
 

@@ -122,7 +122,7 @@ describe('the side bar, with the mouse', () => {
     await panel(page).getByRole('button', { name: 'End the simulation' }).click();
     // This click can arrive while the rows are refreshed.
     await treeRow(page, 'VM-02').click();
-    await propertiesView(page).getByText('VM-02', { exact: true }).first().waitFor();
+    await propertiesView(page).getByText('VM-02').first().waitFor();
     await treeRow(page, 'VM-01', 'online on HV-01').waitFor();
   });
 

@@ -113,6 +113,9 @@ describe('a design whose text is closed', () => {
     await add.click();
     await treeRow(page, 'Bakery').waitFor();
     await savedWith('\\Bakery\\os.vhdx');
+    // Rows that are refreshed for a late finding lose their open menu.
+    await treeRow(page, 'LAB-01', '1 problem').waitFor();
+    await treeRow(page, 'Needs 5 nodes').waitFor();
     await fromContextMenu(page, treeRow(page, 'Bakery'), 'Rename…');
     await answer(page, 'Till');
     await pick(page, 'Rename the folder too');

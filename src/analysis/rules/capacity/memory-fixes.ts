@@ -62,13 +62,14 @@ function largestOf(machines: readonly VirtualMachine[]): VirtualMachine | undefi
 }
 
 /**
- * Reduces a virtual machine to the largest size in whole GB with which the design survives. With less than half of the
- * memory that it can have on any node now, it would not do its work.
+ * Reduces a virtual machine to the largest size in whole GB with which the design survives. It keeps at least half of
+ * what a node can give it now, unless it asks for more than twice that, which is rather a typing mistake.
  */
 function* smallerMachine(tester: ChangeTester, machine: VirtualMachine): Work<readonly Fix[]> {
   const { memory = 0, minimum_memory: minimum = 0 } = machine.values;
   const largestNode = Math.max(...tester.design.cluster.nodes.all.map(nodeMb)) * sizeUnits.MB;
-  const least = Math.max(sizeUnits.GB, minimum, Math.min(memory, largestNode) / 2);
+  const half = memory > 2 * largestNode ? 0 : Math.min(memory, largestNode) / 2;
+  const least = Math.max(sizeUnits.GB, minimum, half);
   const [minGb, maxGb] = [Math.ceil(least / sizeUnits.GB), Math.ceil(memory / sizeUnits.GB) - 1];
   const edits = (gb: number): readonly Edit[] => [setAttribute(machine, 'memory', `${gb}GB`)];
   if (minGb > maxGb || !(yield* tester.hasMemory(edits(minGb)))) return [];
