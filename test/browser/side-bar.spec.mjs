@@ -6,7 +6,7 @@ import { answer, listed, notification, pick } from './driver/commands.mjs';
 import { line, squiggles } from './driver/editor.mjs';
 import { answerNewDesign } from './driver/new-design.mjs';
 import { panel, propertiesView } from './driver/panel.mjs';
-import { drawn, endSimulation, headline, shape } from './driver/diagram.mjs';
+import { drawn, headline, shape } from './driver/diagram.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { addToSection, clickMenuItem, fromContextMenu, treeRow } from './driver/side-bar.mjs';
 import { setTheme } from './driver/theme.mjs';

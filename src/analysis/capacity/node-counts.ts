@@ -120,7 +120,7 @@ export class NodeCounts {
     this.#findLimit = createLimitFinder(requirements);
     const shared = survivors.get(cluster) ?? new Map<string, boolean>();
     survivors.set(cluster, shared);
-    this.#survivors = requirements.kept?.length ? new Map() : shared;
+    this.#survivors = requirements.kept?.length ? new Map<string, boolean>() : shared;
     this.totals = demandTotalsOf(cluster, requirements);
     this.largest = this.build(maxNodes(cluster));
     this.needsMb = protectedMb(this.largest);

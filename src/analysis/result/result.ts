@@ -202,7 +202,8 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     const isLonger = outage_ms > totalDuration(ofMachine);
     return isLonger ? [{ subject, service: undefined, outages: own, outage_ms, isUnprotected: false }] : [];
   });
-  const downSince = ({ outages: own, outage_ms }: Affected) => (outage_ms === Infinity && own.at(-1)?.from_ms) || 0;
+  const downSince = ({ outages: own, outage_ms }: Affected) =>
+    outage_ms === Infinity ? (own.at(-1)?.from_ms ?? 0) : 0;
   const affected = [
     ...outcome.down.map((service) => ofService(service, Infinity)),
     ...outcome.unprotected.map((service) => ofService(service, Infinity, true)),

@@ -312,10 +312,9 @@ export function ownersFinder(cluster: Cluster, nodes: readonly ClusterNode[]): (
   const unpluggedFrom = createMissingSwitchFinder(cluster, nodes);
   const listsFeatures = nodes.some(({ values }) => values.features !== undefined);
   return (group) => {
-    const isRestricted = listsFeatures || group.resources.some(({ values }) => values.possible_owners !== undefined);
     const unplugged = unpluggedFrom(group);
     const lackingProcessors = keysOf(nodesLackingProcessors(nodes, group));
-    if (isRestricted)
+    if (listsFeatures || group.resources.some(({ values }) => values.possible_owners !== undefined))
       return ownersAmong(nodes, { keys: keysOf(ownersWithFeatures(cluster, group)), unplugged, lackingProcessors });
     if (unplugged.size + lackingProcessors.size === 0) return anyOwner;
     const name = JSON.stringify([[...unplugged], [...lackingProcessors]]);
