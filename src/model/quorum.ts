@@ -26,7 +26,7 @@ export function isCompleteShare(text: string): boolean {
   return /^\\\\[^\\]+\\[^\\]/.test(text);
 }
 
-/** Checks whether a text can be meant as a cloud witness: it is no path, and no word for having no witness. */
+/** Checks whether a text can be meant as a cloud witness: it is neither a path nor a word for having no witness. */
 function mayMeanAccount(text: string): boolean {
   return !/^(?:no|none|no witness|-)?$|[\\/:]/i.test(text);
 }

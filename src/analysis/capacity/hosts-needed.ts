@@ -37,7 +37,7 @@ export interface HostsNeeded extends Requirements {
   readonly withoutWitness: HostsNeeded | undefined;
   /** What the loss of a site or rack leaves running today, and would not with these nodes. */
   readonly givenUp: readonly GivenUp[];
-  /** Whether a failure stops roles of lower priority to make room. */
+  /** Whether a failure stops roles of lower priority to free memory. */
   readonly preempts: boolean;
 }
 

@@ -171,7 +171,7 @@ export function lacksFiles(cluster: Cluster, resource: Resource): boolean {
   return !sources.some((one) => namesFiles(cluster, one));
 }
 
-/** Returns the only place where such files can be. A role with a disk of its own has two, and so has a host with its drives. A file server uses no shared volume. */
+/** Returns the only place where such files can be. A role with a disk of its own has two, and so has a host with its drives. A file server uses no Cluster Shared Volume. */
 export function onlyPlaceOf(cluster: Cluster, resource: Resource): Disk | Storage | undefined {
   const only =
     resource.kind !== 'file_server' && lacksFiles(cluster, resource) ? sharedPlacesOf(cluster).only : undefined;

@@ -38,7 +38,7 @@ export function describeGivenUp(givenUp: readonly GivenUp[]): string {
 }
 
 export function describePreemption({ preempts }: HostsNeeded): string | undefined {
-  return preempts ? 'With these nodes, a failover stops VMs of lower priority to make room.' : undefined;
+  return preempts ? 'With these nodes, a failover stops VMs of lower priority to free memory.' : undefined;
 }
 
 /** Names the stopped virtual machines for which a node is too small even if it is empty; undefined if there are none. */
@@ -69,7 +69,7 @@ function describeDecisive(needed: HostsNeeded, one: Decisive): string {
       return `Without ${formatList(one.names)} (${needs}), ${wouldDo}.`;
     }
     case 'priority':
-      return `With priority = high for ${formatList(one.names)}, ${wouldDo}, but a failover could then stop VMs of lower priority to make room.`;
+      return `With priority = high for ${formatList(one.names)}, ${wouldDo}, but a failover could then stop VMs of lower priority to free memory.`;
     case 'rule':
       return `Without the ${one.rule === 'affinity_rule' ? 'affinity rule' : 'anti-affinity class'} ${one.name}, ${wouldDo}.`;
     case 'resiliency':

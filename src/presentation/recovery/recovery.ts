@@ -186,7 +186,7 @@ function stopInstructions({ cluster, restored }: Situation, steps: readonly Inte
       title: `Check whether ${there} is only cut off`,
       text: 'From the other nodes, that looks like a failure: ask someone there. Repairing the connection loses no data.',
       ...(tests.length > 0 && inPowerShell(`a client in the network of ${there}`, tests)),
-      expect: `it is not only cut off, or you cannot wait. Never go on if ${serves}.`,
+      expect: `it is not only cut off, or you cannot wait. Never continue if ${serves}.`,
     }),
   ];
 }
@@ -214,7 +214,7 @@ function describeLoss(situation: Situation, steps: readonly Intervention[]): str
   );
   return paragraph(
     lost && `Data may be lost from here on: ${lost}. No query shows how much.`,
-    `Go on only if you cannot wait for ${newer.length > 0 ? formatList(newer, 'or') : 'a repair'}.`,
+    `Continue only if you cannot wait for ${newer.length > 0 ? formatList(newer, 'or') : 'a repair'}.`,
   );
 }
 

@@ -136,7 +136,7 @@ describe('the remarks on an answer', () => {
 
   it.each<readonly [string, string, SizingChoices, readonly RegExp[]]>([
     ['nothing if all are alike', smallDesign(3, ['24', '24', '24']), {}, []],
-    ['a priority', design(['', '', ''], [44, ...small]), {}, [/^With priority = high for V1, 4 nodes would do, but a failover could then stop VMs of lower priority to make room\.$/]],
+    ['a priority', design(['', '', ''], [44, ...small]), {}, [/^With priority = high for V1, 4 nodes would do, but a failover could then stop VMs of lower priority to free memory\.$/]],
     ['one virtual machine', design(['', '', ''], [44, ...small]).replace('V1 {', 'V1 { priority = high '), {}, [/^With these nodes, a failover stops VMs of lower priority/, /^Without V1 \(44 GB\), 3 nodes would do\.$/]],
     ['one that no node holds', design(['', ''], [70, 8]), {}, [/^Without V1 \(70 GB\), 2 nodes/]],
     ['an affinity rule', enforced(design(['', '', '', ''], [4, 4, 4], apart)), {}, [/^Without the affinity rule Apart, 2 nodes/]],
