@@ -2,9 +2,9 @@
 // --dev keeps names readable and adds source maps; --watch does the same and builds again after every change.
 import { chmodSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { build, context } from 'esbuild';
 import { bundles } from './lib/bundles.mjs';
 import { removeTree } from './lib/file-tree.mjs';
+import { installProject } from './lib/prepare.mjs';
 import { inProject, root } from './lib/project.mjs';
 import { runMain } from './lib/run.mjs';
 import { sizeTable } from './lib/sizes.mjs';
@@ -22,24 +22,42 @@ const common = {
   logLevel: 'warning',
 };
 
-/** @type {import('esbuild').Plugin} */
-const sayWhenBuilt = {
-  name: 'say-when-built',
-  setup({ initialOptions, onEnd }) {
-    onEnd(({ errors }) => {
-      console.log(`${initialOptions.outfile}: ${errors.length === 0 ? 'built' : `${errors.length} errors`}`);
-    });
-  },
-};
+/** @param {import('esbuild').Message} error */
+const errorLine = ({ location, text }) =>
+  `${location ? `${location.file}:${location.line}:${location.column + 1}: ` : ''}error: ${text}`;
 
+/** The task in .vscode/tasks.json reads what this prints, so that F5 waits until all bundles are built. */
 async function watch() {
-  for (const { plugins = [], ...bundle } of bundles) {
-    const watched = await context({ ...common, ...bundle, plugins: [...plugins, sayWhenBuilt] });
+  const { context } = await import('esbuild');
+  const building = new Set(bundles);
+  const errorsByBundle = new Map();
+  /** @returns {import('esbuild').Plugin} */
+  const reporterOf = (bundle) => ({
+    name: 'report-builds',
+    setup({ onStart, onEnd }) {
+      onStart(() => {
+        if (building.size === 0) console.log('Build started.');
+        building.add(bundle);
+      });
+      onEnd(({ errors }) => {
+        errorsByBundle.set(bundle, errors.map(errorLine));
+        building.delete(bundle);
+        if (building.size > 0) return;
+        for (const line of new Set([...errorsByBundle.values()].flat())) console.log(line);
+        console.log('Build finished.');
+      });
+    },
+  });
+  console.log('Build started.');
+  for (const bundle of bundles) {
+    const plugins = [...(bundle.plugins ?? []), reporterOf(bundle)];
+    const watched = await context({ ...common, ...bundle, plugins, logLevel: 'silent' });
     await watched.watch();
   }
 }
 
 async function buildOnce() {
+  const { build } = await import('esbuild');
   const results = await Promise.allSettled(bundles.map((bundle) => build({ ...common, ...bundle })));
   const failed = results.flatMap(({ status }, i) => (status === 'rejected' ? [bundles[i].outfile] : []));
   if (failed.length > 0) {
@@ -55,6 +73,7 @@ async function buildOnce() {
 }
 
 await runMain(async () => {
+  installProject();
   removeTree(dist);
   await (flags.watch ? watch() : buildOnce());
 });

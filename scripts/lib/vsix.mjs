@@ -1,10 +1,10 @@
 // Packages the extension. `.vscodeignore` determines the content, "vsce" in package.json the options.
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { scratchFolder } from '../workbench/files.mjs';
 import { copyTree } from './file-tree.mjs';
 import { PlainError } from './plain-error.mjs';
-import { inProject } from './project.mjs';
+import { inProject, manifest } from './project.mjs';
 import { packageProgram, runQuietly } from './run.mjs';
 
 const ignoreFile = '.vscodeignore';
@@ -26,6 +26,8 @@ export function writeVsix(file) {
   const { folder, remove } = scratchFolder('vsix');
   try {
     for (const name of [ignoreFile, ...includedNames()]) copyTree(inProject(name), path.join(folder, name));
+    // vsce would run `vscode:prepublish`, but the copy has no sources to build.
+    writeFileSync(path.join(folder, 'package.json'), JSON.stringify({ ...manifest(), scripts: undefined }, null, 2));
     const { code, output } = runQuietly(process.execPath, [vsce, 'package', '--out', file], folder);
     if (code !== 0) throw new PlainError(`vsce could not pack the extension (exit code ${code}):\n${output}`);
     return output;
