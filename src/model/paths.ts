@@ -1,5 +1,6 @@
 /** Resolves a Windows path to a volume, a local drive or a file share. */
 
+import { append } from '../util/arrays';
 import type { Cluster } from './cluster';
 import type { ClusterNode, Disk, Volume } from './elements';
 import {
@@ -95,7 +96,7 @@ export function driveKeysOf(node: ClusterNode): readonly string[] {
 function drivesOf(nodes: readonly ClusterNode[]): PathIndex['drives'] {
   const drives = new Map<string, string[]>();
   for (const node of nodes) {
-    for (const key of driveKeysOf(node)) drives.set(key, [...(drives.get(key) ?? []), node.key]);
+    for (const key of driveKeysOf(node)) append(drives, key, node.key);
   }
   return drives;
 }

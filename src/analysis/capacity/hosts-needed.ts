@@ -10,7 +10,7 @@ import type { Progress } from '../progress';
 import type { CapacityLimit } from './limit';
 import { findGivenUp, lossesToday, type GivenUp } from './location-losses';
 import { isAsToday, NodeCounts, type NodeShortage, type Requirements } from './node-counts';
-import { findBoundary, type SearchBoundary } from './search';
+import { findBoundary } from './search';
 import { spreadKinds, toleranceOf, type ToleranceRequest } from './tolerance';
 import type { DemandTotals } from './totals';
 import { isLoadKnown } from './uncounted';
@@ -41,15 +41,6 @@ export interface HostsNeeded extends Requirements {
   readonly preempts: boolean;
 }
 
-/** Searches among ascending numbers of nodes, of which the one at the index `known` is enough or is beyond the end. */
-function search(
-  nodes: NodeCounts,
-  counts: readonly number[],
-  known: number,
-): Generator<Progress, SearchBoundary<CapacityLimit>, undefined> {
-  return findBoundary({ known, last: 0, guess: 0 }, (index) => nodes.limitOf(counts[index] ?? 0));
-}
-
 function* countNodes(cluster: Cluster, requirements: Requirements): Generator<Progress, HostsNeeded, undefined> {
   const nodes = new NodeCounts(cluster, requirements);
   const { totals, largest } = nodes;
@@ -57,14 +48,7 @@ function* countNodes(cluster: Cluster, requirements: Requirements): Generator<Pr
   const candidates = nodes.candidates();
   const counts = candidates.filter((count) => !nodes.calculatedShortage(count));
 
-  let found: Omit<SearchBoundary<CapacityLimit>, 'next'> = counts.length === 0
-    ? { value: 0, failure: undefined }
-    : yield* search(nodes, counts, counts.length);
-  // More nodes do not always place the groups better, so the search can miss that the current number is enough.
-  const present = counts.indexOf(cluster.nodes.all.length);
-  if (present >= 0 && present < found.value - 1 && !(yield* nodes.limitOf(cluster.nodes.all.length)))
-    found = present === 0 ? { value: 0, failure: undefined } : yield* search(nodes, counts, present);
-
+  const found = yield* nodes.fewestAmong(counts);
   const count = counts[found.value];
   // A nested volume only allows two nodes, so what two nodes lack is the reason.
   const fewer =
@@ -133,7 +117,7 @@ export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generato
 export function* fewerNodes(variant: Cluster, needed: HostsNeeded): Generator<Progress, number | undefined, undefined> {
   const nodes = new NodeCounts(variant, needed);
   const counts = nodes.candidates().filter((one) => one < (needed.count ?? Infinity) && !nodes.calculatedShortage(one));
-  return counts.length === 0 ? undefined : counts[(yield* search(nodes, counts, counts.length)).value];
+  return counts[(yield* nodes.search(counts)).value];
 }
 
 /**

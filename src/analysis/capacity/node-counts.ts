@@ -12,6 +12,7 @@ import type { Progress } from '../progress';
 import { equalNodes, nodeSizeOf, type EqualNodes, type NodeSize } from './equal-nodes';
 import { createLimitFinder, type CapacityLimit, type LimitFinder } from './limit';
 import { resourceShortages, type ResourceShortage } from './resources';
+import { findBoundary, type SearchBoundary } from './search';
 import type { Margins } from './storage';
 import { afterWorstLoss, keptKinds, locationsWithNodes, type Tolerance } from './tolerance';
 import { demandTotalsOf, withGrownMemory, type DemandTotals } from './totals';
@@ -87,8 +88,17 @@ function maxNodes({ profile, storages, nodes }: Cluster): number {
   return Math.max(nodes.all.length, ofPools ?? profile.maximumNodes);
 }
 
-/** The clusters of equal nodes that are known to survive, for each design, and whether they preempt. Alternatives differ in their cores, but have the same runs. */
-const survivors = new WeakMap<Cluster, Map<string, boolean>>();
+/** The index of the fewest nodes that survive, and why fewer do not. */
+type Fewest = Omit<SearchBoundary<CapacityLimit>, 'next'>;
+
+/** What the runs of a design have shown. Alternatives differ in their cores, but have the same runs. */
+class KnownRuns {
+  /** The clusters of equal nodes that survive, and whether they preempt. */
+  readonly survivors = new Map<string, boolean>();
+  readonly searches = new Map<string, Fewest>();
+}
+
+const knownRuns = new WeakMap<Cluster, KnownRuns>();
 
 /** Returns all that the runs of equal nodes depend on. Processors only count while a virtual machine lacks some. */
 function keyOfRuns(cluster: Cluster, count: number, { node, growth, failures, kinds }: Requirements): string {
@@ -108,7 +118,7 @@ export class NodeCounts {
   readonly #grown: EqualNodes;
   readonly #today: EqualNodes | undefined;
   readonly #findLimit: LimitFinder;
-  readonly #survivors: Map<string, boolean>;
+  readonly #known: KnownRuns;
 
   constructor(
     readonly cluster: Cluster,
@@ -118,9 +128,9 @@ export class NodeCounts {
     this.#grown = equalNodes(withGrownMemory(cluster, growth), requirements);
     this.#today = growth === 0 ? undefined : equalNodes(cluster, requirements);
     this.#findLimit = createLimitFinder(requirements);
-    const shared = survivors.get(cluster) ?? new Map<string, boolean>();
-    survivors.set(cluster, shared);
-    this.#survivors = requirements.kept?.length ? new Map<string, boolean>() : shared;
+    const shared = knownRuns.get(cluster) ?? new KnownRuns();
+    knownRuns.set(cluster, shared);
+    this.#known = requirements.kept?.length ? new KnownRuns() : shared;
     this.totals = demandTotalsOf(cluster, requirements);
     this.largest = this.build(maxNodes(cluster));
     this.needsMb = protectedMb(this.largest);
@@ -169,14 +179,34 @@ export class NodeCounts {
 
   /** Checks whether a number of nodes that has been verified preempts roles after a failure. */
   preempts(count: number): boolean {
-    return this.#survivors.get(keyOfRuns(this.cluster, count, this.requirements)) === true;
+    return this.#known.survivors.get(keyOfRuns(this.cluster, count, this.requirements)) === true;
+  }
+
+  /** Searches among ascending numbers of nodes, of which the one at the index `known` is enough or is beyond the end. */
+  *search(counts: readonly number[], known = counts.length): Generator<Progress, Fewest, undefined> {
+    if (known === 0) return { value: 0, failure: undefined };
+    return yield* findBoundary({ known, last: 0, guess: 0 }, (index) => this.limitOf(counts[index] ?? 0));
+  }
+
+  /** Like `search`, but also tries the current number: more nodes do not always place the groups better. */
+  *fewestAmong(counts: readonly number[]): Generator<Progress, Fewest, undefined> {
+    const today = this.cluster.nodes.all.length;
+    const key = `${keyOfRuns(this.cluster, today, this.requirements)} ${counts.join()}`;
+    const known = this.#known.searches.get(key);
+    if (known) return known;
+    let found = yield* this.search(counts);
+    const present = counts.indexOf(today);
+    if (present >= 0 && present < found.value - 1 && !(yield* this.limitOf(today)))
+      found = yield* this.search(counts, present);
+    this.#known.searches.set(key, found);
+    return found;
   }
 
   /** Verifies a number of nodes. Returns undefined if it survives. */
   *limitOf(count: number, node = this.requirements.node): Generator<Progress, CapacityLimit | undefined, undefined> {
     const { cluster, requirements } = this;
     const key = keyOfRuns(cluster, count, { ...requirements, node });
-    if (this.#survivors.has(key)) return undefined;
+    if (this.#known.survivors.has(key)) return undefined;
     const keepsToday =
       requirements.kept?.some(({ isWanted }) => !isWanted) && isAsToday(cluster, count, { ...requirements, node });
     const findLimit = keepsToday ? createLimitFinder({ ...requirements, kept: [] }) : this.#findLimit;
@@ -184,7 +214,7 @@ export class NodeCounts {
     // Smaller virtual machines are placed differently, so the cluster is verified before its growth too.
     const today = keepsToday ? undefined : this.#today;
     const limit = (yield* findLimit(grown.cluster, grown)) ?? (today && (yield* findLimit(today.build(count, node))));
-    if (!limit) this.#survivors.set(key, grown.hasPreempted);
+    if (!limit) this.#known.survivors.set(key, grown.hasPreempted);
     return limit;
   }
 }

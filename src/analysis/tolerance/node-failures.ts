@@ -39,7 +39,7 @@ export function* checkNodeFailures(
   const maxRuns = Math.min(limits.runs, (limits.movedGroups * nodes.all.length) / (failures * groups.all.length));
   const found: Outcome[] = [];
   let [done, isComplete] = [0, true];
-  for (const { result } of checkSets(simulator, faults, failures, maxRuns)) {
+  for (const { result } of checkSets(simulator, faults, failures, { provesNodes: true, maxRuns })) {
     if (typeof result === 'object') found.push(result);
     done += 1;
     if (result === 'skipped' || done > limits.sets) isComplete = false;

@@ -74,25 +74,32 @@ function sizesUpTo(failures: number, { length }: readonly Fault[]): readonly num
   return Array.from({ length: Math.min(failures, length) }, (_, index) => index + 1);
 }
 
+/** For callers that cannot wait. */
+interface Shortcuts {
+  /** Whether the proof also decides about single nodes. */
+  readonly provesNodes?: boolean;
+  /** Limits the runs of sets with several faults. */
+  readonly maxRuns?: number;
+}
+
 /**
  * Checks sets of simultaneous faults, the smallest first, and yields after each. Every single fault is simulated, a larger set only if its
- * survival is not proved. Sets with a fault that is a counterexample alone are not listed. `maxRuns` is for callers that cannot wait: it
- * limits the runs of larger sets, and lets the proof decide about single nodes too.
+ * survival is not proved. Sets with a fault that is a counterexample alone are not listed.
  */
 export function* checkSets(
   simulator: FailureSimulator,
   faults: readonly Fault[],
   failures: number,
-  maxRuns = Infinity,
+  { provesNodes = false, maxRuns = Infinity }: Shortcuts = {},
 ): Generator<CheckedSet, void, undefined> {
   const failing = new Set<string>();
-  const isLimited = maxRuns < Infinity;
-  const proofs = failures > 1 || isLimited ? SurvivalProof.fromStarts(simulator) : undefined;
+  const isProvable = ({ kind }: Fault): boolean => provesNodes && kind === 'node';
+  const proofs = failures > 1 || faults.some(isProvable) ? SurvivalProof.fromStarts(simulator) : undefined;
   let runs = 0;
   const check = (set: readonly Fault[]): CheckedSet['result'] => {
     if (set.length > 2 && someSubset(set, (part) => failing.has(faultsKey(part)))) return 'contains a counterexample';
     for (const [index, time_ms] of simulator.starts.entries()) {
-      if ((set.length > 1 || (isLimited && set[0]?.kind === 'node')) && proofs?.[index]?.addsNoLoss(set)) continue;
+      if ((set.length > 1 || set.every(isProvable)) && proofs?.[index]?.addsNoLoss(set)) continue;
       if (set.length > 1 && (runs += 1) > maxRuns) return 'skipped';
       const result = counterexampleOf(simulator.failAt(set, time_ms));
       if (result === 'survived') continue;
@@ -163,9 +170,10 @@ export function* verifyTolerance(
   const counterexamples: Outcome[] = [simulator.atRest].filter(isFatal);
   const untested = new Set<UntestedFaults>();
   let [done, survived] = [0, 0];
-  for (const { faults: set, result } of counterexamples.length > 0
-    ? []
-    : (ordered ? checkSequences : checkSets)(simulator, faults, failures)) {
+  const sets = ordered
+    ? checkSequences(simulator, faults, failures)
+    : checkSets(simulator, faults, failures, { provesNodes: isFirstEnough });
+  for (const { faults: set, result } of counterexamples.length > 0 ? [] : sets) {
     if (typeof result === 'object') counterexamples.push(result);
     if (isFirstEnough && counterexamples.length > 0) break;
     if (result === 'survived') {
