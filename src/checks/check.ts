@@ -5,12 +5,14 @@ import type { Design } from '../model/design';
 import { ofEach } from '../util/arrays';
 import { runToEnd } from '../util/slices';
 import { blocksSimulation } from './codes';
-import type { DeclarationRule } from './rule';
+import type { DeclarationRule, Rule } from './rule';
 import { checksFor } from './rule-index';
 import { allRules } from './rules';
 import {
   checkDeclaration,
   checkedInSlices,
+  checkRule,
+  designRules,
   designWithFacts,
   runDesignRules,
   declarationsInSlice,
@@ -61,6 +63,21 @@ export function blockingFindings(design: Design): readonly Finding[] {
   });
   const unread = ofEach(design.bound, ({ findings }) => findings);
   return listFindings(design, unread, found, new Map()).filter(isBlocking);
+}
+
+/** Returns the errors that a full check finds, without running the rules that cannot report any. */
+export function errorFindings(design: Design): readonly Finding[] {
+  const isError = ({ severity }: Finding | Rule): boolean => severity === 'error';
+  // A `rules` block can make any finding an error.
+  if (isPartialDesign(design) || design.cluster.rules) return checkDesign(design).filter(isError);
+  const isNeeded = (rule: Rule): boolean => isError(rule) || rule.mayReportErrors === true;
+  const checked = designWithFacts(design);
+  const found = design.bound.flatMap(
+    (bound) => checkDeclaration(checksFor(bound).rules.filter(isNeeded), bound, checked) ?? [],
+  );
+  const inDesign = new Map(designRules.filter(isNeeded).map((rule) => [rule, checkRule(rule, checked)]));
+  const unread = ofEach(design.bound, ({ findings }) => findings);
+  return shownFindings(design, listFindings(design, unread, found, inDesign), suppressingIn(design)).filter(isError);
 }
 
 const rulesOfParts = declarationRules.filter((rule) => rule.runsOnPartialDesign === true);

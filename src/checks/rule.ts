@@ -12,6 +12,8 @@ export type Found = Omit<Finding, 'code' | 'severity' | 'related' | 'fixes'> &
 interface Described {
   readonly code: string;
   readonly severity: Severity;
+  /** Some of its findings are errors, although `severity` is lower. */
+  readonly mayReportErrors?: true;
   /** The rule also runs for a file that is only a part of a design, because it needs nothing from other files. */
   readonly runsOnPartialDesign?: true;
   /** Reports each place once. Blocks that inherit a value from `defaults` all lead to the same place. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkDesign, blockingFindings } from '../../src/checks/check';
+import { checkDesign, blockingFindings, errorFindings } from '../../src/checks/check';
 import { blocksSimulation } from '../../src/checks/codes';
 import { designOf } from '../support/design';
 import { ruleExamples } from '../support/rule-pages';
@@ -9,7 +9,7 @@ function variants(text: string): readonly string[] {
   return [text, ...[0.3, 0.5, 0.8].map((share) => text.slice(0, Math.floor(text.length * share)))];
 }
 
-describe('findings that block a simulation', () => {
+describe('findings that block a simulation, and errors', () => {
   const examples = ruleExamples().flatMap(({ code, incorrect, correct }) =>
     [incorrect, correct].flatMap(variants).map((text): [string, string] => [code, text]),
   );
@@ -21,5 +21,6 @@ describe('findings that block a simulation', () => {
   it.each(examples)('are the same as in a full check (example of %s)', (_, text) => {
     const design = designOf(text);
     expect(blockingFindings(design)).toEqual(checkDesign(design).filter(({ code }) => blocksSimulation(code)));
+    expect(errorFindings(design)).toEqual(checkDesign(design).filter(({ severity }) => severity === 'error'));
   });
 });

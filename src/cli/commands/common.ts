@@ -4,7 +4,7 @@
 
 import type { UntestedFaults } from '../../analysis/failures/outcome';
 import type { Progress } from '../../analysis/progress';
-import { checkDesign } from '../../checks/check';
+import { errorFindings } from '../../checks/check';
 import { scenarioAt } from '../../checks/queries/syntax';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import type { Finding } from '../../language/declaration';
@@ -110,14 +110,14 @@ export function notRunOutcome(
   return printedOutcome(lines.join('\n'), false);
 }
 
-/** Returns the findings outside the scenarios. The checks that simulate are not run. */
-export function designFindings(design: Design): readonly Finding[] {
-  return checkDesign(design).filter(({ place }) => scenarioAt(place) === undefined);
+/** Returns the errors outside the scenarios. The checks that simulate are not run. */
+export function designErrors(design: Design): readonly Finding[] {
+  return errorFindings(design).filter(({ place }) => scenarioAt(place) === undefined);
 }
 
 /** Ends the text of an answer with a sentence about the errors of the design, if it has any. */
 export function withDesignErrors(text: string, design: Design): string {
-  return [text, ...describeErrors(designFindings(design)).map((sentence) => `${sentence}\n`)].join('\n');
+  return [text, ...describeErrors(designErrors(design)).map((sentence) => `${sentence}\n`)].join('\n');
 }
 
 /** Maximum number of progress messages of a task. */

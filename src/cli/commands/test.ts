@@ -19,7 +19,7 @@ import type { Run } from '../../run/trace';
 import { countOf } from '../../util/text';
 import { printedOutcome, formatJson, usageErrorOutcome, type CommandOutcome, type TestCall } from '../call';
 import { readSource, readToRun, type SourceFile } from '../io/read';
-import { designFindings } from './common';
+import { designErrors } from './common';
 import { diagnosticLines } from './diagnostics';
 
 /** Adds to the result of a scenario what its verdict does not show. */
@@ -55,7 +55,7 @@ function resultOf(source: SourceFile, times: Map<ScenarioResult, number>): FileR
       scenarios.push(result);
     } else refused.push({ name: scenario.name, message: scenarioRun.refused, ...locate(scenarioRun.place) });
   }
-  const notes = scenarios.length > 0 ? describeErrors(designFindings(design)) : [];
+  const notes = scenarios.length > 0 ? describeErrors(designErrors(design)) : [];
   return { file: source.name, scenarios, ...(refused.length > 0 && { refused }), ...(notes.length > 0 && { notes }) };
 }
 

@@ -11,7 +11,7 @@ import { verificationText } from '../../presentation/tolerance/text';
 import { formatAction } from '../../presentation/verdict';
 import { printedOutcome, formatJson, type CommandOutcome, type OnProgress, type VerifyCall } from '../call';
 import { readSource, readToRun } from '../io/read';
-import { designFindings, namedJson, notRunOutcome, runWithProgress, untestedJson } from './common';
+import { designErrors, namedJson, notRunOutcome, runWithProgress, untestedJson } from './common';
 
 function verificationJson(
   simulator: FailureSimulator,
@@ -65,7 +65,7 @@ export function verifyCommand(call: VerifyCall, stdin: Uint8Array, onProgress: O
   const lacksNodes = cluster.nodes.all.length === 0 && cluster.virtualMachines.all.length > 0;
   const isSuccess =
     !lacksNodes && found.counterexamples.length === 0 && (moves ?? []).every(({ why }) => why === undefined);
-  const findings = designFindings(design);
+  const findings = designErrors(design);
   const text =
     call.format === 'json'
       ? formatJson(verificationJson(simulator, found, moves, findings))

@@ -1,7 +1,9 @@
 /** Runs tables of rules: each row has a design with marks at the expected findings. */
 
 import { describe, expect, it } from 'vitest';
+import { errorFindings } from '../../../src/checks/check';
 import type { Finding } from '../../../src/language/declaration';
+import { readDesign } from '../../../src/model/design';
 import { disks, fabric, findingsOf, goodGroup, offsetsOf, unmark, wordsOf } from '../support';
 
 /** A design with marks at the expected findings of one code. */
@@ -64,6 +66,8 @@ export function testPlaces(rows: readonly Row[]): void {
           (finding) => finding.severity === 'error' && finding.code !== code && finding.code !== besides,
         );
         expect(others.map((finding) => `${finding.code}: ${finding.message}`)).toEqual([]);
+        // Fails if a rule lacks `mayReportErrors`.
+        expect(errorFindings(readDesign([document]))).toEqual(findings.filter(({ severity }) => severity === 'error'));
         const inOrder = own.toSorted((a, b) => offsetsOf(document, a.place).start - offsetsOf(document, b.place).start);
         if (about) expect(inOrder.flatMap(subjectsOf)).toEqual(about);
         says?.forEach((words, index) => {

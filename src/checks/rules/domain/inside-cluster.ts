@@ -16,6 +16,7 @@ import type { DesignRule } from '../../rule';
 export const domainInsideCluster: DesignRule = {
   code: 'domain/inside-cluster',
   severity: 'info',
+  mayReportErrors: true,
   checkAll: ({ cluster }) => {
     const { settings } = cluster;
     const listed = settings?.values.domain_controllers ?? [];

@@ -23,6 +23,7 @@ import type { DeclarationRule, Found } from '../../rule';
 export const membersTogether: DeclarationRule = {
   code: 'guest/members-together',
   severity: 'warning',
+  mayReportErrors: true,
   about: ['guest_cluster', 'nlb_cluster'],
   check: (declaration, design) =>
     guestAndNlbClustersIn(declaration).flatMap((team) => {

@@ -15,6 +15,7 @@ import type { DeclarationRule, Found } from '../../rule';
 export const tooManyProcessors: DeclarationRule = {
   code: 'vm/too-many-processors',
   severity: 'warning',
+  mayReportErrors: true,
   about: ['processors='],
   check: (bound, { cluster, facts }) => {
     // Most virtual machines fit on every node, and need not be checked again when a node changes.
