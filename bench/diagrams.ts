@@ -11,8 +11,9 @@ import type { DiagramSource } from '../src/diagram/views/input';
 import { createDocument, type Document } from '../src/language/document';
 import { createDesignReader } from '../src/model/design';
 import { historyOf } from '../src/run/history';
-import { sourceAtStart, sourceInRun } from '../src/presentation/diagram-source';
+import { sourceInRun } from '../src/presentation/diagram-source';
 import { inlineLayout } from '../src/diagram/layout/engine';
+import { Starts } from '../src/server/features/diagram/starts';
 import { simulate } from '../src/simulation/simulate';
 import { generateDesign } from './generate';
 import { figureOf, undisturbed, type Figure } from './measure';
@@ -23,7 +24,7 @@ const warmups = 4;
 const runs = 20;
 
 /** In ms. */
-const aims = { keystroke: 100, step: 50 } as const;
+const aims = { keystroke: 100, withError: 150, step: 50 } as const;
 
 /** Number of places to type at, spread over the whole file. */
 const keystrokes = 60;
@@ -71,10 +72,11 @@ export async function measureDiagrams(nodes: number, machines: number): Promise<
   };
 
   const figures: Figure[] = [];
+  const starts = new Starts(() => undefined, console.error);
   const afterKeystroke = (run: number): DiagramSource => {
     document = type(run, document);
     const design = reader.read([document]);
-    return sourceAtStart(design.cluster, checker.check(design));
+    return starts.sourceOf(document.file, design.cluster, checker.check(design));
   };
   for (const view of views)
     figures.push(...(await measure('keystroke to diagram', view, aims.keystroke, afterKeystroke)));
@@ -91,8 +93,11 @@ export async function measureDiagrams(nodes: number, machines: number): Promise<
   };
   for (const view of views) figures.push(...(await measure('step to diagram', view, aims.step, atStep)));
 
+  // As if it were opened with the error, so that there is a role to draw that cannot start.
+  starts.forget(document.file);
   const cycle = 'ip_address A { depends_on = B }  network_name B { depends_on = A }';
   document = createDocument('bench.hacluster', `${text}\ngroup Cycle { owner = "${firstNode}"  ${cycle} }\n`);
-  figures.push(...(await measure('keystroke with an error to diagram', 'overview', aims.keystroke, afterKeystroke)));
+  figures.push(...(await measure('keystroke with an error to diagram', 'overview', aims.withError, afterKeystroke)));
+  starts.dispose();
   return figures;
 }

@@ -1,7 +1,7 @@
 /** The single faults of a design in two sites that has just been opened, through the real server and its threads. */
 import { join } from 'node:path';
 import type { ProtocolConnection } from 'vscode-languageserver/node';
-import { singleFaultsRequest } from '../src/protocol/overview';
+import { partialFaultsNotification, singleFaultsRequest } from '../src/protocol/overview';
 import { toleranceChangedNotification, verifyToleranceRequest } from '../src/protocol/tolerance';
 import { twoSiteDesign } from './generate';
 import { figureOf, type Figure, type Places } from './measure';
@@ -10,9 +10,16 @@ import { startServer, uri } from './serving';
 /** In ms. */
 const aims = { first: 2000, all: 15_000 } as const;
 
-/** The list below the Overview arrives at once. Returns the number of its rows. */
+/** Returns the number of rows in the complete list below the Overview. */
 async function wholeList(connection: ProtocolConnection): Promise<number> {
   return (await connection.sendRequest(singleFaultsRequest, { uri }))?.faults.rows.length ?? 0;
+}
+
+function firstRowsOfList(connection: ProtocolConnection): Promise<number> {
+  return new Promise((resolve, reject) => {
+    connection.onNotification(partialFaultsNotification, ({ rows }) => resolve(rows.length));
+    wholeList(connection).then(resolve, reject);
+  });
 }
 
 /** The table of *Verify Failure Tolerance* grows. Returns the number of its first rows. */
@@ -47,6 +54,7 @@ export async function measureTolerance(
   };
   return [
     await measure('table of failures, first rows', aims.first, 3, firstRowsOfTable),
+    await measure('list of single faults, first rows', aims.first, 3, firstRowsOfList),
     await measure('list of single faults', aims.all, 1, wholeList),
   ];
 }

@@ -55,15 +55,28 @@ export interface StateView {
   diskState(disk: Disk): string;
 }
 
+/** The elements that do not start as declared, and a simulated state that has them. */
+export interface Deviations {
+  readonly names: ReadonlySet<string>;
+  readonly state: ClusterState;
+}
+
+/** Returns the state to show an element from; undefined if it is shown as declared. */
+export function stateFor(name: string, state?: ClusterState, deviations?: Deviations): ClusterState | undefined {
+  return state ?? (deviations?.names.has(name) ? deviations.state : undefined);
+}
+
 /** Access to the state of a simulation by kind and name. */
 interface Recorded {
+  has(name: string): boolean;
   text(kind: SubjectKind, name: string, property: 'state' | 'owner' | 'status' | 'on'): string | undefined;
 }
 
-function recorded(state: ClusterState | undefined): Recorded {
+function recorded(state: ClusterState | undefined, deviations: Deviations | undefined): Recorded {
   return {
+    has: (name) => stateFor(name, state, deviations) !== undefined,
     text: (kind, name, property) => {
-      const value = state?.get(kind, name, property);
+      const value = stateFor(name, state, deviations)?.get(kind, name, property);
       return typeof value === 'string' && value !== '' ? value : undefined;
     },
   };
@@ -87,8 +100,8 @@ function disksInside({ guestClusters }: Cluster): ReadonlyMap<string, GuestClust
 }
 
 /** Returns owners and states at `state`; without it, at the start of a simulation. */
-export function stateViewOf(cluster: Cluster, state: ClusterState | undefined): StateView {
-  const record = recorded(state);
+export function stateViewOf(cluster: Cluster, state: ClusterState | undefined, deviations?: Deviations): StateView {
+  const record = recorded(state, deviations);
   const nodeState = (node: ClusterNode): string => record.text('node', node.name, 'state') ?? node.values.state;
   const nameOfNode = (key: string | undefined): string | undefined => cluster.nodes.get(key)?.name;
   const lowestUp = (): string | undefined => cluster.nodes.all.find((node) => nodeState(node) === 'up')?.name;
@@ -101,7 +114,7 @@ export function stateViewOf(cluster: Cluster, state: ClusterState | undefined): 
   const inside = disksInside(cluster);
 
   const ownerOf = (group: Group): string | undefined => {
-    if (state) return record.text('group', group.name, 'owner');
+    if (record.has(group.name)) return record.text('group', group.name, 'owner');
     if (group.guestCluster !== undefined) {
       const guest = cluster.guestClusters.get(group.guestCluster);
       const declared = group.values.owner ?? group.values.preferred_owners?.[0] ?? guest?.values.members?.[0];
@@ -123,7 +136,7 @@ export function stateViewOf(cluster: Cluster, state: ClusterState | undefined): 
     return node !== undefined && nodeState(node) !== 'down';
   };
   const recordedResourceState = (resource: Resource): string => {
-    if (state && resource.kind === 'virtual_machine' && resource.group === '') {
+    if (resource.kind === 'virtual_machine' && resource.group === '' && record.has(resource.name)) {
       return record.text('virtual_machine', resource.name, 'state') === 'stopped' ? 'offline' : 'online';
     }
     const known = record.text('resource', resource.name, 'status') ?? record.text('resource', resource.name, 'state');

@@ -1,17 +1,21 @@
 /** Chooses the state that a diagram shows: the start of the cluster, or a step of a simulation. */
 
-import { stateAfterStart } from '../analysis/placement/after-start';
+import { simulateStart, stateAfterStart } from '../analysis/placement/after-start';
 import { blocksSimulation } from '../checks/codes';
 import type { ViewName } from '../diagram/diagram';
 import { buildScene } from '../diagram/formats/scene/build-scene';
 import type { Scene } from '../diagram/formats/scene/scene';
+import { stateViewOf, type Deviations } from '../diagram/state-view';
 import type { DiagramRun, DiagramSource } from '../diagram/views/input';
 import type { Finding } from '../language/declaration';
 import type { Cluster, Collection } from '../model/cluster';
+import { isDiskResource, isVirtualMachine, type Resource } from '../model/elements';
 import { historyOf } from '../run/history';
 import { lastStops, shownNodeState } from '../run/node-stops';
+import { observedState } from '../run/observed';
 import { endState, type ClusterState } from '../run/state';
 import { eventOf, subjectKey, type Run, type Subject, type TraceEvent } from '../run/trace';
+import { runToEnd } from '../util/slices';
 
 /** Whether every group names an owner that is up, so that the design alone says what runs where. */
 function namesOwners({ groups, nodes }: Cluster): boolean {
@@ -23,8 +27,8 @@ const maxEventsOfStart = 5000;
 
 const starts = new WeakMap<Cluster, ClusterState>();
 
-function startOf(cluster: Cluster): ClusterState {
-  const state = starts.get(cluster) ?? stateAfterStart(cluster, maxEventsOfStart);
+function* startOf(cluster: Cluster): Generator<unknown, ClusterState, undefined> {
+  const state = starts.get(cluster) ?? (yield* simulateStart(cluster, maxEventsOfStart));
   starts.set(cluster, state);
   return state;
 }
@@ -45,18 +49,57 @@ function mayPreventStart({ severity, code }: Finding): boolean {
   return severity === 'error' && !blocksSimulation(code);
 }
 
+function isLarge({ groups }: Cluster): boolean {
+  return groups.all.length > maxGroupsToSimulate;
+}
+
+/** Whether a design is large, and only a simulation can say what runs where. */
+export function isStartSlow(cluster: Cluster, findings: readonly Finding[]): boolean {
+  const areNodesUp = cluster.nodes.all.every(({ values }) => values.state === 'up');
+  return isLarge(cluster) && (findings.some(mayPreventStart) || !areNodesUp || !namesOwners(cluster));
+}
+
+/** The design as declared, apart from `deviations`. Only the owners of its shared disks are simulated. */
+export function sourceAsDeclared(
+  cluster: Cluster,
+  findings: readonly Finding[],
+  deviations?: Deviations,
+): DiagramSource {
+  return { cluster, findings, deviations, sharedDisks: stateAfterStart(withoutRoles(cluster)) };
+}
+
 /**
- * The design after the cluster has started. A large design that names all owners is shown as declared, and only the
- * owners of its shared disks are simulated, unless an error may keep roles from starting.
+ * The design after the cluster has started. A large design that names all owners is shown as declared, unless an error
+ * may keep roles from starting.
  */
 export function sourceAtStart(cluster: Cluster, findings: readonly Finding[] = []): DiagramSource {
-  const isDeclared =
-    cluster.groups.all.length > maxGroupsToSimulate &&
-    !findings.some(mayPreventStart) &&
-    cluster.nodes.all.every(({ values }) => values.state === 'up') &&
-    namesOwners(cluster);
-  if (!isDeclared) return { cluster, findings, state: startOf(cluster) };
-  return { cluster, findings, sharedDisks: stateAfterStart(withoutRoles(cluster)) };
+  if (isLarge(cluster) && !isStartSlow(cluster, findings)) return sourceAsDeclared(cluster, findings);
+  return { cluster, findings, state: runToEnd(startOf(cluster)) };
+}
+
+/** Returns the name of a resource, and those of its disk or workloads. */
+function namesOf(resource: Resource): readonly string[] {
+  const parts = isDiskResource(resource) ? [resource.disk] : isVirtualMachine(resource) ? resource.workloads : [];
+  return [resource, ...parts].map(({ name }) => name);
+}
+
+const groupsInSlice = 500;
+
+/** Simulates the start of a design, and finds what does not run there as declared. */
+export function* findDeviations(cluster: Cluster): Generator<unknown, Deviations, undefined> {
+  const { groups, guestClusters, nlbClusters, virtualMachines } = cluster;
+  const state = yield* startOf(cluster);
+  const [declared, started] = [stateViewOf(cluster, undefined), stateViewOf(cluster, state)];
+  const isOnline = (subject: Subject): boolean => observedState(cluster, state, subject) === 'online';
+  const others = [...guestClusters.all, ...nlbClusters.all, ...virtualMachines.all.filter(({ group }) => group === '')];
+  const names = others.filter((element) => !isOnline(element)).map(({ name }) => name);
+  for (const [index, group] of [...groups.all, ...guestClusters.all.flatMap((guest) => guest.groups)].entries()) {
+    if (index % groupsInSlice === 0) yield;
+    if (!isOnline(group) || started.ownerOf(group) !== declared.ownerOf(group))
+      names.push(group.name, ...group.resources.flatMap(namesOf));
+  }
+  // The votes of the cluster depend on which nodes are up.
+  return { state, names: new Set([cluster.name, ...names]) };
 }
 
 /** The graph for JSON, Mermaid and DOT. Outside a run it shows what is declared, except where the Overview needs owners. */

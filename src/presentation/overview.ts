@@ -2,9 +2,10 @@
 
 import { FailureSimulator } from '../analysis/failures/simulator';
 import { isAcceptedPoint } from '../analysis/rules/design/single-point-of-failure';
-import { designFailures } from '../analysis/tolerance/single-faults';
+import { designFailures, type DesignFailures, type SingleFault } from '../analysis/tolerance/single-faults';
+import type { Cluster } from '../model/cluster';
 import type { Design } from '../model/design';
-import type { SingleFaultsView } from '../protocol/overview';
+import type { SingleFaultRow, SingleFaultsView } from '../protocol/overview';
 import type { VerdictRow } from '../protocol/side-bar';
 import { failureVerdicts } from './side-bar/verdicts';
 import { assumptionsOfFailures, kindsWithTooMany, singleFaultRows, verdictOnFailures } from './tolerance/single-faults';
@@ -16,10 +17,33 @@ export interface SingleFaultsAnswers {
   readonly sideBar: readonly VerdictRow[];
 }
 
+/** Up to this many services all rows are there at once, and a growing list would only flicker. */
+const fewServices = 200;
+
+/** The rows are made again when the results have grown by this factor. */
+const growth = 1.1;
+
+type Steps<T> = Generator<readonly SingleFaultRow[] | undefined, T, undefined>;
+
+/** Simulates the failures of a design. For a large one, it yields the rows so far from time to time. */
+function* failuresWithRows(cluster: Cluster): Steps<DesignFailures> {
+  const simulator = new FailureSimulator(cluster);
+  const results: SingleFault[] = [];
+  const work = designFailures(simulator, (result) => results.push(result));
+  let reported = 0;
+  for (let step = work.next(); ; step = work.next()) {
+    if (step.done) return step.value;
+    const isNewKind = results.at(-1)?.fault.kind !== results[reported - 1]?.fault.kind;
+    const isDue = simulator.services.length > fewServices && (isNewKind || results.length > reported * growth);
+    if (isDue) reported = results.length;
+    yield isDue ? singleFaultRows(cluster, { results }) : undefined;
+  }
+}
+
 /** The background job: simulates each single fault. */
-export function* simulateSingleFaults(design: Design): Generator<unknown, SingleFaultsAnswers, undefined> {
+export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers> {
   const { cluster } = design;
-  const found = yield* designFailures(new FailureSimulator(cluster));
+  const found = yield* failuresWithRows(cluster);
   const verdict = verdictOnFailures(cluster, found);
   // What is not tested is never folded: a failure has its own row, and a skipped kind a note.
   const assumptions = assumptionsOfFailures(cluster, { ...found, skipped: [] }).filter(

@@ -5,7 +5,7 @@
 
 import type { Diagram, DiagramOptions, ViewName } from '../diagram/diagram';
 import type { Step, ShapeDetailsResult } from './diagram';
-import type { FindingsView, SingleFaultsView } from './overview';
+import type { FindingsView, PartialFaults, SingleFaultsView } from './overview';
 import type { RunFromPanel, RunToPanel } from './timeline';
 import type { WireRange } from './files';
 
@@ -33,6 +33,7 @@ export type ToPanel =
   | { readonly type: 'details'; readonly id: string; readonly details: ShapeDetailsResult }
   | { readonly type: 'findings'; readonly findings: FindingsView }
   /** The outcomes of single faults in this version of the document. */
+  | ({ readonly type: 'partialFaults' } & PartialFaults)
   | { readonly type: 'singleFaults'; readonly version: number; readonly faults: SingleFaultsView }
   /** Asks the page to convert an image for the export, because only the page has a canvas. */
   | { readonly type: 'rasterize'; readonly svg: string };

@@ -123,3 +123,6 @@ export const diagramTextRequest = new RequestType<DiagramTextParams, DiagramText
 
 /** Notifies the extension that designs have changed. */
 export const designChangedNotification = new NotificationType<DesignChangedParams>('hacluster/designChanged');
+
+/** Notifies the extension that the start of a large design has been simulated, so that it can be drawn exactly. */
+export const startSimulatedNotification = new NotificationType<{ readonly uri: string }>('hacluster/startSimulated');

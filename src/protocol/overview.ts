@@ -1,6 +1,6 @@
 /** Requests for what the panel lists below a diagram: the outcomes of single faults, and the findings. */
 
-import { RequestType } from 'vscode-jsonrpc';
+import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { ViewName } from '../diagram/diagram';
 import type { Assumption } from './assumptions';
 import type { ShapeFinding } from './diagram';
@@ -59,3 +59,12 @@ export const findingsRequest = new RequestType<DesignParams, FindingsView | null
 
 /** Lists each single fault with its outcome. */
 export const singleFaultsRequest = new RequestType<DesignParams, SingleFaultsResult, void>('hacluster/singleFaults');
+
+/** The rows of the faults that have been simulated so far. */
+export interface PartialFaults {
+  readonly version: number;
+  readonly rows: readonly SingleFaultRow[];
+}
+
+/** Sent for a large design while a `singleFaultsRequest` is open. */
+export const partialFaultsNotification = new NotificationType<DesignParams & PartialFaults>('hacluster/partialFaults');

@@ -13,7 +13,7 @@ import { createBoundary } from './errors';
 import { serveAssumptions } from './features/assumptions';
 import { serveAvailability } from './features/availability';
 import { serveBranch } from './features/branch';
-import { serveDiagram } from './features/diagram/diagram';
+import { serveDiagram, serveStarts } from './features/diagram/diagram';
 import { serveHighAvailability } from './features/high-availability';
 import { serveInlineState } from './features/inline-state';
 import { serveInterchange } from './features/interchange/interchange';
@@ -120,11 +120,12 @@ export function serve(connection: Connection, platform: ServerPlatform): void {
   };
 
   const simulations = serveSimulation(context, reader);
-  serveDiagram(context, simulations);
+  const starts = serveStarts(context);
+  serveDiagram(context, simulations, starts);
   serveResult(context, simulations);
   serveBranch(context, simulations);
   serveInlineState(context, simulations);
-  serveSideBar(context, simulations, serveOverview(context));
+  serveSideBar(context, simulations, starts, serveOverview(context));
   serveProperties(context, simulations);
   serveMoves(context);
   serveTolerance(context);

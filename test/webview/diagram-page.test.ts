@@ -73,6 +73,28 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     expect(await unreadable(page)).toEqual([]);
   });
 
+  it('shows the first rows of If it fails while the others are simulated', async () => {
+    const page = await open(lab);
+    const rows = page.locator('.single-faults .rows:not(.outdated) li');
+    await rows.first().waitFor();
+    const faults = { verdict: null, rows: [], notes: [], assumptions: [] };
+    const row = {
+      label: 'A',
+      faults: [],
+      outcome: 'staysDown',
+      text: '',
+      needsAdministrator: false,
+      detail: '',
+      action: '',
+    } as const;
+    await send(page, { type: 'singleFaults', version: 0, faults });
+    await send(page, { type: 'partialFaults', version: 1, rows: [row] });
+    await page.getByText('simulating…').waitFor();
+    await expect.poll(() => rows.count()).toBe(1);
+    await send(page, { type: 'singleFaults', version: 1, faults });
+    await expect.poll(() => rows.count()).toBe(0);
+  });
+
   it.each([460, 540, 1100])('fits into %d px', async (width) => {
     const page = await open(exampleText('sql-and-file-server'), { size: [width, 600] });
     await page.locator('.single-faults li').first().waitFor();

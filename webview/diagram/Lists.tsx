@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ViewName } from '../../src/diagram/diagram';
 import type { ShapeFinding } from '../../src/protocol/diagram';
-import type { FindingsView, SingleFaultRow } from '../../src/protocol/overview';
+import type { FindingsView, SingleFaultRow, SingleFaultsView } from '../../src/protocol/overview';
 import { formatCount } from '../../src/util/text';
 import { Assumptions } from '../shared/Assumptions';
 import { KindIcon } from '../shared/drawing';
@@ -45,7 +45,7 @@ function FaultItem({ row, send }: { readonly row: SingleFaultRow; readonly send:
   );
 }
 
-/** While the design is edited, the rows of the earlier version stay, so that nothing below them jumps. */
+/** While the design is edited, the rows of the earlier version stay until there are new ones, so that nothing below them jumps. */
 export function SingleFaultList({
   state,
   send,
@@ -53,9 +53,12 @@ export function SingleFaultList({
   readonly state: PanelState;
   readonly send: SendFromPanel;
 }): VNode | null {
-  const { singleFaults, version = 0 } = state;
+  const { singleFaults, partialFaults, version = 0 } = state;
   const isCurrent = singleFaults !== undefined && singleFaults.version >= version;
-  const { rows = [], notes = [], assumptions = [] } = singleFaults?.faults ?? {};
+  const partial = isCurrent ? undefined : partialFaults;
+  const shown: Partial<SingleFaultsView> = partial ?? singleFaults?.faults ?? {};
+  const { rows = [], notes = [], assumptions = [] } = shown;
+  const isOutdated = partial ? partial.version < version : !isCurrent;
   const [isOpen, setOpen] = useState(false);
   const harmless = rows.filter(isHarmless);
   const isFolded = harmless.length > 1;
@@ -66,7 +69,7 @@ export function SingleFaultList({
       <h2>
         If it fails <span>{isCurrent ? hint : 'simulating…'}</span>
       </h2>
-      <ul class={isCurrent ? 'rows' : 'rows outdated'}>
+      <ul class={isOutdated ? 'rows outdated' : 'rows'}>
         {rows.filter((row) => !isFolded || !isHarmless(row)).map(item)}
         {isFolded && (
           <li>

@@ -2,7 +2,7 @@
 
 import type { Diagram, ShapeDetailsResult, Step } from '../../src/protocol/diagram';
 import type { ToPanel, ViewName } from '../../src/protocol/diagram-panel';
-import type { FindingsView, SingleFaultsView } from '../../src/protocol/overview';
+import type { FindingsView, PartialFaults, SingleFaultsView } from '../../src/protocol/overview';
 import type { RecoveryView, RemedyRow, ResultView } from '../../src/protocol/result';
 import type { EventDetails, EventPage, RefusedChange, RunView } from '../../src/protocol/timeline';
 import type { SavedPageState } from './host';
@@ -41,6 +41,7 @@ export interface PanelState extends SavedPageState {
   readonly details?: { readonly id: string; readonly details: ShapeDetailsResult };
   readonly findings?: FindingsView;
   readonly singleFaults?: { readonly version: number; readonly faults: SingleFaultsView };
+  readonly partialFaults?: PartialFaults | undefined;
   readonly problem?: Extract<ToPanel, { readonly type: 'unreadable' | 'failed' }> | undefined;
 }
 
@@ -102,7 +103,9 @@ export function reducePanel(state: PanelState, action: PanelAction): PanelState 
     case 'findings':
       return { ...state, findings: action.findings };
     case 'singleFaults':
-      return { ...state, singleFaults: action };
+      return { ...state, singleFaults: action, partialFaults: undefined };
+    case 'partialFaults':
+      return { ...state, partialFaults: action };
     case 'run':
       return withAnswer(state, action.run.run, { view: action.run });
     case 'events':

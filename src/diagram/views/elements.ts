@@ -13,6 +13,7 @@ import type { Card } from '../layout/card';
 import type { ShapeKind } from '../diagram';
 import { joinDetails } from '../labels';
 import { worstState } from '../paint/states';
+import { stateFor } from '../state-view';
 import { steadyCache, type ViewInput } from './input';
 import { isDomainController, roleOf, stateDetail } from './roles';
 
@@ -181,7 +182,8 @@ interface ShownVotes {
   readonly text: string;
 }
 
-function countedVotes({ cluster, source: { state } }: ViewInput): Omit<ShownVotes, 'isForced' | 'text'> {
+function countedVotes({ cluster, source }: ViewInput): Omit<ShownVotes, 'isForced' | 'text'> {
+  const state = stateFor(cluster.name, source.state, source.deviations);
   const setup = quorumSetup(cluster);
   if (state) {
     const read = (property: 'present' | 'votes' | 'needed'): number =>

@@ -15,7 +15,7 @@ import { anchorsOf, findingCounts, frameOrCardId, isOneCard } from '../anchors';
 import type { Diagram, DiagramOptions, FindingCount } from '../diagram';
 import { parseId, resourceId, roleId } from '../ids';
 import type { LayoutBlock } from '../layout/blocks';
-import { stateViewOf, type StateView } from '../state-view';
+import { stateFor, stateViewOf, type Deviations, type StateView } from '../state-view';
 import { missingDependencies } from './missing-dependencies';
 
 /** The run that a diagram shows a step of. */
@@ -44,6 +44,8 @@ export interface DiagramSource {
   readonly state?: ClusterState | undefined;
   /** Without `state`: a state that has the owners of the disks in no group. */
   readonly sharedDisks?: ClusterState | undefined;
+  /** Without `state`: the exceptions to what is declared. */
+  readonly deviations?: Deviations | undefined;
   readonly run?: DiagramRun | undefined;
   readonly findings?: readonly Finding[] | undefined;
 }
@@ -189,7 +191,7 @@ function failedDisksOf(
 
 /** Prepares a source for a view. */
 export function viewInputOf(source: DiagramSource, options: DiagramOptions): ViewInput {
-  const { cluster, state, run, findings = [] } = source;
+  const { cluster, state, deviations, run, findings = [] } = source;
   const { view } = options;
   const selected = options.selected === undefined ? undefined : shownId(cluster, view, options.selected);
   const matches = matchesOf(cluster, options);
@@ -199,7 +201,7 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
     if (group) pinned.add(frameOrCardId(group));
   }
   const cut = disconnections(run?.actions ?? []);
-  const stateView = stateViewOf(cluster, state);
+  const stateView = stateViewOf(cluster, state, deviations);
   const paths: Pick<ViewInput, 'connectivity' | 'nodeState' | 'isDisconnected'> = {
     connectivity: new Connectivity(cluster, (part) => stateView.isDeviceDown(part)),
     nodeState: (node) => shownNodeState(node, stateView.nodeState(node), run?.stops),
@@ -224,6 +226,9 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
     unreachableStorages,
     failedDisks: failedDisksOf(source, stateView, unreachableStorages),
     missingIn: missingDependencies(cluster, findings),
-    observed: (kind, name) => state && observedState(cluster, state, { kind, name }),
+    observed: (kind, name) => {
+      const recorded = stateFor(name, state, deviations);
+      return recorded && observedState(cluster, recorded, { kind, name });
+    },
   };
 }

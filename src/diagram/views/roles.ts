@@ -21,7 +21,7 @@ import { joinDetails, formatBytes } from '../labels';
 import type { Card } from '../layout/card';
 import { stateLook, worstState } from '../paint/states';
 import type { ColorRole as Color } from '../paint/theme';
-import type { StateView } from '../state-view';
+import { stateFor, type StateView } from '../state-view';
 import { steadyCache, type ViewInput } from './input';
 
 /** The properties of a role that do not change during a run. */
@@ -179,7 +179,7 @@ export function roleOf(element: Group | VirtualMachine, input: ViewInput): Role 
   const { cluster, source, stateView, initialView, finalView } = input;
   const { run } = source;
   const info = roleInfoOf(element);
-  const now = placementOf(cluster, source.state, stateView, info);
+  const now = placementOf(cluster, stateFor(info.name, source.state, source.deviations), stateView, info);
   const role = {
     id: info.id,
     info,

@@ -137,7 +137,10 @@ function rankOf(outcome: Outcome): number {
 }
 
 /** Returns the rows of *If it fails*, the worst first. A part of a single point of failure that ends alike shares its row. */
-export function singleFaultRows(cluster: Cluster, { results }: SingleFaults): readonly SingleFaultRow[] {
+export function singleFaultRows(
+  cluster: Cluster,
+  { results }: Pick<SingleFaults, 'results'>,
+): readonly SingleFaultRow[] {
   const total = servicesOf(cluster).length;
   const parts = partsOfPoints(cluster, results);
   const sorted = results.toSorted((one, other) => rankOf(one) - rankOf(other) || worstFirst(one, other));

@@ -3,10 +3,18 @@
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { SingleFaultsAnswers } from '../../presentation/overview';
-import { findingsRequest, singleFaultsRequest } from '../../protocol/overview';
+import {
+  findingsRequest,
+  partialFaultsNotification,
+  singleFaultsRequest,
+  type SingleFaultRow,
+} from '../../protocol/overview';
+import type { ProgressListener } from '../jobs/jobs';
 import type { ServerContext } from '../requests';
 import { simulationProblemOf } from '../workspace/workspace';
 import { summarizeFindings } from './diagram/findings';
+
+type RowsListener = (rows: readonly SingleFaultRow[]) => void;
 
 /** The single faults of one design, while they are simulated and afterwards. */
 interface SingleFaultsJob {
@@ -14,10 +22,16 @@ interface SingleFaultsJob {
   readonly uri: string;
   readonly faults: Promise<SingleFaultsAnswers | 'canceled'>;
   readonly controller: AbortController;
+  /** The rows so far, and who waits for them. */
+  readonly partial: { rows?: readonly SingleFaultRow[]; onRows?: RowsListener };
 }
 
 /** Simulates the single faults of a design, or joins the job that already does. Undefined if it is canceled. */
-export type SingleFaultsOf = (uri: string, design: Design) => Promise<SingleFaultsAnswers | undefined>;
+export type SingleFaultsOf = (
+  uri: string,
+  design: Design,
+  onRows?: RowsListener,
+) => Promise<SingleFaultsAnswers | undefined>;
 
 /** Single faults are simulated for one design at a time. An edit cancels the job; its answer is null then. */
 export function serveOverview({ requests, workspace, createRunner, onShutdown }: ServerContext): SingleFaultsOf {
@@ -29,11 +43,20 @@ export function serveOverview({ requests, workspace, createRunner, onShutdown }:
   const start = (uri: string, design: Design): SingleFaultsJob => {
     cancel();
     const controller = new AbortController();
-    const faults = createRunner().runOnce('singleFaults', { design }, { signal: controller.signal });
-    return { cluster: design.cluster, uri, faults, controller };
+    const partial: SingleFaultsJob['partial'] = {};
+    const onProgress: ProgressListener<'singleFaults'> = (steps) => {
+      const rows = steps.findLast((step) => step !== undefined);
+      if (!rows) return;
+      partial.rows = rows;
+      partial.onRows?.(rows);
+    };
+    const faults = createRunner().runOnce('singleFaults', { design }, { signal: controller.signal, onProgress });
+    return { cluster: design.cluster, uri, faults, controller, partial };
   };
-  const singleFaultsOf: SingleFaultsOf = async (uri, design) => {
+  const singleFaultsOf: SingleFaultsOf = async (uri, design, onRows) => {
     if (job?.cluster !== design.cluster) job = start(uri, design);
+    if (onRows) job.partial.onRows = onRows;
+    if (job.partial.rows) onRows?.(job.partial.rows);
     const faults = await job.faults;
     return faults === 'canceled' ? undefined : faults;
   };
@@ -59,7 +82,9 @@ export function serveOverview({ requests, workspace, createRunner, onShutdown }:
     const problem = simulationProblemOf(analysis);
     if (problem !== undefined)
       return { version, faults: { verdict: null, rows: [], notes: [problem], assumptions: [] } };
-    const faults = await singleFaultsOf(uri, analysis.design);
+    const faults = await singleFaultsOf(uri, analysis.design, (rows) =>
+      requests.notify(partialFaultsNotification, { uri, version, rows }),
+    );
     return faults ? { version, faults: faults.overview } : null;
   });
   return singleFaultsOf;

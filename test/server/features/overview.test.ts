@@ -1,5 +1,11 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { singleFaultsRequest, findingsRequest } from '../../../src/protocol/overview';
+import { twoSiteDesign } from '../../../bench/generate';
+import {
+  partialFaultsNotification,
+  singleFaultsRequest,
+  findingsRequest,
+  type SingleFaultRow,
+} from '../../../src/protocol/overview';
 import { exampleText } from '../../diagram/examples';
 import { startClient, type TestClient } from '../client';
 import { twoNodes, lineOf } from '../two-nodes-2008';
@@ -32,6 +38,18 @@ describe('the single faults of a design', () => {
       version: 2,
       faults: { verdict: { state: 'failed', title: 'Does not survive the loss of HostA, nor of SAN1' } },
     });
+  });
+
+  it.each([
+    [30, undefined],
+    [240, 'HV0'],
+  ])('of %d virtual machines begin with the early row %s', async (machines, label) => {
+    const early: (readonly SingleFaultRow[])[] = [];
+    client.connection.onNotification(partialFaultsNotification, ({ rows }) => void early.push(rows));
+    client.change(uri, 2, [{ text: twoSiteDesign(4, machines) }]);
+    const answer = await client.request(singleFaultsRequest, { uri });
+    expect(early[0]?.[0]?.label).toBe(label);
+    expect(answer?.faults.rows).toEqual(expect.arrayContaining([...(early[0] ?? [])]));
   });
 
   it('have no verdict while the design has errors', async () => {

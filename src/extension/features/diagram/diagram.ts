@@ -1,7 +1,7 @@
 /** Registers the diagram panel. There is one, and it follows the design in front, its cursor and its simulation. */
 
 import * as vscode from 'vscode';
-import { designChangedNotification, diagramTextRequest } from '../../../protocol/diagram';
+import { designChangedNotification, diagramTextRequest, startSimulatedNotification } from '../../../protocol/diagram';
 import { panelType, type SavedPanelState, type ViewName } from '../../../protocol/diagram-panel';
 import { isElementTarget, parseSavedPanelState } from '../../../protocol/parse';
 import { stepNotification, textChangedEvent } from '../../../protocol/simulation';
@@ -131,6 +131,7 @@ export const registerDiagram: Feature = (services) => {
     server.on(designChangedNotification, ({ uris }) => {
       for (const uri of uris) refresh(vscode.Uri.parse(uri));
     }),
+    server.on(startSimulatedNotification, ({ uri }) => feedOf(vscode.Uri.parse(uri))?.draw()),
     server.on(stepNotification, ({ uri, session, currentStep }) => {
       const design = vscode.Uri.parse(uri);
       if (currentStep && !sessions.has(session)) show(design, keepsView(feedOf(design)) ? undefined : 'overview');

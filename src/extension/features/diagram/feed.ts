@@ -10,7 +10,7 @@ import {
   type Step,
 } from '../../../protocol/diagram';
 import type { ToPanel } from '../../../protocol/diagram-panel';
-import { singleFaultsRequest, findingsRequest } from '../../../protocol/overview';
+import { singleFaultsRequest, findingsRequest, partialFaultsNotification } from '../../../protocol/overview';
 import { recoveryRequest, resultRequest, remediesRequest } from '../../../protocol/result';
 import {
   runRequest,
@@ -127,6 +127,10 @@ export function createPanelFeed(
     if (answer) post({ type: 'singleFaults', version: answer.version, faults: answer.faults });
   });
 
+  const partialFaults = server.on(partialFaultsNotification, ({ uri: design, version, rows }) => {
+    if (design === address) post({ type: 'partialFaults', version, rows });
+  });
+
   return {
     uri,
     get version() {
@@ -150,6 +154,7 @@ export function createPanelFeed(
     },
     dispose: () => {
       isDisposed = true;
+      partialFaults.dispose();
       clearTimeout(timer);
     },
   };

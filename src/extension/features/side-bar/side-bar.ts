@@ -1,7 +1,7 @@
 /** Registers the side bar and its commands, and keeps its tree on the design in front and on the step of a simulation. */
 
 import * as vscode from 'vscode';
-import { designChangedNotification } from '../../../protocol/diagram';
+import { designChangedNotification, startSimulatedNotification } from '../../../protocol/diagram';
 import { sideBarChangedNotification } from '../../../protocol/side-bar';
 import { stepNotification } from '../../../protocol/simulation';
 import { createDisposables } from '../../shared/async';
@@ -54,6 +54,7 @@ export const registerSideBar: Feature = (services) => {
     }),
     server.on(designChangedNotification, updateAfterPause),
     server.on(sideBarChangedNotification, updateUnlessTyping),
+    server.on(startSimulatedNotification, updateUnlessTyping),
     server.on(stepNotification, update),
     { dispose: () => clearTimeout(timer) },
   ];

@@ -18,6 +18,7 @@ import {
   locateRequest,
   shapeAtRequest,
   shapeDetailsRequest,
+  startSimulatedNotification,
   type DiagramParams,
   type DiagramResult,
   type DiagramTextParams,
@@ -37,6 +38,7 @@ import type { Analysis, OpenDesign, Workspace } from '../../workspace/workspace'
 import { stepOf, type Simulations } from '../simulation/sessions';
 import { hasTextChanged } from '../simulation/simulated-text';
 import { shapeDetailsOf } from './shape-details';
+import { Starts } from './starts';
 
 export interface Diagrams {
   draw(params: DiagramParams): Promise<DiagramResult>;
@@ -71,17 +73,19 @@ const maxGroupsToWait = 200;
 export function createDiagrams(
   workspace: Pick<Workspace, 'ready' | 'get' | 'analyse' | 'checked'>,
   simulations: Pick<Simulations, 'presentationOf'>,
+  starts: Pick<Starts, 'sourceOf'>,
   layout: LayoutEngine,
   checked: (uri: string) => void,
   log: Log,
 ): Diagrams {
   const newest = newestFor<DiagramResult>();
 
-  const sourceOf = (uri: string, { design }: Analysis, findings: readonly Finding[]): DiagramSource => {
+  const runSourceOf = (uri: string, findings: readonly Finding[]): DiagramSource | undefined => {
     const shown = simulations.presentationOf(uri)?.presentation;
-    if (!shown) return sourceAtStart(design.cluster, findings);
-    return sourceInRun(shown.design.cluster, findings, shown.run, shown);
+    return shown && sourceInRun(shown.design.cluster, findings, shown.run, shown);
   };
+  const sourceOf = (uri: string, { design }: Analysis, findings: readonly Finding[]): DiagramSource =>
+    runSourceOf(uri, findings) ?? starts.sourceOf(uri, design.cluster, findings);
 
   const draw = async (params: DiagramParams): Promise<DiagramResult> => {
     const { uri, anyway = false } = params;
@@ -112,7 +116,7 @@ export function createDiagrams(
       const open = workspace.get(uri);
       if (!open) return null;
       const analysis = workspace.analyse(open);
-      const source = sourceOf(uri, analysis, analysis.findings);
+      const source = runSourceOf(uri, analysis.findings) ?? sourceAtStart(analysis.design.cluster, analysis.findings);
       if (format === 'svg') return toSvgText(imageOf(await drawDiagram(source, params, layout)));
       const scene = sceneOf(source, view);
       return format === 'mermaid' ? toMermaid(scene) : toDot(scene);
@@ -142,10 +146,23 @@ export function createDiagrams(
   };
 }
 
-export function serveDiagram(context: ServerContext, simulations: Simulations): void {
+/** Keeps the starts of the open designs. */
+export function serveStarts({ requests, workspace, log, onShutdown }: ServerContext): Starts {
+  const starts = new Starts(
+    (uri) => requests.notify(startSimulatedNotification, { uri }),
+    (error) => log.error(`The start of a design: ${stackTraceOf(error)}`),
+  );
+  workspace.onDidChange(({ uri, cause }) => {
+    if (cause === 'close') starts.forget(uri);
+  });
+  onShutdown(() => starts.dispose());
+  return starts;
+}
+
+export function serveDiagram(context: ServerContext, simulations: Simulations, starts: Starts): void {
   const { connection, requests, workspace, layout, log } = context;
   const onChanged = (uri: string): void => requests.notify(designChangedNotification, { uris: [uri] });
-  const diagrams = createDiagrams(workspace, simulations, layout, onChanged, log);
+  const diagrams = createDiagrams(workspace, simulations, starts, layout, onChanged, log);
   requests.handle(diagramRequest, 'The diagram', (params) => diagrams.draw(params));
   requests.handle(diagramTextRequest, 'The diagram as text', async (params) => {
     const text = await diagrams.text(params);

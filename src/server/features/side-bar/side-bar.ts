@@ -17,6 +17,7 @@ import { sourceAtStart, sourceInRun } from '../../../presentation/diagram-source
 import { stackTraceOf } from '../../errors';
 import type { ServerContext } from '../../requests';
 import { simulationProblemOf, type Analysis } from '../../workspace/workspace';
+import type { Starts } from '../diagram/starts';
 import type { SingleFaultsOf } from '../overview';
 import { forcedAction, interventionsIn } from '../simulation/interventions';
 import type { Simulations } from '../simulation/sessions';
@@ -32,7 +33,12 @@ const notForced = {
     'A failover can only be forced while the cluster runs, and to a replica that is up. If the cluster has stopped, force quorum first.',
 } as const;
 
-export function serveSideBar(context: ServerContext, simulations: Simulations, singleFaultsOf: SingleFaultsOf): void {
+export function serveSideBar(
+  context: ServerContext,
+  simulations: Simulations,
+  starts: Starts,
+  singleFaultsOf: SingleFaultsOf,
+): void {
   const { requests, workspace, log } = context;
   let verdicts: DesignVerdicts | undefined;
   /** One update of the tree takes a request for each expanded row. They share the sections while `inputs` are the same. */
@@ -69,9 +75,11 @@ export function serveSideBar(context: ServerContext, simulations: Simulations, s
   const sectionsFor = (uri: string, analysis: Analysis): readonly TreeEntry[] => {
     const running = simulations.presentationOf(uri);
     const outcomes = verdicts?.cluster === analysis.design.cluster ? verdicts.scenarios : undefined;
-    const inputs = [analysis.design, analysis.findings, running, outcomes, outcomes?.size];
-    if (cached?.inputs.every((input, index) => input === inputs[index]) !== true) {
-      cached = { inputs, sections: sideBarSections(sourceOf(uri, analysis), outcomes ?? new Map()) };
+    const { design, findings } = analysis;
+    const inputs = (): unknown[] => [design, findings, running, outcomes, outcomes?.size, starts.isPreliminary(uri)];
+    if (!cached || inputs().some((input, index) => input !== cached?.inputs[index])) {
+      const source = running ? sourceOf(uri, analysis) : starts.sourceOf(uri, design.cluster, findings);
+      cached = { inputs: inputs(), sections: sideBarSections(source, outcomes ?? new Map()) };
     }
     return cached.sections;
   };

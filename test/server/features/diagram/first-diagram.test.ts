@@ -3,8 +3,10 @@ import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
 import { checkDesign } from '../../../../src/checks/check';
 import { inlineLayout } from '../../../../src/diagram/layout/engine';
+import { sourceAtStart } from '../../../../src/presentation/diagram-source';
 import type { DiagramResult } from '../../../../src/protocol/diagram';
 import { createDiagrams } from '../../../../src/server/features/diagram/diagram';
+import { Starts } from '../../../../src/server/features/diagram/starts';
 import { designOf, documentOf } from '../../../support/design';
 
 const uri = 'file:///large.hacluster';
@@ -45,6 +47,7 @@ it('the first diagram of a large design does not wait for its findings: they com
   const diagrams = createDiagrams(
     workspace,
     { presentationOf: () => undefined },
+    { sourceOf: (_, cluster, findings) => sourceAtStart(cluster, findings) },
     inlineLayout(),
     (one) => {
       notified.push(one);
@@ -70,6 +73,7 @@ it.each([
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
   const ignore = (): void => undefined;
+  const starts = new Starts(ignore, ignore);
   let open: { readonly design: ReturnType<typeof designOf>; readonly findings: [] } | undefined;
   const diagrams = createDiagrams(
     {
@@ -79,6 +83,7 @@ it.each([
       checked: () => undefined,
     },
     { presentationOf: () => undefined },
+    starts,
     inlineLayout(),
     ignore,
     { error: ignore },
@@ -91,6 +96,7 @@ it.each([
   };
   const cluster = await show();
   open = undefined;
+  starts.forget(uri);
   await expect
     .poll(() => {
       collect();
