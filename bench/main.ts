@@ -42,6 +42,7 @@ async function main(): Promise<void> {
       target: { type: 'string', default: 'bench.json' },
       generator: { type: 'string' },
       earlier: { type: 'string' },
+      node: { type: 'string', multiple: true, default: [] },
       page: { type: 'string' },
     },
   });
@@ -55,6 +56,7 @@ async function main(): Promise<void> {
     const own = await measure(nodes, machines, {
       bundles: __dirname,
       earlier: values.earlier,
+      runtimes: values.node,
     });
     figures.push(...own);
     process.stdout.write(`\n${name}\n${tableOf(own)}\n`);

@@ -23,6 +23,7 @@ const headlines: readonly (readonly [name: string, what: string])[] = [
   ['keystroke to diagram, storage', 'keystroke, until the server has drawn Storage'],
   ['keystroke with an error to diagram', 'keystroke in a design that breaks a rule, until the Overview is drawn'],
   ['table of failures, first rows', '_Verify Failure Tolerance_ in two sites, until the first rows'],
+  ['list of single faults, first rows', '_If it fails_ in two sites, until the first rows'],
   ['list of single faults', '_If it fails_ in two sites, until all rows (one run)'],
   ['step to diagram, overview', 'simulation step, until the server has drawn the Overview'],
   ['step to diagram, dependencies', 'simulation step, until the server has drawn Dependencies'],
@@ -60,17 +61,16 @@ function commandRow(size: readonly [number, number], figures: readonly Figure[],
   return cells.length > 0 ? `| ${mixedLabel(size)} | ${cells.join(' | ')} | ${date} |` : undefined;
 }
 
-/** Returns the row of one cluster in the comparison with Pacemaker. */
-function pacemakerRow(size: readonly number[], label: string, figures: readonly Figure[], date: string) {
-  const [theirs, ours] = (['crm_simulate', 'hacluster'] as const).map(
-    (program) => figures.find(({ name }) => name === lossFigureName(program, size))?.median,
-  );
-  if (theirs === undefined || ours === undefined) return undefined;
-  const times = marked(
-    (theirs / ours).toFixed(1),
-    size[0] === pacemakerAim.nodes && theirs < pacemakerAim.times * ours,
-  );
-  return `| ${label} | ${format(theirs)} ms | ${format(ours)} ms | ${times} | ${date} |`;
+/** Returns the rows of one cluster in the comparison with Pacemaker, one for each Node.js. */
+function lossRows(size: readonly [number, number], figures: readonly Figure[], date: string) {
+  const [theirs, ...ours] = figures.filter(({ name }) => name.startsWith(lossFigureName('', size)));
+  if (!theirs) return undefined;
+  return ours.map(({ name, median }) => {
+    const ratio = theirs.median / median;
+    const times = marked(ratio.toFixed(1), size[0] === pacemakerAim.nodes && ratio < pacemakerAim.times);
+    const version = name.split(' ').at(-1) ?? '';
+    return `| ${sizeLabel(size)} | ${version} | ${format(theirs.median)} ms | ${format(median)} ms | ${times} | ${date} |`;
+  });
 }
 
 /** Returns the row of one command in the comparison with an earlier release. */
@@ -84,21 +84,19 @@ function earlierRow(name: string, label: string, figures: readonly Figure[], dat
 /** Returns docs/speed.md with the new figures. Rows that were not measured stay as they are on the `former` page. */
 export function pageOf(setting: Setting, figures: readonly Figure[], former: string): string {
   const { nodes, machines, machine, date } = setting;
-  const formerRow = (first: string): string | [] =>
-    former.split('\n').find((line) => line.split('|')[1]?.trim() === first) ?? [];
+  const formerRows = (first: string): readonly string[] =>
+    former.split('\n').filter((line) => line.split('|')[1]?.trim() === first);
   const rows = headlines.flatMap(([name, what]) => {
     const figure = figures.find((one) => one.name === name) ?? figures.find((one) => one.name.startsWith(name));
-    return figure ? rowOf(what, figure, date) : formerRow(what);
+    return figure ? rowOf(what, figure, date) : formerRows(what);
   });
-  const commandRows = commandSizes.flatMap((size) => commandRow(size, figures, date) ?? formerRow(mixedLabel(size)));
+  const commandRows = commandSizes.flatMap((size) => commandRow(size, figures, date) ?? formerRows(mixedLabel(size)));
   const commands = Object.keys(measuredCommands).map((label) => `\`${label}\``);
   const earlierRows = comparedCommands.flatMap(([command, size]) => {
     const label = `\`${command}\`, ${mixedLabel(size)}`;
-    return earlierRow(commandFigureName(command, size), label, figures, date) ?? formerRow(label);
+    return earlierRow(commandFigureName(command, size), label, figures, date) ?? formerRows(label);
   });
-  const pacemakerRows = pacemakerSizes.flatMap(
-    (size) => pacemakerRow(size, sizeLabel(size), figures, date) ?? formerRow(sizeLabel(size)),
-  );
+  const pacemakerRows = pacemakerSizes.flatMap((size) => lossRows(size, figures, date) ?? formerRows(sizeLabel(size)));
   return [
     '# Speed',
     `Measured on ${machine.processors} shared processors (${machine.model}) with Node.js ${machine.node}. \`npm run bench -- --page docs/speed.md\` measures again and updates this page. \`--only\` selects parts (see \`scripts/bench.mjs\`), \`--nodes\` and \`--vms\` the size of the design.`,
@@ -106,7 +104,7 @@ export function pageOf(setting: Setting, figures: readonly Figure[], former: str
     '## In the editor',
     `The design has ${nodes} nodes and ${format(machines)} virtual machines. An aim applies to the median of repeated runs. _Processor time_ leaves out other work on the computer.`,
     ['| what | median | 95th percentile | aim | measured |', '| --- | --- | --- | --- | --- |', ...rows].join('\n'),
-    'If a design breaks a rule or leaves an owner open, the start of the cluster is simulated for every diagram, so that a role that cannot start is not drawn as running. That takes longer. In two sites (`twoSiteDesign` in `bench/generate.ts`), every volume has a replica in the other site, and the steps of an administrator are simulated too. _If it fails_ shows no row until it has all, so it misses the aim of first rows in 2 s.',
+    'If a design breaks a rule or leaves an owner open, only a simulated start shows what runs where. With more than 500 roles, that follows a pause in typing, and is not part of the keystroke. In two sites (`twoSiteDesign` in `bench/generate.ts`), every volume has a replica in the other site, and the steps of an administrator are simulated too.',
     '## Commands',
     `Each cell is a whole command with its default options: the median of its processor time in three runs, and of its peak memory. The time of \`check\` is in seconds, the others are multiples of it. The aim is at most ${maxTimesCheck} times \`check\` and 1 GB.`,
     [
@@ -119,11 +117,12 @@ export function pageOf(setting: Setting, figures: readonly Figure[], former: str
     'With `--earlier`, both releases take turns on the same designs. Each figure is the median processor time in three runs. The aim is to be faster, although an earlier release may answer less.',
     ['| command | release | its time | now | measured |', '| --- | --- | --- | --- | --- |', ...earlierRows].join('\n'),
     '## Beside Pacemaker',
-    `\`crm_simulate --run\` of Pacemaker, the cluster manager of Linux, and \`hacluster simulate\` each read a cluster with the same nodes and virtual machines, and compute the loss of one node. Each figure is the median processor time of the whole process in three runs. \`crm_simulate\` decides once where everything goes; \`hacluster\` also checks the design and follows the failover in time. The aim is to be ${pacemakerAim.times} times faster with ${pacemakerAim.nodes} nodes.`,
+    `\`crm_simulate --run\` of Pacemaker, the cluster manager of Linux, and \`hacluster simulate\` each read a cluster with the same nodes and virtual machines, and compute the loss of one node. The design is \`mixedDesign\`. Pacemaker gets one \`VirtualDomain\` resource for each virtual machine, as its users write it, and nothing else. Each figure is the median processor time of the whole process in five runs. \`crm_simulate\` decides once where everything goes; \`hacluster\` also checks the design and follows the failover in time. The aim is to be ${pacemakerAim.times} times as fast with ${pacemakerAim.nodes} nodes.`,
     [
-      '| cluster | `crm_simulate` | `hacluster simulate` | times faster | measured |',
-      '| --- | --- | --- | --- | --- |',
+      '| cluster | Node.js | `crm_simulate` | `hacluster simulate` | times as fast | measured |',
+      '| --- | --- | --- | --- | --- | --- |',
       ...pacemakerRows,
     ].join('\n'),
+    'On Node.js 20 the command sets a V8 flag that delays the optimization of code; later versions do not have it. `--node FILE` adds the rows of another Node.js.',
   ].join('\n\n');
 }

@@ -3,6 +3,7 @@
 //   --only server,commands  some parts: server, properties, simulation, commands, diagrams, tolerance,
 //                           earlier, scram, pacemaker, fuzz
 //   --earlier FILE          the dist/cli.js of an earlier release, to compare with
+//   --node FILE             a further Node.js for the comparison with Pacemaker
 //   --fuzz 100000           number of damaged designs that are parsed and checked
 //   --page docs/speed.md    updates the page with the most important figures
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,7 +1,7 @@
 import { element, type Tree } from '../../src/diagram/paint/tree';
 import { toXml } from '../../src/interchange/junit';
 import type { Cluster } from '../../src/model/cluster';
-import { isVirtualMachine, type Group, type Resource } from '../../src/model/elements';
+import type { VirtualMachine } from '../../src/model/elements';
 import { machineMb, nodeMb } from '../../src/model/memory';
 
 /** An element of a CIB: attributes by `@name`, children by their tag. */
@@ -33,9 +33,6 @@ function pairs(id: string, values: Readonly<Record<string, string>>): Element {
 /** A set of features that Pacemaker has had since 2.0.5: it refuses one newer than its own. */
 const featureSet = '3.6.0';
 
-/** Most that a resource likes a node: the first of its preferred owners. */
-const mostLiked = 1000;
-
 /**
  * What the cluster does by itself, as near to a Windows cluster's as Pacemaker has it: placement by memory, resources stay where
  * they are, and nobody asks every node for every resource before it begins. There is no device to fence with.
@@ -46,45 +43,20 @@ const options = {
   'enable-startup-probes': 'false',
 } as const;
 
-const type: Readonly<Record<string, string>> = {
-  physical_disk: 'LVM-activate',
-  virtual_machine: 'VirtualDomain',
-};
+const agent = { '@class': 'ocf', '@provider': 'heartbeat', '@type': 'VirtualDomain' } as const;
 
-function primitive(resource: Resource): Element {
-  const id = idOf(resource.name);
-  const own = { '@id': id, '@class': 'ocf', '@provider': 'heartbeat', '@type': type[resource.kind] ?? 'Dummy' };
-  if (!isVirtualMachine(resource)) return own;
-  return { ...own, utilization: pairs(`${id}-utilization`, { memory: String(machineMb(resource)) }) };
-}
-
-/** A group runs its resources on one node, one after the other, as those of the generated design depend on each other. */
-function groupElement(group: Group): Element {
-  return { '@id': groupId(group), primitive: group.resources.map(primitive) };
-}
-
-function groupId({ name }: Group): string {
-  return `group-${idOf(name)}`;
-}
-
-function preferences(group: Group): readonly Element[] {
-  return (group.values.preferred_owners ?? []).map(({ name }, place) => ({
-    '@id': `${groupId(group)}-likes-${idOf(name)}`,
-    '@rsc': groupId(group),
-    '@node': name,
-    '@score': String(mostLiked - place),
-  }));
+function primitive(machine: VirtualMachine): Element {
+  const id = idOf(machine.name);
+  return { '@id': id, ...agent, utilization: pairs(`${id}-utilization`, { memory: String(machineMb(machine)) }) };
 }
 
 /** The history of a resource that runs on a node: it was started there and that went well. */
-function started(resource: Resource, node: string): Element {
-  const id = idOf(resource.name);
+function started(machine: VirtualMachine, node: string): Element {
+  const id = idOf(machine.name);
   const transition = '1:1:0:00000000-0000-4000-8000-000000000000';
   return {
     '@id': id,
-    '@class': 'ocf',
-    '@provider': 'heartbeat',
-    '@type': type[resource.kind] ?? 'Dummy',
+    ...agent,
     lrm_rsc_op: {
       '@id': `${id}_last_0`,
       '@operation_key': `${id}_start_0`,
@@ -101,10 +73,10 @@ function started(resource: Resource, node: string): Element {
   };
 }
 
-/** A generated design as Pacemaker's configuration and state: equal nodes, memory, groups, owners and preferences. */
+/** A generated design as Pacemaker's configuration and state: its nodes, and one resource for each virtual machine. */
 export function cibOf(cluster: Cluster): string {
   const ids = new Map(cluster.nodes.all.map(({ key, id }) => [key, String(id)]));
-  const groups = cluster.groups.all;
+  const machines = cluster.virtualMachines.all;
   const cib: Element = {
     '@validate-with': 'pacemaker-3.4',
     '@crm_feature_set': featureSet,
@@ -122,8 +94,8 @@ export function cibOf(cluster: Cluster): string {
           utilization: pairs(`node-${idOf(node.name)}-utilization`, { memory: String(nodeMb(node)) }),
         })),
       },
-      resources: { group: groups.map(groupElement) },
-      constraints: { rsc_location: groups.flatMap(preferences) },
+      resources: { primitive: machines.map(primitive) },
+      constraints: {},
       rsc_defaults: { meta_attributes: pairs('defaults', { 'resource-stickiness': 'INFINITY' }) },
     },
     status: {
@@ -137,9 +109,9 @@ export function cibOf(cluster: Cluster): string {
         lrm: {
           '@id': ids.get(node.key),
           lrm_resources: {
-            lrm_resource: groups
-              .filter(({ values }) => values.owner?.key === node.key)
-              .flatMap(({ resources }) => resources.map((resource) => started(resource, node.name))),
+            lrm_resource: machines
+              .filter(({ group }) => cluster.groups.get(group)?.values.owner?.key === node.key)
+              .map((machine) => started(machine, node.name)),
           },
         },
       })),
