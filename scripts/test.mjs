@@ -1,8 +1,10 @@
-// npm test: installs missing packages, builds, and runs all suites. The last line contains the total.
-//   --only unit,browser,newcomer,host,tools,pages,properties,types  runs only these suites
+// npm test: installs missing packages, builds, and runs the quick suites. The last line contains the total.
+//   --all       runs the other suites too
+//   --only unit,browser,newcomer,smoke,host,tools,pages,properties,types  runs only these suites
 //   --only windows  runs the suite that needs Wine, which runs only on request
 //   --lanes 1   runs one suite after another; by default, those after `unit` run two at a time
 //   --desktop   runs the host suite in a desktop VS Code: a downloaded one, or that in VSCODE_EXECUTABLE
+//   --screenshots  saves pictures of all screens in out/screenshots, not only of failures
 //   --strict    counts a test that passes only at its second try as failed
 // If CI is set, failed files run a second time, because a workbench on a busy computer can exceed a test's timeout. The
 // summary names each test that passes only then.
@@ -41,36 +43,44 @@ const suites = {
     files: [],
     inLane: false,
   },
-  browser: { args: ['test/browser/run.mjs', `--except=${newcomer}`], files: [], inLane: true },
+  browser: { args: ['test/browser/run.mjs', `--except=${newcomer}`, '--except=smoke'], files: [], inLane: true },
   newcomer: { args: ['test/browser/run.mjs'], files: [newcomer], inLane: true },
   host: { args: ['scripts/test-host.mjs'], files: [], inLane: true },
   properties: { args: [...vitest, '--maxWorkers=1'], files: [properties], inLane: true },
+  smoke: { args: ['test/browser/run.mjs'], files: ['smoke'], inLane: true },
   types: { args: ['scripts/types.mjs'], files: [], inLane: true },
   tools: { args: vitest, files: tools, inLane: true },
   pages: { args: vitest, files: pages, inLane: true },
   windows: { args: ['scripts/test-windows.mjs'], files: [], inLane: false },
 };
 
-const byDefault = Object.keys(suites).filter((name) => name !== 'windows');
+const quick = ['unit', 'smoke', 'types'];
+const all = Object.keys(suites).filter((name) => name !== 'windows');
 
 /** Suites that need neither the build nor the workbench. */
 const onSources = new Set(['unit', 'properties', 'types', 'windows']);
 
+/** Suites that use the packaged extension. */
+const onPackage = new Set(['browser', 'newcomer', 'smoke']);
+
 function options() {
   const { values } = parseArgs({
     options: {
+      all: { type: 'boolean' },
+      screenshots: { type: 'boolean' },
       only: { type: 'string' },
       lanes: { type: 'string', default: '2' },
       desktop: { type: 'boolean' },
       strict: { type: 'boolean' },
     },
   });
-  const chosen = values.only?.split(',') ?? byDefault;
+  const chosen = values.only?.split(',') ?? (values.all ? all : quick);
   const unknown = chosen.filter((name) => !Object.hasOwn(suites, name));
   if (unknown.length > 0) {
     throw new PlainError(`There is no suite "${unknown[0]}"; --only takes ${Object.keys(suites).join(', ')}.`);
   }
   if (values.desktop) suites.host.args.push('--desktop');
+  if (values.screenshots) process.env['HACLUSTER_SCREENSHOTS'] = '1';
   const runs = chosen.map((title) => ({ title, ...suites[title] }));
   return { runs, lanes: Math.max(1, Number(values.lanes) || 1), isStrict: values.strict === true };
 }
@@ -117,9 +127,15 @@ async function runAll({ runs, lanes }) {
   const inLanes = runs.filter(({ inLane }) => inLane);
   if (runs.some(({ title }) => !onSources.has(title))) {
     installWorkbench();
+    await (await import('./workbench/browser.mjs')).unpackBrowser();
     heading('build');
     const { code } = await runAndRead([inProject('scripts/build.mjs')]);
     if (code !== 0) return [...results, { title: 'build', ...broken('no further suite was run') }];
+  }
+  if (runs.some(({ title }) => onPackage.has(title))) {
+    const { packageAndInstall } = await import('./lib/installed-workbench.mjs');
+    process.env['HACLUSTER_INSTALLED'] = inProject('out/extensions');
+    await packageAndInstall(process.env['HACLUSTER_INSTALLED']);
   }
   return [...results, ...(await suitesInLanes({ runs: inLanes, lanes }))];
 }

@@ -11,7 +11,7 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 20
-      - run: npm test -- --strict
+      - run: npm test -- --all --strict
       - run: npm run lint
       - uses: actions/upload-artifact@v4
         if: always()

@@ -72,6 +72,11 @@ async function choice() {
   throw new PlainError('No Chromium found: install one, or name its program in the environment variable CHROMIUM.');
 }
 
+/** Call this before several processes launch browsers: one could start the program that another is still unpacking. */
+export async function unpackBrowser() {
+  await choice();
+}
+
 /** @returns {Promise<import('playwright-core').Browser>} a headless browser */
 export const launchBrowser = async () => chromium.launch({ ...(await choice()), headless: true, args });
 

@@ -1,8 +1,7 @@
 // The Network view in the workbench: a wrong cable is seen, simulated and fixed, and a design without switches gets two.
 import { focusEditor, openFile } from './driver/editor.mjs';
 import { drawn, endSimulation, goToPhase, shape, showDiagram } from './driver/diagram.mjs';
-import { screenshot } from './driver/screenshot.mjs';
-import { setTheme, themes } from './driver/theme.mjs';
+import { screenshot, screenshotsInThemes } from './driver/screenshot.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
 describe('the Network view', () => {
@@ -10,16 +9,13 @@ describe('the Network view', () => {
   let frame;
   const button = (name) => frame.getByRole('button', { name, exact: true });
 
-  it('shows a wrong cable in every theme', async () => {
+  it('shows a wrong cable', async () => {
     const { page } = window();
     await openFile(page, 'two-switches.hacluster');
     frame = await showDiagram(page, 'network');
     await frame.getByText('H3 depends on LAN1 alone').waitFor();
     await button('Connect NIC2 to LAN2').waitFor();
-    for (const theme of Object.keys(themes).reverse()) {
-      await setTheme(page, theme);
-      await screenshot(page, `network ${theme}`);
-    }
+    await screenshotsInThemes(page, 'network');
   });
 
   it('simulates the failure that the finding warns of', async () => {

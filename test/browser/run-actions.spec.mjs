@@ -4,8 +4,7 @@ import { listed, pick, runCommand } from './driver/commands.mjs';
 import { sessionEnded } from './driver/debugging.mjs';
 import { endSimulation, fromMenu, goToPhase, headline, showDiagram } from './driver/diagram.mjs';
 import { focusEditor, openFile, typeOver } from './driver/editor.mjs';
-import { screenshot } from './driver/screenshot.mjs';
-import { setTheme, themes } from './driver/theme.mjs';
+import { screenshot, screenshotsInThemes } from './driver/screenshot.mjs';
 import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
@@ -73,15 +72,7 @@ describe('the actions of a run', () => {
     await shows('0 s: HV-1 fails', '2 min: HV-1 is repaired');
     await goToPhase(frame, 'Available');
     await headline(frame, 'back after 3 min 21 s');
-  });
-
-  it('look right in every theme', async () => {
-    const { page } = window();
-    for (const theme of Object.keys(themes).reverse()) {
-      await setTheme(page, theme);
-      await timeOf('HV-1 is repaired').click();
-      await screenshot(page, `run actions ${theme}`);
-    }
+    await screenshotsInThemes(window().page, 'run actions');
   });
 
   it('keep a time that cannot be read in its field, until Escape', async () => {

@@ -3,8 +3,7 @@ import assert from 'node:assert/strict';
 import { debug, isDebugging, sessionEnded, showRun, currentPosition, stepTo } from './driver/debugging.mjs';
 import { openFile, typeOver } from './driver/editor.mjs';
 import { drawn, endSimulation, fromMenu, goToPhase, headline, places, shape, showDiagram } from './driver/diagram.mjs';
-import { screenshot } from './driver/screenshot.mjs';
-import { setTheme, themes } from './driver/theme.mjs';
+import { screenshot, screenshotsInThemes } from './driver/screenshot.mjs';
 import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
@@ -41,14 +40,7 @@ describe('a failover', () => {
     await headline(frame, 'VM1 and VM2 fail over to HostB');
     await frame.locator('.candidates .chosen', { hasText: 'HostB' }).waitFor();
     await debuggerAt('Role VM2 is pending on HostB');
-  });
-
-  it('looks right in the middle of the move in every theme', async () => {
-    const { page } = window();
-    for (const theme of Object.keys(themes)) {
-      await setTheme(page, theme);
-      await screenshot(page, `failover ${theme}`);
-    }
+    await screenshotsInThemes(window().page, 'failover');
   });
 
   it('goes by single events, and back to the diagram from before', async () => {

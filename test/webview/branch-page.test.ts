@@ -1,5 +1,3 @@
-import { mkdirSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { historyOf } from '../../src/run/history';
 import type { FromBranchPage, ToBranchPage } from '../../src/protocol/branch';
@@ -12,8 +10,8 @@ import { clusterOf } from '../support/design';
 import { hasBrowser, launch, type Browser, type Page } from './harness/browser.mjs';
 import { serve } from './harness/serve.mjs';
 import { accessibilityProblems } from './accessibility';
+import { screenshot } from './screenshot';
 
-const screenshots = fileURLToPath(new URL('../../out/panel/', import.meta.url));
 const names = { own: 'Fail node HV-01', other: 'Fail node HV-01, a branch' };
 
 const cluster = clusterOf(
@@ -65,7 +63,6 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
 
   beforeAll(async () => {
     [browser, served] = await Promise.all([launch(), serve('webview/branch/main.ts')]);
-    mkdirSync(screenshots, { recursive: true });
   }, 60_000);
   afterAll(async () => {
     await browser.close();
@@ -101,7 +98,7 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
     ]) {
       await page.getByText(words).first().waitFor();
     }
-    await page.screenshot({ path: `${screenshots}branch-${theme}.png` });
+    await screenshot(page, `branch-${theme}`);
     await expect.poll(() => accessibilityProblems(page)).toEqual([]);
     expect(await page.evaluate(() => window.violations)).toEqual([]);
     await page.close();
@@ -109,7 +106,7 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
 
   it.each([440, 560, 1000])('cuts no words at a width of %i px', async (width) => {
     const page = await open(compared(own, branch, 'other'), 'dark', width);
-    await page.screenshot({ path: `${screenshots}branch-${width}.png` });
+    await screenshot(page, `branch-${width}`);
     const cut = await page
       .locator('.pair :is(th, td, h2, p)')
       .evaluateAll((cells) =>

@@ -6,7 +6,8 @@ import { runToEnd } from '../../src/util/slices';
 import { designOf } from '../support/design';
 import { hasBrowser, type Page } from './harness/browser.mjs';
 import { allThemes, accessibilityProblems } from './accessibility';
-import { overflowOf, screenshots, usePlanningPage } from './planning-tab';
+import { overflowOf, usePlanningPage } from './planning-tab';
+import { screenshot } from './screenshot';
 
 const design = designOf(readFileSync(new URL('../../examples/three-node-lab.hacluster', import.meta.url), 'utf8'));
 
@@ -36,7 +37,7 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
 
   it.each([540, 800, 2200])('fits into a window of %i px', async (width) => {
     const page = await open('light', width);
-    await page.screenshot({ path: `${screenshots}capacity-${width}.png` });
+    await screenshot(page, `capacity-${width}`);
     expect(await overflowOf(page)).toBe(0);
   });
 
@@ -50,7 +51,7 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
       .getByText(/After the loss of LAB-02, BUILD-01 would need/)
       .first()
       .waitFor();
-    await page.screenshot({ path: `${screenshots}capacity-${theme}.png` });
+    await screenshot(page, `capacity-${theme}`);
     await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 

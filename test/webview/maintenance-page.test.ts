@@ -6,7 +6,8 @@ import { runToEnd } from '../../src/util/slices';
 import { designOf } from '../support/design';
 import { hasBrowser, type Page } from './harness/browser.mjs';
 import { allThemes, accessibilityProblems } from './accessibility';
-import { overflowOf, screenshots, usePlanningPage } from './planning-tab';
+import { overflowOf, usePlanningPage } from './planning-tab';
+import { screenshot } from './screenshot';
 
 const design = designOf(readFileSync(new URL('../../examples/three-node-lab.hacluster', import.meta.url), 'utf8'));
 
@@ -34,7 +35,7 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
 
   it.each([540, 800, 2200])('fits into a window of %i px', async (width) => {
     const page = await open('light', width);
-    await page.screenshot({ path: `${screenshots}maintenance-${width}.png` });
+    await screenshot(page, `maintenance-${width}`);
     expect(await overflowOf(page)).toBe(0);
   });
 
@@ -54,7 +55,7 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
   it.each(allThemes)('shows the maintenance of all nodes in the %s theme', async (theme) => {
     const page = await open(theme);
     await page.getByText(/All 3 nodes are updated by 23:/).waitFor();
-    await page.screenshot({ path: `${screenshots}maintenance-${theme}.png` });
+    await screenshot(page, `maintenance-${theme}`);
     await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 

@@ -7,7 +7,8 @@ import { headOf, machineGroup } from '../simulation/support';
 import { clusterOf } from '../support/design';
 import { hasBrowser, type Page } from './harness/browser.mjs';
 import { accessibilityProblems } from './accessibility';
-import { overflowOf, screenshots, usePlanningPage } from './planning-tab';
+import { overflowOf, usePlanningPage } from './planning-tab';
+import { screenshot } from './screenshot';
 
 const sizes = ['4GB', '8GB', '14GB', '2GB', '12GB'];
 const nodes = 6;
@@ -126,14 +127,14 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     }
     await select(page, 2, 3);
     await page.getByRole('button', { name: 'Step Through' }).waitFor();
-    await page.screenshot({ path: `${screenshots}moves-${theme}.png` });
+    await screenshot(page, `moves-${theme}`);
     await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 
   it('fits half a small window', async () => {
     const page = await open('dark', 540);
     await select(page, 2, 1);
-    await page.screenshot({ path: `${screenshots}moves-narrow.png` });
+    await screenshot(page, 'moves-narrow');
     expect(await overflowOf(page)).toBe(0);
   });
 
@@ -219,6 +220,6 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     await expect.poll(() => page.locator('td[role], td[id]').count()).toBeLessThan(800);
     await page.locator('thead th:has-text("HV-64")').waitFor();
     await page.locator('tbody th:has-text("VM-8000")').waitFor();
-    await page.screenshot({ path: `${screenshots}moves-large.png` });
+    await screenshot(page, 'moves-large');
   });
 });

@@ -1,6 +1,4 @@
 /** Opens the planning tab in a browser. The test takes the role of the extension. */
-import { mkdirSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
 import {
   planningViews,
@@ -11,9 +9,6 @@ import {
 } from '../../src/protocol/pages';
 import { launch, type Browser, type Page } from './harness/browser.mjs';
 import { serve } from './harness/serve.mjs';
-
-/** The folder for screenshots. */
-export const screenshots = fileURLToPath(new URL('../../out/panel/', import.meta.url));
 
 /** Sends a message to the tab itself. */
 export function sendToTab(page: Page, message: ToPlanningTab): Promise<void> {
@@ -44,7 +39,6 @@ export function usePlanningPage<To extends PageMessage, From>(view: PlanningView
   const opened: Page[] = [];
   beforeAll(async () => {
     [browser, served] = await Promise.all([launch(), serve('webview/planning/main.ts')]);
-    mkdirSync(screenshots, { recursive: true });
   });
   afterEach(async () => {
     for (const page of opened.splice(0)) {

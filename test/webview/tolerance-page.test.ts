@@ -15,7 +15,8 @@ import { clusterOf } from '../support/design';
 import { tableOutcomes } from '../support/tolerance';
 import { hasBrowser, type Page } from './harness/browser.mjs';
 import { allThemes, accessibilityProblems } from './accessibility';
-import { overflowOf, screenshots, sendToTab, sentByTab, usePlanningPage } from './planning-tab';
+import { overflowOf, sendToTab, sentByTab, usePlanningPage } from './planning-tab';
+import { screenshot } from './screenshot';
 
 const kinds: readonly FaultKind[] = ['node', 'storage', 'disk', 'witness'];
 
@@ -94,14 +95,14 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     await page
       .getByText('North needs an administrator. Archive stays down: 1 step recovers it, data may be lost.')
       .waitFor();
-    await page.screenshot({ path: `${screenshots}tolerance-sites.png` });
+    await screenshot(page, 'tolerance-sites');
     expect(await overflowOf(page)).toBe(0);
   });
 
   it.each(allThemes)('is accessible in the %s theme', async (theme) => {
     const page = await open(table, theme);
     await select(page);
-    await page.screenshot({ path: `${screenshots}tolerance-${theme}.png` });
+    await screenshot(page, `tolerance-${theme}`);
     await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 
@@ -113,7 +114,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     ['large', 2200, large],
   ])('fits a %s design into a window of %i px', async (name, width, shown) => {
     const page = await open(shown, 'light', width);
-    await page.screenshot({ path: `${screenshots}tolerance-${name}-${String(width)}.png` });
+    await screenshot(page, `tolerance-${name}-${String(width)}`);
     expect(await overflowOf(page)).toBe(0);
   });
 
@@ -187,7 +188,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     await sendToTab(page, { type: 'view', view });
     await page.getByText(verdict.title).waitFor();
     expect(await page.locator(selector).count()).toBe(entries.length);
-    await page.screenshot({ path: `${screenshots}${view}-${theme}.png` });
+    await screenshot(page, `${view}-${theme}`);
     await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 

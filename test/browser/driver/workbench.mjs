@@ -5,7 +5,7 @@ import { startInstalledWorkbench } from '../../../scripts/lib/installed-workbenc
 import { examplesFolder } from '../../../scripts/lib/project.mjs';
 import { launchBrowser, launchWorkbenchBrowser, newPage } from '../../../scripts/workbench/browser.mjs';
 import { extensionsForTests, workspaceTrust } from '../../../scripts/workbench/settings.mjs';
-import { screenshot } from './screenshot.mjs';
+import { takeScreenshot } from './screenshot.mjs';
 import { setTheme } from './theme.mjs';
 import { tidy } from './tidy.mjs';
 
@@ -53,6 +53,7 @@ async function start(isRestricted = false) {
     purpose: isRestricted ? `${purpose}-restricted` : purpose,
     settings: { [workspaceTrust]: isRestricted },
     builtIn: extensionsForTests,
+    installed: process.env['HACLUSTER_INSTALLED'],
   });
   try {
     return { workbench, browser: await launchWorkbenchBrowser() };
@@ -112,6 +113,8 @@ export async function openWindow({
   await page.goto(workbench.server.address({ folder }));
   const explorer = page.locator('.monaco-workbench .explorer-folders-view');
   await (examples ? explorer.locator('.monaco-list-row').first() : explorer).waitFor();
+  // The Explorer appears before extensions are registered. Until then, a saved simulation would open as text.
+  await page.locator('.activitybar').getByRole('tab', { name: 'HA Cluster' }).waitFor();
   return { page, folder };
 }
 
@@ -138,7 +141,7 @@ export function useWindow({ own, designs = {} } = {}) {
   });
   afterEach(async function () {
     const test = this.currentTest;
-    if (window && test?.state === 'failed') await screenshot(window.page, `failed ${test.fullTitle()}`);
+    if (window && test?.state === 'failed') await takeScreenshot(window.page, `failed ${test.fullTitle()}`);
   });
   after(async function () {
     const isClean = this.test?.parent?.tests.every(({ state }) => state === 'passed');

@@ -1,7 +1,9 @@
-// A mistake in a design: it is marked, explained and put right, all with the keyboard.
+// One pass through the workbench: a mistake is typed and fixed, the design is drawn, and a failover is stepped through.
 import assert from 'node:assert/strict';
+import { pick, runCommand } from './driver/commands.mjs';
 import { designFile } from './driver/design.mjs';
-import { applyFix, goTo, line, openFile, problems, squiggles } from './driver/editor.mjs';
+import { drawn, endSimulation, headline, shape, showDiagram } from './driver/diagram.mjs';
+import { applyFix, focusEditor, goTo, line, openFile, problems, squiggles } from './driver/editor.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
@@ -10,10 +12,10 @@ const name = 'two-nodes-2008.hacluster';
 const right = 'nodes = [HostA, HostB';
 const wrong = 'nodes = [HostA, Host';
 
-describe('a finding', () => {
+describe('the workbench', () => {
   const window = useWindow();
 
-  it('is marked as soon as it is typed', async () => {
+  it('marks a mistake as soon as it is typed', async () => {
     const { page, folder } = window();
     await openFile(page, name);
     await line(page, 'cluster').waitFor();
@@ -24,7 +26,7 @@ describe('a finding', () => {
     await squiggles(page, 'error').first().waitFor();
   });
 
-  it('appears in the Problems view', async () => {
+  it('lists it in the Problems view', async () => {
     const { page } = window();
     // That HostB has nothing to do is a remark on the design as it is.
     const texts = await until(
@@ -38,12 +40,34 @@ describe('a finding', () => {
     await page.keyboard.press('Control+J');
   });
 
-  it('disappears when its fix is applied', async () => {
+  it('removes it with its fix', async () => {
     const { page, folder } = window();
     const { line: number, column } = designFile(folder, name).endOf(wrong);
     await goTo(page, number, column);
     await applyFix(page, 'HostB');
     await squiggles(page, 'error').first().waitFor({ state: 'detached' });
     await line(page, right).waitFor();
+  });
+
+  it('draws dependencies and storage ownership', async () => {
+    const { page } = window();
+    await shape(await showDiagram(page, 'dependencies'), 'resource:VM1').waitFor();
+    await focusEditor(page, name);
+    await shape(await showDiagram(page, 'storage'), 'node:HostA').waitFor();
+  });
+
+  it('steps through a failover that is started from the palette', async () => {
+    const { page } = window();
+    await focusEditor(page, name);
+    await runCommand(page, 'HA Cluster: Run Scenario');
+    await pick(page, 'HostA loses power');
+    const frame = await drawn(page, 'overview');
+    await headline(frame, 'HostA fails');
+    await shape(frame, 'node:HostA', 'down').waitFor();
+    await frame.getByRole('button', { name: 'Next' }).click();
+    await headline(frame, 'VM1 and VM2 fail over to HostB');
+    await frame.getByRole('button', { name: 'Next' }).click();
+    await shape(frame, 'resource:VM1', 'online').waitFor();
+    await endSimulation(frame);
   });
 });
