@@ -1,5 +1,6 @@
 /** The list of all rules. */
 
+import { roleRules } from './role-rules';
 import type { Rule } from './rule';
 import { configurationStorageDependencyMissing } from './rules/configuration/storage-dependency-missing';
 import { ambiguousDependency } from './rules/dependency/ambiguous';
@@ -232,6 +233,7 @@ export const allRules: readonly Rule[] = [
   osUnsupported,
   witnessInside,
   guestWitnessMissing,
+  ...roleRules,
   unreachable,
   impossibleState,
   noExpectation,
