@@ -36,7 +36,7 @@ export interface WitnessValue {
   readonly place: Place;
 }
 
-/** A Windows path as written, with its place. */
+/** A path with single backslashes, however it is written, and its place. */
 export interface PathValue {
   readonly text: string;
   readonly place: Place;

@@ -180,7 +180,7 @@ export const setupsAndSyntax = `## Common setups
 - A design consists of blocks: \`keyword NAME { attribute = value }\`. Put each attribute on a line of its own, or separate attributes
   with a space or \`;\`.
 - A name of letters, digits, \`_\` and \`-\` needs no quotation marks. Any other text does: \`"Cluster Disk 1"\`. In quotation marks, \`\\\` has no
-  special meaning, and \`""\` is a quotation mark.
+  special meaning, and \`""\` is a quotation mark. In a path, doubled backslashes and slashes mean the same as single backslashes.
 - Names ignore case.
 - Lists are in brackets: \`[HostA, HostB]\`.
 - Sizes have a unit (${Object.keys(sizeUnits).join(', ')}; 1KB is 1024 bytes), and so have durations (${Object.keys(durationUnits).join(', ')}) and speeds (${Object.keys(speedUnits).join(', ')}).

@@ -191,8 +191,7 @@ function readDependency(value: Value, context: ReadContext): Dependency | undefi
 function readWitness(value: Value, context: ReadContext): WitnessValue | undefined {
   if (!isWordValue(value)) return wrongType(context, value, 'a disk, or a share or account in quotes');
   const { declaration } = context.reporter;
-  // A share can be written with slashes, or with doubled backslashes as in JSON.
-  const text = /^[\\/]{2}/.test(value.text) ? `\\${value.text.replaceAll(/[\\/]+/g, '\\')}` : value.text;
+  const text = windowsPath(value.text);
   return {
     text,
     key: text.toLowerCase(),
@@ -201,7 +200,10 @@ function readWitness(value: Value, context: ReadContext): WitnessValue | undefin
   };
 }
 
-/** Replaces `/` by `\` in a path, like Windows (`G:/VM2/os.vhd`, `//server/share`). The length does not change. */
+/** Returns a path as Windows writes it. A design can use slashes (`G:/VM2/os.vhd`), or doubled backslashes as in JSON. */
 export function windowsPath(text: string): string {
-  return text.includes('/') && /^(?:[A-Za-z]:|\/\/)/.test(text) ? text.replaceAll('/', '\\') : text;
+  if (!text.includes('/') && !text.includes('\\\\', 1)) return text;
+  const isUnc = /^[\\/]{2}/.test(text);
+  if (!isUnc && !/^[a-z]:/i.test(text)) return text;
+  return (isUnc ? '\\' : '') + text.replaceAll(/[\\/]+/g, '\\');
 }

@@ -18,6 +18,7 @@ import { attributeSchema, blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema } from '../../language/schema/types';
 import { spanTouches, type Position, type Span } from '../../language/span';
 import type { Block, Item, Value } from '../../language/tree';
+import { windowsPath } from '../../model/bind/read-value';
 import { blocksIn } from '../../model/bind/element';
 import type { Design } from '../../model/design';
 import { namespaces, type Namespace } from '../../model/kinds';
@@ -228,9 +229,11 @@ export function pathAt({ blocks, item, offset }: SyntaxPosition): PathAt | undef
   if (item?.kind === 'attribute') {
     const isPath = attributeSchemaOf(block.keyword.text, item.name.text)?.type === 'path';
     const path = isPath ? textOf(item.value) : undefined;
-    return path && spanTouches(path.span, offset) ? path : undefined;
+    return path && spanTouches(path.span, offset) ? { text: windowsPath(path.text), span: path.span } : undefined;
   }
   const { label } = block;
   const isPath = blockSchema(block.keyword.text)?.label === 'path';
-  return isPath && label && spanTouches(label.span, offset) ? { text: label.text, span: label.span } : undefined;
+  return isPath && label && spanTouches(label.span, offset)
+    ? { text: windowsPath(label.text), span: label.span }
+    : undefined;
 }

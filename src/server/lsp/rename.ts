@@ -20,6 +20,7 @@ import { expectedStates, subjectKinds } from '../../language/schema/actions';
 import { blockSchema } from '../../language/schema/schema';
 import type { Position } from '../../language/span';
 import { writeString } from '../../language/tokens';
+import { windowsPath } from '../../model/bind/read-value';
 import type { Design } from '../../model/design';
 import type { VirtualMachine } from '../../model/elements';
 import { configurationName } from '../../model/implied/plan';
@@ -211,7 +212,7 @@ export function renameBlock(design: Design, at: BlockAt, name: string, { withFol
     const refused = spellingError(name);
     if (refused !== undefined) return { refused };
     const volume = cluster.volumes.find(({ block }) => block === at.block);
-    const paths = volume ? movePathsOfVolume(cluster, volume, name) : { edits: [] };
+    const paths = volume ? movePathsOfVolume(cluster, volume, windowsPath(name)) : { edits: [] };
     return 'refused' in paths ? paths : { edits: placedEdits([withLabel(at, name), ...paths.edits], documents) ?? [] };
   }
   const machine = machineOf(design, at);
