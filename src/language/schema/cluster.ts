@@ -2,6 +2,7 @@
 
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
+import { computerName, plausible } from './constraints';
 import type { BlockSchema } from './types';
 import { versions } from './version';
 
@@ -18,6 +19,7 @@ export const clusterBlocks = {
   cluster: {
     noun: 'cluster',
     label: 'name',
+    labelConstraints: computerName,
     top: true,
     single: true,
     doc: 'The failover cluster: its Windows Server release, the number of node failures to tolerate, and its cluster-wide properties.',
@@ -196,6 +198,7 @@ export const clusterBlocks = {
         section: 'Resiliency',
         type: 'duration',
         min: 0,
+        plausible: plausible.wait,
         default: 240_000,
         since: '2016',
         property: 'ResiliencyDefaultPeriod',
@@ -230,6 +233,7 @@ export const clusterBlocks = {
         section: 'Resiliency',
         type: 'duration',
         min: 0,
+        plausible: plausible.period,
         default: 7_200_000,
         since: '2016',
         property: 'QuarantineDuration',

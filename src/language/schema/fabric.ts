@@ -2,6 +2,7 @@
 
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
+import { computerName, plausible } from './constraints';
 import type { BlockSchema } from './types';
 
 /** The attributes of all elements that can fail in the availability calculation. */
@@ -11,6 +12,7 @@ export const reliabilityAttributes = {
     section: 'Availability',
     type: 'duration',
     min: 0,
+    plausible: plausible.timeBetweenFailures,
     unknownIfAbsent: 'figure',
     doc: 'Mean time between two failures, for the availability calculation.',
   },
@@ -19,6 +21,8 @@ export const reliabilityAttributes = {
     section: 'Availability',
     type: 'duration',
     min: 0,
+    plausible: plausible.period,
+    atMost: { attribute: 'mtbf', isOftenSwapped: true, reason: 'The element would be down most of the time.' },
     unknownIfAbsent: 'figure',
     doc: 'Mean time to repair, for the availability calculation.',
   },
@@ -35,6 +39,7 @@ export const fabricBlocks = {
         label: 'Subnet',
         position: 1,
         type: 'string',
+        format: 'subnet',
         property: 'Address',
         unknownIfAbsent: 'cabling',
         doc: 'Address and prefix length of the network, for example "10.0.0.0/24".',
@@ -54,6 +59,7 @@ export const fabricBlocks = {
         position: 3,
         type: 'speed',
         min: 1,
+        plausible: plausible.speed,
         default: 1000,
         property: 'LinkSpeed',
         doc: 'Speed of the network. The simulation uses the fastest cluster network for live migration.',
@@ -73,6 +79,7 @@ export const fabricBlocks = {
   node: {
     noun: 'node',
     label: 'name',
+    labelConstraints: computerName,
     top: true,
     doc: 'A server in the cluster. Node IDs follow the order in the file.',
     blocks: ['adapter'],
@@ -83,6 +90,7 @@ export const fabricBlocks = {
         type: 'size',
         required: true,
         min: 1,
+        plausible: plausible.nodeMemory,
         doc: 'Physical memory of the node.',
       },
       memory_reserve: {
@@ -90,6 +98,8 @@ export const fabricBlocks = {
         position: 2,
         type: 'size',
         min: 0,
+        plausible: plausible.memoryReserve,
+        atMost: { attribute: 'memory', reason: 'No memory is left for virtual machines.' },
         default: 2_147_483_648,
         doc: 'Memory reserved for the parent partition. Virtual machines can use the rest.',
       },
@@ -201,6 +211,7 @@ export const fabricBlocks = {
         label: 'Local drives',
         section: 'Hardware',
         type: 'strings',
+        format: 'volume',
         need: 'none',
         defaultText: '["C:"]',
         unknownIfAbsent: false,
@@ -226,6 +237,7 @@ export const fabricBlocks = {
         label: 'Boot time',
         type: 'duration',
         min: 0,
+        plausible: plausible.wait,
         default: 0,
         doc: 'Time that the node needs to start, until its cluster service is running.',
       },

@@ -2,6 +2,7 @@
 
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
+import { plausible } from './constraints';
 import type { BlockSchema } from './types';
 
 /** Resource types that a group can contain, in the order of Failover Cluster Manager. */
@@ -157,6 +158,7 @@ export const groupBlocks = {
         section: 'Failover',
         type: 'duration',
         min: 0,
+        plausible: plausible.wait,
         since: '2016',
         property: 'ResiliencyPeriod',
         defaultText: 'resiliency_default_period of the cluster',

@@ -2,6 +2,7 @@
 
 import { sources } from '../sources';
 import { clusterBlocks } from './cluster';
+import { computerName } from './constraints';
 import type { BlockSchema } from './types';
 
 const heartbeat = clusterBlocks.cluster.attributes;
@@ -10,6 +11,7 @@ export const guestBlocks = {
   guest_cluster: {
     noun: 'guest cluster',
     label: 'name',
+    labelConstraints: computerName,
     top: true,
     doc: 'A guest cluster: a failover cluster whose nodes are virtual machines.',
     source: sources.guestClustering,

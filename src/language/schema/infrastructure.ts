@@ -1,6 +1,7 @@
 /** The blocks for the infrastructure of a cluster: switches, adapters, servers outside the cluster, and replicas. */
 import { sources } from '../sources';
 import { reliabilityAttributes } from './fabric';
+import { plausible } from './constraints';
 import type { BlockSchema } from './types';
 
 export const infrastructureBlocks = {
@@ -25,6 +26,7 @@ export const infrastructureBlocks = {
         label: 'Boot time',
         type: 'duration',
         min: 0,
+        plausible: plausible.wait,
         default: 180_000,
         doc: 'Time from a repair or restart until the switch forwards traffic.',
       },
@@ -81,6 +83,7 @@ export const infrastructureBlocks = {
   server: {
     noun: 'server',
     label: 'name',
+    labelConstraints: { unique: 'computer name' },
     top: true,
     doc: 'A computer outside the cluster, such as a domain controller or the file server with the witness share.',
     attributes: {
@@ -98,6 +101,7 @@ export const infrastructureBlocks = {
         label: 'Boot time',
         type: 'duration',
         min: 0,
+        plausible: plausible.wait,
         default: 0,
         doc: 'Time from a repair or restart until the server answers.',
       },
@@ -156,6 +160,7 @@ export const infrastructureBlocks = {
         position: 3,
         type: 'duration',
         min: 0,
+        plausible: plausible.period,
         default: 1_800_000,
         doc: 'Time that the replica needs to catch up after it has lost contact. Until then it does not take over by itself.',
       },

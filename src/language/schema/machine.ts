@@ -2,7 +2,10 @@
 
 import { sources } from '../sources';
 import { commonResourceAttributes } from './resource';
+import { plausible } from './constraints';
 import type { BlockSchema } from './types';
+
+const memoryOrder = 'Hyper-V requires that minimum, startup and maximum memory rise in this order.';
 
 export const machineBlocks = {
   virtual_machine: {
@@ -21,6 +24,8 @@ export const machineBlocks = {
         type: 'size',
         required: true,
         min: 1,
+        plausible: plausible.startupMemory,
+        atMost: { attribute: 'maximum_memory', isOftenSwapped: true, reason: memoryOrder },
         property: 'MemoryStartup',
         doc: 'Startup memory of the virtual machine. Placement uses this value.',
       },
@@ -29,6 +34,8 @@ export const machineBlocks = {
         section: 'Dynamic memory',
         type: 'size',
         min: 1,
+        plausible: plausible.dynamicMemory,
+        atMost: { attribute: 'memory', isOftenSwapped: true, reason: memoryOrder },
         since: '2008R2',
         property: 'MemoryMinimum',
         unknownIfAbsent: false,
@@ -39,6 +46,7 @@ export const machineBlocks = {
         section: 'Dynamic memory',
         type: 'size',
         min: 1,
+        plausible: plausible.startupMemory,
         since: '2008R2',
         property: 'MemoryMaximum',
         unknownIfAbsent: false,
@@ -49,6 +57,8 @@ export const machineBlocks = {
         section: 'Dynamic memory',
         type: 'size',
         min: 1,
+        plausible: plausible.dynamicMemory,
+        atMost: { attribute: 'maximum_memory', reason: 'The guest never gets that much, and pages to disk.' },
         since: '2008R2',
         property: 'MemoryDemand',
         unknownIfAbsent: false,
@@ -200,6 +210,7 @@ export const machineBlocks = {
         label: 'Time to come online',
         type: 'duration',
         min: 0,
+        plausible: plausible.delay,
         default: 20_000,
         doc: 'Time from the start until the virtual machine is running.',
       },
@@ -207,6 +218,7 @@ export const machineBlocks = {
         label: 'Time to go offline',
         type: 'duration',
         min: 0,
+        plausible: plausible.delay,
         defaultText: 'depends on offline_action and memory',
         unknownIfAbsent: false,
         doc: 'Time the virtual machine needs to go offline.',
@@ -215,6 +227,7 @@ export const machineBlocks = {
         label: 'Boot time',
         type: 'duration',
         min: 0,
+        plausible: plausible.wait,
         default: 60_000,
         doc: 'Time that the operating system needs to start.',
       },
@@ -271,6 +284,7 @@ export const machineBlocks = {
         label: 'Time to come online',
         type: 'duration',
         min: 0,
+        plausible: plausible.delay,
         default: 500,
         doc: 'Time the resource needs to come online.',
       },
@@ -278,6 +292,7 @@ export const machineBlocks = {
         label: 'Time to go offline',
         type: 'duration',
         min: 0,
+        plausible: plausible.delay,
         default: 500,
         doc: 'Time the resource needs to go offline.',
       },
@@ -287,6 +302,7 @@ export const machineBlocks = {
     noun: 'virtual hard disk',
     section: 'Disks',
     label: 'path',
+    labelConstraints: { format: 'disk file' },
     need: 'all',
     doc: 'A virtual hard disk file of the virtual machine.',
     source: sources.achievingAvailability,
@@ -305,6 +321,7 @@ export const machineBlocks = {
         label: 'Parent file',
         position: 4,
         type: 'path',
+        format: 'disk file',
         need: 'all',
         property: 'ParentPath',
         unknownIfAbsent: false,
@@ -316,6 +333,7 @@ export const machineBlocks = {
         position: 1,
         type: 'size',
         min: 0,
+        plausible: plausible.virtualDisk,
         property: 'Size',
         unknownIfAbsent: 'figure',
         doc: 'Maximum size of the file.',
@@ -326,6 +344,12 @@ export const machineBlocks = {
         position: 3,
         type: 'size',
         min: 0,
+        atMost: {
+          attribute: 'size',
+          margin: 0.05,
+          isOftenSwapped: true,
+          reason: 'A file exceeds its size only by its metadata.',
+        },
         property: 'FileSize',
         unknownIfAbsent: 'figure',
         doc: 'Space that the file takes today, for the capacity calculation.',
@@ -358,6 +382,7 @@ export const machineBlocks = {
         label: 'Time to come online',
         type: 'duration',
         min: 0,
+        plausible: plausible.delay,
         default: 0,
         doc: 'Time the application needs to start after the operating system responds.',
       },

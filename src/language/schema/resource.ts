@@ -2,6 +2,7 @@
 
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
+import { computerName, plausible } from './constraints';
 import type { FieldSchema, BlockSchema } from './types';
 
 const forever = 4_294_967_295;
@@ -57,6 +58,7 @@ export const commonResourceAttributes = {
     type: 'duration',
     min: 0,
     max: forever,
+    plausible: plausible.period,
     default: { '2008': 900_000, '2022': 600_000 },
     property: 'RestartPeriod',
     doc: 'Period in which restarts are counted.',
@@ -68,6 +70,7 @@ export const commonResourceAttributes = {
     type: 'duration',
     min: 0,
     max: forever,
+    plausible: plausible.delay,
     default: 500,
     property: 'RestartDelay',
     doc: 'Delay before a restart.',
@@ -112,6 +115,7 @@ export const commonResourceAttributes = {
     type: 'duration',
     min: 10,
     max: forever,
+    plausible: plausible.pollInterval,
     default: 5000,
     property: 'LooksAlivePollInterval',
     doc: 'Time between two basic health checks.',
@@ -123,6 +127,7 @@ export const commonResourceAttributes = {
     type: 'duration',
     min: 10,
     max: forever,
+    plausible: plausible.pollInterval,
     default: 60_000,
     property: 'IsAlivePollInterval',
     doc: 'Time between two thorough health checks.',
@@ -138,6 +143,7 @@ function transitions<On extends number, Off extends number>(online: On, offline:
       label: 'Time to come online',
       type: 'duration',
       min: 0,
+      plausible: plausible.delay,
       default: online,
       doc: 'Time the resource needs to come online.',
     },
@@ -145,6 +151,7 @@ function transitions<On extends number, Off extends number>(online: On, offline:
       label: 'Time to go offline',
       type: 'duration',
       min: 0,
+      plausible: plausible.delay,
       default: offline,
       doc: 'Time the resource needs to go offline.',
     },
@@ -199,6 +206,8 @@ export const resourceBlocks = {
         label: 'Address',
         position: 1,
         type: 'string',
+        format: 'address',
+        unique: 'address',
         property: 'Address',
         unknownIfAbsent: 'cabling',
         doc: 'The IPv4 or IPv6 address. Without one, a script creates the resource with DHCP.',
@@ -232,6 +241,7 @@ export const resourceBlocks = {
     noun: 'network name',
     section: 'Resources',
     label: 'name',
+    labelConstraints: { ...computerName, unless: 'computer_name' },
     doc: 'A name that clients connect to. It requires an IP address.',
     source: sources.resourceDependencies,
     property: 'Network Name',
@@ -242,6 +252,7 @@ export const resourceBlocks = {
         label: 'Computer name',
         position: 1,
         type: 'string',
+        ...computerName,
         property: 'Name',
         defaultText: 'the name of the resource',
         unknownIfAbsent: false,

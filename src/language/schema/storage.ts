@@ -3,6 +3,7 @@
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
 import { reliabilityAttributes } from './fabric';
+import { plausible } from './constraints';
 import type { BlockSchema } from './types';
 
 export const storageBlocks = {
@@ -57,6 +58,7 @@ export const storageBlocks = {
         section: 'Paths',
         type: 'duration',
         min: 0,
+        plausible: plausible.wait,
         defaultText: '20s; 60s for smb, and for iscsi with one path',
         property: 'PDORemovePeriod, MaxRequestHoldTime, SessTimeout',
         unknownIfAbsent: false,
@@ -86,6 +88,7 @@ export const storageBlocks = {
         section: 'Storage Spaces Direct',
         type: 'duration',
         min: 0,
+        plausible: plausible.period,
         default: 1_800_000,
         since: '2016',
         doc: 'Storage Spaces Direct: time until the data on a server that returns is up to date. Until then the server does not count for the volumes.',
@@ -107,6 +110,7 @@ export const storageBlocks = {
         section: 'Storage Spaces Direct',
         type: 'size',
         min: 1,
+        plausible: plausible.drive,
         since: '2016',
         unknownIfAbsent: 'figure',
         doc: 'Storage Spaces Direct: size of each capacity drive. Sizes are binary: a drive labeled 3.84 TB has 3576GB.',
@@ -128,6 +132,7 @@ export const storageBlocks = {
         section: 'Storage Spaces Direct',
         type: 'size',
         min: 0,
+        plausible: plausible.drive,
         since: '2016',
         unknownIfAbsent: false,
         doc: 'Storage Spaces Direct: size of all cache drives in each node. Each TB adds 4GB to memory_reserve.',
@@ -157,6 +162,7 @@ export const storageBlocks = {
         position: 4,
         type: 'integer',
         min: 0,
+        unique: 'LUN',
         unknownIfAbsent: false,
         doc: 'Logical unit number on the storage.',
       },
@@ -165,6 +171,7 @@ export const storageBlocks = {
         position: 1,
         type: 'size',
         min: 0,
+        plausible: plausible.disk,
         unknownIfAbsent: 'figure',
         doc: 'Usable capacity. In Storage Spaces Direct, its copies need more in the pool.',
       },
@@ -213,11 +220,13 @@ export const storageBlocks = {
     noun: 'volume',
     section: 'Volumes',
     label: 'optional path',
+    labelConstraints: { format: 'volume', unique: 'share' },
     doc: 'A volume on a disk: with a drive letter, mounted in a folder, as a Cluster Shared Volume, or known only by its GUID. On storage of kind smb, it is a file share, such as "\\\\SOFS\\VMs".',
     attributes: {
       guid: {
         label: 'GUID',
         type: 'string',
+        unique: 'GUID',
         unknownIfAbsent: false,
         doc: 'GUID that the cluster uses for the volume.',
         source: sources.achievingAvailability,

@@ -95,28 +95,50 @@ type Absence =
   | { readonly default: DefaultValue | ByVersion<DefaultValue> }
   | { readonly unknownIfAbsent: UnknownFact | false };
 
+/** What a text stands for. Each attribute of type `path` has the format `path`. */
+export type TextFormat = 'address' | 'subnet' | 'computer name' | 'path' | 'disk file' | 'volume';
+
+/** The kinds of values that only one element can have. */
+export type UniqueKind = 'address' | 'computer name' | 'LUN' | 'GUID' | 'share';
+
+/** What the rules in src/checks/rules/value/ check. A value that breaks a constraint is still used. */
+export interface Constraints {
+  readonly format?: TextFormat;
+  readonly unique?: UniqueKind;
+  /** Outside this range, a value other than 0 probably has the wrong unit. `info`: such values are rare, but occur. */
+  readonly plausible?: { readonly min?: number; readonly max?: number; readonly severity?: 'info' };
+  /** Another attribute of the block, which the value can exceed only by the fraction `margin`. */
+  readonly atMost?: {
+    readonly attribute: string;
+    readonly reason: string;
+    readonly margin?: number;
+    readonly isOftenSwapped?: true;
+  };
+}
+
 /** One attribute: its value, its Windows property and its description. */
-export type AttributeSchema = ValueType & {
-  readonly required?: true;
-  /** The default value. If it differs between releases, it is given for each. */
-  readonly default?: DefaultValue | ByVersion<DefaultValue>;
-  /** Describes the default if it is not a fixed value, for example `every node`. */
-  readonly defaultText?: string;
-  /**
-   * The attribute is written `name KEY = value`, once for each key of this kind, for example `guid_on HostB = "{…}"`.
-   */
-  readonly keyed?: RefKind;
-  /** First release that supports the attribute. */
-  readonly since?: Version;
-  /** First release that supports a value, for values that are newer than the attribute. */
-  readonly valuesSince?: Readonly<Record<string, Version>>;
-  /** The corresponding property of Windows failover clustering or Hyper-V. */
-  readonly property?: string;
-  /** Description in one sentence, for hovers and the reference. */
-  readonly doc: string;
-  /** The document that defines meaning, range and default. Undefined if they are specific to this language. */
-  readonly source?: Source;
-};
+export type AttributeSchema = ValueType &
+  Constraints & {
+    readonly required?: true;
+    /** The default value. If it differs between releases, it is given for each. */
+    readonly default?: DefaultValue | ByVersion<DefaultValue>;
+    /** Describes the default if it is not a fixed value, for example `every node`. */
+    readonly defaultText?: string;
+    /**
+     * The attribute is written `name KEY = value`, once for each key of this kind, for example `guid_on HostB = "{…}"`.
+     */
+    readonly keyed?: RefKind;
+    /** First release that supports the attribute. */
+    readonly since?: Version;
+    /** First release that supports a value, for values that are newer than the attribute. */
+    readonly valuesSince?: Readonly<Record<string, Version>>;
+    /** The corresponding property of Windows failover clustering or Hyper-V. */
+    readonly property?: string;
+    /** Description in one sentence, for hovers and the reference. */
+    readonly doc: string;
+    /** The document that defines meaning, range and default. Undefined if they are specific to this language. */
+    readonly source?: Source;
+  };
 
 /** An attribute of a block, with its field in the Properties view. */
 export type FieldSchema = AttributeSchema &
@@ -159,6 +181,8 @@ interface BlockContents {
   readonly noun: string;
   /** The section that lists it in the form of its parent. */
   readonly section?: FormSection;
+  /** The constraints of its label. They do not apply if the attribute `unless` is set. */
+  readonly labelConstraints?: Constraints & { readonly unless?: string };
   /** Whether the block is allowed at the top level. */
   readonly top?: true;
   /** Whether the parent block can contain only one such block. */

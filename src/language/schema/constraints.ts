@@ -1,0 +1,25 @@
+/** Constraints that the blocks refer to. The plausible ranges are our judgement, and wide enough for laboratories. */
+
+import type { Constraints } from './types';
+import { durationUnits, sizeUnits, speedUnits } from './units';
+
+const { MB, GB, TB } = sizeUnits;
+const { s, h, d } = durationUnits;
+
+export const computerName = { format: 'computer name', unique: 'computer name' } as const satisfies Constraints;
+
+export const plausible = {
+  nodeMemory: { min: GB, max: 24 * TB },
+  memoryReserve: { min: 256 * MB },
+  startupMemory: { min: 256 * MB },
+  dynamicMemory: { min: 32 * MB },
+  disk: { min: 512 * MB, max: 256 * TB, severity: 'info' },
+  virtualDisk: { min: 512 * MB, severity: 'info' },
+  drive: { min: 32 * GB, max: 256 * TB },
+  speed: { min: 100, max: 800 * speedUnits.Gbps },
+  timeBetweenFailures: { min: d },
+  period: { min: s },
+  wait: { min: s, max: 2 * h },
+  delay: { max: 2 * h },
+  pollInterval: { min: 100 },
+} as const satisfies Readonly<Record<string, Constraints['plausible']>>;
