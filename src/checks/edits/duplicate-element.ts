@@ -197,9 +197,10 @@ class Copies {
     if (resource.kind === 'network_name' && resource.values.computer_name !== undefined) {
       const computer = resource.values.computer_name;
       const isNamedAlike = computer.toLowerCase().includes(keyOf(original) ?? '');
-      return withValues(resource, {
-        computer_name: writeString(isNamedAlike ? this.#rename(computer, original, name) : name),
-      });
+      // A guest cluster is a computer itself, so its roles cannot have its name.
+      const isRole = original.block.keyword.text === 'group';
+      const wanted = isRole && !isNamedAlike ? name : this.#rename(computer, original, name);
+      return withValues(resource, { computer_name: writeString(this.#unused.computerName(wanted)) });
     }
     const machine = isVirtualMachine(resource) ? resource : undefined;
     const owner = machine?.name ?? firstOwner;

@@ -90,7 +90,7 @@ const sqlServerResources: Resources = (context, name, disk) => {
     ...accessPoint(
       context,
       { address: `SQL IP Address 1 (${name})`, name: networkName },
-      { computer_name: writeString(name) },
+      { computer_name: writeString(unused.computerName(name)) },
     ),
     {
       keyword: 'resource',

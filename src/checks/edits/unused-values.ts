@@ -6,6 +6,7 @@ import { namespaces } from '../../model/kinds';
 import { isInSubnet } from '../../model/networks';
 import { resolvePath } from '../../model/paths';
 import { firstNamed } from '../queries/names';
+import { formatProblems, maxNameLength } from '../queries/text-formats';
 
 /** Returns `HV-10` for `HV-09`, `HostC` for `HostB`, `Files2` for `Files`, and `SQL Data 2` for `SQL Data`. */
 export function successorOf(name: string): string {
@@ -49,6 +50,24 @@ export class UnusedValues {
     return this.#first('name', first, (name) =>
       namespaces.some((kind) => firstNamed(this.cluster, kind, name.toLowerCase())),
     );
+  }
+
+  /** Returns a valid computer name like `wanted` that no computer or network name has. */
+  computerName(wanted: string): string {
+    const { settings, nodes, servers, guestClusters, resources } = this.cluster;
+    const used = new Set([
+      settings?.key,
+      ...[...nodes.all, ...servers.all, ...guestClusters.all].map(({ key }) => key),
+      ...resources.all.flatMap((resource) =>
+        resource.kind === 'network_name' ? (resource.values.computer_name?.toLowerCase() ?? resource.key) : [],
+      ),
+    ]);
+    const valid = formatProblems['computer name'](wanted)?.guess ?? wanted;
+    const next = (name: string): string => {
+      const successor = successorOf(name);
+      return successor.length > maxNameLength.netBios ? `${name.slice(0, -4)}2` : successor;
+    };
+    return this.#first('computer name', valid, (name) => used.has(name.toLowerCase()), next);
   }
 
   /** Keeps a name that the user has chosen from being returned. */
