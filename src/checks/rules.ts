@@ -117,6 +117,18 @@ import { replicaOnClusterInstance } from './rules/replica/cluster-instance';
 import { replicaUnsupported } from './rules/replica/unsupported';
 import { limit } from './rules/version/limit';
 import { notAvailable } from './rules/version/not-available';
+import { malformedValue } from './rules/value/malformed';
+import { duplicateValue } from './rules/value/duplicate';
+import { listedTwice } from './rules/value/listed-twice';
+import { implausibleValue } from './rules/value/implausible';
+import { valueExceedsOther } from './rules/value/exceeds-other';
+import { addressUnusable } from './rules/network/address-unusable';
+import { subnetUnusable } from './rules/network/subnet-unusable';
+import { heartbeatTooTight } from './rules/network/heartbeat-too-tight';
+import { fileAttachedTwice } from './rules/storage/file-attached-twice';
+import { settingsConflict } from './rules/vm/settings-conflict';
+import { offlineTurnsOff } from './rules/vm/offline-turns-off';
+import { slowMigration } from './rules/network/slow-migration';
 
 /** All rules, in the order in which their findings are listed. */
 export const allRules: readonly Rule[] = [
@@ -127,6 +139,11 @@ export const allRules: readonly Rule[] = [
   nameCase,
   unused,
   notInherited,
+  malformedValue,
+  duplicateValue,
+  listedTwice,
+  implausibleValue,
+  valueExceedsOther,
   notAvailable,
   limit,
   featureMissing,
@@ -145,6 +162,10 @@ export const allRules: readonly Rule[] = [
   roleUnsupported,
   noClusterNetwork,
   addressOutsideSubnet,
+  addressUnusable,
+  subnetUnusable,
+  heartbeatTooTight,
+  slowMigration,
   networkSwitchMissing,
   modelUnsuitable,
   witnessMissing,
@@ -177,6 +198,7 @@ export const allRules: readonly Rule[] = [
   passthroughShared,
   passthroughHasVolume,
   volumeOverfull,
+  fileAttachedTwice,
   poolOverfull,
   driveSize,
   poolUnsupported,
@@ -190,6 +212,8 @@ export const allRules: readonly Rule[] = [
   processorGenerations,
   tooManyProcessors,
   tpmGeneration,
+  settingsConflict,
+  offlineTurnsOff,
   tpmLocal,
   deviceMissing,
   deviceTied,

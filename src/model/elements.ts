@@ -107,6 +107,8 @@ export type DiskResource = (Element<'physical_disk'> | Element<'storage_class'>)
 
 export interface Vhd extends Element<'vhd'> {
   readonly path: PathValue;
+  /** Key of its virtual machine. */
+  readonly machine: string;
 }
 
 export interface PassthroughDisk extends Element<'passthrough_disk'> {

@@ -168,7 +168,7 @@ export const machineTemplate: TemplateOf = (context) => {
       ...(parent ? [] : [{ ...field('group', 'owner', writeOptionalName(owner)), automatic: 'the emptiest node' }]),
     ],
     write: (name, values) => {
-      const chosen = place.choose(values['place'], name, bytesIn(values['disk_size']));
+      const chosen = place.choose(values['place'], name, bytesIn(values['disk_size']) + bytesIn(values['memory']));
       if (!chosen) return noDriveLetter;
       const file = unused.file(`${chosen.path}\\${folderNameOf(name)}`, `os.${fileFormat(cluster)}`);
       const own = attributesOf('virtual_machine', values);

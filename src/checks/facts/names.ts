@@ -8,6 +8,7 @@ import { hostVolumeOf } from '../../model/paths';
 import { concatenated, ofEach, present } from '../../util/arrays';
 import { elementsIn, standaloneMachinesIn, resourcesIn } from '../queries/elements';
 import { danglingIn, referencesIn, type Reference } from '../queries/names';
+import { uniqueKeyOf, uniqueValues } from '../queries/unique-values';
 import { brokenTextIn, unknownKeywordsIn, unknownLabelsIn, unreadWitnessesIn } from '../queries/unparsed';
 import { underAnyKey, noFacts, type FactTable } from './fact';
 import type { Checked, NameFacts } from './types';
@@ -31,6 +32,11 @@ export const nameFacts: FactTable<NameFacts> = {
   takenValues: {
     collect: ({ uses }) =>
       ofEach(uses, ({ attribute, ref }) => (exclusive.has(attribute) ? [[attribute, ref.key] as const] : [])),
+  },
+  uniqueValues: {
+    about: uniqueValues.about,
+    collect: (bound) =>
+      uniqueValues.find(bound, (value) => present(uniqueKeyOf(value)).map((key) => [key, value] as const)),
   },
   groupsNamed: {
     about: ['scenario'],

@@ -1,13 +1,15 @@
 /** Facts about disks, volumes and the files on them. */
 
-import { isDiskResource } from '../../model/elements';
-import { resolvePath } from '../../model/paths';
+import { isDiskResource, type VirtualMachine } from '../../model/elements';
+import { runningMemory } from '../../model/memory';
+import { resolvePath, type Resolution } from '../../model/paths';
+import { hasDevices } from '../../model/ties';
 import { ofEach } from '../../util/arrays';
 import { disksByStorage, isLettered, isPartlyConnected, mountHostOf } from '../queries/disks';
 import { allGroupsIn, disksIn, elementsIn, groupsIn, machinesIn, ofResources } from '../queries/elements';
 import { filesIn, isOwnAncestor, resolvedFiles, storedPathsIn } from '../queries/files';
 import { underAnyKey, anyKey, noFacts, type FactTable } from './fact';
-import type { StorageFacts, FileFacts } from './types';
+import type { Checked, StorageFacts, FileFacts } from './types';
 
 export const storageFacts: FactTable<StorageFacts> = {
   filesOnDisk: {
@@ -23,6 +25,15 @@ export const storageFacts: FactTable<StorageFacts> = {
       ofEach(storedPathsIn(bound, design), ({ path, vhd, resolution }) =>
         resolution.kind === 'volume' ? [[resolution.disk.key, vhd ?? path] as const] : [],
       ),
+  },
+  savedMemoryOnDisk: {
+    about: ['virtual_machine'],
+    collect: (bound, design) =>
+      ofEach(machinesIn(bound), (machine) => {
+        const folder =
+          machine.values.state === 'off' || hasDevices(machine) ? undefined : configurationVolumeOf(machine, design);
+        return folder?.kind === 'volume' ? [[folder.disk.key, runningMemory(machine)] as const] : noFacts;
+      }),
   },
   childrenOfDisk: {
     about: ['parent='],
@@ -55,8 +66,7 @@ export const storageFacts: FactTable<StorageFacts> = {
   },
   vhds: {
     about: ['vhd'],
-    collect: (bound) =>
-      ofEach(machinesIn(bound), ({ vhds }) => vhds.map((vhd) => [vhd.path.text.toLowerCase(), vhd] as const)),
+    collect: (bound) => ofEach(machinesIn(bound), ({ vhds }) => vhds.map((vhd) => [vhd.key, vhd] as const)),
   },
   letteredVolumes: {
     about: ['volume'],
@@ -74,6 +84,13 @@ export const storageFacts: FactTable<StorageFacts> = {
       ),
   },
 };
+
+/** Resolves the folder of a virtual machine's configuration. By default it is that of its first file. */
+function configurationVolumeOf(machine: VirtualMachine, { cluster, facts }: Checked): Resolution | undefined {
+  const { configuration, configuration_path: path = machine.vhds[0]?.path } = machine.values;
+  if (machine.group === '') return path && resolvePath(cluster, path.text);
+  return ((configuration && facts.files(configuration.key)[0]) ?? facts.files(machine.key)[0])?.resolution;
+}
 
 /** Facts about storage that only some nodes can access. They depend on the facts of earlier steps. */
 export const zoningFacts: FactTable<StorageFacts> = {

@@ -14,6 +14,7 @@ import type {
 } from '../../model/elements';
 import type { Resolution } from '../../model/paths';
 import type { PathValue } from '../../model/values';
+import type { ConstrainedValue } from '../queries/constraints';
 import type { Reference } from '../queries/names';
 import type { Written } from '../queries/syntax';
 
@@ -49,6 +50,8 @@ export interface NameFacts {
   readonly takenValues: string;
   /** By name in lower case: references in scenarios that can mean a group. */
   readonly groupsNamed: Reference;
+  /** By `uniqueKeyOf`: the values that only one element can have. */
+  readonly uniqueValues: ConstrainedValue;
   /** By `danglingKey`: references to undeclared names. */
   readonly dangling: Reference;
   /** Text with syntax errors. By each word in it, in lower case, and by `anyKey`. */
@@ -121,6 +124,8 @@ export interface StorageFacts {
   readonly filesOnDisk: ClusteredFile;
   /** By disk key: the files of all virtual machines. Parent disks and configurations are included as paths. */
   readonly storedOnDisk: Vhd | PathValue;
+  /** By disk key: the bytes that Hyper-V reserves there to save the memory of each virtual machine. */
+  readonly savedMemoryOnDisk: number;
   /** By disk key: differencing disks whose parent is on it. */
   readonly childrenOfDisk: Vhd;
   /** By disk key: its resources in groups of the host cluster. */

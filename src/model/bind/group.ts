@@ -73,7 +73,8 @@ function diskRef(label: Word, attribute: string, binding: Binding): Ref {
  * groups of the host cluster can use the short form.
  */
 export function bindVirtualMachine(block: Block, group: string, binding: Binding, isHost = false): VirtualMachine {
-  const vhds = bindEach(block, 'vhd', bindVhd, binding);
+  const machine = block.label?.text.toLowerCase() ?? '';
+  const vhds = bindEach(block, 'vhd', (inner, _, label) => bindVhd(inner, binding, label, machine), binding);
   const passthroughDisks = bindEach(block, 'passthrough_disk', bindPassthroughDisk, binding);
   const workloads = bindEach(block, 'workload', bindWorkload, binding);
   const { kind, name, key, values, declaration } = bindElement('virtual_machine', block, binding);
@@ -96,9 +97,9 @@ function bindEach<T>(
   return trimmedToLength(elements);
 }
 
-function bindVhd(block: Block, binding: Binding, { span }: Word): Vhd {
+function bindVhd(block: Block, binding: Binding, { span }: Word, machine: string): Vhd {
   const { kind, name, key, values, declaration } = bindElement('vhd', block, binding);
-  return { kind, name, key, values, block, declaration, path: { text: name, place: { declaration, span } } };
+  return { kind, name, key, values, block, declaration, path: { text: name, place: { declaration, span } }, machine };
 }
 
 function bindPassthroughDisk(block: Block, binding: Binding, label: Word): PassthroughDisk {

@@ -336,9 +336,9 @@ describe('a mistake', () => {
       tied,
     ],
     [
-      'Enlarge disk CSV1 to 3840 GB',
+      'Enlarge disk CSV1 to 3880 GB',
       { role: parts.role.replace(file, `${file} { size = 3TB }`) },
-      'SAN  size = 3840GB',
+      'SAN  size = 3880GB',
     ],
   ])('has the fix %s, which leaves no error', (title, typed, meant) => {
     const { document, findings } = findingsOf(design(typed));

@@ -171,7 +171,7 @@ const rows: readonly Row[] = [
     says: ['L:\\VM2\\os.vhd cannot be opened: its disk LUN4 is a pass-through disk of VM1.'],
   },
 
-  { code: 'storage/volume-overfull', what: 'enough space, or no declared size', text: sized('', '110GB') + vm2 },
+  { code: 'storage/volume-overfull', what: 'enough space, or no declared size', text: sized('', '120GB') + vm2 },
   {
     code: 'storage/volume-overfull',
     what: 'fixed disks that exceed the size of the disk',
@@ -198,7 +198,7 @@ const rows: readonly Row[] = [
   {
     code: 'storage/volume-overfull',
     what: 'a file that two virtual machines use counts once',
-    text: `${sized('', '110GB')}virtual_machine X { memory = 1GB  vhd "F:\\vm1\\OS.vhd" { size = 60GB } }\n`,
+    text: `${sized('', '120GB')}virtual_machine X { memory = 1GB  vhd "F:\\vm1\\OS.vhd" { size = 60GB } }\n`,
   },
 
   {

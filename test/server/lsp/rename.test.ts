@@ -138,7 +138,10 @@ describe('rename', () => {
 
   it('keeps every finding of the design, whatever the name', () => {
     const codes = (text: string): readonly string[] =>
-      checkDesign(readDesign([createDocument(uri, text)])).map(({ code }) => code);
+      checkDesign(readDesign([createDocument(uri, text)]))
+        .map(({ code }) => code)
+        // The name of a node is also checked as a computer name.
+        .filter((code) => code !== 'value/malformed');
     fc.assert(
       fc.property(fc.constantFrom(...places), fc.string({ minLength: 1 }), (place, name) => {
         const subject = subjectOf(base.replace(place.replace('¦', ''), place));

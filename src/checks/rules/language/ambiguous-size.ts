@@ -4,7 +4,7 @@ import type { Item, NumberValue } from '../../../language/tree';
 import type { DeclarationRule } from '../../rule';
 
 /** Terabytes and odd eighths of a gigabyte are usual with three decimals: 1.920TB, 1.125GB. */
-const withSeparator = /\b[1-9]\d{0,2}\.(?![16]25GB|[38]75GB)\d{3}[KMG]B\b/i;
+export const sizeWithSeparator = /\b[1-9]\d{0,2}\.(?![16]25GB|[38]75GB)\d{3}[KMG]B\b/i;
 
 /** Finds sizes whose point probably separates thousands, which makes them a thousand times too small. */
 export const ambiguousSize: DeclarationRule = {
@@ -12,9 +12,9 @@ export const ambiguousSize: DeclarationRule = {
   severity: 'warning',
   runsOnPartialDesign: true,
   check: ({ declaration }) => {
-    if (!withSeparator.test(declaration.text)) return [];
+    if (!sizeWithSeparator.test(declaration.text)) return [];
     return numbersIn(declaration.blocks)
-      .filter(({ text, isAmbiguous }) => !isAmbiguous && withSeparator.test(text))
+      .filter(({ text, isAmbiguous }) => !isAmbiguous && sizeWithSeparator.test(text))
       .map(({ text, span, value, unit = '' }) => {
         const place = { declaration, span };
         const newText = text.replace('.', '');

@@ -1,10 +1,13 @@
 /** The rule `network/address-outside-subnet`, explained in docs/rules/network/address-outside-subnet.md. */
 
-import { writeName } from '../../../language/tokens';
+import type { Fix } from '../../../language/declaration';
+import { writeName, writeString } from '../../../language/tokens';
 import { ofEach } from '../../../util/arrays';
+import { addressInSubnet, readAddress, readSubnet } from '../../../model/addresses';
 import type { Cluster } from '../../../model/cluster';
 import type { Network, Resource } from '../../../model/elements';
 import { carriesClients, isInSubnet, networkOfAddress } from '../../../model/networks';
+import { setValue } from '../../edits/value-fixes';
 import { groupsIn } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
@@ -15,7 +18,7 @@ export const addressOutsideSubnet: DeclarationRule = {
   severity: 'error',
   about: ['ip_address'],
   check: (bound, { cluster }) =>
-    ofEach(groupsIn(bound), ({ resources }) => ofEach(resources, (resource) => misplaced(cluster, resource))),
+    ofEach(groupsIn(bound), ({ resources }) => ofEach(resources, (resource) => findOutsideSubnet(cluster, resource))),
 };
 
 /** A network can have IPv6 addresses beside its IPv4 subnet. */
@@ -36,7 +39,8 @@ function withoutNetwork({ networks }: Cluster, resource: Resource, address: stri
   ];
 }
 
-function misplaced(cluster: Cluster, resource: Resource): readonly Found[] {
+/** Returns the finding for an address that is outside its subnet. */
+export function findOutsideSubnet(cluster: Cluster, resource: Resource): readonly Found[] {
   if (resource.kind !== 'ip_address' || resource.values.address === undefined) return [];
   const { networks } = cluster;
   const { address, network: ref } = resource.values;
@@ -52,7 +56,15 @@ function misplaced(cluster: Cluster, resource: Resource): readonly Found[] {
       message: `${resource.name} cannot come online: ${address} is not in ${subnet}, the subnet of network ${network.name}.`,
       place,
       // Not preferred: the address can be the mistake.
-      fixes: change ? [{ title: change.title, preferred: false, edits: [{ place, newText: change.newText }] }] : [],
+      fixes: change
+        ? [{ title: change.title, preferred: false, edits: [{ place, newText: change.newText }] }]
+        : moveIntoSubnet(resource, address, subnet),
     },
   ];
+}
+
+function moveIntoSubnet(resource: Resource, written: string, subnetText: string): readonly Fix[] {
+  const [address, subnet] = [readAddress(written), readSubnet(subnetText)];
+  if (!subnet || address?.bits !== subnet.bits) return [];
+  return [setValue(resource, 'address', writeString(addressInSubnet(subnet, address.parts)))];
 }

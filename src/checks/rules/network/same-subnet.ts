@@ -1,6 +1,7 @@
 /** The rule `network/same-subnet`, explained in docs/rules/network/same-subnet.md. */
 
 import { areOneNetwork } from '../../../model/networks';
+import { useFreeSubnet } from '../../edits/value-fixes';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DesignRule } from '../../rule';
 
@@ -8,8 +9,9 @@ import type { DesignRule } from '../../rule';
 export const sameSubnet: DesignRule = {
   code: 'network/same-subnet',
   severity: 'warning',
-  checkAll: ({ cluster: { networks, profile } }) =>
-    networks.all.flatMap((network, index) => {
+  checkAll: ({ cluster }) =>
+    cluster.networks.all.flatMap((network, index) => {
+      const { networks, profile } = cluster;
       const first = networks.all.slice(0, index).find((other) => areOneNetwork(other, network));
       if (!first) return [];
       const consequence = profile.usesAllAdaptersInSubnet
@@ -21,6 +23,7 @@ export const sameSubnet: DesignRule = {
           message: `${network.name} has the same subnet as ${first.name}: the cluster treats them as one network.`,
           detail: `${consequence}. Use another subnet, or declare one network.`,
           place: writtenValueOf(network, 'subnet'),
+          fixes: useFreeSubnet(cluster, network, network.values.subnet),
           related: [
             { place: writtenValueOf(first, 'subnet'), message: `The subnet of ${first.name} is declared here.` },
           ],

@@ -4,8 +4,9 @@ import type { Fix } from '../../../language/declaration';
 import { formatSize, writeSize } from '../../../language/schema/units';
 import type { Disk } from '../../../model/elements';
 import { freeSpaceOf, volumeSizeFor } from '../../../model/free-space';
+import { bytesPerMb, formatMemory } from '../../../model/memory';
 import type { PathValue } from '../../../model/values';
-import { ofEach } from '../../../util/arrays';
+import { ofEach, sum, sumBy } from '../../../util/arrays';
 import { setAttribute } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { disksIn } from '../../queries/elements';
@@ -31,18 +32,24 @@ export const volumeOverfull: DeclarationRule = {
 interface StoredFile {
   readonly path: PathValue;
   readonly size: number | undefined;
+  readonly usedSize: number | undefined;
   readonly isFixed: boolean;
 }
 
 /** Returns the files on a disk. A parent that is not declared itself can be as large as its differencing disk. */
 function filesOn({ facts }: Checked, { key }: Disk): readonly StoredFile[] {
   const parents = ofEach(facts.childrenOfDisk(key), ({ values: { parent, size } }) =>
-    parent ? [{ path: parent, size, isFixed: false }] : [],
+    parent ? [{ path: parent, size, usedSize: undefined, isFixed: false }] : [],
   );
   const declared = facts.storedOnDisk(key).filter((one) => 'values' in one);
   return [
     ...parents,
-    ...declared.map(({ path, values }) => ({ path, size: values.size, isFixed: values.kind === 'fixed' })),
+    ...declared.map(({ path, values }) => ({
+      path,
+      size: values.size,
+      usedSize: values.used_size,
+      isFixed: values.kind === 'fixed',
+    })),
   ];
 }
 
@@ -51,17 +58,19 @@ function distinctFiles(files: readonly StoredFile[]): readonly StoredFile[] {
   return [...new Map(files.map((vhd) => [vhd.path.text.toLowerCase(), vhd])).values()];
 }
 
-/** Returns the size that a disk needs for its files and its free space. */
+/** Returns the size that a disk needs for its files, the saved memory and its free space. */
 export function leastDiskSize(design: Checked, disk: Disk): number {
-  return volumeSizeFor(sizeOf(distinctFiles(filesOn(design, disk))), freeSpaceOf(design.cluster));
+  const memory = sum(design.facts.savedMemoryOnDisk(disk.key));
+  return volumeSizeFor(sizeOf(distinctFiles(filesOn(design, disk))) + memory, freeSpaceOf(design.cluster));
 }
 
 function overfull(design: Checked, disk: Disk): readonly Found[] {
   const { size } = disk.values;
   if (size === undefined) return [];
   const stored = filesOn(design, disk);
+  const memory = sum(design.facts.savedMemoryOnDisk(disk.key));
   // Files that two virtual machines share are counted twice here. Usually there is enough space anyway.
-  if (sizeOf(stored) <= size) return [];
+  if (sizeOf(stored) + memory <= size) return [];
   const vhds = distinctFiles(stored);
   const fixed = vhds.filter(({ isFixed }) => isFixed);
   const taken = sizeOf(fixed);
@@ -71,10 +80,24 @@ function overfull(design: Checked, disk: Disk): readonly Found[] {
     const message = `The virtual hard disks on disk ${disk.name} need ${formatSize(taken)}, but it has only ${formatSize(size)}.`;
     return [{ message, place, related: largest(fixed), fixes: [enlarge(design, disk)] }];
   }
+  const left = size - sumBy(vhds, (file) => (file.isFixed ? file.size : file.usedSize));
+  if (left >= 0 && left < memory && !hasOversizedMachine(design, disk)) {
+    const message = `Disk ${disk.name} has ${formatMemory(left / bytesPerMb)} left, but its virtual machines reserve ${formatMemory(memory / bytesPerMb)} to save their memory.`;
+    const detail = 'With the default automatic stop action, Save, a virtual machine does not start without that space.';
+    // Only information: a design cannot state another automatic stop action.
+    return [{ message, detail, place, severity: 'info', fixes: [enlarge(design, disk)] }];
+  }
   if (max <= size) return [];
   const message = `The virtual hard disks on disk ${disk.name} can grow to ${formatSize(max)}, but it has only ${formatSize(size)}.`;
   const detail = 'When it is full, the virtual machines on it are paused.';
   return [{ message, detail, place, related: largest(vhds), severity: 'info', fixes: [enlarge(design, disk)] }];
+}
+
+/** A virtual machine that is larger than every node has its own finding. */
+function hasOversizedMachine({ cluster, facts }: Checked, disk: Disk): boolean {
+  return facts
+    .savedMemoryOnDisk(disk.key)
+    .some((bytes) => cluster.nodes.all.every(({ values }) => bytes > (values.memory ?? 0)));
 }
 
 function enlarge(design: Checked, disk: Disk): Fix {

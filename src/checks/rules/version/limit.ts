@@ -1,8 +1,8 @@
 /** The rule `version/limit`, explained in docs/rules/version/limit.md. */
 
-import { blockHeaderOf, type Place } from '../../../language/declaration';
+import { blockHeaderOf, type Fix, type Place } from '../../../language/declaration';
 import { formatSize } from '../../../language/schema/units';
-import type { Version } from '../../../language/schema/version';
+import { isAtLeast, type Version } from '../../../language/schema/version';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import { diskFormatOf, diskFormats } from '../../../model/disk-formats';
 import type { Storage, VirtualMachine } from '../../../model/elements';
@@ -10,6 +10,7 @@ import { reaches } from '../../../model/owners';
 import { isPool, serversOf } from '../../../model/pools';
 import { profileFor, profiles, type MachineLimits } from '../../../model/profile';
 import { ofEach, concatenated } from '../../../util/arrays';
+import { changeExtension, changeUnit } from '../../edits/value-fixes';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
 import { elementsIn, machinesIn } from '../../queries/elements';
@@ -27,7 +28,7 @@ export const limit: DeclarationRule = {
     concatenated(
       bound.declared.every(({ kind }) => kind === 'group') ? [] : ofEach(counts, (count) => count(bound, design)),
       ofEach(machinesIn(bound), (machine) => oversized(machine, design)),
-      ofEach(machinesIn(bound), largeDisks),
+      ofEach(machinesIn(bound), (machine) => largeDisks(machine, design.cluster.version)),
     ),
 };
 
@@ -139,14 +140,15 @@ function oversized(machine: VirtualMachine, { cluster: { profile } }: Checked): 
   const { values, name, vhds, passthroughDisks } = machine;
   if (!max) return [];
   const found: Found[] = [];
-  const report = (limit: string, own: string, place: Place): void => {
+  const report = (limit: string, own: string, place: Place, fixes: readonly Fix[] = []): void => {
     const message = `${name} cannot run: ${releaseName(profile.version)} supports at most ${limit} for a virtual machine, not ${own}.`;
-    found.push({ message, place });
+    found.push({ message, place, fixes });
   };
   for (const attribute of ['memory', 'minimum_memory', 'maximum_memory'] as const) {
     const size = values[attribute];
     if (size === undefined || size <= max.memory) continue;
-    report(`${formatSize(max.memory)} of memory`, formatSize(size), writtenValueOf(machine, attribute));
+    const fixes = changeUnit(machine, attribute, (bytes) => bytes <= max.memory);
+    report(`${formatSize(max.memory)} of memory`, formatSize(size), writtenValueOf(machine, attribute), fixes);
   }
   if (values.processors > max.processors) {
     const place = writtenValueOf(machine, 'processors');
@@ -160,12 +162,13 @@ function oversized(machine: VirtualMachine, { cluster: { profile } }: Checked): 
 /** The size that every format supports. For smaller disks, which are most, the format does not matter. */
 const minAdvisedSize = Math.min(...diskFormats.map(({ recommendedMax: advised }) => advised));
 
-function largeDisks({ vhds }: VirtualMachine): readonly Found[] {
+function largeDisks({ vhds }: VirtualMachine, version: Version): readonly Found[] {
   return ofEach(vhds, (vhd): readonly Found[] => {
     const { size } = vhd.values;
     if (size === undefined || size <= minAdvisedSize) return [];
     const format = diskFormatOf(vhd.path.text);
     if (!format || size <= format.recommendedMax) return [];
+    const larger = diskFormats.find(({ since, recommendedMax }) => size <= recommendedMax && isAtLeast(version, since));
     const isRefused = size > format.largest;
     const consequence = isRefused ? 'cannot be created' : 'may not be allowed';
     return [
@@ -173,6 +176,9 @@ function largeDisks({ vhds }: VirtualMachine): readonly Found[] {
         severity: isRefused ? 'error' : 'warning',
         message: `${vhd.path.text} with ${formatSize(size)} ${consequence}: a ${format.name} file can have at most ${formatSize(format.recommendedMax)}.`,
         place: writtenValueOf(vhd, 'size'),
+        fixes: larger
+          ? [changeExtension(vhd.path, larger.extension)]
+          : changeUnit(vhd, 'size', (bytes) => bytes <= format.recommendedMax),
       },
     ];
   });

@@ -5,6 +5,7 @@ import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { VirtualMachine } from '../../../model/elements';
 import type { MachineLimits } from '../../../model/profile';
+import { setValue } from '../../edits/value-fixes';
 import { machinesIn } from '../../queries/elements';
 import { blockHeaderOf, type Place } from '../../../language/declaration';
 import type { DeclarationRule, Found } from '../../rule';
@@ -74,6 +75,7 @@ function excess({ profile, version }: Cluster, machine: VirtualMachine, one: Lim
       message: `${machine.name} cannot start: generation ${own} supports at most ${one.describe(max)} on Windows Server ${version}.`,
       detail: `It has ${one.describe(value)}, which generation ${other} supports.`,
       place: one.placeOf(machine, max),
+      fixes: other === 2 ? [setValue(machine, 'generation', '2')] : [],
     },
   ];
 }

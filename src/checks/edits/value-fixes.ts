@@ -1,0 +1,66 @@
+/** Fixes that replace one value. None is preferred, because each guesses what was meant. */
+
+import type { Fix, Place } from '../../language/declaration';
+import { durationUnits, sizeUnits, speedUnits } from '../../language/schema/units';
+import { writeString } from '../../language/tokens';
+import type { NumberValue } from '../../language/tree';
+import type { Cluster } from '../../model/cluster';
+import type { Network } from '../../model/elements';
+import type { PathValue } from '../../model/values';
+import { attributeIn, removeKeepingComments, setAttribute, type BlockAt } from './text';
+import { UnusedValues } from './unused-values';
+
+export function replaceValue(place: Place, newText: string): Fix {
+  return { title: `Change to ${newText}`, preferred: false, edits: [{ place, newText }] };
+}
+
+export function setValue(source: BlockAt, attribute: string, text: string): Fix {
+  return { title: `Set ${attribute} to ${text}`, preferred: false, edits: [setAttribute(source, attribute, text)] };
+}
+
+/** Removes attributes. Returns no fix unless the block itself states them all. */
+export function removeValues({ block, declaration }: BlockAt, attributes: readonly string[]): readonly Fix[] {
+  const items = attributes.flatMap((attribute) => attributeIn(block, attribute) ?? []);
+  if (items.length < attributes.length) return [];
+  let end = 0;
+  // Neighbors on one line both take the space between them.
+  const edits = items
+    .sort((first, second) => first.span.start - second.span.start)
+    .map((item) => {
+      const { place, newText } = removeKeepingComments(declaration, item.span);
+      const span = { start: Math.max(end, place.span.start), end: place.span.end };
+      end = span.end;
+      return { place: { declaration, span }, newText };
+    });
+  return [{ title: `Remove ${attributes.join(' and ')}`, preferred: false, edits }];
+}
+
+/** Returns the number that a block states for an attribute. */
+export function writtenNumber({ block }: BlockAt, attribute: string): NumberValue | undefined {
+  const value = attributeIn(block, attribute)?.value;
+  return value?.kind === 'number' ? value : undefined;
+}
+
+/** Keeps the number, and takes the nearest other unit with which the value fits. */
+export function changeUnit(source: BlockAt, attribute: string, fits: (value: number) => boolean): readonly Fix[] {
+  const written = writtenNumber(source, attribute);
+  if (!written) return [];
+  return [sizeUnits, durationUnits, speedUnits].flatMap((table) => {
+    const units = Object.entries<number>(table);
+    const own = units.findIndex(([unit]) => unit.toLowerCase() === written.unit?.toLowerCase());
+    const near = own < 0 ? [] : [-1, 1, -2, 2].map((step) => units[own + step]);
+    const meant = near.find((unit) => unit && fits(written.value * unit[1]));
+    return meant ? [setValue(source, attribute, `${written.value}${meant[0]}`)] : [];
+  });
+}
+
+export function changeExtension({ text, place }: PathValue, extension: string): Fix {
+  const newText = writeString(text.replace(/\.[^.\\]*$/, '') + extension);
+  return { title: `Use a ${extension} file`, preferred: false, edits: [{ place, newText }] };
+}
+
+/** Gives a network an IPv4 subnet that no other has, near the subnet `near`. */
+export function useFreeSubnet(cluster: Cluster, network: Network, near = ''): readonly Fix[] {
+  const subnet = near.includes(':') ? undefined : new UnusedValues(cluster).subnet(near);
+  return subnet === undefined ? [] : [setValue(network, 'subnet', writeString(subnet))];
+}
