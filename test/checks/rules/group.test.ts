@@ -279,11 +279,11 @@ group I { auto_failback = true  prefered_owners = [HV-01]  generic_service U }\n
   },
   {
     code: 'resource/timeouts',
-    what: 'at each resource if the value is in defaults',
+    what: 'once if the value is in defaults',
     text: `cluster C { }
-defaults { generic_service { pending_timeout = 10m } }
+defaults { generic_service { pending_timeout = «10m» } }
 node A { memory = 1GB }
-group G { «generic_service S»  «generic_service T» }\n`,
+group G { generic_service S  generic_service T }\n`,
   },
 ];
 

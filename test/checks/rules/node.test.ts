@@ -188,8 +188,8 @@ const rows: readonly Row[] = [
   {
     code: path,
     what: 'one routed network in each site',
-    text: `${twoSites('[E]', '[W]')}«network E» { }\n«network W» { }\n`,
-    says: ['E is the only network for heartbeats between A and B', 'W is the only network'],
+    text: `${twoSites('[E]', '[W]')}«network E» { }\nnetwork W { }\n`,
+    says: ['E and W are the only path for heartbeats between A and B'],
   },
   {
     code: path,

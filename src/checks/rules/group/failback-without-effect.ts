@@ -1,9 +1,13 @@
 /** The rule `group/failback-without-effect`, explained in docs/rules/group/failback-without-effect.md. */
 
+import type { Fix } from '../../../language/declaration';
+import { writeName } from '../../../language/tokens';
+import type { Group } from '../../../model/elements';
 import { hasAvailabilityGroup } from '../../../model/replicas';
 import { allGroupsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
 import { hasSyntaxErrors, isUnreadable, writtenValueOf } from '../../queries/syntax';
+import { changeSetting } from '../../written-settings';
 
 /** Finds groups with failback but without preferred owners. They have no node to fail back to. */
 export const failbackWithoutEffect: DeclarationRule = {
@@ -25,5 +29,12 @@ export const failbackWithoutEffect: DeclarationRule = {
               detail: 'Add preferred_owners.',
             }),
         place: writtenValueOf(group, 'auto_failback'),
+        fixes: [...preferOwner(group), changeSetting(group, 'auto_failback', 'false')],
       })),
 };
+
+function preferOwner(group: Group): readonly Fix[] {
+  const { owner } = group.values;
+  if (!owner || hasAvailabilityGroup(group)) return [];
+  return [changeSetting(group, 'preferred_owners', `[${writeName(owner.name)}]`)];
+}

@@ -6,6 +6,9 @@ import type { Group } from '../../../model/elements';
 import { ownerListsOf, type OwnerList } from '../../../model/owners';
 import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
+import { addressDependencyOf, joinWith } from '../../edits/alternatives';
+import { dependencyPlace } from '../../edits/dependency';
+import { dependencyTermsOf } from '../../queries/dependencies';
 import { allGroupsIn } from '../../queries/elements';
 import {
   connectedOwners,
@@ -32,6 +35,16 @@ function unconnected(cluster: Cluster, group: Group): readonly Found[] {
   const [first] = addresses;
   if (!first || possible.length === 0 || nodes.length > 0) return [];
   const names = formatList(addresses.map(({ name }) => name));
+  const [dependency, second] = group.resources.flatMap((name) => addressDependencyOf(group, name) ?? []);
+  if (dependency && !second && addresses.length > 1) {
+    const named = new Set(dependencyTermsOf(dependency).map(({ key }) => key));
+    const omitted = addresses.filter(({ key }) => !named.has(key)).map(({ name }) => name);
+    if (dependency.kind === 'and' || omitted.length > 0) {
+      const message = `Role ${group.name} cannot come online: it needs ${names} at once, but no node is in all their networks.`;
+      const detail = 'Join the addresses of different subnets with “or”.';
+      return [{ message, detail, place: dependencyPlace(dependency), fixes: joinWith(dependency, 'or', omitted) }];
+    }
+  }
   return [
     {
       message: `Role ${group.name} cannot come online: no possible owner is connected to the network of ${names}.`,

@@ -1,7 +1,10 @@
 /** The rule `group/start-order`, explained in docs/rules/group/start-order.md. */
 
+import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
+import type { Group } from '../../../model/elements';
 import type { Ref } from '../../../model/values';
+import { attributeIn, keepInList, removeKeepingComments } from '../../edits/text';
 import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
 
@@ -11,8 +14,9 @@ export const startOrder: DeclarationRule = {
   severity: 'error',
   about: ['starts_after='],
   check: (declaration, { cluster }) =>
-    elementsIn(declaration, 'group').flatMap(({ key, name, values }) =>
-      (values.starts_after ?? [])
+    elementsIn(declaration, 'group').flatMap((group) => {
+      const { key, name, values } = group;
+      return (values.starts_after ?? [])
         .filter((ref) => leadsTo(cluster, ref, key))
         .map((ref) => ({
           message:
@@ -21,8 +25,9 @@ export const startOrder: DeclarationRule = {
               : `${name} starts after ${ref.name}, which starts after ${name}: each waits for the other.`,
           detail: 'Remove the wrong entry from starts_after.',
           place: ref.place,
-        })),
-    ),
+          fixes: stopWaiting(group, ref),
+        }));
+    }),
 };
 
 /** Checks whether a group starts after another, directly or not. */
@@ -31,4 +36,13 @@ function leadsTo(cluster: Cluster, first: Ref, key: string): boolean {
   // The loop also visits the items that it adds.
   for (const one of found) for (const ref of cluster.groups.get(one)?.values.starts_after ?? []) found.add(ref.key);
   return found.has(key);
+}
+
+function stopWaiting({ name, block, declaration }: Group, provider: Ref): readonly Fix[] {
+  const written = attributeIn(block, 'starts_after');
+  if (written?.value?.kind !== 'list') return [];
+  const kept = written.value.items.filter(({ span }) => span.start !== provider.place.span.start);
+  const edits =
+    kept.length > 0 ? keepInList(declaration, written.value, kept) : [removeKeepingComments(declaration, written.span)];
+  return [{ title: `Do not start ${name} after ${provider.name}`, preferred: false, edits }];
 }

@@ -1,7 +1,7 @@
 /** The rule `guest/witness-inside`, explained in docs/rules/guest/witness-inside.md. */
 
 import type { Cluster } from '../../../model/cluster';
-import type { GuestCluster, VirtualMachine } from '../../../model/elements';
+import type { ClusterNode, GuestCluster, VirtualMachine } from '../../../model/elements';
 import { elementsIn } from '../../queries/elements';
 import { memberRefs } from '../../queries/guests';
 import { blockLabelOf, writtenValueOf } from '../../queries/syntax';
@@ -31,13 +31,18 @@ function insideOf(cluster: Cluster, guest: GuestCluster): readonly Found[] {
     const detail = 'Use a file share outside this cluster.';
     return [{ message, detail, place, related: [{ place: blockLabelOf(own), message: `${own.name} is here.` }] }];
   }
+  const host = cluster.nodes.get(server);
+  if (host) {
+    const message = `${witness.text} is on ${host.name}, a host of ${guest.name}: one failure can cost two votes.`;
+    return [{ ...found(host), message, place }];
+  }
   const machine = cluster.virtualMachines.get(server);
   return machine
     ? onMachine(guest, machine, witness.text).map((message) => ({ ...found(machine), message, place }))
     : [];
 }
 
-function found(machine: VirtualMachine): Pick<Found, 'related'> {
+function found(machine: VirtualMachine | ClusterNode): Pick<Found, 'related'> {
   return { related: [{ place: blockLabelOf(machine), message: `${machine.name} is here.` }] };
 }
 

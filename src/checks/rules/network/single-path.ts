@@ -7,10 +7,14 @@ import type { Adapter, ClusterNode, Network } from '../../../model/elements';
 import { carriesHeartbeats, isConnected } from '../../../model/networks';
 import { heartbeatPathsOf, isCablingValid, pairsSeparatedBy, wrongCable } from '../../../model/single-paths';
 import { areInDifferentSites } from '../../../model/sites';
+import { groupBy } from '../../../util/arrays';
+import { formatSomeNames } from '../../phrases';
+import { blockStorageOn } from '../../queries/network-uses';
 import { networkLinksOf } from '../../queries/nodes';
 import type { DesignRule, Found } from '../../rule';
 import { mayMissSome } from '../../queries/unparsed';
 import { byAdapterBlock, formatNodes, wrongCableFindings } from '../../single-path-findings';
+import { changeSetting } from '../../written-settings';
 
 /** Finds networks, adapters and switches whose failure separates nodes, because nothing else carries their heartbeats. */
 export const singlePath: DesignRule = {
@@ -29,6 +33,7 @@ const partitioned = 'nodes without quorum stop all their roles';
 /** Reports single networks without adapters. Networks with adapters are checked by their adapters and switches. */
 function singleNetworks(cluster: Cluster): readonly Found[] {
   const cut = new Map<Network, Set<ClusterNode>>();
+  const routed = new Set<Network>();
   const networks = cluster.networks.all.filter(carriesHeartbeats);
   for (const { nodes, carriers } of networkLinksOf(cluster)) {
     // Heartbeats between sites without a common network are routed, over the networks of each.
@@ -40,15 +45,30 @@ function singleNetworks(cluster: Cluster): readonly Found[] {
     for (const {
       node,
       own: [only, ...others],
-    } of ends)
-      if (only && others.length === 0 && !node.adapterNetworks.has(only.key))
-        cut.set(only, new Set([...(cut.get(only) ?? []), ...nodes]));
+    } of ends) {
+      if (!only || others.length > 0 || node.adapterNetworks.has(only.key)) continue;
+      cut.set(only, new Set([...(cut.get(only) ?? []), ...nodes]));
+      if (isRouted) routed.add(only);
+    }
   }
-  return [...cut].map(([network, nodes]) => ({
-    message: `${network.name} is the only network for heartbeats between ${formatNodes([...nodes])}.`,
-    detail: `If it fails, ${partitioned}. Add a second cluster network.`,
-    place: blockHeaderOf(network),
-  }));
+  // Routed subnets are parts of one path.
+  const paths = groupBy(cut.keys(), (network) => routed.has(network) || network);
+  return [...paths.values()].map((path) => {
+    const [first, ...others] = path;
+    const nodes = path.flatMap((network) => [...(cut.get(network) ?? [])]);
+    const subject =
+      others.length > 0 ? `${formatSomeNames(path)} are the only path` : `${first.name} is the only network`;
+    return {
+      message: `${subject} for heartbeats between ${formatNodes(nodes)}.`,
+      detail: `If it fails, ${partitioned}. Add a second cluster network.`,
+      place: blockHeaderOf(first),
+      related: others.map((network) => ({ place: blockHeaderOf(network), message: `${network.name} is here.` })),
+      fixes: cluster.networks.all
+        .filter((network) => network.values.role === 'none' && !blockStorageOn(cluster, network))
+        .filter((network) => others.length === 0 && nodes.every((node) => isConnected(node, network)))
+        .map((network) => changeSetting(network, 'role', 'cluster')),
+    };
+  });
 }
 
 /** Reports wrong cables, then single adapters, then single switches. Later steps leave out the nodes of earlier ones. */

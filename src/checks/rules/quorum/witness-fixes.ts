@@ -1,7 +1,8 @@
 /** The fixes that add or change a witness, shared by the rules about quorum. */
 
 import type { Fix } from '../../../language/declaration';
-import { writeName } from '../../../language/tokens';
+import { writeName, writeString } from '../../../language/tokens';
+import type { Cluster } from '../../../model/cluster';
 import { modelForWitness } from '../../../model/quorum';
 import { setQuorum } from '../../edits/quorum';
 import type { Checked } from '../../facts/types';
@@ -31,6 +32,16 @@ export function useFreeDisk(design: Checked, scope: QuorumScope): readonly Fix[]
       edits: setQuorum(scope, model, writeName(disk.name)),
     },
   ];
+}
+
+/** Returns fixes that keep the name of a share, and move it to a server outside the cluster. */
+export function useServers({ servers }: Cluster, scope: QuorumScope, path: string): readonly Fix[] {
+  const place = scope.quorum?.values.witness?.place;
+  if (!place) return [];
+  return servers.all.map(({ name }) => {
+    const moved = ['', '', name, ...path.split('\\').slice(3)].join('\\');
+    return { title: witnessTitle(scope, moved), preferred: false, edits: [{ place, newText: writeString(moved) }] };
+  });
 }
 
 /** The path that `useShare` leaves if the user does not fill it in. */

@@ -4,7 +4,7 @@ import type { Fix, Related } from '../../../language/declaration';
 import { writeSize } from '../../../language/schema/units';
 import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
-import type { Disk, Resource } from '../../../model/elements';
+import type { ClusterNode, Disk, Group, Resource } from '../../../model/elements';
 import {
   isSharePath,
   isWitnessUnusable,
@@ -23,7 +23,7 @@ import { quorumsIn, type QuorumScope } from '../../queries/quorum';
 import { blockLabelOf } from '../../queries/syntax';
 import { isTooSmallForWitness, minWitnessBytes, witnessObstaclesOf } from '../../queries/witness-disk';
 import type { DeclarationRule } from '../../rule';
-import { sharePlaceholder, useFreeDisk, useShare, useWritten } from './witness-fixes';
+import { sharePlaceholder, useFreeDisk, useServers, useShare, useWritten } from './witness-fixes';
 
 /** Finds witnesses that do not work, or that fail together with the nodes. */
 export const witnessUnsuitable: DeclarationRule = {
@@ -71,7 +71,7 @@ function faultOf(design: Checked, scope: QuorumScope): Fault | undefined {
     return formFault(design.cluster, scope, witness, defects[defect]);
   if (!isHost) return undefined;
   if (kind === 'disk') return disk && diskFault(design, scope, disk);
-  return kind === 'share' ? shareFault(design.cluster, scope, witness.text) : undefined;
+  return kind === 'share' ? shareFault(design, scope, witness.text) : undefined;
 }
 
 const nouns = { disk: 'a disk', share: 'a file share', account: 'the name of an account' } as const;
@@ -120,19 +120,22 @@ function diskFault(design: Checked, scope: QuorumScope, disk: Disk): Fault | und
   };
 }
 
-function shareFault(cluster: Cluster, scope: QuorumScope, text: string): Fault | undefined {
+function shareFault(design: Checked, scope: QuorumScope, text: string): Fault | undefined {
+  const { cluster } = design;
   if (text === sharePlaceholder) {
     const message = `The witness ${text} of ${scope.element.name} is only a placeholder.`;
     const detail = 'Write the path of your file share.';
     return { severity: 'warning', message, detail, related: [], fixes: [] };
   }
-  const host = serverOfShare(cluster, text);
+  const resource = serverOfShare(cluster, text);
+  const host = resource ?? nodeOrRoleWithShare(cluster, text);
   if (!host) return siteFault(cluster, text);
   return {
+    ...(!resource && { severity: 'warning' }),
     message: `The witness ${text} of ${scope.element.name} depends on the cluster itself: it is on ${host.name}.`,
     detail: 'If its node fails, the witness is lost just when its vote is needed.',
     related: [{ place: blockLabelOf(host), message: `${host.name} is declared here.` }],
-    fixes: [useShare(scope)],
+    fixes: [...useFreeDisk(design, scope), ...useServers(cluster, scope, text), useShare(scope)],
   };
 }
 
@@ -156,4 +159,16 @@ function serverOfShare({ virtualMachines, resources }: Cluster, path: string): R
   const keys = isSharePath(path) ? computerKeysIn(path) : [];
   const isName = (one: Resource | undefined): boolean => one?.kind === 'network_name' || one?.kind === 'file_server';
   return keys.flatMap((key) => virtualMachines.get(key) ?? [])[0] ?? keys.map((key) => resources.get(key)).find(isName);
+}
+
+/** Returns the node with a share, or the role that is named after its computer name. */
+function nodeOrRoleWithShare({ nodes, groups }: Cluster, path: string): ClusterNode | Group | undefined {
+  return (isSharePath(path) ? computerKeysIn(path) : []).flatMap((key) => {
+    const role = groups.get(key);
+    const hasName = (resource: Resource): boolean =>
+      resource.kind === 'network_name'
+        ? resource.values.computer_name?.toLowerCase() === key
+        : resource.kind === 'file_server' && resource.values.scale_out;
+    return nodes.get(key) ?? (role?.resources.some(hasName) ? role : []);
+  })[0];
 }

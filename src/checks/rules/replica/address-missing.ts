@@ -1,13 +1,18 @@
 /** The rule `replica/address-missing`, explained in docs/rules/replica/address-missing.md. */
 
+import type { Fix } from '../../../language/declaration';
+import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
+import { carriesClients, isConnected, networkOfAddress } from '../../../model/networks';
 import { availabilityGroupOf } from '../../../model/replicas';
 import { ofEach } from '../../../util/arrays';
 import { capitalised } from '../../../util/text';
+import { addAlternatives, addressDependencyOf } from '../../edits/alternatives';
+import { insertStatements } from '../../edits/text';
 import { missingAddressOf } from '../../queries/addresses';
 import { allGroupsIn } from '../../queries/elements';
-import { connectedOwners } from '../../queries/owners';
+import { connectedOwners, type OwnerCandidate } from '../../queries/owners';
 import { blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -25,13 +30,36 @@ function withoutAddress(cluster: Cluster, group: Group): readonly Found[] {
   const { possible, nodes } = connectedOwners(cluster, group);
   // With fewer, `group/single-possible-owner` or `group/no-possible-owner` reports it.
   if (nodes.length < 2) return [];
-  const missing = missingAddressOf(
-    cluster,
-    group,
-    possible.filter((one) => !nodes.includes(one)),
-  );
+  const excluded = possible.filter((owner) => !nodes.includes(owner));
+  const missing = missingAddressOf(cluster, group, excluded);
   if (!missing) return [];
   return [
-    { message: `Role ${missing.problem}.`, detail: `${capitalised(missing.remedy)}.`, place: blockLabelOf(database) },
+    {
+      message: `Role ${missing.problem}.`,
+      detail: `${capitalised(missing.remedy)}.`,
+      place: blockLabelOf(database),
+      fixes: addAddress(cluster, group, excluded),
+    },
   ];
+}
+
+/** Adds an address from DHCP, for each network that would serve all excluded nodes. */
+function addAddress(cluster: Cluster, group: Group, excluded: readonly OwnerCandidate[]): readonly Fix[] {
+  const [dependency, second] = group.resources.flatMap((name) => addressDependencyOf(group, name) ?? []);
+  if (!dependency || second || dependency.kind === 'and') return [];
+  const addresses = group.resources.filter(({ kind }) => kind === 'ip_address');
+  const nodes = excluded.flatMap(({ key }) => cluster.nodes.get(key) ?? []);
+  return cluster.networks.all
+    .filter((network) => carriesClients(network) && nodes.every((node) => isConnected(node, network)))
+    .filter((network) => addresses.every((address) => networkOfAddress(cluster, address) !== network))
+    .flatMap((network) => {
+      const name = `${group.name}-${network.name}`;
+      if (cluster.resources.get(name.toLowerCase())) return [];
+      const statement = `ip_address ${writeName(name)} { network = ${writeName(network.name)} }`;
+      const edits = [
+        insertStatements(group, [statement], addresses.at(-1)?.block),
+        addAlternatives(dependency, [name]),
+      ];
+      return { title: `Add an IP address in ${network.name}`, preferred: false, edits };
+    });
 }

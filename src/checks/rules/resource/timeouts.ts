@@ -1,12 +1,17 @@
 /** The rule `resource/timeouts`, explained in docs/rules/resource/timeouts.md. */
 
+import type { Fix, Place } from '../../../language/declaration';
+import { commonResourceAttributes } from '../../../language/schema/resource';
 import { writeDuration } from '../../../language/schema/units';
-import { ofEach } from '../../../util/arrays';
-import type { Resource } from '../../../model/elements';
+import type { BoundDeclaration } from '../../../model/bind/declaration';
+import { concatenated, ofEach } from '../../../util/arrays';
+import { isVirtualMachine, type Resource } from '../../../model/elements';
+import { formatList } from '../../../util/text';
 import { resourcesIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import { attributeIn } from '../../edits/text';
+import { attributeIn, setAttribute } from '../../edits/text';
 import { writtenValueOf } from '../../queries/syntax';
+import { blockThatSets } from '../../written-settings';
 
 type Timeout = 'retry_period_on_failure' | 'restart_period' | 'pending_timeout' | 'deadlock_timeout';
 
@@ -41,19 +46,60 @@ const pairs: readonly Pair[] = [
 export const timeouts: DeclarationRule = {
   code: 'resource/timeouts',
   severity: 'warning',
-  about: ['restart_period=', 'retry_period_on_failure=', 'pending_timeout=', 'deadlock_timeout='],
+  about: ['restart_period=', 'retry_period_on_failure=', 'pending_timeout=', 'deadlock_timeout=', 'online_time='],
   oncePerPlace: true,
-  check: (bound) => ofEach(resourcesIn(bound), (resource) => ofEach(pairs, (pair) => contradiction(resource, pair))),
+  check: (bound) =>
+    ofEach(resourcesIn(bound), (resource) =>
+      concatenated(
+        startTimesOut(bound, resource),
+        ofEach(pairs, (pair) => contradiction(bound, resource, pair)),
+      ),
+    ),
 };
 
-function contradiction(resource: Resource, { shorter, longer, blamed, describe }: Pair): readonly Found[] {
-  const { values, block } = resource;
+/** Returns the place of the first of these attributes that the design sets. */
+function firstWritten(bound: BoundDeclaration, resource: Resource, attributes: readonly string[]): Place {
+  const own = attributes.find((name) => attributeIn(resource.block, name));
+  const name = own ?? attributes.find((inherited) => blockThatSets(bound, resource, inherited)) ?? '';
+  return writtenValueOf(blockThatSets(bound, resource, name) ?? resource, name);
+}
+
+/** Sets a timeout in `defaults` if the finding is there. No fix above the largest value that Windows accepts. */
+function raise(
+  bound: BoundDeclaration,
+  resource: Resource,
+  place: Place,
+  names: readonly Timeout[],
+  ms: number,
+): readonly Fix[] {
+  const source = place.declaration === resource.declaration ? resource : bound.defaults.blocks.get(resource.kind);
+  if (!source || resource.isImplied || ms > commonResourceAttributes.pending_timeout.max) return [];
+  const edits = names.map((name) => setAttribute(source, name, writeDuration(ms)));
+  return [{ title: `Set ${formatList(names)} to ${writeDuration(ms)}`, preferred: false, edits }];
+}
+
+function contradiction(bound: BoundDeclaration, resource: Resource, pair: Pair): readonly Found[] {
+  const { shorter, longer, blamed, describe } = pair;
+  const { values } = resource;
   if (values[shorter] <= values[longer]) return [];
-  const written = [blamed, shorter, longer].find((name) => attributeIn(block, name)) ?? blamed;
+  const message = describe(resource, writeDuration(values[shorter]), writeDuration(values[longer]));
+  const place = firstWritten(bound, resource, [blamed, shorter, longer]);
+  return [{ message, place, fixes: raise(bound, resource, place, [longer], values[shorter]) }];
+}
+
+/** A virtual machine reports its progress, so its start does not time out. */
+function startTimesOut(bound: BoundDeclaration, resource: Resource): readonly Found[] {
+  const { online_time, pending_timeout } = resource.values;
+  if (isVirtualMachine(resource) || online_time <= pending_timeout) return [];
+  const place = firstWritten(bound, resource, ['pending_timeout', 'online_time']);
+  const ample = Math.max(commonResourceAttributes.pending_timeout.default, 2 * online_time);
+  const tooShort = (['pending_timeout', 'deadlock_timeout'] as const).filter((name) => resource.values[name] < ample);
   return [
     {
-      message: describe(resource, writeDuration(values[shorter]), writeDuration(values[longer])),
-      place: writtenValueOf(resource, written),
+      message: `${resource.name} needs ${writeDuration(online_time)} to come online, but its pending_timeout ends after ${writeDuration(pending_timeout)}.`,
+      detail: 'It fails at every start, also after a failover.',
+      place,
+      fixes: raise(bound, resource, place, tooShort, ample),
     },
   ];
 }

@@ -8,6 +8,7 @@ import { setAttribute } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { hasSyntaxErrors, writtenValueOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
+import { minimumDrives } from './pool-unsupported';
 import { leastDiskSize } from './volume-overfull';
 
 export const poolOverfull: DesignRule = {
@@ -64,7 +65,8 @@ function overfull(design: Checked, space: PoolSpace): Found {
 function moreDrives(space: PoolSpace): readonly Fix[] {
   const { storage, servers } = space.pool;
   if (hasSyntaxErrors(storage.declaration) || space.driveSize === 0) return [];
-  const drives = space.drives + Math.ceil(missingSpace(space) / (servers.length * space.driveSize));
+  const fitting = space.drives + Math.ceil(missingSpace(space) / (servers.length * space.driveSize));
+  const drives = Math.max(fitting, minimumDrives);
   return [
     {
       title: `Use ${drives} drives in each node`,

@@ -9,6 +9,7 @@ import { elementsIn } from '../../queries/elements';
 import { releaseName } from '../../queries/releases';
 import { isUnreadable, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
+import { changeSetting } from '../../written-settings';
 
 export const poolUnsupported: DeclarationRule = {
   code: 'storage/pool-unsupported',
@@ -21,7 +22,7 @@ export const poolUnsupported: DeclarationRule = {
 };
 
 /** Capacity drives in each node. */
-const minimumDrives = 4;
+export const minimumDrives = 4;
 
 /** Raw capacity in TB. */
 const maximumSizes: ByVersion<{ readonly node: number; readonly pool: number }> = {
@@ -33,7 +34,9 @@ function tooFewDrives(pool: Storage): readonly Found[] {
   const { drives } = pool.values;
   if (drives === undefined || drives >= minimumDrives) return [];
   const message = `Pool ${pool.name} has ${countOf(drives, 'capacity drive')} in each node, but Windows Server requires at least ${minimumDrives}.`;
-  return [{ message, place: writtenValueOf(pool, 'drives') }];
+  return [
+    { message, place: writtenValueOf(pool, 'drives'), fixes: [changeSetting(pool, 'drives', `${minimumDrives}`)] },
+  ];
 }
 
 function withoutCache(pool: Storage): readonly Found[] {
@@ -41,7 +44,9 @@ function withoutCache(pool: Storage): readonly Found[] {
   if (drive_type !== 'hdd' || cache_size > 0 || isUnreadable(pool, 'cache_size')) return [];
   const message = `Pool ${pool.name} has hard disks but no cache, which Storage Spaces Direct requires for them.`;
   const detail = 'Add two cache drives to each node, and set cache_size.';
-  return [{ message, detail, place: writtenValueOf(pool, 'drive_type') }];
+  return [
+    { message, detail, place: writtenValueOf(pool, 'drive_type'), fixes: [changeSetting(pool, 'drive_type', 'ssd')] },
+  ];
 }
 
 function tooLarge(cluster: Cluster, pool: Storage): readonly Found[] {

@@ -1,13 +1,18 @@
 /** The rule `storage/single-path`, explained in docs/rules/storage/single-path.md. */
 
-import { blockHeaderOf } from '../../../language/declaration';
+import { blockHeaderOf, type Fix } from '../../../language/declaration';
+import { writeName } from '../../../language/tokens';
+import { Connectivity, switchesCarrying } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
-import type { Storage } from '../../../model/elements';
+import type { Adapter, ClusterNode, Network, Storage, Switch } from '../../../model/elements';
 import { pathNetworksOf } from '../../../model/networks';
 import { commonSwitch, isCablingValid, storagePathsOf, wrongCable } from '../../../model/single-paths';
+import { siteOf } from '../../../model/sites';
 import { elementsIn } from '../../queries/elements';
+import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 import { byAdapterBlock, formatNodes, wrongCableFindings } from '../../single-path-findings';
+import { changeSetting } from '../../written-settings';
 
 /** Finds adapters and switches that carry all paths of a node to a storage. */
 export const storageSinglePath: DeclarationRule = {
@@ -41,13 +46,71 @@ function singlePaths(cluster: Cluster, storage: Storage): readonly Found[] {
       place: blockHeaderOf(group[0].adapter),
     })),
     ...cluster.switches.all.flatMap((one) => {
-      const nodes = others.filter((paths) => commonSwitch(cluster, paths) === one).map(({ node }) => node);
+      const onSwitch = others.filter((paths) => commonSwitch(cluster, paths) === one);
+      const nodes = onSwitch.map(({ node }) => node);
       if (nodes.length === 0) return [];
       return {
         message: `Switch ${one.name} carries all storage paths: if it fails or restarts, ${lose(formatNodes(nodes), nodes.length > 1)}.`,
         detail: 'Add a second switch.',
         place: blockHeaderOf(one),
+        fixes: moveAdapter(
+          cluster,
+          storage,
+          one,
+          onSwitch.flatMap(({ adapters }) => adapters.slice(-1)),
+        ),
       };
     }),
+    ...onOneSwitch(
+      cluster,
+      storage,
+      others.filter((paths) => !commonSwitch(cluster, paths)).map(({ node }) => node),
+    ),
+  ];
+}
+
+/** Returns the other switches of the same site to which nodes are connected. */
+function switchesBeside(
+  cluster: Cluster,
+  current: Switch,
+  networks: readonly Pick<Network, 'key'>[],
+): readonly Switch[] {
+  return switchesCarrying(cluster, networks).filter(
+    (other) => other !== current && siteOf(cluster, other) === siteOf(cluster, current),
+  );
+}
+
+/** Moves one adapter of each node, if all are written in one block. Only iSCSI and SMB can use any switch. */
+function moveAdapter(
+  cluster: Cluster,
+  { values }: Storage,
+  current: Switch,
+  adapters: readonly Adapter[],
+): readonly Fix[] {
+  const [adapter] = adapters;
+  if (!adapter || adapters.some(({ block }) => block !== adapter.block)) return [];
+  const isEthernet = values.kind === 'iscsi' || values.kind === 'smb';
+  return switchesBeside(cluster, current, cluster.networks.all)
+    .filter((other) => values.switches?.some(({ key }) => key === other.key) ?? isEthernet)
+    .map(({ name }) => changeSetting(adapter, 'switch', writeName(name)));
+}
+
+/** Reports a storage that lists one switch, although these nodes have their paths on several. */
+function onOneSwitch(cluster: Cluster, storage: Storage, nodes: readonly ClusterNode[]): readonly Found[] {
+  const [key, second] = new Set(storage.values.switches?.map((ref) => ref.key));
+  const only = cluster.switches.get(key);
+  if (!only || second !== undefined) return [];
+  const without = new Connectivity(cluster, (part) => part === only);
+  const cutOff = nodes.filter((node) => !without.reachesStorage(node, storage));
+  if (cutOff.length === 0) return [];
+  return [
+    {
+      message: `Storage ${storage.name} is only connected to switch ${only.name}, which carries all paths of ${formatNodes(cutOff)}.`,
+      detail: 'If it fails or restarts, the nodes lose the storage. Connect the storage to a second switch.',
+      place: writtenValueOf(storage, 'switches'),
+      fixes: switchesBeside(cluster, only, pathNetworksOf(storage)).map(({ name }) =>
+        changeSetting(storage, 'switches', `[${writeName(only.name)}, ${writeName(name)}]`),
+      ),
+    },
   ];
 }
