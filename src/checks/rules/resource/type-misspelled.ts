@@ -1,0 +1,56 @@
+/** The rule `resource/type-misspelled`, explained in docs/rules/resource/type-misspelled.md. */
+
+import { resourceBlocks } from '../../../language/schema/resource';
+import { writeString } from '../../../language/tokens';
+import { ofEach } from '../../../util/arrays';
+import { correctedSpelling } from '../../../util/text';
+import { resourcesIn } from '../../queries/elements';
+import { writtenValueOf } from '../../queries/syntax';
+import type { DeclarationRule } from '../../rule';
+import { blockThatSets, changeSetting } from '../../written-settings';
+
+const knownTypes = [
+  ...Object.values(resourceBlocks).flatMap((block) => ('property' in block ? block.property : [])),
+  'DHCP Service',
+  'Distributed Network Name',
+  'Distributed Transaction Coordinator',
+  'IPv6 Address',
+  'Print Spooler',
+  'Scale Out File Server',
+  'SQL Server',
+  'SQL Server Agent',
+  'WINS Service',
+];
+
+/** Leaves out the vendor, a year, spaces and punctuation: `MS SQL-Server 2019` becomes `sqlserver`. */
+function essentialLetters(type: string): string {
+  return type.toLowerCase().replaceAll(/^(?:microsoft|ms)|\d{4}|[\s._-]/g, '');
+}
+
+const typesByLetters = new Map(knownTypes.map((type) => [essentialLetters(type), type]));
+
+/** Finds resource types that are nearly a known one. Any other type can be that of third-party software. */
+export const typeMisspelled: DeclarationRule = {
+  code: 'resource/type-misspelled',
+  severity: 'warning',
+  about: ['resource'],
+  oncePerPlace: true,
+  check: (bound) =>
+    ofEach(resourcesIn(bound), (resource) => {
+      const type = resource.kind === 'resource' ? resource.values.type : undefined;
+      if (type === undefined) return [];
+      const letters = essentialLetters(type);
+      const meant =
+        typesByLetters.get(letters) ?? typesByLetters.get(correctedSpelling(letters, [...typesByLetters.keys()]) ?? '');
+      if (meant === undefined || meant.toLowerCase() === type.toLowerCase()) return [];
+      const source = blockThatSets(bound, resource, 'type') ?? resource;
+      return [
+        {
+          message: `"${type}" is not a known resource type. Did you mean "${meant}"?`,
+          detail: 'Checks, simulations and scripts only recognize the exact name.',
+          place: writtenValueOf(source, 'type'),
+          fixes: [changeSetting(source, 'type', writeString(meant))],
+        },
+      ];
+    }),
+};
