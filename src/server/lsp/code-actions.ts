@@ -39,42 +39,21 @@ interface FixAllData {
   readonly uri: string;
   /** Version of the file for which the action was offered. */
   readonly version: number;
-  /** Code of the rule whose findings are fixed; undefined: all rules. */
-  readonly code?: string;
 }
 
 /** Validates the data that the client returns with an action. */
 export function isFixAllData(value: unknown): value is FixAllData {
-  return (
-    isRecord(value) &&
-    typeof value['uri'] === 'string' &&
-    typeof value['version'] === 'number' &&
-    (value['code'] === undefined || typeof value['code'] === 'string')
-  );
+  return isRecord(value) && typeof value['uri'] === 'string' && typeof value['version'] === 'number';
 }
 
 function isFixable({ fixes }: Finding): boolean {
   return fixes.some(({ preferred, snippet }) => preferred && snippet !== true);
 }
 
-/**
- * Returns the action that fixes all findings of a design, without its edit. Returns nothing if no finding has a
- * preferred fix.
- */
-function fixAllAction({ uri, version }: OpenDesign, { findings }: Analysis): CodeAction[] {
-  if (!findings.some(isFixable)) return [];
+/** Returns the action that applies all preferred fixes of a design, without its edit. */
+function fixAllAction({ uri, version }: OpenDesign, kind: string): CodeAction {
   const data: FixAllData = { uri, version };
-  return [{ title: 'Fix all findings of the design', kind: fixAllKind, data }];
-}
-
-/** For each code with several fixable findings, returns an action that fixes all of them, without its edit. */
-function fixAllOfKind({ uri, version }: OpenDesign, { findings }: Analysis, codes: ReadonlySet<string>): CodeAction[] {
-  return [...codes].flatMap((code) => {
-    const fixable = findings.filter((finding) => finding.code === code && isFixable(finding));
-    if (fixable.length < 2) return [];
-    const data: FixAllData = { uri, version, code };
-    return [{ title: `Fix all: ${code}`, kind: CodeActionKind.QuickFix, data }];
-  });
+  return { title: 'Fix all', kind, data };
 }
 
 function errorsByCode(findings: readonly Finding[]): ReadonlyMap<string, number> {
@@ -103,15 +82,14 @@ function hasNoNewErrors({ documents }: Design, fixed: ReadonlyMap<Document, Docu
  */
 function withFixAllEdit(
   action: CodeAction,
-  { version, code }: FixAllData,
+  { version }: FixAllData,
   open: OpenDesign,
   [{ design, hidden }, ...others]: readonly [Analysis, ...Analysis[]],
   versions: boolean,
   versionOf: VersionOf,
 ): CodeAction {
   if (open.version !== version) return action;
-  const only = code ?? ((one: string): boolean => hidden?.has(one) !== true);
-  const { documents } = fixAll(design.documents, only);
+  const { documents } = fixAll(design.documents, (code) => hidden?.has(code) !== true);
   const fixed = new Map(
     documents.flatMap((document, index): [Document, Document][] => {
       const before = design.documents[index];
@@ -159,8 +137,9 @@ export function createCodeActions(
     const single = quickFixes(document, workspace.analyses(open), range, own, versionOf);
     if (!own.resolvesEdits) return single;
     const analysis = workspace.analyse(open);
-    const codes = new Set(findingsAt(document, analysis, range).map(({ code }) => code));
-    return [...single, ...fixAllOfKind(open, analysis, codes)];
+    const hasMore =
+      findingsAt(document, analysis, range).some(isFixable) && analysis.findings.filter(isFixable).length > 1;
+    return hasMore ? [...single, fixAllAction(open, CodeActionKind.QuickFix)] : single;
   };
   const withEdit = (action: CodeAction): CodeAction => {
     const data: unknown = action.data;
@@ -174,7 +153,7 @@ export function createCodeActions(
    * least one check of the whole design.
    */
   const all = (open: OpenDesign): CodeAction[] => {
-    const offered = fixAllAction(open, workspace.analyse(open));
+    const offered = workspace.analyse(open).findings.some(isFixable) ? [fixAllAction(open, fixAllKind)] : [];
     return support().resolvesEdits ? offered : offered.map(withEdit).filter(({ edit }) => edit);
   };
 

@@ -33,7 +33,6 @@ const broken = twoNodes
   .replace('memory_reserve = 2GB', 'memory_reserv = 2GB')
   .replace('depends_on    = "VM1 Configuration" and LUN1', 'depends_on    = "VM1 Configuration"')
   .replace('depends_on    = "VM2 Configuration" and LUN2', 'depends_on    = "VM2 Configuration"   # no disk');
-const missing = 'vm/storage-dependency-missing';
 
 let client: TestClient;
 
@@ -108,7 +107,7 @@ describe('fix all', () => {
     client.open(uri, broken);
     const [action] = await offered(everything, [kind]);
     expect(action && after(action, uri, 1, broken)).toContain('memory_reserve = 2GB');
-    expect((await offered(everything)).map(({ title }) => title)).not.toContain(`Fix all: ${missing}`);
+    expect((await offered(everything)).map(({ title }) => title)).not.toContain('Fix all');
   });
 
   it('returns no edit if the text has changed since', async () => {
@@ -155,19 +154,19 @@ describe('fix all in a part of several designs', () => {
   });
 });
 
-describe('fix all of a kind', () => {
-  it('fixes the findings of one code', async () => {
+describe('fix all among the quick fixes', () => {
+  it('fixes the findings of all codes', async () => {
     client = await startClient(waiting);
-    const text = broken.replace('memory_reserv ', 'memory_reserve ');
+    const text = broken;
     client.open(uri, text);
     const actions = await offered(lineRange(text, 'virtual_machine "VM2"'), ['quickfix']);
-    const action = actions.find(({ title }) => title === `Fix all: ${missing}`);
+    const action = actions.find(({ title }) => title === 'Fix all');
     const fixed = after(await resolved(action), uri, 1, text);
-    expect(fixed).toBe(fixAll([createDocument(uri, text)], missing).documents[0]?.text());
+    expect(fixed).toBe(fixAll([createDocument(uri, text)]).documents[0]?.text());
     expect(fixed).toContain('"VM1 Configuration" and LUN1');
   });
 
-  it('is not offered if only one finding has that code', async () => {
+  it('is not offered if only one finding can be fixed', async () => {
     client = await startClient(waiting);
     const text = twoNodes.replace('"VM2 Configuration" and LUN2', '"VM2 Configuration"');
     client.open(uri, text);
