@@ -6,6 +6,7 @@ import { writeName, writeString } from '../../language/tokens';
 import type { Attribute } from '../../language/tree';
 import { suggestRoleSetting } from '../../model/bind/suggestions';
 import type { Disk, VirtualMachine } from '../../model/elements';
+import { disksNeeded } from '../../model/implied/needs';
 import { plainMarkdown as plain } from '../../model/markdown';
 import { formatList } from '../../util/text';
 import { endWithComments, insertAtEnd, leadingLines, removeBlock } from '../edits/groups';
@@ -113,13 +114,19 @@ function newGroup(
     isAlone ? [] : leadingLines(design.documents, machine);
   const settings = roleSettingsIn(chosen.machine);
   if (owner) settings.delete('owner');
+  const machines = parts.map(({ machine }) => machine);
+  const implied = new Set(
+    machines.every(fitsShortForm) ? machines.flatMap((machine) => disksNeeded(design.cluster, machine)) : [],
+  );
   const lines = [
     `group ${writeName(name)} {`,
     ...(owner ? [`${indentation}owner = ${writeName(owner.name)}`] : []),
     ...[...settings].map(
       ([setting, item]) => indentation + setting + declaration.text.slice(item.name.span.end, item.span.end),
     ),
-    ...disks.map((disk) => `${indentation}${diskResourceKeyword(design.cluster, disk)} ${writeName(disk.name)}`),
+    ...(disks.every((disk) => implied.has(disk)) ? [] : disks).map(
+      (disk) => `${indentation}${diskResourceKeyword(design.cluster, disk)} ${writeName(disk.name)}`,
+    ),
     ...parts.flatMap((one) => [
       ...configurationLines(one, indentation),
       ...comments(one.machine).map((line) => indentation + line),
@@ -151,8 +158,13 @@ function startsLine({ block, declaration: { text } }: VirtualMachine): boolean {
   return isBlank(text, { start: lineStartAt(text, block.span.start), end: block.span.start });
 }
 
-function configurationLines({ configuration }: MachineParts, indentation: string): readonly string[] {
-  if (configuration?.path === undefined) return [];
+/** The short form implies the configuration resource, next to the first virtual hard disk, and all dependencies. */
+function fitsShortForm({ values }: VirtualMachine): boolean {
+  return !values.configuration && !values.depends_on && !values.configuration_path;
+}
+
+function configurationLines({ machine, configuration }: MachineParts, indentation: string): readonly string[] {
+  if (configuration?.path === undefined || fitsShortForm(machine)) return [];
   const { name, path, provider } = configuration;
   return configurationBlock(name, path, provider)
     .split('\n')
@@ -176,7 +188,7 @@ function machineLines(
   const kept = { ...machine, block: { ...block, items: block.items.filter((item) => !removed.includes(item)) } };
   const changes = [
     ...removed.map((item) => removeStatement(declaration, item.span)),
-    ...(configuration ? nameConfiguration(kept, configuration.name, providers) : []),
+    ...(configuration && !fitsShortForm(machine) ? nameConfiguration(kept, configuration.name, providers) : []),
     ...paths.map(({ old, managed }): Edit => ({ place: old.place, newText: writeString(managed) })),
   ];
   const span = { start: block.span.start, end: endWithComments(machine) };

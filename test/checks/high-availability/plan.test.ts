@@ -49,18 +49,11 @@ virtual_machine MAIL {   # big
 # the mail
 group "Virtual Machine(1)" {
   owner = HV-02
-  physical_disk LUN1
-  virtual_machine_configuration "MAIL Configuration" {
-    path       = "F:\\MAIL\\MAIL.xml"
-    depends_on = LUN1
-  }
   virtual_machine MAIL {   # big
     memory = 2GB   /* enough
                     for now */
     # its home
     state  = off
-    configuration = "MAIL Configuration"
-    depends_on = "MAIL Configuration" and LUN1
 
     vhd "F:\\MAIL\\os.vhd"   # system
   }   # end
@@ -93,13 +86,8 @@ group "Virtual Machine(2)" {
 }
 `,
       `${shared}group MAIL {
-  virtual_machine_configuration "MAIL Configuration" {
-    path = "C:\\ClusterStorage\\Volume1\\MAIL\\MAIL.vmcx"
-  }
   virtual_machine MAIL {
     memory = 2GB
-    configuration = "MAIL Configuration"
-    depends_on = "MAIL Configuration"
     vhd "C:\\ClusterStorage\\Volume1\\MAIL\\os.vhdx"
   }
 }
@@ -120,15 +108,9 @@ virtual_machine MAIL {
         .replace('physical_disk LUN1\n', 'physical_disk LUN1\n  physical_disk LUN2\n')
         .replace(
           /\}\n$/,
-          `  virtual_machine_configuration "MAIL Configuration" {
-    path       = "F:\\MAIL\\MAIL.xml"
-    depends_on = LUN1
-  }
-  # the mail
+          `  # the mail
   virtual_machine MAIL {
     memory = 2GB
-    configuration = "MAIL Configuration"
-    depends_on = "MAIL Configuration" and LUN1 and LUN2
     vhd "F:\\MAIL\\os.vhd"
     vhd "G:\\MAIL\\data.vhd"
   }
@@ -149,26 +131,12 @@ virtual_machine C { memory = 1GB  vhd "I:\\c.vhd"  vhd "F:\\c.vhd" }
 virtual_machine D { memory = 1GB  vhd "G:\\d.vhd" }
 `,
       `${base}group "Virtual Machine(1)" {
-  physical_disk LUN1
-  physical_disk LUN3
-  virtual_machine_configuration "A Configuration" {
-    path       = "F:\\A.xml"
-    depends_on = LUN1
-  }
   # a
-  virtual_machine A { memory = 1GB  configuration = "A Configuration"  depends_on = "A Configuration" and LUN1  vhd "F:\\a.vhd" }
-  virtual_machine_configuration "C Configuration" {
-    path       = "I:\\C.xml"
-    depends_on = LUN3
-  }
+  virtual_machine A { memory = 1GB  vhd "F:\\a.vhd" }
   # c
-  virtual_machine C { memory = 1GB  configuration = "C Configuration"  depends_on = "C Configuration" and LUN3 and LUN1  vhd "I:\\c.vhd"  vhd "F:\\c.vhd" }
-  virtual_machine_configuration "B Configuration" {
-    path       = "H:\\B.xml"
-    depends_on = LUN3
-  }
+  virtual_machine C { memory = 1GB  vhd "I:\\c.vhd"  vhd "F:\\c.vhd" }
   # b
-  virtual_machine B { memory = 1GB  configuration = "B Configuration"  depends_on = "B Configuration" and LUN3  vhd "H:\\b.vhd" } # last
+  virtual_machine B { memory = 1GB  vhd "H:\\b.vhd" } # last
 }
 
 virtual_machine D { memory = 1GB  vhd "G:\\d.vhd" }
@@ -181,12 +149,7 @@ virtual_machine A { memory = 1GB  vhd "\\\\?\\Volume{n}\\a.vhd" }
 `,
       `${fabric}disk D { storage = SAN1  volume { guid = "{c}"  guid_on HV-01 = "{n}" } }
 group "Virtual Machine(1)" {
-  physical_disk D
-  virtual_machine_configuration "A Configuration" {
-    path       = "\\\\?\\Volume{c}\\A.xml"
-    depends_on = D
-  }
-  virtual_machine A { memory = 1GB  configuration = "A Configuration"  depends_on = "A Configuration" and D  vhd "\\\\?\\Volume{c}\\a.vhd" }
+  virtual_machine A { memory = 1GB  vhd "\\\\?\\Volume{c}\\a.vhd" }
 }
 `,
     ],
@@ -202,11 +165,7 @@ group "Virtual Machine(1)" {
   physical_disk M
   physical_disk N
   physical_disk LUN1
-  virtual_machine_configuration "A Configuration" {
-    path       = "F:\\M\\A.xml"
-    depends_on = M
-  }
-  virtual_machine A { memory = 1GB  configuration = "A Configuration"  depends_on = "A Configuration" and M  vhd "F:\\M\\a.vhd" }
+  virtual_machine A { memory = 1GB  vhd "F:\\M\\a.vhd" }
 }
 `,
     ],
