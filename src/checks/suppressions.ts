@@ -9,6 +9,7 @@ import type { RuleSettings } from '../model/elements';
 import { ofEach } from '../util/arrays';
 import { paragraph } from '../util/text';
 import { blocksSimulation, isSimulationCode, isFindingCode, languageFinding, nearestCode } from './codes';
+import { combineByCause } from './common-causes';
 import { isBlank, removal, removeFromList, removeStatement, startOfNextLine } from './edits/text';
 import type { Found } from './rule';
 
@@ -230,7 +231,7 @@ export function shownFindings(
   suppressing: readonly DeclarationSuppressions[],
 ): readonly Finding[] {
   const { rules } = design.cluster;
-  if (suppressing.length === 0 && !rules) return findings;
+  if (suppressing.length === 0 && !rules) return combineByCause(findings);
   const hides = createSuppressionLookup(design, suppressing);
   const used = new Set<NamedCode>();
   const kept = findings.filter((finding) => {
@@ -241,7 +242,7 @@ export function shownFindings(
   });
   const settings = severitySettingsIn(rules);
   return [
-    ...kept,
+    ...combineByCause(kept),
     ...ineffectiveMentions(rules).map((found) => languageFinding('language/rule-setting', found)),
     ...unusedSuppressions(design, suppressing, used).map((found) =>
       languageFinding('language/unused-suppression', found),
@@ -305,11 +306,13 @@ function createSuppressionLookup(
       }
     }
   }
-  return ({ code, place, related }) =>
+  return ({ code, place, related, cause }) =>
     (covers.get(code) ?? [])
       .filter(
         (cover) =>
-          isCovered(design, cover, place) || related.some((one) => one.canHide && isCovered(design, cover, one.place)),
+          isCovered(design, cover, place) ||
+          (cause !== undefined && isCovered(design, cover, cause.place)) ||
+          related.some((one) => one.canHide && isCovered(design, cover, one.place)),
       )
       .map((cover) => cover.code);
 }

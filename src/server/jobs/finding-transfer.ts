@@ -20,7 +20,7 @@ type Transferred<T> = T extends Place
       : T;
 
 /** A finding as plain data. */
-type TransferredFinding = Transferred<Finding>;
+type TransferredFinding = Transferred<Omit<Finding, 'cause'>>;
 
 function transferPlace({ bound }: Design, { declaration, span }: Place): TransferredPlace {
   return { position: bound.findIndex((one) => one.declaration === declaration), ...span };
@@ -52,9 +52,9 @@ function transferFinding(design: Design, finding: Finding): TransferredFinding {
 export function restoreFinding(design: Design, finding: TransferredFinding): Finding | undefined {
   const place = restorePlace(design, finding.place);
   if (!place) return undefined;
-  const related = finding.related.flatMap(({ message, place: at }) => {
+  const related = finding.related.flatMap(({ place: at, ...rest }) => {
     const found = restorePlace(design, at);
-    return found ? [{ message, place: found }] : [];
+    return found ? [{ ...rest, place: found }] : [];
   });
   const fixes = finding.fixes.map((fix) => ({
     ...fix,

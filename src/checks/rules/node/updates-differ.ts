@@ -2,6 +2,7 @@
 
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode } from '../../../model/elements';
+import { groupBy } from '../../../util/arrays';
 import { countOf, shortListOf } from '../../../util/text';
 import { isSameInstalled, lacksInstalled } from '../../../model/installed';
 import { addInstalled } from '../../queries/nodes';
@@ -10,8 +11,8 @@ import type { DesignRule, Found } from '../../rule';
 import { releaseUpdate } from './update-missing';
 
 /**
- * Finds nodes that lack updates which other nodes have. Only nodes with a list of updates are compared. One finding for
- * each node.
+ * Finds nodes that lack updates which other nodes have. Only nodes with a list of updates are compared. If only one
+ * node differs, it is their common cause.
  */
 export const updatesDiffer: DesignRule = {
   code: 'node/updates-differ',
@@ -19,9 +20,17 @@ export const updatesDiffer: DesignRule = {
   checkAll: ({ cluster }) => {
     const withUpdates = cluster.nodes.all.filter(({ values }) => values.updates !== undefined);
     const all = updatesOf(cluster, withUpdates);
-    return withUpdates.flatMap((node) => missingUpdates(node, all));
+    const differing = onlyDifferingNode(withUpdates, all);
+    return withUpdates.flatMap((node) => missingUpdates(node, all, differing));
   },
 };
+
+function onlyDifferingNode(nodes: readonly ClusterNode[], all: readonly Update[]): ClusterNode | undefined {
+  const levels = groupBy(nodes, (node) => all.map(({ name }) => lacksInstalled(node, 'updates', name)).join());
+  return nodes.length > 2 && levels.size === 2
+    ? [...levels.values()].find((alike) => alike.length === 1)?.[0]
+    : undefined;
+}
 
 interface Update {
   readonly name: string;
@@ -47,11 +56,16 @@ function updatesOf({ version }: Cluster, nodes: readonly ClusterNode[]): readonl
 /** Maximum number of updates to name in a message. */
 const maxShown = 3;
 
-function missingUpdates(node: ClusterNode, all: readonly Update[]): readonly Found[] {
+function missingUpdates(
+  node: ClusterNode,
+  all: readonly Update[],
+  differing: ClusterNode | undefined,
+): readonly Found[] {
   const missing = all.filter(({ name }) => lacksInstalled(node, 'updates', name));
   const [first] = missing;
   if (!first) return [];
   const names = missing.map(({ name }) => name);
+  const edits = [addInstalled(node, 'updates', names)];
   return [
     {
       message: `${node.name} does not have ${shortListOf(names, maxShown)}, but ${first.holder.name} does.`,
@@ -62,9 +76,15 @@ function missingUpdates(node: ClusterNode, all: readonly Update[]): readonly Fou
         {
           title: `Add ${missing.length === 1 ? first.name : countOf(missing.length, 'update')} to ${node.name}`,
           preferred: false,
-          edits: [addInstalled(node, 'updates', names)],
+          edits,
         },
       ],
+      cause: differing && {
+        message: `${differing.name} does not have the same updates as the rest of the cluster.`,
+        place: writtenValueOf(differing, 'updates'),
+        affected: node.name,
+        fixes: [{ title: 'Add the missing updates to all nodes', preferred: false, edits }],
+      },
     },
   ];
 }

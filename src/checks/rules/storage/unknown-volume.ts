@@ -1,6 +1,6 @@
 /** The rule `storage/unknown-volume`, explained in docs/rules/storage/unknown-volume.md. */
 
-import type { Edit, Fix } from '../../../language/declaration';
+import type { CommonCause, Edit, Fix } from '../../../language/declaration';
 import { plainInSnippet, writeName, writeString } from '../../../language/tokens';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
@@ -8,7 +8,7 @@ import { folderOf, isDiskResource, type Disk, type Group, type Resource } from '
 import { guidInPath, resolvePath } from '../../../model/paths';
 import type { PathValue } from '../../../model/values';
 import { ofEach, concatenated } from '../../../util/arrays';
-import { nearest } from '../../../util/text';
+import { correctedSpelling, nearest } from '../../../util/text';
 import { insertion, insertStatements, lineBreakOf } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { mountHostOf } from '../../queries/disks';
@@ -103,8 +103,23 @@ function unknownIn(bound: BoundDeclaration, design: Checked, { name, group, path
         ...existing(design.cluster, group, [first, ...others]),
         ...declareDisk(bound, design.cluster, first),
       ],
+      cause: misspeltVolume(design, first.volume, name),
     };
   });
+}
+
+/** If several roles miss a volume, and an empty one has nearly its path, that one is misspelt. */
+function misspeltVolume({ cluster, facts }: Checked, meant: string, affected: string): CommonCause | undefined {
+  const volumes = ofEach(cluster.disks.all, (disk) => (disk.values.shared_volume ? disk.volumes : []));
+  const written = correctedSpelling(
+    meant,
+    volumes.map(({ name }) => name),
+  );
+  const volume = volumes.find(({ name }) => name === written);
+  if (!volume?.path || facts.storedOnDisk(volume.disk).length > 0) return undefined;
+  const { place } = volume.path;
+  const fixes = [{ title: `Change to ${meant}`, preferred: false, edits: [{ place, newText: writeString(meant) }] }];
+  return { message: `Files are on ${meant}, but the volume is declared as ${volume.name}.`, place, affected, fixes };
 }
 
 const letter = /^[a-z]:$/i;
@@ -167,6 +182,11 @@ function existing(cluster: Cluster, group: Group | undefined, unknown: readonly 
   const volumes = disks.flatMap((disk) =>
     disk.volumes.flatMap(({ path }) => (path && !isOn(path.text) ? [{ name: disk.name, path: path.text }] : [])),
   );
+  const meant = nearest(
+    unknown[0]?.volume ?? '',
+    volumes.map(({ path }) => path),
+  );
+  volumes.sort((left, right) => Number(right.path === meant) - Number(left.path === meant));
   return volumes.slice(0, maxOffered).map(({ name, path: to }) => ({
     title: `Change to ${to} on disk ${name}`,
     preferred: false,

@@ -1,7 +1,8 @@
 /** The rule `vm/failover-disabled`, explained in docs/rules/vm/failover-disabled.md. */
 
 import { isVirtualMachine } from '../../../model/elements';
-import { ofResources } from '../../queries/elements';
+import { setAttribute } from '../../edits/text';
+import { machineBlockWith, ofResources } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
 import { writtenValueOf } from '../../queries/syntax';
 
@@ -21,11 +22,18 @@ export const failoverDisabled: DeclarationRule = {
     ofResources(bound, isVirtualMachine, (machine) => {
       const action = machine.values.restart_action;
       if (action === 'restart_and_fail_over') return [];
+      const source = machineBlockWith(bound, machine, 'restart_action');
+      const edits = [setAttribute(source, 'restart_action', 'restart_and_fail_over')];
+      const fixes = [{ title: 'Set restart_action to restart_and_fail_over', preferred: false, edits }];
+      const message = `If a virtual machine fails, ${instead[action]}: restart_action is ${action}.`;
+      const cause = { message, place: writtenValueOf(source, 'restart_action'), affected: machine.name, fixes };
       return [
         {
           message: `If ${machine.name} fails, ${instead[action]}: restart_action is ${action}.`,
           detail: 'It still fails over if its node fails.',
           place: writtenValueOf(machine, 'restart_action'),
+          fixes,
+          cause: source === machine ? undefined : cause,
         },
       ];
     }),

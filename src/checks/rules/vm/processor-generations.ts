@@ -1,6 +1,6 @@
 /** The rule `vm/processor-generations`, explained in docs/rules/vm/processor-generations.md. */
 
-import { blockHeaderOf } from '../../../language/declaration';
+import { blockHeaderOf, type Fix } from '../../../language/declaration';
 import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine, type ClusterNode, type Group, type VirtualMachine } from '../../../model/elements';
@@ -25,27 +25,32 @@ export const processorGenerations: DeclarationRule = {
 
 function boundTo(cluster: Cluster, group: Group, machine: VirtualMachine): readonly Found[] {
   if (machine.values.processor_compatibility) return [];
-  const [one, other] = unlike(possibleOwners(cluster, group));
+  const owners = possibleOwners(cluster, group);
+  const [one, other] = unlike(owners);
   if (!one || !other) return [];
   const hasSetting = isAtLeast(cluster.version, '2008R2');
+  const problem = `cannot move live between ${one.name} (${one.values.processor_generation ?? ''}) and ${other.name} (${other.values.processor_generation ?? ''}): their processors are of different generations.`;
+  const edits = [setAttribute(machine, 'processor_compatibility', 'true')];
+  const fixesFor = (names: string): readonly Fix[] =>
+    hasSetting ? [{ title: `Set processor_compatibility for ${names}`, preferred: false, edits }] : [];
+  const countLike = ({ values }: ClusterNode): number =>
+    owners.filter((node) => node.values.processor_generation === values.processor_generation).length;
   return [
     {
-      message: `${machine.name} cannot move live between ${one.name} (${one.values.processor_generation ?? ''}) and ${other.name} (${other.values.processor_generation ?? ''}): their processors are of different generations.`,
+      message: `${machine.name} ${problem}`,
       detail: `Its saved state cannot be restored there either. ${hasSetting ? 'Set processor_compatibility' : 'Limit its possible_owners to one generation'}.`,
       place: blockHeaderOf(machine),
       related: [one, other].map((node) => ({
         place: writtenValueOf(node, 'processor_generation'),
         message: `The processors of ${node.name} are declared here.`,
       })),
-      fixes: !hasSetting
-        ? []
-        : [
-            {
-              title: `Set processor_compatibility for ${machine.name}`,
-              preferred: false,
-              edits: [setAttribute(machine, 'processor_compatibility', 'true')],
-            },
-          ],
+      fixes: fixesFor(machine.name),
+      cause: {
+        message: `Virtual machines ${problem}`,
+        place: writtenValueOf(countLike(one) < countLike(other) ? one : other, 'processor_generation'),
+        affected: machine.name,
+        fixes: fixesFor('these virtual machines'),
+      },
     },
   ];
 }

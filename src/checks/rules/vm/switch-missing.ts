@@ -1,17 +1,18 @@
 /** The rule `vm/switch-missing`, explained in docs/rules/vm/switch-missing.md. */
 
-import type { Edit, Fix, Place } from '../../../language/declaration';
+import { findingSubject, type Edit, type Fix, type Place } from '../../../language/declaration';
 import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
-import { isVirtualMachine, type ClusterNode, type Group, type VirtualMachine } from '../../../model/elements';
+import { isVirtualMachine, type ClusterNode, type VirtualMachine } from '../../../model/elements';
 import { isConnected } from '../../../model/networks';
 import { possibleOwners } from '../../../model/owners';
 import { hasSwitch, networksOfSwitch } from '../../../model/virtual-switches';
 import { ofEach } from '../../../util/arrays';
-import { formatList } from '../../../util/text';
-import { addToList, attributeIn } from '../../edits/text';
+import { formatList, nearest } from '../../../util/text';
+import { addToList, attributeIn, type BlockAt } from '../../edits/text';
+import { useExistingSwitch, virtualSwitchPlace } from '../../edits/virtual-switches';
 import { formatSomeNames } from '../../phrases';
-import { ofResources } from '../../queries/elements';
+import { machineBlockWith, ofResources } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -26,25 +27,51 @@ export const switchMissing: DeclarationRule = {
   oncePerPlace: true,
   check: (bound, { cluster }) =>
     ofResources(bound, isVirtualMachine, (machine, group) =>
-      ofEach(machine.values.virtual_switches ?? [], (name) => unplugged(cluster, group, machine, name)),
+      ofEach(machine.values.virtual_switches ?? [], (name) =>
+        unplugged(
+          cluster,
+          possibleOwners(cluster, group),
+          machine,
+          machineBlockWith(bound, machine, 'virtual_switches'),
+          name,
+        ),
+      ),
     ),
 };
 
-function unplugged(cluster: Cluster, group: Group, machine: VirtualMachine, name: string): readonly Found[] {
-  const owners = possibleOwners(cluster, group);
+/** `source` is the block that names the switch: the virtual machine, or `defaults`. */
+function unplugged(
+  cluster: Cluster,
+  owners: readonly ClusterNode[],
+  machine: VirtualMachine,
+  source: BlockAt,
+  name: string,
+): readonly Found[] {
   const nodes = owners.filter((node) => !hasSwitch(node, name));
-  if (nodes.length === 0) return disconnected(cluster, owners, machine, name);
-  const names = formatSomeNames(nodes);
+  const [first] = nodes;
+  if (!first) return disconnected(cluster, owners, machine, name);
+  const nodesLack = `${formatSomeNames(nodes)} ${nodes.length > 1 ? 'do' : 'does'} not have`;
+  const isUnknown = nodes.length === owners.length && networksOfSwitch(cluster, name).length === 0;
+  const correction = isUnknown ? useExistingSwitch(source, name, owners) : renameSwitch(cluster, nodes, name);
+  const fixes = [...correction, ...addSwitch(nodes, name)];
   return [
     {
-      message: `${machine.name} uses virtual switch ${name}, which ${names} ${nodes.length > 1 ? 'do' : 'does'} not have.`,
+      message: `${machine.name} uses virtual switch ${name}, which ${nodesLack}.`,
       detail: 'There it does not start, or has no network connection.',
       place: placeOf(machine, name),
       related: nodes.map((node) => ({
         place: writtenValueOf(node, 'virtual_switches'),
         message: `The virtual switches of ${node.name} are listed here.`,
       })),
-      fixes: addSwitch(nodes, name),
+      subjects: [findingSubject(machine)],
+      fixes,
+      cause: {
+        message: `${nodesLack} virtual switch ${name}, which virtual machines use.`,
+        detail: 'There they do not start, or have no network connection.',
+        place: isUnknown ? placeOf(source, name) : writtenValueOf(first, 'virtual_switches'),
+        affected: machine.name,
+        fixes,
+      },
     },
   ];
 }
@@ -59,24 +86,41 @@ function disconnected(
   const networks = networksOfSwitch(cluster, name);
   const [network] = networks;
   const nodes = network ? owners.filter((node) => !networks.some((one) => isConnected(node, one))) : [];
-  if (!network || nodes.length === 0) return [];
+  const [first] = nodes;
+  if (!network || !first) return [];
   const names = formatSomeNames(nodes);
+  const notConnected = `${nodes.length > 1 ? 'are' : 'is'} not connected to network ${network.name} of virtual switch ${name}`;
   return [
     {
-      message: `${machine.name} cannot run on ${names}, which ${nodes.length > 1 ? 'are' : 'is'} not connected to network ${network.name} of virtual switch ${name}.`,
+      message: `${machine.name} cannot run on ${names}, which ${notConnected}.`,
       place: placeOf(machine, name),
       related: nodes.map((node) => ({
         place: writtenValueOf(node, 'networks'),
         message: `The networks of ${node.name} are listed here.`,
       })),
+      subjects: [findingSubject(machine)],
+      cause: {
+        message: `${names} ${notConnected}.`,
+        place: writtenValueOf(first, 'networks'),
+        affected: machine.name,
+        fixes: [],
+      },
     },
   ];
 }
 
-function placeOf(machine: VirtualMachine, name: string): Place {
-  const list = attributeIn(machine.block, 'virtual_switches')?.value;
-  const item = list?.kind === 'list' ? list.items.find((one) => 'text' in one && one.text === name) : undefined;
-  return item ? { declaration: machine.declaration, span: item.span } : writtenValueOf(machine, 'virtual_switches');
+function placeOf(at: BlockAt, name: string): Place {
+  return virtualSwitchPlace(at, name) ?? writtenValueOf(at, 'virtual_switches');
+}
+
+/** Returns the fix for a single node on which the switch has a similar name that nothing else in the cluster has. */
+function renameSwitch(cluster: Cluster, [node, second]: readonly ClusterNode[], name: string): readonly Fix[] {
+  const written = second ? undefined : nearest(name, node?.values.virtual_switches ?? []);
+  if (!node || written === undefined || networksOfSwitch(cluster, written).length > 0) return [];
+  const place = virtualSwitchPlace(node, written);
+  if (!place || cluster.nodes.all.some((other) => other !== node && hasSwitch(other, written))) return [];
+  const edits = [{ place, newText: writeString(name) }];
+  return [{ title: `Change ${written} to ${name} on ${node.name}`, preferred: false, edits }];
 }
 
 /**
