@@ -9,6 +9,7 @@ import type { LooseLine, Name } from './words';
 const relatedVerbs: Readonly<Record<string, readonly string[]>> = {
   fail: ['fail', 'crash'],
   crash: ['crash', 'fail'],
+  poweroff: ['fail', 'stop'],
   repair: ['repair', 'start', 'online', 'heal'],
   heal: ['heal', 'repair'],
   start: ['start', 'online', 'repair'],
@@ -26,7 +27,10 @@ const reverseVerbs: Readonly<Record<string, string>> = { fail: 'repair', stop: '
 
 const wordings = actionForms.flatMap(({ pattern }) => wordingsOf(pattern));
 
-const verbs: ReadonlySet<string | undefined> = new Set([...wordings.map(([verb]) => verb), 'failover']);
+const verbs: ReadonlySet<string | undefined> = new Set([
+  ...wordings.map(([verb]) => verb),
+  ...Object.keys(relatedVerbs),
+]);
 
 function isSlot(word: string | undefined): boolean {
   return /^[A-Z_]+$/.test(word ?? '');

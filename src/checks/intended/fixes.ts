@@ -29,6 +29,7 @@ import {
 } from '../edits/text';
 import { attributeMoves, witnessMoves, type Nesting } from './misplaced';
 import { statementFixes } from './statements';
+import { keepingWitnessKind } from './witness';
 
 function nestingAt({ declaration, span }: Place): Nesting | undefined {
   let nesting: Nesting | undefined;
@@ -98,14 +99,15 @@ function storageFixes({ storages }: Cluster, disk: BlockAt): readonly Fix[] {
 }
 
 /** Returns the fixes for an error in the header of a block. */
-function headerFixes(cluster: Cluster, nesting: Nesting, { code, fixes }: Finding): readonly Fix[] {
+function headerFixes(cluster: Cluster, nesting: Nesting, { code, place, fixes }: Finding): readonly Fix[] {
   const [own, parent] = nesting;
   const { keyword, label, body } = own.block;
   if (code === 'language/unknown-block' && !parent && impliedAttribute(keyword.text))
     return fixes.map((fix) => withImpliedAttribute(own, fix));
   if (certainBlock(keyword.text, 'cluster') !== 'quorum' || (code === 'language/syntax' && !label)) return fixes;
   // The label is the witness, which the usual fix would remove.
-  if (label && !attributeIn(own.block, 'witness')) return body ? [] : witnessMoves(cluster, nesting);
+  if (label && !attributeIn(own.block, 'witness'))
+    return body ? [] : keepingWitnessKind(cluster, keyword.text, { ...label, place }, witnessMoves(cluster, nesting));
   return parent ? fixes : quorumMoves(cluster, own);
 }
 
@@ -151,7 +153,10 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
       if (clustering && suggestRoleSetting(item.name.text) !== undefined)
         return clustering.map((fix) => ({ ...fix, preferred: false }));
       const moves = attributeMoves(cluster, nesting, item);
-      return moves.length === 0 ? fixes : [...moves, ...fixes.map((fix) => ({ ...fix, preferred: false }))];
+      const all = moves.length === 0 ? fixes : [...moves, ...fixes.map((fix) => ({ ...fix, preferred: false }))];
+      const { name, value } = item;
+      if (value?.kind !== 'string' && value?.kind !== 'name') return all;
+      return keepingWitnessKind(cluster, name.text, { text: value.text, quoted: value.kind === 'string', place }, all);
     }
     const isHeader = !item && (code === 'language/unknown-block' || place.span === block.label?.span);
     return isHeader ? headerFixes(cluster, nesting, finding) : fixes;

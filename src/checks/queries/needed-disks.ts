@@ -12,6 +12,7 @@ import {
 } from '../../model/elements';
 import { requireAll } from '../edits/dependency';
 import { addDiskResources } from '../edits/resources';
+import { dependsOnlyOnOtherRoles } from '../edits/start-order';
 import type { ClusteredFile, Checked } from '../facts/types';
 import { describeFailedStart } from '../phrases';
 import type { Found } from '../rule';
@@ -51,7 +52,10 @@ export function missingDisks(design: Checked, group: Group, resource: Stored): r
     result.push({ disk, use: useOf(first, disk, resource), provider, isAvailable });
   }
   const isUnknown =
-    result.length > 0 && (hasSyntaxErrors(resource.declaration) || isUnreadable(resource, 'depends_on'));
+    result.length > 0 &&
+    (hasSyntaxErrors(resource.declaration) ||
+      isUnreadable(resource, 'depends_on') ||
+      dependsOnlyOnOtherRoles(cluster, resource));
   return isUnknown ? [] : result;
 }
 

@@ -4,6 +4,7 @@ import { blockHeaderOf } from '../../../language/declaration';
 import type { AffinityRule, Group } from '../../../model/elements';
 import { countOf, formatList } from '../../../util/text';
 import { classKeysOf, writtenClassOf } from '../../edits/anti-affinity';
+import { removeKeepingComments } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { affinityPhrases, type AffinityKind } from '../../queries/affinity';
 import { elementsIn, groupsIn } from '../../queries/elements';
@@ -90,6 +91,11 @@ function contradiction(
         detail: 'Remove one of the rules.',
         place: writtenValueOf(rule, 'kind'),
         related: [{ place: blockHeaderOf(other), message: `${other.name} is here.` }],
+        fixes: [rule, other].map(({ name, declaration, block }) => ({
+          title: `Remove rule ${name}`,
+          preferred: false,
+          edits: [removeKeepingComments(declaration, block.span)],
+        })),
       },
     ];
   });

@@ -4,10 +4,10 @@ import { blockHeaderOf, type Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { possibleOwners, shouldRun } from '../../../model/owners';
-import { ofEach } from '../../../util/arrays';
+import { ofEach, present } from '../../../util/arrays';
 import { countOf } from '../../../util/text';
 import { antiAffinityClassesOf } from '../../edits/anti-affinity';
-import { attributeIn } from '../../edits/text';
+import { attributeIn, setAttribute } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { groupsIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
@@ -35,12 +35,17 @@ function oneTooMany(design: Checked, group: Group, name: string): readonly Found
   const { isNever, placeableCount } = placeableGroups(cluster, members);
   if (position !== placeableCount) return [];
   const place = classNamePlace(group, name);
+  const fixes = present(cluster.settings).map((settings) => ({
+    title: 'Do not enforce anti-affinity',
+    preferred: false,
+    edits: [setAttribute(settings, 'cluster_enforced_anti_affinity', 'false')],
+  }));
   if (isNever) {
     const message = `${group.name} cannot run: the enforced anti-affinity class ${name} has ${members.length} roles, but only ${countOf(placeableCount, 'node')} can own them.`;
-    return [{ message, place }];
+    return [{ message, place, fixes }];
   }
   const message = `After ${countOf(cluster.tolerates, 'node failure')}, only ${placeableCount} of the ${members.length} roles in the enforced anti-affinity class ${name} can run.`;
-  return [{ severity: 'warning', message, place }];
+  return [{ severity: 'warning', message, place, fixes }];
 }
 
 /**

@@ -4,6 +4,7 @@ import type { Edit, Fix, Related } from '../../../language/declaration';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
 import { machineMb, machineOverheadMb, memoryAttribute, nodeMb, formatMemory } from '../../../model/memory';
 import { formatList, paragraph } from '../../../util/text';
+import { smallerMemoryUnit } from '../../edits/memory-unit';
 import { machinesOn } from '../../facts/placement';
 import { formatSomeNames } from '../../phrases';
 import { elementsIn } from '../../queries/elements';
@@ -52,7 +53,7 @@ function tooMuchOn(design: Checked, node: ClusterNode): readonly Found[] {
         })),
         ...(tooLarge ? [atNode] : []),
       ],
-      fixes: spread(design, node, left),
+      fixes: [...(tooLarge ? smallerMemoryUnit(design.cluster, tooLarge) : []), ...spread(design, node, left)],
     },
   ];
 }

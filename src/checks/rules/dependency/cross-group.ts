@@ -2,12 +2,14 @@
 
 import type { Fix } from '../../../language/declaration';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
+import type { Cluster } from '../../../model/cluster';
 import { isDiskResource, isVirtualMachine, type Disk, type Resource } from '../../../model/elements';
 import { hostVolumeOf } from '../../../model/paths';
 import type { Ref } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
-import { removeTerm } from '../../edits/dependency';
+import { removeTerm, writeTerm } from '../../edits/dependency';
 import { mergeFix } from '../../edits/merge-fix';
+import { dependsOnlyOnOtherRoles, startOrderFix } from '../../edits/start-order';
 import type { Checked } from '../../facts/types';
 import { dependencyTermsOf, waitsFor } from '../../queries/dependencies';
 import { groupsOnDisk } from '../../queries/disks';
@@ -37,11 +39,11 @@ function crossGroupTerms(bound: BoundDeclaration, design: Checked, resource: Res
     // A resource with the name of an earlier one is already reported, so its group does not matter.
     if (resourcesIn(bound).some((one) => one.key === ref.key && one.group === resource.group)) return [];
     if (waitsFor(cluster, provider, resource.key) || isReportedElsewhere(design, resource, provider)) return [];
-    return [stray(design, resource, provider, ref)];
+    return [stray(bound, design, resource, provider, ref)];
   });
 }
 
-function stray(design: Checked, resource: Resource, provider: Resource, ref: Ref): Found {
+function stray(bound: BoundDeclaration, design: Checked, resource: Resource, provider: Resource, ref: Ref): Found {
   const names = nameIndexOf(design);
   const groupOf = (one: Resource): string => names.spelling('group', one.group) ?? one.group;
   const isOrder = isVirtualMachine(resource) && isVirtualMachine(provider);
@@ -53,8 +55,38 @@ function stray(design: Checked, resource: Resource, provider: Resource, ref: Ref
     detail: advice,
     place: ref.place,
     related: [{ place: blockLabelOf(provider), message: `${provider.name} is declared here.` }],
-    fixes: [...withoutTerm(resource, ref), ...together(design, resource, provider)],
+    fixes: [
+      ...useOwnResource(bound, design.cluster, resource, provider, ref),
+      ...startOrderFix(design.cluster, resource, ref),
+      ...withoutTerm(resource, ref),
+      ...together(design, resource, provider),
+    ],
   };
+}
+
+const maxOffered = 3;
+
+/** A copied role keeps the names of the original. Returns a fix for each resource of that type in its own role. */
+function useOwnResource(
+  bound: BoundDeclaration,
+  cluster: Cluster,
+  resource: Resource,
+  provider: Resource,
+  ref: Ref,
+): readonly Fix[] {
+  if (isVirtualMachine(provider) || ref.place.declaration !== resource.declaration) return [];
+  const typeOf = (other: Resource): string | undefined =>
+    other.kind === 'resource' ? other.values.type?.toLowerCase() : other.kind;
+  const named = new Set([resource, ...dependencyTermsOf(resource.values.depends_on)].map(({ key }) => key));
+  return resourcesIn(bound)
+    .filter((own) => own.group === resource.group && typeOf(own) === typeOf(provider) && !named.has(own.key))
+    .slice(0, maxOffered)
+    .filter((own) => !waitsFor(cluster, own, resource.key))
+    .map(({ name }) => ({
+      title: `Change to ${name}`,
+      preferred: false,
+      edits: [{ place: ref.place, newText: writeTerm(name) }],
+    }));
 }
 
 function withoutTerm(resource: Resource, ref: Ref): readonly Fix[] {
@@ -66,6 +98,8 @@ function withoutTerm(resource: Resource, ref: Ref): readonly Fix[] {
 
 /** Returns the fix that merges the groups, if both belong to the host cluster. */
 function together(design: Checked, resource: Resource, provider: Resource): readonly Fix[] {
+  // In one role, the virtual machine would lack its configuration.
+  if (dependsOnlyOnOtherRoles(design.cluster, resource)) return [];
   const groups = [provider, resource].map(({ group }) => design.cluster.groups.get(group));
   const own = groups.filter((group) => group !== undefined);
   return own.length < groups.length ? [] : mergeFix(design, own, []);

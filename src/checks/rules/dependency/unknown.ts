@@ -8,6 +8,7 @@ import { ofEach } from '../../../util/arrays';
 import { differsByNumber, nearest } from '../../../util/text';
 import { removeTerm, writeTerm } from '../../edits/dependency';
 import { addDiskResources } from '../../edits/resources';
+import { otherRoleNamed, startOrderFix } from '../../edits/start-order';
 import type { Checked } from '../../facts/types';
 import { dependencyTermsOf, waitsFor } from '../../queries/dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn } from '../../queries/disks';
@@ -74,10 +75,12 @@ function unknown(design: Checked, resource: Resource, ref: Ref): Found {
   const disk = cluster.disks.get(ref.key);
   const problem = `${resource.name} can never come online: it depends on ${ref.name}`;
   if (!disk) {
+    const isRole = otherRoleNamed(cluster, resource, ref) !== undefined;
+    const startOrder = startOrderFix(cluster, resource, ref);
     return {
-      message: `${problem}, which does not exist.`,
+      message: `${problem}, which ${isRole ? 'is a role, not a resource' : 'does not exist'}.`,
       place: ref.place,
-      fixes: replacement(cluster, resource, ref),
+      fixes: startOrder.length > 0 ? startOrder : replacement(cluster, resource, ref),
     };
   }
   const home = diskHomeOf(cluster, disk);

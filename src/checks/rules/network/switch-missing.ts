@@ -5,7 +5,7 @@ import type { Network } from '../../../model/elements';
 import { isConnected } from '../../../model/networks';
 import { hasSwitch } from '../../../model/virtual-switches';
 import { ofEach } from '../../../util/arrays';
-import { attributeIn } from '../../edits/text';
+import { useExistingSwitch, virtualSwitchPlace } from '../../edits/virtual-switches';
 import { elementsIn } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
@@ -25,14 +25,13 @@ export const networkSwitchMissing: DeclarationRule = {
 function missing({ nodes }: Cluster, network: Network, name: string): readonly Found[] {
   const connected = nodes.all.filter((node) => isConnected(node, network));
   if (connected.length === 0 || connected.some((node) => hasSwitch(node, name))) return [];
-  const list = attributeIn(network.block, 'virtual_switches')?.value;
-  const item = list?.kind === 'list' ? list.items.find((one) => 'text' in one && one.text === name) : undefined;
   return [
     {
       message: `No node on network ${network.name} has a virtual switch ${name}.`,
       detail:
         'Virtual machines do not move if a node loses the network. Correct the name, or add the switch to the nodes.',
-      place: item ? { declaration: network.declaration, span: item.span } : writtenValueOf(network, 'virtual_switches'),
+      place: virtualSwitchPlace(network, name) ?? writtenValueOf(network, 'virtual_switches'),
+      fixes: useExistingSwitch(network, name, connected),
     },
   ];
 }

@@ -1,6 +1,7 @@
 /** The rule `node/processors-differ`, explained in docs/rules/node/processors-differ.md. */
 
 import type { ClusterNode } from '../../../model/elements';
+import { setAttribute } from '../../edits/text';
 import { formatSomeNames } from '../../phrases';
 import type { DesignRule, Found } from '../../rule';
 import { writtenValueOf } from '../../queries/syntax';
@@ -36,6 +37,13 @@ function minorityFindings(nodes: readonly ClusterNode[]): readonly Found[] {
         place: writtenValueOf(node, 'processor_vendor'),
         message: `The processors of ${node.name} are declared here.`,
       })),
+      fixes: [
+        {
+          title: `Give ${names} ${maker} processors`,
+          preferred: false,
+          edits: few.map((node) => setAttribute(node, 'processor_vendor', isIntelUsual ? 'intel' : 'amd')),
+        },
+      ],
     },
   ];
 }

@@ -1,8 +1,12 @@
 /** The rule `storage/drive-letter-conflict`, explained in docs/rules/storage/drive-letter-conflict.md. */
 
+import type { Fix } from '../../../language/declaration';
+import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk, Volume } from '../../../model/elements';
-import { nodesOfDisk } from '../../queries/disks';
+import { UnusedValues } from '../../edits/unused-values';
+import type { Checked } from '../../facts/types';
+import { isLettered, nodesOfDisk } from '../../queries/disks';
 import { ofVolumePaths } from '../../queries/elements';
 import { formatSomeNames } from '../../phrases';
 import type { DeclarationRule, Found } from '../../rule';
@@ -13,9 +17,21 @@ export const driveLetterConflict: DeclarationRule = {
   code: 'storage/drive-letter-conflict',
   severity: 'error',
   about: ['volume'],
-  check: (declaration, { cluster }) =>
-    ofVolumePaths(declaration, cluster, (disk, volume) => conflict(cluster, disk, volume)),
+  check: (declaration, design) =>
+    ofVolumePaths(declaration, design.cluster, (disk, volume) =>
+      conflict(design.cluster, disk, volume).map((found) => ({ ...found, fixes: useFreePath(design, disk, volume) })),
+    ),
 };
+
+/** No fix if files of virtual machines or mount points would lose their volume. */
+function useFreePath({ cluster, facts }: Checked, disk: Disk, volume: Volume): readonly Fix[] {
+  if (facts.storedOnDisk(disk.key).length + facts.mountedOn(disk.key).length > 0) return [];
+  const unused = new UnusedValues(cluster);
+  const path = isLettered(volume) ? unused.driveLetter() : unused.volume(volume.path?.text);
+  if (path === undefined) return [];
+  const edits = [{ place: blockLabelOf(volume), newText: writeString(path) }];
+  return [{ title: `Change to ${path}`, preferred: false, edits }];
+}
 
 function conflict(cluster: Cluster, disk: Disk, volume: Volume): readonly Found[] {
   const { path } = volume;

@@ -1,11 +1,14 @@
 /** The rule `storage/not-shared`, explained in docs/rules/storage/not-shared.md. */
 
 import type { Edit, Fix } from '../../../language/declaration';
+import { isAtLeast } from '../../../language/schema/version';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine, type ClusterNode, type Storage } from '../../../model/elements';
 import { possibleOwners, reaches } from '../../../model/owners';
 import { storagesOf, usableReplicaOf } from '../../../model/replicas';
+import { siteOf } from '../../../model/sites';
+import { distinct } from '../../../util/arrays';
 import { formatList, shortListOf } from '../../../util/text';
 import { addToList, attributeIn, attributeText, insertStatements } from '../../edits/text';
 import type { DisksOfGroup } from '../../facts/types';
@@ -61,7 +64,9 @@ function unreached(cluster: Cluster, storage: Storage, groups: readonly DisksOfG
           message: `Disk ${disk.name} is used by role ${group.name}.`,
         })),
       ),
-      fixes: [connect(storage, nodes), ...narrow(affected)].filter((fix) => fix !== undefined),
+      fixes: [addReplicas(cluster, storage, affected, nodes), connect(storage, nodes), ...narrow(affected)].filter(
+        (fix) => fix !== undefined,
+      ),
     },
   ];
 }
@@ -83,6 +88,31 @@ function describeEffect(affected: readonly AffectedGroup[]): string {
 
 /** Maximum number of groups to name in a message. */
 const maxShown = 3;
+
+/** Returns the fix for a stretched cluster: replicas on the storage of the other site, which the nodes can access. */
+function addReplicas(
+  cluster: Cluster,
+  storage: Storage,
+  affected: readonly AffectedGroup[],
+  nodes: readonly ClusterNode[],
+): Fix | undefined {
+  const site = siteOf(cluster, storage);
+  if (site === undefined || !isAtLeast(cluster.version, '2016')) return undefined;
+  const serves = (other: Storage, node: ClusterNode): boolean =>
+    reaches(node, other) && siteOf(cluster, node) === siteOf(cluster, other);
+  const target = cluster.storages.all.find(
+    (other) =>
+      siteOf(cluster, other) !== site && other.values.kind !== 'smb' && nodes.every((node) => serves(other, node)),
+  );
+  const disks = distinct(affected.flatMap((group) => group.disks)).filter(
+    ({ replica }) => replica?.key !== target?.key,
+  );
+  if (!target || storage.values.kind === 'smb' || disks.some(({ replica }) => replica)) return undefined;
+  const edits = disks.map((disk) =>
+    insertStatements(disk, [`replica ${writeName(target.name)}`], disk.block.items.at(-1)),
+  );
+  return { title: `Add a replica on ${target.name} to ${formatSomeNames(disks)}`, preferred: false, edits };
+}
 
 function connect(storage: Storage, nodes: readonly ClusterNode[]): Fix | undefined {
   const list = attributeIn(storage.block, 'nodes')?.value;

@@ -12,6 +12,7 @@ import {
 } from '../../../model/elements';
 import { configurationFile, configurationName } from '../../../model/implied/plan';
 import { addDiskResources, configurationBlock, nameConfiguration } from '../../edits/resources';
+import { dependsOnlyOnOtherRoles } from '../../edits/start-order';
 import { insertStatements } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { describeFailedStart } from '../../phrases';
@@ -38,6 +39,7 @@ function unregistered(design: Checked, group: Group, machine: VirtualMachine): r
   const named = ref && cluster.resources.get(ref.key);
   if (ref && (!named || isConfiguration(named))) return [];
   if (hasSyntaxErrors(machine.declaration) || isUnreadable(machine, 'configuration')) return [];
+  if (dependsOnlyOnOtherRoles(cluster, machine)) return [];
   const unclaimed = unclaimedConfiguration(design, group, machine);
   const fix = unclaimed ? useConfiguration(cluster, machine, unclaimed) : addConfiguration(design, group, machine);
   const what = ref
