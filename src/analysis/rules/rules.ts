@@ -33,7 +33,7 @@ export function* simulationFindings(
     ...(yield* notTolerant(design, simulator, tolerance, shown)),
     ...unsatisfiableAfter(cluster, tolerance),
     ...(yield* ruleMissesPlacement(design, tolerance)),
-    ...unexplainedFailures(design, tolerance, shown),
+    ...(yield* unexplainedFailures(design, tolerance, shown)),
     ...notVerified(cluster, tolerance),
     ...(yield* singlePointsOfFailure(design, simulator, tolerance)),
     ...sitesMissing(cluster),

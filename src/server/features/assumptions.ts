@@ -31,8 +31,11 @@ function offerOf({ design, findings }: Analysis, { action, kind, name }: Assumpt
   if (action === 'acceptPoint') {
     const isHere = ({ declaration, span }: Place): boolean =>
       declaration === place.declaration && span.start === place.span.start;
-    // The findings about all links share a place, and so their fix.
-    const fixes = fixesOf(findings, (one) => one.code === singlePointCode && isHere(one.place)).slice(0, 1);
+    const isAboutPoint = (finding: Finding): boolean =>
+      finding.code === singlePointCode &&
+      [finding, ...finding.related.filter(({ canHide }) => canHide)].some((at) => isHere(at.place));
+    // The last fix accepts the point. All links share it.
+    const fixes = fixesOf(findings, isAboutPoint).slice(-1);
     return { question: '', fixes, place };
   }
   if (action === 'fixCapacity') {

@@ -77,13 +77,13 @@ describe('a design that lacks memory', () => {
     [
       'it would only fit with a fraction of its memory',
       smallDesign(2, ['36@H1', '20@H1', '19@H2', '19@H2']),
-      ['cluster C'],
+      ['64GB'],
       ['Give all nodes 128 GB', 'Add node H3', 'Set “Nodes that may fail” (tolerates) to 0'],
     ],
     [
       'no single virtual machine is the cause',
       smallDesign(2, ['25@H1', '25@H1', '25@H2', '25@H2']),
-      ['cluster C'],
+      ['64GB'],
       ['Give all nodes 128 GB', 'Add node H3', 'Set “Nodes that may fail” (tolerates) to 0'],
     ],
   ])('is marked at the cause and fixed without losing tolerance: %s', (_, text, marked, titles) => {

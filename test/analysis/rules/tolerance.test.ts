@@ -191,13 +191,8 @@ describe('the rules about what a design tolerates', () => {
     expect(lateOf(designOf({ nodes: 3, version: '2022' }, machines)).late[0]?.detail).toMatch(message);
   });
 
-  it.each([
-    [
-      'the figure',
-      `cluster "C" { version = "2022"  tolerates = «1»\n quorum { model = node_and_disk_majority  witness = Witness } }`,
-    ],
-    ['the header', `«cluster "C"» { version = "2022"\n quorum { model = node_and_disk_majority  witness = Witness } }`],
-  ])('mark %s if no single virtual machine is the cause, and offer to tolerate less as the last fix', (_, head) => {
+  it('mark a stated figure if no single virtual machine is the cause, and offer to tolerate less as the last fix', () => {
+    const head = `cluster "C" { version = "2022"  tolerates = «1»\n quorum { model = node_and_disk_majority  witness = Witness } }`;
     const whole = designOf({ nodes: 2, version: '2022' }, two).split('\n').slice(3).join('\n');
     const { text, spans } = unmark(`${head}\n${whole}`);
     const { document, late } = lateOf(text);

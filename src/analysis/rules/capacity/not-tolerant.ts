@@ -1,13 +1,14 @@
 /** Finds node failures that the cluster should tolerate, but after which the other nodes have too little memory for all groups. */
 import { analysisFinding } from '../../../checks/codes';
-import { setAttribute } from '../../../checks/edits/text';
+import { attributeIn, setAttribute } from '../../../checks/edits/text';
 import { formatSomeNames } from '../../../checks/phrases';
-import { hasSyntaxErrors, blockLabelOf } from '../../../checks/queries/syntax';
+import { hasSyntaxErrors, blockLabelOf, writtenValueOf } from '../../../checks/queries/syntax';
+import { shownSimulationFindings } from '../../../checks/suppressions';
 import type { Finding, Fix, Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
 import type { VirtualMachine } from '../../../model/elements';
-import { formatMemory, machineMb } from '../../../model/memory';
+import { formatMemory, machineMb, nodeMb } from '../../../model/memory';
 import { startingMachines } from '../../../model/owners';
 import { capitalised, paragraph } from '../../../util/text';
 import { isFatal, type Outcome } from '../../failures/outcome';
@@ -15,6 +16,8 @@ import type { FailureSimulator } from '../../failures/simulator';
 import { describeCondition } from '../../failures/wording';
 import type { Progress } from '../../progress';
 import { checkNodeFailures } from '../../tolerance/node-failures';
+import { blockWithAttribute, findCause, placeAtCause, type Cause } from '../causes/cause';
+import { ChangeTester } from '../change-tester';
 import { toleratesPlace, describeOtherCombinations, type MemoryShortfall, type ToleranceFailures } from '../tolerance';
 import { withMemoryFixes } from './memory-fixes';
 
@@ -48,7 +51,25 @@ export function* notTolerant(
       shortfalls.map(({ counterexample }) => counterexample),
     ),
   });
-  return [yield* withMemoryFixes(design, finding, machines)];
+  const withFixes = yield* withMemoryFixes(design, finding, machines);
+  if (shownSimulationFindings(design, [withFixes]).length === 0) return [];
+  const cause = yield* findCause(design, first.counterexample);
+  const [fix] = cause?.fixes ?? [];
+  if (fix && (yield* new ChangeTester(design).hasMemory(fix.edits)))
+    return [placeAtCause({ ...finding, fixes: withFixes.fixes }, cause)];
+  const isAtSetting =
+    withFixes.place !== place || (cluster.settings && attributeIn(cluster.settings.block, 'tolerates'));
+  return [isAtSetting ? withFixes : placeAtCause(withFixes, smallestRemainingNode(design, first.counterexample))];
+}
+
+/** If no setting stands out, the nodes are too small for their load. */
+function smallestRemainingNode(design: Design, { faults }: Outcome): Cause | undefined {
+  const [node] = design.cluster.nodes.all
+    .filter(({ key, values }) => values.state === 'up' && faults.every((fault) => fault.key !== key))
+    .sort((left, right) => nodeMb(left) - nodeMb(right));
+  return (
+    node && { place: writtenValueOf(blockWithAttribute(design, node, 'memory'), 'memory'), message: '', fixes: [] }
+  );
 }
 
 /**

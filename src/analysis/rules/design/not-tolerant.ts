@@ -6,15 +6,17 @@ import { quorumAdviceOf } from '../../../checks/rules/quorum/advice';
 import { isAbout, type Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
-import { isShareHost, providersOfWitness } from '../../../model/needs/storage';
 import { startingMachines } from '../../../model/owners';
 import { tieOf } from '../../../model/ties';
+import { groupBy } from '../../../util/arrays';
 import { formatList, paragraph } from '../../../util/text';
 import { describeReason, type Loss } from '../../failures/losses';
 import type { Outcome } from '../../failures/outcome';
 import type { DownReason } from '../../failures/reasons';
 import { servicesOf, type Service, type Unprotected } from '../../failures/services';
 import { describeCondition, describeState } from '../../failures/wording';
+import type { Progress } from '../../progress';
+import { findCause, placeAtCause, pointsTo, type Cause } from '../causes/cause';
 import { toleratesPlace, isTolerant, describeOtherCombinations, type ToleranceFailures } from '../tolerance';
 
 /** The rules whose warnings explain a reason, for the virtual machine or role that they are about. */
@@ -26,7 +28,7 @@ const explainingRules: Partial<Record<DownReason, readonly string[]>> = {
   threshold: ['group/never-fails-over'],
   down: ['group/single-possible-owner'],
   not_possible_owner: ['group/single-possible-owner'],
-  no_network: ['group/single-possible-owner'],
+  no_network: ['group/single-possible-owner', 'vm/switch-missing'],
 };
 
 /** Checks whether quorum/model-unsuitable asks for a witness, even if the design hides that finding. */
@@ -41,11 +43,6 @@ const adviceFor: Partial<Record<DownReason, string>> = {
   no_device: 'Add a device to another node, so that one is free for a failover.',
   no_domain: 'Add a domain controller that does not fail with it. A file share witness with local_account needs none.',
 };
-
-function adviceOnWitness(cluster: Cluster): string | undefined {
-  const host = providersOfWitness(cluster, cluster.quorum).find((one) => isShareHost(one) && one.kind !== 'server');
-  return host && `The witness is on ${host.name}, which is part of this cluster: move it to a computer outside.`;
-}
 
 /** A device in another node does not help a role that is tied to its own. */
 function adviceOnTiedRole(cluster: Cluster, services: readonly Service[]): string | undefined {
@@ -80,31 +77,48 @@ interface Unexplained extends Outcome {
   readonly allLost: readonly Loss[];
 }
 
-function findingOf(cluster: Cluster, code: 'quorum' | 'design', all: readonly Unexplained[]): readonly Finding[] {
-  const [first, ...others] = all;
+type Work = Generator<Progress, readonly Finding[], undefined>;
+
+/** A warning at the same devices or members does not say that there are too few of them. */
+const reasonsOfShortage: ReadonlySet<Loss['exactWhy']> = new Set(['no_device', 'guest_quorum', 'too_few_hosts']);
+
+/** Reports the first reason whose cause has none of the `warnings` yet. */
+function* firstUnreported(design: Design, outcomes: readonly Unexplained[], warnings: readonly Finding[]): Work {
+  let count = outcomes.length;
+  for (const [why, alike] of groupBy(outcomes, ({ lost }) => lost[0]?.exactWhy)) {
+    const [first] = alike;
+    const cause = yield* findCause(design, { ...first, lost: first.lost.filter((loss) => loss.exactWhy === why) });
+    if (!cause || reasonsOfShortage.has(why) || !warnings.some((warning) => pointsTo(warning, cause)))
+      return findingOf(design.cluster, first, count - 1, cause);
+    count -= alike.length;
+  }
+  return [];
+}
+
+function findingOf(cluster: Cluster, first: Unexplained, otherCount: number, cause?: Cause): readonly Finding[] {
   const place = toleratesPlace(cluster);
-  const why = first?.lost[0]?.why;
-  if (!first || !why || !place) return [];
+  const why = first.lost[0]?.why;
+  if (!why || !place) return [];
   const unprotected =
     first.faults.length > 0 && reasonsOfUnprotected.has(why) ? describeUnprotected(cluster) : undefined;
   const losses = unprotected ? first.allLost : first.lost.filter((loss) => loss.why === why);
   const services = losses.map(({ service }) => service);
   const advice =
-    (why === 'quorum' ? adviceOnWitness(cluster) : undefined) ??
     (why === 'no_device' ? adviceOnTiedRole(cluster, services) : undefined) ??
-    adviceFor[why] ??
-    'Simulate this failure to see what happens.';
+    (cause && why === 'quorum' ? undefined : adviceFor[why]) ??
+    (!cause && 'Simulate this failure to see what happens.');
   const message = `${describeCondition(first)}, ${describeState('down', formatSomeNames(services), services.length)}: ${unprotected ? 'nothing in the design can fail over' : describeReason(losses)}.`;
-  const detail = paragraph(unprotected, describeOtherCombinations(others.length), advice);
-  return [analysisFinding(`${code}/not-tolerant`, { message, detail, place })];
+  const detail = paragraph(unprotected, describeOtherCombinations(otherCount), advice);
+  const code = why === 'quorum' ? 'quorum/not-tolerant' : 'design/not-tolerant';
+  return [placeAtCause(analysisFinding(code, { message, detail, place }), cause)];
 }
 
 /** Reports what `hacluster verify` would find while `hacluster check` says nothing. `earlier` returns the findings of the other rules. */
-export function unexplainedFailures(
+export function* unexplainedFailures(
   design: Design,
   { others }: ToleranceFailures,
   earlier: () => readonly Finding[],
-): readonly Finding[] {
+): Work {
   if (others.length === 0) return [];
   const findings = earlier();
   if (findings.some(({ severity }) => severity === 'error')) return [];
@@ -120,18 +134,11 @@ export function unexplainedFailures(
     .map((one): Unexplained => ({ ...one, allLost: one.lost }))
     .map((one) => (one.faults.length === 0 ? one : { ...one, lost: one.lost.filter((loss) => !isExplained(loss)) }))
     .filter(({ lost }) => lost.length > 0);
-  const whyOf = ({ lost }: Outcome): DownReason | undefined => lost[0]?.why;
+  const ofQuorum = open.filter(({ lost }) => lost[0]?.why === 'quorum');
+  const ofOthers = open.filter(({ lost }) => lost[0]?.why !== 'quorum');
   return [
-    ...findingOf(
-      design.cluster,
-      'quorum',
-      open.filter((one) => whyOf(one) === 'quorum'),
-    ),
-    ...findingOf(
-      design.cluster,
-      'design',
-      open.filter((one) => whyOf(one) !== 'quorum'),
-    ),
+    ...(yield* firstUnreported(design, ofQuorum, warnings)),
+    ...(yield* firstUnreported(design, ofOthers, warnings)),
   ];
 }
 

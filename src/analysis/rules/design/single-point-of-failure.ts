@@ -24,6 +24,7 @@ import type { Progress } from '../../progress';
 import { lossesDespiteFailover } from '../../recovery/recovery';
 import { onlyLackHardware } from '../../tolerance/recoverable';
 import { listSingleFaults, type SingleFault } from '../../tolerance/single-faults';
+import { findCause, placeAtCause, type Cause } from '../causes/cause';
 import { isTolerant, type ToleranceFailures } from '../tolerance';
 import { advisesWitness } from './not-tolerant';
 
@@ -56,6 +57,7 @@ interface Point extends SingleFault {
   readonly left: readonly Loss[];
   /** What a forced failover would not bring back, and why. */
   readonly despiteFailover: readonly Loss[];
+  readonly cause?: Cause | undefined;
 }
 
 function pointOf(simulator: FailureSimulator, result: SingleFault, outcome: FailureOutcome): Point {
@@ -112,7 +114,7 @@ function linkOfFault(cluster: Cluster, { sites }: Fault): SiteLink | undefined {
   return linkOfSites(cluster, sites?.[0].toLowerCase(), sites?.[1].toLowerCase());
 }
 
-/** A link has no declaration, and either of its sites may be harmless, so its finding is at the cluster if that is declared. */
+/** A link has no declaration, and either of its sites may be harmless, so it is accepted at the cluster if that is declared. */
 export function elementOfLinkFindings({ settings, sites }: Cluster): Cluster['settings'] | Site {
   return settings ?? sites.all[0];
 }
@@ -120,12 +122,19 @@ export function elementOfLinkFindings({ settings, sites }: Cluster): Cluster['se
 export const singlePointCode = 'design/single-point-of-failure';
 
 /** Creates the finding, with a fix that accepts the risk in a comment. Only the user can decide that, so it is not preferred. */
-function singlePointFinding(message: string, detail: string, place: Place): Finding {
+function singlePointFinding(message: string, detail: string, place: Place, cause?: Cause): Finding {
   const { declaration, span } = place;
   const comment = `${indentationOf(declaration.text, span.start)}# hacluster-disable-next-line ${singlePointCode}`;
   const edit = insertion(declaration, lineStartAt(declaration.text, span.start), comment + lineBreakOf(declaration));
   const accept = { title: 'Accept this single point of failure', preferred: false, edits: [edit] };
-  return analysisFinding(singlePointCode, { message, detail, place, fixes: [accept] });
+  const related = cause ? [{ place: cause.place, message: cause.message }] : [];
+  return analysisFinding(singlePointCode, {
+    message,
+    detail,
+    place,
+    related,
+    fixes: [...(cause?.fixes ?? []), accept],
+  });
 }
 
 /** Checks whether the design accepts an element as a single point of failure: it hides the finding at that element. */
@@ -222,14 +231,14 @@ function storageFinding(cluster: Cluster, point: Point, locations: readonly Poin
   const then = futile === '' ? '' : ` In that case: ${futile}`;
   const more = around.length === 0 ? '' : `It also fails with ${formatList(names, 'or')}.${then}`;
   const detail = paragraph(describeHelp(point), more, adviceOn(cluster, point));
-  return [singlePointFinding(describePoint(point), detail, blockHeaderOf(storage))];
+  return [singlePointFinding(describePoint(point), detail, blockHeaderOf(storage), point.cause)];
 }
 
 function deviceFinding(cluster: Cluster, point: Point): readonly Finding[] {
   const [device] = failsWith(cluster, point.fault).devices;
   if (!device || point.lost.length === 0) return [];
   const detail = paragraph(describeCause(point), describeHelp(point), adviceOn(cluster, point));
-  return [singlePointFinding(describePoint(point), detail, blockHeaderOf(device))];
+  return [singlePointFinding(describePoint(point), detail, blockHeaderOf(device), point.cause)];
 }
 
 function linkFinding(cluster: Cluster, point: Point): readonly Finding[] {
@@ -238,7 +247,7 @@ function linkFinding(cluster: Cluster, point: Point): readonly Finding[] {
   const detail = paragraph(describeCause(point), describeHelp(point), adviceOn(cluster, point));
   return [
     {
-      ...singlePointFinding(describePoint(point, link), detail, blockHeaderOf(element)),
+      ...placeAtCause(singlePointFinding(describePoint(point, link), detail, blockHeaderOf(element)), point.cause),
       subjects: [findingSubject(link)],
     },
   ];
@@ -260,7 +269,7 @@ function locationFinding(cluster: Cluster, points: readonly LocationPoint[]): re
   const names = formatSomeNames(worst.withStorage.map(({ service }) => service));
   const also = worst.withStorage.length === 0 ? '' : `The loss of its storage also keeps ${names} down.`;
   const detail = paragraph(describeCause(worst), describeHelp(worst), also, adviceOn(cluster, worst));
-  return [singlePointFinding(describePoint(worst, undefined, others), detail, blockHeaderOf(element))];
+  return [singlePointFinding(describePoint(worst, undefined, others), detail, blockHeaderOf(element), worst.cause)];
 }
 
 /** Sites, racks and links are left out if the cluster does not even tolerate the failure of a node: that is reported, or intended. */
@@ -280,6 +289,9 @@ export function* singlePointsOfFailure(
     searchesSteps: true,
     onOutcome: (result, outcome) => results.push(pointOf(simulator, result, outcome)),
   });
+  for (const [index, point] of results.entries())
+    if (point.lost.length > 0 && !isAcceptedPoint(design, point.fault))
+      results[index] = { ...point, cause: yield* findCause(design, point) };
   const devices = results.filter(({ fault }) => findingsByKind[fault.kind] === 'device');
   const storages = results.filter(({ fault }) => findingsByKind[fault.kind] === 'storage');
   const locations = results.filter(({ fault }) => findingsByKind[fault.kind] === 'location');

@@ -1,0 +1,87 @@
+import { describe, expect, it } from 'vitest';
+import { simulationFindings } from '../../../src/analysis/rules/rules';
+import type { Finding } from '../../../src/language/declaration';
+import { readDesign } from '../../../src/model/design';
+import { runToEnd } from '../../../src/util/slices';
+import { findingsOf, fixed, offsetsOf, unmark } from '../../checks/support';
+
+function simulated(text: string, earlier: (late: readonly Finding[]) => readonly Finding[] = () => []) {
+  const { document } = findingsOf(text);
+  const design = readDesign([document]);
+  const findings = runToEnd(simulationFindings(design, earlier(runToEnd(simulationFindings(design, [])))));
+  return { document, findings };
+}
+
+const cluster = 'cluster C { version = "2022"  quorum { witness = "account" } }\n';
+const nodes = (second = 'memory = 64GB'): string => `${cluster}node A { memory = 64GB }\nnode B { ${second} }\n`;
+const role = (resources = 'generic_service S'): string => `group G { owner = A  ${resources} }\n`;
+const machine = role('virtual_machine V { memory = 40GB }');
+const replicas = (setting: string): string => role(`availability_group AG { replica A  replica B { ${setting} } }`);
+
+describe('a node failure that is not survived', () => {
+  const rows: readonly (readonly [text: string, fix: string | undefined])[] = [
+    [nodes('memory = 64GB  state = «paused»') + role(), 'Set state of B to up'],
+    [nodes('memory = 64GB  state = «paused»') + machine, 'Set state of B to up'],
+    [nodes('memory = «64MB»') + role(), 'Set memory of B to 64GB'],
+    [nodes('memory = «32GB»') + machine, 'Set memory of B to 64GB'],
+    [nodes('memory = 64GB  memory_reserve = «40GB»') + machine, 'Set memory_reserve of B to 6GB'],
+    [nodes() + replicas('failover_mode = «manual»'), 'Set failover_mode of B to automatic'],
+    [nodes() + replicas('mode = «asynchronous»'), 'Set mode of B to synchronous'],
+    [
+      nodes() + role('generic_service S { online_time = 40s  pending_timeout = «2s» }'),
+      'Remove pending_timeout from S',
+    ],
+    [
+      `${nodes()}defaults { generic_service { pending_timeout = «2s» } }\n${role('generic_service S { online_time = 40s }')}`,
+      'Remove pending_timeout from S',
+    ],
+    [nodes() + role('generic_service S { online_time = «40m» }'), undefined],
+    [nodes() + role('resource S { type = "SQL Server"  path = «"C:\\Data"» }'), undefined],
+    [nodes().replace('"account"', '«"\\\\A\\Witness"»') + role(), undefined],
+    // The paused node has no replica, so it is not the cause.
+    [
+      `${nodes()}node P { memory = 64GB  state = paused }\n${replicas('failover_mode = «manual»')}`,
+      'Set failover_mode of B to automatic',
+    ],
+  ];
+
+  it.each(rows)('is reported at its cause: %s', (marked, title) => {
+    const { text, spans } = unmark(marked);
+    const { document, findings } = simulated(text);
+    expect(findings.map(({ place }) => offsetsOf(document, place))).toEqual(spans);
+    const fix = findings[0]?.fixes[0];
+    expect(fix?.title).toBe(title);
+    if (fix) expect(simulated(fixed(document, fix)).findings).toEqual([]);
+    expect(simulated(`# hacluster-disable-next-line ${findings[0]?.code}\n${text}`).findings).toEqual([]);
+  });
+
+  it('is not reported if its cause has a warning already', () => {
+    expect(simulated(nodes() + replicas('failover_mode = manual'), (late) => late).findings).toEqual([]);
+  });
+});
+
+describe('a site that is a single point of failure', () => {
+  const stretched = String.raw`cluster C { version = "2022"  quorum { witness = "\\FS\W" } }
+site East
+site West
+site Office
+server FS { site = Office }
+defaults { node { memory = 64GB } }
+node A { site = East }
+node B { site = East }
+node W1 { site = West }
+node W2 { site = West }
+storage SanWest { site = West  nodes = [W1, W2] }
+${role()}`;
+
+  it.each([
+    ['W2 { site = West', 'W2 { site = «East»'],
+    ['FS { site = Office', 'FS { site = «East»'],
+  ])('leads to the setting and restores %s', (right, wrong) => {
+    const { text, spans } = unmark(stretched.replace(right, wrong));
+    const { document, findings } = simulated(text);
+    expect(findings.flatMap(({ related }) => related.map(({ place }) => offsetsOf(document, place)))).toEqual(spans);
+    const fix = findings[0]?.fixes[0];
+    expect(fix && fixed(document, fix)).toBe(stretched);
+  });
+});
