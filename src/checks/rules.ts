@@ -1,33 +1,62 @@
 /** The list of all rules. */
 
-import { roleRules } from './role-rules';
 import type { Rule } from './rule';
+import { brokenAtStart } from './rules/affinity/broken-at-start';
+import { familyTogether } from './rules/affinity/family-together';
+import { ruleWithoutEffect } from './rules/affinity/rule-without-effect';
+import { unsatisfiable } from './rules/affinity/unsatisfiable';
+import { idleReserve } from './rules/capacity/idle-reserve';
+import { nodeOvercommitted } from './rules/capacity/node-overcommitted';
+import { tooManyVirtualProcessors } from './rules/capacity/processors';
+import { unevenLoad } from './rules/capacity/uneven-load';
 import { configurationStorageDependencyMissing } from './rules/configuration/storage-dependency-missing';
 import { ambiguousDependency } from './rules/dependency/ambiguous';
 import { crossGroupDependency } from './rules/dependency/cross-group';
 import { dependencyCycle } from './rules/dependency/cycle';
+import { dependencyIncomplete } from './rules/dependency/incomplete';
 import { redundantDependency } from './rules/dependency/redundant';
 import { requiredDependencyMissing } from './rules/dependency/required-missing';
 import { unknownDependency } from './rules/dependency/unknown';
+import { domainInsideCluster } from './rules/domain/inside-cluster';
 import { failbackWindow } from './rules/group/failback-window';
-import { startOrder } from './rules/group/start-order';
 import { failbackWithoutEffect } from './rules/group/failback-without-effect';
 import { neverFailsOver } from './rules/group/never-fails-over';
 import { noPossibleOwner } from './rules/group/no-possible-owner';
 import { ownerNotPossible, preferredNotPossible } from './rules/group/owner-not-possible';
 import { singlePossibleOwner } from './rules/group/single-possible-owner';
+import { startOrder } from './rules/group/start-order';
+import { waitsForOffline } from './rules/group/waits-for-offline';
+import { guestDiskNotShared } from './rules/guest/disk-not-shared';
+import { membersTogether } from './rules/guest/members-together';
+import { nlbSize } from './rules/guest/nlb-size';
+import { osUnsupported } from './rules/guest/os-unsupported';
+import { storageKind } from './rules/guest/storage-kind';
+import { tooFew } from './rules/guest/too-few';
+import { witnessInside } from './rules/guest/witness-inside';
+import { guestWitnessMissing } from './rules/guest/witness-missing';
 import { ambiguousSize } from './rules/language/ambiguous-size';
 import { duplicateName } from './rules/language/duplicate-name';
 import { encoding } from './rules/language/encoding';
 import { nameCase } from './rules/language/name-case';
+import { notInherited } from './rules/language/not-inherited';
 import { unresolvedReference } from './rules/language/unresolved-reference';
 import { unused } from './rules/language/unused';
-import { noClusterNetwork } from './rules/network/no-cluster-network';
+import { adaptersDiffer } from './rules/network/adapters-differ';
 import { addressOutsideSubnet } from './rules/network/address-outside-subnet';
-import { sameSubnet } from './rules/network/same-subnet';
+import { addressUnusable } from './rules/network/address-unusable';
+import { directLink } from './rules/network/direct-link';
+import { heartbeatTooTight } from './rules/network/heartbeat-too-tight';
+import { noClients } from './rules/network/no-clients';
+import { noClusterNetwork } from './rules/network/no-cluster-network';
+import { networkRoleMismatch } from './rules/network/role-mismatch';
 import { roleUnsupported } from './rules/network/role-unsupported';
+import { sameSubnet } from './rules/network/same-subnet';
 import { singlePath } from './rules/network/single-path';
+import { slowMigration } from './rules/network/slow-migration';
+import { subnetUnusable } from './rules/network/subnet-unusable';
 import { networkSwitchMissing } from './rules/network/switch-missing';
+import { networkTooSlow } from './rules/network/too-slow';
+import { uplinkLoop } from './rules/network/uplink-loop';
 import { featureMissing } from './rules/node/feature-missing';
 import { hyperVRoleMissing } from './rules/node/hyper-v-role-missing';
 import { processorsDiffer } from './rules/node/processors-differ';
@@ -40,12 +69,28 @@ import { evenVotes } from './rules/quorum/even-votes';
 import { modelUnsuitable } from './rules/quorum/model-unsuitable';
 import { witnessMissing } from './rules/quorum/witness-missing';
 import { witnessUnsuitable } from './rules/quorum/witness-unsuitable';
+import { replicaAddressMissing } from './rules/replica/address-missing';
+import { replicaOnClusterInstance } from './rules/replica/cluster-instance';
+import { primaryManual } from './rules/replica/primary-manual';
+import { replicaRoleName } from './rules/replica/role-name';
+import { replicaUnsupported } from './rules/replica/unsupported';
+import { replicaVoteMissing } from './rules/replica/vote-missing';
+import { resourceFailoverDisabled } from './rules/resource/failover-disabled';
+import { sqlUnsupported } from './rules/resource/sql-unsupported';
+import { timeouts } from './rules/resource/timeouts';
+import { typeMisspelled } from './rules/resource/type-misspelled';
+import { impossibleState } from './rules/scenario/impossible-state';
+import { noExpectation } from './rules/scenario/no-expectation';
+import { unreachable } from './rules/scenario/unreachable';
 import { differencingCycle } from './rules/storage/differencing-cycle';
 import { differencingMissingParent } from './rules/storage/differencing-missing-parent';
 import { differencingParent } from './rules/storage/differencing-parent';
 import { diskInTwoGroups } from './rules/storage/disk-in-two-groups';
 import { driveLetterConflict } from './rules/storage/drive-letter-conflict';
 import { driveLettersExhausted } from './rules/storage/drive-letters-exhausted';
+import { driveSize } from './rules/storage/drive-size';
+import { fileAttachedTwice } from './rules/storage/file-attached-twice';
+import { folderUnavailable } from './rules/storage/folder-unavailable';
 import { guidAmbiguous } from './rules/storage/guid-ambiguous';
 import { guidMismatch } from './rules/storage/guid-mismatch';
 import { mountPointDependency } from './rules/storage/mount-point-dependency';
@@ -53,21 +98,28 @@ import { mountPointGroup } from './rules/storage/mount-point-group';
 import { mountPointUnclustered } from './rules/storage/mount-point-unclustered';
 import { movesTogether } from './rules/storage/moves-together';
 import { notShared } from './rules/storage/not-shared';
+import { openOnSeveralNodes } from './rules/storage/open-on-several-nodes';
 import { passthroughHasVolume } from './rules/storage/passthrough-has-volume';
 import { passthroughNotClustered } from './rules/storage/passthrough-not-clustered';
 import { passthroughShared } from './rules/storage/passthrough-shared';
 import { pathNotClustered } from './rules/storage/path-not-clustered';
+import { poolOverfull } from './rules/storage/pool-overfull';
+import { poolUnsupported } from './rules/storage/pool-unsupported';
+import { resiliencyUnsupported } from './rules/storage/resiliency-unsupported';
 import { sharedDiskGroups } from './rules/storage/shared-disk-groups';
 import { sharedVolumeDependency } from './rules/storage/shared-volume-dependency';
-import { resiliencyUnsupported } from './rules/storage/resiliency-unsupported';
+import { storageSinglePath } from './rules/storage/single-path';
 import { thirdPartyUnsupported } from './rules/storage/third-party-unsupported';
 import { tooFewRacks } from './rules/storage/too-few-racks';
 import { unknownVolume } from './rules/storage/unknown-volume';
-import { poolUnsupported } from './rules/storage/pool-unsupported';
-import { driveSize } from './rules/storage/drive-size';
-import { poolOverfull } from './rules/storage/pool-overfull';
 import { volumeOverfull } from './rules/storage/volume-overfull';
-import { timeouts } from './rules/resource/timeouts';
+import { duplicateValue } from './rules/value/duplicate';
+import { valueExceedsOther } from './rules/value/exceeds-other';
+import { implausibleValue } from './rules/value/implausible';
+import { listedTwice } from './rules/value/listed-twice';
+import { malformedValue } from './rules/value/malformed';
+import { limit } from './rules/version/limit';
+import { notAvailable } from './rules/version/not-available';
 import { configurationDependencyMissing } from './rules/vm/configuration-dependency-missing';
 import { configurationMissing } from './rules/vm/configuration-missing';
 import { configurationShared } from './rules/vm/configuration-shared';
@@ -77,8 +129,10 @@ import { dynamicMacAddress } from './rules/vm/dynamic-mac-address';
 import { failoverDisabled } from './rules/vm/failover-disabled';
 import { generation } from './rules/vm/generation';
 import { notHighlyAvailable } from './rules/vm/not-highly-available';
+import { offlineTurnsOff } from './rules/vm/offline-turns-off';
 import { processorGenerations } from './rules/vm/processor-generations';
 import { runningWhileClustered } from './rules/vm/running-while-clustered';
+import { settingsConflict } from './rules/vm/settings-conflict';
 import { shutdownRefused } from './rules/vm/shutdown-refused';
 import { vmStorageDependencyMissing } from './rules/vm/storage-dependency-missing';
 import { switchMissing } from './rules/vm/switch-missing';
@@ -86,49 +140,6 @@ import { tooManyProcessors } from './rules/vm/too-many-processors';
 import { tpmGeneration } from './rules/vm/tpm-generation';
 import { tpmLocal } from './rules/vm/tpm-local';
 import { workloadUnmonitored } from './rules/vm/workload-unmonitored';
-import { nodeOvercommitted } from './rules/capacity/node-overcommitted';
-import { idleReserve } from './rules/capacity/idle-reserve';
-import { unevenLoad } from './rules/capacity/uneven-load';
-import { tooManyVirtualProcessors } from './rules/capacity/processors';
-import { brokenAtStart } from './rules/affinity/broken-at-start';
-import { unsatisfiable } from './rules/affinity/unsatisfiable';
-import { familyTogether } from './rules/affinity/family-together';
-import { ruleWithoutEffect } from './rules/affinity/rule-without-effect';
-import { membersTogether } from './rules/guest/members-together';
-import { storageKind } from './rules/guest/storage-kind';
-import { tooFew } from './rules/guest/too-few';
-import { nlbSize } from './rules/guest/nlb-size';
-import { osUnsupported } from './rules/guest/os-unsupported';
-import { witnessInside } from './rules/guest/witness-inside';
-import { guestWitnessMissing } from './rules/guest/witness-missing';
-import { unreachable } from './rules/scenario/unreachable';
-import { impossibleState } from './rules/scenario/impossible-state';
-import { noExpectation } from './rules/scenario/no-expectation';
-import { notInherited } from './rules/language/not-inherited';
-import { adaptersDiffer } from './rules/network/adapters-differ';
-import { directLink } from './rules/network/direct-link';
-import { noClients } from './rules/network/no-clients';
-import { uplinkLoop } from './rules/network/uplink-loop';
-import { storageSinglePath } from './rules/storage/single-path';
-import { domainInsideCluster } from './rules/domain/inside-cluster';
-import { replicaRoleName } from './rules/replica/role-name';
-import { replicaAddressMissing } from './rules/replica/address-missing';
-import { replicaOnClusterInstance } from './rules/replica/cluster-instance';
-import { replicaUnsupported } from './rules/replica/unsupported';
-import { limit } from './rules/version/limit';
-import { notAvailable } from './rules/version/not-available';
-import { malformedValue } from './rules/value/malformed';
-import { duplicateValue } from './rules/value/duplicate';
-import { listedTwice } from './rules/value/listed-twice';
-import { implausibleValue } from './rules/value/implausible';
-import { valueExceedsOther } from './rules/value/exceeds-other';
-import { addressUnusable } from './rules/network/address-unusable';
-import { subnetUnusable } from './rules/network/subnet-unusable';
-import { heartbeatTooTight } from './rules/network/heartbeat-too-tight';
-import { fileAttachedTwice } from './rules/storage/file-attached-twice';
-import { settingsConflict } from './rules/vm/settings-conflict';
-import { offlineTurnsOff } from './rules/vm/offline-turns-off';
-import { slowMigration } from './rules/network/slow-migration';
 
 /** All rules, in the order in which their findings are listed. */
 export const allRules: readonly Rule[] = [
@@ -160,6 +171,8 @@ export const allRules: readonly Rule[] = [
   adaptersDiffer,
   sameSubnet,
   roleUnsupported,
+  networkRoleMismatch,
+  networkTooSlow,
   noClusterNetwork,
   addressOutsideSubnet,
   addressUnusable,
@@ -179,7 +192,10 @@ export const allRules: readonly Rule[] = [
   replicaRoleName,
   replicaAddressMissing,
   replicaOnClusterInstance,
+  primaryManual,
+  replicaVoteMissing,
   pathNotClustered,
+  folderUnavailable,
   unknownVolume,
   driveLetterConflict,
   driveLettersExhausted,
@@ -189,6 +205,7 @@ export const allRules: readonly Rule[] = [
   mountPointUnclustered,
   mountPointDependency,
   sharedDiskGroups,
+  openOnSeveralNodes,
   movesTogether,
   diskInTwoGroups,
   differencingParent,
@@ -231,6 +248,7 @@ export const allRules: readonly Rule[] = [
   crossGroupDependency,
   unknownDependency,
   requiredDependencyMissing,
+  dependencyIncomplete,
   redundantDependency,
   ambiguousDependency,
   noPossibleOwner,
@@ -239,9 +257,13 @@ export const allRules: readonly Rule[] = [
   preferredNotPossible,
   failbackWithoutEffect,
   startOrder,
+  waitsForOffline,
   failbackWindow,
   neverFailsOver,
   timeouts,
+  resourceFailoverDisabled,
+  sqlUnsupported,
+  typeMisspelled,
   nodeOvercommitted,
   idleReserve,
   unevenLoad,
@@ -252,12 +274,12 @@ export const allRules: readonly Rule[] = [
   ruleWithoutEffect,
   membersTogether,
   storageKind,
+  guestDiskNotShared,
   tooFew,
   nlbSize,
   osUnsupported,
   witnessInside,
   guestWitnessMissing,
-  ...roleRules,
   unreachable,
   impossibleState,
   noExpectation,

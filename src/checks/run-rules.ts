@@ -3,6 +3,7 @@
 import type { Declaration, Finding, Place } from '../language/declaration';
 import type { BoundDeclaration } from '../model/bind/declaration';
 import type { Design } from '../model/design';
+import { append } from '../util/arrays';
 import { runToEnd } from '../util/slices';
 import { factsIn, factTables, type FactTableRow } from './facts/facts';
 import type { FactTypes, Checked } from './facts/types';
@@ -20,6 +21,9 @@ const commonFacts: ReadonlySet<string> = new Set<keyof FactTypes>([
   'files',
   'filesOnDisk',
   'storedOnDisk',
+  'savedMemoryOnDisk',
+  'vhds',
+  'uniqueValues',
   'resourcesOfDisk',
   'storageUses',
   'letteredVolumes',
@@ -154,10 +158,12 @@ export function listFindings(
 ): readonly Finding[] {
   const list = [...unread];
   const few = isPartialDesign(design);
+  const byRule = new Map<Rule, Finding[]>();
+  for (const findings of inDeclarations)
+    for (const [rule, own] of findings) for (const finding of own) append(byRule, rule, finding);
   for (const rule of allRules) {
     if (few && rule.runsOnPartialDesign !== true) continue;
-    const found =
-      'check' in rule ? inDeclarations.flatMap((findings) => findings.get(rule) ?? []) : (inDesign.get(rule) ?? []);
+    const found = ('check' in rule ? byRule.get(rule) : inDesign.get(rule)) ?? [];
     const isFirst = rule.oncePerPlace === true ? oncePerPlace() : undefined;
     for (const one of found) if (isFirst?.(one.place) ?? true) list.push(one);
   }

@@ -106,6 +106,17 @@ export function isAbout({ subjects }: Finding, element: FindingSubject): boolean
   return subjects?.some(({ kind, key }) => kind === element.kind && key === element.key) === true;
 }
 
+/** One setting that can give many elements the same finding. Findings with the same `message` here are shown as one. */
+export interface CommonCause {
+  readonly place: Place;
+  readonly message: string;
+  readonly detail?: string;
+  /** The name of the element that this finding is about. */
+  readonly affected: string;
+  /** Fixes that all the findings have under one title are joined. */
+  readonly fixes: readonly Fix[];
+}
+
 /** A problem found by a check. `code` is public and must not change. `faded`: displayed as unused code. */
 export interface Finding {
   readonly code: string;
@@ -119,6 +130,7 @@ export interface Finding {
   readonly subjects?: readonly FindingSubject[];
   readonly related: readonly Related[];
   readonly fixes: readonly Fix[];
+  readonly cause?: CommonCause | undefined;
   readonly faded?: true;
 }
 

@@ -1,5 +1,5 @@
 /** Simulates and checks changes of a design before they are offered as fixes. */
-import { checkDesign } from '../../checks/check';
+import { errorFindings } from '../../checks/check';
 import { editedDocument } from '../../checks/fix';
 import type { Edit, Fix } from '../../language/declaration';
 import { createDesignReader, type Design } from '../../model/design';
@@ -52,5 +52,5 @@ export class ChangeTester {
 }
 
 function errorCodes(design: Design): ReadonlySet<string> {
-  return new Set(checkDesign(design).flatMap(({ code, severity }) => (severity === 'error' ? [code] : [])));
+  return new Set(errorFindings(design).map(({ code }) => code));
 }

@@ -18,6 +18,12 @@ export function setValue(source: BlockAt, attribute: string, text: string): Fix 
   return { title: `Set ${attribute} to ${text}`, preferred: false, edits: [setAttribute(source, attribute, text)] };
 }
 
+/** Like `setValue`, with the name of the element in the title. A block in `defaults` has none. */
+export function setValueOf(source: BlockAt & { readonly name?: string }, attribute: string, text: string): Fix {
+  const fix = setValue(source, attribute, text);
+  return source.name === undefined ? fix : { ...fix, title: `Set ${attribute} of ${source.name} to ${text}` };
+}
+
 /** Removes attributes. Returns no fix unless the block itself states them all. */
 export function removeValues({ block, declaration }: BlockAt, attributes: readonly string[]): readonly Fix[] {
   const items = attributes.flatMap((attribute) => attributeIn(block, attribute) ?? []);

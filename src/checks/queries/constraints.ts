@@ -6,7 +6,7 @@ import type { AttributeSchema, BlockSchema, Constraints } from '../../language/s
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { SchemaWord } from '../../model/bind/written-words';
 import { distinct, groupBy } from '../../util/arrays';
-import { attributeIn } from '../edits/text';
+import { blockStating } from './elements';
 import { blockLabelOf, writtenValueOf, type Written } from './syntax';
 
 /** An element of any kind. */
@@ -28,15 +28,6 @@ export interface ConstrainedValue {
   readonly schema: ValueSchema;
   readonly value: unknown;
   readonly defaults: BoundDeclaration['defaults'];
-}
-
-/** Returns the block that states an attribute for an element: its own, or that in `defaults`. */
-export function blockStating(
-  { defaults }: Pick<BoundDeclaration, 'defaults'>,
-  element: AnyElement,
-  attribute: string,
-): Written | undefined {
-  return [element, defaults.blocks.get(element.kind)].find((source) => source && attributeIn(source.block, attribute));
 }
 
 /** Returns where a value is written. */

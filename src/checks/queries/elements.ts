@@ -87,9 +87,18 @@ function hasNoPath({ path }: Volume): boolean {
   return path === undefined;
 }
 
-/** Returns the block that gives a virtual machine the value of an attribute: its own, or that in `defaults`. */
+/** Returns the block that states an attribute for an element: its own, or that in `defaults`. */
+export function blockStating(
+  { defaults }: Pick<BoundDeclaration, 'defaults'>,
+  element: Written & { readonly kind: string },
+  attribute: string,
+): Written | undefined {
+  return [element, defaults.blocks.get(element.kind)].find(
+    (source) => source && attributeItemsOf(source, attribute).length > 0,
+  );
+}
+
+/** Returns the block in which to change an attribute of a virtual machine: its own if that states it, or else that in `defaults`. */
 export function machineBlockWith(bound: BoundDeclaration, machine: VirtualMachine, name: string): Written {
-  return attributeItemsOf(machine, name).length > 0
-    ? machine
-    : (bound.defaults.blocks.get('virtual_machine') ?? machine);
+  return blockStating(bound, machine, name) ?? bound.defaults.blocks.get('virtual_machine') ?? machine;
 }

@@ -76,6 +76,12 @@ function placeHint(name: string, block: Block, schema: BlockSchema): string {
     return ' The cluster starts a virtual machine in a group block by itself, unless the group has priority = no_auto_start.';
   if (block.keyword.text === 'virtual_machine' && /^(?:clustered|highly_?available)$/i.test(name))
     return ' It is clustered if it is inside a group block.';
+  if (block.keyword.text === 'group' && /^possible_?owners?$/i.test(name))
+    return ' Write possible_owners = […] in one of its resources.';
+  if (/^ip(?:_?address)?$/i.test(name))
+    return block.keyword.text === 'group'
+      ? ' Write ip_address NAME { address = "…" }.'
+      : ' Only the addresses of roles are needed, as ip_address blocks in their groups.';
   const inner = suggestInnerBlock(name, schema);
   if (inner !== undefined) return ` Put it in a ${inner} block.`;
   if (block.keyword.text === 'quorum') return ' Name the disk, file share or account with witness = ….';

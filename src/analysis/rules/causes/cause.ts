@@ -1,5 +1,6 @@
 /** Finds the setting that keeps services down after a failure, by simulating the failure again with that setting corrected. */
-import { attributeIn, type BlockAt } from '../../../checks/edits/text';
+import type { BlockAt } from '../../../checks/edits/text';
+import { blockStating } from '../../../checks/queries/elements';
 import { writtenValueOf } from '../../../checks/queries/syntax';
 import type { Finding, Fix, Related } from '../../../language/declaration';
 import { spanTouches } from '../../../language/span';
@@ -21,10 +22,8 @@ const maxCorrections = { small: 8, large: 1 } as const;
 
 /** Returns the block that gives an element the value of an attribute: its own, or that in `defaults`. */
 export function blockWithAttribute({ bound }: Design, element: AnyElement, attribute: string): BlockAt {
-  if (attributeIn(element.block, attribute)) return element;
-  const defaults = bound.find(({ declaration }) => declaration === element.declaration)?.defaults;
-  const inherited = defaults?.blocks.get(element.kind);
-  return inherited && attributeIn(inherited.block, attribute) ? inherited : element;
+  const own = bound.find(({ declaration }) => declaration === element.declaration);
+  return (own && blockStating(own, element, attribute)) ?? element;
 }
 
 /** Returns the cause of the losses in an outcome; undefined if no single setting explains them. */

@@ -4,10 +4,10 @@ import type { Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import type { Group } from '../../../model/elements';
 import { hasAvailabilityGroup } from '../../../model/replicas';
+import { setValueOf } from '../../edits/value-fixes';
 import { allGroupsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
 import { hasSyntaxErrors, isUnreadable, writtenValueOf } from '../../queries/syntax';
-import { changeSetting } from '../../written-settings';
 
 /** Finds groups with failback but without preferred owners. They have no node to fail back to. */
 export const failbackWithoutEffect: DeclarationRule = {
@@ -29,12 +29,12 @@ export const failbackWithoutEffect: DeclarationRule = {
               detail: 'Add preferred_owners.',
             }),
         place: writtenValueOf(group, 'auto_failback'),
-        fixes: [...preferOwner(group), changeSetting(group, 'auto_failback', 'false')],
+        fixes: [...preferOwner(group), setValueOf(group, 'auto_failback', 'false')],
       })),
 };
 
 function preferOwner(group: Group): readonly Fix[] {
   const { owner } = group.values;
   if (!owner || hasAvailabilityGroup(group)) return [];
-  return [changeSetting(group, 'preferred_owners', `[${writeName(owner.name)}]`)];
+  return [setValueOf(group, 'preferred_owners', `[${writeName(owner.name)}]`)];
 }

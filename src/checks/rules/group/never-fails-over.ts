@@ -1,10 +1,10 @@
 /** The rule `group/never-fails-over`, explained in docs/rules/group/never-fails-over.md. */
 
 import { findingSubject } from '../../../language/declaration';
-import { allGroupsIn } from '../../queries/elements';
+import { removeValues } from '../../edits/value-fixes';
+import { blockStating, allGroupsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
 import { writtenValueOf } from '../../queries/syntax';
-import { blockThatSets, removeSetting } from '../../written-settings';
 
 /** Finds groups with a failover threshold of 0. They never fail over. */
 export const neverFailsOver: DeclarationRule = {
@@ -19,6 +19,6 @@ export const neverFailsOver: DeclarationRule = {
         detail: 'Allow at least one failover.',
         place: writtenValueOf(group, 'failover_threshold'),
         subjects: [findingSubject(group)],
-        fixes: removeSetting(blockThatSets(bound, group, 'failover_threshold') ?? group, 'failover_threshold'),
+        fixes: removeValues(blockStating(bound, group, 'failover_threshold') ?? group, ['failover_threshold']),
       })),
 };

@@ -42,7 +42,10 @@ function unconnected(cluster: Cluster, group: Group): readonly Found[] {
     if (dependency.kind === 'and' || omitted.length > 0) {
       const message = `Role ${group.name} cannot come online: it needs ${names} at once, but no node is in all their networks.`;
       const detail = 'Join the addresses of different subnets with “or”.';
-      return [{ message, detail, place: dependencyPlace(dependency), fixes: joinWith(dependency, 'or', omitted) }];
+      const related = [{ place: blockHeaderOf(first), message: `${first.name} is here.`, canHide: true } as const];
+      return [
+        { message, detail, place: dependencyPlace(dependency), related, fixes: joinWith(dependency, 'or', omitted) },
+      ];
     }
   }
   return [

@@ -2,10 +2,10 @@
 
 import type { Group } from '../../../model/elements';
 import { ofEach } from '../../../util/arrays';
+import { setValueOf } from '../../edits/value-fixes';
 import { groupsIn } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule } from '../../rule';
-import { changeSetting } from '../../written-settings';
 
 /** Settings that keep the cluster from starting a role, each with the value that lets it start. */
 const obstacles = [
@@ -36,7 +36,7 @@ export const waitsForOffline: DeclarationRule = {
             detail: `${group.name} is delayed, or runs without it.`,
             place: writtenValueOf(provider, attribute),
             related: [{ place: ref.place, message: `${group.name} waits for it here.` }],
-            fixes: second ? [] : [changeSetting(provider, attribute, remedy)],
+            fixes: second ? [] : [setValueOf(provider, attribute, remedy)],
           },
         ];
       }),

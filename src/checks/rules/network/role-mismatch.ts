@@ -6,13 +6,13 @@ import type { Network, Resource } from '../../../model/elements';
 import { carriesClients, carriesHeartbeats, isConnected, isInSubnet, networkOfAddress } from '../../../model/networks';
 import { isPool } from '../../../model/pools';
 import { ofEach } from '../../../util/arrays';
+import { setValueOf } from '../../edits/value-fixes';
 import type { Checked } from '../../facts/types';
 import { elementsIn, groupsIn } from '../../queries/elements';
 import { blockStorageOn, hasVirtualSwitches, storagesOn } from '../../queries/network-uses';
 import { hasMisspelled, writtenValueOf } from '../../queries/syntax';
 import { mayMissSome } from '../../queries/unparsed';
 import type { DeclarationRule, Found } from '../../rule';
-import { changeSetting } from '../../written-settings';
 
 /** Finds networks whose role does not fit what the design uses them for. */
 export const networkRoleMismatch: DeclarationRule = {
@@ -41,7 +41,7 @@ function closedToPool(cluster: Cluster, network: Network): readonly Found[] {
       detail: 'Unlike iSCSI, Storage Spaces Direct only uses networks that allow cluster communication.',
       place: writtenValueOf(network, 'role'),
       related: [{ place: writtenValueOf(pool, 'networks'), message: `${pool.name} lists it here.` }],
-      fixes: [changeSetting(network, 'role', 'cluster')],
+      fixes: [setValueOf(network, 'role', 'cluster')],
     },
   ];
 }
@@ -64,7 +64,7 @@ function sharedWithStorage(cluster: Cluster, network: Network): readonly Found[]
       severity: isDedicated ? 'warning' : 'info',
       place: writtenValueOf(network, 'role'),
       related: [{ place: writtenValueOf(storage, 'networks'), message: `${storage.name} lists it here.` }],
-      fixes: isDedicated ? [changeSetting(network, 'role', 'none')] : [],
+      fixes: isDedicated ? [setValueOf(network, 'role', 'none')] : [],
     },
   ];
 }
@@ -83,7 +83,7 @@ function withoutClients(design: Checked, network: Network): readonly Found[] {
       detail: 'Give the network of the clients the role cluster_and_client, or declare it.',
       place: writtenValueOf(network, 'role'),
       related: others.map((other) => ({ place: blockHeaderOf(other), message: `${other.name} is closed to clients.` })),
-      fixes: [network, ...others].map((candidate) => changeSetting(candidate, 'role', 'cluster_and_client')),
+      fixes: [network, ...others].map((candidate) => setValueOf(candidate, 'role', 'cluster_and_client')),
     },
   ];
 }
@@ -101,7 +101,7 @@ function closedToAddress(cluster: Cluster, resource: Resource): readonly Found[]
       detail: `Use an address in a network for clients, or change the role of ${network.name}.`,
       place: writtenValueOf(resource, resource.values.network ? 'network' : 'address'),
       related: [{ place: writtenValueOf(network, 'role'), message: `${network.name} has the role ${role}.` }],
-      fixes: blockStorageOn(cluster, network) ? [] : [changeSetting(network, 'role', 'cluster_and_client')],
+      fixes: blockStorageOn(cluster, network) ? [] : [setValueOf(network, 'role', 'cluster_and_client')],
     },
   ];
 }

@@ -8,13 +8,13 @@ import { carriesHeartbeats, isConnected } from '../../../model/networks';
 import { heartbeatPathsOf, isCablingValid, pairsSeparatedBy, wrongCable } from '../../../model/single-paths';
 import { areInDifferentSites } from '../../../model/sites';
 import { groupBy } from '../../../util/arrays';
+import { setValueOf } from '../../edits/value-fixes';
 import { formatSomeNames } from '../../phrases';
 import { blockStorageOn } from '../../queries/network-uses';
 import { networkLinksOf } from '../../queries/nodes';
 import type { DesignRule, Found } from '../../rule';
 import { mayMissSome } from '../../queries/unparsed';
 import { byAdapterBlock, formatNodes, wrongCableFindings } from '../../single-path-findings';
-import { changeSetting } from '../../written-settings';
 
 /** Finds networks, adapters and switches whose failure separates nodes, because nothing else carries their heartbeats. */
 export const singlePath: DesignRule = {
@@ -62,11 +62,15 @@ function singleNetworks(cluster: Cluster): readonly Found[] {
       message: `${subject} for heartbeats between ${formatNodes(nodes)}.`,
       detail: `If it fails, ${partitioned}. Add a second cluster network.`,
       place: blockHeaderOf(first),
-      related: others.map((network) => ({ place: blockHeaderOf(network), message: `${network.name} is here.` })),
+      related: others.map((network) => ({
+        place: blockHeaderOf(network),
+        message: `${network.name} is here.`,
+        canHide: true as const,
+      })),
       fixes: cluster.networks.all
         .filter((network) => network.values.role === 'none' && !blockStorageOn(cluster, network))
         .filter((network) => others.length === 0 && nodes.every((node) => isConnected(node, network)))
-        .map((network) => changeSetting(network, 'role', 'cluster')),
+        .map((network) => setValueOf(network, 'role', 'cluster')),
     };
   });
 }

@@ -4,7 +4,7 @@ import { speedUnits, writeSpeed } from '../../../language/schema/units';
 import { carriesHeartbeats } from '../../../model/networks';
 import { changeUnit } from '../../edits/value-fixes';
 import { anyKey } from '../../facts/fact';
-import { blockStating } from '../../queries/constraints';
+import { blockStating } from '../../queries/elements';
 import { isPlausible } from '../../queries/quantities';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule } from '../../rule';

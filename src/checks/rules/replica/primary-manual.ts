@@ -1,12 +1,12 @@
 /** The rule `replica/primary-manual`, explained in docs/rules/replica/primary-manual.md. */
 
 import { ofEach } from '../../../util/arrays';
+import { setValueOf } from '../../edits/value-fixes';
 import { formatSomeNames } from '../../phrases';
 import { allGroupsIn } from '../../queries/elements';
 import { failoverReplicasOf } from '../../queries/failover-replicas';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule } from '../../rule';
-import { changeSetting } from '../../written-settings';
 
 /** Finds availability groups in which only secondary replicas are set to automatic failover. */
 export const primaryManual: DeclarationRule = {
@@ -27,7 +27,7 @@ export const primaryManual: DeclarationRule = {
           detail: 'Both replicas of an automatic failover must be synchronous and automatic.',
           place: writtenValueOf(primary, attribute),
           related: [{ place: writtenValueOf(group, 'owner'), message: 'The owner of the role is the primary.' }],
-          fixes: isOneChange ? [changeSetting(primary, attribute, needed)] : [],
+          fixes: isOneChange ? [setValueOf(primary, attribute, needed)] : [],
         },
       ];
     }),

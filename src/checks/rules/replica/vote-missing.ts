@@ -2,11 +2,11 @@
 
 import { blockHeaderOf } from '../../../language/declaration';
 import { ofEach, present } from '../../../util/arrays';
+import { setValueOf } from '../../edits/value-fixes';
 import { groupsIn } from '../../queries/elements';
 import { failoverReplicasOf } from '../../queries/failover-replicas';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule } from '../../rule';
-import { changeSetting } from '../../written-settings';
 
 /** Finds nodes without a vote that have the primary replica, or take it over automatically. */
 export const replicaVoteMissing: DeclarationRule = {
@@ -26,7 +26,7 @@ export const replicaVoteMissing: DeclarationRule = {
           detail: 'Give these nodes a vote, and take it from those in a recovery site.',
           place: writtenValueOf(node, 'node_weight'),
           related: [{ place: blockHeaderOf(replica), message: 'Its replica is here.' }],
-          fixes: [changeSetting(node, 'node_weight', '1')],
+          fixes: [setValueOf(node, 'node_weight', '1')],
         };
       });
     }),

@@ -3,11 +3,11 @@
 import { isOtherRole, type Group, type Resource } from '../../../model/elements';
 import { availabilityResourcesOf } from '../../../model/replicas';
 import { ofEach } from '../../../util/arrays';
-import { allGroupsIn } from '../../queries/elements';
+import { setValueOf } from '../../edits/value-fixes';
+import { blockStating, allGroupsIn } from '../../queries/elements';
 import { isSqlAgent } from '../../queries/expected-providers';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule } from '../../rule';
-import { blockThatSets, changeSetting } from '../../written-settings';
 
 /** Finds restart actions that prevent the failover of a role without virtual machines. */
 export const resourceFailoverDisabled: DeclarationRule = {
@@ -21,14 +21,14 @@ export const resourceFailoverDisabled: DeclarationRule = {
         const action = resource.values.restart_action;
         const advised = advisedAction(group, resource);
         if (action === 'restart_and_fail_over' || action === advised) return [];
-        const source = blockThatSets(bound, resource, 'restart_action') ?? resource;
+        const source = blockStating(bound, resource, 'restart_action') ?? resource;
         const effect = action === 'none' ? 'neither restarted nor failed over' : 'only restarted on the same node';
         return [
           {
             message: `If ${resource.name} fails, it is ${effect}: restart_action is ${action}.`,
             detail: `Role ${group.name} still fails over if its node fails.`,
             place: writtenValueOf(source, 'restart_action'),
-            fixes: [changeSetting(source, 'restart_action', advised)],
+            fixes: [setValueOf(source, 'restart_action', advised)],
           },
         ];
       }),

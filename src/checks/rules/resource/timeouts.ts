@@ -1,17 +1,16 @@
 /** The rule `resource/timeouts`, explained in docs/rules/resource/timeouts.md. */
 
-import type { Fix, Place } from '../../../language/declaration';
+import { blockHeaderOf, type Fix, type Place } from '../../../language/declaration';
 import { commonResourceAttributes } from '../../../language/schema/resource';
 import { writeDuration } from '../../../language/schema/units';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import { concatenated, ofEach } from '../../../util/arrays';
 import { isVirtualMachine, type Resource } from '../../../model/elements';
 import { formatList } from '../../../util/text';
-import { resourcesIn } from '../../queries/elements';
+import { blockStating, resourcesIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
 import { attributeIn, setAttribute } from '../../edits/text';
 import { writtenValueOf } from '../../queries/syntax';
-import { blockThatSets } from '../../written-settings';
 
 type Timeout = 'retry_period_on_failure' | 'restart_period' | 'pending_timeout' | 'deadlock_timeout';
 
@@ -60,8 +59,8 @@ export const timeouts: DeclarationRule = {
 /** Returns the place of the first of these attributes that the design sets. */
 function firstWritten(bound: BoundDeclaration, resource: Resource, attributes: readonly string[]): Place {
   const own = attributes.find((name) => attributeIn(resource.block, name));
-  const name = own ?? attributes.find((inherited) => blockThatSets(bound, resource, inherited)) ?? '';
-  return writtenValueOf(blockThatSets(bound, resource, name) ?? resource, name);
+  const name = own ?? attributes.find((inherited) => blockStating(bound, resource, inherited)) ?? '';
+  return writtenValueOf(blockStating(bound, resource, name) ?? resource, name);
 }
 
 /** Sets a timeout in `defaults` if the finding is there. No fix above the largest value that Windows accepts. */
@@ -84,7 +83,9 @@ function contradiction(bound: BoundDeclaration, resource: Resource, pair: Pair):
   if (values[shorter] <= values[longer]) return [];
   const message = describe(resource, writeDuration(values[shorter]), writeDuration(values[longer]));
   const place = firstWritten(bound, resource, [blamed, shorter, longer]);
-  return [{ message, place, fixes: raise(bound, resource, place, [longer], values[shorter]) }];
+  const heir = { place: blockHeaderOf(resource), message: `${resource.name} is here.`, canHide: true } as const;
+  const related = place.declaration === resource.declaration ? [] : [heir];
+  return [{ message, place, related, fixes: raise(bound, resource, place, [longer], values[shorter]) }];
 }
 
 /** A virtual machine reports its progress, so its start does not time out. */

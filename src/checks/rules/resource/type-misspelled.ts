@@ -4,10 +4,10 @@ import { resourceBlocks } from '../../../language/schema/resource';
 import { writeString } from '../../../language/tokens';
 import { ofEach } from '../../../util/arrays';
 import { correctedSpelling } from '../../../util/text';
-import { resourcesIn } from '../../queries/elements';
+import { setValueOf } from '../../edits/value-fixes';
+import { blockStating, resourcesIn } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule } from '../../rule';
-import { blockThatSets, changeSetting } from '../../written-settings';
 
 const knownTypes = [
   ...Object.values(resourceBlocks).flatMap((block) => ('property' in block ? block.property : [])),
@@ -43,13 +43,13 @@ export const typeMisspelled: DeclarationRule = {
       const meant =
         typesByLetters.get(letters) ?? typesByLetters.get(correctedSpelling(letters, [...typesByLetters.keys()]) ?? '');
       if (meant === undefined || meant.toLowerCase() === type.toLowerCase()) return [];
-      const source = blockThatSets(bound, resource, 'type') ?? resource;
+      const source = blockStating(bound, resource, 'type') ?? resource;
       return [
         {
           message: `"${type}" is not a known resource type. Did you mean "${meant}"?`,
           detail: 'Checks, simulations and scripts only recognize the exact name.',
           place: writtenValueOf(source, 'type'),
-          fixes: [changeSetting(source, 'type', writeString(meant))],
+          fixes: [setValueOf(source, 'type', writeString(meant))],
         },
       ];
     }),

@@ -5,11 +5,11 @@ import type { Cluster } from '../../../model/cluster';
 import type { Storage } from '../../../model/elements';
 import { isPool, serversOf } from '../../../model/pools';
 import { countOf } from '../../../util/text';
+import { setValueOf } from '../../edits/value-fixes';
 import { elementsIn } from '../../queries/elements';
 import { releaseName } from '../../queries/releases';
 import { isUnreadable, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
-import { changeSetting } from '../../written-settings';
 
 export const poolUnsupported: DeclarationRule = {
   code: 'storage/pool-unsupported',
@@ -34,9 +34,7 @@ function tooFewDrives(pool: Storage): readonly Found[] {
   const { drives } = pool.values;
   if (drives === undefined || drives >= minimumDrives) return [];
   const message = `Pool ${pool.name} has ${countOf(drives, 'capacity drive')} in each node, but Windows Server requires at least ${minimumDrives}.`;
-  return [
-    { message, place: writtenValueOf(pool, 'drives'), fixes: [changeSetting(pool, 'drives', `${minimumDrives}`)] },
-  ];
+  return [{ message, place: writtenValueOf(pool, 'drives'), fixes: [setValueOf(pool, 'drives', `${minimumDrives}`)] }];
 }
 
 function withoutCache(pool: Storage): readonly Found[] {
@@ -45,7 +43,7 @@ function withoutCache(pool: Storage): readonly Found[] {
   const message = `Pool ${pool.name} has hard disks but no cache, which Storage Spaces Direct requires for them.`;
   const detail = 'Add two cache drives to each node, and set cache_size.';
   return [
-    { message, detail, place: writtenValueOf(pool, 'drive_type'), fixes: [changeSetting(pool, 'drive_type', 'ssd')] },
+    { message, detail, place: writtenValueOf(pool, 'drive_type'), fixes: [setValueOf(pool, 'drive_type', 'ssd')] },
   ];
 }
 

@@ -44,6 +44,10 @@ function terms(expression: Dependency | undefined, isFree: boolean): readonly Te
 function onSharedVolume(cluster: Cluster, group: Group, resource: Resource, { ref, isFree }: Term): readonly Found[] {
   const disk = sharedVolumeNamed(cluster, ref);
   if (!disk || diskHomeOf(cluster, disk).kind !== 'shared') return [];
+  // A resource has only one path, so `depends_on` is the way to name its further volumes.
+  const folder = resource.kind === 'resource' ? resource.values.path : undefined;
+  const target = folder && resolvePath(cluster, folder.text);
+  if (target && isFree && (target.kind !== 'volume' || target.disk.key !== disk.key)) return [];
   return [
     {
       message: `${resource.name} needs no dependency on ${disk.name}: a Cluster Shared Volume is open on every node.`,

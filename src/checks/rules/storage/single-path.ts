@@ -8,11 +8,11 @@ import type { Adapter, ClusterNode, Network, Storage, Switch } from '../../../mo
 import { pathNetworksOf } from '../../../model/networks';
 import { commonSwitch, isCablingValid, storagePathsOf, wrongCable } from '../../../model/single-paths';
 import { siteOf } from '../../../model/sites';
+import { setValueOf } from '../../edits/value-fixes';
 import { elementsIn } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 import { byAdapterBlock, formatNodes, wrongCableFindings } from '../../single-path-findings';
-import { changeSetting } from '../../written-settings';
 
 /** Finds adapters and switches that carry all paths of a node to a storage. */
 export const storageSinglePath: DeclarationRule = {
@@ -92,7 +92,7 @@ function moveAdapter(
   const isEthernet = values.kind === 'iscsi' || values.kind === 'smb';
   return switchesBeside(cluster, current, cluster.networks.all)
     .filter((other) => values.switches?.some(({ key }) => key === other.key) ?? isEthernet)
-    .map(({ name }) => changeSetting(adapter, 'switch', writeName(name)));
+    .map(({ name }) => setValueOf(adapter, 'switch', writeName(name)));
 }
 
 /** Reports a storage that lists one switch, although these nodes have their paths on several. */
@@ -109,7 +109,7 @@ function onOneSwitch(cluster: Cluster, storage: Storage, nodes: readonly Cluster
       detail: 'If it fails or restarts, the nodes lose the storage. Connect the storage to a second switch.',
       place: writtenValueOf(storage, 'switches'),
       fixes: switchesBeside(cluster, only, pathNetworksOf(storage)).map(({ name }) =>
-        changeSetting(storage, 'switches', `[${writeName(only.name)}, ${writeName(name)}]`),
+        setValueOf(storage, 'switches', `[${writeName(only.name)}, ${writeName(name)}]`),
       ),
     },
   ];

@@ -3,7 +3,8 @@
 import type { Fix } from '../../../language/declaration';
 import { setAttribute } from '../../edits/text';
 import { changeUnit, setValue, writtenNumber } from '../../edits/value-fixes';
-import { blockStating, ValueSelection, type ConstrainedValue } from '../../queries/constraints';
+import { ValueSelection, type ConstrainedValue } from '../../queries/constraints';
+import { blockStating } from '../../queries/elements';
 import { exceedsLimit, fitsElement, isPlausible, swappedAttributes } from '../../queries/quantities';
 import { writtenValueOf, type Written } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';

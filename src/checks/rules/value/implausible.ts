@@ -2,7 +2,8 @@
 
 import { writeDuration, writeSize, writeSpeed } from '../../../language/schema/units';
 import { changeUnit, setValue, writtenNumber } from '../../edits/value-fixes';
-import { blockStating, placeOfValue, ValueSelection, type ConstrainedValue } from '../../queries/constraints';
+import { placeOfValue, ValueSelection, type ConstrainedValue } from '../../queries/constraints';
+import { blockStating } from '../../queries/elements';
 import { isInPlausibleRange, swappedAttributes } from '../../queries/quantities';
 import type { DeclarationRule, Found } from '../../rule';
 import { sizeWithSeparator } from '../language/ambiguous-size';
