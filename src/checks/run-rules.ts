@@ -12,6 +12,7 @@ import type { DeclarationRule, DesignRule, Found, Rule } from './rule';
 import { withIntendedFixes } from './intended/fixes';
 import { checksFor, namedFacts, type ApplicableChecks, type NamedFact } from './rule-index';
 import { allRules } from './rules';
+import { withoutUnfoundedAdvice } from './unreadable-values';
 
 /** Number of declarations in a slice of a check; takes a few milliseconds. */
 export const declarationsInSlice = 100;
@@ -167,7 +168,7 @@ export function listFindings(
     const isFirst = rule.oncePerPlace === true ? oncePerPlace() : undefined;
     for (const one of found) if (isFirst?.(one.place) ?? true) list.push(one);
   }
-  return withIntendedFixes(design.cluster, list);
+  return withIntendedFixes(design.cluster, withoutUnfoundedAdvice(list));
 }
 
 /** Creates a filter that accepts each place once. */

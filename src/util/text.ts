@@ -5,9 +5,12 @@
  * (optimal string alignment distance). The result is at most `limit` + 1.
  */
 export function editDistance(left: string, right: string, limit: number): number {
-  const a = left.toLowerCase();
-  const b = right.toLowerCase();
-  if (Math.abs(a.length - b.length) > limit) return limit + 1;
+  if (Math.abs(left.length - right.length) > limit) return limit + 1;
+  // Paths begin alike, which needs no edits.
+  let common = 0;
+  while (common < left.length && left[common] === right[common]) common += 1;
+  const a = left.slice(common).toLowerCase();
+  const b = right.slice(common).toLowerCase();
   let previous = Array.from({ length: b.length + 1 }, (_, index) => index);
   let beforePrevious: readonly number[] = [];
   for (let row = 1; row <= a.length; row += 1) {

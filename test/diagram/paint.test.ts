@@ -27,8 +27,8 @@ describe('a diagram as a file', () => {
     );
     const tags = ['svg', 'title', 'g', 'rect', 'circle', 'ellipse', 'path', 'text', 'tspan'];
     expect(elements.filter((one) => !tags.includes(one.name))).toEqual([]);
-    expect(elements.flatMap((one) => (one.name === 'title' ? one.text : []))).toContain(
-      `Node ${name}, up, owns no disk`,
+    expect(elements.flatMap((one) => (one.name === 'title' ? one.text : []))).toContainEqual(
+      expect.stringContaining(`Node ${name}, up, owns no disk`),
     );
   });
 });

@@ -1,13 +1,13 @@
 /** The fix for a disk that has the path of a Cluster Shared Volume, but is not declared as one. */
 
-import type { Fix } from '../../language/declaration';
+import type { CommonCause, Fix } from '../../language/declaration';
 import { blocks } from '../../language/schema/schema';
 import { isAtLeast } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import type { Disk } from '../../model/elements';
 import { sharedVolumePath } from '../../model/paths';
 import { diskHomeOf } from '../queries/disks';
-import { hasMisspelled, hasSyntaxErrors } from '../queries/syntax';
+import { blockLabelOf, hasMisspelled, hasSyntaxErrors } from '../queries/syntax';
 import { attributeIn, attributeText, insertStatements, setAttribute } from './text';
 
 /** Returns the fix that sets `shared_volume`, if all volumes are under ClusterStorage and no role declares the disk. */
@@ -24,4 +24,12 @@ export function sharedVolumeFix(cluster: Cluster, disk: Disk): readonly Fix[] {
     ? setAttribute(disk, 'shared_volume', 'true')
     : insertStatements(disk, [attributeText(disk, 'shared_volume', 'true', last)], last);
   return [{ title: `Set shared_volume to true for ${disk.name}`, preferred: false, edits: [edit] }];
+}
+
+/** Returns a missing `shared_volume` as the cause of findings about a disk; undefined if the fix does not apply. */
+export function missingSharedVolume(cluster: Cluster, disk: Disk, affected: string): CommonCause | undefined {
+  const [fixes, [volume]] = [sharedVolumeFix(cluster, disk), disk.volumes];
+  if (fixes.length === 0 || !volume) return undefined;
+  const message = `${volume.name} is the path of a Cluster Shared Volume, but disk ${disk.name} is not one.`;
+  return { message, place: blockLabelOf(volume), affected, fixes };
 }

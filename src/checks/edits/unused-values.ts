@@ -62,7 +62,8 @@ export class UnusedValues {
         resource.kind === 'network_name' ? (resource.values.computer_name?.toLowerCase() ?? resource.key) : [],
       ),
     ]);
-    const valid = formatProblems['computer name'](wanted)?.guess ?? wanted;
+    const problemOf = formatProblems['computer name'];
+    const valid = [wanted, problemOf(wanted)?.guess ?? ''].find((name) => !problemOf(name)) ?? 'ROLE1';
     const next = (name: string): string => {
       const successor = successorOf(name);
       return successor.length > maxNameLength.netBios ? `${name.slice(0, -4)}2` : successor;

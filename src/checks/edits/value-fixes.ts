@@ -47,6 +47,9 @@ export function writtenNumber({ block }: BlockAt, attribute: string): NumberValu
   return value?.kind === 'number' ? value : undefined;
 }
 
+/** Values that differ by this factor probably differ in their unit. */
+export const unitFactor = 30;
+
 /** Keeps the number, and takes the nearest other unit with which the value fits. */
 export function changeUnit(source: BlockAt, attribute: string, fits: (value: number) => boolean): readonly Fix[] {
   const written = writtenNumber(source, attribute);

@@ -7,14 +7,16 @@ import { ValueSelection, type AnyElement, type ConstrainedValue } from './constr
 
 export const uniqueValues = new ValueSelection(({ unique }) => unique !== undefined);
 
+/** Further uses of one value are reported when these are corrected: thousands of findings would delay typing. */
+export const maxCopies = 50;
+
 /** Each returns the same text for all spellings of a value; undefined if the value can be repeated or is invalid. */
 const identities: Readonly<Record<UniqueKind, (text: string, element: AnyElement) => string | undefined>> = {
   address: (text) => {
     const address = readAddress(text.trim());
     return address && writeAddress(address);
   },
-  // The network name in the core group is that of the cluster itself.
-  'computer name': (text, { group }) => (group === 'cluster group' ? undefined : text),
+  'computer name': (text) => text,
   LUN: (text, { values }) => {
     const storage = values['storage'] as Ref | undefined;
     // Many iSCSI arrays present each disk as LUN 0 of its own target.

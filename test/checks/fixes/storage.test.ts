@@ -38,6 +38,7 @@ const rows: readonly Row[] = [
   {
     code: 'storage/resiliency-unsupported',
     what: 'removes the setting from other storage',
+    title: 'Remove resiliency',
     before: pool('sas', '  resiliency = dual_parity'),
     after: pool('sas', ''),
   },

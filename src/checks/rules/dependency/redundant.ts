@@ -2,13 +2,7 @@
 
 import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
-import {
-  hasImpliedDependencies,
-  isDiskResource,
-  isSqlServer,
-  isVirtualMachine,
-  type Resource,
-} from '../../../model/elements';
+import { hasImpliedDependencies, isDiskResource, isVirtualMachine, type Resource } from '../../../model/elements';
 import { resolvePath } from '../../../model/paths';
 import { requiredProvidersOf, provides } from '../../../model/required-providers';
 import type { Dependency, Ref } from '../../../model/values';
@@ -91,9 +85,9 @@ function isDemanded(design: Checked, resource: Resource, ref: Ref): boolean {
   const provider = cluster.resources.get(ref.key);
   if (!provider || isDiskResource(resource)) return true;
   if (requiredProvidersOf(resource).some((need) => provides(provider, need))) return true;
-  if (isSqlServer(resource) && isDiskResource(provider)) return true;
-  if (resource.kind === 'file_share' || resource.kind === 'resource')
-    return isDiskOf(cluster, resource.values.path?.text, ref);
+  // Some types, such as SQL Server, only use the disks that they depend on directly.
+  if (resource.kind === 'resource' && isDiskResource(provider)) return true;
+  if (resource.kind === 'file_share') return isDiskOf(cluster, resource.values.path?.text, ref);
   if (isVirtualMachine(resource)) {
     if (resource.values.configuration?.key === ref.key) return true;
     if (resource.passthroughDisks.some(({ disk }) => disk.key === ref.key)) return true;

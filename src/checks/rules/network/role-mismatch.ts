@@ -6,6 +6,7 @@ import type { Network, Resource } from '../../../model/elements';
 import { carriesClients, carriesHeartbeats, isConnected, isInSubnet, networkOfAddress } from '../../../model/networks';
 import { isPool } from '../../../model/pools';
 import { ofEach } from '../../../util/arrays';
+import { attributeIn } from '../../edits/text';
 import { setValueOf } from '../../edits/value-fixes';
 import type { Checked } from '../../facts/types';
 import { elementsIn, groupsIn } from '../../queries/elements';
@@ -49,6 +50,8 @@ function closedToPool(cluster: Cluster, network: Network): readonly Found[] {
 function sharedWithStorage(cluster: Cluster, network: Network): readonly Found[] {
   const storage = blockStorageOn(cluster, network);
   if (!storage || !carriesHeartbeats(network) || hasMisspelled(network, 'role')) return [];
+  // Without a kind of its own, it may be meant as a pool, which needs this role.
+  if (!attributeIn(storage.block, 'kind')) return [];
   // Guests reach their storage through a virtual switch, and a design with one network leaves out such details.
   const ofGuests = cluster.guestClusters.all.flatMap(({ values }) => values.storage ?? []);
   if (ofGuests.some(({ key }) => key === storage.key) || cluster.networks.all.length === 1) return [];

@@ -68,7 +68,7 @@ function faultOf(design: Checked, scope: QuorumScope): Fault | undefined {
   // Other rules report a disk that is not declared.
   const defect = witnessDefectOf(design.cluster, quorum);
   if (defect && defect !== 'disk' && !lacksImportedPath(quorum))
-    return formFault(design.cluster, scope, witness, defects[defect]);
+    return formFault(design, scope, witness, defects[defect]);
   if (!isHost) return undefined;
   if (kind === 'disk') return disk && diskFault(design, scope, disk);
   return kind === 'share' ? shareFault(design, scope, witness.text) : undefined;
@@ -82,7 +82,9 @@ const defects = {
   release: 'a cloud witness needs Windows Server 2016 or later',
 } as const;
 
-function formFault(cluster: Cluster, scope: QuorumScope, witness: WitnessValue, why: string): Fault {
+function formFault(design: Checked, scope: QuorumScope, witness: WitnessValue, why: string): Fault {
+  const { cluster } = design;
+  const asDisk = witness.text.includes('\\') ? [] : useFreeDisk(design, scope);
   const problem = isWitnessUnusable(cluster, scope.quorum)
     ? `has no vote: ${why}`
     : 'counts as a cloud witness, but is not the name of a storage account';
@@ -91,18 +93,25 @@ function formFault(cluster: Cluster, scope: QuorumScope, witness: WitnessValue, 
     message: `The witness "${witness.text}" ${problem}.`,
     detail: String.raw`Write a share as "\\SERVER\Share", a declared disk by its name, and an account in lowercase letters and digits. For no witness, remove the attribute.`,
     related: [],
-    fixes: [...respell(cluster, scope, witness), useShare(scope)],
+    fixes: [...asDisk, ...respell(cluster, scope, witness), useShare(scope)],
   };
 }
 
-/** Adds the backslashes in front of a share, or corrects the capitals of an account. */
+/** Corrects the backslashes in front of a share, or the capitals of an account. */
 function respell(cluster: Cluster, { quorum }: QuorumScope, witness: WitnessValue): readonly Fix[] {
   const { text, key, place } = witness;
-  const meant = /^[^\\:]+\\/.test(text) ? `\\\\${text}` : key;
+  const isShare = /^\\?[^\\:]+\\/.test(text);
+  const meant = isShare ? text.replace(/^\\?/, '\\\\') : key;
   const respelt = quorum && { ...quorum, values: { ...quorum.values, witness: { ...witness, text: meant } } };
   if (witnessDefectOf(cluster, respelt) !== undefined) return [];
   const newText = writeString(meant);
-  return [{ title: `Change to ${newText}`, preferred: false, edits: [{ place, newText }] }];
+  return [
+    {
+      title: `Change to ${newText}${isShare ? '' : ', as a cloud witness'}`,
+      preferred: false,
+      edits: [{ place, newText }],
+    },
+  ];
 }
 
 function diskFault(design: Checked, scope: QuorumScope, disk: Disk): Fault | undefined {

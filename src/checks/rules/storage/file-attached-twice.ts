@@ -4,13 +4,14 @@ import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import type { Vhd, VirtualMachine } from '../../../model/elements';
 import { resolveInGroup } from '../../../model/paths';
-import { ofEach } from '../../../util/arrays';
+import { present, ofEach } from '../../../util/arrays';
 import { folderNamed } from '../../edits/machine-folder';
 import { folderNameOf, successorOf } from '../../edits/unused-values';
 import { replaceValue } from '../../edits/value-fixes';
 import type { Checked } from '../../facts/types';
 import { machinesIn } from '../../queries/elements';
 import { namesFile } from '../../queries/files';
+import { maxCopies } from '../../queries/unique-values';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual hard disks that are already attached, unless they are the shared disks of a guest cluster. */
@@ -26,6 +27,7 @@ function attachedTwice(design: Checked, machine: VirtualMachine, vhd: Vhd): read
   const { cluster, facts } = design;
   const equal = facts.vhds(vhd.key);
   if (equal.length < 2 || !namesFile(vhd.name)) return [];
+  if (!equal.slice(0, maxCopies).includes(vhd)) return [];
   const own = machine.vhds.find(({ key }) => key === vhd.key);
   // Of two virtual machines, the file belongs to the one that its folder is named after.
   const named = equal.slice(0, 2).find((file) => folderNamed(cluster, file.name, file.machine));
@@ -37,7 +39,9 @@ function attachedTwice(design: Checked, machine: VirtualMachine, vhd: Vhd): read
       ...problem,
       place: vhd.path.place,
       related: [{ place: first.path.place, message: 'It is also attached here.' }],
-      fixes: [replaceValue(vhd.path.place, writeString(ownPath(design, vhd.name, machine, other)))],
+      fixes: present(ownPath(design, vhd.name, machine, other)).map((path) =>
+        replaceValue(vhd.path.place, writeString(path)),
+      ),
     },
   ];
   if (own !== vhd) return report({ message: `${vhd.name} is attached to ${machine.name} twice.` });
@@ -59,14 +63,18 @@ function locationOf(cluster: Cluster, { group, values }: VirtualMachine, { path 
 }
 
 /** Returns an unused path. A folder or file that is named after the other virtual machine is named after this one. */
-function ownPath({ cluster, facts }: Checked, path: string, machine: VirtualMachine, other: VirtualMachine): string {
+function ownPath(
+  { cluster, facts }: Checked,
+  path: string,
+  machine: VirtualMachine,
+  other: VirtualMachine,
+): string | undefined {
   const name = folderNameOf(machine.name);
   const folder = folderNamed(cluster, path, other.name);
   const moved = folder ? folder.slice(0, folder.lastIndexOf('\\') + 1) + name + path.slice(folder.length) : path;
   const [, start = '', file = '', extension = ''] = /^(.*\\)?(.*?)(\.[^.]*)?$/.exec(moved) ?? [];
   const stem = file.replace(other.name, () => name);
-  const pathOf = (candidate: string): string => start + candidate + extension;
-  let free = stem;
-  while (facts.vhds(pathOf(free).toLowerCase()).length > 0) free = successorOf(free);
-  return pathOf(free);
+  return [stem, successorOf(stem), `${name}-${stem}`]
+    .map((candidate) => start + candidate + extension)
+    .find((candidate) => facts.vhds(candidate.toLowerCase()).length === 0);
 }

@@ -3,7 +3,7 @@
 import type { Cluster } from '../../../model/cluster';
 import type { Disk, Volume } from '../../../model/elements';
 import { addToCluster } from '../../edits/resources';
-import { sharedVolumeFix } from '../../edits/shared-volume';
+import { missingSharedVolume } from '../../edits/shared-volume';
 import { ofVolumePaths } from '../../queries/elements';
 import { isMountHalfClustered, mountHostOf } from '../../queries/disks';
 import type { DeclarationRule, Found } from '../../rule';
@@ -26,11 +26,8 @@ function half(cluster: Cluster, disk: Disk, volume: Volume): readonly Found[] {
   const host = mountHostOf(cluster, volume);
   if (!host || host.kind === 'unknown' || !isMountHalfClustered(cluster, volume)) return [];
   if (hasMisspelled(disk, 'shared_volume')) return [];
-  const asSharedVolume = sharedVolumeFix(cluster, disk);
-  if (asSharedVolume.length > 0) {
-    const message = `${volume.name} is the path of a Cluster Shared Volume, but disk ${disk.name} is not one.`;
-    return [{ message, place: blockLabelOf(volume), fixes: asSharedVolume }];
-  }
+  const cause = missingSharedVolume(cluster, disk, disk.name);
+  if (cause) return [{ message: cause.message, place: blockLabelOf(volume), fixes: cause.fixes, cause }];
   const onDisk = host.kind === 'disk' ? host.disk : undefined;
   const stays = disk.values.clustered
     ? host.kind === 'disk'

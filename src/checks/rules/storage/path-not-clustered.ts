@@ -4,9 +4,11 @@ import type { Fix } from '../../../language/declaration';
 import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine, type Disk } from '../../../model/elements';
-import type { Resolution } from '../../../model/paths';
+import { resolvePath, type Resolution } from '../../../model/paths';
 import { ofEach } from '../../../util/arrays';
+import { nearest } from '../../../util/text';
 import { addToCluster } from '../../edits/resources';
+import { replaceValue } from '../../edits/value-fixes';
 import type { ClusteredFile } from '../../facts/types';
 import { describeFailedStart } from '../../phrases';
 import { clusteredRoots, isMountHalfClustered, withoutRoot } from '../../queries/disks';
@@ -45,7 +47,7 @@ function unmovableFile(cluster: Cluster, file: ClusteredFile): readonly Found[] 
       detail: describeFailedStart(cluster, group, user),
       place: path.place,
       related: disk ? [{ place: blockLabelOf(disk), message: `Disk ${disk.name} is declared here.` }] : [],
-      fixes: [...moves(cluster, file), ...(disk ? [addToCluster(disk)] : [])],
+      fixes: [...(respelt(cluster, file) ?? moves(cluster, file)), ...(disk ? [addToCluster(disk)] : [])],
     },
   ];
 }
@@ -65,6 +67,17 @@ function userOf({ resource, group }: ClusteredFile): string {
     (one) => isVirtualMachine(one) && one.values.configuration?.key === resource.key,
   );
   return (machine ?? resource).name;
+}
+
+/** A path with a slip in `ClusterStorage` is on a local drive, but no file has to be moved. */
+function respelt(cluster: Cluster, { path }: ClusteredFile): readonly Fix[] | undefined {
+  const folders = path.text.split('\\');
+  const meant = nearest(folders[1] ?? '', ['ClusterStorage']);
+  const target = meant && folders.with(1, meant).join('\\');
+  const found = target === undefined ? undefined : resolvePath(cluster, target);
+  return target && found?.kind === 'volume' && found.disk.values.clustered
+    ? [replaceValue(path.place, writeString(target))]
+    : undefined;
 }
 
 /**

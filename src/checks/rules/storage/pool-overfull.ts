@@ -6,6 +6,7 @@ import { formatSpace, missingSpace, poolSpace, poolsWithReplicas, type PoolSpace
 import { isPool } from '../../../model/pools';
 import { setAttribute } from '../../edits/text';
 import type { Checked } from '../../facts/types';
+import { isPlausible } from '../../queries/quantities';
 import { hasSyntaxErrors, writtenValueOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
 import { minimumDrives } from './pool-unsupported';
@@ -64,7 +65,7 @@ function overfull(design: Checked, space: PoolSpace): Found {
 
 function moreDrives(space: PoolSpace): readonly Fix[] {
   const { storage, servers } = space.pool;
-  if (hasSyntaxErrors(storage.declaration) || space.driveSize === 0) return [];
+  if (hasSyntaxErrors(storage.declaration) || space.driveSize === 0 || !isPlausible(storage, 'drive_size')) return [];
   const fitting = space.drives + Math.ceil(missingSpace(space) / (servers.length * space.driveSize));
   const drives = Math.max(fitting, minimumDrives);
   return [

@@ -1,14 +1,16 @@
 /** Finds drives that Storage Spaces Direct does not support ("Storage Spaces Direct hardware requirements", Microsoft). */
+import { blockHeaderOf, type CommonCause } from '../../../language/declaration';
 import { sizeUnits } from '../../../language/schema/units';
-import { atVersion, type ByVersion } from '../../../language/schema/version';
+import { isAtLeast, atVersion, type ByVersion } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import type { Storage } from '../../../model/elements';
 import { isPool, serversOf } from '../../../model/pools';
 import { countOf } from '../../../util/text';
+import { attributeIn } from '../../edits/text';
 import { setValueOf } from '../../edits/value-fixes';
 import { elementsIn } from '../../queries/elements';
 import { releaseName } from '../../queries/releases';
-import { isUnreadable, writtenValueOf } from '../../queries/syntax';
+import { hasMisspelled, isUnreadable, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 export const poolUnsupported: DeclarationRule = {
@@ -16,10 +18,29 @@ export const poolUnsupported: DeclarationRule = {
   severity: 'warning',
   about: ['storage'],
   check: (declaration, { cluster }) =>
-    elementsIn(declaration, 'storage')
-      .filter(isPool)
-      .flatMap((pool) => [...tooFewDrives(pool), ...withoutCache(pool), ...tooLarge(cluster, pool)]),
+    elementsIn(declaration, 'storage').flatMap((storage) =>
+      isPool(storage)
+        ? [...tooFewDrives(storage), ...withoutCache(storage), ...tooLarge(cluster, storage)]
+        : withoutKind(cluster, storage),
+    ),
 };
+
+/** Returns the cause of settings without effect on a storage that states no kind, and is probably meant as a pool. */
+export function missingPoolKind({ version }: Cluster, storage: Storage, affected: string): CommonCause | undefined {
+  if (attributeIn(storage.block, 'kind') || hasMisspelled(storage, 'kind') || !isAtLeast(version, '2016'))
+    return undefined;
+  return {
+    message: `Storage ${storage.name} has settings of Storage Spaces Direct, but counts as ${storage.values.kind}: it states no kind.`,
+    place: blockHeaderOf(storage),
+    affected,
+    fixes: [setValueOf(storage, 'kind', 'storage_spaces_direct')],
+  };
+}
+
+function withoutKind(cluster: Cluster, storage: Storage): readonly Found[] {
+  const cause = attributeIn(storage.block, 'drives') && missingPoolKind(cluster, storage, 'its drives');
+  return cause ? [{ message: cause.message, place: cause.place, fixes: cause.fixes, cause }] : [];
+}
 
 /** Capacity drives in each node. */
 export const minimumDrives = 4;

@@ -4,10 +4,11 @@ import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
 import { defaultResiliency, isPool, serversOf, whyResiliencyUnsupported } from '../../../model/pools';
-import { attributeIn, removeStatement } from '../../edits/text';
+import { removeValues } from '../../edits/value-fixes';
 import { writtenValueOf } from '../../queries/syntax';
 import { disksIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
+import { missingPoolKind } from './pool-unsupported';
 
 /** Finds resiliency settings that the servers of a pool do not support, or that have no effect on other storage. */
 export const resiliencyUnsupported: DeclarationRule = {
@@ -24,14 +25,15 @@ function unsupported(cluster: Cluster, disk: Disk): readonly Found[] {
   if (resiliency === undefined || !storage) return [];
   const place = writtenValueOf(disk, 'resiliency');
   if (!isPool(storage)) {
-    const own = attributeIn(disk.block, 'resiliency');
-    const edits = own ? [removeStatement(disk.declaration, own.span)] : [];
+    const cause = missingPoolKind(cluster, storage, disk.name);
     return [
       {
         message: `resiliency has no effect on disk ${disk.name}: storage ${storage.name} is not Storage Spaces Direct.`,
         severity: 'warning',
         place,
-        fixes: own ? [{ title: 'Remove resiliency', preferred: true, edits }] : [],
+        related: [{ place: writtenValueOf(storage, 'kind'), message: `${storage.name} is declared here.` }],
+        fixes: [...(cause?.fixes ?? []), ...removeValues(disk, ['resiliency'])],
+        cause,
       },
     ];
   }

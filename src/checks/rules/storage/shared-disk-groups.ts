@@ -4,7 +4,7 @@ import type { Disk, Group } from '../../../model/elements';
 import { ofEach } from '../../../util/arrays';
 import { paragraph } from '../../../util/text';
 import { mergeFix } from '../../edits/merge-fix';
-import { sharedVolumeFix } from '../../edits/shared-volume';
+import { missingSharedVolume } from '../../edits/shared-volume';
 import type { Checked } from '../../facts/types';
 import { formatSomeNames } from '../../phrases';
 import { groupsOnDisk, diskHomeOf } from '../../queries/disks';
@@ -33,8 +33,8 @@ function torn(design: Checked, disk: Disk, groups: readonly Group[]): readonly F
   const { cluster } = design;
   const [first] = groups;
   const home = diskHomeOf(cluster, disk);
-  // storage/mount-point-unclustered reports a disk that only lacks shared_volume.
-  if (!first || sharedVolumeFix(cluster, disk).length > 0) return [];
+  if (!first) return [];
+  const cause = missingSharedVolume(cluster, disk, 'the roles on it');
   const files = design.facts.filesOnDisk(disk.key);
   const elsewhere = files.filter((file) => file.group !== first);
   const wrong = elsewhere.find((file) => file.role === 'vhd') ?? elsewhere[0];
@@ -54,7 +54,8 @@ function torn(design: Checked, disk: Disk, groups: readonly Group[]): readonly F
           .filter((file) => file !== wrong)
           .map((file) => ({ place: file.path.place, message: `${file.resource.name} has this file on ${disk.name}.` })),
       ],
-      fixes: mergeFix(design, groups, home.kind === 'available' ? [disk] : []),
+      fixes: cause?.fixes ?? mergeFix(design, groups, home.kind === 'available' ? [disk] : []),
+      cause,
     },
   ];
 }

@@ -8,8 +8,10 @@ import { bytesPerMb, formatMemory } from '../../../model/memory';
 import type { PathValue } from '../../../model/values';
 import { ofEach, sum, sumBy } from '../../../util/arrays';
 import { setAttribute } from '../../edits/text';
+import { changeUnit, unitFactor } from '../../edits/value-fixes';
 import type { Checked } from '../../facts/types';
 import { disksIn } from '../../queries/elements';
+import { isPlausible } from '../../queries/quantities';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -78,19 +80,19 @@ function overfull(design: Checked, disk: Disk): readonly Found[] {
   const place = writtenValueOf(disk, 'size');
   if (taken > size) {
     const message = `The virtual hard disks on disk ${disk.name} need ${formatSize(taken)}, but it has only ${formatSize(size)}.`;
-    return [{ message, place, related: largest(fixed), fixes: [enlarge(design, disk)] }];
+    return [{ message, place, related: largest(fixed), fixes: enlarge(design, disk) }];
   }
   const left = size - sumBy(vhds, (file) => (file.isFixed ? file.size : file.usedSize));
   if (left >= 0 && left < memory && !hasOversizedMachine(design, disk)) {
     const message = `Disk ${disk.name} has ${formatMemory(left / bytesPerMb)} left, but its virtual machines reserve ${formatMemory(memory / bytesPerMb)} to save their memory.`;
     const detail = 'With the default automatic stop action, Save, a virtual machine does not start without that space.';
     // Only information: a design cannot state another automatic stop action.
-    return [{ message, detail, place, severity: 'info', fixes: [enlarge(design, disk)] }];
+    return [{ message, detail, place, severity: 'info', fixes: enlarge(design, disk) }];
   }
   if (max <= size) return [];
   const message = `The virtual hard disks on disk ${disk.name} can grow to ${formatSize(max)}, but it has only ${formatSize(size)}.`;
   const detail = 'When it is full, the virtual machines on it are paused.';
-  return [{ message, detail, place, related: largest(vhds), severity: 'info', fixes: [enlarge(design, disk)] }];
+  return [{ message, detail, place, related: largest(vhds), severity: 'info', fixes: enlarge(design, disk) }];
 }
 
 /** A virtual machine that is larger than every node has its own finding. */
@@ -100,10 +102,12 @@ function hasOversizedMachine({ cluster, facts }: Checked, disk: Disk): boolean {
     .some((bytes) => cluster.nodes.all.every(({ values }) => bytes > (values.memory ?? 0)));
 }
 
-function enlarge(design: Checked, disk: Disk): Fix {
+function enlarge(design: Checked, disk: Disk): readonly Fix[] {
   const bytes = leastDiskSize(design, disk);
   const edits = [setAttribute(disk, 'size', writeSize(bytes))];
-  return { title: `Enlarge disk ${disk.name} to ${formatSize(bytes)}`, preferred: false, edits };
+  const isFarOff = bytes > unitFactor * (disk.values.size ?? 0);
+  const units = isFarOff ? changeUnit(disk, 'size', (size) => size >= bytes && isPlausible(disk, 'size', size)) : [];
+  return [...units, { title: `Enlarge disk ${disk.name} to ${formatSize(bytes)}`, preferred: false, edits }];
 }
 
 function sizeOf(vhds: readonly StoredFile[]): number {

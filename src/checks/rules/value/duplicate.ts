@@ -12,7 +12,7 @@ import type { Checked } from '../../facts/types';
 import { placeOfValue, type ConstrainedValue } from '../../queries/constraints';
 import { allGroupsIn } from '../../queries/elements';
 import { formatProblems } from '../../queries/text-formats';
-import { uniqueKeyOf, uniqueValues } from '../../queries/unique-values';
+import { maxCopies, uniqueKeyOf, uniqueValues } from '../../queries/unique-values';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds values that another element already has, although the schema says that they are unique. */
@@ -36,10 +36,12 @@ function duplicate(bound: BoundDeclaration, { cluster, facts }: Checked, own: Co
   const { element, schema, value } = own;
   const key = uniqueKeyOf(own);
   if (key === undefined || !schema.unique) return [];
-  const equal = facts.uniqueValues(key);
+  const equal = facts.uniqueValues(key).slice(0, maxCopies);
+  if (!equal.some((other) => other.element.block === element.block)) return [];
   // A computer keeps its name against a role, wherever it is declared.
   const first = equal.find((other) => other.element.group === undefined) ?? equal[0];
   if (!first || first.element.block === element.block) return [];
+  if (['cluster', 'guest_cluster'].includes(first.element.kind) && coreGroup.test(element.group ?? '')) return [];
   const { noun, label } = blocks[first.element.kind];
   // Another rule reports two blocks of one name.
   if (label === 'name' && first.element.kind === element.kind && first.element.key === element.key) return [];
@@ -62,6 +64,9 @@ function duplicate(bound: BoundDeclaration, { cluster, facts }: Checked, own: Co
     },
   ];
 }
+
+/** The core group has the network name of the cluster itself. Windows translates its name, `Cluster Group`. */
+const coreGroup = /^(?:core\b|cluster ?gr|gr.* cl[uú]ster)/;
 
 /** The distances at which a free number is looked for. */
 const steps = Array.from({ length: 32 }, (_, index) => index + 1);

@@ -2,7 +2,7 @@
 
 import type { Fix } from '../../../language/declaration';
 import { setAttribute } from '../../edits/text';
-import { changeUnit, setValue, writtenNumber } from '../../edits/value-fixes';
+import { unitFactor, changeUnit, setValue, writtenNumber } from '../../edits/value-fixes';
 import { ValueSelection, type ConstrainedValue } from '../../queries/constraints';
 import { blockStating } from '../../queries/elements';
 import { exceedsLimit, fitsElement, isPlausible, swappedAttributes } from '../../queries/quantities';
@@ -35,9 +35,6 @@ function stated(context: ConstrainedValue, attribute: string): Stated | undefine
   return written && { attribute, source, text: written.text, value: Number(context.element.values[attribute]) };
 }
 
-/** Values that differ by this factor probably differ in their unit. */
-const unitFactor = 30;
-
 function excess(quantity: ConstrainedValue): readonly Found[] {
   const { element, attribute, schema } = quantity;
   if (attribute === undefined || !schema.atMost || !exceedsLimit(element.values, attribute, schema)) return [];
@@ -63,7 +60,7 @@ function excess(quantity: ConstrainedValue): readonly Found[] {
   const [blamed, other] = own.source === element && limit.source !== element ? [limit, own] : [own, limit];
   return [
     {
-      message: `${own.attribute} (${own.text}) is above ${limit.attribute} (${limit.text}).`,
+      message: `${own.attribute} (${own.text}) is above ${limit.attribute} (${limit.text})${own.source === limit.source ? '' : ` in ${element.name}`}.`,
       detail: schema.atMost.reason,
       place: writtenValueOf(blamed.source, blamed.attribute),
       related: [{ place: writtenValueOf(other.source, other.attribute), message: `${other.attribute} is set here.` }],

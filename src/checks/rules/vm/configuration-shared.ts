@@ -42,6 +42,8 @@ function misused(design: Checked, group: Group, configuration: VirtualMachineCon
   const owner = machines.find((one) => one.group === group.key) ?? machines[0];
   const wrong = machines.find((one) => one !== owner) ?? machines.find((one) => one.group !== group.key);
   if (!owner || !wrong) return [];
+  // Two virtual machines of one name are reported as such.
+  if (wrong !== owner && wrong.key === owner.key) return [];
   if (machines.length === 1 && isDiskNeededByBoth(design, group, configuration, wrong)) return [];
   const names = formatList(machines.map(({ name }) => name));
   return [

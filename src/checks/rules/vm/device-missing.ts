@@ -39,13 +39,15 @@ function withoutItsDevices(cluster: Cluster, machine: VirtualMachine): readonly 
       place: writtenValueOf(machine, 'assigned_devices'),
       subjects: [findingSubject(machine)],
       fixes: addDevices(node, machine),
-      cause: {
-        message: `${node.name} does not have ${formatList(devicesOf([machine]))}, which its virtual machines need to start.`,
-        detail: 'Each of them needs a device of its own.',
-        place: writtenValueOf(node, 'devices'),
-        affected: machine.name,
-        fixes: addDevices(node, machine),
-      },
+      cause: !isElsewhere
+        ? undefined
+        : {
+            message: `${node.name} does not have ${formatList(devicesOf([machine]))}, which its virtual machines need to start.`,
+            detail: 'Each of them needs a device of its own.',
+            place: writtenValueOf(node, 'devices'),
+            affected: machine.name,
+            fixes: addDevices(node, machine),
+          },
     },
   ];
 }
