@@ -167,6 +167,7 @@ const valueSynonyms: Synonyms = {
   cluster_and_client: ['3'],
   fibre_channel: ['fc', 'fiberchannel'],
   storage_spaces_direct: ['s2d'],
+  automatic: ['auto'],
   synchronous: ['sync', 'synchronouscommit'],
   asynchronous: ['async', 'asynchronouscommit'],
   different_node: ['antiaffinity'],

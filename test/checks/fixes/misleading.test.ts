@@ -1,6 +1,6 @@
 /** One mistake must not lead to advice that changes a correct line. */
 import { describe, expect, it } from 'vitest';
-import { findingsOf } from '../support';
+import { findingsOf, fixText } from '../support';
 
 const sound = String.raw`cluster C { version = "2022"  quorum { witness = "account" } }
 network LAN { subnet = "10.0.0.0/24" }
@@ -40,6 +40,12 @@ describe('the new findings and their first fixes', () => {
   ])('with %s as %j', (right, wrong, expected) => {
     const before = adviceOn(sound);
     expect(adviceOn(sound.replace(right, wrong)).filter((advice) => !before.includes(advice))).toEqual(expected);
+  });
+
+  it('offer the declared sites, and invent no third one', () => {
+    const text = `${sound}site Bonn\nsite Ulm\nserver W { site = HQ }`;
+    expect(adviceOn(text)).toContain('language/unresolved-reference: Change to Bonn');
+    expect(fixText(text).text).not.toContain('site HQ');
   });
 
   it('keep the error about roles on one disk if that about its path is hidden', () => {

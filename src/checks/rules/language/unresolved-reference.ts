@@ -53,13 +53,19 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
   }
   const { meant, isSure } = suggestion(design, reference);
   const hint = meant === undefined ? '' : ` Did you mean ${meant}?`;
+  const locations = namespaces.every(isLocation) ? namespaces.flatMap((kind) => spellingsOf(design.cluster, kind)) : [];
+  const others = [
+    ...freeDisks(design, reference, meant),
+    ...locations.map(({ name }) => name).filter((name) => name !== meant),
+  ];
   return {
     message: `${what} is named ${ref.name}.${hint}`,
     place: ref.place,
     fixes: [
       ...(meant === undefined ? [] : [rename(bound, design, reference, meant, isSure)]),
-      ...freeDisks(design, reference, meant).map((name) => rename(bound, design, reference, name, false)),
-      ...declare(design, reference, meant === undefined),
+      ...others.slice(0, maxOffered).map((name) => rename(bound, design, reference, name, false)),
+      // A third site that was not meant would make a witness in one of the two look safe.
+      ...declare(design, reference, meant === undefined && locations.length < 2),
     ],
   };
 }
@@ -70,8 +76,12 @@ function describeMissing({ namespaces, attribute }: Reference): string {
   return isSpecific ? `No ${namespaces.map((one) => elementKinds[one].label).join(' or ')}` : 'Nothing in the design';
 }
 
-/** Maximum number of disks to suggest for an undeclared one. */
-const maxDisks = 5;
+/** Maximum number of other names to suggest for an undeclared one. */
+const maxOffered = 5;
+
+function isLocation(namespace: Namespace): boolean {
+  return namespace === 'site' || namespace === 'rack';
+}
 
 /** Returns disks without a group, as suggestions for a disk resource with an undeclared disk. */
 function freeDisks({ cluster }: Checked, { attribute }: Reference, meant: string | undefined): readonly string[] {
@@ -83,8 +93,7 @@ function freeDisks({ cluster }: Checked, { attribute }: Reference, meant: string
         values.clustered && !values.shared_volume && key !== witness && !cluster.diskResources.get(key),
     )
     .map(({ name }) => name)
-    .filter((name) => name !== meant)
-    .slice(0, maxDisks);
+    .filter((name) => name !== meant);
 }
 
 /**
@@ -253,5 +262,5 @@ function declare(design: Design, { ref, namespaces, attribute }: Reference, isAl
   const edit: Edit = insertion(declaration, user.span.start, text);
   const title = `Declare ${elementKinds[namespace].label} ${ref.name}`;
   if (body.snippet) return [{ title, preferred: false, edits: [edit], snippet: true }];
-  return [{ title, preferred: isAlone && (namespace === 'site' || namespace === 'rack'), edits: [edit] }];
+  return [{ title, preferred: isAlone && isLocation(namespace), edits: [edit] }];
 }
