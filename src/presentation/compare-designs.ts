@@ -193,8 +193,14 @@ function verdictWithoutWeakness(comparison: SafetyComparison, names: SideNames):
 
 /** Returns the headline, which names the design that is less safe, and one sentence with the reason. */
 export function designsVerdict(comparison: SafetyComparison, names: SideNames): PageVerdictView {
-  const { safer, weaknesses } = comparison;
+  const { safer, weaknesses, assumingDomain } = comparison;
   const [first] = weaknesses;
+  if (!first && assumingDomain)
+    return {
+      state: 'pending',
+      title: 'It is not known which design is safer',
+      detail: `${atStart(names[assumingDomain])} declares no domain controllers, so their loss is not tested there.`,
+    };
   if (!first) return verdictWithoutWeakness(comparison, names);
   const [worse, better] = [names[first.side], names[otherSide[first.side]]];
   if (safer) {

@@ -1,6 +1,6 @@
 /**
  * Decides which of two designs is safer: by their verdicts and, where these are equal, by the order of outcomes without
- * the interruptions. Renamed elements, further services and roles on other nodes make no difference.
+ * the interruptions. Renamed elements, further services and roles on other nodes or volumes make no difference.
  */
 import type { Cluster } from '../../model/cluster';
 import type { FaultKind } from '../../model/kinds';
@@ -11,7 +11,7 @@ import { type Harm, type Outcome, allDown, harmedBy, harms, narrowOutcome, worst
 import type { Progress } from '../progress';
 import { serviceKey } from './compare';
 import { longerInterruptions, type LongerInterruption } from './longer-interruptions';
-import { assessSafety, type KindVerdict, type Safety } from './safety';
+import { assessSafety, assessWithAssumedDomain, type KindVerdict, type Safety } from './safety';
 
 export type Side = 'a' | 'b';
 
@@ -52,6 +52,8 @@ export interface SafetyComparison extends Readonly<Record<Side, Safety>> {
   readonly failures: readonly DifferentFailure[];
   readonly interruptions: readonly DifferentInterruption[];
   readonly differsOnlyInPlacement: boolean;
+  /** The design that looks better in something only because it declares no domain controllers. */
+  readonly assumingDomain: Side | undefined;
 }
 
 /** Returns what suffers a harm in one outcome or another. */
@@ -89,6 +91,8 @@ function scopeOf(own: Safety, other: Safety): Scope {
 
 type Scopes = readonly [own: Scope, other: Scope];
 
+type Difference = Excess & { readonly isWorse: boolean };
+
 /**
  * Returns the gravest harm that differs between two sets of outcomes, and whether `own` has more of it. More services must
  * suffer it and fewer must escape it: a design is not less safe because it has one more virtual machine on its only storage.
@@ -97,7 +101,7 @@ function firstDifference(
   own: readonly Outcome[],
   other: readonly Outcome[],
   [ownScope, otherScope]: Scopes,
-): (Excess & { readonly isWorse: boolean }) | undefined {
+): Difference | undefined {
   for (const harm of harms) {
     const more = harmedInAny(harm, own).length - harmedInAny(harm, other).length;
     const lessUnharmed = more - (ownScope.sizeFor(harm) - otherScope.sizeFor(harm));
@@ -117,10 +121,17 @@ function excessOf(own: KindVerdict, other: KindVerdict, scopes: Scopes): Excess 
   const comparable = ({ failures, result }: KindVerdict, { narrow }: Scope): readonly Outcome[] =>
     failures.map((one) => narrow(result === 'survived' ? { ...one, unprotected: [] } : one)).sort(worstFirst);
   const [mine, theirs] = [comparable(own, scopes[0]), comparable(other, scopes[1])];
-  const byRank = mine
-    .slice(0, mine.length === theirs.length ? undefined : 1)
-    .flatMap((one, rank) => firstDifference([one], theirs.slice(rank, rank + 1), scopes) ?? []);
-  return (byRank.length > 0 ? byRank : [firstDifference(mine, theirs, scopes)]).find((one) => one?.isWorse);
+  const ranks = Array.from({ length: Math.max(mine.length, theirs.length) }, (_, rank) =>
+    firstDifference(mine.slice(rank, rank + 1), theirs.slice(rank, rank + 1), scopes),
+  );
+  const together = firstDifference(mine, theirs, scopes);
+  // A service that changes its volume is lost with another disk instead. Only what all of them together confirm counts.
+  const isShifted = ({ harm, isWorse }: Difference): boolean =>
+    (own.kind === 'disk' || own.kind === 'storage' || own.kind === 'server') &&
+    ranks.some((one) => one?.harm === harm && one.isWorse !== isWorse) &&
+    !(together?.harm === harm && together.isWorse === isWorse);
+  const byRank = ranks.slice(0, mine.length === theirs.length ? undefined : 1).filter((one) => one && !isShifted(one));
+  return (byRank.length > 0 ? byRank : [together]).find((one) => one?.isWorse);
 }
 
 /** Says whether `own` is worse than `other` in one kind of failure. */
@@ -220,13 +231,33 @@ export function nodesToCompare(a: Cluster, b: Cluster): number {
   return Math.max(1, Math.min(mostNodes, Math.max(a.tolerates, b.tolerates)));
 }
 
-/** Compares the verdicts of two designs on the same kinds of failure. */
-export function compareAssessed(a: Safety, b: Safety, differsOnlyInPlacement = false): SafetyComparison {
+/** Returns what a weakness is about, without its extent. */
+function weaknessKey(weakness: Weakness): string {
+  return weakness.about === 'failure' ? `${weakness.own.kind} ${weakness.own.count}` : weakness.about;
+}
+
+/** Compares the verdicts of two designs on the same kinds of failure. `assumed`: see {@link assessWithAssumedDomain}. */
+export function compareAssessed(
+  a: Safety,
+  b: Safety,
+  differsOnlyInPlacement = false,
+  assumed?: Readonly<Record<Side, Safety | undefined>>,
+): SafetyComparison {
   const designs = { a, b };
   const [ofA, ofB] = [scopeOf(a, b), scopeOf(b, a)];
   const scopes = { a: [ofA, ofB], b: [ofB, ofA] } as const;
   const hasExcess = (one: Weakness): boolean => one.about === 'failure' && one.excess !== undefined;
-  const all = [...weaknessesOf('a', a, b, scopes.a), ...weaknessesOf('b', b, a, scopes.b)]
+  const isFromDomain = (weakness: Weakness): boolean => {
+    const [own, other] = [assumed?.[weakness.side], designs[otherSide[weakness.side]]];
+    if (!own || weakness.about === 'at_rest') return false;
+    const remaining = weaknessesOf(weakness.side, own, other, [scopeOf(own, other), scopeOf(other, own)]);
+    return !remaining.some((one) => weaknessKey(one) === weaknessKey(weakness));
+  };
+  const found = [...weaknessesOf('a', a, b, scopes.a), ...weaknessesOf('b', b, a, scopes.b)];
+  const fromDomain = found.filter(isFromDomain);
+  const assumingDomain = fromDomain[0] && otherSide[fromDomain[0].side];
+  const all = found
+    .filter((one) => !fromDomain.includes(one))
     .filter((one) => !differsOnlyInPlacement || !hasExcess(one))
     .sort((one, other) => Number(hasExcess(one)) - Number(hasExcess(other)));
   const weaknesses = all.some(({ isKnown }) => isKnown) ? all.filter(({ isKnown }) => isKnown) : all;
@@ -241,7 +272,7 @@ export function compareAssessed(a: Safety, b: Safety, differsOnlyInPlacement = f
   const interruptions = (['a', 'b'] as const).flatMap((side) =>
     longerInterruptions(designs[side], designs[otherSide[side]]).map((one) => ({ ...one, side })),
   );
-  return { ...designs, safer, weaknesses, failures, interruptions, differsOnlyInPlacement };
+  return { ...designs, safer, weaknesses, failures, interruptions, differsOnlyInPlacement, assumingDomain };
 }
 
 export interface CompareOptions {
@@ -262,5 +293,6 @@ export function* compareSafety(
     yield* assessSafety(a, nodes, kinds),
     yield* assessSafety(b, nodes, kinds),
     differsOnlyInPlacement,
+    { a: yield* assessWithAssumedDomain(a, b, nodes, kinds), b: yield* assessWithAssumedDomain(b, a, nodes, kinds) },
   );
 }

@@ -2,6 +2,7 @@
 import type { Cluster } from '../../model/cluster';
 import { faultKinds, type FaultKind } from '../../model/kinds';
 import { machineMb, nodeMb } from '../../model/memory';
+import { domainControllersOf } from '../../model/needs/needs';
 import { storageKeysOf } from '../../model/needs/storage';
 import { quorumSetup } from '../../model/quorum';
 import { isCabledNetwork, possibleFaults, type Fault } from '../failures/faults';
@@ -139,4 +140,23 @@ export function* assessSafety(
     onceStarted: yield* failuresOnceStarted(simulator, single),
     freeMb: leastFreeMb(simulator, single),
   };
+}
+
+/**
+ * A design without domain controllers assumes that the domain is always available. If only `other` does so, this assesses
+ * `cluster` with the same assumption; otherwise it returns undefined.
+ */
+export function* assessWithAssumedDomain(
+  cluster: Cluster,
+  other: Cluster,
+  nodes: number,
+  kinds?: readonly FaultKind[],
+): Generator<Progress, Safety | undefined, undefined> {
+  const [{ settings }, controllers] = [cluster, domainControllersOf(cluster)];
+  if (!settings || controllers.length === 0 || domainControllersOf(other).length > 0) return undefined;
+  const values = { ...settings.values, domain_controllers: [] };
+  const safety = yield* assessSafety({ ...cluster, settings: { ...settings, values } }, nodes, kinds);
+  const isOmitted = ({ machine }: Service): boolean =>
+    controllers.some((controller) => controller === machine && !other.virtualMachines.get(controller.key));
+  return { ...safety, unprotected: safety.unprotected.filter((service) => !isOmitted(service)) };
 }

@@ -82,6 +82,30 @@ describe('a virtual machine that does not fit on its owner', () => {
   });
 });
 
+describe('what makes no design safer', () => {
+  const onSecond = (text: string, ...moved: readonly string[]): string =>
+    moved.reduce(
+      (changed, name) => changed.replace(`Volume1\\${name}`, `Volume2\\${name}`),
+      `${text}\ndisk CSV2 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volume2" }`,
+    );
+  const [four, shop] = [large + machine('V4', 'N1'), `${farm}\n${machine('V4', 'N1')}`];
+  const withRole = `${large}group Files { owner = N1  ip_address IP { address = "10.0.0.5" }  network_name FS { depends_on = IP } }\n`;
+  const controller = 'virtual_machine DC { host = N1  memory = 4GB }';
+  const withDomain = withRole.replace('cluster HV {', '$& domain_controllers = [DC]') + controller;
+
+  // prettier-ignore
+  it.each([
+    ['a VM on another volume', onSecond(four, 'V3', 'V4'), onSecond(four, 'V4'), 'Neither design is safer against single failures'],
+    ['a VM on a new volume', four, onSecond(four, 'V4'), 'Neither design is safer against single failures'],
+    ['all hosts of an NLB cluster on one volume', onSecond(shop, 'V2', 'V4'), onSecond(shop, 'V4'), 'B is less safe than A'],
+    ['a controller that is not named', withDomain, withRole + controller, 'It is not known which design is safer'],
+    ['a controller that is left out', withRole, withDomain, 'It is not known which design is safer'],
+    ['a controller beside too little memory', withRole, withDomain.replaceAll('128GB', '40GB'), 'B is less safe than A'],
+  ])('%s', (_, a, b, title) => {
+    expect(designsVerdict(compare(a, b), names).title).toBe(title);
+  });
+});
+
 describe('the safer of two designs', () => {
   it.each<readonly [what: string, safer: string, other: string, detail: string]>([
     ['too little memory', base, small('40GB'), 'It does not survive the loss of any node; A survives any one node.'],
