@@ -90,6 +90,8 @@ export interface RemedyRow {
   readonly line: string | null;
   /** For example `no cost` or `new hardware`. */
   readonly cost: string;
+  /** What becomes worse in other runs, as a sentence. */
+  readonly price?: string | undefined;
   /** The result with this change, for example `ERP1 still stays down`. */
   readonly outcome: string;
 }

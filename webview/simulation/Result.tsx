@@ -32,11 +32,12 @@ function Remedies({ remedies, isDown, hasAdvice, send }: RemediesProps): VNode |
         <p class="quiet">No change of owners, settings, witness or nodes was found that helps.</p>
       )}
       <ul class="rows">
-        {remedies?.map(({ title, line, cost, outcome }, remedy) => (
+        {remedies?.map(({ title, line, cost, price, outcome }, remedy) => (
           <li key={title}>
             <Icon name="idea" />
             <div>
               <b>{title}</b>
+              {price !== undefined && <p>{price}</p>}
               <p class="quiet">
                 {`Then: ${outcome} · `}
                 {line === null ? cost : <code>{line}</code>}

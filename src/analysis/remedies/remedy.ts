@@ -21,6 +21,8 @@ export interface Remedy {
   /** The new line, if the change is a single line: `memory = 48GB`. */
   readonly line: string | undefined;
   readonly cost: RemedyCost;
+  /** What becomes worse in other runs, as a sentence. */
+  readonly price?: string;
   /** Changes of one series follow each other, the smallest first. Only the smallest that helps most is offered. */
   readonly series?: string;
   readonly edits: readonly Edit[];
@@ -62,7 +64,7 @@ function groupAt(cluster: Cluster, kind: string, name: string): Group | undefine
 function withFailedExpectations(cluster: Cluster, { input, verdicts }: Run): readonly (Group | undefined)[] {
   const failed = input.expectations.filter((_, index) => verdicts[index]?.passed === false);
   return failed.map(({ statement: { term } }) => {
-    const subject = term && term.kind !== 'cluster' ? findSubject(cluster, term.subject) : undefined;
+    const subject = term && 'subject' in term ? findSubject(cluster, term.subject) : undefined;
     return subject && groupAt(cluster, subject.kind, subject.name);
   });
 }

@@ -188,6 +188,7 @@ export function shorterPeriod(cluster: Cluster, run: Run): readonly Remedy[] {
       title: `Resiliency period of ${formatDuration(shortPeriod)} instead of ${before}${whose}`,
       line: `${isDefault ? 'resiliency_default_period' : 'resiliency_period'} = ${written}`,
       cost: 'setting',
+      price: 'A brief network fault then restarts VMs that it would only have paused.',
       edits: [
         ...(isDefault ? [setAttribute(settings, 'resiliency_default_period', written)] : []),
         ...own.map((group) => setAttribute(group, 'resiliency_period', written)),

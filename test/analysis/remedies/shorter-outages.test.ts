@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { findRemedies } from '../../../src/analysis/remedies/remedies';
+import { shorterPeriod } from '../../../src/analysis/remedies/settings';
 import { editedDocument } from '../../../src/checks/fix';
 import { runToEnd } from '../../../src/util/slices';
 import { inputOfScenario } from '../../../src/run/input';
@@ -7,6 +8,7 @@ import { remedyRow } from '../../../src/presentation/result/result';
 import { simulate } from '../../../src/simulation/simulate';
 import { headOf, machineGroup } from '../../simulation/support';
 import { designOf } from '../../support/design';
+import { runOf } from '../../support/result';
 
 interface Tried {
   /** Title, line and outcome of each change, as shown on the result page. */
@@ -128,4 +130,14 @@ describe('a witness for a guest cluster', () => {
   ])('%s', (_, quorum, rows) => {
     expect(triedIn(pair(quorum)).rows).toEqual(rows);
   });
+});
+
+it('names the price of a shorter resiliency period', () => {
+  const design = `cluster C { version = "2022"  quorum { witness = "account" } }
+node HV-01 { memory = 64GB }
+node HV-02 { memory = 64GB }
+group V { owner = HV-01  virtual_machine V { memory = 8GB } }`;
+  expect(shorterPeriod(...runOf(design, lost)).map(({ price }) => price)).toEqual([
+    'A brief network fault then restarts VMs that it would only have paused.',
+  ]);
 });
