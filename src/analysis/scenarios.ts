@@ -113,7 +113,7 @@ function expectationKeys(cluster: Cluster, run: Run, index: number): ReadonlySet
   const term = run.input.expectations[index]?.statement.term;
   if (!term) return new Set();
   const whole: Subject = { kind: 'cluster', name: cluster.name };
-  const subject = term.kind === 'cluster' ? whole : findSubject(cluster, term.subject);
+  const subject = 'subject' in term ? findSubject(cluster, term.subject) : (run.verdicts[index]?.firstDown ?? whole);
   if (!subject) return new Set();
   const group = subject.kind === 'resource' ? cluster.resources.get(subject.name.toLowerCase())?.group : undefined;
   const machine = subject.kind === 'workload' ? cluster.workloads.get(subject.name.toLowerCase())?.machine : undefined;

@@ -110,7 +110,8 @@ export type ExpectTerm =
   | { readonly kind: 'owned'; readonly subject: SubjectPhrase; readonly by: Word }
   | { readonly kind: 'outage'; readonly subject: SubjectPhrase; readonly below: NumberValue }
   | { readonly kind: 'no_outage'; readonly subject: SubjectPhrase }
-  | { readonly kind: 'cluster'; readonly state: Word };
+  | { readonly kind: 'cluster'; readonly state: Word }
+  | { readonly kind: 'all_services'; readonly state: Word };
 
 /** A name with an optional kind: `group VM2` or `VM2`. */
 export interface SubjectPhrase {

@@ -174,7 +174,7 @@ function unknownNames(cluster: Cluster, phrase: ActionPhrase): readonly string[]
 }
 
 function subjectIn(term: ExpectTerm | undefined): SubjectPhrase | undefined {
-  return term === undefined || term.kind === 'cluster' ? undefined : term.subject;
+  return term && 'subject' in term ? term.subject : undefined;
 }
 
 function messagesOfExpectation(cluster: Cluster, { statement }: TimedExpectation): readonly string[] {

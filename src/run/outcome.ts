@@ -6,6 +6,7 @@ import type { Cluster } from '../model/cluster';
 import { durationOf, formatRounded } from '../model/duration';
 import { machinesOf } from '../model/owners';
 import { formatState } from '../util/text';
+import { checkAllServices } from './all-services';
 import type { RunInput, TimedExpectation } from './input';
 import { observedState } from './observed';
 import { createBackdater, isAvailable, kindsWithOutages, outageReasons, outagesOf, type RunRecord } from './outages';
@@ -50,6 +51,8 @@ export interface ExpectationVerdict {
   readonly settled_ms: number;
   /** It held for a time, but did not last until the end of its period. */
   readonly lapsed?: true;
+  /** The first of those that fail an expectation about all services. */
+  readonly firstDown?: Subject;
   /** Names an outage despite which it passed: one before the time from which it counts, or one that the cluster does not report. */
   readonly note?: string;
 }
@@ -60,7 +63,7 @@ interface Claim {
   readonly describe: (state: ClusterState, time_ms: number) => string;
 }
 
-type Judgement = Pick<ExpectationVerdict, 'passed' | 'detail' | 'settled_ms' | 'lapsed'>;
+type Judgement = Pick<ExpectationVerdict, 'passed' | 'detail' | 'settled_ms' | 'lapsed' | 'firstDown'>;
 
 function sameName(left: unknown, right: string): boolean {
   return typeof left === 'string' && left.toLowerCase() === right.toLowerCase();
@@ -270,6 +273,7 @@ function checkTerm(
 ): Judgement | undefined {
   const { since_ms, statement } = expectation;
   const window = windowOf(statement.time, since_ms, run.end_ms);
+  if (term.kind === 'all_services') return checkAllServices(run, statement.time, window, input);
   const claim = claimOf(run.cluster, term);
   if (claim && statement.time?.kind === 'within') return checkWithin(run, term, claim, window, input);
   if (claim) return look(run, claim, window, statement.time?.kind !== 'always');

@@ -56,7 +56,7 @@ describe('the design of docs/first-design.md', () => {
 
   it.each<readonly [string, string, string, RegExp]>([
     ['a virtual machine that is too large', 'memory     = 4GB', 'memory     = 60GB', /:40:\d+: error: .*\[capacity\//],
-    ['an expectation that is too strict', 'below 10m', 'below 4m', /expected outage of VM-01 below 4m/],
+    ['an expectation that is too strict', 'within 10m', 'within 4m', /expected all services serving within 4m/],
   ])('reports %s', async (name, before, after, output) => {
     const file = put(folder, `${name}.hacluster`, design.replace(before, after));
     const outcomes = [await run(['check', file]), await run(['test', file])];

@@ -154,7 +154,7 @@ it.each([
 ] as const)('the scenario of a new design fails if %s', (_, answers, action) => {
   const { cluster } = readDesign([documentOf(newDesignText(answers).replace('  expect', `  ${action}\n  expect`))]);
   const verdicts = cluster.scenarios.all.flatMap((one) => simulate(cluster, inputOfScenario(one)).verdicts);
-  expect(verdicts).toMatchObject([{ passed: false }]);
+  expect(verdicts[0]?.passed).toBe(false);
 });
 
 it.each(clusterKinds)('the lines of a %s design fit half a window', (kind) => {

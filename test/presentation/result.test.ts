@@ -263,28 +263,21 @@ describe('the result of a run', () => {
     expect(reasonsIn(...simulated)).toMatchObject({ SQL: 'had lost quorum after “crash virtual_machine B”' });
   });
 
+  const allBack = 'expect all services serving within 10m';
+  const notYet = `${allBack}  # fails until the design prevents this outage`;
+
+  // prettier-ignore
   it.each([
-    [one, 'at 0s fail node HV-01', ['expect outage of VM1 below 2m']],
+    [one, 'at 0s fail node HV-01', [allBack]],
+    [one, 'at 0s fail node HV-01; at 30m repair node HV-01', [allBack, allBack]],
+    [crowded, 'at 0s fail node HV-01; at 30m repair node HV-01', [allBack]],
     [one, 'at 0s offline group VM1', ['expect VM1 offline']],
-    [
-      onLan(machineGroup({ name: 'VM1', machine: 'virtual_switches = [External]' })),
-      'at 0s fail network LAN',
-      ['expect outage of VM1 below 1h  # fails until the design prevents this outage'],
-    ],
-    [
-      crowded,
-      'at 0s fail node HV-01',
-      ['expect ERP online  # fails until the design prevents this outage', 'expect no outage of FILE'],
-    ],
-    [
-      pair(database('')),
-      'at 0s fail disk "A disk"',
-      ['expect A online', 'expect SQL serving']
-        .map((line) => `${line}  # fails until the design prevents this outage`)
-        .concat('expect no outage of B'),
-    ],
+    [onLan(machineGroup({ name: 'VM1', machine: 'virtual_switches = [External]' })), 'at 0s fail network LAN', [notYet]],
+    [crowded, 'at 0s fail node HV-01', [notYet]],
+    [pair(database('')), 'at 0s fail disk "A disk"', [notYet]],
   ])('%#: becomes a scenario that a better design passes', (design, statements, expected) => {
-    expect(scenarioStatements(...runOf(design, statements)).slice(2)).toEqual(expected);
+    const lines = scenarioStatements(...runOf(design, statements));
+    expect(lines.filter((line) => !/^(at|expect cluster) /.test(line))).toEqual(expected);
   });
 
   it('lists the nodes that were rejected for a role that waited', () => {

@@ -2,7 +2,7 @@
 
 import { addBlocks, inLineBreaksOf } from '../../checks/edits/new-blocks';
 import type { Edit } from '../../language/declaration';
-import { expectedStates, subjectKinds } from '../../language/schema/actions';
+import { expectAllServices, expectedStates, subjectKinds } from '../../language/schema/actions';
 import { writeDuration } from '../../language/schema/units';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
@@ -11,12 +11,14 @@ import type { TimedAction } from '../../run/input';
 import { isAvailable } from '../../run/outages';
 import { endState } from '../../run/state';
 import { declaredSubject, locationOfSubject, stateOf } from '../../run/subjects';
-import { formOf, subjectKey, type Run, type Subject } from '../../run/trace';
+import { formOf, subjectKey, type Outage, type Run, type Subject } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { runResult, totalDuration, type Affected } from './result';
 
 /** Maximum number of services with an outage that get an expectation, and of those without. */
 const maxExpected = 10;
+
+const usualLimit_ms = 10 * 60_000;
 
 /** Ends an expectation that the run does not meet: a scenario must not pass because something stays down. */
 const notYet = '  # fails until the design prevents this outage';
@@ -41,22 +43,31 @@ function isMovedByOrder(run: Run, { service }: Affected): boolean {
   );
 }
 
+function isStoppedByOrder(cluster: Cluster, run: Run, affected: Affected): boolean {
+  const reason = runResult(cluster, run).reasonOf(affected);
+  return reason.kind === 'stopped' && reason.isOrdered;
+}
+
+function expectedNode(cluster: Cluster, run: Run, affected: Affected): readonly string[] {
+  const { subject, outage_ms } = affected;
+  const isBack = outage_ms < Infinity && stateOf(cluster, endState(run), subject) === 'online';
+  const node = isBack && isMovedByOrder(run, affected) ? locationOfSubject(cluster, endState(run), subject) : null;
+  return typeof node === 'string' ? [`expect ${writeSubject(cluster, subject)} online on ${writeName(node)}`] : [];
+}
+
 function expectationsOf(cluster: Cluster, run: Run, affected: Affected): readonly string[] {
   const { subject, outages, outage_ms } = affected;
   const name = writeSubject(cluster, subject);
   const state = stateOf(cluster, endState(run), subject);
   if (outage_ms === Infinity) {
-    const reason = runResult(cluster, run).reasonOf(affected);
-    const isOrdered = reason.kind === 'stopped' && reason.isOrdered;
+    const isOrdered = isStoppedByOrder(cluster, run, affected);
     // The cluster reports a role as online even if clients cannot reach it, so only its outage shows that.
     if (!isOrdered && isAvailable(state)) return [`expect outage of ${name} below 1h${notYet}`];
     if (!isOrdered) return [`expect ${name} ${subject.kind.endsWith('_cluster') ? 'serving' : 'online'}${notYet}`];
     return !isAvailable(state) && expectedStates.includes(String(state)) ? [`expect ${name} ${String(state)}`] : [];
   }
-  const node =
-    state === 'online' && isMovedByOrder(run, affected) ? locationOfSubject(cluster, endState(run), subject) : null;
   return [
-    ...(typeof node === 'string' ? [`expect ${name} online on ${writeName(node)}`] : []),
+    ...expectedNode(cluster, run, affected),
     `expect outage of ${name} below ${writeDuration(boundAbove(totalDuration(outages)))}`,
   ];
 }
@@ -72,20 +83,53 @@ function asWritten(actions: readonly TimedAction[]): readonly TimedAction[] {
   return written;
 }
 
-/** Returns the statements of a scenario that repeats a run. It passes if no failure keeps anything down, and the design does no worse than now. */
-export function scenarioStatements(cluster: Cluster, { input }: Run): readonly string[] {
-  const actions = asWritten(input.actions);
-  const run = simulate(cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined });
-  const { services, affected, isClusterRunning } = runResult(cluster, run);
+/** If an action stops a service for good, not all can serve, so each is named. */
+function expectationsOfEach(cluster: Cluster, run: Run): readonly string[] {
+  const { services, affected } = runResult(cluster, run);
   const withOutage = new Set(run.outages.map(({ subject }) => subjectKey(subject)));
   const unaffected = services.filter((service) => !withOutage.has(subjectKey(service)));
   const others = Math.max(0, affected.length - maxExpected) + Math.max(0, unaffected.length - maxExpected);
   return [
-    ...actions.map(({ time_ms, text }) => `at ${writeDuration(time_ms)} ${text}`),
-    `expect cluster running${isClusterRunning ? '' : notYet}`,
     ...affected.slice(0, maxExpected).flatMap((one) => expectationsOf(cluster, run, one)),
     ...unaffected.slice(0, maxExpected).map((one) => `expect no outage of ${writeSubject(cluster, one)}`),
     ...(others > 0 ? [`# ${others} more have no expectation.`] : []),
+  ];
+}
+
+/** The period also includes the start of an outage that never ends, which would pass otherwise. */
+function expectAllBack(outages: readonly Outage[], since_ms: number): string {
+  const lastChange_ms = outages.reduce((last_ms, { from_ms, to_ms }) => Math.max(last_ms, to_ms ?? from_ms), 0);
+  return expectAllServices(writeDuration(Math.max(usualLimit_ms, boundAbove(lastChange_ms - since_ms))));
+}
+
+function expectationsOfAll(cluster: Cluster, run: Run): readonly string[] {
+  const { affected, down } = runResult(cluster, run);
+  return [
+    ...affected.slice(0, maxExpected).flatMap((one) => expectedNode(cluster, run, one)),
+    expectAllBack(run.outages, run.input.actions.at(-1)?.time_ms ?? 0) + (down.length > 0 ? notYet : ''),
+  ];
+}
+
+/** If all serve before the next action, that is expected too: a later repair must not hide a failover that fails. */
+function actionLines({ input: { actions }, outages }: Run): readonly string[] {
+  return actions.flatMap(({ time_ms, text }, index) => {
+    const next_ms = actions[index + 1]?.time_ms ?? time_ms;
+    const begun = outages.filter(({ from_ms }) => from_ms < next_ms);
+    const areBack = next_ms > time_ms && begun.every(({ to_ms }) => (to_ms ?? Infinity) < next_ms);
+    return [`at ${writeDuration(time_ms)} ${text}`, ...(areBack ? [expectAllBack(begun, time_ms)] : [])];
+  });
+}
+
+/** Returns the statements of a scenario that repeats a run. It passes if no failure keeps anything down. */
+export function scenarioStatements(cluster: Cluster, { input }: Run): readonly string[] {
+  const actions = asWritten(input.actions);
+  const run = simulate(cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined });
+  const { down, isClusterRunning } = runResult(cluster, run);
+  const stopsService = down.some((one) => isStoppedByOrder(cluster, run, one));
+  return [
+    ...actionLines(run),
+    `expect cluster running${isClusterRunning ? '' : notYet}`,
+    ...(stopsService ? expectationsOfEach(cluster, run) : expectationsOfAll(cluster, run)),
   ];
 }
 

@@ -1,10 +1,11 @@
 /** Templates for blocks that refer to other elements: guest and NLB clusters, affinity rules and scenarios. */
 
+import { expectAllServices } from '../../language/schema/actions';
 import { blocks } from '../../language/schema/schema';
 import { isAtLeast } from '../../language/schema/version';
 import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
-import { affinityRulesOf, machinesOf, shouldRun } from '../../model/owners';
+import { affinityRulesOf } from '../../model/owners';
 import { releaseName } from '../queries/releases';
 import { witnessShare } from './new-disks';
 import { attributesOf, field, textsIn, writeNames, type TemplateOf } from './templates';
@@ -65,19 +66,14 @@ export const affinityRuleTemplate: TemplateOf = ({ cluster, offered }) => {
 /** The failures that a new scenario can begin with. */
 function failuresOf({ nodes, sites, racks, storages, switches, networks }: Cluster) {
   return [nodes, sites, racks, storages, switches, networks].flatMap(({ all }) =>
-    all.map(({ kind, name, key }) => ({
-      kind,
-      key,
+    all.map(({ kind, name }) => ({
       action: `fail ${kind} ${writeName(name)}`,
       title: `${name} fails`,
     })),
   );
 }
 
-/** A scenario stays readable with this many expectations about roles. */
-const maxExpected = 3;
-
-/** One failure, and the expectation that the cluster and the roles that it hits run afterwards. */
+/** One failure, and the expectation that the cluster and all services run afterwards. */
 export const scenarioTemplate: TemplateOf = ({ cluster, offered, unused }) => {
   const failures = failuresOf(cluster);
   const usual = failures.find(({ title }) => !cluster.scenarios.get(title.toLowerCase())) ?? failures[0];
@@ -91,19 +87,7 @@ export const scenarioTemplate: TemplateOf = ({ cluster, offered, unused }) => {
     write: (given, values) => {
       const failure = failures.find(({ action }) => action === textsIn(values['failure'])[0]) ?? usual;
       const name = given === usualName && failure !== usual ? unused.name(failure.title) : given;
-      const running = cluster.groups.all.filter(
-        (group) =>
-          shouldRun(group) &&
-          group.resources.length > 0 &&
-          machinesOf(group).every((one) => one.values.state === 'running'),
-      );
-      const hit = running.filter(({ values: { owner } }) => failure.kind === 'node' && owner?.key === failure.key);
-      const roles = (hit.length > 0 ? hit : running).slice(0, maxExpected);
-      const statements = [
-        `at 0s ${failure.action}`,
-        'expect cluster running',
-        ...roles.map((role) => `expect group ${writeName(role.name)} online`),
-      ];
+      const statements = [`at 0s ${failure.action}`, 'expect cluster running', expectAllServices()];
       return { name, blocks: [{ keyword: 'scenario', label: name, statements }] };
     },
   };

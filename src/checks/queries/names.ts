@@ -246,7 +246,7 @@ function inStatement(
     );
   }
   const { term } = statement;
-  if (!term || term.kind === 'cluster') return [];
+  if (!term || !('subject' in term)) return [];
   const subject = at(term.subject.name, namespacesOf(term.subject));
   if (term.kind === 'owned') return [subject, at(term.by, owners)];
   return term.kind === 'state' && term.on ? [subject, at(term.on, owners)] : [subject];

@@ -46,8 +46,16 @@ function parseTerm(line: ParsedLine): ExpectTerm | undefined {
     line.at += 2;
     return { kind: 'cluster', state: wordOfToken(next) };
   }
+  // An element can be called `all`.
+  if (!isStateWord(next?.text ?? '') && takeWord(line, 'all')) return parseAllServices(line);
   const subject = parseSubject(line);
   return subject && parseState(line, subject);
+}
+
+function parseAllServices(line: ParsedLine): ExpectTerm | undefined {
+  const state = takeWord(line, 'services') ? peekInLine(line) : undefined;
+  if (state && takeWord(line, 'serving')) return { kind: 'all_services', state: wordOfToken(state) };
+  return reportLineProblem(line, `Expected 'all services serving', found ${describeCurrentToken(line)}.`);
 }
 
 function parseState(line: ParsedLine, subject: SubjectPhrase): ExpectTerm | undefined {

@@ -68,6 +68,7 @@ export function grammarJson(): object {
           rule('support.function.action', `(?<=[0-9a-z]\\s)${anyOf(verbs)}(?=\\s+(?:[a-z_]|\\[))`),
           rule('support.constant.state', anyOf([...expectedStates, 'running', 'stopped'])),
           rule('storage.type', anyOf([...others, 'workload', 'guest_cluster', 'nlb_cluster', 'cluster'])),
+          rule('storage.type', `${anyOf(['all'])}\\s+${anyOf(['services'])}`),
           rule('variable.other', name),
         ],
       },

@@ -198,6 +198,7 @@ A \`scenario\` contains lines \`at TIME ACTION\` and \`expect RESULT [TIME]\`.
 Results:
 
 - \`NAME STATE [on NODE]\`, where STATE is one of ${codeList(expectedStates)}. \`serving\` means that clients can use it: the guest operating system or application has started.
+- \`all services serving\`: every virtual machine, workload, role, guest cluster and NLB cluster that should run, protected or not.
 - \`NAME owned by NODE\`
 - \`outage of NAME below DURATION\`, \`no outage of NAME\`
 - \`cluster running\`, \`cluster stopped\`

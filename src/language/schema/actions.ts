@@ -222,6 +222,11 @@ export function isSubjectKind(word: string): boolean {
   return subjectKinds.some((kind) => kind === word);
 }
 
+/** Returns the expectation that new scenarios get. */
+export function expectAllServices(within = '10m'): string {
+  return `expect all services serving within ${within}`;
+}
+
 /** States that can be used in expectations. */
 export const expectedStates: readonly string[] = [
   'online',

@@ -101,7 +101,7 @@ function inAction({ action }: AtStatement): readonly Coloured[] {
 
 function inExpectation({ term }: ExpectStatement): readonly Coloured[] {
   if (!term) return [];
-  if (term.kind === 'cluster') return [{ span: term.state.span, type: enumMember }];
+  if (!('subject' in term)) return [{ span: term.state.span, type: enumMember }];
   const { kind, name } = term.subject;
   const subject: Coloured = { span: name.span, type: typeOf(kind?.text ?? '') };
   if (term.kind === 'owned') return [subject, { span: term.by.span, type: typeOf('node') }];

@@ -230,7 +230,7 @@ describe('blocks of this design', () => {
     ['group', base, 'virtual_machine "VM2"'],
     ['vm', base, 'vhd "G:\\VM2\\os.vhd"'],
     ['vm', shared, 'vhd "C:\\ClusterStorage\\Volume1\\VM2\\os.vhd"'],
-    ['scenario', base, 'at 0s fail node HostA\n\n  expect VM1 online within 10m'],
+    ['scenario', base, 'at 0s fail node HostA\n\n  expect all services serving within 10m'],
   ])('%s has no finding, except that nothing uses it yet', (label, design, expected) => {
     const text = filledIn(afterChoosing(`${design}¦\n`, label));
     expect(text).toContain(expected);

@@ -33,9 +33,9 @@ import {
 
 type Layout = (answers: NewDesignAnswers, nodes: readonly string[]) => readonly Paragraph[];
 
-function scenario(kind: 'node' | 'site', name: string, role: string | undefined): Paragraph {
-  const expected = role === undefined ? 'cluster running' : `outage of ${role} below 10m`;
-  return block(`scenario "${name} fails"`, {}, `at 0s fail ${kind} ${name}`, `expect ${expected}`);
+function scenario(kind: 'node' | 'site', name: string, hasRoles = true): Paragraph {
+  const expected = [...(hasRoles ? [] : ['expect cluster running']), 'expect all services serving within 10m'];
+  return block(`scenario "${name} fails"`, {}, `at 0s fail ${kind} ${name}`, ...expected);
 }
 
 function oneSite(answers: NewDesignAnswers, nodes: readonly string[], workload: Workload): readonly Paragraph[] {
@@ -48,7 +48,7 @@ function oneSite(answers: NewDesignAnswers, nodes: readonly string[], workload: 
     ...witnessParagraphs(answers),
     ...workload.disks,
     ...networksOf(answers),
-    scenario('node', nodes[0] ?? '', workload.firstRole),
+    scenario('node', nodes[0] ?? '', workload.groups.length > 0),
   ];
 }
 
@@ -67,7 +67,7 @@ const storageReplica: Layout = (answers, nodes) => {
     [mainSite, main],
     [secondSite, second],
   ] as const;
-  const { disks, groups, firstRole } = virtualMachines(answers, main);
+  const { disks, groups } = virtualMachines(answers, main);
   const networks = `[${storagePaths(answers)
     .map(({ network }) => network)
     .join(', ')}]`;
@@ -84,8 +84,8 @@ const storageReplica: Layout = (answers, nodes) => {
     assumed(block('network LAN', { subnet: '"10.0.0.0/24"', role: 'cluster_and_client', virtual_switches: '["LAN"]' })),
     assumed(block('network Replication', { subnet: '"192.168.50.0/24"', role: 'cluster', speed: '10Gbps' })),
     ...storageNetworks(answers),
-    scenario('node', main[0] ?? '', firstRole),
-    scenario('site', mainSite, firstRole),
+    scenario('node', main[0] ?? '', groups.length > 0),
+    scenario('site', mainSite, groups.length > 0),
   ];
 };
 
@@ -125,7 +125,7 @@ const availabilityGroup: Layout = (answers, [primary = '', partner = '', remote 
       assumed(block(`network ${site}-LAN`, { subnet: `"10.${index}.0.0/24"`, role: 'cluster_and_client' })),
       assumed(block(`network ${site}-Cluster`, { subnet: `"10.${index}.1.0/24"`, role: 'cluster' })),
     ]),
-    scenario('node', primary, 'AG1'),
+    scenario('node', primary),
     block(
       `scenario "${mainSite} fails, and is recovered"`,
       {},

@@ -21,7 +21,6 @@ export type Paragraph = readonly string[];
 export interface Workload {
   readonly disks: readonly Paragraph[];
   readonly groups: readonly Paragraph[];
-  readonly firstRole: string | undefined;
 }
 
 /** Returns a block with one attribute on each line, aligned as the formatter does, followed by further lines. */
@@ -240,7 +239,7 @@ export function virtualMachines(answers: NewDesignAnswers, nodes: readonly strin
     const machine = block(`virtual_machine ${name}`, { memory, processors: machineProcessors, ...generation }, ...vhd);
     return block(`group ${name}`, { owner: nodes[index % nodes.length] ?? '' }, '', ...assumed(machine));
   });
-  return { disks: disks.map(({ lines }) => lines), groups, firstRole: names[0] };
+  return { disks: disks.map(({ lines }) => lines), groups };
 }
 
 /** The resources have the names that SQL Server Setup gives those of a default instance. */
@@ -259,7 +258,7 @@ export function sqlServer(owner: string): Workload {
     ...block('resource "SQL Server Agent"', { type: '"SQL Server Agent"', depends_on: '"SQL Server"' }),
   );
   const disks = [diskOnSan('Data', 1, '1TB', '"S:"'), diskOnSan('Logs', 2, '250GB', '"L:"')];
-  return { disks, groups: [group], firstRole: 'SQL' };
+  return { disks, groups: [group] };
 }
 
 export function fileServer(owner: string): Workload {
@@ -275,5 +274,5 @@ export function fileServer(owner: string): Workload {
     ...block('file_server "File Server"', { depends_on: `${name} and Data` }),
     ...block('file_share Users', { path: String.raw`"F:\Users"`, depends_on: '"File Server"' }),
   );
-  return { disks: [diskOnSan('Data', 1, '2TB', '"F:"')], groups: [group], firstRole: 'Files' };
+  return { disks: [diskOnSan('Data', 1, '2TB', '"F:"')], groups: [group] };
 }

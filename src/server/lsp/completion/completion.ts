@@ -2,6 +2,7 @@
 
 import { CompletionItemKind, type CompletionItem, type CompletionList } from 'vscode-languageserver';
 import { describeRange, describeType } from '../../../language/reference/describe';
+import { expectAllServices } from '../../../language/schema/actions';
 import { blockSchema, topKeywords } from '../../../language/schema/schema';
 import type { AttributeSchema, BlockSchema } from '../../../language/schema/types';
 import { writeSize } from '../../../language/schema/units';
@@ -273,13 +274,11 @@ function newDisk(cluster: Cluster): string {
   return `disk ${label(nextName(disks, 'LUN1'))} {\n  storage = ${where}\n${lun}  size = ${field(4, '500GB')}\n${newVolume(cluster)}}`;
 }
 
-/** Returns a scenario in which the first host fails and its first virtual machine starts on another one. */
-function newScenario({ nodes, groups, scenarios }: Cluster): string {
+/** Returns a scenario in which the first host fails and all services come back. */
+function newScenario({ nodes, scenarios }: Cluster): string {
   const host = nodes.all[0]?.name ?? 'HV-01';
-  const machine = groups.all.flatMap(({ resources }) => resources).find(({ kind }) => kind === 'virtual_machine');
   const title = scenarios.get(`${host} fails`.toLowerCase()) ? `${host} fails again` : `${host} fails`;
-  const expected = machine ? `${field(3, writeName(machine.name))} online within \${4:10m}` : 'cluster running';
-  return `scenario ${label(title)} {\n  at 0s fail node ${field(2, writeName(host))}\n\n  expect ${expected}\n}`;
+  return `scenario ${label(title)} {\n  at 0s fail node ${field(2, writeName(host))}\n\n  ${expectAllServices(field(3, '10m'))}\n}`;
 }
 
 const writers: Readonly<Partial<Record<string, (cluster: Cluster) => string>>> = {

@@ -30,6 +30,7 @@ const expectForms = [
   { pattern: `${subjects} owned by OWNER ${times}`, doc: 'The subject is owned by this node.' },
   { pattern: `outage of ${subjects} below DURATION`, doc: 'All outages of the subject together are shorter.' },
   { pattern: `no outage of ${subjects}`, doc: 'The subject has no outage.' },
+  { pattern: `all services serving ${times}`, doc: 'Clients can use everything that should run.' },
   { pattern: `cluster running|stopped ${times}`, doc: 'The cluster has quorum, or has lost it.' },
 ];
 
@@ -37,7 +38,7 @@ const expectRows: readonly Row[] = expectForms.flatMap(({ pattern, doc }) =>
   wordingsOf(pattern).map((words) => ({ words, doc })),
 );
 
-const notNames: ReadonlySet<string> = new Set([...subjectKinds, 'outage', 'no', 'cluster']);
+const notNames: ReadonlySet<string> = new Set([...subjectKinds, 'outage', 'no', 'cluster', 'all']);
 
 const list = { text: '[]', kind: '[' } as const;
 
