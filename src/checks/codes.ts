@@ -34,6 +34,7 @@ const analysisCodes = [
   { code: 'design/site-missing', severity: 'info' },
   { code: 'quorum/not-tolerant', severity: 'warning' },
   { code: 'quorum/witness-site-missing', severity: 'info' },
+  { code: 'scenario/failed-expectation', severity: 'warning' },
   { code: 'storage/share-cycle', severity: 'warning' },
   { code: 'storage/site-missing', severity: 'info' },
   { code: 'storage/unknown-share', severity: 'warning' },

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { filesFromRulePages, readRulePages } from '../../scripts/lib/rule-pages.mjs';
 import { simulationFindings } from '../../src/analysis/rules/rules';
+import { failedExpectations } from '../../src/analysis/rules/scenario/failed-expectation';
 import { checkDesign } from '../../src/checks/check';
 import { knownCodes, blocksSimulation, rulePageFile } from '../../src/checks/codes';
 import type { Finding } from '../../src/language/declaration';
@@ -20,7 +21,7 @@ const maxWords = 25;
 function allFindingsOf(text: string): readonly Finding[] {
   const design = designOf(text);
   const findings = checkDesign(design);
-  return [...findings, ...runToEnd(simulationFindings(design, findings))];
+  return [...findings, ...runToEnd(simulationFindings(design, findings)), ...runToEnd(failedExpectations(design))];
 }
 
 describe('the pages of the rules', () => {

@@ -1,5 +1,6 @@
 /** Answers *Save Report…* and *Save Runbook…*. */
 
+import { withoutFailedExpectations } from '../../analysis/rules/scenario/failed-expectation';
 import { simulateForReport, writeReport, writeRunbook } from '../../presentation/report/report';
 import { designReportRequest } from '../../protocol/result';
 import { runbookRequest } from '../../protocol/runbook';
@@ -31,7 +32,7 @@ async function simulateOpenDesign<T>(
 export function serveReport({ requests, workspace, layout }: ServerContext): void {
   requests.handle(designReportRequest, 'The report of the design', async ({ uri, format, origin }) => {
     const simulated = await simulateOpenDesign(workspace, uri, 'report', ({ design, findings, hidden }) =>
-      simulateForReport(design, findings, hidden),
+      simulateForReport(design, withoutFailedExpectations(findings), hidden),
     );
     return 'refused' in simulated
       ? simulated

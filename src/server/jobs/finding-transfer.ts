@@ -1,6 +1,7 @@
 /** Sends findings between threads. A finding points to declarations, of which each thread has its own copy. */
 
 import { simulationFindings } from '../../analysis/rules/rules';
+import { failedExpectations } from '../../analysis/rules/scenario/failed-expectation';
 import type { Finding, Place } from '../../language/declaration';
 import type { Design } from '../../model/design';
 
@@ -33,7 +34,8 @@ function restorePlace({ bound }: Design, { position, start, end }: TransferredPl
 
 /** The background job: runs the rules that need simulations. */
 export function* findingsForTransfer(design: Design): Generator<unknown, readonly TransferredFinding[], undefined> {
-  return (yield* simulationFindings(design)).map((finding) => transferFinding(design, finding));
+  const findings = [...(yield* simulationFindings(design)), ...(yield* failedExpectations(design))];
+  return findings.map((finding) => transferFinding(design, finding));
 }
 
 function transferFinding(design: Design, finding: Finding): TransferredFinding {

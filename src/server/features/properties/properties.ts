@@ -1,5 +1,6 @@
 /** Answers the requests of the Properties view. */
 
+import { withoutFailedExpectations } from '../../../analysis/rules/scenario/failed-expectation';
 import { presentForm } from '../../../presentation/properties/form';
 import { presentDraft } from '../../../presentation/properties/new-element';
 import { formChangeRequest, formRequest } from '../../../protocol/properties';
@@ -31,7 +32,7 @@ export function serveProperties(context: ServerContext, simulations: Simulations
     const failures = draft ? [] : failuresOf(analysis, target);
     const form = draft
       ? presentDraft(design, target, draft)
-      : presentForm(design, [...findingsFor(analysis, target), ...failures], target);
+      : presentForm(design, [...withoutFailedExpectations(findingsFor(analysis, target)), ...failures], target);
     if ('refused' in form) return form;
     const notice =
       simulations.presentationOf(target.uri) && 'A simulation is running. A change applies to the next run.';
