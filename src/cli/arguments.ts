@@ -115,12 +115,15 @@ function addTest(program: Command, onCall: OnCall): void {
     .argument(...filesArgument)
     .addOption(formatOption(['text', 'json']))
     .addOption(new Option('--reporter <reporter>', 'report for a CI server').choices(['junit']))
-    .action((files: string[], { format, reporter }: Pick<TestCall, 'format'> & { reporter?: 'junit' }) => {
-      onCall({ command: 'test', files, format: reporter ?? format });
-    });
+    .option('--strict', 'also exit with status 1 if a scenario is not tested, or there is no expectation')
+    .action(
+      (files: string[], { format, reporter, strict }: Pick<TestCall, 'format' | 'strict'> & { reporter?: 'junit' }) => {
+        onCall({ command: 'test', files, format: reporter ?? format, strict });
+      },
+    );
 }
 
-interface VerifyOptions extends Pick<VerifyCall, 'format' | 'kinds'> {
+interface VerifyOptions extends Pick<VerifyCall, 'format' | 'kinds' | 'strict'> {
   readonly failures?: number;
   readonly ordered?: boolean;
   readonly moves?: boolean;
@@ -147,8 +150,9 @@ function addVerify(program: Command, onCall: OnCall): void {
     .addOption(kindsOption().default(['node'], 'node'))
     .option('--ordered', 'failures happen one after another, each when the cluster has settled (default: all at once)')
     .option('--moves', 'also move every role to each of its possible owners, and report those that do not start')
-    .action((file: string, { format, failures, kinds: kindNames, ordered = false, moves = false }: VerifyOptions) => {
-      onCall({ command: 'verify', file, format, failures, kinds: kindNames, ordered, moves });
+    .option('--strict', 'also exit with status 1 if a failure is not tested, or none is simulated')
+    .action((file: string, { format, failures, kinds, ordered = false, moves = false, strict }: VerifyOptions) => {
+      onCall({ command: 'verify', file, format, failures, kinds, ordered, moves, strict });
     });
 }
 

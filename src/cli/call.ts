@@ -48,6 +48,8 @@ export interface TestCall {
   readonly command: 'test';
   readonly files: readonly string[];
   readonly format: 'text' | 'json' | 'junit';
+  /** Whether what is not tested fails. */
+  readonly strict?: boolean | undefined;
 }
 
 export interface VerifyCall {
@@ -61,6 +63,8 @@ export interface VerifyCall {
   readonly ordered: boolean;
   /** Whether planned moves are tested too. */
   readonly moves: boolean;
+  /** Whether what is not tested fails. */
+  readonly strict?: boolean | undefined;
 }
 
 export interface CutSetsCall {

@@ -56,7 +56,12 @@ function caseOf(result: ScenarioResult, times: TestTimes, fileNotes: readonly st
   const output = `${headline}. Simulated time: ${formatRounded(duration_ms)}`;
   const ran = { name, took_ms: times.get(result) ?? 0, output: [output, ...notes, ...fileNotes].join('\n') };
   const failed = expectations.filter(({ passed }) => !passed);
-  if (failed.length === 0) return not_tested === undefined ? ran : { ...ran, skipped: `Not tested: ${not_tested}` };
+  if (not_tested !== undefined) {
+    const message = `Not tested: ${not_tested}`;
+    if (result.passed) return { ...ran, skipped: message };
+    return { ...ran, failure: { message, type: 'not_tested', lines: [message] } };
+  }
+  if (failed.length === 0) return ran;
   const messages = failed.map(({ text, detail }) => `expect ${text}: ${detail}`);
   const lines = failed.map(({ file, range: { start } }, index) => {
     return `${file}:${start.line + 1}:${start.character + 1}: ${messages[index] ?? ''}`;

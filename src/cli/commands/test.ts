@@ -22,8 +22,8 @@ import { readSource, readToRun, type SourceFile } from '../io/read';
 import { designErrors } from './common';
 import { diagnosticLines } from './diagnostics';
 
-/** Adds to the result of a scenario what its verdict does not show. */
-function withNotes(cluster: Cluster, run: Run, result: ScenarioResult): ScenarioResult {
+/** Adds to the result of a scenario what its verdict does not show. With `strict`, one that is not tested fails. */
+function withNotes(cluster: Cluster, run: Run, result: ScenarioResult, strict: boolean): ScenarioResult {
   const untested = result.passed ? runResult(cluster, run).outcome.untested : undefined;
   const notes = [
     ...runResult(cluster, run).refused.map(describeRefusal),
@@ -31,13 +31,13 @@ function withNotes(cluster: Cluster, run: Run, result: ScenarioResult): Scenario
   ];
   return {
     ...result,
-    ...(untested && { not_tested: describeWhyUntested(untested) }),
+    ...(untested && { passed: !strict, not_tested: describeWhyUntested(untested) }),
     ...(notes.length > 0 && { notes }),
   };
 }
 
 /** Runs the scenarios of a file and records the real time of each in `times`. */
-function resultOf(source: SourceFile, times: Map<ScenarioResult, number>): FileResult {
+function resultOf(source: SourceFile, times: Map<ScenarioResult, number>, strict: boolean): FileResult {
   const { design, errors } = readToRun(source);
   if (errors.length > 0) return { file: source.name, scenarios: [], errors };
   const { cluster, documents } = design;
@@ -50,7 +50,7 @@ function resultOf(source: SourceFile, times: Map<ScenarioResult, number>): FileR
     if ('run' in scenarioRun) {
       const { run } = scenarioRun;
       const json = resultToJson(runResult(cluster, run), describeResult(cluster, run).headline);
-      const result = withNotes(cluster, run, scenarioResult(run, json, locate));
+      const result = withNotes(cluster, run, scenarioResult(run, json, locate), strict);
       times.set(result, performance.now() - start);
       scenarios.push(result);
     } else refused.push({ name: scenario.name, message: scenarioRun.refused, ...locate(scenarioRun.place) });
@@ -72,21 +72,22 @@ function reportRefused(refused: readonly RefusedScenarioResult[]): string {
 }
 
 /** If a scenario cannot be run, the others still are, and the exit status is that of an invalid call. */
-export function testCommand({ files, format }: TestCall, stdin: Uint8Array): CommandOutcome {
+export function testCommand({ files, format, strict = false }: TestCall, stdin: Uint8Array): CommandOutcome {
   const sources = files.map((file) => readSource(file, stdin));
   const times = new Map<ScenarioResult, number>();
-  const report = testReport(sources.map((source) => resultOf(source, times)));
+  const report = testReport(sources.map((source) => resultOf(source, times, strict)));
   const isSuccess = report.failed === 0 && report.files.every(({ errors }) => errors === undefined);
-  const outcome = printedOutcome(printers[format](report, times), isSuccess);
+  const warning = isSuccess ? nothingTested(report) : undefined;
+  const outcome = printedOutcome(printers[format](report, times), isSuccess && !(strict && warning !== undefined));
   const refused = report.files.flatMap((file) => file.refused ?? []);
   if (refused.length > 0) return { ...usageErrorOutcome(reportRefused(refused)), stdout: outcome.stdout };
-  return isSuccess ? { ...outcome, stderr: nothingTested(report) } : outcome;
+  return { ...outcome, stderr: warning ?? '' };
 }
 
-/** Returns the warning for a run that passes without checking anything; empty for other runs. */
-function nothingTested({ files }: TestReport): string {
+/** Returns the warning for a run that passes without checking anything; undefined for other runs. */
+function nothingTested({ files }: TestReport): string | undefined {
   const scenarios = files.flatMap((file) => file.scenarios);
-  if (scenarios.some(({ expectations }) => expectations.length > 0)) return '';
+  if (scenarios.some(({ expectations }) => expectations.length > 0)) return undefined;
   const why = scenarios.length === 0 ? 'there is no scenario' : "no scenario has an 'expect' line";
   return `hacluster: nothing was tested, because ${why}.\n`;
 }

@@ -70,5 +70,8 @@ export function verifyCommand(call: VerifyCall, stdin: Uint8Array, onProgress: O
     call.format === 'json'
       ? formatJson(verificationJson(simulator, found, moves, findings))
       : verificationText(simulator, found, moves, call.file, findings);
-  return printedOutcome(text, isSuccess);
+  const isTested = found.checked + (moves?.length ?? 0) > 0 && found.untested.length === 0;
+  if (!isSuccess || isTested || !call.strict) return printedOutcome(text, isSuccess);
+  const why = found.untested.length > 0 ? 'some failures are not tested' : 'nothing was tested';
+  return { ...printedOutcome(text, false), stderr: `hacluster: --strict fails, because ${why}.\n` };
 }
