@@ -144,8 +144,8 @@ function describeWithRemedy({ result, shortened, expectations }: TestedRemedy): 
 
 /** Converts a suggested change to a row of the result page. */
 export function remedyRow(tested: TestedRemedy): RemedyRow {
-  const { title, line, cost } = tested.remedy;
-  return { title, line: line ?? null, cost: costs[cost], outcome: describeWithRemedy(tested) };
+  const { title, line, cost, price } = tested.remedy;
+  return { title, line: line ?? null, cost: costs[cost], price, outcome: describeWithRemedy(tested) };
 }
 
 /** A section with one table; none if it has no rows. */
@@ -195,7 +195,7 @@ function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]):
     ...section('What would have helped', {
       head: ['Change', 'Cost', 'Then'],
       numbers: [],
-      rows: remedies.map(({ title, cost, outcome }) => [title, cost, outcome]),
+      rows: remedies.map(({ title, cost, price, outcome }) => [title, price ?? cost, outcome]),
     }),
     ...(assumed.length > 0 ? [{ title: 'Assumptions', lead: '', tables: [], list: assumed }] : []),
   ];
